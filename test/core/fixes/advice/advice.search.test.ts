@@ -96,10 +96,7 @@ test('two mistakes that each lose the same messages are both named, and only the
   const { set, choice } = findAdvice(text);
   const listKeys = (changes: readonly string[] = []) =>
     changes.map((change) => /(\w+)=/.exec(change)![1]!).toSorted();
-  expect([listKeys(set), listKeys(choice?.set)]).toEqual([
-    ['persistent', 'watchdog'],
-    ['expiration', 'persistent', 'watchdog'],
-  ]);
+  expect([listKeys(set), listKeys(choice?.set)]).toEqual([['persistent'], ['expiration', 'persistent']]);
 });
 
 test('a queue that nothing is bound to is offered its binding', () => {
@@ -466,7 +463,6 @@ chaos: [{ at: 14s, kill: core }, { at: 20s, start: core }]
   expect(set).toEqual([
     expect.stringMatching(/^policies\.fed\.pattern=/),
     'workloads.desk.publish.republish_unconfirmed=true',
-    'workloads.desk.publish.watchdog=10s',
   ]);
 });
 
