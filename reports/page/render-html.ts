@@ -182,9 +182,7 @@ function renderDetails({ title, summary = '', id, blocks }: DetailsBlock, scope:
 
 function renderField({ label, text, blocks }: FieldBlock, scope: HtmlScope): Html {
   return html`<dt>${label}</dt>
-    <dd>
-      ${renderInline(text)}${renderHtml(blocks, { ...scope, isNested: true })}
-    </dd>`;
+    <dd>${renderInline(text)}${renderHtml(blocks, { ...scope, isNested: true })}</dd>`;
 }
 
 function renderEvent({ time, text, source = '', remark = '' }: TimelineBlockEvent): Html {

@@ -167,14 +167,14 @@ function listMissing(
   });
 }
 
-interface WrittenSetting {
+interface PlacedSetting {
   readonly path: string;
   readonly value: Data;
   readonly keys: Path;
 }
 
 /** The setting and all below it, by the paths that a baseline gives them. */
-function listWritten(path: string, value: Data, keys: Path): readonly WrittenSetting[] {
+function listWritten(path: string, value: Data, keys: Path): readonly PlacedSetting[] {
   const below = Array.isArray(value)
     ? value.flatMap((row: Data, nth) => {
         const name = nameRow(row);
