@@ -47,6 +47,9 @@ function listNodes(
   const unserving = stalls.filter(
     (stall) => findEnding(stall) === 'node_down' && stall.nodes.every(isRunning),
   );
+  // Nobody reports a partition from a node that has formed its own cluster.
+  const isReported = Object.values(nodes).some(({ partitions }) => partitions.length > 0);
+  const separate = isReported ? [] : stalls.filter(({ kind }) => kind === 'cluster_split');
   const cutOff = (scorecard.absentNodes ?? []).filter(isRunning);
   const alarms = history.alarms.all.filter(
     ({ fromUs, untilUs }) => fromUs < durationUs && untilUs >= durationUs,
@@ -55,7 +58,7 @@ function listNodes(
     ...state(
       'partitioned',
       scorecard.ends.includes('partitioned') ? names : [],
-      'The cluster is partitioned.',
+      separate.map(({ sentence }) => sentence).join(' ') || 'The cluster is partitioned.',
     ),
     ...unserving.map(({ nodes: subjects, sentence: text }) => ({ kind: 'node', subjects, text }) as const),
     ...[...away].flatMap(([how, own]) => state('node', own, `${listFew(own, 'nodes')} ${be(own)} ${how}.`)),
