@@ -85,7 +85,7 @@ function listRows(
       const tone = lane.total === 0 ? undefined : chooseTimelineTone(toTimelineKind(lane.outcome));
       return {
         name: lane.name,
-        total: { text: formatNumber(lane.total), tone },
+        total: { text: formatNumber(lane.total), tone: tone === 'lost' ? tone : undefined },
         draw: (scale) =>
           drawBars(scale.sum(lane.counts), findPeak([...damage, ...beside.damage], scale), tone),
       };

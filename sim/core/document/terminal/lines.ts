@@ -4,7 +4,7 @@ import { listSpans } from '../blocks.ts';
 import type { Inline, TextSpan, TextTone } from '../document.ts';
 import { measureWidth } from './width.ts';
 
-export type Style = 'bold' | 'dim' | 'green' | 'red' | 'yellow';
+export type Style = 'bold' | 'dim' | 'green' | 'red' | 'yellow' | 'magenta';
 
 /** Puts a style around a text, or returns the text as it is if colour is not wanted. */
 export type Paint = (style: Style, text: string) => string;
@@ -32,7 +32,8 @@ const TONE_STYLES: Readonly<Record<TextTone, Style | null>> = {
   unconfirmed: 'yellow',
   duplicated: 'yellow',
   redelivered: 'yellow',
-  stalled: 'yellow',
+  // Lanes have many words in this tone, and yellow is faint on a light background.
+  stalled: 'magenta',
   unsure: 'yellow',
   good: 'green',
   fault: null,
