@@ -132,7 +132,7 @@ describe('in the terminal', () => {
   test('a failure has the edit, the figures and the command', async () => {
     const { out } = await merge(addCopy(edited), current);
     expect(out).toMatch(
-      /^Edited +line \d+: .*prefetch: 2 → 50\nMoved +\w+ mq\d +duplicates 2 → \d+\n(?: .*\n)*Rerun .* --fault /m,
+      /^Edited +workloads\.printer\.consume\.prefetch: 2 → 50\nMoved +\w+ mq\d +duplicates 2 → \d+\n(?: .*\n)*Rerun .* --fault /m,
     );
     expect(out).not.toMatch(GRID);
   });
