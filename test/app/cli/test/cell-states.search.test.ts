@@ -185,7 +185,7 @@ describe('a failed check', () => {
   test('names the lack of a failover, and warns of accepting it', async () => {
     const file = writeDepot({ cluster: 'rabbitmq: "4.2"\nnodes: [a, b, c]\nnet_ticktime: 8s', via: 'a' });
     const { out } = await perform(['test', file, '--jobs', '1', '--no-remedies']);
-    expect(out).toMatch(/✗ no failover.*despite the lack of a failover/s);
+    expect(out).toMatch(/despite the lack of a failover.*✗ no failover/s);
   });
 
   test('gets no change of a setting for an unavoidable hazard', async () => {

@@ -167,7 +167,9 @@ chaos: [{ at: 30s, partition: [n1], for: 2m }]
 `).do_this!;
   expect(set.join()).toMatch(/type=quorum.*via=/);
   expect(set.join()).not.toContain('net_ticktime');
-  expect(steps!.rows[1]!.set).toContain('queues.q.type=quorum');
+  // The cure for the headline's wait comes first.
+  expect(steps!.rows[1]!.set.join()).toContain('depot.consume.via=');
+  expect(steps!.rows[2]!.set).toContain('queues.q.type=quorum');
 });
 
 test('a third node is only the second choice where it leaves runs partitioned that were not', () => {
