@@ -9,6 +9,7 @@ import {
   transitionalCompanions,
 } from '../../../model/catalog/rules/companions.ts';
 import { assessMemoryLimit } from '../../scenario/predictions/container-limit.ts';
+import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
 import { listCandidates } from './candidates.ts';
 import {
   type Edit,
@@ -85,14 +86,31 @@ export class Completer {
         converts ? this.preventions.filter(isEssential) : [],
       ]),
     );
-    const impatient = edits
+    // A quorum queue has no mirrors.
+    const isMoot = ({ key }: Edit): boolean => parts.includes('quorum_queues') && isMirroringKey(key);
+    return this.restoreAlarm(this.leaveWaitsToWatchdogs(edits.filter((edit) => !isMoot(edit))));
+  }
+
+  /** Beside a watchdog, a longer confirm timeout never expires, and a shorter one keeps the watchdog from firing. */
+  private leaveWaitsToWatchdogs(edits: Edits): Edits {
+    // A watchdog that fires repeats messages, which is only worth it if a wait is what has to be cured.
+    const isAboutWait = findExplainedEffect(this.trials.baseline.run.result.answer)?.column === 'outage';
+    const watched = edits
       .filter((edit) => this.findPart(edit) === 'publisher_timeout')
       .map(({ entryName }) => entryName);
-    // A quorum queue has no mirrors, and a publisher that reconnects without a confirm never waits longer for one.
-    const isMoot = ({ key, direction, entryName }: Edit): boolean =>
-      (parts.includes('quorum_queues') && isMirroringKey(key)) ||
-      (key === 'confirm_timeout' && direction === 'higher' && impatient.includes(entryName));
-    return this.restoreAlarm(edits.filter((edit) => !isMoot(edit)));
+    return edits.flatMap((edit) => {
+      const { key, direction, entryName, target, isWritten } = edit;
+      if (key !== 'confirm_timeout' || direction !== 'higher' || !watched.includes(entryName)) return edit;
+      if (!isWritten || !isAboutWait) return [];
+      return {
+        ...edit,
+        changes: [{ path: target, value: 'never' }],
+        label: `${key}: never`,
+        instruction: `set ${key} of {name} to never`,
+        lines: [{ place: 'clients', text: `remove the confirm timeout of "${entryName}"` }],
+        milder: [],
+      };
+    });
   }
 
   /** Not every queue can be a quorum queue, and not every client has every setting. */
