@@ -19,7 +19,7 @@ import { listCandidates } from './candidates/candidates.ts';
 import { toRereadOptions, tryIfValid } from './edits/change.ts';
 import { createEdit, type Edit, findIntent, formatInstruction, listLines } from './edits/edit.ts';
 import { type AssessedFix, Judge } from './acceptance/judge.ts';
-import { hasMoreToTry, isWorthSearching } from './acceptance/needs-fix.ts';
+import { hasMoreToTry, isLargeRun, isWorthSearching } from './acceptance/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
 import { addRecovery, planRecovery, RECOVERY_EFFORT } from './recovery/recover.ts';
 import { SafetyGate } from './search/safety-gate.ts';
@@ -99,7 +99,9 @@ export function* searchWithRecovery(
   options: FixSearchOptions = {},
   search = (given: FixSearchOptions) => searchRemedies(scenario, run, runner, given),
 ): Pausing<Sought> {
-  if (options.onlyPrevention === true || !(needsRecovery(run.result) || hasLostRoute(run.result)))
+  // A probe of a route repeats the run twice, without fast-forward.
+  const probesRoute = hasLostRoute(run.result) && !isLargeRun(run);
+  if (options.onlyPrevention === true || !(needsRecovery(run.result) || probesRoute))
     return fitToScenario(yield* search(options), run);
   const { effort = 1, madeTrials } = options;
   const isAssumed = hasOwnGuesses(scenario);

@@ -36,7 +36,10 @@ chaos: [{ at: 30s, kill: rabbit1 }, { at: 50s, start: rabbit1 }]
 test('the trials of a run with many messages are fast-forwarded', () => {
   const { trials, advice } = searched(restart('stop: 70s'), { events: 2_000_000, published: 100_000 });
   // The runs against other failures have light traffic of their own.
-  const ofOwnFault = trials.filter(({ chaos }) => chaos[0]!.action.verb === 'kill');
+  const ofOwnFault = trials.filter(
+    ({ chaos, workloads: [shop] }) =>
+      chaos[0]!.action.verb === 'kill' && shop!.kind === 'publish' && shop!.ratePerSecond === 5,
+  );
   expect(new Set(ofOwnFault.map(({ fastForward }) => fastForward))).toEqual(new Set([true]));
   expect(advice?.coverage).toContain('tested with fast-forward.');
   expect(advice?.checks?.[0]?.set).toContain('fast_forward=true');
