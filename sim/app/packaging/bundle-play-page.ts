@@ -26,6 +26,13 @@ const WITHOUT_UNUSED_CODE: readonly Plugin[] = [
     },
   },
   {
+    name: "without Zod's string formats",
+    transform: {
+      filter: { id: /zod[\\/]v4[\\/]classic[\\/]schemas\.js$/ },
+      handler: (code) => code.replaceAll(/return this\.check\(core\._\w+\(Zod\w+, params\)\);/g, ''),
+    },
+  },
+  {
     name: "without Zod's conversion to JSON Schema",
     transform: {
       filter: { id: /zod[\\/]v4[\\/]core[\\/](?:to-json-schema|json-schema-processors)\.js$/ },
