@@ -37,7 +37,7 @@ test('a matrix says where its winner loses, on a map that fits a terminal', asyn
   const words = ['run', file, '--set', 'matrix.cluster_partition_handling=[pause_minority, ignore]'];
   const { out } = await perform(words);
   const { out: details } = await perform([...words, '--details']);
-  const { messages } = await repeat(/^Why [^]*?(npx .*)/m.exec(details)![1]!);
+  const { messages } = await repeat(/^Why +With pause_minority[^]*?(npx .*)/m.exec(details)![1]!);
   expect(messages.confirmed_lost).toBeGreaterThan(0);
   expect(out).toMatch(/^LEAST BAD [^]*^> pause_minority +·.* \d+ lost/m);
   expect(/^ {2}with the fix.*/m.exec(out)![0]).not.toContain('lost');
@@ -47,6 +47,6 @@ test('a matrix says where its winner loses, on a map that fits a terminal', asyn
 test('run --seeds adds a losing length to its answer, and keeps its exit code', async () => {
   const { code, out } = await perform(['run', file, '--seeds', '2']);
   expect(code).toBe(0);
-  expect(out.match(/^(?:Checked|Worse|Next)/gm)).toEqual(['Worse', 'Next']);
+  expect(out.match(/^(?:Checked|Worse|Next)/gm)).toEqual(['Checked', 'Worse', 'Next']);
   expect(out).toMatch(/ s, seed \d+: \d+ messages lost/);
 });

@@ -7,9 +7,9 @@ import { fileWith, perform } from '../../../app/cli/captured.ts';
 import { print, write } from './old-scenario.ts';
 
 describe('advice for 3.5.3', () => {
-  /** Written without the table, so that a missing row shows. */
+  /** Written without the table, so that a missing row shows. The ID of the recovery's export is no command. */
   const LATER =
-    /quorum queue|reject-publish|promote-on-failure|delivery.limit|consumer.timeout"?[:=]|rabbitmq\.conf\b|rabbitmq-(?:queues|diagnostics|upgrade|streams)|_definitions|_feature_flag/;
+    /quorum queue|reject-publish|promote-on-failure|delivery.limit|consumer.timeout"?[:=]|rabbitmq\.conf\b|rabbitmq-(?:queues|diagnostics|upgrade|streams)|(?<!^"export)_definitions|_feature_flag/;
   const listSilent = (texts: readonly string[]) =>
     texts.filter((text) => LATER.test(text) && !/RabbitMQ [\d.]+ added/.test(text));
 
@@ -37,7 +37,7 @@ describe('advice for 3.5.3', () => {
   });
 
   test.each([
-    ['run --answer=json', /cluster_partition_handling, (?:pause_minority|autoheal)/],
+    ['run --answer=json', /"step_table":.*the address of every node/],
     ['audit --json --budget=1', /\{rabbit, \[\{cluster_partition_handling, pause_minority/],
     ['upgrade --answer=json --to=4.2 --no-rehearsal', /3\.5 to 3\.7 needs a full stop/],
   ])('%s', async (command, expected) => {
