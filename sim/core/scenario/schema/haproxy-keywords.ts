@@ -1,4 +1,4 @@
-/** The keywords of HAProxy's configuration manual (chapters 4.1 and 5.2 of 2.6 and 3.5), by what a run does with them. */
+/** The keywords of HAProxy's manual (chapters 4.1 and 5.2 of 2.6 and 3.5), by what a run does with them. */
 import { listTableOptions } from '../text/option-table.ts';
 
 function listWords(text: string, prefix = ''): readonly string[] {
