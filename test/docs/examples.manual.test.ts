@@ -53,8 +53,15 @@ workloads:
   - { name: shipper, consume: { queue: shipping } }
 `;
 
+/** Without messages, the limits of a part with its own cluster would hold whatever they are. */
+const clientsOfOrders = `workloads:
+  - { name: shop, publish: { routing_key: orders, rate: 5/s, stop: 10s, confirms: true } }
+  - { name: warehouse, consume: { queue: orders, prefetch: 10 } }
+`;
+
 function chooseSurroundings(part: string): string {
-  if (/^nodes: /m.test(part)) return '';
+  const needsClients = /^expect:/m.test(part) && !/^workloads:/m.test(part);
+  if (/^nodes: /m.test(part)) return needsClients ? clientsOfOrders : '';
   if (part.includes('receives:')) return aroundFlows;
   return part.includes('survives:') ? aroundChecks : around;
 }
