@@ -10,7 +10,7 @@
 - rule: PAR-2
   breaks: 'never forgets whom it was partitioned from'
   file: sim/model/world/rabbitmq/metadata/partitions/node-monitor.ts
-  original: 'if (!this.partitions.every(isGone)) return; this.partitions = [];'
+  original: 'if (!this.partitions.every(isGone)) return; this.setPartitions([]);'
   replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/metadata/partitions/healing.test.ts, test: 'PAR-2: a partitioned node lists the nodes of the other side' }
 
