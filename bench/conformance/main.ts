@@ -17,12 +17,7 @@ import { renderTerminal } from '../../sim/core/document/terminal/render-terminal
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { collectEvidence, type ConformanceEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { judge, seedsOfAFullRange } from '../../sim/tools/conform/conformance/judge.ts';
-import {
-  formatPage,
-  formatResults,
-  formatTable,
-  type JudgedExperiment,
-} from '../../sim/tools/conform/conformance/page.ts';
+import { formatPage, formatResults, formatTable, type JudgedExperiment } from './page.ts';
 import { sumPublishingRate } from '../../sim/tools/conform/conformance/tolerance.ts';
 import { describeExperiment } from '../../sim/tools/conform/document.ts';
 import { readExperiment, type RecordedExperiment } from './experiments.ts';

@@ -1,7 +1,7 @@
 /** The animated replay of the tour, for the guide to partitions. */
 import { readFileSync } from 'node:fs';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
-import { drawAnimation } from '../../reports/replay/animation.ts';
+import { drawAnimation } from './animation.ts';
 import { addColourSchemes } from '../../reports/picture/colours.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';

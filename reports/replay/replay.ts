@@ -1,6 +1,6 @@
 /**
  * The replay of a run: the cluster over time. Every picture is a function of this data and a moment (`frame.ts`), be it
- * on a page, in an exported still or in the animation of the README.
+ * on a page, in an exported still or in the animation of the manual.
  */
 import type {
   ClientLane,

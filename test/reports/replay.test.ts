@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { findEntryAt, type Replay } from '../../reports/replay/replay.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { drawFrame } from '../../reports/replay/frame.ts';
-import { drawAnimation } from '../../reports/replay/animation.ts';
+import { drawAnimation } from '../../bench/docs/animation.ts';
 import { inlineColours } from '../../reports/picture/colours.ts';
 import { drawPictureFile } from '../../reports/picture/picture-of-report.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';

@@ -1,14 +1,14 @@
 /**
- * The replay as an animated SVG, for a README. It is a row
+ * The replay as an animated SVG, for the manual. It is a row
  * of frames, each visible for its time. Where reduced motion is asked for, only the worst moment is shown.
  */
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { wrapLines } from '../page/format.ts';
-import { findEntryAt, type Replay } from './replay.ts';
+import { wrapLines } from '../../reports/page/format.ts';
+import { findEntryAt, type Replay } from '../../reports/replay/replay.ts';
 import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
-import { measurePictureHeight } from './cluster-picture.ts';
-import { getClusterAt, drawFrame } from './frame.ts';
-import { drawText } from './svg.ts';
+import { measurePictureHeight } from '../../reports/replay/cluster-picture.ts';
+import { getClusterAt, drawFrame } from '../../reports/replay/frame.ts';
+import { drawText } from '../../reports/replay/svg.ts';
 
 const WIDTH = 760;
 const FOOT = 72;

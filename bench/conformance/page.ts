@@ -1,10 +1,10 @@
 /**
  * The conformance table, as text for a terminal and as the page docs/internals/conformance.md. Each experiment has one
- * row, and each reason for a difference appears once. `table.ts` prints the details of one experiment.
+ * row, and each reason for a difference appears once.
  */
-import { formatCounted, formatNumber } from '../../../core/public/wording.ts';
-import type { ConformanceRecording } from './recording.ts';
-import type { ConformanceRow, ConformanceVerdict } from './judge.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import type { ConformanceRecording } from '../../sim/tools/conform/conformance/recording.ts';
+import type { ConformanceRow, ConformanceVerdict } from '../../sim/tools/conform/conformance/judge.ts';
 
 /** An experiment with its result, or an experiment that cannot run yet. */
 export type JudgedExperiment =
