@@ -5,7 +5,7 @@ import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
-import { type HeldUp, type StallText, stallTexts as texts } from './stall-texts.ts';
+import { type HeldUp, listWorkloadNames, type StallText, stallTexts as texts } from './stall-texts.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 import { listRecords, type Reason } from '../clauses/explanation.ts';
 import { findStep } from '../clauses/trace.ts';
@@ -201,8 +201,4 @@ function mergeSpans(
     ...(measureUs(waits) < untilUs - fromUs && { longest_wait: measureUs(waits) / SECOND_US }),
     ...(byClient.length > 1 && { client_waits: Object.fromEntries(byClient) }),
   };
-}
-
-function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {
-  return [...new Set(waits.map(({ workload }) => workload.name))];
 }

@@ -271,7 +271,7 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
   };
 }
 
-function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {
+export function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {
   return [...new Set(waits.map(({ workload }) => workload.name))];
 }
 

@@ -25,7 +25,8 @@ function protocolSetting<Schema extends z.ZodType>(schema: Schema, declaration: 
   });
 }
 
-function optionalFlag(usual: boolean, description: string) {
+/** A flag whose default is only documented here, because a protocol or a framework can change it. */
+export function optionalFlag(usual: boolean, description: string) {
   return z.boolean().optional().meta({ description, default: usual });
 }
 

@@ -17,12 +17,7 @@ import {
   timeOrNever,
 } from '../../values/values.ts';
 import { client, ownQueue } from './client.ts';
-import { protocolPublisher, requireConfirms, requireOutboxForMqtt } from './protocol.ts';
-
-/** A flag whose default a framework can change. */
-function frameworkFlag(usual: boolean, description: string) {
-  return z.boolean().optional().meta({ description, default: usual });
-}
+import { optionalFlag, protocolPublisher, requireConfirms, requireOutboxForMqtt } from './protocol.ts';
 
 const transaction = z.union([
   count(1).transform((messages) => ({ messages, rollback: 0 })),
@@ -60,19 +55,19 @@ export const publish = z.strictObject({
       .optional()
       .describe('the number of messages to publish; at least one of `rate` and `messages` is required'),
   ),
-  confirms: setting(frameworkFlag(false, 'whether to use publisher confirms'), {
+  confirms: setting(optionalFlag(false, 'whether to use publisher confirms'), {
     ...IN_CLIENT_CODE,
     values: [true],
     applies: isLeftToCode,
     advice: 'let {name} use publisher confirms',
   }),
-  persistent: setting(frameworkFlag(true, 'whether messages are published as persistent'), {
+  persistent: setting(optionalFlag(true, 'whether messages are published as persistent'), {
     ...IN_CLIENT,
     values: [true],
     applies: isLeftToCode,
     advice: 'let {name} publish persistent messages',
   }),
-  mandatory: setting(frameworkFlag(false, 'whether unroutable messages are returned to the publisher'), {
+  mandatory: setting(optionalFlag(false, 'whether unroutable messages are returned to the publisher'), {
     ...IN_CLIENT_CODE,
     values: [true],
     applies: isLeftToCode,
@@ -111,7 +106,7 @@ export const publish = z.strictObject({
     advice: 'let {name} wait {value} for {aConfirm}',
   }),
   republish_unconfirmed: setting(
-    frameworkFlag(
+    optionalFlag(
       false,
       'whether the client republishes unconfirmed messages, which includes those that the broker nacks',
     ),
