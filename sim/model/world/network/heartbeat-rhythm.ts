@@ -19,14 +19,27 @@ export interface HeartbeatSender {
   readonly startedUs: number;
 }
 
-/** The last heartbeat before `untilUs`, of an end that has written nothing else after `wroteUs`; 0 if there is none. */
-export function findLastHeartbeatUs(sender: HeartbeatSender, wroteUs: number, untilUs: number): number {
-  const { rhythm, intervalUs, startedUs } = sender;
-  if (intervalUs === 0) return 0;
+/** The numbers of the checks that send a heartbeat, if nothing else is written after `wroteUs`. */
+function findSendingChecks({ rhythm, intervalUs, startedUs }: HeartbeatSender, wroteUs: number) {
   const checksBeforeWrite = Math.floor(Math.max(0, wroteUs - startedUs) / intervalUs);
   const skipsNext = rhythm === 'erlang' ? checksBeforeWrite > 0 : rhythm !== 'steady';
-  const first = checksBeforeWrite + (skipsNext ? 2 : 1);
-  const step = rhythm === 'skipping' ? 2 : 1;
+  return { first: checksBeforeWrite + (skipsNext ? 2 : 1), step: rhythm === 'skipping' ? 2 : 1 };
+}
+
+/** The first heartbeat after `fromUs`, of an end that writes nothing else after `wroteUs`; Infinity without any. */
+export function findNextHeartbeatUs(sender: HeartbeatSender, wroteUs: number, fromUs: number): number {
+  const { intervalUs, startedUs } = sender;
+  if (intervalUs === 0) return Infinity;
+  const { first, step } = findSendingChecks(sender, wroteUs);
+  const lastUs = findLastHeartbeatUs(sender, wroteUs, fromUs + 1);
+  return lastUs === 0 ? startedUs + first * intervalUs : lastUs + step * intervalUs;
+}
+
+/** The last heartbeat before `untilUs`, of an end that has written nothing else after `wroteUs`; 0 if there is none. */
+export function findLastHeartbeatUs(sender: HeartbeatSender, wroteUs: number, untilUs: number): number {
+  const { intervalUs, startedUs } = sender;
+  if (intervalUs === 0) return 0;
+  const { first, step } = findSendingChecks(sender, wroteUs);
   const last = Math.ceil((untilUs - startedUs) / intervalUs) - 1;
   return last < first ? 0 : startedUs + (last - ((last - first) % step)) * intervalUs;
 }

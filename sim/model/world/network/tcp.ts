@@ -15,6 +15,7 @@ import {
   BROKER_RHYTHM,
   computeLongestSilenceUs,
   findLastHeartbeatUs,
+  findNextHeartbeatUs,
   type HeartbeatSender,
 } from './heartbeat-rhythm.ts';
 import type { IdleLimit } from './idle-limit.ts';
@@ -182,6 +183,11 @@ export class TcpEnd implements StreamEnd {
   /** The last heartbeat that has arrived here, if the other party has written nothing else after `wroteUs`. */
   findLastHeartbeatUs(wroteUs: number): number {
     return Math.max(this.toldHeartbeatUs, findLastHeartbeatUs(this.sender, wroteUs, this.lastHeardUs()));
+  }
+
+  /** The first heartbeat that leaves here after `fromUs`, if the owner writes nothing else after `wroteUs`. */
+  findNextHeartbeatUs(wroteUs: number, fromUs: number): number {
+    return findNextHeartbeatUs(this.peer.sender, wroteUs, fromUs);
   }
 
   private get sender(): HeartbeatSender {

@@ -31,6 +31,7 @@ export interface PluginLogin {
 }
 
 export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet> extends Connection {
+  protected override readonly endsOnFailedHeartbeat = false;
   private client = '';
   private isEnding = false;
   /** The publishes of the channel that wait for a confirm, by their number. */

@@ -31,6 +31,7 @@ export class BrokerSocket implements TcpOwner {
   /** The close that waits behind the unread payloads. */
   private ending: CloseReason | undefined;
   private wasReset = false;
+  private wroteUs = 0;
   private parsingUs = 0;
   /** When the reader can learn that a publisher has left during a freeze. 0: none has. */
   private noticeAtUs = 0;
@@ -104,8 +105,18 @@ export class BrokerSocket implements TcpOwner {
   write(payload: object, bytes: number): boolean {
     if (this.wasReset) return this.hidesClose;
     this.wasReset = this.ending !== undefined && !this.end.isPeerHalfClosed;
+    this.wroteUs = this.vm.simulation.nowUs;
     this.end.send(payload, bytes);
     return true;
+  }
+
+  /** Calls `failed` when a heartbeat reveals a close that has just arrived. After a FIN, the first one succeeds. */
+  whenHeartbeatFails(close: CloseReason, failed: () => void): void {
+    const { end, wroteUs } = this;
+    const { nowUs } = this.vm.simulation;
+    const firstUs = end.findNextHeartbeatUs(wroteUs, nowUs);
+    if (firstUs === Infinity || end.isPeerHalfClosed) return;
+    this.after((close === 'fin' ? end.findNextHeartbeatUs(wroteUs, firstUs) : firstUs) - nowUs, failed);
   }
 
   /** Removes and returns the payloads that the VM has not read and never will. */

@@ -78,6 +78,8 @@ export class Connection
   user: string | undefined;
   /** The negotiated heartbeat timeout; 0 if heartbeats are disabled. */
   heartbeatUs = 0;
+  /** Only the reader of AMQP 0-9-1 is known to do so (BRK-46). */
+  protected readonly endsOnFailedHeartbeat: boolean = true;
   protected readonly node: BrokerNode;
   private readonly socket: BrokerSocket;
   private readonly end: TcpEnd;
@@ -133,8 +135,10 @@ export class Connection
     // the unread data.
     this.vm.why.noteEndUnlessKnown(this, this.end.because);
     if (reason !== 'fin') this.loseUnread();
-    if (this.gate.isShut) this.socketEnd = reason;
-    else this.stop('normal');
+    if (!this.gate.isShut) return this.stop('normal');
+    this.socketEnd = reason;
+    if (this.endsOnFailedHeartbeat)
+      this.socket.whenHeartbeatFails(reason, () => this.deliverUrgent(() => this.stop('normal')));
   }
 
   /** Receives a method from the socket. The gate passes the method to `take`, at once or when it opens again. */

@@ -165,6 +165,38 @@ describe('flow (BRK-46)', () => {
     world.run(SECOND_US);
     expect(world.records('publish_dropped')).toHaveLength(101);
   });
+
+  // The first row is `t48271-08`, where a real node logged `heartbeat_send_error` after 20 s.
+  test.each([
+    { close: 'fin', atS: 13, heartbeatS: 10, endsAtS: 20 },
+    { close: 'fin', atS: 7, heartbeatS: 10, endsAtS: 20 },
+    { close: 'fin', atS: 16, heartbeatS: 10, endsAtS: 25 },
+    { close: 'fin', atS: 13, heartbeatS: 60, endsAtS: 60 },
+    { close: 'reset', atS: 13, heartbeatS: 10, endsAtS: 15 },
+    { close: 'half', atS: 13, heartbeatS: 10, endsAtS: null },
+    { close: 'fin', atS: 13, heartbeatS: 0, endsAtS: null },
+  ] as const)(
+    'a connection that does not read ends when a heartbeat fails: $close at $atS s, heartbeat $heartbeatS s',
+    ({ close, atS, heartbeatS, endsAtS }) => {
+      const world = new BrokerWorld();
+      const client = world.connect({ heartbeatUs: heartbeatS * SECOND_US });
+      client.end.agreeOnChatter((heartbeatS * SECOND_US) / 2);
+      world.run(6 * SECOND_US);
+      client.declare('q');
+      client.publish('', 'q');
+      world.run(10_000);
+      world.queues.clients[0]!.port.flow(true);
+      for (let i = 0; i < 500; i += 1) client.publish('', 'q');
+      world.run((atS - 6) * SECOND_US);
+      client.end.isHalfClosed = close === 'half';
+      client.end.close(close === 'reset' ? 'reset' : 'fin');
+      world.run(((endsAtS ?? 300) - atS - 1) * SECOND_US);
+      expect(world.listener.countConnections()).toBe(1);
+      world.run(SECOND_US);
+      expect(world.listener.countConnections()).toBe(endsAtS === null ? 1 : 0);
+      expect(world.records('publish_dropped')).toHaveLength(endsAtS === null ? 0 : 101);
+    },
+  );
 });
 
 describe('the end of a connection', () => {
