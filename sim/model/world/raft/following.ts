@@ -1,6 +1,7 @@
 /** A member that follows (`ra_server:handle_follower`): it stores the leader's entries and asks for missing ones. */
 import { fail, invariant } from '../../kernel/invariant.ts';
 import type { Rule } from '../../catalog/rules/registry.ts';
+import type { CallFrom } from '../erlang/message.ts';
 import {
   type AppendEntries,
   type AppendReply,
@@ -217,7 +218,10 @@ export class Following extends MemberPart<
 
   // --- snapshots ---------------------------------------------------------------------------------------------
 
-  installSnapshot({ term, leader, snapshot, cluster }: InstallSnapshot): void {
+  installSnapshot(
+    { term, leader, snapshot, cluster }: InstallSnapshot,
+    sender: CallFrom<InstallSnapshot>,
+  ): void {
     const { member, state } = this;
     if (state.role === 'terminating') return;
     const { index } = snapshot;
@@ -236,7 +240,7 @@ export class Following extends MemberPart<
       term: state.term,
       lastIndex: index,
     };
-    member.tell(leader, result);
+    member.reply(sender, result);
   }
 
   // --- answers -----------------------------------------------------------------------------------------------

@@ -260,8 +260,6 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
         return this.following.appendEntries(message);
       case 'append_reply':
         return this.leading.appendReply(message);
-      case 'install_snapshot':
-        return this.following.installSnapshot(message);
       case 'snapshot_result':
         return this.leading.snapshotResult(message);
       case 'written':
@@ -308,6 +306,8 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
         return this.electing.requestVote(request, from);
       case 'pre_vote':
         return this.electing.preVote(request, from);
+      case 'install_snapshot':
+        return this.following.installSnapshot(request, from);
       case 'ra_call':
       case 'ra_members':
       case 'ra_join':

@@ -37,8 +37,7 @@ export interface AppendReply extends RaftMemberMessage {
   readonly lastTerm: number;
 }
 
-export interface InstallSnapshot extends RaftMemberMessage {
-  readonly type: 'install_snapshot';
+export interface InstallSnapshot extends RaftMemberMessage, CallRequest<'install_snapshot', SnapshotResult> {
   readonly leader: string;
   readonly snapshot: RaftSnapshot;
 }
@@ -104,12 +103,11 @@ export type LocalQuery =
 export type ToRaftMember =
   | AppendEntries
   | AppendReply
-  | InstallSnapshot
   | SnapshotResult
   | RaftCommand
   | Message<'try_become_leader'>;
 
-export type RaftCall = VoteRequest | LeaderRequest | LocalQuery;
+export type RaftCall = VoteRequest | InstallSnapshot | LeaderRequest | LocalQuery;
 
 export type CommandAnswer<T = unknown> =
   | { readonly ok: T; readonly leader: string }

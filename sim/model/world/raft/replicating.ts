@@ -2,8 +2,15 @@
  * Copies a leader's log to its followers. Entries are sent at once, without waiting for answers. A follower that misses
  * lost entries asks for them, or the next tick sends them again. A follower that is too far behind gets a snapshot.
  */
+import { TaskProcess } from '../erlang/task-process.ts';
 import { MemberPart } from './raft-state.ts';
-import type { AppendEntries, AppendReply, InstallSnapshot, SnapshotResult } from './raft-messages.ts';
+import {
+  addressMember,
+  type AppendEntries,
+  type AppendReply,
+  type InstallSnapshot,
+  type SnapshotResult,
+} from './raft-messages.ts';
 
 /** Limits for entries in a message, and on their way (`AER_CHUNK_SIZE`, `DEFAULT_MAX_PIPELINE_COUNT`). */
 const CHUNK = 128;
@@ -15,16 +22,18 @@ interface PeerProgress {
   nextIndex: number;
   matchIndex: number;
   commitSent: number;
-  /** Time at which a snapshot was sent, or null. The follower gets no entries until it has the snapshot. */
-  snapshotSentUs: number | null;
+  /** When the sender of a snapshot ends, unless the follower answers earlier. It gets no entries until then. */
+  senderEndsUs: number;
   /** True if this follower has answered the leader. */
   isOnline: boolean;
 }
 
 /** Time after which a snapshot counts as lost (`install_snap_rpc_timeout`). */
 const SNAPSHOT_TIMEOUT_US = 120_000_000;
+/** A sender that fails for another reason waits this long before it ends. */
+const SNAPSHOT_RETRY_US = 5_000_000;
 
-export class Replicating extends MemberPart<'crash'> {
+export class Replicating extends MemberPart<'crash' | 'pid'> {
   private peers: PeerProgress[] = [];
 
   /** Starts for a new leader. It first assumes that every follower has its whole log. */
@@ -38,7 +47,7 @@ export class Replicating extends MemberPart<'crash'> {
   }
 
   private peer(node: string, nextIndex: number): PeerProgress {
-    return { node, nextIndex, matchIndex: 0, commitSent: 0, snapshotSentUs: null, isOnline: false };
+    return { node, nextIndex, matchIndex: 0, commitSent: 0, senderEndsUs: 0, isOnline: false };
   }
 
   /** The last index up to which more than half of the voting members have all entries on disk. */
@@ -101,7 +110,7 @@ export class Replicating extends MemberPart<'crash'> {
   installed({ from, lastIndex }: SnapshotResult): void {
     const peer = this.find(from);
     if (peer === undefined) return;
-    peer.snapshotSentUs = null;
+    peer.senderEndsUs = 0;
     peer.matchIndex = Math.max(peer.matchIndex, lastIndex);
     peer.commitSent = lastIndex;
     peer.nextIndex = lastIndex + 1;
@@ -117,40 +126,39 @@ export class Replicating extends MemberPart<'crash'> {
     const { log, commitIndex } = this.state;
     for (const peer of this.peers) {
       while (
-        peer.snapshotSentUs === null &&
         (peer.nextIndex < log.nextIndex || peer.commitSent < commitIndex) &&
         peer.nextIndex - peer.matchIndex < PIPELINE_MAX
       ) {
-        this.send(peer);
+        if (!this.send(peer)) break;
         peer.commitSent = commitIndex;
       }
     }
   }
 
   sendToAll(): void {
-    for (const peer of this.peers) if (peer.snapshotSentUs === null) this.send(peer);
+    for (const peer of this.peers) this.send(peer);
   }
 
   /** Sends again to followers that have not confirmed everything. Called at each tick. */
   sendToStale(): void {
     const { commitIndex } = this.state;
     for (const peer of this.peers) {
-      const { snapshotSentUs } = peer;
-      if (snapshotSentUs !== null && this.member.nowUs - snapshotSentUs >= SNAPSHOT_TIMEOUT_US) {
-        peer.snapshotSentUs = null;
-      }
       const isStale = peer.matchIndex < peer.nextIndex - 1 || peer.commitSent < commitIndex;
-      if (isStale && peer.snapshotSentUs === null) this.send(peer);
+      if (isStale) this.send(peer);
     }
   }
 
-  private send(peer: PeerProgress): void {
+  /** Returns false if the follower needs a snapshot first. */
+  private send(peer: PeerProgress): boolean {
     const { member, state } = this;
+    if (member.nowUs < peer.senderEndsUs) return false;
     const { log } = state;
     const previousIndex = peer.nextIndex - 1;
     const previousTerm = log.termAt(previousIndex);
-    if (previousTerm === undefined || (previousIndex === 0 && log.snapshot !== null))
-      return this.sendSnapshot(peer);
+    if (previousTerm === undefined || (previousIndex === 0 && log.snapshot !== null)) {
+      this.sendSnapshot(peer);
+      return false;
+    }
     const entries = log.take(peer.nextIndex, CHUNK);
     peer.nextIndex += entries.length;
     const message: AppendEntries = {
@@ -166,6 +174,7 @@ export class Replicating extends MemberPart<'crash'> {
     let bytes = RPC_BYTES;
     for (const entry of entries) bytes += member.stateMachine.commandBytes(entry.command);
     member.tell(peer.node, message, bytes);
+    return true;
   }
 
   private sendSnapshot(peer: PeerProgress): void {
@@ -178,9 +187,24 @@ export class Replicating extends MemberPart<'crash'> {
       member.vm.markRule(member.rules.replication);
       return member.crash();
     }
-    peer.snapshotSentUs = member.nowUs;
+    // Until it has the snapshot, the follower is stale at every tick.
+    peer.commitSent = 0;
+    if (!member.vm.netKernel.isConnected(peer.node)) return;
+    peer.senderEndsUs = member.nowUs + SNAPSHOT_TIMEOUT_US;
     const { term, node: leader } = state;
     const message: InstallSnapshot = { type: 'install_snapshot', cluster, term, leader, snapshot };
-    member.tell(peer.node, message, RPC_BYTES + member.stateMachine.stateBytes(snapshot.state));
+    const bytes = RPC_BYTES + member.stateMachine.stateBytes(snapshot.state);
+    TaskProcess.start(member.vm, 'snapshot_sender', (sender) => {
+      const reply = (result: SnapshotResult): void => {
+        sender.send(member.pid, result);
+        sender.finish();
+      };
+      const failed = (reason: string): void => {
+        if (reason !== 'timeout') peer.senderEndsUs = member.nowUs + SNAPSHOT_RETRY_US;
+        sender.finish();
+      };
+      const outcome = { reply, failed, timeoutUs: SNAPSHOT_TIMEOUT_US };
+      sender.call(addressMember(peer.node, state.group), message, outcome, bytes);
+    });
   }
 }

@@ -66,6 +66,26 @@ describe('a Raft group', () => {
     expect(group.words('c')).toEqual(['one', 'two']);
   });
 
+  // Beyond 4,096 unanswered entries, the leader turns to its snapshot while the member is still away.
+  test.each(['its node is down', 'only its process is down', 'its node dies before it answers'] as const)(
+    'a member catches up without waiting for the timeout of a snapshot that was due while %s',
+    (absence) => {
+      const group = elected();
+      const vm = group.vms.get('c')!;
+      if (absence === 'its node is down') vm.kill();
+      else if (absence === 'only its process is down') group.member('c').exit('normal');
+      else vm.freeze();
+      for (let word = 0; word < 5_000; word += 1) group.say('a', `${word}`);
+      group.world.runUntil(4);
+      group.shorten('a');
+      group.world.runUntil(12);
+      if (absence !== 'its node is down') vm.kill();
+      group.start('c', ['a', 'b', 'c']);
+      group.world.runUntil(25);
+      expect(group.words('c')).toHaveLength(5_000);
+    },
+  );
+
   test('a group removes a member, and refuses to remove it again', () => {
     const group = elected();
     group.change('b', 'leave', 'c');
