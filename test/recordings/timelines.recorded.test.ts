@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { readRace } from '../../bench/races/folder.ts';
 import { compareTimelines } from '../../bench/races/timelines.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
 
 const compare = (name: string) =>
   compareTimelines(readRace('test/recordings/traffic-48271', `t48271-${name}`)).real;
 
 test.each([
   '03-light-classic-freeze',
-  '06-heavy-quorum-freeze',
   '07-light-classic-isolate',
   '09-light-quorum-power-off',
   '11-light-mirrored-restart',
@@ -23,3 +23,21 @@ test('a run with twice the duplicates of its repeat is neither likely nor near i
     { isLikely: false, isNearRepeat: false },
   ]);
 });
+
+// Known differences: 106 real duplicates after the thaw are fewer than any seed has, and 4 are one too many.
+test.each([
+  ['06-heavy-quorum-freeze', [true, false]],
+  ['08-heavy-quorum-isolate', [false, true]],
+])('one real run of %s is likely, and the consumer on the returned node works again', (name, likely) => {
+  expect(compare(name).map(({ isLikely }) => isLikely)).toEqual(likely);
+  const { result } = simulate(readRace('test/recordings/traffic-48271', `t48271-${name}`).scenario, {});
+  expect(result.messages.drained).toBe(0);
+});
+
+test.each(['h04-freeze-quorum', 'h13-isolate-mirrored', 'h14-blip-quorum'])(
+  'all three real runs of %s are likely',
+  (name) => {
+    const { real } = compareTimelines(readRace('test/recordings/traffic-heavy', name));
+    expect(real.map(({ isLikely }) => isLikely)).toEqual([true, true, true]);
+  },
+);
