@@ -1,0 +1,50 @@
+name: t90517-06-heavy-classic-short-freeze
+description: "A classic queue on 3.13.7 with heavy traffic; fault: short-freeze for 5 s."
+rabbitmq: 3.13.7
+nodes:
+  - rabbit1
+  - rabbit2
+  - rabbit3
+net_ticktime: 10s
+cluster_partition_handling: autoheal
+queues:
+  - name: orders
+    declare_on: rabbit1
+workloads:
+  - name: shop
+    publish:
+      routing_key: orders
+      via:
+        - rabbit2
+        - rabbit1
+        - rabbit3
+      rate: 200/s
+      body: 1kB
+      stop: 23s
+      confirms: true
+      republish_unconfirmed: true
+      watchdog: 3s
+      heartbeat: 10s
+  - name: warehouse
+    consume:
+      queue: orders
+      via:
+        - rabbit2
+        - rabbit1
+        - rabbit3
+      prefetch: 250
+      heartbeat: 60s
+  - name: depot
+    consume:
+      queue: orders
+      via:
+        - rabbit1
+        - rabbit3
+        - rabbit2
+      prefetch: 50
+      heartbeat: 60s
+chaos:
+  - at: 5672ms
+    freeze: rabbit2
+    for: 5s
+settle: 20s

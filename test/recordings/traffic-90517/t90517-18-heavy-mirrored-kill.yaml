@@ -1,0 +1,57 @@
+name: t90517-18-heavy-mirrored-kill
+description: "A mirrored queue on 3.13.7 with heavy traffic; fault: kill for 11 s."
+rabbitmq: 3.13.7
+nodes:
+  - rabbit1
+  - rabbit2
+  - rabbit3
+net_ticktime: 10s
+cluster_partition_handling: autoheal
+policies:
+  - name: ha
+    pattern: ^orders$
+    definition:
+      ha-mode: all
+      ha-sync-mode: automatic
+queues:
+  - name: orders
+    declare_on: rabbit1
+workloads:
+  - name: shop
+    publish:
+      routing_key: orders
+      via:
+        - rabbit2
+        - rabbit3
+        - rabbit1
+      rate: 200/s
+      body: 1kB
+      stop: 29s
+      confirms: true
+      republish_unconfirmed: true
+      watchdog: 8s
+      heartbeat: 60s
+  - name: warehouse
+    consume:
+      queue: orders
+      via:
+        - rabbit1
+        - rabbit2
+        - rabbit3
+      prefetch: 50
+      heartbeat: 10s
+  - name: depot
+    consume:
+      queue: orders
+      via:
+        - rabbit2
+        - rabbit3
+        - rabbit1
+      prefetch: 20
+      heartbeat: 10s
+chaos:
+  - at: 5430ms
+    kill: rabbit1
+  - at: 16430ms
+    start: rabbit1
+settle: 20s
