@@ -136,7 +136,7 @@ BRK-45 The broker does not read from a blocked connection
   During an alarm, the broker stops reading from a connection as soon as it publishes. It then receives no acks or heartbeats from that connection either, but keeps delivering to it.
   rabbit_reader:control_throttle/1, rabbit_reader:maybe_block/1
 BRK-46 Credit-based flow control
-  Each process grants the previous one credit for 400 messages, topped up 200 at a time. When credit runs out, the reader stops reading, without notifying the client. A reader that has stopped learns of a closed socket when a write fails, such as a heartbeat.
+  Each process grants the previous one credit for 400 messages, topped up 200 at a time. When credit runs out, the reader stops reading, without notifying the client. An AMQP 0-9-1 reader that has stopped learns of a closed socket when a write fails, such as a heartbeat.
   credit_flow, rabbit_reader:control_throttle/1
 BRK-47 Limits
   The limits are 131,072 bytes per frame, 2,047 channels per connection, 128 MiB per message, and 10 s for the handshake.

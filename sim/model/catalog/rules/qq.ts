@@ -79,7 +79,7 @@ QQ-26 Prefetch and consumer order
   Each consumer of a quorum queue has its own prefetch limit, 2,000 if none is set. Consumers are served by priority, and then by how long they have been waiting.
   rabbit_quorum_queue:consume/3, rabbit_fifo:checkout/4
 QQ-27 Restarts never lose confirmed messages
-  A restarted member replays its snapshot and log and catches up with the leader, even if all members were killed. The leader sends a snapshot only to a connected node, and tries again 5 s after a failure.
+  A restarted member replays its snapshot and log and catches up with the leader, even if all members were killed. The leader sends a snapshot only to a connected node, and waits at least 5 s before another attempt.
   ra_log:init/1, rabbit_quorum_queue:recover/2, ra_server_proc:handle_effect/5
 QQ-28 An unresponsive queue reports zero messages
   Message counts come from a query with a 250 ms timeout. If it fails, the counts are reported as 0.
