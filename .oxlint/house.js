@@ -6,6 +6,7 @@
 import path from 'node:path';
 import { findOrigin, findStageIndex } from './analysis-layers.js';
 import { oneNameForWhy } from './because.js';
+import { leadersComeFromStates } from './claimants.js';
 import { determinism } from './determinism.js';
 import { runsAreForgotten } from './memory.js';
 import { importError, isPublicModule, locateModule, unknownFolder } from './layers.js';
@@ -104,6 +105,7 @@ export default {
     'features-not-names': featuresNotNames(relativePath),
     'functions-are-verbs': functionsAreVerbs(),
     'type-names-are-unique': typeNamesAreUnique(relativePath),
+    'leaders-come-from-states': leadersComeFromStates(relativePath),
     'no-retired-words': noRetiredWords(relativePath),
     'one-name-for-why': oneNameForWhy(relativePath),
     'runs-are-forgotten': runsAreForgotten(relativePath),

@@ -86,8 +86,8 @@ export class Truth {
   }
 
   private listSpans(queue: string): readonly (readonly { fromUs: number; untilUs: number }[])[] {
-    const { leaders, mirrors, states } = this.history.queue(queue).replicas;
-    return [leaders.all, mirrors.all, states.all, this.history.queue(queue).members.processes.all];
+    const { claimants, mirrors, states } = this.history.queue(queue).replicas;
+    return [claimants.all, mirrors.all, states.all, this.history.queue(queue).members.processes.all];
   }
 
   state(node: string, us: number): string {

@@ -25,7 +25,7 @@ export function* checkTraces(kinds: RunReport['flow']['kinds'], truth: Truth): G
   for (const { record, queue, node, peer } of kinds) {
     if (record !== 'copy_stored' || peer?.process !== 'channel') continue;
     const { type, replicas } = truth.history.queue(queue);
-    const hasLed = replicas.leaders.all.some((leader) => leader.node === node);
+    const hasLed = replicas.claimants.all.some((leader) => leader.node === node);
     if (type === 'quorum' && !hasLed && truth.isDrawnInFull([queue]))
       yield {
         claim: `trace: ${node} stores a message for ${queue} as it comes from the channel`,

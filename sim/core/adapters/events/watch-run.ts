@@ -58,7 +58,8 @@ export async function watchRun(
       subscribe(createRunEvents(journal, history));
     },
   });
-  return { result: run.result, keyEvents: run.story, periods: listPeriods(run.history, endUs), endUs };
+  const nodes = scenario.nodes.map(({ name }) => name);
+  return { result: run.result, keyEvents: run.story, periods: listPeriods(run.history, nodes, endUs), endUs };
 }
 
 function createRunEvents(journal: Journal, history: History): RunEvents {

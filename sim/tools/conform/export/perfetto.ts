@@ -56,7 +56,7 @@ export class PerfettoTrace implements Exporter {
   private writeEntry({ timeUs, record, kind, fields, message }: JournalEntry): void {
     if (IN_PERIODS_AND_COUNTERS.has(kind)) return;
     if (message === null) return this.events.instant(chooseProcess(fields), 'events', timeUs, record, fields);
-    const { workload, queue, node } = fields;
+    const { workload, queue } = fields;
     const name = `${record} ${message.id}`;
     const station = this.findStation(kind, message.key);
     if (workload !== undefined)
@@ -64,7 +64,7 @@ export class PerfettoTrace implements Exporter {
     // Routing is the work of a channel, although its record names a queue.
     const isQueues = queue !== undefined && kind !== 'routed' && kind !== 'delivery_lost';
     const thread = isQueues ? `queue ${String(queue)}` : `channel of ${message.publisher}`;
-    this.events.slice(nameNodeProcess(String(node)), thread, timeUs, name, fields, station);
+    this.events.slice(chooseProcess(fields), thread, timeUs, name, fields, station);
   }
 
   private findStation(kind: JournalEntry['kind'], flow: number): Station | null {
@@ -99,6 +99,9 @@ export class PerfettoTrace implements Exporter {
             `leads ${period.queue}`,
             period.leaderFor === null ? {} : { leaderFor: period.leaderFor.join(' ') },
           );
+          break;
+        case 'stale_leader':
+          write('stale leader', `stale leader of ${period.queue}`);
           break;
         case 'synchronisation':
           write('synchronising', `synchronises ${period.queue}`);
@@ -146,9 +149,10 @@ function nameNodeProcess(node: string): string {
   return `node ${node}`;
 }
 
+/** A record that concerns no node has an empty name there, or no such field. */
 function chooseProcess({ node, on, workload, proxy }: PerfettoFields): string {
   if (workload !== undefined) return CLIENTS;
-  if (proxy !== undefined && node === undefined) return `proxy ${String(proxy)}`;
-  const where = node ?? on;
-  return where === undefined ? SCENARIO : nameNodeProcess(String(where));
+  if (proxy && !node) return `proxy ${String(proxy)}`;
+  const where = node || on;
+  return where ? nameNodeProcess(String(where)) : SCENARIO;
 }

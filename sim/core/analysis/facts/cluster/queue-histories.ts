@@ -65,7 +65,7 @@ export class QueueHistories implements QueueLookup {
 
   /** All queues that were ever declared, in the order of their declaration. */
   get all(): readonly QueueHistory[] {
-    return [...this.byName.values()].filter(({ replicas }) => replicas.leaders.latest !== undefined);
+    return [...this.byName.values()].filter(({ replicas }) => replicas.claimants.latest !== undefined);
   }
 
   /** Calls `listener` when other nodes lead a queue than before, and when the state of a queue changes. */

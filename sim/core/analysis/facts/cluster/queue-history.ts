@@ -39,7 +39,7 @@ export interface QueueLookup {
 
 /** The present state of a queue, and the records that explain it. */
 export class QueueHistory {
-  /** The leaders and mirrors over time: `replicas.leaders.at(timeUs)`. */
+  /** The replicas over time, in the roles that they claim. */
   readonly replicas: Replicas;
   readonly synchronisations = new Spans<Synchronisation>(SYNCHRONISATIONS_MAX);
   type: QueueTypeName = 'classic';

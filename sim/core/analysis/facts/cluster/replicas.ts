@@ -8,7 +8,7 @@ import type { QueueTypeName } from '../../../../model/world/records/queue-types.
 import { type Span, Spans, StateSpans } from './spans.ts';
 
 /** A node led the queue, or took itself for the leader. */
-export interface LeaderSpan extends Span {
+export interface ClaimantSpan extends Span {
   readonly node: string;
   /** The nodes that took `node` for the leader, `node` itself first. Null unless another node led as well. */
   view: readonly string[] | null;
@@ -38,7 +38,8 @@ interface RunningMirror extends MirrorStatus {
 
 export class Replicas {
   type: QueueTypeName = 'classic';
-  readonly leaders = new Spans<LeaderSpan>();
+  /** Includes replaced leaders that still run. `states.ts` says who really leads. */
+  readonly claimants = new Spans<ClaimantSpan>();
   readonly mirrors = new Spans<MirrorSpan>();
   /** Leaders of a classic queue that ran on although the metadata on their own node named another (CLU-10). */
   readonly forgotten = new Spans<Span & { readonly node: string }>();
@@ -172,7 +173,7 @@ export class Replicas {
 
   private open(timeUs: number, node: string): void {
     this.endSurvivor(timeUs, node);
-    this.leaders.begin({ node, fromUs: timeUs, untilUs: Infinity, view: null });
+    this.claimants.begin({ node, fromUs: timeUs, untilUs: Infinity, view: null });
     this.led = [...this.led, node];
     this.enter(timeUs, 'running');
   }
@@ -181,7 +182,7 @@ export class Replicas {
     this.following.delete(node);
     if (this.led.includes(node)) {
       this.led = this.led.filter((name) => name !== node);
-      for (const span of [...this.leaders.lasting(), ...this.forgotten.lasting()])
+      for (const span of [...this.claimants.lasting(), ...this.forgotten.lasting()])
         if (span.node === node) span.untilUs = timeUs;
     }
     if (this.type === 'classic' || this.led.length === 0) return;
@@ -197,7 +198,7 @@ export class Replicas {
     // Records name only a node, where a mirror can outlive another replica or the deletion of its queue.
     if (this.type === 'classic')
       for (const mirror of this.running.values()) this.following.set(mirror.node, mirror);
-    const leading = this.leaders.lasting();
+    const leading = this.claimants.lasting();
     const isSplit = leading.length > 1;
     for (const span of leading) this.updateLeader(timeUs, span, isSplit);
     const shown = this.mirrors.lasting().map(({ node }) => node);
@@ -207,7 +208,7 @@ export class Replicas {
   }
 
   /** Updates the span of a leader. While several nodes lead, the span lists the followers of the leader. */
-  private updateLeader(timeUs: number, span: LeaderSpan, isSplit: boolean): void {
+  private updateLeader(timeUs: number, span: ClaimantSpan, isSplit: boolean): void {
     const { node } = span;
     if (!isSplit && span.view === null) return;
     const followers = [...this.following].filter(([, { leader }]) => leader === node).map(([name]) => name);
@@ -218,7 +219,7 @@ export class Replicas {
     } else if (view !== null && span.fromUs === timeUs) span.view = view;
     else {
       span.untilUs = timeUs;
-      this.leaders.begin({ node, fromUs: timeUs, untilUs: Infinity, view });
+      this.claimants.begin({ node, fromUs: timeUs, untilUs: Infinity, view });
     }
   }
 

@@ -13,6 +13,8 @@ import type { QueueStateSpan } from './replicas.ts';
 export interface NodePeriod extends Span {
   /** `stopping` and `pausing`: the application is shutting down, and may wait long for an unreachable peer. */
   readonly state: ObservedNodeState | 'stopping' | 'pausing';
+  /** The reason that the record of the state gives. Empty during a shutdown. */
+  readonly why: string;
 }
 
 export interface QuorumPeriod extends Span {
@@ -58,8 +60,9 @@ const ALWAYS: readonly Span[] = [{ fromUs: 0, untilUs: Infinity }];
 export function listNodeStates(history: History, node: string): readonly NodePeriod[] {
   const { states, stops } = history.node(node);
   return deriveSpans({ run: ALWAYS, states: states.all, stops: stops.all }, (now) => {
-    const state = now.states[0]?.state ?? 'down';
-    return { state: state === 'frozen' ? state : (now.stops[0]?.state ?? state) };
+    const { state = 'down', why = '' } = now.states[0] ?? {};
+    const [stop] = now.stops;
+    return state === 'frozen' || stop === undefined ? { state, why } : { state: stop.state, why: '' };
   });
 }
 
@@ -133,20 +136,20 @@ export function countMajority(members: number): number {
 
 /** Covers the time in which the queue exists. */
 export function listLeadership(history: History, queue: QueueHistory): readonly LeadershipPeriod[] {
-  const { states, leaders, forgotten, survivors } = queue.replicas;
+  const { states, claimants, forgotten, survivors } = queue.replicas;
   const sources = {
     states: states.all,
-    leaders: [...survivors.all, ...leaders.all],
+    claimants: [...survivors.all, ...claimants.all],
     forgotten: forgotten.all,
     lists: queue.members.lists.all,
     quorums: listQuorumStates(history, queue),
   };
   return deriveSpans(sources, (now) => {
-    if (now.states.length === 0 && now.leaders.length === 0) return null;
+    if (now.states.length === 0 && now.claimants.length === 0) return null;
     const newest = now.lists[0]?.leader;
     const [quorum] = now.quorums;
     return {
-      leaders: now.leaders
+      leaders: now.claimants
         .map(({ node }) => node)
         .filter((node) => (newest ?? node) === node && !now.forgotten.some((each) => each.node === node)),
       hasMajority: quorum === undefined ? null : quorum.withMajority.length > 0,
@@ -170,12 +173,12 @@ export function listQueueStates(history: History, queue: QueueHistory): readonly
 
 /** Covers the time in which the queue exists, or has mirrors that a partition kept from its deletion. */
 export function listReplicaStates(history: History, queue: QueueHistory): readonly ReplicaPeriod[] {
-  const { leaders, survivors, mirrors } = queue.replicas;
+  const { claimants, survivors, mirrors } = queue.replicas;
   const { lists, processes } = queue.members;
-  const hosts = [...leaders.all, ...mirrors.all, ...processes.all].map(({ node }) => node);
+  const hosts = [...claimants.all, ...mirrors.all, ...processes.all].map(({ node }) => node);
   const sources = {
     leadership: listLeadership(history, queue),
-    claimants: [...survivors.all, ...leaders.all],
+    claimants: [...survivors.all, ...claimants.all],
     mirrors: mirrors.all,
     lists: lists.all,
     processes: processes.all,
@@ -218,6 +221,28 @@ export function listReplicaStates(history: History, queue: QueueHistory): readon
   });
 }
 
+/** During a split-brain, the nodes that take `leader` for the leader, itself first. Otherwise null. */
+export function findSide(replicas: readonly ReplicaState[], leader: string): readonly string[] | null {
+  if (replicas.filter(({ role }) => role === 'leader').length === 1) return null;
+  return [leader, ...replicas.flatMap((each) => (each.leader === leader ? each.node : []))];
+}
+
+/** The nodes that ever ran a replica of the queue, in any role. */
+export function listHosts({ replicas }: QueueHistory): readonly string[] {
+  return [...new Set([...replicas.claimants.all, ...replicas.mirrors.all].map(({ node }) => node))];
+}
+
+/** The nodes that run a replica of the queue at this time, in any role. */
+export function listHostsAt({ replicas }: QueueHistory, timeUs: number): readonly string[] {
+  return [...replicas.claimants.at(timeUs), ...replicas.mirrors.at(timeUs)].map(({ node }) => node);
+}
+
+/** While the run lasts: the other nodes that act as leader now, whether or not they know of the one on `node`. */
+export function listRivals({ replicas }: QueueHistory, node: string): readonly string[] {
+  const forgotten = replicas.forgotten.lasting();
+  return replicas.leading().filter((name) => name !== node && forgotten.every((span) => span.node !== name));
+}
+
 /** Covers the time from the client's first connection until it closes for good, bar the shortest of thousands. */
 export function listClientStates(history: History, client: string): readonly ClientPeriod[] {
   return history.clients.states.get(client)?.all ?? [];
@@ -239,7 +264,7 @@ export function listLinkStates(history: History, link: string): readonly LinkPer
 function listStatesOfNodes(
   history: History,
   nodes: readonly string[],
-): readonly (NodePeriod & { readonly node: string })[] {
+): readonly (Omit<NodePeriod, 'why'> & { readonly node: string })[] {
   return [...new Set(nodes)].flatMap((node) =>
     history.node(node).states.all.map(({ fromUs, untilUs, state }) => ({ fromUs, untilUs, state, node })),
   );

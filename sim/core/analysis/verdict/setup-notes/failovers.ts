@@ -17,6 +17,7 @@ import type { LedgerMetrics } from '../../why/ledger.ts';
 import { toFlowId } from '../../words/flow-names.ts';
 import { staysUnavailable } from './fault-effects.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
+import { listHostsAt } from '../../facts/cluster/states.ts';
 
 interface FailoverFacts extends RunFacts {
   readonly metrics: Pick<LedgerMetrics, 'confirmGaps' | 'deliveryWaits'>;
@@ -79,14 +80,10 @@ function measureFailover(facts: FailoverFacts, away: Span, zone: Zone | undefine
 }
 
 /** The history has no replicas of a stream before its first election. */
-function listReplicas(
-  { atEnd }: RunFacts,
-  { name, replicas }: QueueHistory,
-  timeUs: number,
-): readonly string[] {
-  const observed = atEnd?.queues[name];
+function listReplicas({ atEnd }: RunFacts, queue: QueueHistory, timeUs: number): readonly string[] {
+  const observed = atEnd?.queues[queue.name];
   if (observed?.type === 'stream') return observed.members;
-  return [...replicas.leaders.at(timeUs), ...replicas.mirrors.at(timeUs)].map(({ node }) => node);
+  return listHostsAt(queue, timeUs);
 }
 
 /** The absent workloads, and those that get all their messages from idle ones. */

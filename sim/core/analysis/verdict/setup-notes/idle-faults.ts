@@ -19,6 +19,7 @@ import type { JobGroup } from '../../result/work.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import type { Note, NoteOf } from './note.ts';
 import { hasHit } from '../../../../model/world/records/step-report.ts';
+import { listHosts } from '../../facts/cluster/states.ts';
 
 type Miss = NoteOf<'fault_misses_traffic'>['miss'];
 type IdleFaultNote = NoteOf<'fault_misses_traffic' | 'load_over'>;
@@ -187,12 +188,8 @@ function createMissFinder(
  */
 function listUsedNodes({ nodes, topology }: Scenario, { clients, queues }: History): readonly string[] {
   const names = nodes.map(({ name }) => name);
-  const hosts = new Set(
-    [
-      ...clients.connected().flatMap((name) => clients.get(name).connections.all),
-      ...queues.all.flatMap(({ replicas }) => [...replicas.leaders.all, ...replicas.mirrors.all]),
-    ].map(({ node }) => node),
-  );
+  const connections = clients.connected().flatMap((name) => clients.get(name).connections.all);
+  const hosts = new Set([...connections.map(({ node }) => node), ...queues.all.flatMap(listHosts)]);
   const hasLinks = topology.parameters.length + (topology.shovels?.length ?? 0) > 0;
   const hasStream = queues.all.some(({ replicas }) => replicas.type === 'stream');
   const isDirect = !hasLinks && !hasStream && [...hosts].every((host) => names.includes(host));

@@ -234,7 +234,7 @@ export class Conditions {
       return [{ ...link, timeUs: sinceUs, sentence, causes }];
     };
     if (chain?.condition === 'lost_leader') {
-      const { node = '' } = replicas.leaders.all.findLast(({ fromUs }) => fromUs < timeUs) ?? {};
+      const { node = '' } = replicas.claimants.all.findLast(({ fromUs }) => fromUs < timeUs) ?? {};
       return describe([node], timeUs, `Queue "${queue}" lost its leader on ${node}`);
     }
     const outage = [...outages, ...sightLosses].find(({ gone }) =>

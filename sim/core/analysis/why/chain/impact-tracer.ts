@@ -295,7 +295,9 @@ function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
 /** The nodes of an unavailable queue that a hazard of their own keeps from returning. */
 function findStuckHomes({ stalls, explainer }: TracingFacts, stall: FoundStall): readonly FoundStall[] {
   if (stall.kind !== 'queue_down' || stall.until !== null) return [];
-  const homes = stall.queues.map((name) => explainer?.history.queue(name).replicas.leaders.all.at(-1)?.node);
+  const homes = stall.queues.map(
+    (name) => explainer?.history.queue(name).replicas.claimants.all.at(-1)?.node,
+  );
   return stalls.filter(
     ({ kind, until, nodes, hazard }) =>
       kind === 'node_down' &&

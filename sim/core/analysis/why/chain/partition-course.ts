@@ -200,7 +200,7 @@ export class PartitionTracer {
     const { history } = this;
     const rival = history
       .queue(queue)
-      .replicas.leaders.at(timeUs)
+      .replicas.claimants.at(timeUs)
       .find(({ node }) => node === former);
     const serves = (name: string): boolean => {
       const node = history.node(name);

@@ -37,11 +37,12 @@ export function describeMissingRoute(
 ): string {
   const gone = history.at(loss?.number ?? 0);
   const own = history.queue(queue);
-  const { leaders } = own.replicas;
-  if (!leaders.all.some(({ fromUs }) => fromUs <= timeUs)) return missingRouteTexts.unmatched(exchange, keys);
+  const { claimants } = own.replicas;
+  if (!claimants.all.some(({ fromUs }) => fromUs <= timeUs))
+    return missingRouteTexts.unmatched(exchange, keys);
   const isGone =
     gone?.kind === 'queue_gone' &&
-    !leaders.all.some(({ fromUs }) => fromUs > gone.timeUs && fromUs <= timeUs);
+    !claimants.all.some(({ fromUs }) => fromUs > gone.timeUs && fromUs <= timeUs);
   if (!isGone && exchange !== '') return missingRouteTexts.unbound(name, exchange);
   // The process of a queue ends a moment before its deletion is recorded.
   const isDeleted =

@@ -168,7 +168,7 @@ export class LossCauses {
     if (isStored(copy) || isConfirmed || queue.deletions.length === 0) return undefined;
     const sentUs = this.estimatePublishUs(publisher, from);
     if (queue.findDeletionAt(sentUs) !== undefined) return undefined;
-    const home = queue.replicas.leaders.at(sentUs)[0]?.node;
+    const home = queue.replicas.claimants.at(sentUs)[0]?.node;
     if (home === undefined) return queue.findAbsence(sentUs, 0)?.gone;
     const entry = history.workloadOf(publisher.name).nodeAt(sentUs) ?? '';
     return (

@@ -141,7 +141,7 @@ export const atEnd = ({ decision, endUs }: LostCase): DecisionMoment =>
  */
 export const whileLeaderWasLost = (message: LostCase): DecisionMoment => {
   const { timeUs, node } = message.decision!;
-  const leaders = message.queue!.replicas.leaders.at(timeUs).map((span) => span.node);
+  const leaders = message.queue!.replicas.claimants.at(timeUs).map((span) => span.node);
   const lost = message.history.peers.of(node, timeUs).find(({ peer }) => leaders.includes(peer));
   return lost === undefined ? atEnd(message) : { timeUs, because: lost.number };
 };

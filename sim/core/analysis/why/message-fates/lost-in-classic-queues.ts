@@ -49,7 +49,7 @@ const wasReplaced = lostBy('mirror_ended', 'erased', 'mirror_stopped');
 const steppedDown = all(lostBy('transient'), ({ outage }) => outage === null);
 /** True if the node and another one both led the queue when the node's outage began. */
 const hadRivalLeader: Test = ({ queue, outage }) => {
-  const leaders = queue?.replicas.leaders.at(outage!.fromUs - 1) ?? [];
+  const leaders = queue?.replicas.claimants.at(outage!.fromUs - 1) ?? [];
   return leaders.length > 1 && leaders.some(({ node }) => node === outage!.node);
 };
 const leaderLost = ({ history, successor }: LostCase): LeaderLost | null => {
@@ -75,7 +75,7 @@ const confirmedBeforePause =
 const partedBy = ({ heldBy, queue }: LostCase): Leadership | undefined =>
   queue?.promotions.findLast(({ node }) => heldBy.includes(node));
 const yieldedToRival = all(steppedDown, ({ queue, decision }) =>
-  queue!.replicas.leaders.at(decision!.timeUs).some(({ node }) => node !== decision!.node),
+  queue!.replicas.claimants.at(decision!.timeUs).some(({ node }) => node !== decision!.node),
 );
 const atSuccession = (message: LostCase): DecisionMoment => message.successor ?? atEnd(message);
 

@@ -37,15 +37,15 @@ const wasOfShovel = ({ history, decision }: LostCase): boolean =>
 const wasDeclaredAgain: Test = ({ history, decision }) => {
   const { queue, exchange, because, timeUs } = decision!;
   const goneUs = history.behind(because, 'queue_gone')!.timeUs;
-  const { leaders } = history.queue(queue).replicas;
-  return exchange !== '' && leaders.all.some(({ fromUs }) => fromUs > goneUs && fromUs <= timeUs);
+  const { claimants } = history.queue(queue).replicas;
+  return exchange !== '' && claimants.all.some(({ fromUs }) => fromUs > goneUs && fromUs <= timeUs);
 };
 /** The last outage of the node that found no route. */
 const lastOutage = ({ history, decision }: LostCase) =>
   history.node(decision!.node).outages.all.findLast(({ fromUs }) => fromUs <= decision!.timeUs);
 const hasNeverJoined: Test = ({ history, decision }) => {
   const { node, queue } = decision!;
-  const leaders = history.queue(queue).replicas.leaders.all;
+  const leaders = history.queue(queue).replicas.claimants.all;
   return !history.node(node).hasHadPeer && leaders.length > 0 && leaders.every((each) => each.node !== node);
 };
 const wasDeletedByLink: Test = ({ history, decision }) =>

@@ -73,8 +73,8 @@ export class ReasonsOfClients {
   }
 
   /** The last outage from which a replica has not returned: its node is still frozen or down, or was reset. */
-  private findReplicaOutage({ replicas: { leaders, mirrors } }: QueueHistory): OutageFact | undefined {
-    return [...leaders.all, ...mirrors.all]
+  private findReplicaOutage({ replicas: { claimants, mirrors } }: QueueHistory): OutageFact | undefined {
+    return [...claimants.all, ...mirrors.all]
       .flatMap(({ node, fromUs }) => this.history.node(node).outages.between(fromUs, Infinity))
       .filter(({ how, untilUs }) => untilUs === Infinity || how === 'reset')
       .toSorted((a, b) => b.number - a.number)[0];

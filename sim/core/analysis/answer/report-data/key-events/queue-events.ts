@@ -13,7 +13,7 @@ import {
   formatSubject,
   chooseVerb,
 } from '../../../words/phrases.ts';
-import { listLeadership, listQuorumLosses } from '../../../facts/cluster/states.ts';
+import { listLeadership, listQuorumLosses, listRivals } from '../../../facts/cluster/states.ts';
 
 /** Minimum length of an outage or synchronisation with a line of its own. The cause of shorter ones says enough. */
 const NOTABLE_US = 1_000_000;
@@ -27,9 +27,7 @@ const SYNC_ENDS: Readonly<Record<string, string>> = {
 export function watchQueues(history: History, board: TimelineBoard): void {
   const { text } = board;
   board.on(records.queuePromoted, 'promoted', 0, ({ queue, node, synchronised, why }) => {
-    const { replicas } = history.queue(text(queue));
-    const forgotten = new Set(replicas.forgotten.lasting().map((span) => span.node));
-    const others = replicas.leading().filter((name) => name !== text(node) && !forgotten.has(name));
+    const others = listRivals(history.queue(text(queue)), text(node));
     return describePromotion({
       queue: text(queue),
       node: text(node),

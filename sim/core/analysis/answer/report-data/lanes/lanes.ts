@@ -27,6 +27,7 @@ import {
   listQuorumStates,
   listReplicaStates,
   type ReplicaState,
+  findSide,
 } from '../../../facts/cluster/states.ts';
 
 /** One lane for each node, in the scenario's order. */
@@ -85,8 +86,8 @@ function describeLeader(
 ): Omit<LeaderLaneSpan, keyof ReportSpan> | null {
   if (role === 'follower') return null;
   if (role !== 'leader') return { node, isStale: true, ...(role === 'forgotten' && { view: [] }) };
-  if (all.filter((each) => each.role === 'leader').length === 1) return { node };
-  return { node, view: [node, ...all.flatMap((each) => (each.leader === node ? each.node : []))] };
+  const view = findSide(all, node);
+  return view === null ? { node } : { node, view };
 }
 
 export function buildLinkCuts(history: History, endUs: number): LinkCut[] {

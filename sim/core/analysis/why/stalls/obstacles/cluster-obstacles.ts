@@ -18,7 +18,12 @@ import { getVersion } from '../../../../../model/catalog/versions/versions.ts';
 import { listQueueClients } from './queue-clients.ts';
 import { areClusterPeers } from '../../../../scenario/clusters.ts';
 import type { MessagePaths } from './message-paths.ts';
-import { countMajority, hasMajorityWithout, listLeadership } from '../../../facts/cluster/states.ts';
+import {
+  countMajority,
+  hasMajorityWithout,
+  listLeadership,
+  listHosts,
+} from '../../../facts/cluster/states.ts';
 
 /** Nodes that are connected again need this long to resume their work. */
 const REJOINING_US = 2_000_000;
@@ -118,21 +123,18 @@ export class ClusterObstacles {
   /** Once it is declared down, nobody misses a node that never had a replica or a client. */
   private wasInUse(node: string): boolean {
     const { history } = this;
-    const replicas = history.queues.all.flatMap(({ replicas: { leaders, mirrors } }) => [
-      ...leaders.all,
-      ...mirrors.all,
-    ]);
+    const hosts = history.queues.all.flatMap(listHosts);
     const wasClient = (name: string): boolean =>
       history
         .client(name)
         .connections.all.some((each) => history.findServer(each.node, name, each.fromUs) === node);
-    return replicas.some((each) => each.node === node) || history.clients.connected().some(wasClient);
+    return hosts.includes(node) || history.clients.connected().some(wasClient);
   }
 
   /** Nobody waits for a former leader once another node has taken its place. */
   private limitToLeadership(lost: LostPeer, { queue }: HeldPeriod): Span {
     const { replicas, promotions } = this.history.queue(queue);
-    const led = replicas.leaders.all.findLast(
+    const led = replicas.claimants.all.findLast(
       ({ node, fromUs }) => node === lost.peer && fromUs <= lost.fromUs,
     );
     const next = led && promotions.find(({ node, timeUs }) => node !== lost.peer && timeUs >= lost.fromUs);
@@ -217,8 +219,8 @@ export class ClusterObstacles {
   }
 
   private listLeaders({ queue, fromUs, untilUs }: HeldPeriod): readonly string[] {
-    const { leaders } = this.history.queue(queue).replicas;
-    return leaders.between(fromUs, untilUs).map(({ node }) => node);
+    const { claimants } = this.history.queue(queue).replicas;
+    return claimants.between(fromUs, untilUs).map(({ node }) => node);
   }
 
   private listServers(period: HeldPeriod): readonly string[] {
@@ -422,7 +424,7 @@ export class ClusterObstacles {
   /** Null if the queue is not known. */
   private findRoles(name: string, timeUs: number): QueueRoles | null {
     const { type, mirrored, replicas, members } = this.history.queue(name);
-    const [leader] = replicas.leaders.at(timeUs).map(({ node }) => node);
+    const [leader] = replicas.claimants.at(timeUs).map(({ node }) => node);
     const others =
       members.lists.at(timeUs)[0]?.members.filter((node) => node !== leader) ??
       replicas.mirrors.at(timeUs).map(({ node }) => node);
@@ -482,7 +484,8 @@ export class ClusterObstacles {
   /** Null unless the node led a quorum queue without a majority of its members, until another node was elected. */
   private describeOutvoting(node: string, { queue: name, fromUs, untilUs }: HeldPeriod): ReasonText | null {
     const { type, promotions, replicas } = this.history.queue(name);
-    if (type !== 'quorum' || !replicas.leaders.at(fromUs).some((leader) => leader.node === node)) return null;
+    if (type !== 'quorum' || !replicas.claimants.at(fromUs).some((leader) => leader.node === node))
+      return null;
     const elected = promotions.find(
       (each) => each.node !== node && each.timeUs > fromUs && each.timeUs < untilUs,
     );
@@ -541,7 +544,7 @@ export class ClusterObstacles {
       this.withholdsWithoutPause &&
       history
         .queue(period.queue)
-        .replicas.leaders.at(sinceUs)
+        .replicas.claimants.at(sinceUs)
         .some((leader) => leader.node === node);
     const describeClient = (): ReasonText =>
       isWithheld

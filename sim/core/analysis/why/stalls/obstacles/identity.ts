@@ -4,6 +4,7 @@ import type { Workload } from '../../../../scenario/model.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import type { PublisherAccount } from '../../../facts/messages/accounts.ts';
+import { listHosts } from '../../../facts/cluster/states.ts';
 
 /** Something that suffered an impact, or may have caused one. */
 type Participant = { readonly queue: string } | { readonly workload: string } | { readonly link: string };
@@ -54,8 +55,7 @@ export class Identity {
     if ('link' in part)
       return history.links.placements.flatMap(({ link, node }) => (link === part.link ? node : []));
     if ('workload' in part) return history.client(part.workload).connections.all.map(({ node }) => node);
-    const { leaders, mirrors } = history.queue(part.queue).replicas;
-    return [...leaders.all, ...mirrors.all].map(({ node }) => node);
+    return listHosts(history.queue(part.queue));
   }
 
   /** The flow of each participant, by its key. */

@@ -94,7 +94,7 @@ export class Obstacles {
     const own = this.explain(period);
     if (own !== null || destination === undefined) return own;
     // A link goes on forwarding, up to its prefetch, long after a lost peer has ended its confirms.
-    const leader = destination.replicas.leaders.all.at(-1)?.node;
+    const leader = destination.replicas.claimants.all.at(-1)?.node;
     const losses =
       leader === undefined ? [] : history.peers.between(leader, { fromUs: 0, untilUs: span.fromUs });
     const fromUs = losses.at(-1)?.fromUs ?? span.fromUs;
