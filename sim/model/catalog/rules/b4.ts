@@ -12,4 +12,7 @@ B4-12 A direct reply is never stored
 B4-13 An "x-death" header set by a client is ignored
   The broker treats an "x-death" header from a client like any other header. When the message is dead-lettered, the broker replaces it and starts counting from one.
   mc:record_death/3, mc_amqpl:deaths_to_headers/2 | observed
+B4-18 A deleted exchange stays in hash rings
+  In RabbitMQ 4.3.0 to 4.3.5, deleting an exchange removes the bindings that lead to it without notifying their source exchanges. So a consistent-hash exchange keeps the buckets of the deleted exchange, and their messages are unroutable. Deleted queues are not affected.
+  rabbit_db_exchange:delete/2; rabbitmq-server issue 17255 | documented
 `;

@@ -63,4 +63,22 @@ CLI-20 An idempotent consumer
 CLI-21 What applications can observe
   Applications see publishes and their outcomes, deliveries with their flags and tags, processing, and acks. Loss and duplication are defined in terms of these events only.
   composition | inferred
+CLI-22 A declaration shares the fate of its channel
+  Messaging frameworks often declare an error queue or another target before each publish, on the channel that they consume on. While that declaration is pending, the channel processes no acknowledgements. If the broker rejects it, the channel closes, its consumers are removed, and their prefetched messages are requeued.
+  BRK-14, MIR-45, CLI-6 | inferred
+CLI-23 The pika client
+  A pika connection tries its addresses in order and never recovers by itself. A heartbeat timeout that the application sets overrides the broker's. The client checks for traffic every timeout plus 5 s, and closes after one idle check. A BlockingConnection sends no heartbeats while a consumer callback runs.
+  pika 1.2.0 Connection._tune_heartbeat_timeout, HeartbeatChecker, BlockingConnection
+CLI-24 The Bunny client
+  Bunny shuffles its addresses once. It recovers 5 s after losing a connection, with the rest of that list, and waits another 5 s if none is left. It restores channels, topology and consumers, except closed channels and cancelled consumers. Reads time out after 2.2 heartbeat timeouts.
+  Bunny 2.19.0 Session#recover_from_network_failure, Session#initialize_transport, Channel#handle_method
+CLI-25 The Go client
+  An amqp091-go connection has one address and does not recover by itself, unless the application enables the recovery that came with 1.12. It requests a heartbeat timeout of 10 s, and reads time out after 1.5 timeouts. When the broker cancels a consumer, its Go channel of deliveries is closed.
+  amqp091-go 1.5.0 Dial, Connection.heartbeater, Channel.dispatch
+CLI-26 amqplib skips a heartbeat after any write
+  It checks twice per heartbeat timeout, and sends a heartbeat only if it has written nothing since the previous check, not even a heartbeat. An idle client can therefore take a whole timeout to learn that its node's host has rebooted.
+  amqplib Heart, Connection.checkSend | observed
+CLI-27 The .NET client repeats a failed recovery
+  If restoring a queue or a consumer ends in a channel error, or gets no reply within 20 s, the client drops the new connection and starts over after 5 s. Versions 7.0.0 to 7.2.1 skip a request that timed out, and stay connected without that consumer.
+  RabbitMQ .NET client 7.2.2 AutorecoveringConnection.TryPerformAutomaticRecoveryAsync, ShouldRetryRecoveryAfter
 `;

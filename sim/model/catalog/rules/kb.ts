@@ -33,6 +33,9 @@ KB-25 When a pod can be evicted
 KB-28 Pods on an unreachable worker node are not replaced
   Pods on an unreachable worker node stop getting new clients after 40 to 55 s, and are marked for deletion 5 min later. They are not replaced until the worker node is back, or Kubernetes is told that it is gone.
   node_lifecycle_controller:monitorNodeHealth, podgc/gc_controller:gcOrphaned | observed
+KB-29 A forced deletion still sends SIGTERM
+  The pod's object is removed at once, but a kubelet that can be reached stops the container gracefully. Some releases grant the pod's whole grace period, and others a few seconds. The model assumes the worst: no preStop hook, and a kill after 2 s. The replacement pod starts after that.
+  pod_workers:calculateEffectiveGracePeriod, kuberuntime_container:killContainer; Kubernetes issues 108741 and 120449 | documented
 KB-30 Pods survive a short power failure
   A worker node that comes back in time restarts the containers of its pods itself, all at once, regardless of the pod management policy.
   kuberuntime_manager:SyncPod, node_lifecycle_controller:handleDisruption
@@ -174,10 +177,4 @@ KB-HAZ-25 stall: Every deployment generates a new Erlang cookie
   What: The other pods reject the first updated pod, and the update stalls
   Prevented by: a fixed cookie in a Secret
   Follows from: KB-1
-`;
-
-export const kbLater = `
-KB-29 A forced deletion still sends SIGTERM
-  The pod's object is removed at once, but a kubelet that can be reached stops the container gracefully. Some releases grant the pod's whole grace period, and others a few seconds. The model assumes the worst: no preStop hook, and a kill after 2 s. The replacement pod starts after that.
-  pod_workers:calculateEffectiveGracePeriod, kuberuntime_container:killContainer; Kubernetes issues 108741 and 120449 | documented
 `;

@@ -75,9 +75,6 @@ NET-24 Global name servers can get out of sync
 NET-25 A node that is known through a peer gets no handshake
   When two name servers synchronise, each learns which nodes the other knows and notifies them. It then skips the handshake when those nodes reconnect. If node A loses B and C, and synchronises with B before it reaches C, A may wait for C in "global:sync" until that connection is lost. This happens if C never saw A go down, or if C's message was lost in a failed connection attempt.
   kernel/global:handle_nodeup/2, kernel/global:new_nodes/6, kernel/global:sync_other/2 | observed
-`;
-
-export const netLater = `
 NET-29 Connections share a narrow link
   A connection has at most its send buffer of 4 MiB on the way, and the rest of its data waits in the sender. Another connection on the same link therefore waits for at most that much: 3.4 s at 10 Mbit/s. Messages on the same connection wait for all of it.
   Linux TCP (tcp_wmem), not RabbitMQ | documented

@@ -84,18 +84,13 @@ QQ-27 Restarts never lose confirmed messages
 QQ-28 An unresponsive queue reports zero messages
   Message counts come from a query with a 250 ms timeout. If it fails, the counts are reported as 0.
   rabbit_quorum_queue:stat/1
-`;
-
-/** The rule that came to the chapter last. */
-export const qqLast = `
-QQ-30 A channel looks up the leader only once
-  Before RabbitMQ 4.1.5, a channel with 32 unconfirmed publishes waits 10 s, resends them to whichever leader it finds, and never looks again. If the channel is partitioned together with the old leader, that leader accepts the publishes, steps down when the partition heals, and never replies. All later messages on the channel are stuck behind them indefinitely.
-  rabbit_fifo_client:handle_ra_event/4 (timeout), rabbit_fifo_client:enqueue/4 | observed
-`;
-
-/** Rules that came to the chapter later; the registry lists them last. */
-export const qqLater = `
 QQ-29 A former leader applies uncommitted entries
   Up to RabbitMQ 4.0, a follower checks its log only against the entries in the leader's message. A former leader can have additional entries beyond those. It applies them too, up to the new leader's commit index, and reports them all as replicated. From then on, its replica diverges from the others.
   ra_server:handle_follower/2, ra_server:evaluate_commit_index_follower/2
+QQ-30 A channel looks up the leader only once
+  Before RabbitMQ 4.1.5, a channel with 32 unconfirmed publishes waits 10 s, resends them to whichever leader it finds, and never looks again. If the channel is partitioned together with the old leader, that leader accepts the publishes, steps down when the partition heals, and never replies. All later messages on the channel are stuck behind them indefinitely.
+  rabbit_fifo_client:handle_ra_event/4 (timeout), rabbit_fifo_client:enqueue/4 | observed
+QQ-31 A channel's exit overtakes its publishes
+  A leader buffers publishes and writes them in batches. Up to RabbitMQ 3.12, it writes a channel's exit immediately, ahead of that buffer. The queue then forgets the channel, finds its remaining publishes out of sequence, and drops them. How often this happens, and to how many messages, depends on scheduling and is not calibrated.
+  ra_server:handle_down/5, rabbit_fifo:handle_down/3, rabbit_fifo:maybe_enqueue/7; ra pull request 396 | observed
 `;

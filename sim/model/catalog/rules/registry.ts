@@ -4,7 +4,7 @@
 // models it.
 
 import { b4 } from './b4.ts';
-import { brk, brkLater } from './brk.ts';
+import { brk } from './brk.ts';
 import { c4 } from './c4.ts';
 import { holdsIn, getVersion, versions, type BrokerVersion } from '../versions/versions.ts';
 import {
@@ -18,38 +18,36 @@ import {
 } from './chapters.ts';
 import { cli } from './cli.ts';
 import { clientLimits } from './client-limits.ts';
-import { clientRecovery } from './client-recovery.ts';
 import { clu } from './clu.ts';
 import { differential } from './differential.ts';
 import { haz } from './haz.ts';
 import { haz4Q } from './haz4-q.ts';
 import { goneIn43, haz4, otherwiseIn43 } from './haz4.ts';
 import { k } from './k.ts';
-import { kb, kbHazards, kbLater } from './kb.ts';
+import { kb, kbHazards } from './kb.ts';
 import { links } from './links.ts';
 import { mir } from './mir.ts';
 import { mqtt } from './mqtt.ts';
 import { stomp } from './stomp.ts';
 import { amqp10 } from './amqp10.ts';
-import { net, netLater } from './net.ts';
-import { newest } from './newest.ts';
+import { net } from './net.ts';
 import { ovr } from './ovr.ts';
 import { par } from './par.ts';
 import { protocolHazards } from './protocol-hazards.ts';
 import { q4 } from './q4.ts';
-import { qq, qqLast, qqLater } from './qq.ts';
+import { qq } from './qq.ts';
 import { races } from './races.ts';
 import { resources } from './resources.ts';
+import { sortRules } from './rule-order.ts';
 import { s4 } from './s4.ts';
 import { streamsByRelease } from './streams-by-release.ts';
 import { findSimilar } from './suggestions.ts';
-import { hazardsOfUpgrades, u, uLater } from './u.ts';
-import { goneIn40, otherwiseIn40, v40, v40Later } from './v40.ts';
-import { v44, v44Later } from './v44.ts';
+import { hazardsOfUpgrades, u } from './u.ts';
+import { goneIn40, otherwiseIn40, v40 } from './v40.ts';
+import { v44 } from './v44.ts';
 
 export type { Hazard, Rule } from './chapters.ts';
 
-/** New chapters come last, because stored runs contain the indices of rules. */
 const chapters = [
   ovr,
   net,
@@ -66,33 +64,24 @@ const chapters = [
   b4,
   v40,
   u,
-  qqLater,
-  uLater,
-  brkLater,
-  v40Later,
-  qqLast,
   kb,
-  newest,
   resources,
   differential,
   races,
   mqtt,
   streamsByRelease,
-  clientRecovery,
   stomp,
   amqp10,
   v44,
   clientLimits,
   links,
-  kbLater,
-  v44Later,
-  netLater,
 ];
 
-/** Every rule, chapter by chapter; `rules[r.index] === r`. */
-export const rules: readonly Rule[] = chapters
-  .flatMap(parseRules)
-  .map((written, index) => ({ ...written, index }));
+/** Every rule; `rules[r.index] === r`. */
+export const rules: readonly Rule[] = sortRules(chapters.flatMap(parseRules)).map((written, index) => ({
+  ...written,
+  index,
+}));
 const rulesById = new Map(rules.map((one) => [one.id, one]));
 
 /** Every hazard, chapter by chapter; `hazards[h.index] === h`. */

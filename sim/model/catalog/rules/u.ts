@@ -15,6 +15,15 @@ U-12 Starting a node as 4.x rules out a downgrade
 U-21 Enabling a feature flag requires all nodes
   "enable_feature_flag" enables a flag on all members, and does nothing if any member is stopped or unreachable. Flags cannot be disabled.
   rabbit_ff_controller:enable_task/1 | observed
+U-25 A feature flag migrates the metadata from Mnesia to Khepri
+  Clusters created with 4.1 or earlier use Mnesia until the khepri_db flag is enabled. It cannot be enabled while mirrored queues are in use or the cluster has RAM nodes. Before 4.2, the flag is experimental.
+  rabbit_core_ff, rabbit_khepri:khepri_db_migration_enable/1
+U-26 Clients barely notice the migration to Khepri
+  The members form a Raft cluster and copy the tables online, and the tables are then briefly read-only. Publishing and consuming continue. Declarations, bindings and deletions wait 0.25 to 0.33 s in small clusters, and a declaration can fail with 541 at that moment.
+  m2k_cluster_sync:do_sync_cluster_membership/1, m2k_table_copy:do_copy_data/1 | observed
+U-28 A failed migration to Khepri is rolled back
+  The migration fails if a member is missing or if it makes no progress for 15 s. The tables then become writable again, the flag stays disabled, and the cluster continues with Mnesia.
+  m2k_table_copy:handle_migration_records/1 | observed
 U-29 One 4.3 node migrates the metadata of the whole cluster
   A booting 4.3 node that finds a cluster on Mnesia migrates all nodes to Khepri. That works for 4.2 nodes, but 3.13 nodes lose their virtual hosts, users and queues, and the new node exits.
   rabbit_khepri:khepri_db_migration_enable1/1, rabbit_db:init/0 | observed
@@ -27,28 +36,15 @@ U-33 Which member can lead a queue in a mixed-version cluster
 U-35 Channels send new commands to queues that do not support them
   Once the rabbitmq_4.0.0 flag is enabled, channels use a new command format. A quorum queue that still runs the 3.13 state machine confirms such a publish but ignores it, and such a subscription crashes every member, again on each restart. A queue keeps the old state machine for a few seconds after the last node is upgraded, and permanently if a member was removed after the others were upgraded.
   rabbit_fifo:is_v4/0, rabbit_fifo:apply/3, ra_server:handle_info_reply/2 | observed
+U-36 A member on an older version stops applying entries
+  A quorum queue can switch to a state machine version that one member does not support. That member still stores and acknowledges entries, so it counts towards quorum, but it does not apply them, and consumers on its node receive nothing until the node is upgraded. This happens with leaders on 4.0 or earlier, and after a downgrade.
+  ra_server:apply_with/2
 U-38 A 4.x leader applies the delivery limit to existing queues
   As soon as a 4.x node leads a quorum queue, the default delivery limit of 20 applies, as it does to new queues. This happens even in a mixed-version cluster, without any feature flag.
   rabbit_quorum_queue:maybe_apply_policies/2 | observed
 U-41 Converting a busy version 1 classic queue can empty it
   On its first start as 4.x, a node converts version 1 classic queues. After an unclean shutdown, a queue loses its journal: every message since it was last idle for a few seconds. A shutdown counts as unclean if the node hosted replicas of mirrored queues.
   rabbit_classic_queue_index_v2:recover_index_v1_common/3 | observed
-`;
-
-/** Later additions to this chapter. They come after all other rules, because stored runs refer to rules by index. */
-export const uLater = `
-U-25 A feature flag migrates the metadata from Mnesia to Khepri
-  Clusters created with 4.1 or earlier use Mnesia until the khepri_db flag is enabled. It cannot be enabled while mirrored queues are in use or the cluster has RAM nodes. Before 4.2, the flag is experimental.
-  rabbit_core_ff, rabbit_khepri:khepri_db_migration_enable/1
-U-26 Clients barely notice the migration to Khepri
-  The members form a Raft cluster and copy the tables online, and the tables are then briefly read-only. Publishing and consuming continue. Declarations, bindings and deletions wait 0.25 to 0.33 s in small clusters, and a declaration can fail with 541 at that moment.
-  m2k_cluster_sync:do_sync_cluster_membership/1, m2k_table_copy:do_copy_data/1 | observed
-U-28 A failed migration to Khepri is rolled back
-  The migration fails if a member is missing or if it makes no progress for 15 s. The tables then become writable again, the flag stays disabled, and the cluster continues with Mnesia.
-  m2k_table_copy:handle_migration_records/1 | observed
-U-36 A member on an older version stops applying entries
-  A quorum queue can switch to a state machine version that one member does not support. That member still stores and acknowledges entries, so it counts towards quorum, but it does not apply them, and consumers on its node receive nothing until the node is upgraded. This happens with leaders on 4.0 or earlier, and after a downgrade.
-  ra_server:apply_with/2
 U-61 The limits of the client's own node apply
   In a mixed-version cluster, nodes on 4.1 or later refuse clients that request frames smaller than 8,192 bytes, and 4.x nodes reject messages larger than 16 MiB. Older nodes accept both, wherever the queue leader is.
   rabbit_reader, rabbit_channel:check_msg_size/2

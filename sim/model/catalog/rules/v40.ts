@@ -15,13 +15,12 @@ V40-3 Quorum queues have two priorities
 V40-4 A node contacts all members before it reacts to a failure
   Since 3.12, the node monitor tries to connect to every member when an application goes down. Each unreachable member takes 7 s, and the minority pauses only afterwards. A node that is partitioned from two others therefore pauses 14 s later than "net_ticktime" suggests, or 7 s later if the second attempt is already under way.
   rabbit_node_monitor:alive_rabbit_nodes/1 | observed
-`;
-
-/** Rules that were found later. */
-export const v40Later = `
 V40-5 The delivery count follows a dead-lettered message
   A message that is dead-lettered from a quorum queue keeps its count of failed deliveries, even through classic queues. The next quorum queue delivers it as redelivered, with that count. In 4.3, the count also applies to that queue's delivery limit.
   rabbit_fifo:annotate_msg/2, rabbit_fifo:maybe_set_msg_delivery_count/2 | observed
+V40-6 With Khepri, the majority deletes the transient queues of a lost node
+  Before RabbitMQ 4.2, nodes delete the exclusive and other non-durable classic queues of an unreachable node from Khepri, with their bindings. A partitioned node keeps running and applies that deletion when it is back. Its queue processes and their consumers are not notified.
+  rabbit_amqqueue:on_node_down/1, rabbit_db_queue:delete_transient/1
 `;
 
 /** Hazards of 3.10 that came with mirrors, and went with them. */
