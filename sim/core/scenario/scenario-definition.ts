@@ -742,8 +742,8 @@ interface DefinedWorkloadsConsume {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /** `true` discards messages whose ID the consumer has already processed; `by_flag` discards every redelivered message, processed or not (default: false) */
-  readonly dedupe?: boolean | 'by_flag';
+  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
+  readonly dedupe?: boolean | 'shared' | 'by_flag';
   /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;
   /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */
@@ -923,8 +923,8 @@ interface DefinedWorkloadsService {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /** `true` discards messages whose ID the consumer has already processed; `by_flag` discards every redelivered message, processed or not (default: false) */
-  readonly dedupe?: boolean | 'by_flag';
+  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
+  readonly dedupe?: boolean | 'shared' | 'by_flag';
   /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;
   /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */

@@ -6,6 +6,7 @@ import type { ClientOptions } from '../../../model/world/clients/client-process.
 import { Consumer } from '../../../model/world/clients/consumer.ts';
 import { Declarer } from '../../../model/world/clients/declarer.ts';
 import { Getter } from '../../../model/world/clients/getter.ts';
+import type { DedupeStores } from '../../../model/world/clients/handled-messages.ts';
 import type { Handler } from '../../../model/world/clients/handler.ts';
 import {
   createPlainHandler,
@@ -42,10 +43,11 @@ export function makeClients(
   workloads: readonly Workload[],
   originUs: number,
 ): Client[] {
+  const dedupeStores: DedupeStores = new Map();
   return workloads.flatMap((workload) =>
     getWorkloadClients(workload).map(({ name, spec }) => {
       const options = toClientOptions(spec, name, originUs);
-      const make = (own: ClientOptions): Client => makeClient(context, spec, own, originUs);
+      const make = (own: ClientOptions): Client => makeClient(context, spec, own, originUs, dedupeStores);
       return spec.protocol === undefined
         ? make(options)
         : makeProtocolClient(context, spec, spec.protocol, options, make);
@@ -71,6 +73,7 @@ function makeClient(
   workload: Workload,
   options: ClientOptions,
   originUs: number,
+  dedupeStores: DedupeStores,
 ): Client {
   const { simulation } = context.internet;
   const timed = (processingTime: Duration): (() => number) => {
@@ -98,7 +101,7 @@ function makeClient(
     case 'consume': {
       const isIdle = workload.ack === 'never' && (workload.handlerModule ?? workload.framework) === undefined;
       const handle = isIdle ? null : customise(workload, createPlainHandler(timed(workload.processingTime)));
-      return new Consumer(context, options, extend(workload, { handle }));
+      return new Consumer(context, options, extend(workload, { handle, dedupeStores }));
     }
     case 'get':
       return new Getter(context, options, workload);
@@ -110,6 +113,7 @@ function makeClient(
         ...(publish.confirms && { confirms: true }),
         ...(publish.transaction === true && { usesTransactions: true }),
         handle: customise(workload, createServiceHandler(timed(processingTime), publish)),
+        dedupeStores,
       });
       return new Consumer(context, options, service);
     }

@@ -17,6 +17,7 @@ export const safeguardEffects = {
   buffer: 'buffers the messages that it cannot send',
   outbox: 'keeps its messages in an outbox',
   late_ack: 'acknowledges only after processing',
+  shared_dedupe: 'deduplicates in a shared store',
   readiness_probe: 'has a readiness probe',
   pre_stop_hook: 'has a preStop hook',
   disruption_budget: 'has a PodDisruptionBudget',
@@ -56,8 +57,14 @@ export function listSafeguards(scenario: Scenario): Safeguards {
   const consumers = scenario.workloads
     .filter(isSubscriber)
     .map(
-      ({ name, ack, acksEarly }) =>
-        [name, select({ late_ack: ack === 'manual' && acksEarly !== true })] as const,
+      ({ name, ack, acksEarly, sharesDedupeStore }) =>
+        [
+          name,
+          select({
+            late_ack: ack === 'manual' && acksEarly !== true,
+            shared_dedupe: sharesDedupeStore === true,
+          }),
+        ] as const,
     );
   return {
     queues: Object.fromEntries(queues),

@@ -107,7 +107,7 @@ export const IDIOMS: readonly Idiom[] = [
     words: 'message_id deduplication idempotency',
     within: ['workloads'],
     meaning: 'every message has an ID, by which a consumer can discard duplicates',
-    workloads: '{ name: worker, consume: { queue: QUEUE, dedupe: true } }',
+    workloads: '{ name: worker, consume: { queue: QUEUE, dedupe: shared } }',
   },
   {
     words: 'unbind bind',

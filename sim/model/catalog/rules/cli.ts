@@ -58,7 +58,7 @@ CLI-19 A reliable publisher
   A reliable publisher keeps each message until it is confirmed, and republishes it otherwise. Every message arrives at least once, and some arrive more than once.
   BRK-10, BRK-42 | documented
 CLI-20 An idempotent consumer
-  An idempotent consumer tracks message IDs. It does not rely on the redelivered flag, which has both false positives and false negatives.
+  An idempotent consumer tracks message IDs. Across consumers and concurrent copies, that takes a unique key in a shared store, committed together with the handler's effect. It does not rely on the redelivered flag, which has both false positives and false negatives.
   composition | documented
 CLI-21 What applications can observe
   Applications see publishes and their outcomes, deliveries with their flags and tags, processing, and acks. Loss and duplication are defined in terms of these events only.

@@ -6,8 +6,9 @@ import { rulesByName } from '../../catalog/rules/registry.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { consumerDied, handlerFailed, handlerInterrupted } from '../records/applications.ts';
 import type { ConsumerHost } from './consumer-host.ts';
-import type { Deduplicator } from './deduplicator.ts';
+import { type Deduplicator, remembersOnArrival } from './deduplicator.ts';
 import { type FailurePolicy, giveUp } from './failure-policy.ts';
+import type { DedupeStores } from './handled-messages.ts';
 import type { Attempt, HandlerFailure, Handler, Handling, HandlingContext } from './handler.ts';
 import { InjectedFailures, TRANSIENT } from './injected-failures.ts';
 import { type HandlerTask, type Job, type Lane, NO_WORK } from './lane.ts';
@@ -23,6 +24,7 @@ export interface ConsumerOptions extends ConsumeOptions {
   readonly handle: Handler | null;
   /** True if each delivery is settled in one transaction with what it publishes. */
   readonly usesTransactions?: true;
+  readonly dedupeStores?: DedupeStores;
 }
 
 /** AMQP negotiates heartbeats in whole seconds, so a shorter pause cannot miss one. */
@@ -84,10 +86,10 @@ export class HandlerAttempts implements HandlingContext {
   }
 
   private begin(job: Job): void {
-    const { ack, acksEarly } = this.spec;
-    job.isRepeat ||= ack === 'manual' && job.failedRecord === 0 && this.deduplicator.isRepeat(job);
+    job.isRepeat ||=
+      !remembersOnArrival(this.spec) && job.failedRecord === 0 && this.deduplicator.isRepeat(job);
     if (job.isRepeat) return;
-    if (acksEarly === true && !job.isAcked) {
+    if (this.spec.acksEarly === true && !job.isAcked) {
       this.settler.acknowledge(job, 'early');
       job.isAcked = true;
     }
@@ -174,7 +176,7 @@ export class HandlerAttempts implements HandlingContext {
     if (job.isTimedOut)
       this.owner.citeOnce(job.failedRecord, { time_limit: { us: this.spec.timeLimit!.us } });
     else if (job.failure !== null) this.owner.citeOnce(job.failedRecord, this.failures.listSettings(kind));
-    if (job.isAcked) this.deduplicator.forget(job.message);
+    if (job.isAcked && this.spec.sharesDedupeStore !== true) this.deduplicator.forget(job.message);
   }
 
   /** Waits for the next attempt in process. The task keeps its handler. */
@@ -188,7 +190,7 @@ export class HandlerAttempts implements HandlingContext {
 
   /** Ends a job as its handler has decided. */
   private conclude(job: Job): void {
-    if (job.isRepeat) return this.settler.succeed(job);
+    if (job.isRepeat) return this.settler.dismiss(job);
     const { settle = 'ack', publish = [] } = job.handling;
     if (settle === 'crash') return this.die(job);
     const isCarriedOn = publish.some(({ role }) => role === 'copy');
@@ -201,9 +203,16 @@ export class HandlerAttempts implements HandlingContext {
         settings: { handler: this.spec.handlerModule?.file },
       });
     }
-    this.deduplicator.add(job.message);
-    if (settle === 'ack' && publish.length === 0) this.settler.succeed(job);
+    if (!this.commit(job)) this.settler.dismiss(job);
+    else if (settle === 'ack' && publish.length === 0) this.settler.succeed(job);
     else this.settler.end(job, { settle, reason: 'done', publish });
+  }
+
+  /** Stores the effect of a handler that has succeeded. False if the unique key of a shared store rolls it back. */
+  private commit(job: Job): boolean {
+    if (this.spec.sharesDedupeStore === true && this.deduplicator.isRepeat(job)) return false;
+    this.deduplicator.add(job.message, job.queueId);
+    return true;
   }
 
   fail(job: Job): void {
@@ -245,9 +254,15 @@ export class HandlerAttempts implements HandlingContext {
     this.owner.crash(`the process died of message ${job.message.sequence}`, because);
   }
 
-  /** Lets a handler run on without its channel. An idempotent one has the same effect as its redelivery alone. */
+  /**
+   * Lets a handler run on without its channel. With `dedupe: true`, it has the same effect as its redelivery alone.
+   * With a shared store, one that cannot publish its output rolls back.
+   */
   detach(lane: Lane, task: HandlerTask, because: number): void {
-    const goesOn = this.spec.finishesAfterDisconnect === undefined && !this.spec.dedupe;
+    const { finishesAfterDisconnect, dedupe, sharesDedupeStore } = this.spec;
+    const canCommit =
+      sharesDedupeStore === true && task.jobs.every(({ handling }) => !handling.publish?.length);
+    const goesOn = finishesAfterDisconnect === undefined && (!dedupe || canCommit);
     if (goesOn && !task.isResting) lane.detached.add(task);
     else this.interrupt(task, because);
   }
@@ -256,7 +271,8 @@ export class HandlerAttempts implements HandlingContext {
     const fails = ({ message, outage, failure, handling }: Job): boolean =>
       handling.failed === true ||
       (failure === undefined ? this.detachedFailures.draw(message, outage) : failure) !== null;
-    if (!jobs.some(fails)) for (const job of jobs) this.settler.succeedDetached(job);
+    if (jobs.some(fails)) return;
+    for (const job of jobs) if (this.commit(job)) this.settler.succeedDetached(job);
   }
 
   interruptDetached(because: number): void {

@@ -7,6 +7,7 @@
  * the process.
  */
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts';
 import type { MessageRun } from '../rabbitmq/queues/shared/backlog.ts';
@@ -19,8 +20,9 @@ import type { ClientContext } from './connection.ts';
 import type { ClientChannel } from './client.ts';
 import type { ClientOptions } from './client-process.ts';
 import type { ConsumerHost } from './consumer-host.ts';
-import { Deduplicator } from './deduplicator.ts';
+import { Deduplicator, remembersOnArrival } from './deduplicator.ts';
 import { FailurePolicy, giveUp } from './failure-policy.ts';
+import { HandledMessages } from './handled-messages.ts';
 import type { Handler } from './handler.ts';
 import { DeliveryIntake } from './intake.ts';
 import { Job, Lane } from './lane.ts';
@@ -57,7 +59,9 @@ export class Consumer extends Subscriber {
       (channel) => new Lane(channel, new Outbox(owner, channel), this.createWait()),
     );
     this.settler = new Settler(owner, spec);
-    this.deduplicator = new Deduplicator(owner, this.settler, spec.dedupe);
+    this.deduplicator = new Deduplicator(owner, this.settler, spec.dedupe, (queueId) =>
+      this.findDedupeStore(spec, queueId),
+    );
     this.intake = new DeliveryIntake(owner, spec, policy);
     this.attempting = new HandlerAttempts(owner, spec, this.lanes, this.settler, policy, this.deduplicator);
     this.shutdown = spec.shutdown ?? { mode: timeoutUs === 0 ? 'immediate' : 'finish_prefetched', timeoutUs };
@@ -97,6 +101,15 @@ export class Consumer extends Subscriber {
     };
   }
 
+  /** The readers of a stream share nothing, because each has to process every message. */
+  private findDedupeStore(
+    { sharesDedupeStore, dedupeStores }: ConsumerOptions,
+    queueId: QueueId,
+  ): HandledMessages | undefined {
+    if (sharesDedupeStore !== true || dedupeStores === undefined || this.isStream(queueId)) return undefined;
+    return getOrInsert(dedupeStores, queueId, () => new HandledMessages());
+  }
+
   // --- faults ------------------------------------------------------------------------------------------------
 
   override setDependencyDown(because: number): boolean {
@@ -128,8 +141,8 @@ export class Consumer extends Subscriber {
   }
 
   /** True if the application is idempotent, and would recognise the message. */
-  hasHandled(message: BasicMessage): boolean {
-    return this.deduplicator.hasHandled(message);
+  hasHandled(message: BasicMessage, queueId: QueueId): boolean {
+    return this.deduplicator.hasHandled(message, queueId);
   }
 
   /** True if a message waits in the application for a later attempt. */
@@ -141,7 +154,7 @@ export class Consumer extends Subscriber {
 
   override receiveInBulk(queueId: QueueId, run: MessageRun): void {
     super.receiveInBulk(queueId, run);
-    this.deduplicator.addRun(run);
+    this.deduplicator.addRun(run, queueId);
   }
 
   /** Reserves sequence numbers for computed outputs, and returns the first. */
@@ -272,7 +285,7 @@ export class Consumer extends Subscriber {
     job.isAcked = ack === 'auto';
     if (message.properties.headers !== undefined) job.number = countAttempts(retry, message);
     if (redelivered && skipsRedelivered === true) this.skip(job);
-    else if (ack === 'manual' || !this.deduplicator.remember(job)) {
+    else if (!remembersOnArrival(this.spec) || !this.deduplicator.remember(job)) {
       if (this.handle === null) this.settler.hold(job, { ack });
       else if (redelivered && failsRedelivered === true) this.attempting.fail(job);
       else if (!this.intake.schedule(job)) lane.waiting.push(job);

@@ -1,13 +1,19 @@
-/** The memory of an idempotent consumer (CLI-20). In any other consumer it recognises nothing. */
+/**
+ * The memory of an idempotent consumer (CLI-20). In any other consumer it recognises nothing. A shared store has a
+ * unique key, which is committed together with the handler's effect: of two copies that run at once, the later one is
+ * rolled back.
+ */
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import { getNthMessage, type MessageRun } from '../rabbitmq/queues/shared/backlog.ts';
 import { deduplicated } from '../records/messages.ts';
+import type { QueueId } from '../records/names.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import { HandledMessages } from './handled-messages.ts';
 import { findOrigin } from './job-headers.ts';
 import type { Job } from './lane.ts';
 import type { Settler } from './settler.ts';
+import type { ConsumeOptions } from './workload-options.ts';
 
 const { CLI_20 } = rulesByName;
 
@@ -18,39 +24,53 @@ export class Deduplicator {
     private readonly owner: ConsumerHost,
     private readonly settler: Settler,
     isIdempotent: boolean,
+    /** The store that the consumer shares with the others of a queue, if it does. */
+    private readonly findStore: (queueId: QueueId) => HandledMessages | undefined,
   ) {
     this.handled = isIdempotent ? new HandledMessages() : undefined;
   }
 
-  add(message: BasicMessage): void {
-    this.handled?.add(findOrigin(message));
+  add(message: BasicMessage, queueId: QueueId): void {
+    if (this.handled === undefined) return;
+    const id = findOrigin(message);
+    this.handled.add(id);
+    this.findStore(queueId)?.add(id);
   }
 
-  addRun(run: MessageRun): void {
+  addRun(run: MessageRun, queueId: QueueId): void {
     if (this.handled === undefined) return;
-    for (let nth = 0; nth < run.count; nth += 1) this.add(getNthMessage(run, nth));
+    for (let nth = 0; nth < run.count; nth += 1) this.add(getNthMessage(run, nth), queueId);
   }
 
   forget(message: BasicMessage): void {
     this.handled?.delete(findOrigin(message));
   }
 
-  /** Without manual acknowledgements, a message counts as handled on arrival. Returns true for a repeat. */
+  /** Counts a message as handled on arrival. Returns true for a repeat. */
   remember(job: Job): boolean {
     if (this.isRepeat(job)) return true;
-    this.add(job.message);
+    this.add(job.message, job.queueId);
     return false;
   }
 
   /** True if the application is idempotent, and would recognise the message. */
-  hasHandled(message: BasicMessage): boolean {
-    return this.handled?.has(findOrigin(message)) === true;
+  hasHandled(message: BasicMessage, queueId: QueueId): boolean {
+    if (this.handled === undefined) return false;
+    const id = findOrigin(message);
+    return this.handled.has(id) || this.findStore(queueId)?.has(id) === true;
   }
 
   isRepeat(job: Job): boolean {
-    if (!this.hasHandled(job.message)) return false;
+    if (!this.hasHandled(job.message, job.queueId)) return false;
     this.owner.markRule(CLI_20);
-    this.owner.simulation.journal.record(deduplicated, this.settler.identify(job));
+    // The record precedes an acknowledgement, unless the broker needs none.
+    if (job.isAcked || this.settler.canAnswer(job))
+      this.owner.simulation.journal.record(deduplicated, this.settler.identify(job));
     return true;
   }
+}
+
+/** True if a message counts as handled when it arrives, and not when its handler has succeeded. */
+export function remembersOnArrival({ ack, sharesDedupeStore }: ConsumeOptions): boolean {
+  return ack !== 'manual' && sharesDedupeStore !== true;
 }

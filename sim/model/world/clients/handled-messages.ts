@@ -1,4 +1,8 @@
+import type { QueueId } from '../records/names.ts';
 import type { MessageId } from './job-headers.ts';
+
+/** The stores of `dedupe: shared`, which all clients of a run have in common. */
+export type DedupeStores = Map<QueueId, HandledMessages>;
 
 /** The messages that an idempotent consumer has handled (CLI-20), with one byte for each message of a publisher. */
 export class HandledMessages {

@@ -74,6 +74,13 @@ export class Settler {
     else this.end(job, { settle: 'ack', reason: 'done', publish: [] });
   }
 
+  /** Ends a job that an idempotent consumer has done before. */
+  dismiss(job: Job): void {
+    if (!this.canAnswer(job)) return;
+    if (this.spec.ack === 'never') this.hold(job, { ack: 'never' });
+    else this.acknowledge(job);
+  }
+
   end(job: Job, ending: JobEnding): void {
     const { lane, message } = job;
     const { reason, publish } = ending;
@@ -212,7 +219,7 @@ export class Settler {
   }
 
   /** A library drops the answer to a delivery from an earlier channel (CLI-6), unless it has that bug. */
-  private canAnswer({ isAcked, generation, lane }: Job): boolean {
+  canAnswer({ isAcked, generation, lane }: Job): boolean {
     return !isAcked && (generation === lane.generation || this.spec.acksOnNewChannel === true);
   }
 

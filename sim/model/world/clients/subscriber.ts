@@ -119,6 +119,11 @@ export abstract class Subscriber extends Client {
     return isCancelled ? 'cancelled' : state;
   }
 
+  /** Known from the first delivery on. */
+  protected isStream(queueId: QueueId): boolean {
+    return this.positions.has(queueId);
+  }
+
   /** A cancelled consumer that does not subscribe again stays as it is. */
   override get isRecovering(): boolean {
     return super.isRecovering && (this.spec.resubscribe || this.state() !== 'cancelled');

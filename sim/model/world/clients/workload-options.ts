@@ -101,6 +101,8 @@ export interface ConsumeOptions extends ApplicationOptions {
   /** The bindings of the client's only queue, created after its declaration. Absent: none. */
   readonly bind?: readonly QueueBinding[];
   readonly dedupe: boolean;
+  /** True if `dedupe` uses a unique key in a store that the queue's consumers share. Absent: its own list. */
+  readonly sharesDedupeStore?: true;
   /** True if the consumer skips redelivered messages, taking the flag as proof of a repeat. Absent: it does not. */
   readonly skipsRedelivered?: boolean;
   readonly resubscribe: boolean;

@@ -417,7 +417,7 @@ expect: { guarantee: exactly_once }
   expect([verdict, advice?.set?.toSorted()]).toEqual([
     'Refused',
     [
-      'workloads.depot.consume.dedupe=true',
+      'workloads.depot.consume.dedupe=shared',
       'workloads.desk.publish.buffer=outbox',
       'workloads.desk.publish.republish_unconfirmed=true',
       'workloads.desk.publish.watchdog=10s',
@@ -444,7 +444,7 @@ settle: 4m
 test('a consumer that trusts the redelivered flag is named and corrected, rather than spared its redeliveries', () => {
   const { why, do_this: advice } = simulateAnswer(restart('fail: 20%, requeue: true, dedupe: by_flag'));
   expect(why).toContain('takes the redelivered flag as proof of a duplicate');
-  expect(advice?.set).toEqual(['workloads.depot.consume.dedupe=true']);
+  expect(advice?.set).toEqual(['workloads.depot.consume.dedupe=shared']);
 });
 
 test('a policy that matches nothing is corrected, rather than its messages set aside', () => {

@@ -198,7 +198,7 @@ export class BulkQueue {
     const node = journal.intern(backlog!.leader.node);
     for (let nth = 0; nth < run.count; nth += 1) {
       const message = getNthMessage(run, nth);
-      const isRepeat = client.hasHandled(message);
+      const isRepeat = client.hasHandled(message, id);
       recordCopyTaken(journal, message, id, node, false, false);
       recordDelivered(journal, client.id, message, id, node, false);
       if (roots !== null) journal.record(traced, { workload: client.id, message: roots });

@@ -166,15 +166,16 @@ export const consumer = {
     .describe('bindings for the declared queue, each with `exchange`, `routing_key` and `arguments`'),
   dedupe: setting(
     z
-      .union([z.boolean(), z.literal('by_flag')])
+      .union([z.boolean(), z.enum(['shared', 'by_flag'])])
       .default(false)
       .describe(
-        '`true` discards messages whose ID the consumer has already processed; `by_flag` discards every redelivered message, processed or not',
+        "`shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not",
       ),
     {
       ...IN_CLIENT_CODE,
-      values: [true],
-      advice: 'let {name} deduplicate by message ID',
+      values: ['shared'],
+      advice: 'let {name} deduplicate by message ID in a shared store',
+      drawback: "the message ID and the handler's effect must be stored in one transaction",
       label: { '*': 'deduplication' },
     },
   ),

@@ -390,7 +390,7 @@ workloads:
     ' A change that helps (deduplication for "biller") leaves the main impact as it is.',
   );
   // Deduplication ends no nack, so it is only a second choice.
-  expect(findSecondChoice()).toEqual(['workloads.biller.consume.dedupe=true']);
+  expect(findSecondChoice()).toEqual(['workloads.biller.consume.dedupe=shared']);
 });
 
 const retries = (failing: string): string => `rabbitmq: "4.2"
