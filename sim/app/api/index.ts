@@ -25,6 +25,7 @@ export type {
   HandlerResult,
   MessageHandler,
 } from '../../core/engine/run/handler-api.ts';
+export type { OutcomeRow } from '../../core/analysis/result/outcome-rows.ts';
 export type { ScenarioRun, SimulateOptions } from '../../core/engine/scenario-run.ts';
 export type { FeatureProgress } from '../../core/experiments/progress.ts';
 export type { BrokenRun, Budget, FeatureOptions } from '../../core/experiments/runner.ts';

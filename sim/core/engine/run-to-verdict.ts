@@ -183,11 +183,13 @@ export class OpenRun {
     });
     const { flows, events, history, resourceSeries } = facts;
     const { judgement, coverage } = verdict;
+    const { outcomes, outcomeSeries } = why.metrics;
     return {
       ...answer,
       flows,
       events,
       history,
+      outcomes: { series: outcomeSeries, [Symbol.iterator]: outcomes.listRows.bind(outcomes) },
       judgement,
       ...(this.experiment.rehearsal && { rehearsal: this.experiment.rehearsal }),
       ...(coverage && { coverage }),

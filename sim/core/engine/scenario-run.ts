@@ -9,6 +9,8 @@ import type { Impact, Judgement } from '../analysis/verdict/index.ts';
 import type { ClientOutage, MessageFigures, RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause } from '../analysis/why/index.ts';
 import type { FixedRunReport, RunReport, StoryStep } from '../analysis/answer/index.ts';
+import type { OutcomeRow } from '../analysis/result/outcome-rows.ts';
+import type { OutcomeSeries } from '../analysis/result/job-outcomes.ts';
 
 export interface SimulateOptions {
   /** Seed, a safe integer; the scenario's own seed if absent. */
@@ -96,8 +98,14 @@ export interface ScenarioRun {
   readonly reportRecovered?: (onProgress?: (timeUs: number) => void) => FixedRunReport;
 }
 
-/** Run of this process, with its history. The history stays here: it cannot be sent to another process. */
+/** What became of each message for each subscriber. The rows are made as they are read, as often as you like. */
+export interface RunOutcomes extends Iterable<OutcomeRow> {
+  readonly series: OutcomeSeries;
+}
+
+/** Run of this process. Its history and its outcomes stay here: they cannot be sent to another process. */
 export interface RunWithHistory extends ScenarioRun {
+  readonly outcomes: RunOutcomes;
   /**
    * The nodes, queues, faults and clients of the cluster over time, for Watership's own exports.
    *

@@ -31,7 +31,12 @@ export function work(loadProbes: () => Promise<unknown>): void {
       return { kind: 'measured', output: await runProbe(job.probe, job.scenario, simulate, context) };
     }
     const beganMs = performance.now();
-    const { report: _, history: __, ...run } = simulate(job.scenario, { seed: job.seed, onProgress });
+    const {
+      report: _,
+      history: __,
+      outcomes: ___,
+      ...run
+    } = simulate(job.scenario, { seed: job.seed, onProgress });
     return { kind: 'ended', run, elapsedMs: performance.now() - beganMs };
   };
 

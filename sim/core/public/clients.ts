@@ -41,5 +41,5 @@ export type { JournalEntry } from '../adapters/events/journal-entries.ts';
 export type { MessageStep } from '../adapters/events/message-steps.ts';
 export type { RabbitNodeEvent } from '../adapters/events/node-events.ts';
 export { streamNodeEvents } from '../adapters/events/stream-node-events.ts';
-export { type RunEvents, type WatchedRun, watchRun } from '../adapters/events/watch-run.ts';
+export { type RunEvents, type WatchedRun, listOutcomes, watchRun } from '../adapters/events/watch-run.ts';
 export type { OutageKind } from '../../model/world/records/cluster.ts';

@@ -33,4 +33,4 @@ export { renderSketchTimelines } from '../../../reports/sketch/draw-sketch.ts';
 export type { TimelineSketch } from '../../../reports/sketch/sketch.ts';
 
 // The lanes of a result, for charts in other formats
-export { LANE_TITLES, listResultLanes, listStuckGroups, type ResultLane } from '../analysis/answer/index.ts';
+export { LANE_TITLES, listStuckGroups, type ResultLane } from '../analysis/answer/index.ts';

@@ -30,3 +30,4 @@ export { describeKnownBugs } from '../analysis/words/known-bugs.ts';
 export { toExcerpt, toPrintable } from '../analysis/words/printable.ts';
 export { quoteShellWord } from '../scenario/text/shell-words.ts';
 export { formatCommandLine, formatReplayCommand } from '../engine/replay.ts';
+export { formatOutcomeLine, OUTCOME_CSV_HEADER } from '../analysis/words/outcome-csv.ts';

@@ -110,7 +110,9 @@ export interface ResourceExpectation {
 export interface SeriesExpectation {
   readonly afterUs: number | null;
   readonly beforeUs: number | null;
-  readonly figures: readonly MetricExpectation<'lost' | 'duplicated' | 'redelivered' | 'unconfirmed'>[];
+  readonly figures: readonly MetricExpectation<
+    'lost' | 'duplicates' | 'duplicated' | 'redelivered' | 'unconfirmed'
+  >[];
 }
 
 export interface CauseExpectation {

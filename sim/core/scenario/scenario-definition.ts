@@ -1878,8 +1878,10 @@ interface DefinedExpectSeries {
   readonly after?: string;
   /** the end of the window, exclusive; the end of the run by default */
   readonly before?: string;
-  /** confirmed messages that were lost or became unreachable in the window */
+  /** messages that were lost, or were confirmed and became unreachable, in the window */
   readonly lost?: number | string | DefinedExpectLost;
+  /** messages that were processed more than once, at the delivery that caused it */
+  readonly duplicates?: number | string | DefinedExpectLost;
   /** messages that were delivered for the second time in the window */
   readonly duplicated?: number | string | DefinedExpectLost;
   /** deliveries with the redelivered flag in the window */

@@ -11,6 +11,7 @@ import { type WorkloadEvent, watchWorkloads } from './workload-events.ts';
 import { type JournalEntry, toJournalEntry } from './journal-entries.ts';
 import { type MessageStep, watchMessage } from './message-steps.ts';
 import { listPeriods, type RunPeriod } from './periods.ts';
+import type { RunOutcomes } from '../../engine/scenario-run.ts';
 
 /** Subscriptions to a run. Events arrive in chronological order and are not stored. */
 export interface RunEvents {
@@ -36,6 +37,7 @@ interface LeaderDepth {
 /** What is known of a run only at its end. */
 export interface WatchedRun {
   readonly result: RunResult;
+  readonly outcomes: RunOutcomes;
   readonly keyEvents: readonly TimelineLine[];
   readonly periods: readonly RunPeriod[];
   /** The time of the last record, after the drain. */
@@ -59,7 +61,22 @@ export async function watchRun(
     },
   });
   const nodes = scenario.nodes.map(({ name }) => name);
-  return { result: run.result, keyEvents: run.story, periods: listPeriods(run.history, nodes, endUs), endUs };
+  return {
+    result: run.result,
+    outcomes: run.outcomes,
+    keyEvents: run.story,
+    periods: listPeriods(run.history, nodes, endUs),
+    endUs,
+  };
+}
+
+/** Simulates the scenario as `run` does, with fast-forward if it asks for that. */
+export async function listOutcomes(
+  context: Pick<ProbeContext, typeof ENGINE>,
+  scenario: Scenario,
+  seed: number,
+): Promise<RunOutcomes> {
+  return (await context[ENGINE].simulate(scenario, { seed })).outcomes;
 }
 
 function createRunEvents(journal: Journal, history: History): RunEvents {

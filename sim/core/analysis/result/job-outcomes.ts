@@ -1,6 +1,8 @@
-/** What went wrong with jobs, under the names that headlines, lanes and tables share. */
-import type { RunResult } from './result.ts';
-import { rateGroup } from './ordering.ts';
+/**
+ * The outcomes of a message for one of its subscribers: a job. Headlines, scorecards, lanes, time windows and exports
+ * all count by these definitions.
+ */
+import type { RunResult, SeriesPoint } from './result.ts';
 import type { JobGroup, JobReasons } from './work.ts';
 
 /** A publisher handles each kind of refusal differently, so each is an outcome of its own. */
@@ -32,37 +34,64 @@ export const jobOutcomes = [
 ] as const;
 export type JobOutcome = (typeof jobOutcomes)[number];
 export type JobOutcomeCounts = Readonly<Record<JobOutcome, number>>;
+/** Messages over time, for each outcome that occurred. */
+export type OutcomeSeries = Readonly<Partial<Record<JobOutcome, readonly SeriesPoint[]>>>;
 
-/** A message that missed a queue because of a failure is lost, whichever step dropped it. */
-export function isLostToFailure(group: JobGroup, messages: RunResult['messages']): boolean {
-  const { reason, queue, had_route: hadRoute = false } = group;
-  return (
-    reason === 'lost' || (reason === 'unroutable' && (hadRoute || queue !== '' || messages.unroutable === 0))
-  );
+type EndedJobs = Pick<JobGroup, 'state' | 'reason' | 'queue' | 'had_route'>;
+/** The messages that no queue was meant to take. */
+export type RoutingCounts = Pick<RunResult['messages'], 'unroutable'>;
+
+/** A failure destroyed the message unprocessed, or took its route away, and its publisher was not told. */
+export function isLost({ reason, queue, had_route: hadRoute }: EndedJobs, routing: RoutingCounts): boolean {
+  if (reason === 'unroutable') return hadRoute === true || queue !== '' || routing.unroutable === 0;
+  return reason === 'lost' || (reason === 'dead_letter_unroutable' && hadRoute === true);
+}
+
+/** A setting or a consumer discarded it unprocessed. */
+const isDropped = (job: EndedJobs, routing: RoutingCounts): boolean =>
+  job.state === 'gone' && !isLost(job, routing);
+
+/** It was not processed, and its publisher waited in vain for a confirm. */
+const isUnconfirmed = ({ reason }: EndedJobs): boolean => reason === 'unconfirmed';
+
+/** It was due while its publisher could not publish. */
+const isNeverSent = ({ reason }: EndedJobs): boolean => reason === 'unsent';
+
+/** It still waits at the end, and nothing shows that a longer run would process it. */
+const isStuck = ({ state, reason }: EndedJobs): boolean => state === 'waiting' && reason !== 'draining';
+
+/** It is kept in a queue that nobody consumes, although the scenario has consumers. */
+const isParked = ({ state, reason }: EndedJobs): boolean => state === 'parked' && reason !== 'stored';
+
+/** It was processed more than once. A second delivery alone makes no duplicate. */
+const isDuplicate = ({ state }: EndedJobs): boolean => state === 'processed_repeatedly';
+
+/** It arrived with the broker's `redelivered` flag, which can go with any outcome. */
+export function isRedelivered({ redeliveries }: { readonly redeliveries: number }): boolean {
+  return redeliveries > 0;
 }
 
 /** Null if nothing is wrong with the jobs. */
-export function classifyGroup(group: JobGroup, messages: RunResult['messages']): JobOutcome | null {
-  if (rateGroup(group) === 'none') return null;
-  switch (group.state) {
-    case 'gone':
-      return isLostToFailure(group, messages) ? 'lost' : 'dropped';
-    case 'waiting':
-      return group.reason === 'circling' ? 'circling' : 'stuck';
-    case 'parked':
-      return 'parked';
-    case 'refused':
-      return REFUSALS[group.reason as JobReasons['refused']];
-    default:
-      return 'duplicates';
-  }
+export function classifyGroup(job: EndedJobs, routing: RoutingCounts): JobOutcome | null {
+  if (isLost(job, routing)) return 'lost';
+  if (isDropped(job, routing)) return 'dropped';
+  if (isUnconfirmed(job)) return 'unconfirmed';
+  if (isNeverSent(job)) return 'never sent';
+  if (isStuck(job)) return job.reason === 'circling' ? 'circling' : 'stuck';
+  if (isParked(job)) return 'parked';
+  if (isDuplicate(job)) return 'duplicates';
+  return job.state === 'refused' ? REFUSALS[job.reason as JobReasons['refused']] : null;
 }
 
-export function countJobOutcomes({ work, messages }: Pick<RunResult, 'work' | 'messages'>): JobOutcomeCounts {
+/** With `messages`, a message counts once for each of its outcomes, however many subscribers share it. */
+export function countJobOutcomes(
+  { work, messages }: Pick<RunResult, 'work' | 'messages'>,
+  unit: 'jobs' | 'messages' = 'jobs',
+): JobOutcomeCounts {
   const counts = Object.fromEntries(jobOutcomes.map((name) => [name, 0])) as Record<JobOutcome, number>;
   for (const group of work.groups) {
     const outcome = classifyGroup(group, messages);
-    if (outcome !== null) counts[outcome] += group.jobs;
+    if (outcome !== null) counts[outcome] += group[unit];
   }
   return counts;
 }

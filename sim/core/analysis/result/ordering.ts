@@ -78,7 +78,7 @@ export function measureDamage(result: RankedResult): Damage {
   const latency = Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain, ...ages);
   const backlog = countJobs('draining');
   const unattended = countJobs('unattended');
-  const confirmedLost = sumJobs(work.groups.filter(isConfirmedLoss));
+  const confirmedLost = sumJobs(work.groups.filter((group) => group.confirmed && hasVanished(group)));
   return {
     gone: work.gone,
     unfinished: countStuck(result) + outages.length,
@@ -89,7 +89,7 @@ export function measureDamage(result: RankedResult): Damage {
     isDelayCutShort: hasOpenWait(result),
     jobs: work.total,
     acknowledgedEarly: work.acknowledged_early,
-    discarded: work.gone - countJobs('lost') - countJobs('unroutable'),
+    discarded: work.gone - sumJobs(work.groups.filter(hasVanished)),
     ...(confirmedLost > 0 && { confirmedLost }),
     ...(unattended > 0 && { unattended }),
     ...(backlog > 0 && { backlog }),
@@ -103,8 +103,9 @@ function countStuck({ work }: Pick<RunResult, 'work'>): number {
   return work.unfinished - sumJobs(unattended);
 }
 
-function isConfirmedLoss({ confirmed, reason }: JobGroup): boolean {
-  return confirmed && (reason === 'lost' || reason === 'unroutable');
+/** True if a failure destroyed the messages, or no queue took them. */
+function hasVanished({ state, reason, had_route: hadRoute }: JobGroup): boolean {
+  return state === 'gone' && (reason === 'lost' || reason === 'unroutable' || hadRoute === true);
 }
 
 function sumJobs(groups: readonly JobGroup[]): number {

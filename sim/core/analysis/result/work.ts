@@ -67,15 +67,18 @@ export interface JobGroup {
   readonly state: JobState;
   readonly reason: JobReason;
   readonly jobs: number;
-  /** Their messages. A message whose jobs share a state and a reason counts in only one of their groups. */
+  /** Their messages. A message whose jobs share an outcome counts in only one of their groups. */
   readonly messages: number;
   /** For gone jobs: those of `messages` that a consumer had received, from any queue. Absent if there are none. */
   readonly delivered?: number;
+  /** For duplicates: how often handlers processed these jobs in all, and a single one at most. */
+  readonly processed?: number;
+  readonly processed_max?: number;
   /** True if the broker had confirmed the messages. */
   readonly confirmed: boolean;
   /** True if no attempt to process the messages can succeed. */
   readonly poison: boolean;
-  /** Present if the messages were unroutable because their route had been taken away. */
+  /** Present if the messages or their dead letters were unroutable because their route had been taken away. */
   readonly had_route?: true;
   /** Present if the jobs wait for a retry or a delay that a longer run would have finished. */
   readonly cut_off?: true;
@@ -106,7 +109,7 @@ export interface WorkSeries {
   readonly refused: readonly SeriesPoint[];
   /** The same jobs by their reason. Absent if there are none. */
   readonly refused_by_reason?: { readonly [reason in JobReasons['refused']]?: readonly SeriesPoint[] };
-  /** Jobs that were processed repeatedly, at their second delivery. */
+  /** Jobs that were processed repeatedly, at the delivery that made them duplicates. */
   readonly repeated: readonly SeriesPoint[];
 }
 

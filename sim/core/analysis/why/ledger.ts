@@ -72,6 +72,9 @@ import { BusyPeriods } from '../facts/waits/busy-periods.ts';
 import { QueueWaits } from '../facts/waits/queue-waits.ts';
 import { describeQueueWaits } from './stalls/overdue.ts';
 import type { OutboxWait, QueueWait } from '../result/outage.ts';
+import type { OutcomeSeries } from '../result/job-outcomes.ts';
+import { countOverTime } from '../facts/jobs/outcome-series.ts';
+import { ExplainedTable } from './message-fates/explained-table.ts';
 
 /** Metrics of a workload; null if a metric was not measured. */
 type WorkloadMetrics = MessageMetrics &
@@ -81,6 +84,8 @@ type WorkloadMetrics = MessageMetrics &
 export interface LedgerMetrics
   extends Omit<AvailabilitySummary, 'byClient' | 'waits'>, SeriesMetrics, WorkMetrics {
   readonly messages: MessageMetrics;
+  readonly outcomes: ExplainedTable;
+  readonly outcomeSeries: OutcomeSeries;
   readonly stalls: readonly FoundStall[];
   /** Absent if the ledger does not know the whole scenario. */
   readonly clients?: RunResult['clients'];
@@ -180,7 +185,7 @@ export class Ledger {
   constructor(
     journal: Journal,
     private readonly scenario: LedgerScenario,
-    seriesEdgesUs: readonly number[] = [],
+    private readonly seriesEdgesUs: readonly number[] = [],
   ) {
     this.history = new History(journal);
     this.blocks = new BlockedPeriods(journal);
@@ -201,7 +206,7 @@ export class Ledger {
     );
     this.traffic = new Traffic(journal, new Map(owners));
     this.accounts = new Accounts(journal, this.history, this.traffic);
-    this.jobs = new JobLedger(journal, this.accounts, this.history, scenario);
+    this.jobs = new JobLedger(journal, this.accounts, this.history, scenario, seriesEdgesUs);
     this.queueWaits = new QueueWaits(
       journal,
       this.jobs.jobs,
@@ -296,7 +301,6 @@ export class Ledger {
       stays: this.stays,
       getQueueEnd,
       lossClock,
-      findDuplicateUs: (message, queue) => this.series.findDuplicateUs(message, queue),
       pendingWork,
     });
     accounts.pool.putAllAway();
@@ -340,6 +344,7 @@ export class Ledger {
     );
     const queueWaits = describeQueueWaits(measured, stalls, endUs);
     const ofConsumers = queueWaits.flatMap((wait) => this.listOwnWaits(wait));
+    const messages = accounts.totals();
     this.metrics = {
       ...outages,
       ...series,
@@ -353,7 +358,9 @@ export class Ledger {
         ...(backlog && { with_backlog: backlog }),
         ...(gap && measureWait(gap) > measureWait(backlog) && { backlog_gap: gap }),
       },
-      messages: accounts.totals(),
+      messages,
+      outcomes: new ExplainedTable(work.table, this.jobs, fates.index, history),
+      outcomeSeries: countOverTime(work, messages, this.seriesEdgesUs),
       shortages: this.history.shortages.all,
       ...(this.atStake.length > 0 && { atStake: this.atStake }),
       stalls,

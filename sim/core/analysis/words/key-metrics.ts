@@ -2,12 +2,7 @@
 import type { LongestOutage } from '../result/measured-run.ts';
 import type { RunResult } from '../result/result.ts';
 import { formatSeconds } from './phrases.ts';
-import {
-  classifyGroup,
-  type JobOutcome,
-  type JobOutcomeCounts,
-  jobOutcomes,
-} from '../result/job-outcomes.ts';
+import { countJobOutcomes, type JobOutcomeCounts } from '../result/job-outcomes.ts';
 import { OUTAGE_MIN_SECONDS } from '../result/ordering.ts';
 import { measureOutage } from '../result/waits.ts';
 
@@ -28,11 +23,7 @@ export type MeasuredResult = Pick<
 >;
 
 export function measureKeyMetrics(result: MeasuredResult): KeyMetrics {
-  const messages = Object.fromEntries(jobOutcomes.map((name) => [name, 0])) as Record<JobOutcome, number>;
-  for (const group of result.work.groups) {
-    const outcome = classifyGroup(group, result.messages);
-    if (outcome !== null) messages[outcome] += group.messages;
-  }
+  const messages = countJobOutcomes(result, 'messages');
   return { messages, redelivered: result.messages.redelivered, outage: measureOutage(result) };
 }
 

@@ -17,7 +17,7 @@ import {
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 import { listDeadLetterQueues } from './dead-letter-queues.ts';
 import { listJobImpacts } from './job-impacts.ts';
-import { isLostToFailure } from '../../analysis/result/job-outcomes.ts';
+import { isLost } from '../../analysis/result/job-outcomes.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { Draft } from '../../fixes/edits/draft.ts';
 import { createQueueClassifier } from './queue-classes.ts';
@@ -405,7 +405,7 @@ function isExplainedLoss(
   )
     return true;
   return (
-    isLostToFailure(group, messages) &&
+    isLost(group, messages) &&
     impacts.some(
       ({ kind, queues }) =>
         losses.has(kind) && (group.queue === '' || queues.length === 0 || queues.includes(group.queue)),

@@ -241,8 +241,10 @@ export class SetRunner {
 }
 
 /** The history keeps the whole simulated cluster alive, which would stay in memory beside that of each trial. */
-function dropHistory(run: ScenarioRun & { readonly history?: unknown }): ScenarioRun {
-  const { history: _, ...rest } = run;
+function dropHistory(
+  run: ScenarioRun & { readonly history?: unknown; readonly outcomes?: unknown },
+): ScenarioRun {
+  const { history: _, outcomes: __, ...rest } = run;
   return rest;
 }
 

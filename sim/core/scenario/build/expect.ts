@@ -256,7 +256,7 @@ function buildQueueExpectation(
   return { name, absent: false, fields, line };
 }
 
-const seriesMetrics = ['lost', 'duplicated', 'redelivered', 'unconfirmed'] as const;
+const seriesMetrics = ['lost', 'duplicates', 'duplicated', 'redelivered', 'unconfirmed'] as const;
 
 function buildSeries(at: Checker, written: WrittenSeriesRow, endUs: number | null): SeriesExpectation {
   const { after = null, before = null, ...bounds } = written;

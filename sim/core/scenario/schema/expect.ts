@@ -141,7 +141,12 @@ const timelineRow = z.strictObject({
 const seriesRow = z.strictObject({
   after: time.optional().describe('the start of the window, inclusive; the start of the run by default'),
   before: time.optional().describe('the end of the window, exclusive; the end of the run by default'),
-  lost: bound.optional().describe('confirmed messages that were lost or became unreachable in the window'),
+  lost: bound
+    .optional()
+    .describe('messages that were lost, or were confirmed and became unreachable, in the window'),
+  duplicates: bound
+    .optional()
+    .describe('messages that were processed more than once, at the delivery that caused it'),
   duplicated: bound.optional().describe('messages that were delivered for the second time in the window'),
   redelivered: bound.optional().describe('deliveries with the redelivered flag in the window'),
   unconfirmed: bound

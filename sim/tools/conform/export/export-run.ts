@@ -1,5 +1,5 @@
 /** Writes a run or a cluster in the format of another tool. Output is streamed, so long runs need no more memory. */
-import { watchRun } from '../../../core/public/clients.ts';
+import { listOutcomes, watchRun } from '../../../core/public/clients.ts';
 import {
   defineProbe,
   exportMap,
@@ -20,9 +20,11 @@ import { drawMermaidTimeline } from './mermaid-text.ts';
 import { PerfettoTrace } from './perfetto.ts';
 import { formatSeriesCsv } from './series-csv.ts';
 import { buildVegaLite } from './vega-lite.ts';
+import { writeMessages } from './messages-csv.ts';
 
 export const exportFormats = [
   'csv',
+  'messages',
   'vega-lite',
   'perfetto',
   'ndjson',
@@ -128,6 +130,11 @@ const exportProbe = defineProbe<Export, number | null>('export', async (scenario
     for (const { name, text } of exportClusterFiles(scenario)) open({ name, node: null })(text);
     return null;
   }
+  if (format === 'messages') {
+    const write = open(ONLY_FILE);
+    await runInSlices(writeMessages(await listOutcomes(context, scenario, seed), write), context);
+    return null;
+  }
   if (format === 'openmetrics') {
     const { writeOpenMetrics } = await import('./open-metrics.ts');
     const times = {
@@ -164,10 +171,10 @@ async function runInSlices<Result>(
   return slice.value;
 }
 
-type JournalFormat = Exclude<ExportFormat, 'openmetrics' | 'logs' | 'conf'>;
+type JournalFormat = Exclude<ExportFormat, 'messages' | 'openmetrics' | 'logs' | 'conf'>;
 
 const exporters: Record<JournalFormat, (scenario: Scenario, write: Write, given: Export) => Exporter> = {
-  csv: (_, write) => ({ end: ({ result }) => write(formatSeriesCsv(result)) }),
+  csv: (_, write) => ({ end: (run) => write(formatSeriesCsv(run)) }),
   'vega-lite': (_, write) => ({ end: (run) => write(`${JSON.stringify(buildVegaLite(run), null, 1)}\n`) }),
   perfetto: (scenario, write, { seed }) => new PerfettoTrace(scenario, seed, write),
   ndjson: (_, write) => createNdjsonExporter(write),

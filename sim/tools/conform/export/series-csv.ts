@@ -1,18 +1,22 @@
 /** The series of a run as CSV. The long format suits pivot tables, pandas and Grafana alike. */
-import type { RunResult } from '../../../core/public/results.ts';
-import { listStuckPoints } from './exporter.ts';
+import type { WatchedRun } from '../../../core/public/clients.ts';
+import { listStuckGroups } from '../../../core/public/figures.ts';
 
-/** One row per point, in time order. `at` is in seconds. */
-export function formatSeriesCsv(result: RunResult): string {
+/**
+ * One row per point, in time order. `at` is in seconds. The lanes of the timeline have their own names, the broker's
+ * metrics those of `result.messages`, and the `work` series count a message for each of its subscribers.
+ */
+export function formatSeriesCsv({ result, outcomes }: WatchedRun): string {
   const { lost, duplicated, redelivered, unconfirmed } = result.series;
   const { gone, circling, parked, refused, repeated } = result.work.series;
   const rows = Object.entries({
-    lost,
-    duplicated,
+    ...outcomes.series,
     redelivered,
-    unconfirmed,
+    confirmed_lost: lost,
+    unconfirmed_lost: unconfirmed,
+    duplicated,
     'work.gone': gone,
-    'work.stuck': listStuckPoints(result),
+    'work.stuck': listStuckGroups(result).map(({ from, jobs }) => ({ at: from, count: jobs })),
     'work.circling': circling,
     'work.parked': parked,
     'work.refused': refused,

@@ -1,9 +1,8 @@
 /** A run as a Vega-Lite specification with its data: the faults and the lanes of the report, on one time axis. */
 import type { TopLevelSpec } from 'vega-lite';
 import type { WatchedRun } from '../../../core/public/clients.ts';
-import { LANE_TITLES, listResultLanes, type ResultLane } from '../../../core/public/figures.ts';
+import { LANE_TITLES, type ResultLane } from '../../../core/public/figures.ts';
 import { formatNumber } from '../../../core/public/wording.ts';
-import { listStuckPoints } from './exporter.ts';
 
 type Concatenation = Extract<TopLevelSpec, { vconcat: unknown }>;
 type LaneSpec = Concatenation['vconcat'][number];
@@ -31,18 +30,23 @@ const GREY = '#6b7280';
 const RED = '#c62828';
 const COLOURS: Partial<Record<ResultLane['kind'], string>> = {
   lost: RED,
-  gone: RED,
   dropped: RED,
   duplicated: '#b26a00',
   redelivered: '#1f6fb2',
 };
 
-export function buildVegaLite({ result, periods, endUs }: WatchedRun): Concatenation {
-  // Lanes with a colour of their own are always drawn, because their absence is news too.
-  const stuck: ResultLane = { kind: 'stuck', points: listStuckPoints(result) };
-  const lanes = listResultLanes(result.series, result)
-    .toSpliced(1, 0, stuck)
-    .filter(({ kind, points }) => kind in COLOURS || points.length > 0);
+export function buildVegaLite({ result, outcomes, periods, endUs }: WatchedRun): Concatenation {
+  // Three lanes are always drawn, because their absence is news too.
+  const { lost = [], duplicates = [], ...others } = outcomes.series;
+  const series: Partial<Record<ResultLane['kind'], ResultLane['points']>> = {
+    ...others,
+    lost,
+    duplicated: duplicates,
+    redelivered: result.series.redelivered,
+  };
+  const lanes = (Object.keys(LANE_TITLES) as ResultLane['kind'][]).flatMap((kind) =>
+    series[kind] ? { kind, points: series[kind] } : [],
+  );
   const faults = periods.flatMap((period): ExportedFault[] =>
     period.kind === 'fault'
       ? [{ fault: period.label, from: period.fromUs / 1_000_000, until: period.untilUs / 1_000_000 }]

@@ -10,7 +10,8 @@ const exportRun: Command = {
   summary: 'Export a run or a cluster for other tools',
   epilogue: [
     'Formats:',
-    '  csv          lost, stuck, refused, duplicated and redelivered messages',
+    '  messages     CSV with the outcome of each message for each subscriber',
+    '  csv          the timelines of loss, duplicates and other outcomes',
     '  vega-lite    the same timelines as a chart, or the map of a matrix',
     '  perfetto     a trace for ui.perfetto.dev',
     '  mermaid      a sequence diagram of the timeline, or of one --message',

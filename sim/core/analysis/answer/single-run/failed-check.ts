@@ -8,6 +8,7 @@ import type { FoundImpact, Impact } from '../../verdict/impacts/impact.ts';
 /** The states of the messages that each metric counts. Metrics of waits are about stalls. */
 const STATES: Readonly<Record<string, readonly JobState[] | undefined>> = {
   gone: ['gone'],
+  lost: ['gone'],
   confirmed_lost: ['gone', 'waiting'],
   unconfirmed_lost: ['gone', 'refused'],
   unfinished: ['waiting'],
@@ -22,6 +23,7 @@ const STATES: Readonly<Record<string, readonly JobState[] | undefined>> = {
   returned: ['refused'],
   skipped_while_disconnected: ['refused'],
   processed_repeatedly: ['processed_repeatedly'],
+  duplicates: ['processed_repeatedly'],
   duplicated: ['processed_repeatedly'],
 };
 

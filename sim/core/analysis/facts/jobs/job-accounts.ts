@@ -1,6 +1,6 @@
 /**
  * What the ledger keeps about jobs, in addition to its accounts of messages and copies. A message that is processed at
- * its first delivery costs one bit.
+ * its first delivery costs two bits.
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Accounts, CopyAccount, PublisherAccount, QueueAccount } from '../messages/accounts.ts';
@@ -37,6 +37,11 @@ export const JobFlag = {
   owesOutput: 1 << 14,
   /** The job was finished before its latest success. */
   finishedBefore: 1 << 15,
+  received: 1 << 16,
+  /** A delivery has come that makes the job a duplicate if both are processed, whatever deliveries follow. */
+  deliveredNeedlessly: 1 << 17,
+  /** A running handler was interrupted, and the message has not been delivered since. */
+  interrupted: 1 << 18,
 } as const;
 
 export function isFinished(word: number): boolean {
@@ -57,6 +62,8 @@ export interface JobMark {
   readonly record: number;
   /** What that record names as its cause. */
   readonly cause?: LoggedRecord | null;
+  /** For `repeated`: the decision by which the queue handed the copy out again; 0 if there is none. */
+  readonly decision?: number;
   /** It happened while the clients were closed or the queues drained, so it is not part of the experiment. */
   readonly isAfterEnd: boolean;
 }
@@ -102,19 +109,48 @@ export class Subscription {
   readonly subscribedUs = new Map<string, number>();
 }
 
+/** What a book keeps about messages that came more than once. */
+export class Repetitions {
+  /** The deliveries after the first, those with the `redelivered` flag, and the successes after the second. */
+  readonly furtherDeliveries: StateTable;
+  readonly redeliveries: StateTable;
+  readonly furtherSuccesses: StateTable;
+  /** Numbers of marks: of the delivery that made the job a duplicate, or would have, and of the last redelivery. */
+  readonly duplicateMarks: StateTable;
+  readonly redeliveryMarks: StateTable;
+
+  constructor(pool: PagePool) {
+    this.furtherDeliveries = new StateTable(pool);
+    this.redeliveries = new StateTable(pool);
+    this.furtherSuccesses = new StateTable(pool);
+    this.duplicateMarks = new StateTable(pool);
+    this.redeliveryMarks = new StateTable(pool);
+  }
+
+  get tables(): readonly StateTable[] {
+    return [
+      this.furtherDeliveries,
+      this.redeliveries,
+      this.furtherSuccesses,
+      this.duplicateMarks,
+      this.redeliveryMarks,
+    ];
+  }
+}
+
 /** One publisher's messages for one subscription. */
 export class JobBook {
   /** Bits of `JobFlag`. */
   readonly flags: StateTable;
   /** Numbers of marks. */
   readonly marks: StateTable;
-  /** Numbers of the marks of second successes. */
-  readonly repeats: StateTable;
+  /** Absent until a message is delivered again, or with the `redelivered` flag. */
+  repetitions: Repetitions | undefined;
   /** The lowest sequence number received, and the highest processed. A stream reader skipped the gaps between them. */
   lowest = Infinity;
   highestSucceeded = -1;
   highestReceived = -1;
-  /** The times at which a stream reader went on after all that it had received, whether processed or not. */
+  /** The times at which a stream's reader or link went on after all that it had received, processed or not. */
   readonly resumptions: { highestPassed: number; readonly mark: JobMark }[] = [];
 
   constructor(
@@ -123,7 +159,6 @@ export class JobBook {
   ) {
     this.flags = new StateTable(pool);
     this.marks = new StateTable(pool);
-    this.repeats = new StateTable(pool);
   }
 }
 
@@ -155,7 +190,7 @@ export interface Continuation extends MessageKey {
 }
 
 export class PublisherJobs {
-  readonly clock = new PublishClock();
+  readonly clock: PublishClock;
   /** Bits of `CallFlag`. */
   readonly calls: StateTable;
   /** The node to which each message was last sent, as its interned name plus 1. */
@@ -163,7 +198,8 @@ export class PublisherJobs {
   /** Messages that may carry on the job of another message, by sequence number. */
   readonly continuations = new Map<number, Continuation>();
 
-  constructor(pool: PagePool) {
+  constructor(pool: PagePool, edgesUs: readonly number[]) {
+    this.clock = new PublishClock(edgesUs);
     this.calls = new StateTable(pool);
     this.entryNodes = new StateTable(pool);
   }
@@ -171,6 +207,8 @@ export class PublisherJobs {
 
 export class JobAccounts {
   acknowledgedEarly = 0;
+  /** By queue: the handlers that were interrupted and whose messages came again, and the workloads that ran them. */
+  readonly interruptions = new Map<string, { handlers: number; readonly workloads: Set<string> }>();
   /** The queues to which any message has moved from each queue, and those of them to which one moved by expiring. */
   readonly routes = new Map<string, Set<string>>();
   readonly expiryRoutes = new Map<string, Set<string>>();
@@ -190,7 +228,11 @@ export class JobAccounts {
   private readonly targetSets: (readonly CopyAccount[])[] = [[]];
   private readonly largerSets = new Map<CopyAccount, Map<number, number>>();
 
-  constructor(readonly accounts: Accounts) {
+  /** No bin of time reaches across one of `edgesUs`, so counts between two edges are exact. */
+  constructor(
+    readonly accounts: Accounts,
+    readonly edgesUs: readonly number[],
+  ) {
     this.openOutputs = new OpenOutputs(accounts.pool);
     this.repeatedOutputs = new RepeatedOutputs(accounts.pool);
   }
@@ -252,7 +294,8 @@ export class JobAccounts {
 
   getPublisherJobs(publisher: PublisherAccount): PublisherJobs {
     let jobs = this.byPublisher.get(publisher);
-    if (jobs === undefined) this.byPublisher.set(publisher, (jobs = new PublisherJobs(this.accounts.pool)));
+    if (jobs === undefined)
+      this.byPublisher.set(publisher, (jobs = new PublisherJobs(this.accounts.pool, this.edgesUs)));
     return jobs;
   }
 
@@ -294,15 +337,16 @@ export class JobAccounts {
     queue: number,
     timeUs: number,
     cause: LoggedRecord | null = null,
+    decision = 0,
   ): number {
     if (timeUs >= this.markBinEndUs) {
       this.currentMarks.clear();
-      this.markBinEndUs = findBinEndUs(timeUs);
+      this.markBinEndUs = findBinEndUs(timeUs, this.edgesUs);
     }
     const { isAfterEnd } = this;
     const record = this.accounts.journal.recordsWritten;
-    return getOrInsert(this.currentMarks, `${reason} ${queue} ${cause?.number}`, () =>
-      this.marks.push({ reason, timeUs, record, cause, isAfterEnd }),
+    return getOrInsert(this.currentMarks, `${reason} ${queue} ${cause?.number} ${decision}`, () =>
+      this.marks.push({ reason, timeUs, record, cause, decision, isAfterEnd }),
     );
   }
 

@@ -18,14 +18,7 @@ import { judgeBacklogs, judgeRetries } from './backlogs.ts';
 import { Demand } from './demand.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
-import {
-  type DuplicateClock,
-  JobTally,
-  type MessageClass,
-  type OpenGroup,
-  nameEnding,
-  type CellSubject,
-} from './job-tally.ts';
+import { JobTally, type MessageClass, type OpenGroup, type CellSubject } from './job-tally.ts';
 import { compareGroups, isUnfinished } from '../../result/ordering.ts';
 import { QueuePurposes, type WorkScenario } from './queue-purposes.ts';
 import { Roles } from './roles.ts';
@@ -38,6 +31,8 @@ import type { JobGroup, Work, WorkSeriesKind } from '../../result/work.ts';
 import { StageTally } from './stage-tally.ts';
 import { isForwarder, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { MissedJobs } from './missed-jobs.ts';
+import { OutcomeClock } from './outcome-clock.ts';
+import { OutcomeTable } from './outcome-table.ts';
 
 /** Jobs of one group within one bin of a series. */
 export interface WorkCell extends Omit<CellSubject, 'group'> {
@@ -48,7 +43,9 @@ export interface WorkCell extends Omit<CellSubject, 'group'> {
 }
 
 export interface WorkMetrics {
+  readonly table: OutcomeTable;
   readonly work: Work;
+  readonly interruptions: JobAccounts['interruptions'];
   readonly workCells: readonly WorkCell[];
   readonly workSources: ReadonlyMap<JobGroup, JobSources>;
   readonly missedJobs: readonly MissedJobs[];
@@ -69,7 +66,6 @@ export interface WorkEnd {
   readonly stays: Stays;
   readonly getQueueEnd: (queue: string) => QueueEnd | null;
   readonly lossClock: LossClock;
-  readonly findDuplicateUs: DuplicateClock;
   readonly pendingWork: PendingWork | undefined;
 }
 
@@ -84,11 +80,12 @@ export class JobLedger {
     accounts: Accounts,
     private readonly history: History,
     private readonly scenario: WorkScenario,
+    edgesUs: readonly number[],
   ) {
-    this.jobs = new JobAccounts(accounts);
+    this.jobs = new JobAccounts(accounts, edgesUs);
     this.roles = new Roles(journal, scenario.workloads);
     this.unsent = new Unsent(journal, accounts, this.roles);
-    watchMoves(journal, this.jobs);
+    watchMoves(journal, this.jobs, history);
   }
 
   watch(): void {
@@ -111,20 +108,14 @@ export class JobLedger {
   }
 
   /** Throws InvariantError if the states do not add up. */
-  close({
-    endUs,
-    brokenOff,
-    stays,
-    getQueueEnd,
-    lossClock,
-    findDuplicateUs,
-    pendingWork,
-  }: WorkEnd): WorkMetrics {
+  close({ endUs, brokenOff, stays, getQueueEnd, lossClock, pendingWork }: WorkEnd): WorkMetrics {
     const { jobs, roles, history, scenario } = this;
     const purposes = new QueuePurposes(scenario, pendingWork?.delayQueues);
     const subscribers = new Subscribers(jobs, history, stays, roles, purposes);
     const stages = new StageTally(jobs, listServices(scenario));
-    const tally = new JobTally(jobs, lossClock, findDuplicateUs, stages, (job) => isIntended(job, scenario));
+    const clock = new OutcomeClock(jobs, lossClock);
+    const routing = jobs.accounts.totals();
+    const tally = new JobTally(jobs, clock, routing, stages, (job) => isIntended(job, scenario));
     const unsent = this.unsent.list(scenario.workloads, endUs, history);
     const isBound = (exchange: string): boolean =>
       scenario.topology?.bindings.some(
@@ -133,28 +124,27 @@ export class JobLedger {
     const mayBeUnroutable = (exchange: string): boolean => intendsLoss(scenario, exchange, 'unroutable');
     const ends = new Map<string, QueueEnd | null>();
     const getKnownEnd = (queue: string) => getOrInsert(ends, queue, () => getQueueEnd(queue));
-    settleJobs(
-      {
-        jobs,
-        subscribers,
-        demand: new Demand(subscribers, roles, stays, history),
-        roles,
-        history,
-        endUs,
-        brokenOff,
-        unsent,
-        isBound,
-        mayBeUnroutable,
-        getQueueEnd: getKnownEnd,
-      },
-      tally,
-    );
+    const context = {
+      jobs,
+      subscribers,
+      demand: new Demand(subscribers, roles, stays, history),
+      roles,
+      history,
+      endUs,
+      brokenOff,
+      unsent,
+      isBound,
+      mayBeUnroutable,
+      getQueueEnd: getKnownEnd,
+    };
+    // The tally needs none of the pauses.
+    Array.from(settleJobs(context, tally));
 
     const open = [...tally.groups.values()].filter((group) => group.jobs > 0);
     if (pendingWork !== undefined) judgeRetries(open, pendingWork, jobs.expiryRoutes);
     const drainUs = judgeBacklogs(open, scenario.workloads, endUs, jobs);
     const classes = [...tally.classes.values()].filter(({ messages }) => messages > 0);
-    const shares = shareMessages(classes);
+    const shares = shareMessages(classes, tally);
     const closed = new Map(
       open.map((group) => [group, closeGroup(group, shares.get(group) ?? 0, subscribers.hasConsumers, jobs)]),
     );
@@ -182,6 +172,16 @@ export class JobLedger {
     const listed = [...closed].filter(([group]) => group.state !== 'processed_once' && !group.isIntended);
     const endToEnd = stages.close();
     return {
+      table: new OutcomeTable({
+        context,
+        clock,
+        routing,
+        findGroup: (job, origin) => {
+          const group = tally.getGroup(job, origin);
+          return group.isIntended ? undefined : closed.get(group);
+        },
+      }),
+      interruptions: jobs.interruptions,
       lastProgressUs: jobs.lastProgressUs,
       confirmedCopies: tally.confirmedCopies,
       work: {
@@ -255,10 +255,10 @@ function addGroup(counts: JobCounters, group: JobGroup, intended: boolean): void
 }
 
 /** Counts each message in the first of its groups that ended in the same way. */
-function shareMessages(classes: readonly MessageClass[]): ReadonlyMap<OpenGroup, number> {
+function shareMessages(classes: readonly MessageClass[], tally: JobTally): ReadonlyMap<OpenGroup, number> {
   const shares = new Map<OpenGroup, number>();
   for (const { groups, messages } of classes)
-    for (const [first] of groupBy(groups, nameEnding).values())
+    for (const [first] of groupBy(groups, (group) => tally.nameEnding(group)).values())
       shares.set(first!, (shares.get(first!) ?? 0) + messages);
   return shares;
 }
@@ -279,6 +279,10 @@ function closeGroup(
     confirmed,
     poison,
     ...(state === 'gone' && group.delivered > 0 && { delivered: group.delivered }),
+    ...(state === 'processed_repeatedly' && {
+      processed: group.successes,
+      processed_max: group.mostSuccesses,
+    }),
     ...(group.isCutOff && { cut_off: true as const }),
     ...(group.hadRoute && { had_route: true as const }),
     queue,

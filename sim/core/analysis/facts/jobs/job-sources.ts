@@ -7,7 +7,7 @@ import type { TracedJob } from './job-state.ts';
 import type { UnsentBatch } from './unsent.ts';
 
 /** The ledger has no cause for messages that wait in a queue, or that a setting or a consumer ended. */
-const WITHOUT_LEDGER_CAUSE: ReadonlySet<JobReason> = new Set([
+export const WITHOUT_LEDGER_CAUSE: ReadonlySet<JobReason> = new Set([
   'draining',
   'delayed',
   'circling',

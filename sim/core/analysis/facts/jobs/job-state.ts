@@ -3,19 +3,28 @@ import type { JobState } from '../../../scenario/results.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { JobMark, MessageKey, Subscription } from './job-accounts.ts';
 import { type LineageBreak, pickLater, type Stop, type TraceContext } from './lineage.ts';
+import type { JobDeliveries } from './repetitions.ts';
 
 /** A job as its copies show it. What its publisher knows, and whether a backlog drains, is decided later. */
 export interface TracedJob {
   readonly state: JobState;
   readonly reason: JobReason;
+  /** The queue in which the job ended, and that of its subscriber. Empty if there is none. */
   readonly queue: string;
+  readonly home: string;
   readonly consumers: readonly string[];
+  /** The client, if it is a subscriber of its own because it reads a stream. */
+  readonly reader?: string | undefined;
+  /** How often it was processed. */
+  readonly successes: number;
+  /** Absent if it was never delivered. */
+  readonly received?: JobDeliveries | undefined;
   readonly isPoison: boolean;
   /** It was unroutable because its route had been taken away. */
   readonly hadRoute?: boolean;
   /** What put the job into its state; null if no record did. */
   readonly mark: JobMark | null;
-  /** When a copy was processed for the second time. Absent if none was. */
+  /** The time of the delivery that made it a duplicate. Absent if no copy was processed twice. */
   readonly repeatedUs?: number | undefined;
   /** For a waiting job: who has to take it from its queue. Null if it moves on by itself. */
   readonly subscription: Subscription | null;
@@ -32,7 +41,7 @@ export function isAstray({ subscribers }: TraceContext, home: Stop, stop: Stop):
   return stop.isSetAside && subscribers.isUnrelated(stop.queue, home.queue);
 }
 
-export function judge(
+export function decideState(
   context: TraceContext,
   home: Stop,
   stops: readonly Stop[],
@@ -45,6 +54,8 @@ export function judge(
   );
   const job = {
     queue: home.queue,
+    home: home.queue,
+    successes,
     consumers: subscribers.get(home.queue).workloads,
     isPoison: stops.some(({ isPoison }) => isPoison),
     mark: last.mark,
@@ -61,6 +72,8 @@ export function judge(
     const { isConsumed, hasLink, isDelay } = subscribers.get(stop.queue);
     return stop.held === 'queued' && (isConsumed || hasLink || isDelay || (stop.isKept && !stop.isSetAside));
   });
+  const jump = active && findJumpOfLink(context, active);
+  if (jump) return { ...job, carrier, state: 'gone', reason: 'skipped', queue: active.queue, mark: jump };
   if (active !== undefined) {
     const { isDelay, hasLink, isConsumed, workloads } = subscribers.get(active.queue);
     const attempts = stops.reduce((sum, stop) => sum + stop.attempts, 0);
@@ -101,13 +114,23 @@ export function judge(
     };
   const stray = [...last.targets].find((stop) => isAstray(context, home, stop));
   if (stray === undefined || last.targets.has(home) || !isMove(last.mark, stops))
-    return { ...gone, reason: nameLoss(last.mark) };
+    return { ...gone, reason: nameLoss(last.mark), hadRoute: hasLostRoute(last.mark) };
   const isDeadLetter = last.mark?.reason !== 'republished';
   return {
     ...gone,
     reason: 'misrouted',
     lineageBreak: { kind: 'misrouted', target: stray.queue, isDeadLetter },
   };
+}
+
+/** A stream keeps a message that its link has passed over, but will never offer it again. */
+function findJumpOfLink({ jobs }: TraceContext, { copies, sequence, targets }: Stop): JobMark | undefined {
+  if (targets.size > 0) return undefined;
+  return jobs.getCopyJobs(copies).resumptions.find(({ highestPassed }) => sequence <= highestPassed)?.mark;
+}
+
+function hasLostRoute(mark: JobMark | null): boolean {
+  return mark?.reason === 'dead_letter_unroutable' && mark.cause !== null;
 }
 
 /** A dead-letter cycle drops only the copy that would return. The exchange may route others elsewhere. */

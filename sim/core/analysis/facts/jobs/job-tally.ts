@@ -1,33 +1,17 @@
 /** Adds up settled jobs: by group, by consumer and over time. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import type { Decision } from '../messages/decisions.ts';
+import { classifyGroup, type RoutingCounts } from '../../result/job-outcomes.ts';
+import type { PublisherAccount } from '../messages/accounts.ts';
 import { TimeBins } from '../messages/time-bins.ts';
-import type { LossClock } from './loss-clock.ts';
+import type { OutcomeClock } from './outcome-clock.ts';
 import type { JobAccounts, MessageKey, Subscription } from './job-accounts.ts';
 import { JobSources } from './job-sources.ts';
 import type { TracedJob } from './job-state.ts';
-import type { UnsentBatch } from './unsent.ts';
+import type { JobCounter, JobOrigin, JobSink } from './job-sink.ts';
 import type { JobGroup, WorkSeriesKind } from '../../result/work.ts';
-import type { RangeCounter, StageTally } from './stage-tally.ts';
+import type { StageTally } from './stage-tally.ts';
 import { addMissedJobs, type MissedJobs } from './missed-jobs.ts';
 import { findLossPlace, type LossPlace } from './loss-place.ts';
-
-/** What the jobs of one message have in common. */
-export interface JobOrigin {
-  /** The publishing workload. */
-  readonly publisher: string;
-  readonly isConfirmed: boolean;
-  /** A consumer has received the message, from any queue. */
-  readonly isDelivered?: boolean;
-  /** The last decision about the message, which dates a job that has no mark. */
-  readonly decision: Decision | null;
-}
-
-export interface JobCounter {
-  /** Counts one job for each of the messages [from, to). */
-  readonly add: RangeCounter;
-  addUnsent(batch: UnsentBatch): void;
-}
 
 /** A group while it is being counted. */
 export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poison' | 'queue' | 'consumers'> {
@@ -40,6 +24,9 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   /** The run ended before the retries or the delay of these jobs did. */
   isCutOff: boolean;
   jobs: number;
+  /** How often the jobs were processed in all, and one of them at most. */
+  successes: number;
+  mostSuccesses: number;
   /** The messages that count here and that a consumer has received. */
   delivered: number;
   first: string;
@@ -71,47 +58,73 @@ export interface CellSubject {
   readonly isFurther: boolean;
 }
 
-/** A message's time in the series of duplicates; undefined if the queue has not delivered it twice. */
-export type DuplicateClock = (message: MessageKey, queue: string) => number | undefined;
-
-export class JobTally {
+export class JobTally implements JobSink {
   readonly groups = new Map<string, OpenGroup>();
   /** A message may have jobs in several groups, so the sizes of groups do not add up to a number of messages. */
   readonly classes = new Map<string, MessageClass>();
-  readonly bins: Readonly<Record<WorkSeriesKind, TimeBins<CellSubject>>> = {
-    gone: new TimeBins([]),
-    gone_published: new TimeBins([]),
-    parked: new TimeBins([]),
-    circling: new TimeBins([]),
-    refused: new TimeBins([]),
-    repeated: new TimeBins([]),
-  };
+  readonly bins: Readonly<Record<WorkSeriesKind, TimeBins<CellSubject>>>;
   /** By group and publishing client. */
   readonly missed = new Map<string, MissedJobs>();
   /** Jobs that were counted, apart from their groups. */
   counted = 0;
-  /** Messages without a job, because nobody had subscribed. What a subscriber left behind is `intended`. */
   readonly forNobody = { unroutable: 0, intended: 0 };
-  /** Confirmed copies for retries and error queues, which are no messages of their own. */
   confirmedCopies = 0;
   private readonly subscriptions = new Map<Subscription, number>();
 
   constructor(
     private readonly jobs: JobAccounts,
-    private readonly lossClock: LossClock,
-    private readonly findDuplicateUs: DuplicateClock,
+    private readonly clock: OutcomeClock,
+    private readonly routing: RoutingCounts,
     private readonly stages: StageTally,
     private readonly isIntended: (job: TracedJob) => boolean,
-  ) {}
+  ) {
+    const create = (): TimeBins<CellSubject> => new TimeBins(jobs.edgesUs);
+    this.bins = {
+      gone: create(),
+      gone_published: create(),
+      parked: create(),
+      circling: create(),
+      refused: create(),
+      repeated: create(),
+    };
+  }
 
-  /** Counters for the jobs of one message, which also serve all messages with the same history. */
+  addForNobody(ending: 'unroutable' | 'intended', _: PublisherAccount, from: number, to: number): void {
+    this.forNobody[ending] += to - from;
+  }
+
+  addUnwanted(
+    _: readonly TracedJob[],
+    isWhole: boolean,
+    publisher: PublisherAccount,
+    from: number,
+    to: number,
+  ): void {
+    if (isWhole) this.addForNobody('intended', publisher, from, to);
+  }
+
+  addConfirmedCopy(): void {
+    this.confirmedCopies += 1;
+  }
+
+  /** The group in which the job has been counted. */
+  getGroup(job: TracedJob, origin: JobOrigin): OpenGroup {
+    return this.groups.get(this.createKey(job, origin))!;
+  }
+
+  /** A message counts once for each outcome of its jobs, and once for each other way in which they ended. */
+  nameEnding({ state, reason, queue, hadRoute, isIntended }: OpenGroup): string {
+    const outcome = classifyGroup({ state, reason, queue, had_route: hadRoute || undefined }, this.routing);
+    return `${outcome ?? reason} ${isIntended}`;
+  }
+
   createCounters(jobs: readonly TracedJob[], origin: JobOrigin): readonly JobCounter[] {
     const keys = jobs.map((job) => this.createKey(job, origin));
     const groups = jobs.map((job, index) =>
       getOrInsert(this.groups, keys[index]!, () => this.createGroup(job, origin)),
     );
     const messageClass = getOrInsert(this.classes, keys.join('\0'), () => ({ groups, messages: 0 }));
-    const endings = groups.map(nameEnding);
+    const endings = groups.map((group) => this.nameEnding(group));
     const counters = jobs.map((job, index) =>
       this.createCounter(
         job,
@@ -124,29 +137,6 @@ export class JobTally {
     const add = this.stages.createCounter(jobs, origin.publisher, origin.isConfirmed);
     // A message that was never sent has entered no stage.
     return add === null || jobs.length === 0 ? counters : [...counters, { add, addUnsent: () => {} }];
-  }
-
-  /**
-   * A lost job has its message's time in the series. A message that was delivered but not processed has no cause of
-   * its own. It shares that of the next lost message if one event destroyed both.
-   */
-  private findLossUs({ reason, queue, mark, carrier }: TracedJob, original: MessageKey): number | undefined {
-    const { publisher, sequence } = carrier ?? original;
-    // A job that never arrived in the next queue still has the name of the one that it left.
-    const hasLeft = mark?.reason === 'dead_lettered' || mark?.reason === 'republished';
-    if (reason !== 'lost') return undefined;
-    const copies = publisher.copyAccounts.find((each) => each.queue.name === queue);
-    const loss = this.lossClock.findFrom(publisher, copies, sequence);
-    if (loss !== undefined && loss.from <= sequence && (hasLeft || loss.queue === queue || loss.queue === ''))
-      return loss.timeUs;
-    if (loss?.queue !== queue || copies === undefined) return undefined;
-    const markOfLoss = this.jobs.getMark(this.jobs.getCopyJobs(copies).marks.get(loss.from));
-    return mark !== null && mark === markOfLoss ? loss.timeUs : undefined;
-  }
-
-  /** A job that was repeated through a copy may have no second delivery, and then counts at its second success. */
-  private findRepeatUs({ queue, repeatedUs }: TracedJob, message: MessageKey): number | undefined {
-    return this.findDuplicateUs(message, queue) ?? repeatedUs;
   }
 
   private createKey(job: TracedJob, { isConfirmed }: JobOrigin): string {
@@ -164,21 +154,22 @@ export class JobTally {
     messageClass: MessageClass | null,
     isFurther: boolean,
   ): JobCounter {
-    const { state, reason, mark } = job;
+    const { state, reason, successes } = job;
     const group = this.groups.get(key)!;
     group.publishers.add(origin.publisher);
     const cellKey = `${key}\n${origin.publisher}\n${isFurther}`;
     const count = (jobs: number): void => {
       this.counted += jobs;
       group.jobs += jobs;
+      group.successes += jobs * successes;
+      group.mostSuccesses = Math.max(group.mostSuccesses, successes);
       if (messageClass !== null) messageClass.messages += jobs;
       if (!isFurther && origin.isDelivered === true) group.delivered += jobs;
     };
     const plot = (publishedUs: number, jobs: number, message?: MessageKey): void => {
       const example = message?.publisher.formatName(message.sequence) ?? '';
-      const lostUs = message && this.findLossUs(job, message);
-      const timeUs = Math.max(publishedUs, lostUs ?? mark?.timeUs ?? origin.decision?.timeUs ?? 0);
-      const atUs = state === 'gone' || state === 'parked' ? timeUs : publishedUs;
+      const outcomeUs = this.clock.findUs(job, origin, publishedUs, message);
+      const atUs = state === 'processed_repeatedly' ? publishedUs : outcomeUs;
       group.oldestUs = Math.min(group.oldestUs, publishedUs);
       if (atUs < group.fromUs) {
         group.fromUs = atUs;
@@ -199,9 +190,8 @@ export class JobTally {
         place,
         isFurther,
       });
-      const binUs = kind === 'repeated' ? (this.findRepeatUs(job, message!) ?? timeUs) : atUs;
       this.bins[kind].add(
-        binUs,
+        outcomeUs,
         place ? `${cellKey}\n${place.node} ${place.isInFlight}` : cellKey,
         jobs,
         describe,
@@ -261,6 +251,8 @@ export class JobTally {
       hadRoute: job.hadRoute === true,
       isCutOff: false,
       jobs: 0,
+      successes: 0,
+      mostSuccesses: 0,
       delivered: 0,
       first: '',
       fromUs: Infinity,
@@ -269,11 +261,6 @@ export class JobTally {
       newestUs: 0,
     };
   }
-}
-
-/** A message counts once for each way in which its jobs ended. To miss a queue that a failure took is to be lost. */
-export function nameEnding({ state, reason, queue, isIntended }: OpenGroup): string {
-  return `${state} ${reason === 'unroutable' && queue !== '' ? 'lost' : reason} ${isIntended}`;
 }
 
 const SERIES: Readonly<Record<string, WorkSeriesKind | undefined>> = {

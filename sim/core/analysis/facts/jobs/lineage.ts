@@ -18,6 +18,14 @@ import {
 } from './job-accounts.ts';
 import type { Roles } from './roles.ts';
 import type { Subscribers } from './subscribers.ts';
+import {
+  countCompletions,
+  countSuccesses,
+  findDuplicateUs,
+  joinDeliveries,
+  NO_DELIVERIES,
+  readDeliveries,
+} from './repetitions.ts';
 
 /** The point at which the lineage of a job goes wrong, although every step did what it was told. */
 export type LineageBreak =
@@ -41,6 +49,8 @@ export class Stop {
   completions = 0;
   isFinished = false;
   attempts = 0;
+  /** Without those to the readers of a stream. */
+  received = NO_DELIVERIES;
   isRecognised = false;
   isPoison = false;
   /** `queued` includes messages that a consumer is working on. */
@@ -132,14 +142,15 @@ function addInstance(
   const copy = copies.flags.get(sequence);
   const mark = jobs.getMark(book.marks.get(sequence));
   if (!isPassedOn) {
-    stop.completions += countCompletions(word);
+    stop.completions += countCompletions(book, sequence);
     stop.isFinished ||= isFinished(word);
   }
-  for (const { flags } of book.readers.values()) {
-    stop.completions = Math.max(stop.completions, countSuccesses(flags.get(sequence)));
-    stop.isFinished ||= isFinished(flags.get(sequence));
+  for (const reader of book.readers.values()) {
+    stop.completions = Math.max(stop.completions, countSuccesses(reader, sequence));
+    stop.isFinished ||= isFinished(reader.flags.get(sequence));
   }
-  stop.repeatedUs ??= jobs.getMark(book.repeats.get(sequence))?.timeUs;
+  stop.received = joinDeliveries(stop.received, readDeliveries(jobs, copies, book, sequence));
+  stop.repeatedUs ??= findDuplicateUs(jobs, book, sequence);
   stop.attempts += Math.max(copy & CopyFlag.deliveries, (word & JobFlag.failures) / ONE_FAILURE);
   stop.isRecognised ||= (word & JobFlag.recognised) !== 0;
   stop.isPoison ||= (word & JobFlag.poison) !== 0;
@@ -147,14 +158,6 @@ function addInstance(
   stop.isKept ||= (word & JobFlag.kept) !== 0;
   stop.held ??= mark?.isAfterEnd === true ? 'queued' : findHeld(context, copies, sequence, word);
   if (mark?.isAfterEnd === false) stop.mark = pickLater(stop.mark, mark);
-}
-
-export function countSuccesses(word: number): number {
-  return isFinished(word) ? countCompletions(word) : 0;
-}
-
-function countCompletions(word: number): number {
-  return (word & JobFlag.succeeded) + ((word & JobFlag.repeated) === 0 ? 0 : 1);
 }
 
 export function pickLater(a: JobMark | null, b: JobMark | null): JobMark | null {

@@ -36,14 +36,21 @@ export class LossClock {
   }
 
   private search(account: PublisherAccount | CopyAccount, sequence: number): TimedLoss | undefined {
-    const losses = this.byAccount.get(account) ?? [];
-    let low = 0;
-    let high = losses.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (losses[middle]!.to <= sequence) low = middle + 1;
-      else high = middle;
-    }
-    return losses[low];
+    return findRangeFrom(this.byAccount.get(account) ?? [], sequence);
   }
+}
+
+/** Of ranges in order, the one that includes the message, or else the next one. */
+export function findRangeFrom<Range extends { readonly to: number }>(
+  ranges: readonly Range[],
+  sequence: number,
+): Range | undefined {
+  let low = 0;
+  let high = ranges.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (ranges[middle]!.to <= sequence) low = middle + 1;
+    else high = middle;
+  }
+  return ranges[low];
 }

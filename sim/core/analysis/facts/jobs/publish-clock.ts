@@ -7,11 +7,14 @@ const BINS_MAX = 2_000;
 /** A message that is younger than this at the end of a run may simply be in flight. */
 const IN_FLIGHT_US = 1_000_000;
 
-/** The end of the bin around a time. Bins widen as the run goes on, so that their number grows only slowly. */
-export function findBinEndUs(timeUs: number): number {
+/**
+ * The end of the bin around a time. Bins widen as the run goes on, so that their number grows only slowly. None reaches
+ * across one of `edgesUs`.
+ */
+export function findBinEndUs(timeUs: number, edgesUs: readonly number[] = []): number {
   let widthUs = BIN_MIN_US;
   while (widthUs * BINS_MAX < timeUs) widthUs *= 2;
-  return timeUs - (timeUs % widthUs) + widthUs;
+  return Math.min(timeUs - (timeUs % widthUs) + widthUs, ...edgesUs.filter((edgeUs) => edgeUs > timeUs));
 }
 
 /** The messages [from, to), published at an even pace. */
@@ -20,6 +23,7 @@ interface PublishSpan {
   readonly fromUs: number;
   to: number;
   untilUs: number;
+  isFastForwarded: boolean;
 }
 
 function findFirstIn({ from, to, fromUs, untilUs }: PublishSpan, timeUs: number): number {
@@ -30,18 +34,25 @@ function findFirstIn({ from, to, fromUs, untilUs }: PublishSpan, timeUs: number)
 
 export class PublishClock {
   private readonly spans: PublishSpan[] = [];
-  private last: PublishSpan = { from: 0, to: 0, fromUs: 0, untilUs: 0 };
+  private last: PublishSpan = { from: 0, to: 0, fromUs: 0, untilUs: 0, isFastForwarded: false };
   private binEndUs = -1;
+
+  constructor(private readonly edgesUs: readonly number[] = []) {}
 
   note(sequence: number, messages: number, fromUs: number, untilUs: number): void {
     if (sequence < this.last.to) return;
     if (untilUs >= this.binEndUs) {
-      this.last = { from: sequence, to: sequence, fromUs, untilUs };
+      this.last = { from: sequence, to: sequence, fromUs, untilUs, isFastForwarded: false };
       this.spans.push(this.last);
-      this.binEndUs = findBinEndUs(untilUs);
+      this.binEndUs = findBinEndUs(untilUs, this.edgesUs);
     }
     this.last.to = sequence + messages;
     this.last.untilUs = untilUs;
+    if (untilUs > fromUs) this.last.isFastForwarded = true;
+  }
+
+  isFastForwarded(sequence: number): boolean {
+    return this.spans[this.findSpan(sequence)]?.isFastForwarded === true;
   }
 
   estimateUs(sequence: number): number {

@@ -9,6 +9,7 @@ export type WorkScenario = Pick<Scenario, 'workloads'> & Partial<Scenario>;
 
 export class QueuePurposes {
   private settings: ScenarioQueueSettings | undefined;
+  private catchAllQueues: ReadonlySet<string> | undefined;
 
   /** `delayQueues` are those that the brokers had at the end, including the ones that clients declare on demand. */
   constructor(
@@ -42,13 +43,16 @@ export class QueuePurposes {
 
   /** True if the queue is bound to an alternate exchange, so that it gets what no other queue wanted. */
   collectsUnroutable(queue: string): boolean {
+    this.catchAllQueues ??= this.listCatchAllQueues();
+    return this.catchAllQueues.has(omitCluster(queue));
+  }
+
+  private listCatchAllQueues(): ReadonlySet<string> {
     const { exchanges = [], policies = [], bindings = [] } = this.scenario.topology ?? {};
     const tables = [...exchanges.map((each) => each.arguments), ...policies.map((each) => each.definition)];
-    return bindings.some(
-      ({ vhost, source, destination }) =>
-        formatDisplayName(vhost, destination) === omitCluster(queue) &&
-        tables.some((table) => table['alternate-exchange'] === source),
-    );
+    const alternates = new Set(tables.map((table) => table['alternate-exchange']));
+    const bound = bindings.filter(({ source }) => alternates.has(source));
+    return new Set(bound.map(({ vhost, destination }) => formatDisplayName(vhost, destination)));
   }
 
   /** Infinity if the scenario gives the queue no message TTL. */

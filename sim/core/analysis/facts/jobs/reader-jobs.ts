@@ -2,8 +2,15 @@
 import { CopyFlag } from '../messages/message-flags.ts';
 import type { CopyAccount } from '../messages/accounts.ts';
 import { type JobBook, JobFlag, type MessageKey } from './job-accounts.ts';
-import { isAstray, judge, nameLoss, type TracedJob } from './job-state.ts';
-import { buildGraph, countSuccesses, listReachable, type Stop, type TraceContext } from './lineage.ts';
+import { isAstray, decideState, nameLoss, type TracedJob } from './job-state.ts';
+import { buildGraph, listReachable, type Stop, type TraceContext } from './lineage.ts';
+import {
+  countSuccesses,
+  findDuplicateUs,
+  joinDeliveries,
+  NO_DELIVERIES,
+  readDeliveries,
+} from './repetitions.ts';
 
 const FIRST_OFFSETS: ReadonlySet<unknown> = new Set(['first', 0]);
 const TAIL_OFFSETS: ReadonlySet<unknown> = new Set(['next', 'last', undefined]);
@@ -48,12 +55,15 @@ function followCopies(
     );
   if (messages.length === 1) return original;
 
-  const findBook = (copies: CopyAccount | undefined): JobBook | undefined =>
-    copies && listBooks(context, copies).get(client);
-  const successes = messages.reduce((sum, { publisher, sequence }) => {
-    const own = findBook(publisher.copyAccounts.find(({ queue }) => queue === stream.copies.queue));
-    return sum + countSuccesses(own?.flags.get(sequence) ?? 0);
-  }, 0);
+  const findBook = (copies: CopyAccount): JobBook | undefined => listBooks(context, copies).get(client);
+  let successes = 0;
+  let received = NO_DELIVERIES;
+  for (const { publisher, sequence } of messages) {
+    const copies = publisher.copyAccounts.find(({ queue }) => queue === stream.copies.queue);
+    if (copies === undefined) continue;
+    successes += countSuccesses(findBook(copies), sequence);
+    received = joinDeliveries(received, readDeliveries(context.jobs, copies, findBook(copies), sequence));
+  }
   const carrier = messages.at(-1)!;
   const isOwn = (stop: Stop): boolean => !isAstray(context, stream, stop);
   const stops = buildGraph(context, carrier).flatMap((root) => [...listReachable(root, isOwn)]);
@@ -63,10 +73,17 @@ function followCopies(
   const job =
     back !== undefined && successes === 0
       ? judgeReading(context, back, client, findBook(back.copies))
-      : judge(context, stream, elsewhere, successes || Number(elsewhere.some((stop) => stop.successes > 0)));
+      : decideState(
+          context,
+          stream,
+          elsewhere,
+          successes || Number(elsewhere.some((stop) => stop.successes > 0)),
+        );
   return {
     ...job,
     consumers: original.consumers,
+    reader: client,
+    received: elsewhere.map((stop) => stop.received).reduce(joinDeliveries, received),
     isPoison: original.isPoison,
     ...(successes === 0 && { carrier }),
   };
@@ -88,15 +105,19 @@ function judgeReading(
   const { copies, sequence, queue } = stream;
   const word = book?.flags.get(sequence) ?? 0;
   const own = jobs.getMark(book?.marks.get(sequence) ?? 0);
+  const successes = countSuccesses(book, sequence);
   const job = {
     queue,
+    home: queue,
+    reader: client,
+    successes,
+    received: readDeliveries(jobs, copies, book, sequence),
     consumers: [roles.find(client).workload],
     isPoison: (word & JobFlag.poison) !== 0,
     mark: own,
-    repeatedUs: jobs.getMark(book?.repeats.get(sequence) ?? 0)?.timeUs,
+    repeatedUs: findDuplicateUs(jobs, book, sequence),
     subscription: null,
   };
-  const successes = countSuccesses(word);
   if (successes > 0)
     return { ...job, state: successes > 1 ? 'processed_repeatedly' : 'processed_once', reason: 'processed' };
   if (stream.held === null)

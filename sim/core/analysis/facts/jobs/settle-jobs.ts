@@ -12,7 +12,7 @@ import { StateTable } from '../messages/state-table.ts';
 import type { Demand } from './demand.ts';
 import { CallFlag, type Continuation } from './job-accounts.ts';
 import type { TracedJob } from './job-state.ts';
-import type { JobCounter, JobTally } from './job-tally.ts';
+import type { JobCounter, JobSink } from './job-sink.ts';
 import { listRoots, type TraceContext } from './lineage.ts';
 import { hasArrived, type ServiceInput } from './open-outputs.ts';
 import type { PublishClock } from './publish-clock.ts';
@@ -37,7 +37,8 @@ export interface SettleContext extends Omit<TraceContext, 'listContinuations'> {
 /** Different histories of one publisher's messages that are remembered, to trace each of them only once. */
 const REMEMBERED_MAX = 64;
 
-export function settleJobs(context: SettleContext, tally: JobTally): void {
+/** Changes no account, so it can be repeated. Pauses after each page of messages, for a reader who streams them. */
+export function* settleJobs(context: SettleContext, sink: JobSink): Generator<void, void> {
   const { accounts } = context.jobs;
   const chains = linkContinuations(context);
   const trace: TraceContext = {
@@ -48,15 +49,16 @@ export function settleJobs(context: SettleContext, tally: JobTally): void {
   for (const publisher of accounts.publishers) {
     const role = context.roles.get(publisher.workload.nameId);
     if (role.sendsReplies) continue;
-    const settlement = new PublisherSettlement(context, trace, tally, publisher, role, chains);
-    settlement.settle();
+    const settlement = new PublisherSettlement(context, trace, sink, publisher, role, chains);
+    yield* settlement.settle();
     audiences.set(publisher.name, settlement.audience);
   }
   for (const [client, batches] of context.unsent) {
     const jobs = listUnroutedJobs(context, audiences.get(client) ?? [], 'refused', 'unsent');
     const origin = { publisher: context.roles.find(client).workload, isConfirmed: false, decision: null };
-    for (const counter of tally.createCounters(jobs, origin))
-      for (const batch of batches) counter.addUnsent(batch);
+    for (const counter of sink.createCounters(jobs, origin))
+      for (const batch of batches) counter.addUnsent(batch, client);
+    yield;
   }
 }
 
@@ -94,17 +96,17 @@ function listUnroutedJobs<State extends 'gone' | 'refused' | 'waiting'>(
   reason: JobReasons[State],
 ): readonly TracedJob[] {
   const names = audience.map(({ queue }) => queue.name);
-  const consumers = audience.flatMap(({ queue }) => {
+  const meant = audience.flatMap(({ queue }) => {
     const { clients, workloads, isConsumed } = subscribers.get(queue.name);
     // A queue that only passes its messages on to another of these adds no subscriber.
     if (!isConsumed && subscribers.listDestinations(queue.name).some((name) => names.includes(name)))
       return [];
     return queue.isStream && isConsumed
-      ? clients.map((client) => [roles.find(client).workload])
-      : [workloads];
+      ? clients.map((reader) => ({ home: queue.name, consumers: [roles.find(reader).workload], reader }))
+      : [{ home: queue.name, consumers: workloads }];
   });
-  const job = { state, reason, queue: '', isPoison: false, mark: null, subscription: null };
-  return (consumers.length === 0 ? [[]] : consumers).map((each) => ({ ...job, consumers: each }));
+  const job = { state, reason, queue: '', successes: 0, isPoison: false, mark: null, subscription: null };
+  return (meant.length === 0 ? [{ home: '', consumers: [] }] : meant).map((each) => ({ ...job, ...each }));
 }
 
 interface TracedHistory {
@@ -131,7 +133,7 @@ class PublisherSettlement {
   constructor(
     private readonly context: SettleContext,
     private readonly trace: TraceContext,
-    private readonly tally: JobTally,
+    private readonly sink: JobSink,
     private readonly publisher: PublisherAccount,
     private readonly role: ClientRole,
     private readonly chains: Chains,
@@ -142,24 +144,32 @@ class PublisherSettlement {
     this.clock = context.jobs.getPublisherJobs(publisher).clock;
   }
 
-  settle(): void {
+  *settle(): Generator<void, void> {
     const { publisher } = this;
     const { copyAccounts, publishedIds, name } = publisher;
     const carriers = this.chains.carriers.get(publisher);
     const canRemember = copyAccounts.every(({ isInWords, queue }) => isInWords && !queue.isStream);
     let settled = 0;
-    walkCopies(this.listTables(), copyAccounts, (from, to, words) => {
+    const visit = (from: number, to: number, words: Int32Array): void => {
       settled += to - from;
       if (carriers?.has(from) === true) {
-        if ((publisher.ids.get(from) & IdFlag.confirmed) !== 0) this.tally.confirmedCopies += 1;
+        if ((publisher.ids.get(from) & IdFlag.confirmed) !== 0) this.sink.addConfirmedCopy?.();
         return;
       }
       const known = canRemember ? this.remembered.find((each) => areEqual(each.words, words)) : undefined;
       this.settleRange(known ?? this.traceHistory(from, words), from, to);
-    });
+    };
+    const tables = this.listTables();
+    for (let page = 0; page < publisher.ids.pageCount; page += 1) {
+      walkCopies(tables, copyAccounts, visit, page);
+      yield;
+    }
     const postponed = this.postponed!;
     this.postponed = null;
-    for (const [from, to] of postponed) this.settleRange(null, from, to);
+    for (const [from, to] of postponed) {
+      this.settleRange(null, from, to);
+      yield;
+    }
     if (settled !== publishedIds)
       fail(`conservation: ${name} published ${publishedIds} ids, the jobs of ${settled} have a state`);
   }
@@ -184,14 +194,17 @@ class PublisherSettlement {
   private settleRouted(history: TracedHistory, from: number, to: number): void {
     const { roots, jobs } = history;
     const missing = this.knowsAudience ? this.followAudience(roots, from, to) : [];
+    if (missing.length === 0 && jobs.every(({ state }) => state !== 'gone')) {
+      history.counters ??= this.createCounters(jobs, from);
+      for (const counter of history.counters) counter.add(this.publisher, from, to);
+      return;
+    }
     // Whether a message that is gone was wanted depends on its time. All its jobs are counted together.
-    const counters =
-      missing.length === 0 && jobs.every(({ state }) => state !== 'gone')
-        ? (history.counters ??= this.createCounters(jobs, from))
-        : this.createCounters([...jobs.filter((job) => this.isWanted(job, from)), ...missing], from);
+    const wanted = new Set(jobs.filter((job) => this.isWanted(job, from)));
+    const counters = this.createCounters([...wanted, ...missing], from);
     for (const counter of counters) counter.add(this.publisher, from, to);
-    if (counters.length === 0 && jobs.some((job) => !isDirectReply(job.queue) && !this.isWanted(job, from)))
-      this.countForNobody(to - from, true);
+    const unwanted = jobs.filter((job) => !isDirectReply(job.queue) && !wanted.has(job));
+    if (unwanted.length > 0) this.sink.addUnwanted(unwanted, counters.length === 0, this.publisher, from, to);
   }
 
   /** Every table on which the state of a job depends, beginning with the one that has all ids. */
@@ -206,11 +219,10 @@ class PublisherSettlement {
       ...(this.chains.next.get(publisher)?.keys() ?? []),
       ...(this.chains.carriers.get(publisher) ?? []),
       ...(this.chains.lastAttempts.get(publisher)?.keys() ?? []),
-      ...readers.flatMap(({ lowest, highestSucceeded, resumptions }) => [
-        lowest,
-        highestSucceeded,
-        ...resumptions.map(({ highestPassed }) => highestPassed),
-      ]),
+      ...readers.flatMap(({ lowest, highestSucceeded }) => [lowest, highestSucceeded]),
+      ...[...copies, ...readers].flatMap(({ resumptions }) =>
+        resumptions.map(({ highestPassed }) => highestPassed),
+      ),
       this.blockedFrom,
       ...publisher.copyAccounts
         .flatMap(({ queue }) => demand.listDeparturesUs(queue.name))
@@ -224,7 +236,11 @@ class PublisherSettlement {
       jobs.getPublisherJobs(publisher).entryNodes,
       ...publisher.copyAccounts.map(({ flags }) => flags),
       ...copies.map(({ targets }) => targets),
-      ...[...copies, ...readers].flatMap(({ flags, marks, repeats }) => [flags, marks, repeats]),
+      ...[...copies, ...readers].flatMap(({ flags, marks, repetitions }) => [
+        flags,
+        marks,
+        ...(repetitions?.tables ?? []),
+      ]),
     ];
     return [publisher.ids, ...others.filter(({ pageCount }) => pageCount > 0)];
   }
@@ -296,7 +312,9 @@ class PublisherSettlement {
         .flatMap(({ queue }) => subscribers.listDestinations(queue.name))
         .flatMap((queue) => subscribers.get(queue).clients),
     );
-    const isMigrated = roots.some((root) => !first.includes(root));
+    // A catch-all queue gets exactly what the subscribers miss, and does not take their place.
+    const isCaught = roots.every(({ queue }) => subscribers.purposes.collectsUnroutable(queue.name));
+    const isMigrated = !isCaught && roots.some((root) => !first.includes(root));
     const hasFailed = (name: string, root: CopyAccount): boolean => {
       if (this.isAbandoned(name, from) || this.metTeardown(name, from)) return false;
       const queue = history.queue(name);
@@ -311,9 +329,10 @@ class PublisherSettlement {
       // The bindings of a queue can come back later than the queue, or not at all.
       return first.includes(root) && queue.outages.some((outage) => outage.fromUs <= publishedUs);
     };
-    const absent = roots.some((root) => audience.includes(root))
-      ? audience.filter((each) => !roots.includes(each))
-      : [];
+    const absent =
+      isCaught || roots.some((root) => audience.includes(root))
+        ? audience.filter((each) => !roots.includes(each))
+        : [];
     const failures = absent.flatMap((root) => {
       const destinations = subscribers.listDestinations(root.queue.name);
       const clients = destinations.flatMap((each) => subscribers.get(each).clients);
@@ -323,7 +342,8 @@ class PublisherSettlement {
       return queue === undefined ? [] : { root, queue };
     });
     this.missed = failures.map(({ root }) => root);
-    if (failures.length > 0) this.audience = [...roots, ...this.missed];
+    if (failures.length > 0)
+      this.audience = [...roots.filter((root) => !isCaught || audience.includes(root)), ...this.missed];
     return failures.flatMap(({ root, queue }) => this.listMissedJobs(root, queue));
   }
 
@@ -354,7 +374,8 @@ class PublisherSettlement {
         this.role.routes !== null
           ? audience.filter(({ queue }) => context.demand.wasDue(queue.name, timeUs))
           : [];
-      if (missed.length === 0) return this.countForNobody(to - from, isIntended);
+      if (missed.length === 0)
+        return this.sink.addForNobody(isIntended ? 'intended' : 'unroutable', publisher, from, to);
       for (const counter of this.createCounters(
         missed.flatMap((root) => this.listMissedJobs(root)),
         from,
@@ -378,10 +399,6 @@ class PublisherSettlement {
     else if (from >= this.blockedFrom && !hasEnded && (id & IdFlag.nacked) === 0)
       jobs = listUnroutedJobs(context, audience, 'refused', 'blocked');
     for (const counter of this.createCounters(jobs, from)) counter.add(publisher, from, to);
-  }
-
-  private countForNobody(messages: number, isIntended: boolean): void {
-    this.tally.forNobody[isIntended ? 'intended' : 'unroutable'] += messages;
   }
 
   /**
@@ -419,7 +436,7 @@ class PublisherSettlement {
     const id = publisher.ids.get(sequence);
     const isConfirmed = (id & IdFlag.confirmed) !== 0;
     const own = jobs
-      .map((job) => this.addPublisherView(job, sequence, id))
+      .flatMap((job) => keepDuplicate(job, this.addPublisherView(job, sequence, id)))
       .flatMap((job) => (this.isFailedOutput(job, sequence) ? this.followInput(job, sequence) : job));
     const end = this.findLastDecision(sequence);
     // A channel sends a message to a classic queue only once. If it never arrived, it vanished then, and not when its
@@ -429,7 +446,7 @@ class PublisherSettlement {
       own.every(({ queue }) => queue !== '' && this.context.history.queue(queue).type === 'classic');
     const decision = hasVanished ? { ...end, timeUs: 0 } : end;
     const isDelivered = (id & (IdFlag.delivered | IdFlag.abandoned)) !== 0;
-    return this.tally.createCounters(own, { publisher: role.workload, isConfirmed, isDelivered, decision });
+    return this.sink.createCounters(own, { publisher: role.workload, isConfirmed, isDelivered, decision });
   }
 
   private isFailedOutput({ state, reason }: TracedJob, sequence: number): boolean {
@@ -483,7 +500,7 @@ class PublisherSettlement {
     if ((call & CallFlag.timedOut) !== 0) return { ...job, state: 'refused', reason: 'timed_out' };
     if ((call & CallFlag.failed) !== 0) return { ...job, state: 'refused', reason: 'call_failed' };
     if ((call & CallFlag.answered) !== 0)
-      return isProcessed ? job : { ...job, state: 'processed_once', reason: 'processed' };
+      return isProcessed ? job : { ...job, state: 'processed_once', reason: 'processed', successes: 1 };
     if (call !== 0 && isProcessed) return { ...job, state: 'waiting', reason: 'no_reply' };
 
     const isNacked = (id & IdFlag.nacked) !== 0;
@@ -498,6 +515,12 @@ class PublisherSettlement {
       return { ...job, state: 'refused', reason: isNacked ? 'nacked' : 'unconfirmed' };
     return job;
   }
+}
+
+/** A server repeats its work whether or not the caller gets a reply, so then each of them has its own outcome. */
+function keepDuplicate(ofServer: TracedJob, ofCaller: TracedJob): readonly TracedJob[] {
+  if (ofServer.state !== 'processed_repeatedly' || ofCaller === ofServer) return [ofCaller];
+  return [ofServer, { ...ofCaller, consumers: [], successes: 0, received: undefined }];
 }
 
 /** Allows for the time from a publish to its routing, and for the precision of the publisher's clock. */

@@ -2,12 +2,9 @@
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { identifyStage, orderStages } from '../../result/stages.ts';
 import type { EndToEndCounts } from '../../result/work.ts';
-import type { PublisherAccount } from '../messages/accounts.ts';
+import type { RangeCounter } from './job-sink.ts';
 import type { JobAccounts } from './job-accounts.ts';
 import type { TracedJob } from './job-state.ts';
-
-/** Counts the messages [from, to). */
-export type RangeCounter = (publisher: PublisherAccount, from: number, to: number) => void;
 
 class DistinctMessages {
   private unrepeated = 0;

@@ -5,10 +5,11 @@
 import { omitCluster } from '../../../../model/world/records/queue-key.ts';
 import { IdFlag } from '../messages/message-flags.ts';
 import type { MessageKey } from './job-accounts.ts';
-import { isAstray, isMove, judge, type TracedJob } from './job-state.ts';
+import { isAstray, isMove, decideState, type TracedJob } from './job-state.ts';
 import { buildGraph, listReachable, type Stop, type TraceContext } from './lineage.ts';
 import type { ServiceInput } from './open-outputs.ts';
 import { traceReaders } from './reader-jobs.ts';
+import { type JobDeliveries, joinDeliveries, NO_DELIVERIES } from './repetitions.ts';
 
 export function traceMessage(context: TraceContext, message: MessageKey): readonly TracedJob[] {
   const roots = buildGraph(context, message);
@@ -32,6 +33,7 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
   }
   const isShared = (stop: Stop): boolean => [...homes.values()].filter((stops) => stops.has(stop)).length > 1;
   const isOwned = (stop: Stop): boolean => [...homes.values()].some((stops) => stops.has(stop));
+  const received = shareDeliveries(homes);
   for (const [home, stops] of homes) {
     const own = [...stops].filter((stop) => stop === home || !homes.has(stop));
     const elsewhere = [...stops]
@@ -46,12 +48,26 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
     const isRepeatedElsewhere =
       successes === 1 &&
       [...listReachable(home)].some((stop) => stop.successes > 0 && !stops.has(stop) && !isOwned(stop));
-    const job = judge(context, home, own, successes + Number(isRepeatedElsewhere));
+    const job = decideState(context, home, own, successes + Number(isRepeatedElsewhere));
     // A job that moved on to the home of another job is not lost: it shares the fate of the copies there.
     const hasMovedOn = job.state === 'gone' && isMove(job.mark, own);
-    traced.push(hasMovedOn ? judge(context, home, [...stops], successes) : job);
+    const final = hasMovedOn ? decideState(context, home, [...stops], successes) : job;
+    traced.push({ ...final, received: received.get(home) });
   }
   return omitReplaced(context, traced);
+}
+
+/** Gives each delivery to one job: that of its queue, or else the first whose copies led there. */
+function shareDeliveries(homes: ReadonlyMap<Stop, ReadonlySet<Stop>>): ReadonlyMap<Stop, JobDeliveries> {
+  const owners = new Map([...homes.keys()].map((home) => [home, home]));
+  for (const [home, stops] of homes) for (const stop of stops) if (!owners.has(stop)) owners.set(stop, home);
+  // The map grows while it is read, by the queues to which copies have strayed.
+  for (const [{ targets }, home] of owners)
+    for (const stop of targets) if (!owners.has(stop)) owners.set(stop, home);
+  const received = new Map<Stop, JobDeliveries>();
+  for (const [stop, home] of owners)
+    received.set(home, joinDeliveries(received.get(home) ?? NO_DELIVERIES, stop.received));
+  return received;
 }
 
 /** The queue that a subscriber has replaced may stay bound for a while. What it loses is no further job. */
@@ -80,7 +96,10 @@ function findUpstream(
   const holder = before.find(
     (stop) => stop.held !== null && !stop.copies.queue.isStream && listReachable(stop).has(stream),
   );
-  return holder === undefined ? job : { ...judge(context, holder, [holder], 0), consumers: job.consumers };
+  const { consumers, home, reader } = job;
+  return holder === undefined
+    ? job
+    : { ...decideState(context, holder, [holder], 0), consumers, home, reader };
 }
 
 /** The stops at which the job of `home` can still be completed. */

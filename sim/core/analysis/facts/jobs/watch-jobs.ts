@@ -26,6 +26,7 @@ import {
 import type { JobReason } from '../../result/work.ts';
 import type { Roles } from './roles.ts';
 import { proxySession } from '../../../../model/world/records/proxies.ts';
+import { noteDelivery, noteRepeatedSuccess } from './repetitions.ts';
 
 interface CopyRecord {
   readonly timeUs: number;
@@ -88,10 +89,10 @@ function watchPublishes(journal: Journal, jobs: JobAccounts, history: History): 
 }
 
 function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void {
-  const succeed = (book: JobBook, { timeUs, sequence, queue }: CopyRecord, word: number): void => {
+  const succeed = (book: JobBook, record: CopyRecord, word: number): void => {
+    const { timeUs, sequence } = record;
     const bit = (word & JobFlag.succeeded) === 0 ? JobFlag.succeeded : JobFlag.repeated;
-    if ((bit & ~word) === JobFlag.repeated)
-      book.repeats.set(sequence, jobs.addMark('repeated', queue, timeUs));
+    if (bit === JobFlag.repeated) noteRepeatedSuccess(jobs, findCopies(jobs, record), book, record);
     const before = isFinished(word) ? JobFlag.finishedBefore : 0;
     book.flags.set(sequence, (word & ~(JobFlag.failures | JobFlag.owesOutput)) | bit | before);
     // Processing the same job again does not shorten a backlog.
@@ -123,6 +124,7 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const book = jobs.getBook(copies, workload);
     const role = roles.get(workload);
     if (!role.isStep) noteReader(book, workload, sequence);
+    noteDelivery(jobs, copies, book, record);
     if (record.redelivered) book.subscription.lastRedeliveryUs = record.timeUs;
     if (!(role.isAutoAck ?? (copies.flags.get(sequence) & CopyFlag.autoAck) !== 0)) return;
     book.subscription.lastAckUs = record.timeUs;
@@ -137,7 +139,7 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const book = jobs.getBook(findCopies(jobs, record), workload);
     noteReader(book, workload, sequence);
     book.highestSucceeded = Math.max(book.highestSucceeded, sequence + (count - 1) * stride);
-    book.flags.addBits({ sequence, messages: count, stride }, JobFlag.succeeded);
+    book.flags.addBits({ sequence, messages: count, stride }, JobFlag.received | JobFlag.succeeded);
     book.subscription.progress.add(timeUs, count);
     const { isAutoAck, spec } = roles.get(workload);
     if (isAutoAck === true || (spec !== null && 'acksEarly' in spec)) jobs.acknowledgedEarly += count;
@@ -196,6 +198,19 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     if (poison || (word & JobFlag.failures) !== 0) setMark(jobs, book, record, 'failed');
   });
 
+  journal.on(applications.handlerInterrupted, (record) => {
+    if (jobs.isAfterEnd) return;
+    const { workload, sequence } = record;
+    const copies = findCopies(jobs, record);
+    const { flags } = jobs.getBook(copies, workload);
+    flags.set(sequence, flags.get(sequence) | JobFlag.interrupted);
+    const ofQueue = getOrInsert(jobs.interruptions, copies.queue.name, () => ({
+      handlers: 0,
+      workloads: new Set<string>(),
+    }));
+    ofQueue.workloads.add(roles.get(workload).workload);
+  });
+
   journal.on(messages.forgotten, (record) => {
     const book = jobs.getBook(findCopies(jobs, record), record.workload);
     const word = book.flags.get(record.sequence);
@@ -209,6 +224,9 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const book = jobs.getBook(findCopies(jobs, record), workload);
     const isAutoAck = roles.get(workload).isAutoAck === true;
     const word = isAutoAck ? release(book.flags.get(sequence)) : wordBeforeAck & ~JobFlag.idleAck;
+    const wasCounted =
+      !isAutoAck && (wordBeforeAck & (JobFlag.repeated | JobFlag.idleAck)) === JobFlag.repeated;
+    if (wasCounted) book.repetitions!.furtherSuccesses.add(sequence, -1);
     book.flags.set(sequence, word | JobFlag.abandoned);
     setMark(jobs, book, record, 'discarded');
   });
@@ -240,7 +258,7 @@ function watchActors(journal: Journal, jobs: JobAccounts, roles: Roles): void {
 }
 
 /** Subscribe before the other watchers of the ledger: a move must be seen before its new copy exists. */
-export function watchMoves(journal: Journal, jobs: JobAccounts): void {
+export function watchMoves(journal: Journal, jobs: JobAccounts, history: History): void {
   const move = (record: CopyRecord & { readonly from: number }): CopyAccount => {
     const { publisher, sequence, queue, from } = record;
     const source = jobs.accounts.copies(publisher, sequence, from, 'a move');
@@ -248,7 +266,9 @@ export function watchMoves(journal: Journal, jobs: JobAccounts): void {
     return source;
   };
   journal.on(linkRouted, (record) => {
-    jobs.getCopyJobs(move(record)).subscription.progress.add(record.timeUs, 1);
+    const source = move(record);
+    jobs.getCopyJobs(source).subscription.progress.add(record.timeUs, 1);
+    if (source.queue.isStream) noteLinkPosition(jobs, history, source, record);
   });
   journal.on(messages.deadLetterRouted, (record) => {
     const { name } = move(record).queue;
@@ -257,7 +277,30 @@ export function watchMoves(journal: Journal, jobs: JobAccounts): void {
   });
 }
 
-function watchEnds(journal: Journal, jobs: JobAccounts, { records, removals }: History): void {
+/** The first message that a link forwards from a stream after each start shows how far it has jumped. */
+function noteLinkPosition(
+  jobs: JobAccounts,
+  history: History,
+  source: CopyAccount,
+  { timeUs, sequence }: CopyRecord,
+): void {
+  const { name, nameId } = source.queue;
+  const { resumptions } = jobs.getCopyJobs(source);
+  const end = history.records.get(history.links.lastEndOf(history.queue(name).link ?? '')?.number ?? 0);
+  if (resumptions.at(-1)?.mark.cause === end) return;
+  const mark = jobs.getMark(jobs.addMark('skipped', nameId, timeUs, end))!;
+  resumptions.push({ highestPassed: sequence - 1, mark });
+}
+
+/** The record by which a failure took away the route to a queue; null if it had none, or its users have left it. */
+function findLostRoute(history: History, exchange: number, queue: number): JobMark['cause'] {
+  const loss = history.missingRoutes.findLoss(exchange, queue);
+  const gone = history.behind(loss, 'queue_gone');
+  return gone !== null && history.queues.wasLeft(gone) ? null : history.records.get(loss);
+}
+
+function watchEnds(journal: Journal, jobs: JobAccounts, history: History): void {
+  const { records, removals } = history;
   const getReason = (book: JobBook, sequence: number) => jobs.getMark(book.marks.get(sequence))?.reason;
 
   journal.on(messages.copyEnded, (record) => {
@@ -285,14 +328,18 @@ function watchEnds(journal: Journal, jobs: JobAccounts, { records, removals }: H
     flags.set(record.sequence, flags.get(record.sequence) | JobFlag.kept);
   });
 
-  const markDeadEnd =
-    (reason: JobMark['reason']) =>
-    ({ timeUs, publisher, sequence, from }: CopyRecord & { readonly from: number }): void => {
-      const source = { timeUs, publisher, sequence, queue: from };
-      setMark(jobs, jobs.getCopyJobs(findCopies(jobs, source)), source, reason);
-    };
-  journal.on(messages.deadLetterUnrouted, markDeadEnd('dead_letter_unroutable'));
-  journal.on(deadLetterCycle, markDeadEnd('dead_letter_cycle'));
+  const markDeadEnd = (
+    { timeUs, publisher, sequence, from }: CopyRecord & { readonly from: number },
+    reason: JobMark['reason'],
+    cause?: JobMark['cause'],
+  ): void => {
+    const source = { timeUs, publisher, sequence, queue: from };
+    setMark(jobs, jobs.getCopyJobs(findCopies(jobs, source)), source, reason, cause);
+  };
+  journal.on(messages.deadLetterUnrouted, (record) =>
+    markDeadEnd(record, 'dead_letter_unroutable', findLostRoute(history, record.exchange, record.queue)),
+  );
+  journal.on(deadLetterCycle, (record) => markDeadEnd(record, 'dead_letter_cycle'));
 
   journal.on(messages.copyDestroyed, (record) => {
     const copies = findCopies(jobs, record);

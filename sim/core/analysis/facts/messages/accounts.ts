@@ -196,6 +196,8 @@ export class CopyAccount {
   /** Decisions that last put copies back into the queue; set only together with `CopyFlag.requeued`. */
   readonly returnDecisions: StateTable;
   /** Decisions by which copies were last handed out again. */
+  readonly handOutDecisions: StateTable;
+  /** Those of them that made copies duplicates, or else led to their second delivery. */
   readonly repeatDecisions: StateTable;
   /** The deliveries for which `CopyFlag.deliveries` has no room. */
   private readonly furtherDeliveries: StateTable;
@@ -226,13 +228,14 @@ export class CopyAccount {
     this.flags = new StateTable(pool);
     this.endDecisions = new StateTable(pool);
     this.returnDecisions = new StateTable(pool);
+    this.handOutDecisions = new StateTable(pool);
     this.repeatDecisions = new StateTable(pool);
     this.furtherDeliveries = new StateTable(pool);
   }
 
   addDelivery(sequence: number, word: number): void {
     if ((word & CopyFlag.deliveries) < CopyFlag.deliveries) this.flags.set(sequence, word + 1);
-    else this.furtherDeliveries.set(sequence, this.furtherDeliveries.get(sequence) + 1);
+    else this.furtherDeliveries.add(sequence, 1);
   }
 
   removeDelivery(sequence: number, word: number): void {
@@ -510,9 +513,14 @@ export function walkCopies(
   books: readonly StateTable[],
   copies: readonly CopyAccount[],
   visit: (from: number, to: number, words: Int32Array) => void,
+  onlyPage?: number,
 ): void {
-  if (copies.every((each) => each.isInWords)) return walkTogether(books, visit);
-  walkTogether(books, (from, to, words) => {
-    for (let sequence = from; sequence < to; sequence += 1) visit(sequence, sequence + 1, words);
-  });
+  if (copies.every((each) => each.isInWords)) return walkTogether(books, visit, onlyPage);
+  walkTogether(
+    books,
+    (from, to, words) => {
+      for (let sequence = from; sequence < to; sequence += 1) visit(sequence, sequence + 1, words);
+    },
+    onlyPage,
+  );
 }

@@ -116,7 +116,7 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
     const copies = accounts.copies(publisher, sequence, queue, 'copy_taken');
     const word = copies.routed(sequence, 'copy_taken');
     const taker = copies.taker(sequence, word);
-    if (taker >= 0 && (word & CopyFlag.deliveries) < 2) {
+    if (taker >= 0) {
       const before = copies.queue.nodes[taker]!;
       const basis = (word & CopyFlag.requeued) === 0 ? 0 : copies.returnDecisions.get(sequence);
       const state = encodeLeaderFlags(history, copies.queue.name, before, journal.text(node));
@@ -132,7 +132,8 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
         basis,
         state,
       });
-      copies.repeatDecisions.set(sequence, again);
+      copies.handOutDecisions.set(sequence, again);
+      if ((word & CopyFlag.deliveries) < 2) copies.repeatDecisions.set(sequence, again);
     }
     copies.queue.lastTakenUs = timeUs;
     const slot = copies.queue.getSlot(node);

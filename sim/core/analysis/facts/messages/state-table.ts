@@ -179,6 +179,10 @@ export class StateTable {
     page.reserve(offset + 1)[offset] = word;
   }
 
+  add(number: number, amount: number): void {
+    this.set(number, this.get(number) + amount);
+  }
+
   /** Sets bits in many words. Returns the number of words that have changed. */
   addBits({ sequence, messages, stride }: Progression, bits: number): number {
     const end = sequence + messages * stride;
@@ -230,11 +234,12 @@ export class StateTable {
 export function walkTogether(
   books: readonly StateTable[],
   visit: (from: number, to: number, words: Int32Array) => void,
+  onlyPage?: number,
 ): void {
-  const pages = books[0]?.pageCount ?? 0;
+  const pages = onlyPage === undefined ? (books[0]?.pageCount ?? 0) : onlyPage + 1;
   const words = new Int32Array(books.length);
   const at = new Int32Array(books.length);
-  for (let place = 0; place < pages; place += 1) {
+  for (let place = onlyPage ?? 0; place < pages; place += 1) {
     const runs = books.map((book) => book.readPageRuns(place));
     const base = place * PAGE_WORDS;
     at.fill(0);

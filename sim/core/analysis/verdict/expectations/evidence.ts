@@ -6,6 +6,7 @@ import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecar
 import type { WordedResult } from '../../words/vocabulary.ts';
 import type { RunEvidence } from './expectations.ts';
 import type { MetricSet } from './expect-metrics.ts';
+import { listWindowSeries, type WindowSeries } from './expect-series.ts';
 
 export function collectEvidence(
   metrics: LedgerMetrics,
@@ -15,13 +16,14 @@ export function collectEvidence(
     'timeline' | 'observations' | 'exercised' | 'durationUs' | 'resources' | 'gaps' | 'flows'
   >,
 ): RunEvidence {
+  let series: WindowSeries | undefined;
   const evidence = {
     messages: { ...metrics.messages },
     availability: { ...metrics.availability },
     byWorkload: new Map([...metrics.byWorkload].map(([name, set]) => [name, { ...set }])),
     byQueue: new Map([...metrics.byQueue].map(([name, set]) => [name, { ...set }])),
     causes: metrics.causes,
-    series: metrics.series,
+    listSeries: () => (series ??= listWindowSeries(metrics)),
     work: metrics.work,
     scorecard: measureLedger(metrics, atEnd, seen.durationUs, 'passed'),
     ...seen,

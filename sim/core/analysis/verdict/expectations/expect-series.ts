@@ -1,7 +1,9 @@
 /** Checks the rows of `series`: loss, duplicates and redeliveries within a time window. */
 import { listExpectBlocks } from '../../../scenario/queries/expect-blocks.ts';
 import type { Expectations, SeriesExpectation } from '../../../scenario/model.ts';
-import type { RunSeries, SeriesKind, SeriesPoint } from '../../result/result.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import type { LedgerMetrics } from '../../why/ledger.ts';
+import type { SeriesPoint } from '../../result/result.ts';
 import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
 import { satisfies } from './expect-metrics.ts';
 
@@ -13,16 +15,37 @@ export function listWindowEdgesUs(expect: Expectations | null): readonly number[
   return [...new Set(edges)].filter((edgeUs) => edgeUs !== null);
 }
 
-const impacts: { readonly [kind in SeriesKind]?: Pick<ImpactExpected, 'outcomes' | 'confirmed'> } = {
+type WindowMetric = SeriesExpectation['figures'][number]['figure'];
+export type WindowSeries = Readonly<Record<WindowMetric, readonly SeriesPoint[]>>;
+
+/** `lost` has the broker's confirmed losses, among them unreachable messages, and whatever else a subscriber lost. */
+export function listWindowSeries({
+  series,
+  table,
+  outcomeSeries,
+  isConfirmedLoss,
+}: LedgerMetrics): WindowSeries {
+  const lost = [...series.lost];
+  const ranges = outcomeSeries.lost
+    ? table.select(({ outcome, isFurther }) => outcome === 'lost' && !isFurther)
+    : [];
+  for (const { fate, publisher, from, to, atUs } of ranges)
+    if (!isConfirmedLoss(fate.job?.carrier ?? { publisher: publisher!, sequence: from }))
+      lost.push({ at: atUs / SECOND_US, count: to - from });
+  return { ...series, lost, duplicates: outcomeSeries.duplicates ?? [] };
+}
+
+const impacts: { readonly [kind in WindowMetric]?: Pick<ImpactExpected, 'outcomes' | 'confirmed'> } = {
   lost: { outcomes: ['lost', 'stuck'], confirmed: true },
   unconfirmed: { outcomes: ['lost', 'stuck'], confirmed: false },
+  duplicates: { outcomes: ['duplicated'], confirmed: null },
   duplicated: { outcomes: ['duplicated'], confirmed: null },
 };
 
 /** A window that the run never reached fails, because it would satisfy any upper bound. */
 export function checkSeries(
   row: SeriesExpectation,
-  series: RunSeries,
+  series: WindowSeries,
   durationUs: number,
 ): CheckedExpectation[] {
   const { afterUs, beforeUs, figures: expectations } = row;
@@ -30,7 +53,7 @@ export function checkSeries(
     const atUs = Math.round(at * 1_000_000);
     return atUs >= (afterUs ?? 0) && atUs < (beforeUs ?? Infinity);
   };
-  const kinds = Object.keys(series) as SeriesKind[];
+  const kinds = Object.keys(series) as WindowMetric[];
   const counts = Object.fromEntries(kinds.map((kind) => [kind, sumPoints(series[kind].filter(isInWindow))]));
   return expectations.map(({ figure: metric, bounds, text, line }) => {
     const about = { line, path: [metric], expected: text };

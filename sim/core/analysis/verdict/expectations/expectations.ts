@@ -13,13 +13,13 @@ import { checkMetrics, type MetricSet } from './expect-metrics.ts';
 import { checkFlows } from './expect-flows.ts';
 import type { RunFlows } from '../../result/flows.ts';
 import { checkMoment } from './expect-moment.ts';
-import { checkSeries } from './expect-series.ts';
+import { checkSeries, type WindowSeries } from './expect-series.ts';
 import { checkTimeline } from './expect-timeline.ts';
 import { checkWork } from './expect-work.ts';
 import { applyStrictness } from './strict.ts';
 import type { ProofGap } from '../../result/proof.ts';
 import type { Work } from '../../result/work.ts';
-import type { CauseSummary, Failure, RunResult, RunSeries } from '../../result/result.ts';
+import type { CauseSummary, Failure, RunResult } from '../../result/result.ts';
 import {
   prefixPaths,
   type CheckedExpectation,
@@ -37,7 +37,8 @@ export interface RunEvidence {
   readonly observations: readonly Observation[];
   readonly causes: readonly CauseSummary[];
   readonly exercised: readonly string[];
-  readonly series: RunSeries;
+  /** Only runs with a time window pay for it. */
+  readonly listSeries: () => WindowSeries;
   readonly work: Work;
   readonly scorecard: Scorecard;
   readonly gaps?: readonly ProofGap[];
@@ -166,7 +167,7 @@ function checkOnce(block: ExpectBlock, evidence: RunEvidence): CheckedExpectatio
       prefixPaths(['causes', nth], [checkCause(row, evidence.causes)]),
     ),
     ...(block.series ?? []).flatMap((row, nth) =>
-      prefixPaths(['series', nth], checkSeries(row, evidence.series, evidence.durationUs)),
+      prefixPaths(['series', nth], checkSeries(row, evidence.listSeries(), evidence.durationUs)),
     ),
   ];
   return checked.toSorted((a, b) => a.line - b.line);

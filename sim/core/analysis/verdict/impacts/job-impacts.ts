@@ -12,7 +12,7 @@ import {
   formatSubject,
 } from '../../words/phrases.ts';
 import { MINOR_SHARE, rateGroup } from '../../result/ordering.ts';
-import { isLostToFailure } from '../../result/job-outcomes.ts';
+import { isLost } from '../../result/job-outcomes.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import type { ImpactDraft } from './impact.ts';
@@ -20,6 +20,7 @@ import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts
 import type { Explainer } from '../../why/chain/explainer.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { countEntered, countStageMessages } from '../../result/stages.ts';
+import { formatDuplicateSize } from '../../words/duplicate-size.ts';
 
 export interface JobFacts extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, WordedResult {
   readonly byQueue?: LedgerMetrics['byQueue'];
@@ -69,7 +70,10 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
   rejected: ({ share, were, consumers }) => `${share} ${were} rejected by ${consumers} and discarded.`,
   discarded: ({ share, were, consumers }) =>
     `${share} ${were} acknowledged by ${consumers} without being processed.`,
-  skipped: ({ share, were, consumers, queues }) => `${share} in ${queues} ${were} skipped by ${consumers}.`,
+  skipped: ({ share, were, consumers, queues, hasLink, them }) =>
+    hasLink
+      ? `${share} in ${queues} ${were} skipped before ${consumers} processed ${them}.`
+      : `${share} in ${queues} ${were} skipped by ${consumers}.`,
   unreachable: ({ share, are, queues }) => `${share} ${are} stranded in unavailable ${queues}.`,
   circling: ({ share, are, queues, consumers, isCutOff }) =>
     isCutOff
@@ -96,8 +100,8 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} from ${publishers} ${were} neither confirmed nor processed.`,
   timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
   call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
-  processed: ({ share, were, consumers, queues, isShared }) =>
-    `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}.`,
+  processed: ({ share, were, consumers, queues, isShared, size }) =>
+    `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size}.`,
 };
 
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
@@ -118,7 +122,7 @@ export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): read
 }
 
 function classify(group: JobGroup, { messages }: JobFacts): JobReason {
-  return isLostToFailure(group, messages) ? 'lost' : group.reason;
+  return isLost(group, messages) ? 'lost' : group.reason;
 }
 
 function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDraft {
@@ -244,6 +248,8 @@ function createPhrases(
     ),
     // The accounts do not say which of the competing consumers of a queue repeated a job.
     isShared: groups.some((group) => group.consumers.length > 1),
+    hasLink: groups.some(({ queue }) => facts.explainer?.history.queue(queue).link),
+    size: formatDuplicateSize(groups, count),
     isCutOff: groups.every((group) => group.cut_off),
     words: findPublisherWords(facts, listNames(groups, 'publishers')),
   };

@@ -1,11 +1,17 @@
 /** A run as one row of exact figures. Every table and comparison of runs uses these columns and their names. */
 import { findPublisherWords, nameOutcome, type WordedResult } from '../../words/vocabulary.ts';
-import { classifyGroup, type JobOutcome, refusalOutcomes } from '../../result/job-outcomes.ts';
+import {
+  classifyGroup,
+  countJobOutcomes,
+  type JobOutcome,
+  refusalOutcomes,
+} from '../../result/job-outcomes.ts';
 import type { BadEnding, Scorecard } from '../../result/measured-run.ts';
 import type { RunResult, Stall, StallKind } from '../../result/result.ts';
 import { type CountColumn, countColumns } from '../../result/scorecard-columns.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { type MeasuredResult, measureKeyMetrics } from '../../words/key-metrics.ts';
+import { measureOutage } from '../../result/waits.ts';
+import type { MeasuredResult } from '../../words/key-metrics.ts';
 
 export type { BadEnding, Scorecard };
 export {
@@ -42,7 +48,7 @@ const ENDINGS: Partial<Record<StallKind, BadEnding>> = {
   node_down: 'node_down',
 };
 
-function getColumn(outcome: JobOutcome): CountColumn {
+export function getColumn(outcome: JobOutcome): CountColumn {
   return COLUMNS[outcome];
 }
 
@@ -72,7 +78,7 @@ function findAbsentNodes({ nodes, members, running }: ClusterAtEnd): readonly st
 export function measureScorecard(
   result: MeasuredResult & WordedResult & ClusterAtEnd & Pick<RunResult, 'at_stake' | 'verdict' | 'clients'>,
 ): Scorecard {
-  const { messages, outage } = measureKeyMetrics(result);
+  const messages = countJobOutcomes(result, 'messages');
   const counts = Object.fromEntries(countColumns.map((column) => [column, 0])) as Record<CountColumn, number>;
   for (const [outcome, count] of Object.entries(messages)) counts[getColumn(outcome as JobOutcome)] += count;
   counts.unroutable = result.work.unroutable ?? 0;
@@ -91,7 +97,7 @@ export function measureScorecard(
   return {
     ...counts,
     ...(refusals.length > 0 && { refusals }),
-    outage,
+    outage: measureOutage(result),
     not_recovered: unrecovered.length,
     ends,
     ...(absentNodes && { absentNodes }),

@@ -171,6 +171,7 @@ function describeImpact(group: CauseGroup): string {
   if (confirmed === 0 && nacked + unread > 0)
     return describeUnconfirmed(countUnconfirmed([group], messages), cause.words);
   const fate = cause.outcome === 'missed' ? 'skipped' : cause.outcome;
+  if (fate === 'duplicated') return `${formatCounted(messages, 'message')} ${FATE_NAMES.duplicated}`;
   if (confirmed === messages) return `${formatCounted(messages, 'confirmed message')} ${fate}`;
   if (confirmed === 0 && fate === 'lost')
     return `${formatCounted(messages, 'unconfirmed message')} ${FATE_NAMES.lost}`;

@@ -19,7 +19,8 @@ import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
 import { explainRecord } from '../clauses/create-reason.ts';
-import { formatNounWithNames, formatSubject } from '../../words/phrases.ts';
+import { nameLink } from '../../words/names.ts';
+import { capitalise, formatNounWithNames, formatSubject } from '../../words/phrases.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import type { HeldPeriod } from '../stalls/obstacles/obstacle.ts';
 import type { Obstacles } from '../stalls/obstacles/obstacles.ts';
@@ -103,6 +104,7 @@ export class JobTracer {
           this.endWith(this.findFailure(consumers))
         );
       case 'skipped':
+        if (this.isReadByLinkOnly(group)) return this.explainJumpOfLink(group, cause);
         return cause === undefined ? null : this.explainAbandonedDeliveries(group, cause);
       case 'circling':
         return this.traceRetries(group);
@@ -292,6 +294,20 @@ export class JobTracer {
       'arguments.x-stream-offset',
     ]);
     return { ...end, causes: [cause] };
+  }
+
+  /** True if the consumers of the jobs get them through a shovel or a federation link. */
+  private isReadByLinkOnly({ queue, consumers }: JobGroup): boolean {
+    const isReadDirectly = this.findWorkloads(consumers).some((each) =>
+      getWorkloadQueues(each).includes(queue),
+    );
+    return this.history.queue(queue).link !== null && !isReadDirectly;
+  }
+
+  private explainJumpOfLink(group: JobGroup, cause: LoggedRecord | undefined): Explanation {
+    const link = capitalise(nameLink(this.history.queue(group.queue).link!));
+    const text = `${link} stores no offset, and ${cause ? 'resumed' : 'began to read'} stream "${group.queue}" after these messages`;
+    return { ...this.createOrigin(group, text, [], []), causes: cause ? [cause] : [] };
   }
 
   private findSkippedRedeliveries(group: JobGroup): Explanation | null {

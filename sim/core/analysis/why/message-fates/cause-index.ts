@@ -8,6 +8,7 @@ import type { MessageOutcome } from '../../result/result.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { Cause } from './cause.ts';
 import type { MessageKey } from '../../facts/jobs/job-accounts.ts';
+import { findRangeFrom } from '../../facts/jobs/loss-clock.ts';
 
 /** Ids [from, to) of a publisher. */
 export interface IdRange {
@@ -41,6 +42,7 @@ interface IndexedCause {
 export class CauseIndex {
   private readonly byKey = new Map<string, IndexedCause>();
   private readonly byPublisher = new Map<PublisherAccount, IndexedCause[]>();
+  private readonly sortedIds = new Map<Ids, Ids>();
   private readonly shares = new Map<JobGroup, readonly CauseShare[]>();
 
   add(cause: Cause, queue: string, { publisher, from, to }: IdRange): void {
@@ -71,18 +73,33 @@ export class CauseIndex {
   }
 
   /** The cause of one message of a group. */
-  find(group: JobGroup, { publisher, sequence }: MessageKey): Cause | undefined {
+  find(group: JobGroup, message: MessageKey): Cause | undefined {
+    return this.findRun(group, message).cause;
+  }
+
+  /** The same, with the first later message whose cause may be another. */
+  findRun(
+    group: JobGroup,
+    { publisher, sequence }: MessageKey,
+  ): { readonly cause: Cause | undefined; readonly to: number } {
     const outcomes = listOutcomes(group);
-    const own = this.byPublisher
-      .get(publisher)
-      ?.filter(
-        ({ cause, ids }) =>
-          outcomes.includes(cause.outcome) &&
-          ids.get(publisher)!.some(({ from, to }) => from <= sequence && sequence < to),
-      );
+    const own: IndexedCause[] = [];
+    let to = Infinity;
+    for (const entry of this.byPublisher.get(publisher) ?? []) {
+      const ids = outcomes.includes(entry.cause.outcome) && this.findIds(entry.ids.get(publisher)!, sequence);
+      if (!ids) continue;
+      if (ids.from <= sequence) own.push(entry);
+      to = Math.min(to, ids.from <= sequence ? ids.to : ids.from);
+    }
     // A job may be lost on its way to the next queue. One that missed its queue owes nothing to the others.
     const hasMissed = group.reason === 'unroutable' && group.queue !== '';
-    return (own?.find(({ queue }) => queue === group.queue) ?? (hasMissed ? undefined : own?.[0]))?.cause;
+    const entry = own.find(({ queue }) => queue === group.queue) ?? (hasMissed ? undefined : own[0]);
+    return { cause: entry?.cause, to };
+  }
+
+  private findIds(ids: Ids, sequence: number): Ids[number] | undefined {
+    const sorted = getOrInsert(this.sortedIds, ids, () => ids.toSorted((a, b) => a.to - b.to));
+    return findRangeFrom(sorted, sequence);
   }
 
   private countShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {

@@ -1,9 +1,9 @@
 /**
- * When messages were lost, duplicated and redelivered. The result's `series`, the lanes and the times of each cause all
- * come from here, so a message has the same time everywhere:
+ * When the broker lost messages, delivered them twice and redelivered them. The result's `series` and the times of each
+ * cause come from here:
  *
  * - a redelivery counts when the consumer receives it
- * - a duplicate counts at its second delivery
+ * - a message that was delivered twice counts at its second delivery
  * - a lost or unconfirmed message counts when the broker or the network discarded it, and never before its publish
  *
  * Only the end of the run shows which messages are duplicates or lost. Until then, candidates carry a mark with their
@@ -21,7 +21,7 @@ import {
 } from '../../../../model/world/records/messages.ts';
 import type { IdRange } from './cause-index.ts';
 import type { CauseGroup, DatedRange } from './cause-tally.ts';
-import { findRepeatCause } from './causes-repeated.ts';
+import { findRedeliveryCause } from './causes-redelivered.ts';
 import type { Cause } from './cause.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { SeriesKind, SeriesPoint, RunSeries } from '../../result/result.ts';
@@ -29,7 +29,7 @@ import type { Accounts, CopyAccount, PublisherAccount } from '../../facts/messag
 import { StateTable } from '../../facts/messages/state-table.ts';
 import { findBinStartUs, TimeBins } from '../../facts/messages/time-bins.ts';
 import type { MessageKey } from '../../facts/jobs/job-accounts.ts';
-import { IdFlag } from '../../facts/messages/message-flags.ts';
+import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 
 /** Messages of one bin with the same queue, client and cause. */
 export interface SeriesCell {
@@ -41,7 +41,7 @@ export interface SeriesCell {
   readonly queue: string;
   /** The publisher of lost and unconfirmed messages; the consumer of duplicates and redeliveries. */
   readonly client: string;
-  /** Null for a redelivery of a message that no consumer had been given before. */
+  /** Null for a redelivery whose cause no record shows. */
   readonly cause: Cause | null;
   /** The id of one of the messages. */
   readonly example: string;
@@ -50,6 +50,8 @@ export interface SeriesCell {
 export interface SeriesMetrics {
   readonly series: RunSeries;
   readonly seriesCells: readonly SeriesCell[];
+  /** True if `series.lost` counts this message. */
+  readonly isConfirmedLoss: (message: MessageKey) => boolean;
 }
 
 interface About extends Pick<SeriesCell, 'queue' | 'client' | 'example'> {
@@ -78,6 +80,7 @@ export class MessageSeries {
   /** The marks of the current bin, by client. */
   private readonly currentMarks = new Map<number, number>();
   private readonly secondDeliveries = new Map<CopyAccount, StateTable>();
+  private readonly confirmedLosses = new Map<PublisherAccount, StateTable>();
   /** By publisher number. */
   private readonly discards = new Map<number, StateTable>();
 
@@ -105,41 +108,22 @@ export class MessageSeries {
 
   redelivered(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {
     const { publisher, queue } = copies;
-    const decision = copies.repeatDecisions.get(sequence);
-    this.bins.redelivered.add(timeUs, `${client} ${decision} ${queue.name}`, 1, () => {
-      const flags = { id: publisher.ids.get(sequence), copy: copies.flags.get(sequence) };
-      const republished = publisher.repeats.get(sequence);
-      const { history } = this;
-      const { decisions } = this.accounts;
-      const cause = (): Cause =>
-        findRepeatCause({
-          ...flags,
-          again: decisions.at(decision),
-          forwarded: null,
-          republished: decisions.at(republished),
-          queues: 1,
-          queue: history.queue(queue.name),
-          history,
-          endUs: timeUs,
-        });
+    const decision = copies.handOutDecisions.get(sequence);
+    const copy = copies.flags.get(sequence);
+    const key = `${client} ${decision} ${copy & CopyFlag.recovered} ${publisher.number} ${queue.name}`;
+    this.bins.redelivered.add(timeUs, key, 1, () => {
+      const again = this.accounts.decisions.at(decision);
       return {
         queue: queue.name,
         client: this.journal.text(client),
         example: publisher.formatName(sequence),
-        cause: decision === 0 ? () => null : cause,
+        cause: () => findRedeliveryCause({ queue: queue.name, timeUs, copy, again }, this.history),
       };
     });
   }
 
   deliveredTwice(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {
     this.mark(this.secondDeliveries, copies, sequence, timeUs, client);
-  }
-
-  /** The time of a message's second delivery from this queue, if it had one. */
-  findDuplicateUs({ publisher, sequence }: MessageKey, queue: string): number | undefined {
-    const copies = publisher.copyAccounts.find((each) => each.queue.name === queue);
-    const mark = copies && this.secondDeliveries.get(copies)?.get(sequence);
-    return mark ? this.marks[mark - 1]!.timeUs : undefined;
   }
 
   /** Counts messages that ended as duplicates. Those that two clusters delivered once each count at their cause. */
@@ -160,6 +144,10 @@ export class MessageSeries {
   settleLoss(group: CauseGroup, cause: Cause, range: IdRange, isConfirmed: boolean): readonly TimedIds[] {
     const { publisher } = range;
     const parts = this.dateLoss(group, cause, range);
+    if (isConfirmed) {
+      const ids = getOrInsert(this.confirmedLosses, publisher, () => new StateTable(this.accounts.pool));
+      ids.addBits({ sequence: range.from, messages: range.to - range.from, stride: 1 }, 1);
+    }
     for (const { atUs, from, count } of parts)
       this.count(isConfirmed ? 'lost' : 'unconfirmed', atUs, count, cause, {
         queue: group.queue,
@@ -208,6 +196,7 @@ export class MessageSeries {
         unconfirmed: points('unconfirmed'),
       },
       seriesCells,
+      isConfirmedLoss: ({ publisher, sequence }) => this.confirmedLosses.get(publisher)?.get(sequence) === 1,
     };
   }
 

@@ -68,7 +68,7 @@ const end: Observation = {
 const evidence: RunEvidence = {
   work: NO_WORK,
   scorecard: createRuns({})[0]!,
-  series: { lost: [], duplicated: [], redelivered: [], unconfirmed: [] },
+  listSeries: () => ({ duplicates: [], lost: [], duplicated: [], redelivered: [], unconfirmed: [] }),
   durationUs: 60_000_000,
   messages: { delivered: 5, redelivered: 2, confirmed_lost: 6 },
   availability: { longest_without_confirm: 21.4, longest_without_delivery: null },

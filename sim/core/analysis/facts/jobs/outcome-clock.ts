@@ -1,0 +1,38 @@
+/** When a job came to its outcome. Rows, lanes and time windows all have this time. */
+import type { JobAccounts, MessageKey } from './job-accounts.ts';
+import type { JobOrigin } from './job-sink.ts';
+import type { TracedJob } from './job-state.ts';
+import type { LossClock } from './loss-clock.ts';
+
+export class OutcomeClock {
+  constructor(
+    private readonly jobs: JobAccounts,
+    private readonly lossClock: LossClock,
+  ) {}
+
+  /** No event makes a job stuck, and a publisher may learn of a refusal much later, so these count at their publish. */
+  findUs(job: TracedJob, { decision }: JobOrigin, publishedUs: number, message?: MessageKey): number {
+    const { state, mark, repeatedUs } = job;
+    if (state === 'waiting' || state === 'refused') return publishedUs;
+    const ownUs = state === 'processed_repeatedly' ? repeatedUs : message && this.findLossUs(job, message);
+    return Math.max(publishedUs, ownUs ?? mark?.timeUs ?? decision?.timeUs ?? 0);
+  }
+
+  /**
+   * A lost job has its message's time in the series. A message that was delivered but not processed has no cause of
+   * its own. It shares that of the next lost message if one event destroyed both.
+   */
+  private findLossUs({ reason, queue, mark, carrier }: TracedJob, original: MessageKey): number | undefined {
+    const { publisher, sequence } = carrier ?? original;
+    // A job that never arrived in the next queue still has the name of the one that it left.
+    const hasLeft = mark?.reason === 'dead_lettered' || mark?.reason === 'republished';
+    if (reason !== 'lost') return undefined;
+    const copies = publisher.copyAccounts.find((each) => each.queue.name === queue);
+    const loss = this.lossClock.findFrom(publisher, copies, sequence);
+    if (loss !== undefined && loss.from <= sequence && (hasLeft || loss.queue === queue || loss.queue === ''))
+      return loss.timeUs;
+    if (loss?.queue !== queue || copies === undefined) return undefined;
+    const markOfLoss = this.jobs.getMark(this.jobs.getCopyJobs(copies).marks.get(loss.from));
+    return mark !== null && mark === markOfLoss ? loss.timeUs : undefined;
+  }
+}

@@ -1,0 +1,121 @@
+/** How often a subscriber received and processed a message, and which delivery made it a duplicate. */
+import type { CopyAccount } from '../messages/accounts.ts';
+import {
+  isFinished,
+  type JobAccounts,
+  type JobBook,
+  JobFlag,
+  type JobMark,
+  Repetitions,
+} from './job-accounts.ts';
+
+/** The deliveries of one job. */
+export interface JobDeliveries {
+  readonly deliveries: number;
+  readonly redeliveries: number;
+  readonly lastRedelivery?:
+    | { readonly copies: CopyAccount; readonly sequence: number; readonly mark: JobMark }
+    | undefined;
+}
+
+export const NO_DELIVERIES: JobDeliveries = { deliveries: 0, redeliveries: 0 };
+const ONE_DELIVERY: JobDeliveries = { deliveries: 1, redeliveries: 0 };
+
+interface MessageMoment {
+  readonly timeUs: number;
+  readonly sequence: number;
+}
+
+export function noteDelivery(
+  jobs: JobAccounts,
+  copies: CopyAccount,
+  book: JobBook,
+  { timeUs, sequence, redelivered }: MessageMoment & { readonly redelivered: boolean },
+): void {
+  const word = book.flags.get(sequence);
+  const isFirst = (word & JobFlag.received) === 0;
+  if (isFirst) book.flags.set(sequence, word | JobFlag.received);
+  if (isFirst && !redelivered) return;
+
+  const { name, nameId, isStream } = copies.queue;
+  const repetitions = (book.repetitions ??= new Repetitions(jobs.accounts.pool));
+  const decision = isStream ? 0 : copies.handOutDecisions.get(sequence);
+  const mark = jobs.addMark('repeated', nameId, timeUs, null, decision);
+  if (redelivered && !isStream) {
+    repetitions.redeliveries.add(sequence, 1);
+    repetitions.redeliveryMarks.set(sequence, mark);
+  }
+  if (isFirst) return;
+
+  repetitions.furtherDeliveries.add(sequence, 1);
+  if ((word & JobFlag.interrupted) !== 0) jobs.interruptions.get(name)!.handlers += 1;
+  if ((word & (JobFlag.deliveredNeedlessly | JobFlag.repeated)) === 0)
+    repetitions.duplicateMarks.set(sequence, mark);
+  // A redelivery of unfinished work, like a retry, may only replace the delivery before it.
+  const isFurtherCopy = !redelivered && !isStream && (word & JobFlag.failures) === 0;
+  const isNeedless = isFurtherCopy || (word & JobFlag.succeeded) !== 0;
+  book.flags.set(sequence, (word & ~JobFlag.interrupted) | (isNeedless ? JobFlag.deliveredNeedlessly : 0));
+}
+
+/** Call before the flags count a success that is not the first. */
+export function noteRepeatedSuccess(
+  jobs: JobAccounts,
+  copies: CopyAccount,
+  book: JobBook,
+  { timeUs, sequence }: MessageMoment,
+): void {
+  const { furtherSuccesses, duplicateMarks } = (book.repetitions ??= new Repetitions(jobs.accounts.pool));
+  if ((book.flags.get(sequence) & JobFlag.repeated) !== 0) return furtherSuccesses.add(sequence, 1);
+  const delivery = jobs.getMark(duplicateMarks.get(sequence));
+  if (delivery === null) duplicateMarks.set(sequence, jobs.addMark('repeated', copies.queue.nameId, timeUs));
+  else if (delivery.decision) copies.repeatDecisions.set(sequence, delivery.decision);
+}
+
+/** How often a handler has run to its end. */
+export function countCompletions({ flags, repetitions }: JobBook, sequence: number): number {
+  const word = flags.get(sequence);
+  if ((word & JobFlag.repeated) === 0) return word & JobFlag.succeeded;
+  return 2 + repetitions!.furtherSuccesses.get(sequence);
+}
+
+/** The same, or 0 if none of them has published what it had to. */
+export function countSuccesses(book: JobBook | undefined, sequence: number): number {
+  return book !== undefined && isFinished(book.flags.get(sequence)) ? countCompletions(book, sequence) : 0;
+}
+
+/** The time of the delivery that made the job a duplicate; undefined if it is none. */
+export function findDuplicateUs(
+  jobs: JobAccounts,
+  book: JobBook | undefined,
+  sequence: number,
+): number | undefined {
+  if (book === undefined || (book.flags.get(sequence) & JobFlag.repeated) === 0) return undefined;
+  return jobs.getMark(book.repetitions!.duplicateMarks.get(sequence))?.timeUs;
+}
+
+export function readDeliveries(
+  jobs: JobAccounts,
+  copies: CopyAccount,
+  book: JobBook | undefined,
+  sequence: number,
+): JobDeliveries {
+  if (book === undefined || (book.flags.get(sequence) & JobFlag.received) === 0) return NO_DELIVERIES;
+  if (book.repetitions === undefined) return ONE_DELIVERY;
+  const { furtherDeliveries, redeliveries, redeliveryMarks } = book.repetitions;
+  const mark = jobs.getMark(redeliveryMarks.get(sequence));
+  return {
+    deliveries: 1 + furtherDeliveries.get(sequence),
+    redeliveries: redeliveries.get(sequence),
+    lastRedelivery: mark === null ? undefined : { copies, sequence, mark },
+  };
+}
+
+export function joinDeliveries(a: JobDeliveries, b: JobDeliveries): JobDeliveries {
+  if (a.deliveries === 0) return b;
+  const isLater = (b.lastRedelivery?.mark.timeUs ?? -1) > (a.lastRedelivery?.mark.timeUs ?? -1);
+  return {
+    deliveries: a.deliveries + b.deliveries,
+    redeliveries: a.redeliveries + b.redeliveries,
+    lastRedelivery: (isLater ? b : a).lastRedelivery,
+  };
+}

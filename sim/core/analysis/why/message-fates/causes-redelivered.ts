@@ -1,0 +1,61 @@
+/** Why a delivery had the `redelivered` flag. The broker also sets it on messages that no consumer has seen. */
+import type { History } from '../../facts/cluster/history.ts';
+import type { Decision } from '../../facts/messages/decisions.ts';
+import { CopyFlag } from '../../facts/messages/message-flags.ts';
+import { type Cause, createCause, indexByKind } from './cause.ts';
+import { findRepeatCause } from './causes-repeated.ts';
+
+export interface RedeliveredCase {
+  readonly queue: string;
+  readonly timeUs: number;
+  /** Bits of `CopyFlag`. */
+  readonly copy: number;
+  /** The decision by which the copy was handed out again; null if this was the first time. */
+  readonly again: Decision | null;
+}
+
+const words = indexByKind({
+  flagged_after_promotion: {
+    identity: ['queue'],
+    hazard: 'HAZ-31',
+    rule: 'MIR-34',
+    text: ({ queue }) =>
+      `A promoted mirror of ${queue} flagged its backlog, which no consumer had seen, as redelivered`,
+  },
+  flagged_after_recovery: {
+    identity: ['queue'],
+    hazard: 'HAZ-33',
+    rule: 'BRK-26',
+    text: ({ queue }) =>
+      `Recovery from disk flagged the backlog of ${queue}, which no consumer had seen, as redelivered`,
+  },
+});
+
+/** Null if no record shows it. */
+export function findRedeliveryCause(
+  { queue: name, timeUs, copy, again }: RedeliveredCase,
+  history: History,
+): Cause | null {
+  const queue = history.queue(name);
+  // A copy that is republished, forwarded or dead-lettered arrives without the flag, so none of that is the cause.
+  const withoutOrigin = {
+    id: 0,
+    copy: copy & ~CopyFlag.deadLetter,
+    forwarded: null,
+    republished: null,
+    queues: 1,
+  };
+  if (again !== null) return findRepeatCause({ ...withoutOrigin, again, queue, history, endUs: timeUs });
+  const promotion = queue.promotions.findLast((each) => each.timeUs <= timeUs);
+  const isRecovered = (copy & CopyFlag.recovered) !== 0;
+  if (queue.type !== 'classic' || (promotion === undefined && !isRecovered)) return null;
+  const outage = queue.outages.findLast(({ fromUs }) => fromUs <= timeUs);
+  const isPromoted = promotion !== undefined && (!isRecovered || promotion.timeUs >= (outage?.fromUs ?? 0));
+  return createCause(
+    history,
+    'duplicated',
+    isPromoted ? words.flagged_after_promotion : words.flagged_after_recovery,
+    { queue: name },
+    { timeUs, because: (isPromoted ? promotion : outage?.gone)?.number ?? 0 },
+  );
+}

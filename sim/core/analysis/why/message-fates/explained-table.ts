@@ -1,0 +1,124 @@
+/** The table of outcomes with the recorded cause of each row. */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { JobLedger } from '../../facts/jobs/job-ledger.ts';
+import { WITHOUT_LEDGER_CAUSE } from '../../facts/jobs/job-sources.ts';
+import { findLossPlace, type LossPlace } from '../../facts/jobs/loss-place.ts';
+import type { OutcomeTable, RowFate, SettledRange, TableOutcome } from '../../facts/jobs/outcome-table.ts';
+import { type JobDeliveries, NO_DELIVERIES } from '../../facts/jobs/repetitions.ts';
+import { isRedelivered } from '../../result/job-outcomes.ts';
+import { listRows, type OutcomeRange, type OutcomeRow, toRowOutcome } from '../../result/outcome-rows.ts';
+import { joinFastForwarded } from './join-ranges.ts';
+import type { CauseIndex } from './cause-index.ts';
+import type { Cause } from './cause.ts';
+import { findRedeliveryCause } from './causes-redelivered.ts';
+
+/** Rows as plain data, with what they were made from. */
+export interface ExplainedRange {
+  readonly range: OutcomeRange;
+  readonly fate: RowFate;
+  /** Absent if the reason of the jobs is all that the records show. */
+  readonly cause: Cause | undefined;
+  /** For lost messages. */
+  readonly place: LossPlace | undefined;
+  /** After so many messages, the routing keys of their publisher repeat. */
+  readonly routes: number;
+}
+
+const HARMLESS: ReadonlySet<TableOutcome> = new Set(['processed once', 'queued']);
+
+export class ExplainedTable {
+  private readonly redeliveryCauses = new Map<string, Cause | null>();
+
+  constructor(
+    private readonly table: OutcomeTable,
+    private readonly ledger: JobLedger,
+    private readonly causes: CauseIndex,
+    private readonly history: History,
+  ) {}
+
+  *listRows(): Generator<OutcomeRow, void> {
+    for (const { range } of this.select()) yield* listRows(range);
+  }
+
+  select(isWanted?: (fate: RowFate) => boolean): Generator<ExplainedRange, void> {
+    return joinFastForwarded(this.explainAll(this.table.select(isWanted)));
+  }
+
+  private *explainAll(ranges: Iterable<SettledRange>): Generator<ExplainedRange, void> {
+    for (const range of ranges)
+      for (let { from } = range; from < range.to;) {
+        const { cause, to } = this.findCause(range, from);
+        yield this.explain({ ...range, from, to }, cause);
+        from = to;
+      }
+  }
+
+  /** The cause of the messages [sequence, to). */
+  private findCause(
+    { fate, publisher, to }: SettledRange,
+    sequence: number,
+  ): { cause: Cause | undefined; to: number } {
+    const { outcome, job, group } = fate;
+    if (publisher === undefined || job === undefined || group === undefined) return { cause: undefined, to };
+    if (HARMLESS.has(outcome)) return { cause: this.explainRedelivery(job.received ?? NO_DELIVERIES), to };
+    if (WITHOUT_LEDGER_CAUSE.has(job.reason)) return { cause: undefined, to };
+    if (job.carrier !== undefined) return { cause: this.causes.find(group, job.carrier), to };
+    const run = this.causes.findRun(group, { publisher, sequence });
+    return { cause: run.cause, to: Math.min(to, run.to) };
+  }
+
+  private explainRedelivery(received: JobDeliveries): Cause | undefined {
+    if (!isRedelivered(received)) return undefined;
+    const { copies, sequence, mark } = received.lastRedelivery!;
+    const copy = copies.flags.get(sequence);
+    const again = this.ledger.jobs.accounts.decisions.at(mark.decision ?? 0);
+    const find = () =>
+      findRedeliveryCause({ queue: copies.queue.name, timeUs: mark.timeUs, copy, again }, this.history);
+    return getOrInsert(this.redeliveryCauses, `${mark.record} ${copy}`, find) ?? undefined;
+  }
+
+  private explain(
+    { fate, client, publisher, from, to, publishedUs, atUs }: SettledRange,
+    cause: Cause | undefined,
+  ): ExplainedRange {
+    const { jobs, roles } = this.ledger;
+    const { outcome, job, group, origin } = fate;
+    const { deliveries, redeliveries, lastRedelivery } = job?.received ?? NO_DELIVERIES;
+    const clock = publisher && jobs.getPublisherJobs(publisher).clock;
+    const isHarmless = HARMLESS.has(outcome);
+    const shownUs = isHarmless ? lastRedelivery?.mark.timeUs : atUs;
+    const reason = (group ?? job)?.reason ?? 'unroutable';
+    const range: OutcomeRange = {
+      prefix: publisher ? `${client}-` : `${client}-unsent-`,
+      first: from,
+      step: 1,
+      messages: to - from,
+      publisher: origin.publisher,
+      published_s: (clock?.estimateUs(from) ?? publishedUs) / SECOND_US,
+      last_published_s: (clock?.estimateUs(to - 1) ?? publishedUs) / SECOND_US,
+      isFastForwarded: clock?.isFastForwarded(from) ?? false,
+      confirmed: origin.isConfirmed,
+      queue: job === undefined ? '' : job.queue || job.home,
+      consumers: job?.reader === undefined ? (job?.consumers ?? []) : [job.reader],
+      outcome: toRowOutcome(outcome),
+      at_s: shownUs === undefined ? null : shownUs / SECOND_US,
+      deliveries,
+      redeliveries,
+      processed: job?.successes ?? 0,
+      cause: cause?.kind ?? (isHarmless || reason === 'processed' || reason === 'lost' ? '' : reason),
+    };
+    const place =
+      publisher && job && outcome === 'lost'
+        ? findLossPlace(jobs, job.carrier ?? { publisher, sequence: from }, job.queue)
+        : undefined;
+    return {
+      range,
+      fate,
+      cause,
+      place,
+      routes: (publisher && roles.get(publisher.workload.nameId).routes) ?? 1,
+    };
+  }
+}
