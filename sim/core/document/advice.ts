@@ -1,4 +1,5 @@
 /** The advice of an answer: the change, its figures, and what remains. */
+import type { StepTable } from '../analysis/result/advice-steps.ts';
 import type { Advice, Answer } from '../analysis/result/answer.ts';
 import { formatShortList, quote, list } from '../analysis/words/phrases.ts';
 import { quoteShellWord } from '../scenario/text/shell-words.ts';
@@ -18,7 +19,7 @@ const MIGRATIONS_MAX = 3;
 const CLIENT_GUIDE = 'docs/guides/write-resilient-clients.md';
 /** The settings that the guide shows as code. */
 const CLIENT_CHANGE =
-  /^workloads\.[^=]+\.(?:via|confirms|watchdog|buffer|republish_unconfirmed|reconnect|resubscribe)=/;
+  /^workloads\.[^=]+\.(?:via|confirms|watchdog|buffer|republish_unconfirmed|reconnect|resubscribe|dedupe)=/;
 
 interface ChangeOptions {
   readonly followsTable?: boolean;
@@ -48,12 +49,20 @@ export function describeChange(
     whole.first_step && describeRecovery(whole.first_step),
     steps && [
       field('Do this', '', describeSteps(steps, title, start), below),
-      field('', steps.remarks.join(' ')),
+      field('', [...describeCodeSteps(steps), ...steps.remarks].join(' ')),
     ],
     // Runs cannot tell whether their waits and duplicates are acceptable to the user.
     !steps && (kind === 'no_change' ? only(BEYOND_BRIEF, inWords) : inWords),
     describeRemains(advice, remains),
     describeMigrations(advice),
+  ];
+}
+
+function describeCodeSteps({ rows }: StepTable): readonly string[] {
+  const numbers = rows.flatMap((row, nth) => (row.needs_code ? String(nth + 1) : []));
+  if (numbers.length === 0) return [];
+  return [
+    `${numbers.length > 1 ? `Steps ${list(numbers)} need` : `Step ${numbers[0]} needs`} application code.`,
   ];
 }
 

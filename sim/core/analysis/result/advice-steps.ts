@@ -20,6 +20,8 @@ export interface AdviceStep {
   readonly reason: string;
   /** This step alone, as arguments of `--set`. */
   readonly changes: readonly string[];
+  /** Present if a developer has to write code for it, because no option of the client provides it. */
+  readonly needs_code?: true;
   /** All steps so far, as arguments of `--set`. */
   readonly set: readonly string[];
   /** The run with `set`. In a very large scenario, only the last step has one. */

@@ -48,6 +48,7 @@ export function tabulateSteps(
       instruction: `${changes.length > listChanges(edits).length ? expandInstruction(instruction) : instruction}.`,
       reason: list([...new Set(edits.flatMap((edit) => findReason(edit)?.reason ?? []))]),
       changes,
+      ...(edits.some(({ isCode }) => isCode) && { needs_code: true }),
       set: formatChanges(
         scenario,
         runner,

@@ -2,6 +2,7 @@
 import { buildAdviceLines } from '../../analysis/answer/index.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
+import { writeFrameworkAddresses } from '../../scenario/frameworks/frameworks.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listZones } from '../../scenario/zones.ts';
 import type { Change } from '../edits/change.ts';
@@ -83,8 +84,11 @@ export function growCluster(
     .filter((queue) => isQuorum(queue) || isConverted(queue))
     .filter((queue) => Number(queue.arguments[GROUP_SIZE] ?? 0) < REPLICAS_MAX)
     .flatMap((queue) => changeArguments(scenario, queue, { [GROUP_SIZE]: REPLICAS_MAX }));
-  const addresses = workloads
-    .filter(({ via }) => via[0]?.kind === 'node')
+  const direct = workloads.filter(({ via }) => via[0]?.kind === 'node');
+  const ofFrameworks = direct
+    .flatMap(({ framework }) => writeFrameworkAddresses(framework?.name, names) ?? [])
+    .map((line) => ({ place: 'clients', ...line }) as const);
+  const addresses = direct
     .map(({ name, kind, via }) => ({
       path: `workloads.${name}.${kind}.via`,
       value: [...new Set([...via.map((target) => target.name), ...names])],
@@ -110,7 +114,7 @@ export function growCluster(
       : `run ${size} nodes in three failure domains${details.length > 0 ? `, with ${details.join(' and ')}` : ''}`,
     changes,
     // Real nodes need peer discovery in every version.
-    lines: buildAdviceLines([...discovery, ...changes], scenario.rabbitmq),
+    lines: [...buildAdviceLines([...discovery, ...changes], scenario.rabbitmq), ...ofFrameworks],
     cost: 'high',
   });
 }

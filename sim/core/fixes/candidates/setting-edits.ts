@@ -27,6 +27,7 @@ import { type Edit, listChanges } from '../edits/edit.ts';
 import { writePodLines } from './pod-lines.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import { completeConversion, isTypeWithheld, QUEUE_TYPE_KEYS } from './to-quorum.ts';
+import { declareSettings, SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
 import { acceptsKey } from '../../scenario/protocol-keys.ts';
 import { findLacking } from '../../../model/catalog/versions/old-releases/additions.ts';
 import { findRelease } from '../../scenario/series.ts';
@@ -187,7 +188,9 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     changes: [{ path, value }, ...needed.map(([key, each]) => ({ path: parent + key, value: each }))],
     entryName,
     instruction,
-    companions: needed.flatMap(([key, each]) => (each === UNSET ? [] : formatSetting(key, each))),
+    companions: needed.flatMap(([key, each]) =>
+      each === UNSET ? [] : formatSetting(key.replace(SETTINGS_PREFIX, ''), each),
+    ),
     label:
       pickText(setting.label, value, context) ??
       (value === UNSET || value === null ? `no ${context.key}` : formatSetting(context.key, value)),
@@ -196,6 +199,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
       ...needed.flatMap(([key, each]) => writeNeeded(site, key, each)),
     ],
     cost: setting.cost,
+    isCode: setting.isCode,
     // A framework's switch has no delay or limit of its own, and nobody means a message to be retried for ever.
     purpose:
       typeof value === 'object' || typeof value === 'boolean' || context.value === 'unlimited'
@@ -275,6 +279,8 @@ function writeLines(site: SettingSite, value: Data, instruction: string): readon
     return writePodLines(statefulSet, path, value);
   const create = (text: string): AdviceLine => ({ place, ...(file !== undefined && { file }), text });
   if (value === UNSET && place !== 'shell') return [create(`# remove ${context.key}`)];
+  const ofFramework = setting.writeForFramework?.(value, context);
+  if (ofFramework !== undefined) return [{ place, ...ofFramework }];
   if (write !== undefined)
     return write(value, context, site)
       .split('\n')
@@ -288,7 +294,9 @@ function writeLines(site: SettingSite, value: Data, instruction: string): readon
 }
 
 function writeNeeded(site: SettingSite, key: string, value: Data): readonly AdviceLine[] {
-  const setting = site.table?.[key];
+  const setting = key.startsWith(SETTINGS_PREFIX)
+    ? declareSettings(site.context)[key.slice(SETTINGS_PREFIX.length)]
+    : site.table?.[key];
   if (
     setting === undefined ||
     setting.owner === 'nobody' ||

@@ -47,7 +47,7 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
       .filter(({ target }) => target.startsWith('workloads.'))
       .filter(({ isWritten, direction, entersRange }) => !isWritten || entersRange || direction === 'lower')
       .map((edit) => ({ ...edit, companions: [] }));
-  const isOfPublisher = ({ target }: Edit): boolean => target.endsWith('.publish.watchdog');
+  const isOfPublisher = ({ target }: Edit): boolean => /\.publish\.(?:watchdog$|settings\.)/.test(target);
   const republishing = pick('republish_unconfirmed');
   // A framework may retry by itself, but only learns from a confirm that it has to.
   const confirms = pick('confirms').filter(

@@ -34,6 +34,7 @@ export interface Edit {
   readonly label: string;
   readonly lines: readonly AdviceLine[];
   readonly cost: Setting['cost'];
+  readonly isCode?: Setting['isCode'];
   readonly purpose?: SettingPurpose | undefined;
   readonly drawback?: string | undefined;
   /** True if the edit only keeps this fault from being noticed, so that any other fix is preferred. */

@@ -4,6 +4,7 @@ import type { RetryPolicy, TimeLimit } from '../../../model/world/clients/worklo
 import type { Data } from '../text/document.ts';
 import {
   defineFramework,
+  formatUrls,
   key,
   type FrameworkContext,
   type KeyValues,
@@ -203,6 +204,7 @@ export const celery = defineFramework({
     broker_connection_timeout broker_failover_strategy broker_transport_options.max_retries
     broker_transport_options.interval_start broker_transport_options.interval_step broker_transport_options.interval_max`),
   leavesToCode: ['supervisor'],
+  writeAddresses: (hosts) => `broker_url = ${formatUrls(hosts)}`,
   write(name, value) {
     const [outer, inner] = name.split('.');
     const written = inner === undefined ? formatPython(value) : `{'${inner}': ${formatPython(value)}}`;

@@ -11,7 +11,7 @@ import type {
   PublishOptions,
   QueueDeclaration,
 } from '../../../model/world/clients/workload-options.ts';
-import type { Data } from '../text/document.ts';
+import type { Data, DataMap } from '../text/document.ts';
 import type { FieldTable } from '../model-parts.ts';
 import { fieldTable, formatValue, time } from '../values/values.ts';
 import type { Setting } from '../settings/setting.ts';
@@ -35,6 +35,9 @@ export interface FrameworkKey<Value = unknown> {
 }
 
 export type FrameworkRole = 'consumer' | 'publisher';
+
+/** What a publisher's own code needs from its framework: confirms, or a new connection to the next node. */
+export type CodeNeed = 'confirms' | 'nextNode';
 
 /** Where one file configures several clients, as the bindings of Spring Cloud Stream do. */
 export interface SectionRule {
@@ -131,12 +134,16 @@ export interface Framework<Table extends FrameworkKeys = FrameworkKeys> {
   readonly unmodelled: readonly string[];
   /** The general keys that the framework leaves to the application's code. */
   readonly leavesToCode: readonly string[];
+  /** The settings that such code relies on, as far as these values lack them. */
+  listCodeNeeds?(values: KeyValues<NoInfer<Table>>): Readonly<Record<CodeNeed, DataMap>>;
   /** Where its users keep a setting. */
   findFile(key: string): string;
   /** The name that a key has under these values, if that is another than in `keys`. */
   rename?(key: string, values: KeyValues<NoInfer<Table>>): string;
   /** A setting in the framework's own syntax. */
   write(key: string, value: Data, role?: FrameworkRole): string;
+  /** The line that lets a client fail over between these hosts. */
+  writeAddresses(hosts: readonly string[]): string;
   planConsumer(values: KeyValues<NoInfer<Table>>, context: FrameworkContext): ConsumerParts;
   planPublisher(values: KeyValues<NoInfer<Table>>, context: FrameworkContext): PublisherParts;
 }
@@ -238,6 +245,11 @@ export function release<const Version extends string>(...modelled: readonly Vers
         `version ${formatValue(input)} is not modelled: use one from ${modelled[0]} to ${last}.x`,
     })
     .transform((given) => find(given)!);
+}
+
+/** As a list in Python or TypeScript. */
+export function formatUrls(hosts: readonly string[]): string {
+  return `[${hosts.map((host) => `'amqp://USER:PASSWORD@${host}'`).join(', ')}]`;
 }
 
 export function formatPlain(value: Data): string {

@@ -2,13 +2,14 @@
 import { type Data, type DataMap, isDataMap } from '../text/document.ts';
 import {
   FACT,
+  type FileLine,
   IN_CLIENT,
   type Setting,
   type SettingContext,
   type SettingsByKey,
 } from '../settings/setting.ts';
 import { celery } from './celery.ts';
-import type { FrameworkKey, FrameworkRole, Framework } from './framework.ts';
+import type { CodeNeed, FrameworkKey, FrameworkRole, Framework } from './framework.ts';
 import { golevelup } from './golevelup.ts';
 import { massTransit } from './masstransit.ts';
 import { nestjs } from './nestjs.ts';
@@ -69,10 +70,9 @@ export function configureFramework(given: FrameworkClient): ConfiguredFramework 
 export function declareSettings({ siblings }: SettingContext): SettingsByKey {
   const configured = configureFramework(siblings);
   if (configured === undefined) return {};
-  const { framework, role, written, values } = configured;
+  const { framework, role, values } = configured;
   const rename = (key: string): string => framework.rename?.(key, values) ?? key;
-  const spell = (key: string): string =>
-    written.findLast((each) => each.key === key)?.path.join('.') ?? rename(key);
+  const spell = (key: string): string => spellKey(configured, key);
   return Object.fromEntries(
     Object.entries(framework.keys).map(([key, { fix, decides = [], default: usual }]) => {
       if (fix === undefined || (fix.of !== role && fix.of !== 'both')) return [spell(key), FACT];
@@ -93,6 +93,33 @@ export function declareSettings({ siblings }: SettingContext): SettingsByKey {
       };
       return [spell(key), setting];
     }),
+  );
+}
+
+/** What precedes a framework's key among the keys of its client. */
+export const SETTINGS_PREFIX = 'settings.';
+
+/** The settings that a client lacks for this need, by their paths. Undefined if no framework decides it. */
+export function findFrameworkNeeds({ siblings }: SettingContext, need: CodeNeed): DataMap | undefined {
+  const configured = configureFramework(siblings);
+  const lacking = configured?.framework.listCodeNeeds?.(configured.values)[need];
+  return (
+    lacking &&
+    Object.fromEntries(
+      Object.entries(lacking).map(([key, value]) => [SETTINGS_PREFIX + spellKey(configured, key), value]),
+    )
+  );
+}
+
+/** The line with which the client's framework gets these addresses. Undefined for a plain library. */
+export function writeFrameworkAddresses(client: unknown, hosts: readonly string[]): FileLine | undefined {
+  const framework = findFramework(client);
+  return framework && { file: framework.findFile(''), text: framework.writeAddresses(hosts) };
+}
+
+function spellKey({ framework, written, values }: ConfiguredFramework, key: string): string {
+  return (
+    written.findLast((each) => each.key === key)?.path.join('.') ?? framework.rename?.(key, values) ?? key
   );
 }
 

@@ -16,6 +16,7 @@ import {
 import {
   type ConnectionParts,
   defineFramework,
+  formatUrls,
   exchangeType,
   type FrameworkContext,
   key,
@@ -95,6 +96,7 @@ export const golevelup = defineFramework({
     errorHandler batchOptions.errorHandler assertQueueErrorHandler queues bindings exchangeBindings handlers
     queueOptions.bindQueueArguments`),
   leavesToCode: ['retry'],
+  writeAddresses: (hosts) => `uri: ${formatUrls(hosts)}`,
   write: writeOption,
   planConsumer(values, context) {
     const size = values['batchOptions.size'];

@@ -159,6 +159,7 @@ export const massTransit = defineFramework({
     UseKillSwitch UseCircuitBreaker UseRateLimit UseTimeout UseEntityFrameworkOutbox UseBusOutbox BindDeadLetterQueue
     PurgeOnStartup RequestedConnectionTimeout Configure*`),
   leavesToCode: [],
+  writeAddresses: (hosts) => `h.UseCluster(c => { ${hosts.map((host) => `c.Node("${host}");`).join(' ')} });`,
   write(name, value, role) {
     if (name === 'Mandatory' || (name === 'Durable' && role === 'publisher'))
       return `await bus.Publish(message, context => context.${name} = ${formatPlain(value)});`;

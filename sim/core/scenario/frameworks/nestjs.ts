@@ -15,6 +15,7 @@ import {
 import {
   type ConnectionParts,
   defineFramework,
+  formatUrls,
   exchangeType,
   type FrameworkContext,
   key,
@@ -94,6 +95,7 @@ export const nestjs = defineFramework({
     socketOptions.noDelay socketOptions.keepAlive* socketOptions.clientProperties`),
   unmodelled: listKeys('exchangeArguments maxMessageSize maxConnectionAttempts'),
   leavesToCode: ['refuse_with', 'requeue', 'retry'],
+  writeAddresses: (hosts) => `urls: ${formatUrls(hosts)}`,
   write: writeOption,
   planConsumer(values, context) {
     const { noAck, prefetchCount } = values;

@@ -27,12 +27,14 @@ import {
   CONNECTION_DETAILS,
   CONNECTION_LIMITS,
   connectionKeys,
+  listCodeNeeds,
   planConnection,
   planContainer,
   planRetries,
   planTemplate,
   SPRING_NAMESPACE,
   up,
+  writeAddresses,
 } from './spring.ts';
 
 const streamKeys = {
@@ -148,6 +150,8 @@ export const springCloudStream = defineFramework({
       producer.partition-count producer.partition-key-expression instance-count instance-index`),
   ],
   leavesToCode: ['republish_unconfirmed'],
+  listCodeNeeds,
+  writeAddresses,
   write(name, value) {
     const prefix = name in connectionKeys ? 'spring.rabbitmq.' : 'spring.cloud.stream.';
     const path = name in connectionKeys ? name : name.replace(/^(rabbit\.)?/, '$1bindings.NAME.');

@@ -1,6 +1,8 @@
 /** Spring Boot's listener containers and `RabbitTemplate`. */
 import type { RetryPolicy, ShutdownPolicy } from '../../../model/world/clients/workload-options.ts';
+import { type DataMap, readField } from '../text/document.ts';
 import {
+  type CodeNeed,
   type ConnectionParts,
   type ConsumerParts,
   defineFramework,
@@ -49,7 +51,21 @@ export const connectionKeys = {
   'template.retry.initial-interval': key(milliseconds, '1s'),
   'template.retry.multiplier': key(factor, 1),
   'template.retry.max-interval': key(milliseconds, '10s'),
-  'address-shuffle-mode': key(word('none', 'random'), 'none', { unmodelledWords: ['inorder'] }),
+  'address-shuffle-mode': key(
+    word('none', 'random', 'inorder', 'in_order', 'in-order').transform((mode) =>
+      mode === 'none' || mode === 'random' ? mode : 'inorder',
+    ),
+    'none',
+    {
+      // Without it, a watchdog leads back to the node that it has just given up on.
+      fix: {
+        of: 'publisher',
+        values: ['inorder'],
+        standsFor: ['watchdog'],
+        applies: ({ entry }) => readField(entry['publish'], 'watchdog') !== undefined,
+      },
+    },
+  ),
   dynamic: onlyDefault(true),
   'requested-heartbeat': key(seconds, 60, { decides: ['heartbeat'], fix: { of: 'both', values: [10] } }),
 };
@@ -76,7 +92,19 @@ export function planConnection(values: ConnectionValues): ConnectionParts {
   return {
     heartbeatUs: values['requested-heartbeat'],
     library: values['address-shuffle-mode'] === 'random' ? 'spring-3' : undefined,
+    shuffleMode: values['address-shuffle-mode'],
   };
+}
+
+export function listCodeNeeds(values: ConnectionValues): Readonly<Record<CodeNeed, DataMap>> {
+  return {
+    confirms: planTemplate(values).confirms ? {} : { 'publisher-confirm-type': 'correlated' },
+    nextNode: values['address-shuffle-mode'] === 'inorder' ? {} : { 'address-shuffle-mode': 'inorder' },
+  };
+}
+
+export function writeAddresses(hosts: readonly string[]): string {
+  return `spring.rabbitmq.addresses=${hosts.join(',')}`;
 }
 
 /** In `manual` mode, the listener acknowledges on success, and the container does nothing about an exception. */
@@ -191,6 +219,8 @@ export const springBoot = defineFramework({
   ],
   unmodelled: [...CONNECTION_LIMITS, 'listener.simple.max-concurrency'],
   leavesToCode: ['error_queue', 'republish_unconfirmed'],
+  listCodeNeeds,
+  writeAddresses,
   rename: (name, values) =>
     values['listener.type'] === 'direct'
       ? name.replace('.simple.concurrency', '.direct.consumers-per-queue').replace('.simple.', '.direct.')

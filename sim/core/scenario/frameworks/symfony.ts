@@ -106,6 +106,7 @@ export const symfony = defineFramework({
     buses.*.default_middleware rate_limiter limit time-limit memory-limit failure-limit options.queues.*.flags
     options.read_timeout options.write_timeout options.connect_timeout options.rpc_timeout`),
   leavesToCode: ['supervisor'],
+  writeAddresses: (hosts) => `# a DSN has one host: use a load balancer for ${hosts.join(', ')}`,
   write(name, value) {
     if (name === 'sleep') return `bin/console messenger:consume --sleep=${formatPlain(value)}`;
     return name.split('.').reduceRight((inner, step, place, all) => {

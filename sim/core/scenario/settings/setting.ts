@@ -45,6 +45,11 @@ export interface SettingEntry {
   readonly entryName: string;
 }
 
+export interface FileLine {
+  readonly file: string;
+  readonly text: string;
+}
+
 export type SettingText =
   | string
   | Readonly<Record<string, string>>
@@ -57,6 +62,8 @@ export interface Setting {
    */
   readonly cost: 'low' | 'medium' | 'high';
   readonly place: SettingPlace;
+  /** True if no option provides this, so that a developer has to write it. */
+  readonly isCode?: true;
   /** The file within the place, such as `application.yml`. */
   readonly file?: string;
   /**
@@ -101,6 +108,8 @@ export interface Setting {
   readonly belowRange?: { readonly value: string; readonly drawback: string };
   /** The line for the real world. By default `KEY = VALUE` in `rabbitmq.conf`, and `KEY: VALUE` elsewhere. */
   readonly write?: (value: Data, context: SettingContext, entry: SettingEntry) => string;
+  /** For a general key of clients: its line in the configuration of their framework, if they have one. */
+  readonly writeForFramework?: (value: Data, context: SettingContext) => FileLine | undefined;
 }
 
 /** A key that nobody can change, because it describes the workload, the failure or the experiment. */
@@ -147,7 +156,7 @@ export function settingsTable<Schema extends z.core.$ZodType>(
 
 /** The usual owners, places and costs, to spread into a declaration. */
 export const IN_CLIENT = { owner: 'developer', place: 'clients', cost: 'low' } as const;
-export const IN_CLIENT_CODE = { owner: 'developer', place: 'clients', cost: 'medium' } as const;
+export const IN_CLIENT_CODE = { owner: 'developer', place: 'clients', cost: 'medium', isCode: true } as const;
 export const IN_DECLARATION = { owner: 'developer', place: 'queue', cost: 'medium' } as const;
 export const IN_POLICY = { owner: 'operator', place: 'policy', cost: 'low' } as const;
 export const IN_PARAMETER = { owner: 'operator', place: 'parameter', cost: 'low' } as const;

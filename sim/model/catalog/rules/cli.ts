@@ -1,8 +1,8 @@
 /** CLI: what client libraries and a load balancer do, as an application sees it. */
 export const cli = `
 CLI-1 Connecting
-  The Java client tries its addresses in random order. If the initial connection fails on all of them, it does not retry.
-  Java client ConnectionFactory | documented
+  The Java client tries its addresses in random order. If the initial connection fails on all of them, it does not retry. Spring Boot tries them as listed; with address-shuffle-mode: inorder, it moves the first one to the end after each connection.
+  Java client ConnectionFactory, Spring AMQP AbstractConnectionFactory | documented
 CLI-2 Negotiation
   The client and the broker agree on the lower value for the heartbeat, frame size and channel limit. Zero means unlimited.
   Java client AMQConnection.start | documented

@@ -62,6 +62,8 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   private addressesLeft: string[] = [];
   /** The order of `via` for a library that shuffles it only once. */
   private shuffledVia: readonly string[] | undefined;
+  /** The place in `via` at which the next attempt begins, if the library does not choose it. */
+  private nextAddress: number | undefined;
   private hasBeenConnected = false;
   private connectedUs = -1;
   private dialledUs = 0;
@@ -128,6 +130,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
 
   protected override processRestarted(): void {
     this.hasBeenConnected = false;
+    this.nextAddress = undefined;
     this.reconnects = 0;
     for (const channel of this.channels) channel.isDead = false;
     this.reconnect();
@@ -160,6 +163,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.via = via;
     this.addressesLeft = [];
     this.shuffledVia = undefined;
+    this.nextAddress = undefined;
     if (!this.isLive) return;
     this.journal.record(clientMoved, {
       workload: this.workloadId,
@@ -181,7 +185,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.connectionLost(0, text, because);
   }
 
-  /** Connects again after a wait of `patienceUs`. `sinceUs` says since when the client waits; null: it does not. */
+  /** Moves on to the next node after `patienceUs`. `sinceUs` says since when the client waits; null: it does not. */
   protected watch(patienceUs: number, sinceUs: () => number | null): void {
     const beganUs = sinceUs();
     if (beganUs === null || this.watchdog !== 0) return;
@@ -190,6 +194,8 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       const waitedUs = this.simulation.nowUs - (sinceUs() ?? Infinity);
       if (waitedUs < patienceUs) this.watch(patienceUs, sinceUs);
       else if (this.connection?.isOpen === true) {
+        // A partitioned node still accepts connections, so the library's own choice could lead back to it.
+        if (this.options.shuffleMode === undefined) this.nextAddress = this.via.indexOf(this.dialled) + 1;
         this.breakOff(`nothing came for ${patienceUs / 1_000_000} s`, this.connection.heldUpEnd?.because);
         if (this.isLive) this.journal.announce(watchdogFired, { workload: this.workloadId });
       }
@@ -295,9 +301,10 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   }
 
   private addressesOfAttempt(): string[] {
-    const { via } = this;
+    const { via, nextAddress } = this;
     const { addresses } = this.library;
     if (addresses === 'one') return [via[this.attempts % via.length]!];
+    if (nextAddress !== undefined) return via.map((_, nth) => via[(nextAddress + nth) % via.length]!);
     if (addresses === 'all-listed' || via.length === 1) return [...via];
     const shuffled = () => this.simulation.random.stream(`client/${this.name}/addresses`).shuffle([...via]);
     if (addresses === 'shuffled-once')
@@ -370,6 +377,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     if (!this.isLive) return connection.close();
     this.nodeId = this.journal.intern(connection.node);
     this.hasBeenConnected = true;
+    this.nextAddress = this.options.shuffleMode === 'inorder' ? (this.nextAddress ?? 0) + 1 : undefined;
     this.connectedUs = this.simulation.nowUs;
     this.refusal = 0;
     this.isBlocked = false;

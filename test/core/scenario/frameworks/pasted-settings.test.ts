@@ -226,7 +226,11 @@ test.each([
   ['spring-boot', '{ dynamic: false }', { framework: { ignored: ['dynamic'] } }],
   ['spring-cloud-stream', `${BINDINGS}\nbinding: audit-in-0`, { channels: 9, retry: { attempts: 2 } }],
   ['spring-boot', '{ SPRING_RABBITMQ_SSL_ENABLED: true }', { framework: { ignored: [] } }],
-  ['spring-boot', '{ address-shuffle-mode: IN_ORDER }', { framework: { ignored: ['address-shuffle-mode'] } }],
+  [
+    'spring-boot',
+    '{ address-shuffle-mode: IN_ORDER }',
+    { shuffleMode: 'inorder', framework: { ignored: [] } },
+  ],
   ['spring-boot', '{ requested-heartbeat: PT1M30S }', { heartbeatUs: 90_000_000 }],
   [
     'spring-boot',

@@ -28,8 +28,8 @@ const ofClients: Readonly<Record<string, (value: string) => string>> = {
   reconnect: () => 'reconnect automatically',
   connection_timeout: (time) => `time out connection attempts after ${toSeconds(time)} s`,
   heartbeat: (time) => `use a heartbeat timeout of ${toSeconds(time)} s`,
-  watchdog: (time) => `reconnect after ${toSeconds(time)} s without a delivery`,
-  dedupe: () => 'deduplicate by message ID',
+  watchdog: (time) => `reconnect to the next node after waiting ${toSeconds(time)} s`,
+  dedupe: (how) => `deduplicate by message ID${how === 'shared' ? ' in a shared store' : ''}`,
   track_offset: () => 'track the stream offset',
   requeue: () => 'reject without requeueing',
 };

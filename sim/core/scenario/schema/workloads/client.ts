@@ -1,9 +1,14 @@
 /** The keys that several kinds of workload share. */
 import * as z from 'zod';
 import { LIBRARIES } from '../../../../model/world/clients/library.ts';
-import { type DataMap, readField } from '../../text/document.ts';
+import { type DataMap, readField, toList } from '../../text/document.ts';
 import { formatTime } from '../../units.ts';
-import { frameworkNames, isFrameworkName, isLeftToCode } from '../../frameworks/frameworks.ts';
+import {
+  frameworkNames,
+  isFrameworkName,
+  isLeftToCode,
+  writeFrameworkAddresses,
+} from '../../frameworks/frameworks.ts';
 import { isWritten, listEndpoints } from '../../settings/alternatives.ts';
 import { queueArgumentSettings } from '../../settings/queue-keys.ts';
 import {
@@ -11,6 +16,7 @@ import {
   IN_CLIENT,
   IN_DECLARATION,
   setting,
+  type SettingContext,
   settingsTable,
   UNSET,
   TO_QUORUM,
@@ -32,6 +38,16 @@ export const ASSUMED_CONNECTION_TIMEOUT = formatTime(LIBRARIES.default.connectTi
 
 const isDefaultClient = ({ client: library = 'default' }: DataMap): boolean => library === 'default';
 
+/** True if the client has several addresses, or can be given them. A load balancer chooses the node by itself. */
+export function hasNextNode(context: SettingContext): boolean {
+  const via = context.siblings['via'];
+  return toList(via).length > 1 || listEndpoints({ ...context, value: via }).length > 0;
+}
+
+export function adviseWatchdog(context: SettingContext, awaited: string): string {
+  return `let {name} reconnect${hasNextNode(context) ? ' to the next node' : ''} after {value} without ${awaited}`;
+}
+
 export const client = {
   via: setting(
     oneOrMore(name)
@@ -44,6 +60,8 @@ export const client = {
       values: listEndpoints,
       advice: 'give {name} the address of every node',
       label: { '*': 'every address' },
+      writeForFramework: (hosts, { siblings }) =>
+        writeFrameworkAddresses(siblings['client'], toList(hosts).map(String)),
       // A simulated partition only separates nodes. Links beyond the default one suggest sites, which hold clients too.
       drawback: ({ scenario: { links, chaos } }) =>
         links.length > 1 && chaos.some(({ action }) => action.verb === 'partition')

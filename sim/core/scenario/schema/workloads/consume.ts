@@ -34,7 +34,7 @@ import {
   share,
   shortText,
 } from '../../values/values.ts';
-import { client, ownQueue, prefetch } from './client.ts';
+import { adviseWatchdog, client, ownQueue, prefetch } from './client.ts';
 import { protocolConsumer } from './protocol.ts';
 
 const table = fieldTable.default({});
@@ -225,13 +225,15 @@ export const consumer = {
   watchdog: setting(
     positiveTime
       .optional()
-      .describe('reconnects after this long without a delivery; by default, the client waits indefinitely'),
+      .describe(
+        'reconnects to the next address of `via` after this long without a delivery; by default, the client waits indefinitely',
+      ),
     {
       ...IN_CLIENT_CODE,
       values: ['10s'],
       scale: 'up',
       applies: isLeftToCode,
-      advice: 'let {name} reconnect after {value} without a delivery',
+      advice: (context) => adviseWatchdog(context, 'a delivery'),
       label: { '*': 'consumer watchdog' },
     },
   ),

@@ -1,5 +1,6 @@
 /** The keys of publishers and consumers that speak another protocol than AMQP 0-9-1. */
 import * as z from 'zod';
+import { findFrameworkNeeds } from '../../frameworks/frameworks.ts';
 import { FAILURE_OUTCOMES } from '../../../../model/world/rabbitmq/protocols/amqp10/frames.ts';
 import { PROTOCOL_NAMES } from '../../../../model/world/records/protocols.ts';
 import { acceptsKey } from '../../protocol-keys.ts';
@@ -31,8 +32,11 @@ export function optionalFlag(usual: boolean, description: string) {
 }
 
 /** What a publisher of any protocol needs to get answers from the broker. */
-export function requireConfirms({ siblings }: SettingContext): DataMap {
-  if (siblings['protocol'] === undefined) return { confirms: true };
+export function requireConfirms(context: SettingContext): DataMap {
+  const { siblings } = context;
+  // The general key overrides a framework's.
+  const ofFramework = 'confirms' in siblings ? undefined : findFrameworkNeeds(context, 'confirms');
+  if (siblings['protocol'] === undefined) return ofFramework ?? { confirms: true };
   if (siblings['protocol'] === 'stomp') return { receipts: true };
   return {
     ...(siblings['settled'] === true && { settled: false }),

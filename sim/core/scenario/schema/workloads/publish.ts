@@ -1,7 +1,14 @@
 /** The keys of a publisher. */
 import * as z from 'zod';
-import { isLeftToCode } from '../../frameworks/frameworks.ts';
-import { fact, IN_CLIENT, IN_CLIENT_CODE, setting, UNSET } from '../../settings/setting.ts';
+import { findFrameworkNeeds, isLeftToCode } from '../../frameworks/frameworks.ts';
+import {
+  fact,
+  IN_CLIENT,
+  IN_CLIENT_CODE,
+  setting,
+  type SettingContext,
+  UNSET,
+} from '../../settings/setting.ts';
 import { frameworkSettings } from '../application.ts';
 import {
   count,
@@ -16,13 +23,18 @@ import {
   time,
   timeOrNever,
 } from '../../values/values.ts';
-import { client, ownQueue } from './client.ts';
+import { adviseWatchdog, client, hasNextNode, ownQueue } from './client.ts';
 import { optionalFlag, protocolPublisher, requireConfirms, requireOutboxForMqtt } from './protocol.ts';
 
 const transaction = z.union([
   count(1).transform((messages) => ({ messages, rollback: 0 })),
   z.strictObject({ messages: count(1), rollback: share.default(0) }),
 ]);
+
+/** An application that republishes by itself awaits its own confirms, so it can also keep messages and time out. */
+function awaitsOwnConfirms(context: SettingContext): boolean {
+  return isLeftToCode({ ...context, key: 'republish_unconfirmed' });
+}
 
 export const publish = z.strictObject({
   exchange: fact(
@@ -130,7 +142,7 @@ export const publish = z.strictObject({
       ...IN_CLIENT_CODE,
       values: ['outbox'],
       needs: requireConfirms,
-      applies: (context) => isLeftToCode({ ...context, key: 'republish_unconfirmed' }),
+      applies: awaitsOwnConfirms,
       advice: { outbox: 'let {name} keep each message in an outbox until it is {confirmed}' },
       label: { outbox: 'outbox' },
     },
@@ -150,15 +162,19 @@ export const publish = z.strictObject({
     positiveTime
       .optional()
       .describe(
-        'reconnects after waiting this long for a confirm; by default, the client waits indefinitely',
+        'reconnects to the next address of `via` after waiting this long for a confirm; by default, the client waits indefinitely. With Spring Boot, `address-shuffle-mode` chooses the address',
       ),
     {
       ...IN_CLIENT_CODE,
       values: ['10s'],
       scale: 'up',
-      needs: (context) => ({ ...requireConfirms(context), ...requireOutboxForMqtt(context) }),
-      applies: isLeftToCode,
-      advice: 'let {name} reconnect after {value} without {aConfirm}',
+      needs: (context) => ({
+        ...requireConfirms(context),
+        ...requireOutboxForMqtt(context),
+        ...(hasNextNode(context) && findFrameworkNeeds(context, 'nextNode')),
+      }),
+      applies: awaitsOwnConfirms,
+      advice: (context) => adviseWatchdog(context, '{aConfirm}'),
       label: { '*': 'publisher watchdog' },
     },
   ),
