@@ -325,6 +325,7 @@ const settingReasons: Readonly<Record<string, string | ReasonRow>> = {
   failure_transport: KEEP_FAILED,
   'retry_strategy.multiplier': retryDelay,
   'retry_strategy.max_delay': retryDelay,
+  'address-shuffle-mode': FAIL_OVER,
   'template.retry.enabled': OUTLAST_FAILURE,
   'template.retry.max-attempts': OUTLAST_FAILURE,
   'retry.max-interval': retryDelay,
