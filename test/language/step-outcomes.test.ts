@@ -69,6 +69,7 @@ const examples: Record<ChaosVerb, Example> = {
   'rabbitmq-streams': { step: 'restart_stream log', miss: failing('restart_stream other') },
   'rabbitmq-upgrade': { step: 'drain', miss: failing('drain -n c') },
   'rabbitmq-diagnostics': { step: 'ping', miss: failing('ping -n c') },
+  reset_client: { step: 'till', miss: idle('gone') },
   kill_client: { step: 'till', miss: idle('gone') },
   kill_handler: { step: 'till', miss: idle('gone') },
   restart_client: { step: 'till, grace: 1s', miss: idle('gone, grace: 1s') },

@@ -620,7 +620,7 @@ interface DefinedWorkloadsPublish {
   readonly max_in_flight?: number | string;
   /** publishes in transactions of this many messages; `{ messages: 10, rollback: 5% }` rolls some of them back */
   readonly transaction?: number | string | DefinedWorkloadsPublishTransaction;
-  /** reconnects after waiting this long for a confirm; by default, the client waits indefinitely */
+  /** reconnects to the next address of `via` after waiting this long for a confirm; by default, the client waits indefinitely. With Spring Boot, `address-shuffle-mode` chooses the address */
   readonly watchdog?: string;
   /** starts a new trace in the headers of each message, as Spring Cloud Sleuth does (default: false) */
   readonly trace?: boolean;
@@ -752,7 +752,7 @@ interface DefinedWorkloadsConsume {
   readonly track_offset?: boolean;
   /** models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker either closes that channel (406) or applies the acknowledgement to a different message (default: false) */
   readonly acks_on_new_channel?: boolean;
-  /** reconnects after this long without a delivery; by default, the client waits indefinitely */
+  /** reconnects to the next address of `via` after this long without a delivery; by default, the client waits indefinitely */
   readonly watchdog?: string;
   /** a TypeScript or JavaScript module beside the scenario, whose default export handles each message */
   readonly handler?: string;
@@ -933,7 +933,7 @@ interface DefinedWorkloadsService {
   readonly track_offset?: boolean;
   /** models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker either closes that channel (406) or applies the acknowledgement to a different message (default: false) */
   readonly acks_on_new_channel?: boolean;
-  /** reconnects after this long without a delivery; by default, the client waits indefinitely */
+  /** reconnects to the next address of `via` after this long without a delivery; by default, the client waits indefinitely */
   readonly watchdog?: string;
   /** a TypeScript or JavaScript module beside the scenario, whose default export handles each message */
   readonly handler?: string;
@@ -1389,7 +1389,7 @@ interface DefinedChaos {
   readonly drop?: DefinedChaosDrop;
   readonly throttle?: DefinedChaosThrottle;
   readonly heal?: 'all' | ReadonlyArray<readonly [string | DefinedChaosOn, string | DefinedChaosOn]>;
-  readonly reset?: 'all' | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
+  readonly reset?: string | ReadonlyArray<string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween>;
   readonly cut_clients?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
   readonly kill?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn>;
   readonly power_off?: string | DefinedChaosOn | ReadonlyArray<string | DefinedChaosOn> | DefinedLinksBetween;
@@ -1406,6 +1406,7 @@ interface DefinedChaos {
   readonly 'rabbitmq-streams'?: string;
   readonly 'rabbitmq-upgrade'?: string;
   readonly 'rabbitmq-diagnostics'?: string;
+  readonly reset_client?: string | ReadonlyArray<string>;
   readonly kill_client?: string | ReadonlyArray<string>;
   readonly kill_handler?: string | ReadonlyArray<string>;
   readonly restart_client?: string | ReadonlyArray<string>;

@@ -88,11 +88,10 @@ export function growCluster(
   const ofFrameworks = direct
     .flatMap(({ framework }) => writeFrameworkAddresses(framework?.name, names) ?? [])
     .map((line) => ({ place: 'clients', ...line }) as const);
-  const addresses = direct
-    .map(({ name, kind, via }) => ({
-      path: `workloads.${name}.${kind}.via`,
-      value: [...new Set([...via.map((target) => target.name), ...names])],
-    }));
+  const addresses = direct.map(({ name, kind, via }) => ({
+    path: `workloads.${name}.${kind}.via`,
+    value: [...new Set([...via.map((target) => target.name), ...names])],
+  }));
   const isSmall = size === MAJORITY_NODES;
   const hasOwnZones = new Set(nodes.flatMap(({ zone }) => zone || [])).size === nodes.length;
   const details = [

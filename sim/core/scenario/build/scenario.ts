@@ -25,6 +25,7 @@ import { createKnownQueues } from './known-queues.ts';
 import { checkOrder, computePlannedDuration } from './order.ts';
 import { buildStatefulSet } from './stateful-set.ts';
 import { buildTopology } from './topology.ts';
+import { markKeptHandlers } from '../chaos/clients.ts';
 import { buildWorkloads } from './workloads.ts';
 import { isPatchRelease } from '../../../model/catalog/versions/find-known-bugs.ts';
 import { findPatchBugs } from '../../../model/catalog/versions/patches.ts';
@@ -77,7 +78,8 @@ export function buildScenario(
   checkSurvivalScopes(checker, written, nodes);
   checkOldTopology(checker, written, { topology, workloads });
   checker.file.release = findReleaseOfSteps(checker);
-  const chaos = markDowngrades(checkRows(checker, written.chaos, firstNode), nodes, rabbitmq);
+  const steps = markKeptHandlers(checkRows(checker, written.chaos, firstNode), workloads);
+  const chaos = markDowngrades(steps, nodes, rabbitmq);
   checkMetadataRoles(checker, chaos, chooseMetadataStore({ rabbitmq, metadataStore, nodes }));
   checkReach(checker, nodes, { topology, proxies, workloads, chaos });
   // Without a removed step, workload or node, the order of steps cannot be checked.

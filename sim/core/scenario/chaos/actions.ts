@@ -51,7 +51,10 @@ interface ActionFields {
   readonly stop_member: QueueOnNode;
   readonly suspend: { readonly process: string; readonly on: string };
   readonly amqp: { readonly via: string; readonly vhost?: string; readonly call: AmqpCall };
-  readonly kill_client: Clients;
+  /** `peers` are the only nodes and proxies whose connections are reset. Absent: any. */
+  readonly reset_client: Clients & { readonly peers?: readonly string[] };
+  /** `keepsHandlers` is present if one of the clients only loses its connection. */
+  readonly kill_client: Clients & { readonly keepsHandlers?: true };
   readonly kill_handler: Clients;
   readonly restart_client: Clients & { readonly graceUs: number; readonly downtimeUs: number };
   readonly dependency_down: Clients;

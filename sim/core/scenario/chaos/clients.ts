@@ -1,6 +1,6 @@
 /**
- * Faults of applications: a process is killed, restarted or frozen, one of its handlers dies, its dependency goes down,
- * or it gets the addresses of another cluster.
+ * Faults of applications: a connection is reset, a process is killed, restarted or frozen, one of its handlers dies, its
+ * dependency goes down, or it gets the addresses of another cluster.
  */
 import * as z from 'zod';
 import { name, oneOrMore, toShortNodeName } from '../values/values.ts';
@@ -10,6 +10,11 @@ import { defineVerb, type VerbPlace } from './verb.ts';
 import { toNoEffect } from '../../../model/world/records/step-report.ts';
 import type { RunningStep } from './target.ts';
 import type { ChaosAction } from './actions.ts';
+import { isClient } from '../checks/names.ts';
+import type { ChaosRow } from '../model.ts';
+import { getWorkloadClients } from '../workload-clients.ts';
+import type { Workload } from '../workload-model.ts';
+import { isSubscriber } from '../workload-roles.ts';
 import { ON_CLIENTS } from './traits.ts';
 
 /** Workloads (all their clients), or single clients such as `shop.2`. */
@@ -40,23 +45,85 @@ function reportHits(step: RunningStep, hits: readonly boolean[], miss = 'the cli
   if (!hits.includes(true)) step.report(toNoEffect(miss));
 }
 
-const killClient = defineVerb('kill_client', {
+const resetClient = defineVerb('reset_client', {
   traits: ON_CLIENTS,
-  example: { value: 'CLIENT', words: 'crash disconnect close connection' },
+  example: { value: 'CLIENT', words: 'disconnect drop close connection' },
   schema: names.describe(
-    'drops the connections of a workload, or of one of its clients; it comes back unless it has `reconnect: never` and no `supervisor`',
+    'resets the connections of a workload, or of one of its clients; its process and its handlers go on',
   ),
   notOnRealCluster: null,
-  check,
+  check: (workloads, place): Omit<ChaosAction<'reset_client'>, 'verb'> => check(workloads, place),
   describe: ({ workloads }) => ({
+    began: `reset the connection of ${joinWithCommas(workloads)}`,
+    lane: `reset ${joinWithCommas(workloads)}`,
+    past: `${nameClients(workloads)} had ${formatOwnConnections(workloads)} reset`,
+  }),
+  begin({ workloads, peers }, target, step) {
+    const hits = target.clients(workloads).map((client) => client.reset(peers));
+    reportHits(step, hits, `the client was not connected${peers ? ` to ${peers.join(' or ')}` : ''}`);
+  },
+});
+
+function formatOwnConnections(workloads: readonly string[]): string {
+  return chooseVerbForm(workloads, 'its connection', 'their connections');
+}
+
+/** What `reset` means if it names a client. A name that a host has too stands for the host. */
+export function findClientReset(
+  ends: readonly unknown[],
+  { at }: VerbPlace,
+): ChaosAction<'reset_client'> | undefined {
+  const { names: known } = at.file;
+  if (!ends.every((end) => typeof end === 'string')) return undefined;
+  const peers = ends.filter((end) => known.node.has(end) || known.proxy.has(end));
+  const workloads = ends.filter((end) => !peers.includes(end));
+  if (!workloads.some((end) => known.workload.has(end) || isClient(known, end))) return undefined;
+  at.eachKnown(ends, 'node', 'proxy', 'workload', 'client');
+  return { verb: 'reset_client', workloads, ...(peers.length > 0 && { peers }) };
+}
+
+const killClient = defineVerb('kill_client', {
+  traits: ON_CLIENTS,
+  example: { value: 'CLIENT', words: 'crash sigkill' },
+  schema: names.describe(
+    'kills the process of a workload, or of one of its clients; it comes back unless it has `reconnect: never` and no `supervisor`. With `acks_on_new_channel` and neither a supervisor nor a framework, it only loses its connection',
+  ),
+  notOnRealCluster: null,
+  check: (workloads, place): Omit<ChaosAction<'kill_client'>, 'verb'> => check(workloads, place),
+  describe: ({ workloads, keepsHandlers }) => ({
     began: `kill client ${joinWithCommas(workloads)}`,
     past: `${formatClientsWere(workloads)} killed`,
+    ...(keepsHandlers && {
+      shown: { began: `disconnect ${joinWithCommas(workloads)}`, ended: '' },
+      past: `${nameClients(workloads)} lost ${formatOwnConnections(workloads)}`,
+    }),
   }),
   begin({ workloads }, target, step) {
     const hits = target.clients(workloads).map((client) => client.kill());
     reportHits(step, hits);
   },
 });
+
+/** Marks each `kill_client` whose client acknowledges old deliveries afterwards, as no killed process could. */
+export function markKeptHandlers(
+  rows: readonly ChaosRow[],
+  workloads: readonly Workload[],
+): readonly ChaosRow[] {
+  const survivors = new Set(
+    workloads
+      .filter(isSubscriber)
+      .filter(
+        ({ acksOnNewChannel, ack, supervisor, restartUs }) =>
+          acksOnNewChannel && ack === 'manual' && (supervisor ?? restartUs) === undefined,
+      )
+      .flatMap((workload) => [workload, ...getWorkloadClients(workload)].map((each) => each.name)),
+  );
+  return rows.map((row) =>
+    row.action.verb === 'kill_client' && row.action.workloads.some((each) => survivors.has(each))
+      ? { ...row, action: { ...row.action, keepsHandlers: true } }
+      : row,
+  );
+}
 
 const killHandler = defineVerb('kill_handler', {
   traits: ON_CLIENTS,
@@ -218,6 +285,7 @@ const moveClients = defineVerb('move_clients', {
 });
 
 export const clientVerbs = {
+  reset_client: resetClient,
   kill_client: killClient,
   kill_handler: killHandler,
   restart_client: restartClient,

@@ -100,7 +100,7 @@ function describeEffect(name: string, on: string): string | undefined {
 }
 
 const CLOSING =
-  'kill_client drops the connections of one workload, and "rabbitmqctl close_all_connections REASON" closes all those of a node';
+  'reset_client drops the connections of one workload, and "rabbitmqctl close_all_connections REASON" closes all those of a node';
 
 const PLUGINS = 'the plugins that are modelled are always enabled, so you can remove this step';
 const SERVICE = 'use the steps "rabbitmqctl: stop", "start" or "rolling_restart"';

@@ -9,7 +9,7 @@ import {
 } from '../checks/link-ends.ts';
 import type { LinkEnds, LinkSides, NodePair } from '../model-parts.ts';
 import { stepGroups, stepNode, stepNodePair, stepNodes } from '../values/roles.ts';
-import { bandwidth, duration, loss, time } from '../values/values.ts';
+import { bandwidth, duration, loss, name, time } from '../values/values.ts';
 import {
   formatBitRate,
   formatDuration,
@@ -30,6 +30,8 @@ import {
 import { TOOK_EFFECT, toNoEffect } from '../../../model/world/records/step-report.ts';
 import { CUTS_LINKS, ON_LINKS, PLAIN_STEP } from './traits.ts';
 import { listLinksAcross, listSideKeys, listSideLinks } from './partition.ts';
+import { didYouMean } from '../text/suggest.ts';
+import { findClientReset } from './clients.ts';
 import { mergeReports } from './reports.ts';
 import type { ChaosAction } from './actions.ts';
 import type { ChaosTarget, DirectedLink } from './target.ts';
@@ -312,12 +314,20 @@ const heal = defineVerb('heal', {
 const reset = defineVerb('reset', {
   traits: { ...ON_LINKS, threat: 'partition' },
   example: { value: '[NODE, PEER]' },
-  schema: groupsOrAll.describe(
-    'resets the TCP connections between nodes or groups, as a firewall might; they can reconnect immediately',
-  ),
+  schema: z.union([name, stepGroups]).meta({
+    title: `\`all\`, a client, ${GROUPS_TITLE}`,
+    description:
+      'resets the TCP connections between nodes or groups, as a firewall might; they can reconnect immediately. With a client, or `[client, node]`, it is `reset_client`',
+  }),
   notOnRealCluster: null,
+  redirect: (written, place) => (written === 'all' ? undefined : findClientReset([written].flat(2), place)),
   check(written, { at }) {
     if (written === 'all') return checkBetween(at, written);
+    if (typeof written === 'string') {
+      const hint = didYouMean(written, [...at.file.names.workload]) ?? 'write a client, [node, node] or all';
+      at.problem(`"${written}" is not a client`, hint);
+      return undefined;
+    }
     // Only connections between nodes are reset, so a zone stands for its nodes.
     const groups = written.map((group, index) =>
       'zone' in group ? (at.in(index).findZone(group)?.nodes ?? []) : group,

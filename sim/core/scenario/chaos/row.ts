@@ -53,7 +53,8 @@ export function checkRows(
     const at = row.in(verb);
     at.key.uses(`chaos ${verb}`);
     const atUs = when.kind === 'at' ? when.atUs : null;
-    const action = verbs[verb].check(written[verb], { row, at, beside: written, firstNode, atUs });
+    const place = { row, at, beside: written, firstNode, atUs };
+    const action = verbs[verb].redirect?.(written[verb], place) ?? verbs[verb].check(written[verb], place);
     if (!action) return [];
     const first = { index, when, forUs: written.for ?? null, action, text: row.text, line: row.line };
     return expandRepeats(row, first, written);

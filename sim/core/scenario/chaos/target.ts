@@ -69,6 +69,8 @@ export interface TargetClient {
   readonly name: string;
   /** Breaks the client's connection off, without an AMQP close. */
   kill(): boolean;
+  /** Resets its connection, if that leads to one of `peers`. The process goes on. */
+  reset(peers?: readonly string[]): boolean;
   killHandler(): boolean;
   restart(graceUs: number, downtimeUs: number): boolean;
   powerOff(): void;

@@ -144,6 +144,8 @@ export interface Verb<
   readonly onLink?: Tried<NodePair>;
   /** Why the step is impossible on a real cluster; null if it is possible. */
   readonly notOnRealCluster: string | null;
+  /** The action of another verb, if the names in the value mean that one. It takes the place of `check`. */
+  redirect?(written: z.output<Schema>, place: VerbPlace): ChaosAction | undefined;
   /** Builds the action. Returns undefined if there is no valid action; the checker then has the problem. */
   check(written: z.output<Schema>, place: VerbPlace): Action | undefined;
   /** Parts that stay broken until another step repairs them, such as `toLinkKey(pair)`. */

@@ -136,7 +136,7 @@ const [DELAY, DROP, THROTTLE] = [
 ];
 const KILL = 'kill # the broker crashes';
 const KILL_CLIENT =
-  'kill_client ~ drops its connections; the client comes back unless its workload has reconnect: never';
+  'kill_client ~ kills its process; the client comes back unless its workload has reconnect: never';
 const CRASH_CLIENT =
   'restart_client: $, grace: 0s, downtime: $for # the client crashes, and stays down that long';
 const CRASH_WITH_DOWNTIME =
@@ -186,7 +186,11 @@ const STEP: Guesses = {
   'stop_client stop_consumer cancel_consumer': [STOP_CLIENT],
   'pause_consumer pause_client': [STOP_CLIENT, 'freeze_client'],
   'pause hang freeze': ['freeze', 'freeze_client'],
-  disconnect: ['partition: [$] # from the other nodes', 'cut_clients # from its clients', KILL_CLIENT],
+  disconnect: [
+    'partition: [$] # from the other nodes',
+    'cut_clients # from its clients',
+    'reset_client # its process goes on',
+  ],
   'memory_alarm memory memory_pressure': ['fill_memory'],
   'disk_alarm disk_full disk': ['fill_disk'],
   alarm: ['fill_memory', 'fill_disk'].map((verb) => `${verb}: $node | ${verb}: $on | ${verb}`),

@@ -103,6 +103,17 @@ export abstract class ClientProcess {
     return wasRunning;
   }
 
+  /** Both ends of the connection get a reset, and the process goes on. False if there was none to one of `peers`. */
+  reset(peers?: readonly string[]): boolean {
+    const { connection } = this;
+    const { because } = this.simulation;
+    if (connection?.isOpen !== true || peers?.includes(connection.node) === false) return false;
+    if (this.context.connect === undefined) return this.host.resetConnectionsTo(connection.node, because);
+    // A real connection has no simulated socket.
+    this.breakOff(this.library.closeTexts.reset, because);
+    return true;
+  }
+
   /** The process ends with its host. Its peer is not notified (NET-9). */
   powerOff(): void {
     const { host } = this;

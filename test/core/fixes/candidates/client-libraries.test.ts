@@ -36,7 +36,9 @@ function offer(scenario: Scenario, keys = FAILOVER_KEYS): Edits {
 function listVisits(scenario: Scenario, edits: Edits): string {
   const { overrides } = toRereadOptions(scenario, listChanges(edits));
   const { result } = simulate(loadText('libraries.yaml', scenario.source.text, { overrides })[0]!);
-  const nodes = selectEvents(result, 'connection_opened', { workload: 'camera' }).map((event) => event['node']);
+  const nodes = selectEvents(result, 'connection_opened', { workload: 'camera' }).map(
+    (event) => event['node'],
+  );
   return nodes.slice(0, 4).join(' ');
 }
 
@@ -44,7 +46,10 @@ describe('the advised watchdog', () => {
   test.each([...libraries, ...SPRING])('is code, and takes %s to the next node each time', (client) => {
     const scenario = load(`client: ${client}`);
     const edits = offer(scenario);
-    expect(edits.filter(({ isCode }) => isCode).map(({ key }) => key)).toEqual(['republish_unconfirmed', 'watchdog']);
+    expect(edits.filter(({ isCode }) => isCode).map(({ key }) => key)).toEqual([
+      'republish_unconfirmed',
+      'watchdog',
+    ]);
     expect(['oak elm ash oak', 'elm ash oak elm', 'ash oak elm ash']).toContain(listVisits(scenario, edits));
   });
 
@@ -58,7 +63,9 @@ describe('the advised watchdog', () => {
   });
 
   test('keeps the properties that suffice, and the spelling of the others', () => {
-    const scenario = load('client: spring-boot, settings: { publisher-confirm-type: simple, addressShuffleMode: none }');
+    const scenario = load(
+      'client: spring-boot, settings: { publisher-confirm-type: simple, addressShuffleMode: none }',
+    );
     expect(listChanges(offer(scenario, ['watchdog']))).toEqual([
       { path: 'workloads.camera.publish.watchdog', value: '10s' },
       { path: 'workloads.camera.publish.settings.addressShuffleMode', value: 'inorder' },
@@ -72,11 +79,18 @@ test('CLI-1: a watchdog leads Spring Boot back to its first address, until they 
   expect(listVisits(scenario, offer(scenario, ['address-shuffle-mode']))).toBe('oak elm ash oak');
 });
 
-test.each(frameworkNames)('each change of a publisher on %s is code, or has a line for its files', (client) => {
-  const edits = listSites(load(`client: ${client}`), [])
-    .filter(({ path, setting }) => path.startsWith('workloads.camera.publish.') && setting.owner === 'developer')
-    .flatMap((site) => listEdits(site).edits);
-  const unplaced = edits.filter(({ isCode, lines }) => !isCode && lines.some(({ file }) => file === undefined));
-  expect(edits.map(({ key }) => key)).toContain('via');
-  expect(unplaced.map(({ key }) => key)).toEqual([]);
-});
+test.each(frameworkNames)(
+  'each change of a publisher on %s is code, or has a line for its files',
+  (client) => {
+    const edits = listSites(load(`client: ${client}`), [])
+      .filter(
+        ({ path, setting }) => path.startsWith('workloads.camera.publish.') && setting.owner === 'developer',
+      )
+      .flatMap((site) => listEdits(site).edits);
+    const unplaced = edits.filter(
+      ({ isCode, lines }) => !isCode && lines.some(({ file }) => file === undefined),
+    );
+    expect(edits.map(({ key }) => key)).toContain('via');
+    expect(unplaced.map(({ key }) => key)).toEqual([]);
+  },
+);
