@@ -1,4 +1,5 @@
 /** A simulated node as an experiment uses it: its faults, its commands, and observations from outside. */
+import { QueueIndex } from '../../../model/world/rabbitmq/queues/classic/queue-index.ts';
 import { rabbitDurableQueue, type QueueRecord } from '../../../model/world/rabbitmq/broker/queue-record.ts';
 import type { Pid } from '../../../model/world/erlang/message.ts';
 import {
@@ -130,6 +131,11 @@ export class RabbitWorldNode implements WorldNode {
       application &&
       (() => readHoldings(application, host.settings.cluster, application !== this.application))
     );
+  }
+
+  get usesPageCache(): boolean {
+    const disk = this.host.vm?.disk;
+    return this.version.classicStorage === 2 || (disk !== undefined && QueueIndex.usesPageCache(disk));
   }
 
   get hasMetadataMember(): boolean {

@@ -51,6 +51,8 @@ export interface WorldNode {
   streams(): ReadonlyMap<string, StreamHolder>;
   /** A reader of the running application's metadata, which still works when that has ended. Null if none runs. */
   openHoldings(): (() => NodeHoldings) | null;
+  /** True if a power failure can undo what the node's classic queues have written. */
+  readonly usesPageCache: boolean;
   /** True once Khepri has started on the node, with or without a leader. */
   readonly hasMetadataMember: boolean;
   /** True if the node leads Khepri in the scenario's first cluster. */

@@ -106,7 +106,7 @@ function readQueueDefaults(
     // Version 1 is among the settings with which a node does not start.
     if (value !== 2 && value !== 1 && at.file.version.classicStorage === 2)
       at.problem(`${key}: this version of RabbitMQ only supports version 2`);
-    return {};
+    return value === 2 && at.file.version.classicStorage === 1 ? { classicQueueVersion: value } : {};
   }
   return key === 'default_queue_type' && (value === 'classic' || value === 'quorum')
     ? { defaultQueueType: value }

@@ -3,7 +3,7 @@ import { PLACEMENT_TAG } from '../../../model/catalog/versions/defaults.ts';
 import { findNewFeature } from '../../../model/catalog/versions/new-features.ts';
 import { findPlugin } from '../../../model/catalog/versions/plugins.ts';
 import { FEDERATION_KEYS } from '../../../model/world/rabbitmq/node/links/upstream.ts';
-import { OPERATOR_LIMITS } from '../../../model/world/rabbitmq/broker/policies/policies.ts';
+import { listOperatorKeys } from '../../../model/world/rabbitmq/broker/policies/operator-policies.ts';
 import { isAge, findRefusedArgument } from '../../../model/world/rabbitmq/broker/policies/queue-arguments.ts';
 import type { DataMap } from '../text/document.ts';
 import type { FieldTable, FieldValue } from '../model-parts.ts';
@@ -363,17 +363,14 @@ export function checkPolicyDefinition(at: Checker, definition: FieldTable): Fiel
   return params === undefined ? definition : { ...definition, 'ha-params': params };
 }
 
-/** Checks the definition of an operator policy, which can only set limits of queues. */
+/** Checks the definition of an operator policy, which has fewer keys than a user's. */
 export function checkOperatorDefinition(at: Checker, definition: FieldTable): FieldTable {
-  const { operatorsMirrorQueues, placesMembersByTag } = at.file.version;
-  const allowed = [
-    ...OPERATOR_LIMITS,
-    // Later versions have these, too.
-    'overflow',
-    'queue-version',
-    ...(operatorsMirrorQueues ? ['ha-mode', 'ha-params', 'ha-sync-mode'] : []),
-    ...(placesMembersByTag ? [PLACEMENT_TAG.policyKey] : []),
-  ];
+  // Scenarios for older releases may have these two keys as well.
+  const allowed = listOperatorKeys({
+    ...at.file.version,
+    operatorsSetOverflow: true,
+    operatorsSetQueueVersion: true,
+  });
   for (const key of Object.keys(definition))
     if (policyKeys.has(key) && !allowed.includes(key))
       at.in(key).key.mistake(

@@ -72,6 +72,9 @@ function formatSettingLines(version: Version, config: BrokerConfig): readonly st
     ...(version.configKeys === 3 || defaultQueueType === 'classic'
       ? []
       : [`default_queue_type = ${defaultQueueType}`]),
+    ...(config.classicQueueVersion === undefined
+      ? []
+      : [`classic_queue.default_version = ${config.classicQueueVersion}`]),
     ...formatReconciliationLines(membershipReconciliation),
   ];
   return [

@@ -3,9 +3,9 @@ import { compilePattern, matches } from '../../../model/world/rabbitmq/broker/am
 import {
   appliesToType,
   listUnsupportedKeys,
-  mergeDefinitions,
   createPolicyFinder,
 } from '../../../model/world/rabbitmq/broker/policies/policies.ts';
+import { mergeDefinitions } from '../../../model/world/rabbitmq/broker/policies/operator-policies.ts';
 import { toPlainName, getVhost } from '../../../model/world/records/resource-name.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { predeclaredExchanges } from '../checks/names.ts';

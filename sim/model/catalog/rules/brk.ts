@@ -49,7 +49,7 @@ BRK-16 Exclusive queues
   An exclusive queue belongs to one connection, is hosted on that connection's node, and is deleted when the connection closes. Until the broker detects that the connection is lost, other connections get 405.
   rabbit_amqqueue:check_exclusive_access/2, rabbit_classic_queue:declare/2
 BRK-17 Auto-delete and expiry
-  An auto-delete queue is deleted when its last consumer goes away, and a queue with a TTL after it has been unused for that long. Their messages are deleted with them.
+  An auto-delete queue is deleted when its last consumer goes away, and a queue with a TTL after it has been unused for that long. Neither a publish nor the end of a publishing channel counts as use. Their messages are deleted with them.
   rabbit_amqqueue_process:should_auto_delete/1, rabbit_amqqueue_process:ensure_expiry_timer/1
 BRK-18 Clients can connect to any node
   Every node serves every queue on its side of a partition, at the cost of an extra hop when the leader is on another node.
@@ -151,7 +151,7 @@ BRK-50 Ordering guarantees
   Messages published on one channel, through one exchange and one queue, reach a single consumer in order. The exceptions are requeues, failovers and delegates.
   design of rabbit_channel, rabbit_variable_queue | documented
 BRK-51 Priorities and queue modes
-  A priority queue keeps a sub-queue per priority, and delivers from the highest first. Lazy mode and queue version 2 affect performance, not behaviour.
+  A priority queue keeps a sub-queue per priority, and delivers from the highest first. Lazy mode affects performance, not behaviour.
   rabbit_priority_queue
 BRK-52 Purge and delete
   Purging removes the ready messages. Deleting removes all messages, cancels consumers and confirms outstanding publishes. Neither dead-letters anything.
@@ -186,4 +186,7 @@ BRK-61 Relaxed checks let a quorum queue pass as classic
 BRK-62 Consistent-hash exchanges
   The key of a binding is a weight: its destination gets that many buckets at the end of a ring. The hash of the routing key, or of the header named by "hash-header", selects one bucket. A second binding to the same destination adds nothing, and removing either binding removes all buckets of that destination.
   rabbit_exchange_type_consistent_hash:route/3, add_binding/3, remove_bindings/3
+BRK-88 Some classic queues of 3.x confirm without an fsync
+  A queue with "x-queue-version: 2" writes as in 4.0: it buffers what needs no confirm, and confirms what the operating system has. In 3.13, a body of 4,096 bytes or more is not synced with either version. A power failure loses about 30 s of such writes.
+  rabbit_classic_queue_index_v2:sync/1, rabbit_msg_store:internal_sync/1, rabbit_variable_queue:queue_version/1
 `;

@@ -76,7 +76,7 @@ CLU-25 Cluster status files
   A node records the members and running nodes on disk, and uses that only to decide which peers to contact at boot.
   rabbit_node_monitor:write_cluster_status/1
 CLU-26 Each queue has one policy, applied asynchronously
-  A policy change rematches all queues and exchanges in one transaction, and each leader applies the result afterwards. The command notifies the queues in an arbitrary order, and waits for each quorum queue. Of the applicable policies that match, the one with the highest priority wins. An operator policy can only tighten limits.
+  A policy change rematches all queues and exchanges in one transaction, and each leader applies the result afterwards. The command notifies the queues in an arbitrary order, and waits for each quorum queue. Of the applicable policies that match, the one with the highest priority wins.
   rabbit_policy:update_matched_objects/3, rabbit_policy:merge_operator_definitions/2, rabbit_policies:merge_policy_value/3, rabbit_queue_type:is_policy_applicable/2
 CLU-27 A restarted node has a new identity
   Process IDs from before a restart never equal new ones, and are treated as dead.
@@ -87,4 +87,7 @@ CLU-28 The younger transaction backs off
 CLU-29 Startup waits for the global name servers
   The database phase of every startup ends with "global:sync". If that call hangs, the application does not start. RabbitMQ's workaround repeats a missing handshake 20 s later. Before 3.10.9 and 3.11.1, it has no effect on Erlang/OTP 25.1 and later, which the simulated nodes run.
   rabbit_mnesia:init/0, rabbit_node_monitor:global_sync/0
+CLU-31 How an operator policy combines with a user's
+  The lower limit applies, but the wider replication: "all" prevails over "exactly", that over "nodes", and the larger "ha-params" or "target-group-size" over the smaller. For other keys, the operator's value applies. Operators can set "ha-mode" from RabbitMQ 3.11.10 on, and "overflow" from 3.12.7.
+  rabbit_policies:merge_policy_value/3, rabbit_mirror_queue_misc:merge_policy_value/3, rabbit_quorum_queue:merge_policy_value/3 | observed
 `;

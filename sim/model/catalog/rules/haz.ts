@@ -470,4 +470,24 @@ HAZ-94 stall: A firewall forgets an idle connection
   What: Both ends keep a dead connection. Publishes vanish, and deliveries stay unacknowledged, until heartbeats or TCP give up. A consumer without heartbeats never notices
   Prevented by: {shorter_heartbeat: a heartbeat timeout below the idle timeout}
   Follows from: NET-30 BRK-48 NET-8
+HAZ-95 loss: A failover brings back an old policy
+  When: A policy raised a length limit or changed dead-lettering after the mirrors had started, and one of them is promoted
+  What: The new leader drops the messages above the old limit, even with "reject-publish", and expires messages with the old dead-letter settings
+  Prevented by: {quorum_queue}; restarting the nodes of the mirrors one at a time after such a change, before that of the leader
+  Follows from: MIR-55 BRK-41
+HAZ-96 stall: A memory alarm suspends a synchronisation
+  When: A mirror synchronises while any node has a memory alarm, as after a restart that was meant to clear it
+  What: The queue serves no consumer until the alarm clears, and the mirror stays empty. If the leader fails meanwhile, all messages are lost
+  Prevented by: {quorum_queue}; clearing the alarm before a node with mirrors is restarted
+  Follows from: MIR-56 MIR-28 MIR-29
+HAZ-97 loss: A priority queue crashes when its synchronisation is interrupted
+  When: "cancel_sync_queue" or a shutdown of the leader interrupts the synchronisation of a queue with messages of several priorities
+  What: The leader crashes, and an empty mirror takes over, even after a graceful shutdown
+  Prevented by: {promote_when_synced}; letting the synchronisation finish
+  Follows from: MIR-58 MIR-29 MIR-18
+HAZ-98 loss: A classic queue of 3.x confirms before the disk has the message
+  When: The host loses power, and the queue has version 2, or runs on 3.13 with bodies of 4,096 bytes or more
+  What: Unless a mirror takes over, the confirmed messages of up to about 30 s are lost
+  Prevented by: {quorum_queue}
+  Follows from: BRK-88
 `;

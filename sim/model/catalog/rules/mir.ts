@@ -159,4 +159,25 @@ MIR-52 How long a failover takes
 MIR-53 Surviving mirrors hold the same prefix
   Broadcasts that had reached the dead leader's right-hand neighbour reach every survivor before the death is announced. The rest reach none of them.
   gm:handle_msg/2 (catchup), gm:find_prefix_common_suffix/2
+MIR-55 A promoted mirror first applies the policy that it started with
+  A mirror ignores policy changes. When it is promoted, it enforces the length limit of its old policy by dropping from the head, whatever "overflow" says, and expires messages with the old dead-letter settings. Only then does it read the current policy.
+  rabbit_mirror_queue_slave:promote_me/2, rabbit_amqqueue_process:init_with_backing_queue_state/7, rabbit_amqqueue_process:process_args_policy/1 | observed
+MIR-56 Synchronisation waits during a memory alarm
+  No batch is sent while any node has a memory alarm. The mirrors have already discarded their contents, and the leader stays blocked, so its consumers cannot free any memory. Disk alarms have no such effect.
+  rabbit_mirror_queue_sync:syncer_check_resources/3, rabbit_mirror_queue_sync:wait_for_resources/2 | observed
+MIR-57 A throttled synchronisation sleeps in long pauses
+  With "mirroring_sync_max_throughput", the leader sends at full speed for 50 ms, and then sleeps until its average is within the limit. A cancellation or a shutdown waits for the end of that pause. After 10 min, a shutdown kills the leader.
+  rabbit_mirror_queue_sync:maybe_throttle_sync_throughput/3, rabbit_mirror_queue_sync:master_send_receive/5 | observed
+MIR-58 Interrupting the synchronisation of a priority queue crashes its leader
+  The leader reads one priority after the other. If a cancellation, a shutdown or the loss of all receiving mirrors stops it while a lower priority still has messages, it crashes. "ha-promote-on-shutdown" then does not apply.
+  rabbit_priority_queue:fold/3, rabbit_mirror_queue_sync:append_to_acc/4 | observed
+MIR-59 From 3.12 on, a promotion requeues on every mirror
+  The new leader tells the remaining mirrors which unacknowledged messages it has requeued. In earlier releases they still count these as delivered, and can crash and restart empty when the leader drops one.
+  rabbit_mirror_queue_master:promote_backing_queue_state/8 | observed
+MIR-60 A change of mirrors restarts the queue TTL
+  Whenever a mirror is added, synchronised or removed, the leader applies its policy again. The time of "x-expires" then starts anew.
+  rabbit_mirror_queue_misc:store_updated_slaves/1, rabbit_amqqueue_process:init_exp/2 | observed
+MIR-61 A leader does not survive being treated as a mirror
+  A promoted mirror that still has the old leader's request to synchronise in its mailbox deletes the queue. A leader crashes on any other instruction from the ring, and if the metadata lists it as a mirror that may not be promoted.
+  rabbit_amqqueue_process:handle_cast/2 (sync_start), rabbit_amqqueue_process:terminate/2, rabbit_mirror_queue_coordinator:handle_cast/2 | read?
 `;

@@ -7,7 +7,7 @@ OVR-1 The processes on a node
   A node consists of processes that each own their state. Every node has one node monitor, one alarm handler and one set of Mnesia servers. Every connection has a reader, and every channel has a channel process and a writer. A classic queue runs as a leader or mirror process, each with its own member of the multicast group.
   rabbit:start/2, rabbit_channel_sup:start_link/1, rabbit_amqqueue_sup:start_link/2, rabbit_mirror_queue_coordinator:start_link/4
 OVR-2 Mailboxes are priority queues
-  A broker process handles its highest-priority message first, and messages of equal priority in arrival order. On a leader, acks overtake publishes. On a mirror, multicast instructions overtake direct publishes. On a channel, confirms overtake everything else. An exit signal from the supervisor overtakes all messages.
+  A broker process handles its highest-priority message first, and messages of equal priority in arrival order. On a leader, acks overtake publishes, but new consumers do not. On a mirror, multicast instructions overtake direct publishes. On a channel, confirms overtake everything else. An exit signal from the supervisor overtakes all messages.
   gen_server2:in/2, rabbit_amqqueue_process:prioritise_cast/3, rabbit_mirror_queue_slave:prioritise_cast/3, gm:prioritise_info/3, rabbit_channel:prioritise_cast/3
 OVR-3 The life of a mirrored message
   The channel sends the full message to the leader and to every mirror (the direct copy). The leader also sends it around the multicast ring (the ring copy). A mirror confirms once it has both copies, and the publisher gets its confirm once every replica has confirmed.

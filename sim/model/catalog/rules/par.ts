@@ -99,4 +99,7 @@ PAR-32 How each strategy affects clients
 PAR-33 With "ignore", the split-brain outlasts the partition
   With "ignore", the two sides keep separate metadata after the network heals. A mirrored queue has two leaders, a queue hosted on the other side returns 404, and no new mirror starts across the split.
   CLU-17, MIR-16, rabbit_nodes:all_running/0
+PAR-42 Overlapping rounds of autoheal crash the node monitor
+  A node that waits as the leader or winner of one round cannot handle the result of another. Its monitor crashes and restarts with an empty list of partitions, and losers that waited for it start again.
+  rabbit_autoheal:handle_msg/3, rabbit_node_monitor:init/1 | read?
 `;

@@ -162,6 +162,13 @@ export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
       'sim/model/world/rabbitmq/metadata/mnesia/directory.ts',
     ),
   ],
+  [
+    'CLU-31',
+    at(
+      'each key has its own way of merging',
+      'sim/model/world/rabbitmq/broker/policies/operator-policies.ts',
+    ),
+  ],
   ['PAR-11', at('a node detects a partition only through nodedown', 'sim/model/world/erlang/net-kernel.ts')],
   [
     'PAR-15',

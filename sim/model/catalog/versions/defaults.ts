@@ -143,6 +143,8 @@ export interface BrokerDefaults {
    * classic, and no argument is added to them (C4-20).
    */
   readonly defaultQueueType?: 'classic' | 'quorum' | 'stream';
+  /** `classic_queue.default_version`, where it differs from the release's own. */
+  readonly classicQueueVersion?: 2;
   /** True: clients may declare an existing quorum queue as classic (BRK-61). Absent: they may not. */
   readonly relaxesRedeclaration?: boolean;
   /**

@@ -125,6 +125,7 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['BRK-85', (version) => version.shovelsUseCreditFlow],
   ['BRK-86', (version) => version.drainRestartsFederation],
   ['BRK-87', (version) => version.selfDeletingShovelsReconnect],
+  ['BRK-88', ({ classicStorage }) => classicStorage === 1],
   ['BRK-61', ({ hasRelaxedChecks }) => hasRelaxedChecks],
   ['BRK-62', () => true],
   ...['BRK-63', 'BRK-64', 'BRK-65', 'BRK-66', 'BRK-67', 'BRK-70', 'QQ-32', 'QQ-33', 'QQ-35', 'QQ-37'].map(
@@ -146,6 +147,7 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['BRK-75', (version) => version.pagesOutBacklog && !version.classicQueuesCountFailures],
   ['BRK-76', ({ metadataStore }) => metadataStore === 'mnesia'],
   ['CLU-30', (version) => version.asksWhoIsRunning],
+  ['CLU-31', () => true],
   ['BRK-78', (version) => version.lowestMaxPriority !== null],
   ['QQ-42', (version) => version.listsFollowedLeader],
   ['QQ-31', ({ closeOvertakesPublishes }) => closeOvertakesPublishes],
@@ -158,6 +160,7 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['PAR-34', (version) => canUseMnesia(version) && version.healsListedPartitionsOnly],
   ['PAR-35', (version) => canUseMnesia(version) && version.waitingWinnerYields],
   ['PAR-36', (version) => canUseMnesia(version) && version.skipsNeedlessDisconnect],
+  ['PAR-42', canUseMnesia],
   ['PAR-37', (version) => version.announcesOnNodeup],
   ['PAR-38', (version) => version.locksFlagsToStop],
   ...['PAR-39', 'PAR-40', 'PAR-41'].map(

@@ -137,6 +137,7 @@ export type QueueDeletion =
   | 'auto_delete'
   | 'expired'
   | 'exclusive_owner_down'
+  | 'rival_leader'
   | 'node_down'
   | 'node_unreachable'
   | 'namesake_died'
@@ -233,6 +234,14 @@ export const memberStopped = record('member_stopped', 'queue node because');
 /** The leader of a quorum queue has heard of a follower for the first time. */
 export const followerOnline = record('follower_online', 'queue node leader');
 export const syncStarted = record('sync_started', 'queue node messages because');
+/** The synchronisation waits until the memory alarm `because` clears (MIR-56). */
+export const syncSuspended = record('sync_suspended', 'queue node because');
+/** The leader begins to pause between batches, to keep to its throughput limit (MIR-57). */
+export const syncThrottled = record('sync_throttled', 'queue node because');
+/** The leader of a priority queue crashes, because its synchronisation is interrupted (MIR-58). */
+export const syncCrashed = record('sync_crashed', 'queue node because');
+/** A promoted mirror applies the limits of a policy that has changed since the mirror started (MIR-55). */
+export const formerPolicyApplied = record('former_policy_applied', 'queue node because');
 export const syncFinished = record('sync_finished', 'queue node');
 export const syncCancelled = record('sync_cancelled', 'queue node why');
 /** The depth of a queue according to its leader, after a change and at most ten times a second. */

@@ -182,7 +182,8 @@ export const copyEnded = record(
  * replicas went on without the mirror. `mirrors_stopped`: the leader ended all its mirrors, because it stopped or the
  * queue was deleted. `promotion_refused`: the leader was gone, and the mirror was not allowed to lead.
  * `purged_for_sync`: the mirror emptied itself to be filled anew. `sync_interrupted`: the leader was gone before the
- * mirror was full, and the mirror emptied itself again.
+ * mirror was full, and the mirror emptied itself again. `rival_leader`: a leader deleted the queue when another one
+ * tried to synchronise it.
  *
  * Erased from a disk: `erased`: at its boot the node follows another leader, or a member of the queue is not needed any
  * more. `leader_away`: the same while the node of the leader is away. `queue_unknown`: the cluster does not know the
@@ -207,6 +208,7 @@ export type CopyLoss =
   | 'promotion_refused'
   | 'purged_for_sync'
   | 'sync_interrupted'
+  | 'rival_leader'
   | 'erased'
   | 'leader_away'
   | 'queue_unknown'

@@ -217,6 +217,7 @@ function fakeNode(
     faults: faults as SimulatedTargetNode,
     commands: () => commands,
     leadsMetadata: false,
+    usesPageCache: false,
     hasMetadataMember: false,
     openHoldings: () => null,
     leaders: () => new Map(),

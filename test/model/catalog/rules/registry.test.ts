@@ -208,7 +208,7 @@ describe('explain', () => {
 
 describe('an unknown id', () => {
   test('the error for an unknown id suggests similar ids', () => {
-    const error = catchError(() => explain('MIR-61'));
+    const error = catchError(() => explain('MIR-91'));
     expect(error.suggestions[0]).toMatch(/^MIR-\d+$/);
     expect(error.message).toContain(`Did you mean ${error.suggestions.join(', ')}?`);
     expect(catchError(() => explain('HAX-8')).suggestions).toContain('HAZ-8');

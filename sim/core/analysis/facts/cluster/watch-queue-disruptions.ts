@@ -37,6 +37,7 @@ export function watchSynchronisations(journal: Journal, queues: QueueLookup, log
     replicas.enter(timeUs, 'syncing');
     synchronisations.begin({
       record: number,
+      obstacle: 0,
       node: journal.text(node),
       fromUs: timeUs,
       untilUs: Infinity,
@@ -44,6 +45,11 @@ export function watchSynchronisations(journal: Journal, queues: QueueLookup, log
       awaited: [],
     });
   });
+  for (const type of [records.syncSuspended, records.syncThrottled])
+    journal.on(type, ({ number, queue }) => {
+      const { latest } = queues.get(journal.text(queue)).synchronisations;
+      if (latest?.untilUs === Infinity) latest.obstacle = number;
+    });
   const end = (timeUs: number, queue: number, isFinished: boolean): void => {
     const { replicas, synchronisations } = queues.get(journal.text(queue));
     replicas.enter(timeUs, 'running');

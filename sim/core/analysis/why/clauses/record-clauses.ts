@@ -260,6 +260,31 @@ const RECORD_CLAUSES = new Map([
     hazard: 'HAZ-51',
     rule: 'MIR-28',
   })),
+  row(cluster.syncSuspended, ({ queue }) => ({
+    actor: queue,
+    text: `The synchronisation of queue "${queue}" waited for the memory alarm to clear`,
+    hazard: 'HAZ-96',
+    rule: 'MIR-56',
+  })),
+  row(cluster.syncThrottled, ({ queue }) => ({
+    actor: queue,
+    text: `The synchronisation of queue "${queue}" was throttled`,
+    rule: 'MIR-57',
+  })),
+  row(cluster.syncCrashed, ({ queue, node }) => ({
+    actor: queue,
+    text: `The leader of priority queue "${queue}" on ${node} crashed when its synchronisation was interrupted`,
+    identity: node,
+    hazard: 'HAZ-97',
+    rule: 'MIR-58',
+  })),
+  row(cluster.formerPolicyApplied, ({ queue, node }) => ({
+    actor: queue,
+    text: `On promotion, ${node} first applied the outdated policy that queue "${queue}" had when its mirror started`,
+    identity: node,
+    hazard: 'HAZ-95',
+    rule: 'MIR-55',
+  })),
   row(cluster.consumerLost, ({ queue, node }) => ({
     actor: queue,
     text: `Queue "${queue}" lost a consumer on ${node}`,

@@ -156,7 +156,7 @@ export const holdingUp = ({ decision, history, endUs, awaited = null }: LostCase
 /** True if a channel still waits for a former leader of the queue, although the queue has a leader (QQ-30). */
 export const isStuckWithOldLeader = (queue: QueueHistory | null): boolean =>
   queue !== null && queue.leaderAskedOnce !== null && queue.downSinceUs === null;
-export const UNFLUSHED = cites('BRK-20', 'BRK-22', 'BRK-23', 'C4-5');
+export const UNFLUSHED = cites('BRK-20', 'BRK-22', 'BRK-23', 'BRK-88', 'C4-5');
 
 /** The node that has, or had, the only replica of a queue; empty if unknown. */
 export function findHomeNode({ decision, heldBy, history, queue }: LostCase): string {

@@ -1,9 +1,9 @@
 /** Causes of losses in classic queues, mirrored or not. */
-import type { OutageKind } from '../../../../model/world/records/cluster.ts';
+import { type OutageKind, syncCrashed } from '../../../../model/world/records/cluster.ts';
 import type { LeaderLost, Leadership, DecisionMoment, QueueGone } from '../../facts/cluster/fact.ts';
 import { findSplit } from '../../facts/cluster/first-causes.ts';
 import { capitalise, list, chooseVerb } from '../../words/phrases.ts';
-import { type CauseNames, indexByKind } from './cause.ts';
+import { type CauseNames, type CauseRow, indexByKind } from './cause.ts';
 import {
   all,
   atEnd,
@@ -43,6 +43,8 @@ const wasSplit: Test = ({ successor, replica, history, decision }) => {
   return erasure !== null && findSplit(history, replica, erasure.leadership) !== undefined;
 };
 const followsMirrorCrash: Test = ({ successor }) => successor !== null && successor.crashedMirror !== '';
+const followsSyncCrash: Test = ({ history, successor }) =>
+  history.records.get(successor!.because)?.causes.some(({ type }) => type === syncCrashed) === true;
 const wasNotDurable = cites('BRK-13', 'BRK-19', 'BRK-21');
 const wasReplaced = lostBy('mirror_ended', 'erased', 'mirror_stopped');
 /** A leader that stops on a running node gives up what is no longer on disk, whether or not it was persistent. */
@@ -107,6 +109,18 @@ export const classicWords = indexByKind({
       `${home} was forced to form a single-node cluster. When its former peers started, it lost the definition of ${queue}`,
   },
 });
+
+const promotedWhileEmptied: CauseRow<LostCase> = {
+  kind: 'promoted_while_emptied',
+  identity: ['leader', 'queue'],
+  when: (message) => promotedUnsynchronised(message) && leaderLost(message)?.emptied === true,
+  at: atSuccession,
+  hazard: 'HAZ-6',
+  rule: 'MIR-29',
+  text: ({ queue, leader }) =>
+    `${leader} became the leader of ${queue} before its mirror had finished resynchronising`,
+  restates: ({ leader, queue }) => statements.promotion(leader, queue),
+};
 
 /** Rows for classic queues, from the particular to the general. */
 export const inClassicQueues: LossCauseRows = [
@@ -323,16 +337,12 @@ export const inClassicQueues: LossCauseRows = [
       `The leader of ${queue} on ${node} was stopped to move the queue, but no mirror could be promoted`,
   },
   {
-    kind: 'promoted_while_emptied',
-    identity: ['leader', 'queue'],
-    when: (message) => promotedUnsynchronised(message) && leaderLost(message)?.emptied === true,
-    at: atSuccession,
-    hazard: 'HAZ-6',
-    rule: 'MIR-29',
-    text: ({ queue, leader }) =>
-      `${leader} became the leader of ${queue} before its mirror had finished resynchronising`,
-    restates: ({ leader, queue }) => statements.promotion(leader, queue),
+    ...promotedWhileEmptied,
+    when: all(promotedWhileEmptied.when, followsSyncCrash),
+    hazard: 'HAZ-97',
+    rule: 'MIR-58',
   },
+  promotedWhileEmptied,
   {
     kind: 'promoted_on_shutdown',
     identity: ['leader', 'queue', 'synchronised'],
@@ -506,7 +516,7 @@ export const inClassicQueues: LossCauseRows = [
     identity: ['node', 'queue'],
     when: all(destroyed, not(confirmed), UNFLUSHED),
     hazard: 'HAZ-22',
-    rule: ({ decision }) => (decision?.rule === 'C4-5' ? 'C4-5' : 'BRK-23'),
+    rule: (message) => (cites('C4-5', 'BRK-88')(message) ? message.decision!.rule! : 'BRK-23'),
     text: ({ node, queue }) => `${node} had not yet written the latest messages in ${queue} to disk`,
   },
   {
@@ -515,8 +525,14 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, confirmed, cites('C4-5')),
     hazard: 'HAZ4-1',
     rule: 'C4-4',
-    text: ({ node, queue, words }) =>
-      `${capitalise(queue)} ${words.confirmed} messages before ${node} had synced them to disk`,
+    text: describeUnsynced,
+  },
+  {
+    kind: 'not_on_disk',
+    identity: ['node', 'queue'],
+    when: all(destroyed, confirmed, cites('BRK-88')),
+    hazard: 'HAZ-98',
+    text: describeUnsynced,
   },
   {
     kind: 'memory_of_the_last',
@@ -552,6 +568,10 @@ function describeDiscardedSide({ node, queue }: CauseNames): string {
 
 function describeDiscardedConfirmed({ node, queue, words }: CauseNames): string {
   return `${node} discarded its copy of ${queue}, although these messages had been ${words.confirmed}`;
+}
+
+function describeUnsynced({ node, queue, words }: CauseNames): string {
+  return `${capitalise(queue)} ${words.confirmed} messages before ${node} had synced them to disk`;
 }
 
 function describeDespite(nodes: readonly string[]): string {

@@ -189,7 +189,7 @@ export class FastForward {
   }
 
   private get usesPageCache(): boolean {
-    return [...this.parts.world.nodes.values()].some(({ version }) => version.classicStorage === 2);
+    return [...this.parts.world.nodes.values()].some((node) => node.usesPageCache);
   }
 
   private listen(): void {

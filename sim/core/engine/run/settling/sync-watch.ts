@@ -3,12 +3,20 @@
  */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import type { Network } from '../../../../model/world/network/network.ts';
-import { syncCancelled, syncStarted } from '../../../../model/world/records/cluster.ts';
+import {
+  syncCancelled,
+  syncFinished,
+  syncStarted,
+  syncSuspended,
+  syncThrottled,
+} from '../../../../model/world/records/cluster.ts';
 import type { Observation } from '../../../../model/world/records/observation.ts';
 
 export class SyncWatch {
   /** The leader that synchronises each queue, and since when. */
   private readonly open = new Map<string, { readonly leader: string; readonly fromUs: number }>();
+  /** The queues whose leader pauses between batches, which leaves the links idle. */
+  private readonly throttled = new Set<string>();
 
   constructor(
     journal: Journal,
@@ -17,10 +25,13 @@ export class SyncWatch {
     journal.on(syncStarted, ({ timeUs, queue, node }) =>
       this.open.set(journal.text(queue), { leader: journal.text(node), fromUs: timeUs }),
     );
+    journal.on(syncThrottled, ({ queue }) => this.throttled.add(journal.text(queue)));
+    for (const type of [syncStarted, syncSuspended, syncFinished])
+      journal.on(type, ({ queue }) => this.throttled.delete(journal.text(queue)));
     journal.on(syncCancelled, ({ queue }) => this.open.delete(journal.text(queue)));
   }
 
-  /** The synchronisations that have kept the link to a mirror busy within the last `withinUs`. */
+  /** The synchronisations that are throttled, or have kept the link to a mirror busy within the last `withinUs`. */
   listProgressing(
     { seenBy }: Observation,
     withinUs: number,
@@ -32,6 +43,7 @@ export class SyncWatch {
       const behind = seen.mirrors.filter((mirror) => !seen.synchronised_mirrors.includes(mirror));
       if (behind.length === 0) this.open.delete(queue);
       const isBusy = behind.some((mirror) => {
+        if (this.throttled.has(queue)) return true;
         const { backlogUs, saturations } = this.network.link(leader, mirror);
         return backlogUs > 0 || (saturations.at(-1)?.untilUs ?? -Infinity) > sinceUs;
       });

@@ -20,11 +20,71 @@ export const classicQueues = {
   }),
   /** True: policies of operators can mirror queues, too. */
   operatorsMirrorQueues: defineRow({
-    rules: ['CLU-26'],
+    rules: ['CLU-31'],
     source: 'rabbit_mirror_queue_misc:merge_policy_value',
     in: {
       '3.10': read(false, 'v3.10.8'),
-      '3.11': read(true, 'v3.11.28'),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 10, value: false } }),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
+  /** True: policies of operators can set `queue-version`. */
+  operatorsSetQueueVersion: defineRow({
+    rules: ['CLU-31'],
+    source: 'rabbit_policies:register',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 24, value: false } }),
+      '3.12': read(true, 'v3.12.14', { before: { patch: 7, value: false } }),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: policies of operators can set `overflow`. */
+  operatorsSetOverflow: defineRow({
+    rules: ['CLU-31'],
+    source: 'rabbit_policies:register',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14', { before: { patch: 7, value: false } }),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: policies of operators can set `target-group-size`. */
+  operatorsSetGroupSize: defineRow({
+    rules: ['CLU-31'],
+    source: 'rabbit_quorum_queue:merge_policy_value',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a promoted mirror tells the other mirrors which messages it has requeued. */
+  promotionRequeuesOnMirrors: defineRow({
+    rules: ['MIR-59'],
+    source: 'rabbit_mirror_queue_master:promote_backing_queue_state',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
       '3.12': read(true, 'v3.12.14'),
       '3.13': read(true, 'v3.13.7'),
       '4.0': read(false, 'v4.0.5'),
@@ -146,6 +206,21 @@ export const classicQueues = {
       '4.1': read(2, 'v4.1.8'),
       '4.2': read(2, 'v4.2.9'),
       '4.3': read(2, 'v4.3.5'),
+    },
+  }),
+  /** True: the shared store of large messages syncs them to disk before they are confirmed. */
+  syncsMessageStore: defineRow({
+    rules: ['BRK-88'],
+    source: 'rabbit_msg_store:internal_sync',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
     },
   }),
   /** True: classic queues can no longer use the first storage format (`x-queue-version: 1`, C4-24). */

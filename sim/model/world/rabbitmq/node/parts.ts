@@ -4,7 +4,6 @@
  */
 import type { QueueType } from '../broker/queue-type.ts';
 import { createClassicQueueType } from '../queues/classic/classic-queue-type.ts';
-import { chooseStorage } from '../queues/classic/storage.ts';
 import { createMirroring } from '../queues/mirrored/create-mirroring.ts';
 import { getQuorumParts } from '../queues/quorum/quorum-parts.ts';
 import { createQuorumQueueType } from '../queues/quorum/quorum-queue-type.ts';
@@ -56,7 +55,7 @@ export function createMembershipCommands(
 export function createQueueTypes(version: Version, safety: RaftSafety): readonly QueueType[] {
   const { mirrorsQueues } = version;
   return [
-    createClassicQueueType(mirrorsQueues ? createMirroring() : null, chooseStorage(version)),
+    createClassicQueueType(mirrorsQueues ? createMirroring() : null),
     createQuorumQueueType(safety, getQuorumParts(version)),
     createStreamQueueType(safety),
   ];

@@ -242,7 +242,7 @@ export class QueueObstacles {
   listSynchronisations(queue: string): readonly WaitObstacle[] {
     const { history } = this;
     return history.queue(queue).synchronisations.all.flatMap((sync) =>
-      findRecords(history, sync.record).map((record) => ({
+      findRecords(history, sync.obstacle || sync.record).map((record) => ({
         spans: [sync],
         explain: () => explainRecord(history, record),
       })),

@@ -5,6 +5,7 @@
  */
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { defineName, type Message, type Pid } from '../../../erlang/message.ts';
+import type { Vm } from '../../../erlang/vm.ts';
 import { alarmCleared, alarmSet } from '../../../records/cluster.ts';
 import type { Resource } from '../../../records/resources.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
@@ -37,6 +38,11 @@ export class Alarms extends ErlangProcess<RemoteAlarm> {
     context.vm.register(NAME, this);
   }
 
+  static find(vm: Vm): Alarms | undefined {
+    const running = vm.whereis(NAME);
+    return running instanceof Alarms ? running : undefined;
+  }
+
   /** The resources that have an alarm now. The connection is notified of every change until `unregister`. */
   register(connection: Pid<ConserveResources>): readonly Resource[] {
     this.connections.add(connection);
@@ -57,6 +63,12 @@ export class Alarms extends ErlangProcess<RemoteAlarm> {
   /** The record of the oldest alarm that this node knows; 0 if there is none. */
   get oldest(): number {
     const alarms = [...this.alarmed.values()].flatMap((resources) => [...resources.values()]);
+    return alarms.length === 0 ? 0 : Math.min(...alarms);
+  }
+
+  /** The same among the alarms for one resource. */
+  findOldest(resource: Resource): number {
+    const alarms = [...this.alarmed.values()].flatMap((resources) => resources.get(resource) ?? []);
     return alarms.length === 0 ? 0 : Math.min(...alarms);
   }
 

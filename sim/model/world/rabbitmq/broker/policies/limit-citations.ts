@@ -1,6 +1,6 @@
 /** Names the settings by which a queue gives up messages. Only the first message of each reason cites them. */
 import type { Journal } from '../../../../kernel/journal.ts';
-import { cite, type CitedSettings } from '../../../records/reasons.ts';
+import { addCause, cite, type CitedSettings } from '../../../records/reasons.ts';
 import { toPlainName } from '../../../records/resource-name.ts';
 import type { QueueId } from '../../../records/names.ts';
 import type { DeathReason } from '../../../records/messages.ts';
@@ -20,10 +20,18 @@ export class LimitCitations {
     private readonly queue: QueueId,
   ) {}
 
-  cite(record: number, message: BasicMessage, reason: DeathReason, settings: LimitSettings): void {
+  /** `because` is the record that put these settings in force, if that needs explaining. */
+  cite(
+    record: number,
+    message: BasicMessage,
+    reason: DeathReason,
+    settings: LimitSettings,
+    because = 0,
+  ): void {
     if (record === 0 || this.cited.get(reason) === settings) return;
     this.cited.set(reason, settings);
     const { journal } = this;
+    addCause(journal, record, because);
     const { expirationMs } = message.properties;
     const { messageTtlUs, deadLetter } = settings;
     const queue = journal.text(this.queue);

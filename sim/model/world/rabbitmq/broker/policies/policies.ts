@@ -4,7 +4,7 @@
  * the change afterwards. A queue has at most one policy of a user and one of an operator. The queue's record contains
  * both, merged.
  */
-import type { FieldTable, FieldValue } from '../amqp/basic-message.ts';
+import type { FieldTable } from '../amqp/basic-message.ts';
 import { compilePattern, type Pattern } from '../amqp/pattern.ts';
 import { toPlainName, toResourceName, getVhost } from '../../../records/resource-name.ts';
 import { listRecords, defineTable, type Database, type Transaction } from '../../metadata/database.ts';
@@ -24,6 +24,7 @@ import {
   type QueueRecord,
 } from '../queue-record.ts';
 import { toReportedType } from '../../../records/queue-types.ts';
+import { mergeDefinitions } from './operator-policies.ts';
 
 const { CLU_26 } = rulesByName;
 
@@ -253,32 +254,6 @@ function matchQueue(
     return user === undefined ? null : { name: user.name, definition: user.definition };
   const definition = mergeDefinitions(user?.definition ?? {}, operator.definition);
   return { name: user?.name ?? null, operator: operator.name, definition };
-}
-
-/** The policy keys with which an operator can set limits. */
-export const OPERATOR_LIMITS: readonly string[] = [
-  'expires',
-  'message-ttl',
-  'max-length',
-  'max-length-bytes',
-  'max-in-memory-length',
-  'max-in-memory-bytes',
-  'delivery-limit',
-];
-
-/** A negative limit means unlimited. Only `delivery-limit` can be negative, in the releases that accept that. */
-function chooseStricterLimit(a: number, b: number): number {
-  return a < 0 || b < 0 ? Math.max(a, b) : Math.min(a, b);
-}
-
-/** Merges a user's and an operator's policy: the stricter limit applies, and the operator's value for other keys. */
-export function mergeDefinitions(user: FieldTable, operator: FieldTable): FieldTable {
-  const merged = Object.entries(operator).map(([key, value]): [string, FieldValue] => {
-    const asked = user[key];
-    const areLimits = OPERATOR_LIMITS.includes(key) && typeof asked === 'number' && typeof value === 'number';
-    return [key, areLimits ? chooseStricterLimit(asked, value) : value];
-  });
-  return { ...user, ...Object.fromEntries(merged) };
 }
 
 /** The policy of a user that applies to an exchange. Operator policies have no keys for exchanges. */

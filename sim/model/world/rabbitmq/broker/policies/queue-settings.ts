@@ -63,6 +63,10 @@ export function readQueueSettings(record: QueueRecord): QueueSettings {
   };
 }
 
+export function haveSameSettings(a: QueueRecord, b: QueueRecord): boolean {
+  return JSON.stringify(readQueueSettings(a)) === JSON.stringify(readQueueSettings(b));
+}
+
 function readArgumentAndPolicy(
   record: QueueRecord,
   key: string,

@@ -168,6 +168,11 @@ export class AutohealActions {
     );
   }
 
+  /** RabbitMQ has no clause for a message that does not fit the state of autoheal. */
+  crashMonitor(): void {
+    this.monitor.crashAndRestart();
+  }
+
   restartSelf(winner: string, memory: AutohealMemory): void {
     restartLoser(this.port, winner, memory);
   }

@@ -80,6 +80,7 @@ export class Autoheal {
         return;
       case 'autoheal_finished':
         if (this.state.is === 'leader_waiting' && this.state.winner === request.winner) this.idle();
+        if (this.state.is !== 'not_healing') return this.actions.crashMonitor();
         return this.actions.noteFinish();
       default:
         return request satisfies never;
@@ -154,7 +155,7 @@ export class Autoheal {
       actions.noteAbort('partitions have changed');
       return this.finishAsWinner(before);
     }
-    if (this.state.is === 'leader_waiting') return;
+    if (this.state.is === 'leader_waiting') return actions.crashMonitor();
     actions.askRunning(losers, (running) => {
       const down = losers.filter((node) => !running.includes(node));
       if (down.length > 0) return this.abort(down, losers);
@@ -194,10 +195,11 @@ export class Autoheal {
 
   private lose(winner: string): void {
     if (this.state.is === 'winner_waiting') {
-      if (this.actions.behaviour.waitingWinnerYields !== true) return;
+      if (this.actions.behaviour.waitingWinnerYields !== true) return this.actions.crashMonitor();
       this.actions.markRule(PAR_35);
     }
-    if (this.state.is === 'leader_waiting' && this.state.winner !== winner) return;
+    if (this.state.is === 'leader_waiting' && this.state.winner !== winner)
+      return this.actions.crashMonitor();
     const memory: AutohealMemory =
       this.state.is === 'leader_waiting' ? { winner: this.state.winner, losers: this.state.losers } : null;
     this.state = { is: 'restarting' };

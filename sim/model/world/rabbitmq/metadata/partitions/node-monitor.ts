@@ -30,8 +30,21 @@ import type { PartitionStrategy, StrategyFactory } from './strategies.ts';
 import { cite } from '../../../records/reasons.ts';
 import type { PeerLoss } from '../../../records/cluster.ts';
 
-const { NET_19, PAR_1, PAR_2, PAR_4, PAR_13, PAR_14, PAR_27, PAR_36, PAR_37, PAR_39, CLU_17, CLU_18 } =
-  rulesByName;
+const {
+  NET_19,
+  PAR_1,
+  PAR_2,
+  PAR_4,
+  PAR_13,
+  PAR_14,
+  PAR_27,
+  PAR_36,
+  PAR_37,
+  PAR_39,
+  PAR_42,
+  CLU_17,
+  CLU_18,
+} = rulesByName;
 
 const DOWN_PING_INTERVAL_US = 1_000_000;
 const FORCED_DISCONNECT_US = 1_000_000;
@@ -93,13 +106,18 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
   private readonly lostPeers = new Map<string, number>();
   private pingTimer = 0;
   private pinging = false;
+  private isStopping = false;
 
-  /** `possiblyPartitioned`: connected peers whose application runs but shares no state with this node. */
+  /**
+   * `possiblyPartitioned`: connected peers whose application runs but shares no state with this node. `restart` starts
+   * another monitor after a crash.
+   */
   constructor(
     private readonly port: MonitorPort,
     makeStrategy: StrategyFactory,
     memory: AutohealMemory,
     possiblyPartitioned: readonly string[],
+    private readonly restart: (possiblyPartitioned: readonly string[]) => void,
   ) {
     super(port.vm, NODE_MONITOR);
     port.vm.register(NODE_MONITOR, this);
@@ -143,7 +161,17 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
   /** Asks the monitor to end. It is a plain `gen_server`, so it first works off its mailbox (PAR-39). */
   stop(): void {
     if (this.isSuspended) this.vm.markRule(PAR_39);
+    this.isStopping = true;
     this.deliver({ type: 'shutdown' });
+  }
+
+  /** The next monitor knows of no partition, and watches only the peers on other sides (PAR-42). */
+  crashAndRestart(): void {
+    this.vm.markRule(PAR_42);
+    this.setPartitions([]);
+    this.exit('function_clause');
+    const running = this.port.runningNodes();
+    if (!this.isStopping) this.restart([...this.monitored].filter((node) => !running.includes(node)));
   }
 
   protected override handleCall(_request: StatusCall, from: CallFrom<StatusCall>): void {

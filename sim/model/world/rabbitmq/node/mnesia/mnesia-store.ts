@@ -120,10 +120,12 @@ export class OpenMnesia implements OpenStore, PresentStore {
     });
   }
 
-  startMonitor(port: MonitorPort): void {
+  startMonitor(port: MonitorPort, possiblyPartitioned: readonly string[] = this.possiblyPartitioned): void {
     const strategy = chooseStrategyFactory(this.owner.settings.partitionHandling);
     const memory = this.owner.takeAutohealMemory();
-    this.monitor = new NodeMonitor(port, strategy, memory, this.possiblyPartitioned);
+    this.monitor = new NodeMonitor(port, strategy, memory, possiblyPartitioned, (peers) =>
+      this.startMonitor(port, peers),
+    );
   }
 
   recover(context: NodeContext, steps: TaskProcess, done: () => void): void {

@@ -5,7 +5,7 @@
 import type { FieldTable, FieldValue } from '../../broker/amqp/basic-message.ts';
 import type { ProcessConfig } from '../../broker/node-context.ts';
 import { isDenied } from '../../broker/declarations/deprecated-features.ts';
-import { OPERATOR_LIMITS } from '../../broker/policies/policies.ts';
+import { listOperatorKeys } from '../../broker/policies/operator-policies.ts';
 import { FEDERATION_KEYS } from '../links/upstream.ts';
 import { compilePattern, PatternError } from '../../broker/amqp/pattern.ts';
 
@@ -96,22 +96,12 @@ const MIRRORING_DENIED =
   'To continue using classic mirrored queues when they are not permitted by default, set the following parameter in your configuration:\n' +
   `    "${PERMITTING} = true"`;
 
-/** The error message for a policy. Null: the policy is valid. Operator policies may only contain limits. */
+/** The error message for a policy. Null: the policy is valid. */
 export function validatePolicy(
   pattern: string,
   definition: FieldTable,
   operator: boolean,
-  config: Partial<
-    Pick<
-      ProcessConfig,
-      | 'deniedFeatures'
-      | 'queuesTimeConsumers'
-      | 'hasUnlimitedDeliveries'
-      | 'deniesMirroring'
-      | 'hasConsumerTimeouts'
-      | 'placesMembersByTag'
-    >
-  >,
+  config: Partial<ProcessConfig>,
 ): string | PatternError | null {
   const placement = config.placesMembersByTag === true ? PLACEMENT : {};
   const values = {
@@ -121,9 +111,7 @@ export function validatePolicy(
     ...(config.hasUnlimitedDeliveries === true && UNLIMITED_DELIVERIES),
     ...(config.queuesTimeConsumers === true && TIMED_VALUES),
   };
-  const known = operator
-    ? [...OPERATOR_LIMITS, ...Object.keys(placement)]
-    : [...SETTINGS, ...Object.keys(values)];
+  const known = operator ? listOperatorKeys(config) : [...SETTINGS, ...Object.keys(values)];
   if (config.deniesMirroring === true && definition['ha-mode'] !== undefined) return MIRRORING_DENIED;
   const hasMirrors = !isDenied(config, 'classic_queue_mirroring');
   return (

@@ -5,6 +5,7 @@
  */
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
+import type { StorageTraits } from './storage.ts';
 
 /** Properties that a queue stores beside the content of a message. */
 export interface MessageProperties {
@@ -29,6 +30,8 @@ export interface HeldMessage {
   readonly ackTag: number;
   readonly pending: boolean;
   readonly expiresAtUs: number;
+  /** Absent in a queue without priorities. */
+  readonly priority?: number;
 }
 
 /** Reason for which a queue process ends. `delete` removes the content; the other reasons keep durable messages. */
@@ -42,6 +45,7 @@ export type TerminateReason = 'shutdown' | 'crash' | 'delete';
 export type SyncNeed = 'none' | 'idle' | 'confirms' | 'full';
 
 export interface BackingQueue {
+  readonly storage: StorageTraits;
   /** Messages ready for delivery. */
   readonly length: number;
   /** Ready and unacknowledged together. */
@@ -93,7 +97,9 @@ export interface BackingQueue {
    * them. After `terminate`, the messages that did not survive the end of the process.
    */
   unsaved(): IterableIterator<BasicMessage>;
-  /** Handles a power loss. Writes that only the operating system had are lost; `unsaved` then names their messages. */
-  losePower?(): void;
+  /** Undoes the writes that only the operating system had. Returns true if that adds messages to `unsaved`. */
+  losePower(): boolean;
+  /** Changes the storage version, because the policy has changed. */
+  convert(storage: StorageTraits): void;
   terminate(reason: TerminateReason): void;
 }

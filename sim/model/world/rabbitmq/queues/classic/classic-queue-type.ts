@@ -47,7 +47,7 @@ import type { Mirroring, Promotion } from './mirroring.ts';
 import { QueueIndex } from './queue-index.ts';
 import { getLeadership, type QueueProcess } from './queue-process.ts';
 import { QueueSupervisor } from './queue-supervisor.ts';
-import { storageVersions, type StorageTraits } from './storage.ts';
+import { asksForVersion2, chooseStorage, readStorageVersion } from './storage.ts';
 import { getLeaderPid, getMirrors } from './mirror-lists.ts';
 
 const { C4_13, U_41, CLU_22, MIR_20, MIR_23, MIR_46 } = rulesByName;
@@ -61,9 +61,10 @@ export function openMirror(
   record: QueueRecord,
   mirroring: Mirroring | null,
 ): BackingQueue {
-  QueueSupervisor.of(context, mirroring, storageVersions[1]).adopt(record.name, process);
+  QueueSupervisor.of(context, mirroring).adopt(record.name, process);
   eraseFile(context, record.name, MIR_23);
-  return createContent(context.vm, record, storageVersions[1]);
+  const { vm, config } = context;
+  return createContent(vm, record, chooseStorage(config, readStorageVersion(config, record)));
 }
 
 /** Makes a leader of a mirror's process. The caller hands the result to `process.become` at once. */
@@ -74,27 +75,21 @@ export function promoteMirror(
   mirroring: Mirroring | null,
   promotion: Promotion,
 ): Leader {
-  const leader = new Leader(context, process, record, mirroring, promotion.backingQueue, storageVersions[1]);
+  const leader = new Leader(context, process, record, mirroring, promotion.backingQueue);
   leader.life.promote(promotion);
   return leader;
 }
 
 /** The queue type `classic`; without mirroring every queue has a leader only. */
-export function createClassicQueueType(
-  mirroring: Mirroring | null,
-  storage: StorageTraits = storageVersions[1],
-): QueueType {
-  return new ClassicQueueType(mirroring, storage);
+export function createClassicQueueType(mirroring: Mirroring | null): QueueType {
+  return new ClassicQueueType(mirroring);
 }
 
 class ClassicQueueType implements QueueType {
   readonly name = 'classic';
   readonly leadership?: QueueLeadership;
 
-  constructor(
-    private readonly mirroring: Mirroring | null,
-    private readonly storage: StorageTraits,
-  ) {
+  constructor(private readonly mirroring: Mirroring | null) {
     if (mirroring?.leadership !== undefined) this.leadership = mirroring.leadership;
   }
 
@@ -222,7 +217,9 @@ class ClassicQueueType implements QueueType {
   }
 
   recover(context: NodeContext, caller: ErlangProcess, record: QueueRecord, done: () => void): void {
-    if (context.losesJournals === true && !isOfVersion2(record)) loseJournal(context, record);
+    // Queues of version 2 need no conversion (U-41).
+    if (context.losesJournals === true && !asksForVersion2(context.config, record))
+      loseJournal(context, record);
     const { pid } = this.supervisor(context).startLeader(record);
     const init: QueueCall = { type: 'init', mode: 'recover' };
     caller.call(pid, init, { reply: () => done(), failed: () => done() });
@@ -257,7 +254,7 @@ class ClassicQueueType implements QueueType {
   }
 
   private supervisor(context: NodeContext): QueueSupervisor {
-    return QueueSupervisor.of(context, this.mirroring, this.storage);
+    return QueueSupervisor.of(context, this.mirroring);
   }
 
   private askToDelete(
@@ -301,11 +298,6 @@ class ClassicQueueType implements QueueType {
       () => done(QUEUE_DELETION_TIMED_OUT),
     );
   }
-}
-
-/** Queues of version 2 need no conversion (U-41). */
-function isOfVersion2({ arguments: args, policy }: QueueRecord): boolean {
-  return args['x-queue-version'] === 2 || policy?.definition['queue-version'] === 2;
 }
 
 const POLICY_CHANGED_BYTES = 120;

@@ -2,9 +2,8 @@
 import type { BulkReplica, HostResources, SizedMessage } from '../../../erlang/resources.ts';
 import type { UsageLine } from '../../../erlang/usage.ts';
 import type { Fanout, Fanouts, Holder } from './fanouts.ts';
+import { EMBEDDED_MAX_BYTES } from './storage.ts';
 
-/** `queue_index_embed_msgs_below`: larger bodies go to the shared message store (DSK-2). */
-const EMBEDDED_MAX_BYTES = 4_096;
 /** What a message adds to its body on disk, and what a body in the store takes in the queue's index and in memory. */
 const RECORD_BYTES = 205;
 const POINTER_BYTES = 35;

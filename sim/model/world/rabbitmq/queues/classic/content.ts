@@ -1,4 +1,5 @@
 /** Opens the store of a replica: one variable queue, or one for each priority of a priority queue (BRK-51). */
+import type { Rule } from '../../../../catalog/rules/registry.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 import type { Vm } from '../../../erlang/vm.ts';
 import type { BackingQueue } from './backing-queue.ts';
@@ -32,6 +33,11 @@ export function createContent(vm: Vm, record: QueueRecord, storage: StorageTrait
 /** Opens the store of a durable queue with the messages that are on disk. */
 export function recoverContent(vm: Vm, record: QueueRecord, storage: StorageTraits): BackingQueue {
   return open(vm, record, storage, (band) => VariableQueue.recover(vm, record.name, storage, band));
+}
+
+/** Handles the death of a replica's VM. Returns the rule by which the store's unsaved messages are lost. */
+export function loseVm(vm: Vm, content: BackingQueue): Rule {
+  return !vm.machine.powered && content.losePower() ? content.storage.losingPower : content.storage.losing;
 }
 
 function open(

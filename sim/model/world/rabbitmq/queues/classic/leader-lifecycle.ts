@@ -4,12 +4,14 @@
  * closes the content on disk, and records the messages that each end destroys.
  */
 import { deleteQueueRecords } from '../../broker/routing/binding.ts';
+import { haveSameSettings } from '../../broker/policies/queue-settings.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import type { Transaction } from '../../metadata/database.ts';
 import type { CallFrom, ExitReason, Message } from '../../../erlang/message.ts';
 import { TaskProcess } from '../../../erlang/task-process.ts';
 import {
+  formerPolicyApplied,
   queueDeclared,
   queueDeleted,
   queueDown,
@@ -21,7 +23,7 @@ import {
 import type { CopyLoss } from '../../../records/messages.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
 import { listQueueLocks, storeQueue, storeState } from '../shared/queue-store.ts';
-import { createContent, readMaxPriority, recoverContent } from './content.ts';
+import { createContent, loseVm, readMaxPriority, recoverContent } from './content.ts';
 import { DROPPED, isOrderly } from './exit-reasons.ts';
 import type { Leader } from './leader.ts';
 import type { InitAnswer, QueueCall } from './leader-messages.ts';
@@ -33,7 +35,7 @@ import { cite, type CitedSettings } from '../../../records/reasons.ts';
 import type { RecordNumber } from '../../../../kernel/record-values.ts';
 
 const { BRK_13, BRK_14, BRK_16, BRK_17, BRK_21, BRK_52, C4_14, CLU_23, K_4, MIR_22, MIR_33 } = rulesByName;
-const { MIR_50 } = rulesByName;
+const { MIR_50, MIR_55, MIR_61 } = rulesByName;
 
 /**
  * `new`: a client declared the queue. `recover`: the node boots and reads the queue from disk. `restart`: the
@@ -45,15 +47,7 @@ type InitMode = 'new' | 'recover' | 'restart';
 type LeaderParts = Readonly<
   Pick<
     Leader,
-    | 'afterMessage'
-    | 'consumerLoss'
-    | 'declared'
-    | 'depth'
-    | 'expiry'
-    | 'limit'
-    | 'mirroring'
-    | 'schedule'
-    | 'storage'
+    'afterMessage' | 'consumerLoss' | 'declared' | 'depth' | 'expiry' | 'limit' | 'mirroring' | 'schedule'
   >
 > &
   MirroredLeader &
@@ -137,14 +131,13 @@ export class LeaderLifecycle {
     const { journal, queue, node } = work.records;
     const fromDisk = mode !== 'new' && record.durable;
     const ended = QueueIndex.replicaEnded(vm.disk, record.name);
-    work.backingQueue = fromDisk
-      ? recoverContent(vm, record, leader.storage)
-      : createContent(vm, record, leader.storage);
+    const { storage } = work.backingQueue;
+    work.backingQueue = fromDisk ? recoverContent(vm, record, storage) : createContent(vm, record, storage);
     if (mode === 'new') {
       vm.markRule(BRK_13);
       const { durable } = record;
       leader.process.leadership = journal.record(queueDeclared, { queue, node, type: 'classic', durable });
-      const highest = readMaxPriority(record, leader.storage);
+      const highest = readMaxPriority(record, storage);
       if (highest !== null) journal.record(queuePrioritised, { queue, node, highest });
     } else {
       const { records, backingQueue } = work;
@@ -185,8 +178,17 @@ export class LeaderLifecycle {
     if (declared.exclusiveOwner !== null) process.monitor(declared.exclusiveOwner);
     const { journal, queue, node } = leader.work.records;
     journal.record(queueUp, { queue, node });
-    const record = leader.record() ?? declared;
-    leader.work.takeOver(promotion, record);
+    const isOutdated = !haveSameSettings(promotion.startedWith, declared);
+    if (isOutdated) {
+      context.vm.markRule(MIR_55);
+      // The present policy applies only after the messages that are already in the mailbox.
+      process.deliver({ type: 'mirrors_changed' });
+    }
+    const because = process.leadership;
+    leader.work.takeOver(
+      promotion,
+      isOutdated ? journal.record(formerPolicyApplied, { queue, node, because }) : 0,
+    );
     leader.expiry.configure(leader.work.limits.expiresUs);
     leader.afterMessage();
     leader.schedule.takeOver();
@@ -239,7 +241,7 @@ export class LeaderLifecycle {
    * up, a queue that no user deleted does not wait for its records: the process ends, and `removeRecord` removes them.
    */
   delete(
-    why: 'deleted' | 'auto_delete' | 'expired' | 'exclusive_owner_down',
+    why: 'deleted' | 'auto_delete' | 'expired' | 'exclusive_owner_down' | 'rival_leader',
     because: number,
     then: () => void,
     timedOut = then,
@@ -263,6 +265,7 @@ export class LeaderLifecycle {
       for (const { message } of work.backingQueue.all()) {
         const byUser = why === 'exclusive_owner_down' ? BRK_16 : BRK_17;
         if (why === 'deleted') work.records.ended(message, 'purged', BRK_52);
+        else if (why === 'rival_leader') work.records.destroyed([message], why, MIR_61, ended);
         else if (isGivenUp) work.records.ended(message, 'purged', byUser);
         else work.records.destroyed([message], why, byUser, ended);
       }
@@ -323,10 +326,9 @@ export class LeaderLifecycle {
   /** Handles the death of the VM. Messages that had not reached the disk are lost (BRK-23). */
   onVmDeath(): void {
     if (this.phase === 'starting' || this.phase === 'gone') return;
-    const { losing } = this.leader.storage;
     const { context, work } = this.leader;
+    const losing = loseVm(context.vm, work.backingQueue);
     context.vm.markRule(losing);
-    if (!context.vm.machine.powered) work.backingQueue.losePower?.();
     this.loseMemory('vm_died', losing, this.ended('vm_died'));
     this.down('vm_died');
   }

@@ -61,7 +61,9 @@ export type ToLeader =
       | { type: 'sync_timeout'; reason: SyncReason }
       /** The head may have expired. Timers of an earlier `version` of the settings are ignored. */
       | { type: 'drop_expired'; version: number }
-      | { type: 'init' | 'depth_timeout' | 'limit' | 'maybe_expire' | 'notify_decorators' }
+      | {
+          type: 'init' | 'depth_timeout' | 'limit' | 'maybe_expire' | 'mirrors_changed' | 'notify_decorators';
+        }
     >;
 
 /** Reason for a disk sync: a publisher waits, or the queue has been silent. */

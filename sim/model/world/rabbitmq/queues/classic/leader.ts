@@ -27,7 +27,7 @@ import type { Mirroring } from './mirroring.ts';
 import type { QueueBehaviour, QueueProcess } from './queue-process.ts';
 import { QueueExpiry } from './queue-expiry.ts';
 import { QueueMessages } from './queue-messages.ts';
-import type { StorageTraits } from './storage.ts';
+import { chooseStorage, readStorageVersion } from './storage.ts';
 import { LEADER_SYNC_INTERVAL_US, SyncSchedule } from './sync-schedule.ts';
 import { recordRecipientLost } from '../shared/recipients.ts';
 
@@ -61,7 +61,6 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     readonly declared: QueueRecord,
     readonly mirroring: Mirroring | null,
     backingQueue: BackingQueue,
-    readonly storage: StorageTraits,
   ) {
     this.work = new QueueMessages(this, backingQueue);
     this.depth = new DepthRecorder(process, this.work.records.queue, this.work.records.node);
@@ -70,7 +69,6 @@ export class Leader implements QueueBehaviour, LeaderProcess {
       LEADER_SYNC_INTERVAL_US,
       () => this.backingQueue,
       () => this.afterMessage(),
-      storage,
     );
     this.expiry = new QueueExpiry(this);
     this.life = new LeaderLifecycle(this);
@@ -98,11 +96,16 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     return { messagesReady: length, messagesUnacknowledged: depth - length, consumers };
   }
 
-  /** Reads limits and expiry from the present record. */
+  /** Reads limits, expiry and storage version from the present record. */
   limit(): void {
     this.awaitsLimits = false;
-    this.work.limits.configure(this.record() ?? this.declared);
+    const record = this.record() ?? this.declared;
+    this.work.limits.configure(record);
     this.expiry.configure(this.work.limits.expiresUs);
+    const { config } = this.context;
+    const version = readStorageVersion(config, record);
+    if (version !== this.backingQueue.storage.version)
+      this.backingQueue.convert(chooseStorage(config, version));
   }
 
   // --- order and cost of messages ----------------------------------------------------------------------------
@@ -126,10 +129,8 @@ export class Leader implements QueueBehaviour, LeaderProcess {
         return 4;
       case 'resume':
         return 3;
-      // The real process raises these calls only while publishes outnumber deliveries. A backlog of publishes implies
-      // that.
-      case 'basic_consume':
-      case 'basic_cancel':
+      // The real process raises this only while publishes outnumber deliveries, which a backlog of publishes implies.
+      // 3.x means to raise `basic_consume` and `basic_cancel` too, but its patterns do not match those calls.
       case 'notify_sent':
         return 2;
       case 'DOWN':
@@ -197,6 +198,9 @@ export class Leader implements QueueBehaviour, LeaderProcess {
         break;
       case 'limit':
         this.limit();
+        break;
+      case 'mirrors_changed':
+        if (!this.awaitsLimits) this.limit();
         break;
       case 'drop_expired':
         this.work.limits.onTimeout(message.version);
@@ -275,7 +279,8 @@ export class Leader implements QueueBehaviour, LeaderProcess {
   }
 
   onShutdown(reason: ExitReason): void {
-    this.life.shutDown(reason);
+    if (this.mirroring === null) this.life.shutDown(reason);
+    else this.mirroring.endSynchronisation(this, () => this.life.shutDown(reason));
   }
 
   onExit(reason: ExitReason): void {
@@ -304,6 +309,11 @@ export class Leader implements QueueBehaviour, LeaderProcess {
 
   crash(): void {
     this.life.crash();
+  }
+
+  /** RabbitMQ means to stop only this leader, but its exit reason deletes the queue (MIR-61). */
+  deleteAsRival(): void {
+    this.life.delete('rival_leader', this.process.leadership, () => {});
   }
 
   resumeWork(work: () => void): void {
@@ -338,7 +348,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     const exclusive = this.exclusiveConsumer;
     if (exclusive?.channel === channel && exclusive.tag === consumerTag) this.exclusiveConsumer = null;
     if (removed && this.isToBeAutoDeleted()) return this.life.delete('auto_delete', 0, reply);
-    this.expiry.touch();
+    if (removed) this.expiry.touch();
     reply();
     // In older versions, the next single active consumer gets no ready messages until the next event (BRK-38).
     if (!removed || !this.context.config.deliversAfterCancel) return;
@@ -348,6 +358,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
 
   /** Handles the end of a channel. Returns true if the queue goes with its last consumer, and then calls `then`. */
   private channelDown(channel: Pid, decidedBy: Rule, then: () => void): boolean {
+    const wasConsuming = this.work.consumers.has(channel);
     const ends = this.work.channelDown(channel, decidedBy, () => {
       if (this.exclusiveConsumer?.channel === channel) this.exclusiveConsumer = null;
       return this.isToBeAutoDeleted();
@@ -358,7 +369,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     if (because !== 0)
       recordRecipientLost(channel, queue, journal.record(consumerLost, { queue, node, because }));
     if (ends) this.life.delete('auto_delete', because, then);
-    else this.expiry.touch();
+    else if (wasConsuming) this.expiry.touch();
     return ends;
   }
 

@@ -16,6 +16,8 @@ import type { QueueBehaviour, QueueProcess } from './queue-process.ts';
 /** State with which a promoted mirror starts as leader (MIR-33). */
 export interface Promotion {
   readonly backingQueue: BackingQueue;
+  /** The queue's record when the mirror started, which a mirror never reads again (MIR-55). */
+  readonly startedWith: QueueRecord;
   /** Publishes whose disk sync is outstanding: serial, channel and confirm number. */
   readonly awaitingConfirm: readonly { serial: number; channel: ChannelPid; confirmNumber: number }[];
   /** Direct copies from channels that never came through the ring, in order for each channel. */
@@ -26,7 +28,7 @@ export interface Promotion {
 
 /** The parts of a leader that mirroring uses. */
 export type MirroredLeader = Readonly<
-  Pick<Leader, 'backingQueue' | 'context' | 'process' | 'record' | 'work'>
+  Pick<Leader, 'backingQueue' | 'context' | 'crash' | 'deleteAsRival' | 'process' | 'record' | 'work'>
 >;
 
 export interface Mirroring {
@@ -53,6 +55,8 @@ export interface Mirroring {
     message: QueueMailbox | QueueRequest,
     from?: CallFrom<QueueRequest>,
   ) => boolean;
+  /** Ends a running synchronisation for a shutdown. That can take long, or crash the leader instead of calling `done`. */
+  endSynchronisation(leader: MirroredLeader, done: () => void): void;
   /** Called before the leader ends in order (MIR-21). `done` gets the settings by which no mirror may take over. */
   beforeShutdown(leader: MirroredLeader, done: (obstacles?: CitedSettings) => void): void;
   /** Called before the leader is deleted (MIR-22). Calls `done` when the mirrors have been handled. */

@@ -17,6 +17,7 @@ import type {
   SyncNeed,
   TerminateReason,
 } from './backing-queue.ts';
+import type { StorageTraits } from './storage.ts';
 import type { VariableQueue } from './variable-queue.ts';
 
 const { BRK_51, BRK_72 } = rulesByName;
@@ -150,7 +151,8 @@ export class PriorityQueue implements BackingQueue {
 
   *all(): IterableIterator<HeldMessage> {
     for (const [place, band] of this.bands.entries()) {
-      for (const held of band.all()) yield { ...held, ackTag: encodeTag(place, held.ackTag) };
+      const priority = this.bands.length - 1 - place;
+      for (const held of band.all()) yield { ...held, priority, ackTag: encodeTag(place, held.ackTag) };
     }
   }
 
@@ -162,8 +164,16 @@ export class PriorityQueue implements BackingQueue {
     for (const band of this.bands) yield* band.unsaved();
   }
 
-  losePower(): void {
-    for (const band of this.bands) band.losePower();
+  losePower(): boolean {
+    return this.bands.map((band) => band.losePower()).includes(true);
+  }
+
+  get storage(): StorageTraits {
+    return this.bands[0]!.storage;
+  }
+
+  convert(storage: StorageTraits): void {
+    for (const band of this.bands) band.convert(storage);
   }
 
   terminate(reason: TerminateReason): void {

@@ -131,6 +131,11 @@ export class QueueConsumers {
     return getOrInsert(this.channels, pid, () => new ConsumingChannel(pid));
   }
 
+  /** False for a channel that only publishes. */
+  has(pid: Pid): boolean {
+    return this.channels.has(pid);
+  }
+
   add(pid: ChannelPid, spec: ConsumeRequest): void {
     const channel = this.channel(pid);
     channel.consumers += 1;

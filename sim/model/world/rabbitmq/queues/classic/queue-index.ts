@@ -115,6 +115,13 @@ export class QueueIndex {
     disk.remove(DIRECTORY + queue);
   }
 
+  /** True if a queue on this disk has ever left a write to the operating system. */
+  static usesPageCache(disk: Disk): boolean {
+    return QueueIndex.queues(disk).some((queue) =>
+      QueueFile.of(disk, queue)!.indexes.some(({ cache }) => cache.isUsed),
+    );
+  }
+
   /** Queues that have a file on this disk. */
   static queues(disk: Disk): string[] {
     return disk.list(DIRECTORY).map((path) => path.slice(DIRECTORY.length));
@@ -147,6 +154,7 @@ export class QueueIndex {
    * messages that were added since.
    */
   losePower(nowUs: number): readonly number[] {
+    if (this.cache.pending(nowUs).length === 0) return [];
     const content = new Map<number, BasicMessage>();
     for (const sequence of this.entries.sequences()) content.set(sequence, this.entries.message(sequence)!);
     const lost: number[] = [];
@@ -197,6 +205,10 @@ interface IndexChange {
 class PageCache {
   private changes: IndexChange[] = [];
   private passedOnUs = 0;
+
+  get isUsed(): boolean {
+    return this.passedOnUs > 0;
+  }
 
   added(nowUs: number, sequence: number, message: BasicMessage): void {
     this.note(nowUs, { sequence, message, isNew: true });

@@ -34,6 +34,7 @@ export class QueueLimits {
   private settings: QueueSettings = NO_SETTINGS;
   private isBounded = false;
   private version = 0;
+  private because = 0;
   /** Messages whose expiration the queue cannot read when it dead-letters them (BRK-69). */
   private encoded: WeakSet<BasicMessage> | undefined;
   private timer: EventHandle = 0;
@@ -51,8 +52,12 @@ export class QueueLimits {
     return backingQueue.mayExpire || !saysNothing(readQueueSettings(record));
   }
 
-  /** Reads the settings from the record: at the start, after a promotion, and when the policy has changed. */
-  configure(record: QueueRecord): void {
+  /**
+   * Reads the settings from the record: at the start, after a promotion, and when the policy has changed. `because`
+   * says why outdated settings apply (MIR-55).
+   */
+  configure(record: QueueRecord, because = 0): void {
+    this.because = because;
     const next = readQueueSettings(record);
     this.version += 1;
     this.stop();
@@ -234,7 +239,7 @@ export class QueueLimits {
   private cite(record: number, message: BasicMessage, reason: DeathReason): void {
     const { journal, queue } = this.limited.records;
     this.citations ??= new LimitCitations(journal, queue);
-    this.citations.cite(record, message, reason, this.settings);
+    this.citations.cite(record, message, reason, this.settings, this.because);
   }
 
   private get takesDeadLetters(): boolean {

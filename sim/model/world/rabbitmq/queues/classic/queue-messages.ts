@@ -8,7 +8,6 @@ import type { ChannelPid, ConsumeRequest, QueueDelivery } from '../../broker/que
 import type { MonitorRef, Pid } from '../../../erlang/message.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
-import type { QueueRecord } from '../../broker/queue-record.ts';
 import type { BackingQueue, MessageProperties } from './backing-queue.ts';
 import { CopyRecords } from './copy-records.ts';
 import type { DeliverToQueue, GetAnswer, SettleMessages, ToChannel, ToLeader } from './leader-messages.ts';
@@ -82,8 +81,8 @@ export class QueueMessages {
     this.deliverOrEnqueue(delivery, channel, asMirror);
   }
 
-  /** Takes over the state of a promoted mirror (MIR-33) and applies the limits. */
-  takeOver(promotion: Promotion, record: QueueRecord): void {
+  /** Takes over the state of a promoted mirror (MIR-33) and applies its limits. `because` is as in `configure`. */
+  takeOver(promotion: Promotion, because: number): void {
     for (const channel of promotion.senders) this.watch(channel);
     if (promotion.awaitingConfirm.length > 0) {
       const waiting = new Map(promotion.awaitingConfirm.map((entry) => [entry.serial, entry]));
@@ -94,7 +93,7 @@ export class QueueMessages {
         this.awaitingConfirm.set(message.serial, { channel, delivery: { confirmNumber, message } });
       }
     }
-    this.limits.configure(record);
+    this.limits.configure(promotion.startedWith, because);
     for (const { delivery, channel } of promotion.unmatched) this.deliverOrEnqueue(delivery, channel, true);
   }
 

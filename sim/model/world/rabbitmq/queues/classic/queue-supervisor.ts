@@ -16,7 +16,7 @@ import type { Mirroring } from './mirroring.ts';
 import { createPrequeue } from './prequeue.ts';
 import { QueueProcess, type QueueBehaviour } from './queue-process.ts';
 import { SUPERVISOR_NAME, type QueueSupervisorCall } from './calls.ts';
-import type { StorageTraits } from './storage.ts';
+import { chooseStorage, readStorageVersion } from './storage.ts';
 import { VariableQueue } from './variable-queue.ts';
 import { leaderListed } from '../../../records/announcements.ts';
 
@@ -47,7 +47,6 @@ export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorC
   private constructor(
     private readonly context: NodeContext,
     private readonly mirroring: Mirroring | null,
-    private readonly storage: StorageTraits,
   ) {
     super(context.vm, SUPERVISOR_NAME);
     this.trapExit = true;
@@ -73,9 +72,9 @@ export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorC
   }
 
   /** The node's running supervisor. Starts one if there is none. */
-  static of(context: NodeContext, mirroring: Mirroring | null, storage: StorageTraits): QueueSupervisor {
+  static of(context: NodeContext, mirroring: Mirroring | null): QueueSupervisor {
     const running = context.vm.whereis(SUPERVISOR_NAME);
-    return running instanceof QueueSupervisor ? running : new QueueSupervisor(context, mirroring, storage);
+    return running instanceof QueueSupervisor ? running : new QueueSupervisor(context, mirroring);
   }
 
   /** True if the supervisor ends its children or has ended. It then takes no calls (CLU-22). */
@@ -111,9 +110,10 @@ export class QueueSupervisor extends ErlangProcess<ExitMessage, QueueSupervisorC
   }
 
   private leader(process: QueueProcess, record: QueueRecord): Leader {
-    const { context, mirroring, storage } = this;
+    const { context, mirroring } = this;
+    const storage = chooseStorage(context.config, readStorageVersion(context.config, record));
     const empty = new VariableQueue(this.vm, record.name, storage);
-    return new Leader(context, process, record, mirroring, empty, storage);
+    return new Leader(context, process, record, mirroring, empty);
   }
 
   protected handleMessage(message: ExitMessage): void {

@@ -7,9 +7,9 @@ import type { QueueProcess } from './queue-process.ts';
 /**
  * Ways in which a replica ends. `vm_died`: with its VM. `crash`: its process crashed. `shutdown`: in order, with its
  * application. `dropped`: the policy does not want it. `outdated`: others went on without it. `not_synchronised`: it
- * may not become leader. `deleted`, `auto_delete`, `expired`, `exclusive_owner_down`: the queue was deleted.
- * `never_recorded`: the declaration was given up. `outlived_by_record`: the queue is gone, but its record cannot be
- * removed yet.
+ * may not become leader. `deleted`, `auto_delete`, `expired`, `exclusive_owner_down`, `rival_leader`: the queue was
+ * deleted. `never_recorded`: the declaration was given up. `outlived_by_record`: the queue is gone, but its record
+ * cannot be removed yet.
  */
 export type ReplicaEnd =
   | 'vm_died'
@@ -22,6 +22,7 @@ export type ReplicaEnd =
   | 'auto_delete'
   | 'expired'
   | 'exclusive_owner_down'
+  | 'rival_leader'
   | 'never_recorded'
   | 'outlived_by_record';
 

@@ -15,7 +15,6 @@ import { Priority, type EventHandle } from '../../../../kernel/simulation.ts';
 import type { BackingQueue } from './backing-queue.ts';
 import type { QueueProcess } from './queue-process.ts';
 import type { SyncReason } from './leader-messages.ts';
-import type { StorageTraits } from './storage.ts';
 
 export const LEADER_SYNC_INTERVAL_US = 200_000;
 export const MIRROR_SYNC_INTERVAL_US = 25_000;
@@ -50,7 +49,6 @@ export class SyncSchedule {
     private readonly intervalUs: number,
     private readonly backingQueue: () => BackingQueue,
     private readonly synced: () => void,
-    private readonly storage: StorageTraits,
   ) {}
 
   /**
@@ -94,7 +92,7 @@ export class SyncSchedule {
     const leftUs = this.leftUs(reason);
     if (leftUs === undefined) return;
     if (leftUs > 0) return this.watch(reason === 'idle' ? this.idleTimer : this.confirmsTimer);
-    if (reason === 'idle') this.process.vm.markRule(this.storage.losing);
+    if (reason === 'idle') this.process.vm.markRule(this.backingQueue().storage.losing);
     this.sync();
   }
 
@@ -139,7 +137,7 @@ export class SyncSchedule {
     if (this.syncing || this.process.isSuspended) return;
     this.confirmsWaitSinceUs = NOBODY_WAITS;
     this.syncing = true;
-    this.process.vm.markRule(this.storage.writing);
+    this.process.vm.markRule(this.backingQueue().storage.writing);
     this.process.suspend();
     this.backingQueue().sync(this.flushed);
   }

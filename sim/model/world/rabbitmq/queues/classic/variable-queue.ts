@@ -4,7 +4,7 @@
  * (BRK-32). The time of an operation does not depend on the number of messages, except that requeued messages are
  * sorted.
  *
- * Paging to disk, lazy mode and the two versions of the index only change memory (BRK-51), which `ClassicSpace` counts.
+ * Paging to disk and lazy mode only change memory (BRK-51), which `ClassicSpace` counts.
  */
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { Vm } from '../../../erlang/vm.ts';
@@ -23,7 +23,7 @@ import type {
 import type { ClassicSpace } from './classic-space.ts';
 import { MessageLog } from './message-log.ts';
 import { QueueIndex } from './queue-index.ts';
-import type { StorageTraits } from './storage.ts';
+import { EMBEDDED_MAX_BYTES, type StorageTraits } from './storage.ts';
 import { StoreSpace } from './store-space.ts';
 
 const { BRK_19, BRK_32, BRK_71, BRK_75, MIR_31 } = rulesByName;
@@ -90,7 +90,7 @@ export class VariableQueue implements BackingQueue {
   constructor(
     private readonly vm: Vm,
     private readonly queue: string,
-    private readonly storage: StorageTraits,
+    public storage: StorageTraits,
     index?: QueueIndex,
     private readonly space?: ClassicSpace,
   ) {
@@ -308,13 +308,16 @@ export class VariableQueue implements BackingQueue {
     }
   }
 
-  losePower(): void {
-    if (this.index === undefined || this.storage.waitsForDisk) return;
-    for (const sequence of this.index.losePower(this.vm.simulation.nowUs)) {
-      // An acknowledged message leaves the index only with the next flush.
-      if (this.log.message(sequence) === undefined) continue;
-      this.log.setFlags(sequence, this.log.flags(sequence) & ~FLUSHED);
-    }
+  losePower(): boolean {
+    const undone = this.index?.losePower(this.vm.simulation.nowUs) ?? [];
+    // An acknowledged message leaves the index only with the next flush.
+    const lost = undone.filter((sequence) => this.log.message(sequence) !== undefined);
+    for (const sequence of lost) this.log.setFlags(sequence, this.log.flags(sequence) & ~FLUSHED);
+    return lost.length > 0;
+  }
+
+  convert(storage: StorageTraits): void {
+    this.storage = storage;
   }
 
   terminate(reason: TerminateReason): void {
@@ -406,14 +409,15 @@ export class VariableQueue implements BackingQueue {
     const flush = this.flushing;
     this.flushing = undefined;
     if (flush === undefined || this.index === undefined) return;
-    const { waitsForDisk } = this.storage;
+    const { waitsForDisk, cachesLargeBodies = false } = this.storage;
     const { nowUs } = this.vm.simulation;
     for (const sequence of flush.publishes) {
       const message = this.log.message(sequence);
       if (message === undefined) continue;
       const flags = this.log.flags(sequence);
       this.index.append(nowUs, sequence, message, this.expiries.get(sequence) ?? 0);
-      if (!waitsForDisk) this.index.cache.added(nowUs, sequence, message);
+      if (!waitsForDisk || (cachesLargeBodies && message.bodyBytes >= EMBEDDED_MAX_BYTES))
+        this.index.cache.added(nowUs, sequence, message);
       this.log.setFlags(sequence, (flags | FLUSHED) & ~CONFIRM);
       if ((flags & CONFIRM) !== 0) {
         this.confirmsWaiting -= 1;

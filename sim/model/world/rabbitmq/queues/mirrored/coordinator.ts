@@ -23,7 +23,7 @@ import type { Instruction } from './instructions.ts';
 import { addMirrors, maybeAutoSync } from './mirror-set.ts';
 import { removeFromQueue } from './removal.ts';
 
-const { MIR_14, MIR_26, MIR_36 } = rulesByName;
+const { MIR_14, MIR_26, MIR_36, MIR_61 } = rulesByName;
 
 /**
  * Idle time after which a coordinator hibernates. Before that it sends a heartbeat through the ring. RabbitMQ extends
@@ -133,7 +133,11 @@ export class MirrorCoordinator extends ErlangProcess<ToCoordinator, GetGm> imple
 
   private handleDeaths(deaths: readonly Pid[], reason: ExitReason): void {
     removeFromQueue(this.context, this, this.queue, this.leader, deaths, reason, (removal) => {
-      if (removal.outcome !== 'ok') return this.exit('normal');
+      if (removal.outcome === 'not_found') return this.exit('normal');
+      if (removal.outcome === 'not_synced') {
+        this.vm.markRule(MIR_61);
+        return this.exit('crash');
+      }
       if (removal.leader !== this.leader) return this.endAsOutdated();
       if (removal.written !== null) maybeAutoSync(this.context, removal.written);
       addMirrors(this, this.queue, removal.extraNodes, 'async', () => {});

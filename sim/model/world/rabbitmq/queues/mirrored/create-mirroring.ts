@@ -33,7 +33,7 @@ import { stopAllMirrors } from './stop-mirrors.ts';
 import type { SyncComplete, SyncerSignal, SyncMessages } from './sync-messages.ts';
 import { getMirrors, copyWithMirrors } from '../classic/mirror-lists.ts';
 
-const { MIR_1, MIR_9, MIR_21, MIR_22, MIR_25, MIR_26, MIR_51 } = rulesByName;
+const { MIR_1, MIR_9, MIR_21, MIR_22, MIR_25, MIR_51, MIR_61 } = rulesByName;
 
 declare module '../classic/leader-messages.ts' {
   interface MirroringMessages {
@@ -85,11 +85,15 @@ export function createMirroring(): Mirroring {
 
     handleLeaderMessage,
 
+    endSynchronisation({ backingQueue: queue }, done) {
+      if (queue instanceof LeaderQueue && queue.eagerSync !== undefined) queue.eagerSync.abandon(done);
+      else done();
+    },
+
     beforeShutdown(leader, done) {
       const queue = leader.backingQueue;
       const record = leader.record();
       if (!(queue instanceof LeaderQueue) || record === undefined) return done();
-      queue.eagerSync?.abandon();
       const mayPromote = readPolicyKey(record, 'ha-promote-on-shutdown') === 'always';
       if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) return done();
       const obstacles = {
@@ -150,14 +154,17 @@ function handleLeaderMessage(
     case 'EXIT':
       return mirrored?.eagerSync?.handleExit(message) === true;
     case 'sync_start':
-      // Another leader treats this leader as its mirror: one of the two is outdated.
-      leader.context.vm.markRule(MIR_26);
-      leader.process.shutdown('shutdown');
+      // Another leader treats this one as its mirror.
+      leader.context.vm.markRule(MIR_61);
+      leader.deleteAsRival();
+      return true;
+    case 'gm':
+      leader.context.vm.markRule(MIR_61);
+      leader.crash();
       return true;
     // These messages were sent to this process while it was a mirror, or come from monitors that it no longer needs.
     case 'sync_messages':
     case 'sync_complete':
-    case 'gm':
     case 'joined':
     case 'DOWN':
       return true;

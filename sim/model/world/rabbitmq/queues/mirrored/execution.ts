@@ -3,6 +3,7 @@ import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { NumberBatch } from '../../../../kernel/number-batch.ts';
 import { memberWentAstray } from '../../../records/cluster.ts';
 import { causeAdded } from '../../../records/reasons.ts';
+import { chooseStorage } from '../classic/storage.ts';
 import type { Discard, Instruction, Publish } from './instructions.ts';
 import type { Mirror } from './mirror.ts';
 
@@ -45,6 +46,9 @@ function executeOne(mirror: Mirror, instruction: Instruction): boolean {
       return false;
     case 'depth':
       return mirror.setDelta(instruction.depth - mirror.content.depth);
+    case 'set_queue_version':
+      mirror.content.convert(chooseStorage(mirror.context.config, instruction.version));
+      return false;
     case 'sender_death':
       mirror.senders.leaderSawDeath(instruction.channel);
       return false;

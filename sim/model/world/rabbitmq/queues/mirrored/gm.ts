@@ -131,6 +131,7 @@ export class Gm extends ErlangProcess<GmMailbox, AddOnRight> {
       case 'ack':
       case 'requeue':
       case 'depth':
+      case 'set_queue_version':
       case 'sender_death':
       case 'sync_start':
       case 'delete_and_terminate':

@@ -8,7 +8,8 @@ import type { Message, Pid } from '../../../erlang/message.ts';
 import type { Rule } from '../../../../catalog/rules/registry.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
 import type { MessageProperties } from '../classic/backing-queue.ts';
-import type { SyncerPid } from './sync-messages.ts';
+import type { StorageVersion } from '../classic/storage.ts';
+import type { SyncerPid, SyncRound } from './sync-messages.ts';
 
 export type Instruction = Readonly<
   /** The leader enqueued a message, or handed it straight to a consumer that must acknowledge (`publish_delivered`). */
@@ -25,9 +26,9 @@ export type Instruction = Readonly<
   /** Acknowledged or requeued messages, named by serial, because replicas may number messages differently. */
   | { type: 'ack' | 'requeue'; serials: readonly number[] }
   | { type: 'depth'; depth: number }
+  | { type: 'set_queue_version'; version: StorageVersion }
   | { type: 'sender_death'; channel: Pid }
-  /** `round` is the identity of the synchronisation round. */
-  | { type: 'sync_start'; round: object; syncer: SyncerPid; mirrors: readonly Pid[] }
+  | { type: 'sync_start'; round: SyncRound; syncer: SyncerPid; mirrors: readonly Pid[] }
   /** `rule` is the rule by which the copies are deleted (MIR-21, MIR-22). */
   | { type: 'delete_and_terminate'; rule: Rule; because: number }
   | { type: 'ensure_monitoring'; channels: readonly Pid[] }

@@ -16,6 +16,7 @@ import type {
   TerminateReason,
 } from '../classic/backing-queue.ts';
 import type { QueueProcess } from '../classic/queue-process.ts';
+import type { StorageTraits } from '../classic/storage.ts';
 import type { CoordinatorPid } from './coordinator.ts';
 import type { GmPid } from './gm-messages.ts';
 import type { Instruction } from './instructions.ts';
@@ -200,6 +201,19 @@ export class LeaderQueue implements BackingQueue {
 
   unsaved(): IterableIterator<BasicMessage> {
     return this.inner.unsaved();
+  }
+
+  losePower(): boolean {
+    return this.inner.losePower();
+  }
+
+  get storage(): StorageTraits {
+    return this.inner.storage;
+  }
+
+  convert(storage: StorageTraits): void {
+    this.broadcast({ type: 'set_queue_version', version: storage.version });
+    this.inner.convert(storage);
   }
 
   terminate(reason: TerminateReason): void {

@@ -14,7 +14,6 @@ import type { QueuePid } from '../classic/leader-messages.ts';
 import type { Mirroring } from '../classic/mirroring.ts';
 import { QueueProcess } from '../classic/queue-process.ts';
 import { QueueSupervisor } from '../classic/queue-supervisor.ts';
-import { storageVersions } from '../classic/storage.ts';
 import type { Gm } from './gm.ts';
 import { addMirrors, MIRROR_SUPERVISOR, type StartMirror } from './mirror-set.ts';
 import { Mirror } from './mirror.ts';
@@ -51,7 +50,7 @@ export class MirrorSupervisor extends ErlangProcess<never, StartMirror> {
 
   private startMirror(queue: string): QueuePid {
     const process = new QueueProcess(this.vm, `rabbit_amqqueue/${queue}`, (self) => this.mirror(self, queue));
-    QueueSupervisor.of(this.context, this.mirroring, storageVersions[1]).adopt(queue, process);
+    QueueSupervisor.of(this.context, this.mirroring).adopt(queue, process);
     return process.pid;
   }
 

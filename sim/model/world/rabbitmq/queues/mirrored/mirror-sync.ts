@@ -22,7 +22,7 @@ type SyncingMirror = Pick<
   | 'content'
   | 'context'
   | 'depthDelta'
-  | 'isEmptied'
+  | 'emptiedFor'
   | 'process'
   | 'queue'
   | 'recordLoss'
@@ -111,7 +111,7 @@ export class MirrorSync {
 
   private empty(why: 'purged_for_sync' | 'sync_interrupted', decidedBy: Rule): void {
     const { mirror } = this;
-    mirror.isEmptied = true;
+    mirror.emptiedFor = this.start.round;
     mirror.recordLoss(why, decidedBy, 0);
     mirror.content.ack(Array.from(mirror.acks, ([, ackTag]) => ackTag));
     mirror.acks.clear();

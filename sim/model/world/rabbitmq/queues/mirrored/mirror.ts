@@ -26,7 +26,7 @@ import type { BackingQueue } from '../classic/backing-queue.ts';
 import { DROPPED, isOrderly } from '../classic/exit-reasons.ts';
 import { CopyRecords } from '../classic/copy-records.ts';
 import type { DeliverToQueue, QueueMailbox, QueueRequest, ToChannel } from '../classic/leader-messages.ts';
-import { storageVersions } from '../classic/storage.ts';
+import { loseVm } from '../classic/content.ts';
 import { openMirror } from '../classic/classic-queue-type.ts';
 import type { Mirroring } from '../classic/mirroring.ts';
 import { getLeadership, type QueueBehaviour, type QueueProcess } from '../classic/queue-process.ts';
@@ -39,6 +39,7 @@ import { MirrorCallback } from './mirror-callback.ts';
 import { maybeAutoSync, maybeDropLeader } from './mirror-set.ts';
 import { MirrorSenders } from './mirror-senders.ts';
 import { MirrorSync } from './mirror-sync.ts';
+import type { SyncRound } from './sync-messages.ts';
 import { CopyMatcher } from './copy-matcher.ts';
 import { handleDeaths } from './promotion.ts';
 import { listQueueLocks } from '../shared/queue-store.ts';
@@ -47,7 +48,7 @@ import { recordRemoved } from './removal.ts';
 import { isListedMirror, getMirrors, copyWithMirrors } from '../classic/mirror-lists.ts';
 import { mirrorChanged, mirrorEnded } from '../../../records/announcements.ts';
 
-const { BRK_23, MIR_8, MIR_11, MIR_22, MIR_23, MIR_26, MIR_27, MIR_50 } = rulesByName;
+const { MIR_8, MIR_11, MIR_22, MIR_23, MIR_26, MIR_27, MIR_50 } = rulesByName;
 
 /** Processor time for one instruction from the ring, and for one direct copy. */
 const INSTRUCTION_COST_US = 20;
@@ -65,8 +66,10 @@ export class Mirror implements QueueBehaviour {
   leader: Pid | null = null;
   /** Number of messages that the leader has and this mirror lacks; undefined while unknown (MIR-27). */
   depthDelta: number | undefined;
-  /** True if the mirror deleted its messages for a synchronisation that is not complete. Only used for records. */
-  isEmptied = false;
+  /** The incomplete synchronisation for which the mirror deleted its messages. Only used for records. */
+  emptiedFor: SyncRound | undefined;
+  /** The queue's record when this mirror started. */
+  startedWith!: QueueRecord;
   private isStarted = false;
   /** The number of its `mirror_added` record; 0 before, and once it is no mirror any more. */
   private added = 0;
@@ -74,7 +77,6 @@ export class Mirror implements QueueBehaviour {
   private joining: { readonly monitor: MonitorRef; readonly done: () => void } | undefined;
   private schedule!: SyncSchedule;
   private sync: MirrorSync | undefined;
-  private isDurable = false;
   private readonly isListed: CachedCheck;
   private readonly executed = (): void => this.settle();
   private confirmsTo: ChannelPid | undefined;
@@ -89,7 +91,7 @@ export class Mirror implements QueueBehaviour {
   ) {
     this.records = new CopyRecords(context, queue, 'mirror', ['gm', 'sync']);
     this.copyMatcher = new CopyMatcher({
-      isDurable: () => this.isDurable,
+      isDurable: () => this.startedWith.durable,
       markRule: (cited) => context.vm.markRule(cited),
       confirm: (copy) => this.confirm(copy),
     });
@@ -166,6 +168,7 @@ export class Mirror implements QueueBehaviour {
       case 'init':
       case 'depth_timeout':
       case 'limit':
+      case 'mirrors_changed':
       case 'maybe_expire':
       case 'notify_decorators':
       case 'syncer_ready':
@@ -217,13 +220,14 @@ export class Mirror implements QueueBehaviour {
     if (this.isContentAccountedFor) return;
     const ended = this.ended('crash');
     this.content.terminate('crash');
-    this.records.lostFromMemory(this.content.unsaved(), this.isDurable, 'crash', MIR_50, ended);
+    this.records.lostFromMemory(this.content.unsaved(), this.startedWith.durable, 'crash', MIR_50, ended);
   }
 
   onVmDeath(): void {
     if (this.isStarted && !this.isContentAccountedFor) {
+      const losing = loseVm(this.context.vm, this.content);
       const ended = this.ended('vm_died');
-      this.records.lostFromMemory(this.content.unsaved(), this.isDurable, 'vm_died', BRK_23, ended);
+      this.records.lostFromMemory(this.content.unsaved(), this.startedWith.durable, 'vm_died', losing, ended);
     }
   }
 
@@ -277,7 +281,7 @@ export class Mirror implements QueueBehaviour {
     context.vm.markRule(MIR_23);
     invariant(!this.isStarted, 'a mirror joins its queue only once');
     this.isStarted = true;
-    this.isDurable = record.durable;
+    this.startedWith = record;
     this.leader = record.pid;
     this.content = openMirror(context, process, record, this.mirroring);
     this.schedule = new SyncSchedule(
@@ -285,7 +289,6 @@ export class Mirror implements QueueBehaviour {
       MIRROR_SYNC_INTERVAL_US,
       () => this.content,
       () => this.settle(),
-      storageVersions[1],
     );
     this.added = this.recordMirror(mirrorAdded, record);
     this.announceState();
@@ -384,7 +387,7 @@ export class Mirror implements QueueBehaviour {
       },
       (record) => {
         context.vm.markRule(MIR_27);
-        this.isEmptied = false;
+        this.emptiedFor = undefined;
         if (record !== undefined) {
           this.recordMirror(mirrorSynchronised, record);
           maybeDropLeader(context, process, record);

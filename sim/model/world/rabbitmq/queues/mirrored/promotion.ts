@@ -16,9 +16,9 @@ import type { GmDeathsAnswer, GmDeathsCall } from './mirror-callback.ts';
 import { addMirrors, maybeAutoSync } from './mirror-set.ts';
 import { promoteOnFailure, recordRemoved, type Removal, removeFromQueue, classifyReason } from './removal.ts';
 import { getMirrors } from '../classic/mirror-lists.ts';
-import { cite } from '../../../records/reasons.ts';
+import { addCause, cite } from '../../../records/reasons.ts';
 
-const { MIR_14, MIR_17, MIR_33 } = rulesByName;
+const { MIR_14, MIR_17, MIR_33, MIR_59 } = rulesByName;
 
 const PROCESS_DEATH: Instruction = { type: 'process_death' };
 
@@ -72,9 +72,10 @@ function notePromotion(
     node: found.pid?.node ?? '',
     leadership: getLeadership(found.pid),
     promote: promoteOnFailure(found),
-    emptied: mirror.isEmptied,
+    emptied: mirror.emptiedFor !== undefined,
     because: found.pid === null ? 0 : context.vm.why.goneForGroup(found.pid, getMirrors(found).slavePids),
   });
+  addCause(journal, lost, mirror.emptiedFor?.obstacle ?? 0);
   cite(journal, lost, 'queue', journal.text(queue), {
     'ha-promote-on-failure': why === 'failure' ? promoteOnFailure(found) : undefined,
   });
@@ -100,25 +101,29 @@ function promote(mirror: Mirror, record: QueueRecord, from: CallFrom<GmDeathsCal
   const { all: channels, alive: senders } = mirror.senders.handOver();
   process.send(coordinator.pid, { type: 'ensure_monitoring', channels });
 
-  requeueAll(mirror);
+  const requeued = requeueAll(mirror);
   const { seen, awaitingConfirm, unmatched } = mirror.copyMatcher.handOver();
   const ring = { gm: gm.pid, coordinator: coordinator.pid };
   const backingQueue = new LeaderQueue(process, content, ring, seen, channels);
+  if (context.config.promotionRequeuesOnMirrors && requeued.length > 0) {
+    context.vm.markRule(MIR_59);
+    backingQueue.broadcast({ type: 'requeue', serials: requeued });
+  }
   backingQueue.broadcastDepth();
   for (const { channel, delivery } of unmatched) {
     if (delivery.message.flow) mirror.process.credit.acknowledge(process, channel);
   }
   mirror.handedOver();
-  const promotion = { backingQueue, awaitingConfirm, unmatched, senders };
+  const promotion = { backingQueue, startedWith: mirror.startedWith, awaitingConfirm, unmatched, senders };
   process.become(promoteMirror(context, process, record, mirror.mirroring, promotion));
 }
 
-/** Requeues the messages that were unacknowledged at the dead leader. */
-function requeueAll(mirror: Mirror): void {
+/** Requeues the messages that were unacknowledged at the dead leader, and returns their serials. */
+function requeueAll(mirror: Mirror): readonly number[] {
   const { content, records, process } = mirror;
   const ackTags = Array.from(mirror.acks, ([, ackTag]) => ackTag);
   for (const ackTag of ackTags) {
     records.requeued(content.outstanding(ackTag)!, MIR_33, process.leadership);
   }
-  content.requeue(ackTags);
+  return content.requeue(ackTags);
 }

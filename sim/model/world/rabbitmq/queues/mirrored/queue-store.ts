@@ -1,17 +1,22 @@
 /** Changes the lists of mirrors in the records of queues (MIR-6). */
 import type { Transaction } from '../../metadata/database.ts';
-import type { Pid } from '../../../erlang/message.ts';
+import { SMALL_MESSAGE_BYTES, type Pid } from '../../../erlang/message.ts';
+import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import { readTimeSetting } from '../../broker/policies/queue-settings.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import type { QueuePid } from '../classic/leader-messages.ts';
 import { listQueueLocks, storeQueue } from '../shared/queue-store.ts';
 import type { QueueProcess } from '../classic/queue-process.ts';
 import {
+  getLeaderPid,
   getMirrors,
   listRecoverableSlaves,
   copyWithMirrors,
   setRecoverableSlaves,
 } from '../classic/mirror-lists.ts';
+
+const { MIR_60 } = rulesByName;
 
 /** Stores a record with other mirrors, and updates the lists that depend on them. Part of a transaction. */
 export function storeUpdatedMirrors(
@@ -28,7 +33,16 @@ export function storeUpdatedMirrors(
   const updated = copyWithMirrors(record, {
     syncSlavePids: syncSlavePids.filter((pid) => slavePids.includes(pid)),
   });
+  notifyLeader(context, record);
   return storeQueue(transaction, { ...setRecoverableSlaves(updated, recoverable), state: 'live' });
+}
+
+/** Makes the leader read its policy again. That only has an effect on a queue that can expire (MIR-60). */
+function notifyLeader({ vm }: NodeContext, record: QueueRecord): void {
+  const leader = getLeaderPid(record);
+  if (leader === null || readTimeSetting(record, 'expires') === null) return;
+  vm.markRule(MIR_60);
+  vm.send(leader, { type: 'mirrors_changed' }, SMALL_MESSAGE_BYTES);
 }
 
 /** Nodes with mirrors, and stopped nodes that had one; as far as their age is known, the oldest first. */

@@ -1,29 +1,36 @@
 /**
  * The process between a leader and its mirrors during an eager synchronisation (`rabbit_mirror_queue_sync`). It finds
- * out which mirrors take part, asks the leader for batches, and sends them on as the mirrors' credit allows. A real
- * syncer also waits during a memory alarm on any node; this is left out, because alarms are not visible here.
+ * out which mirrors take part, asks the leader for batches, and sends them on as the mirrors' credit allows. It does
+ * nothing while any node has a memory alarm (MIR-56).
  */
-import type { Database } from '../../metadata/database.ts';
+import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
-import type { Vm } from '../../../erlang/vm.ts';
+import { syncSuspended } from '../../../records/cluster.ts';
+import type { QueueId } from '../../../records/names.ts';
+import { Alarms } from '../../broker/alarms/alarms.ts';
+import type { NodeContext } from '../../broker/node-context.ts';
 import { CreditAccount } from '../classic/credit-flow.ts';
 import type { QueuePid } from '../classic/leader-messages.ts';
-import type { SyncComplete, SyncerMailbox, SyncerSignal, SyncMessages } from './sync-messages.ts';
+import type { SyncComplete, SyncerMailbox, SyncerSignal, SyncMessages, SyncRound } from './sync-messages.ts';
+
+const { MIR_56 } = rulesByName;
 
 export class Syncer extends ErlangProcess<SyncerMailbox> {
   /** Mirrors that have not answered the announcement yet. */
   private readonly unanswered: Set<QueuePid>;
   private readonly mirrors = new Map<QueuePid, CreditAccount>();
-  /** Mirrors that have died. As in RabbitMQ, they are only removed while the syncer waits for credit. */
+  /** Mirrors that have died. As in RabbitMQ, they are only removed while the syncer waits. */
   private readonly dead = new Set<QueuePid>();
   private isReady = false;
   private held: SyncMessages | undefined;
+  /** The work that waits for a memory alarm to clear; undefined if there is no alarm. */
+  private afterAlarm: (() => void)[] | undefined;
 
   constructor(
-    vm: Vm,
-    database: Database,
+    { vm, database }: NodeContext,
+    private readonly queue: QueueId,
     private readonly leader: QueuePid,
-    private readonly round: object,
+    private readonly round: SyncRound,
     mirrors: readonly QueuePid[],
   ) {
     super(vm, `syncer/${leader.process.name}`);
@@ -44,6 +51,7 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
       case 'DOWN': {
         const mirror = message.target;
         this.dead.add(mirror);
+        if (this.afterAlarm !== undefined) this.mirrors.delete(mirror);
         this.answered(mirror);
         if (this.held !== undefined) this.passOn(this.held);
         return;
@@ -55,18 +63,21 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
         return;
       }
       case 'sync_messages':
-        return this.passOn(message);
-      case 'syncer_done': {
-        const complete: SyncComplete = { type: 'sync_complete', round: this.round };
-        for (const mirror of this.mirrors.keys()) this.send(mirror, complete);
-        return this.exit('normal');
-      }
+        return this.unlessAlarmed(() => this.passOn(message));
+      case 'syncer_done':
+        return this.unlessAlarmed(() => this.complete());
+      case 'conserve_resources':
+        return this.checkAlarms();
       case 'syncer_cancel':
         // Mirrors are not notified of the cancellation. They treat the end of the syncer as a failure.
         return this.exit('normal');
       default:
         return message satisfies never;
     }
+  }
+
+  protected override onExit(): void {
+    Alarms.find(this.vm)?.unregister(this.pid);
   }
 
   private answered(mirror: QueuePid): void {
@@ -79,7 +90,38 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
     if (this.mirrors.size === 0) return this.exit('normal');
     this.isReady = true;
     this.notifyLeader('syncer_ready');
-    this.notifyLeader('syncer_next');
+    Alarms.find(this.vm)?.register(this.pid);
+    this.checkAlarms();
+    this.unlessAlarmed(() => this.notifyLeader('syncer_next'));
+  }
+
+  private checkAlarms(): void {
+    const { vm, queue, afterAlarm } = this;
+    const alarm = Alarms.find(vm)?.findOldest('memory') ?? 0;
+    if (alarm !== 0 && afterAlarm === undefined) {
+      vm.markRule(MIR_56);
+      this.afterAlarm = [];
+      this.round.obstacle = vm.simulation.journal.record(syncSuspended, {
+        queue,
+        node: vm.node,
+        because: alarm,
+      });
+    } else if (alarm === 0 && afterAlarm !== undefined) {
+      this.afterAlarm = undefined;
+      this.round.obstacle = 0;
+      for (const work of afterAlarm) work();
+    }
+  }
+
+  private unlessAlarmed(work: () => void): void {
+    if (this.afterAlarm === undefined) work();
+    else this.afterAlarm.push(work);
+  }
+
+  private complete(): void {
+    const complete: SyncComplete = { type: 'sync_complete', round: this.round };
+    for (const mirror of this.mirrors.keys()) this.send(mirror, complete);
+    this.exit('normal');
   }
 
   private passOn(messages: SyncMessages): void {

@@ -6,10 +6,10 @@ import { describe, expect, test } from 'vitest';
 import {
   clearPolicy,
   listPolicies,
-  mergeDefinitions,
   setPolicy,
   type PolicyRecord,
 } from '../../../../../../sim/model/world/rabbitmq/broker/policies/policies.ts';
+import { mergeDefinitions } from '../../../../../../sim/model/world/rabbitmq/broker/policies/operator-policies.ts';
 import {
   rabbitDurableQueue,
   rabbitQueue,

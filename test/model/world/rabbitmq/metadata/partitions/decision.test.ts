@@ -56,6 +56,7 @@ function autoheal(facts: Facts = {}, memory: AutohealMemory = null) {
       deeds.push(`waits for Mnesia of ${nodes.join(' ')}`);
       mnesiaDown = done;
     },
+    crashMonitor: () => deeds.push('crashes'),
     safeToStart: (node) => deeds.push(`${node} may start`),
     restartSelf: (winner, remembered) =>
       deeds.push(`restarts for ${winner}${remembered === null ? '' : ', remembering'}`),
@@ -178,10 +179,20 @@ describe('the autoheal leader', () => {
     expect(leader.send(START)).toEqual(['winner b / a', 'to b: become_winner a']);
   });
 
+  test.each([
+    ['leader', START, { type: 'winner_is', winner: 'c' }],
+    ['leader', START, { type: 'autoheal_finished', winner: 'c' }],
+    ['leader', START, { type: 'become_winner', losers: ['c'] }],
+    ['winner', { type: 'become_winner', losers: ['c'] }, { type: 'autoheal_finished', winner: 'a' }],
+  ])('PAR-42: a %s that waits after %j crashes on %j', (_, first, second) => {
+    const { send } = autoheal({ partitions: ['b', 'c'] });
+    send(first);
+    expect(send(second)).toEqual(['crashes']);
+  });
+
   test('PAR-22, PAR-24: a leader that loses asks the winner for a report after its restart', () => {
     const leader = autoheal({ partitions: ['b', 'c'] });
     leader.send(START);
-    expect(leader.send({ type: 'winner_is', winner: 'c' })).toEqual([]);
     expect(leader.send({ type: 'winner_is', winner: 'b' })).toEqual([
       'restarting b',
       'restarts for b, remembering',
@@ -282,13 +293,13 @@ describe('from 3.11 on', () => {
     expect(decision({ statuses, behaviour, partitions: ['c'] })).toBeDefined();
   });
 
-  test('PAR-35: a waiting winner restarts for another winner, which 3.10 ignores', () => {
+  test('PAR-35: a waiting winner restarts for another winner, on which 3.10 crashes', () => {
     const hearOfRival = (facts: Facts): string[] => {
       const { send } = autoheal(facts);
       send({ type: 'become_winner', losers: ['c'] });
       return send({ type: 'winner_is', winner: 'b' });
     };
-    expect(hearOfRival({})).toEqual([]);
+    expect(hearOfRival({})).toEqual(['crashes']);
     expect(hearOfRival({ behaviour })).toContain('restarts for b');
   });
 });

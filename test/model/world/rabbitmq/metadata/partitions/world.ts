@@ -116,16 +116,17 @@ export class PartitionNode {
     const possiblyPartitioned = vm
       .connectedNodes()
       .filter((node) => !running.includes(node) && this.cluster.node(node).vm.whereis(RABBIT) !== undefined);
-    const { handling } = this.cluster;
-    this.monitor = new NodeMonitor(
-      this.port(),
-      chooseStrategyFactory(handling),
-      this.memory,
-      possiblyPartitioned,
+    this.startMonitor(possiblyPartitioned).announce();
+    done();
+  }
+
+  private startMonitor(possiblyPartitioned: readonly string[]): NodeMonitor {
+    const strategy = chooseStrategyFactory(this.cluster.handling);
+    this.monitor = new NodeMonitor(this.port(), strategy, this.memory, possiblyPartitioned, (peers) =>
+      this.startMonitor(peers),
     );
     this.memory = null;
-    this.monitor.announce();
-    done();
+    return this.monitor;
   }
 
   /** Stops the application. The VM continues. */

@@ -66,6 +66,10 @@ class StubMirroring implements Mirroring {
     return true;
   }
 
+  endSynchronisation(_leader: Leader, done: () => void): void {
+    done();
+  }
+
   beforeShutdown(_leader: Leader, done: () => void): void {
     this.asked.push('shutdown');
     done();
@@ -202,6 +206,7 @@ describe('the messages from the queue process to mirroring', () => {
     process.become(
       promoteMirror(node.context, process, record, null, {
         backingQueue: content,
+        startedWith: record,
         awaitingConfirm: [{ serial: held.serial, channel, confirmNumber: 7 }],
         unmatched: [unmatched],
         senders: [channel],
