@@ -32,10 +32,14 @@ export function checkChain({ links }: Chain, recording: RunRecording): readonly 
   ];
 }
 
-/** The last line of "Why" counts a part of the very messages that its effect counts. */
+/** The last line of "Why" counts a part of the very messages that its headline counts. */
 export function checkShare(answer: Answer): readonly Violation[] {
   const share = answer.chain?.share;
-  const count = findExplainedEffect(answer)?.count;
+  const effect = findExplainedEffect(answer);
+  const count =
+    effect?.column === 'lost'
+      ? answer.columns?.find(({ column }) => column === 'lost')?.count
+      : effect?.count;
   if (share === undefined || count === undefined || (share.of === count && share.messages <= count))
     return [];
   return [

@@ -1,7 +1,7 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
 import type { Answer } from '../analysis/result/answer.ts';
 import { listWhyLines } from '../analysis/words/why-lines.ts';
-import { type Blocks, caveat, field } from './blocks.ts';
+import { type Blocks, caveat, field, prose } from './blocks.ts';
 import type { Block, Tone, VerdictBlock } from './document.ts';
 import { describeAdvice } from './advice.ts';
 import { describeAssumed } from './assumed.ts';
@@ -39,10 +39,15 @@ export function chooseTone({
   return twice > 0 ? 'duplicated' : rating;
 }
 
-export function describeWhy(answer: Pick<Answer, 'why' | 'chain' | 'is_uneventful'>): Blocks {
+/** `entries` explain further damage, below the chain. */
+export function describeWhy(
+  answer: Pick<Answer, 'why' | 'chain' | 'is_uneventful'>,
+  entries: readonly string[] = [],
+): Blocks {
   const { why, chain } = answer;
-  if (answer.is_uneventful) return null;
-  if (chain === undefined) return field('Why', why);
+  const further = entries.map(prose);
+  if (answer.is_uneventful) return entries.length > 0 && field('Why', '', further);
+  if (chain === undefined) return field('Why', why, further);
   const events = listWhyLines(chain).map(({ moment, text }) => ({ time: moment, text }));
-  return field('Why', '', { kind: 'timeline', events });
+  return field('Why', '', { kind: 'timeline', events }, further);
 }

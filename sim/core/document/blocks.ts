@@ -74,6 +74,11 @@ export function paragraph(text: Inline): Block {
   return { kind: 'paragraph', text };
 }
 
+/** A paragraph that wraps like the text of a field, even in a wide terminal. */
+export function prose(text: Inline): Block {
+  return { kind: 'paragraph', text, isProse: true };
+}
+
 export function bullets(items: readonly Inline[]): ListBlock {
   return { kind: 'list', items };
 }

@@ -143,6 +143,7 @@ export interface FieldBlock extends BlockContainer {
 
 export interface ParagraphBlock {
   readonly kind: 'paragraph';
+  readonly isProse?: boolean;
   readonly text: Inline;
 }
 

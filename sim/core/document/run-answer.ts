@@ -17,6 +17,8 @@ import { type Blocks, command, details, field, IN_FULL, only, paragraph } from '
 import type { Inline, VerdictBlock } from './document.ts';
 import { chooseTone } from './tone.ts';
 import { describeRunNotes, listLimits } from './run-notes.ts';
+import { listDamageEntries } from '../analysis/words/damage-lines.ts';
+import { findPublisherWords } from '../analysis/words/vocabulary.ts';
 
 const WORST_COLUMNS_MAX = 2;
 
@@ -26,7 +28,7 @@ export function describeOutcome(result: RunResult): Blocks {
   return [
     describeHeadline(result),
     lanes && { kind: 'lanes', lanes },
-    describeWhy(answer),
+    describeWhy(answer, listDamageEntries(answer, findPublisherWords(result))),
     describeFinalState(answer),
     describeRunNotes(result),
   ];

@@ -5,6 +5,7 @@ import { isGrave } from '../analysis/verdict/index.ts';
 import { formatAssumed } from '../analysis/words/assumed.ts';
 import { formatShortList } from '../analysis/words/phrases.ts';
 import { type Blocks, note, only } from './blocks.ts';
+import { isSubstantial } from '../analysis/result/substantial.ts';
 
 /** Two lines beside a label, less what wrapping wastes. */
 const LIMITS_CHARACTERS_MAX = 128;
@@ -15,6 +16,7 @@ export function describeRunNotes({ answer, scorecard }: Pick<RunResult, 'answer'
   const guesses = formatAssumed({ assumed: assumed.filter(isOwn) });
   const looksSafe = !isGrave(scorecard) && scorecard.dropped === 0;
   return [
+    listUnstatedBlocks(answer).map(note),
     guesses !== '' && note(`Assumed: ${guesses}`),
     caveats.filter(isOwn).map(note),
     looksSafe && [
@@ -22,6 +24,14 @@ export function describeRunNotes({ answer, scorecard }: Pick<RunResult, 'answer'
       only('page', note(summariseLimits(answer, 'the notes below'))),
     ],
   ];
+}
+
+/** Entries of "Why" explain no wait, but the record of a block names its alarm. */
+function listUnstatedBlocks({ service_effects: effects = [], chain }: Answer): readonly string[] {
+  if (chain?.links.some(({ key, kind }) => key && kind === 'alarm_set')) return [];
+  return effects.flatMap(({ kind, seconds = 0, sentence }) =>
+    kind === 'blocked' && isSubstantial('outage', seconds) ? sentence : [],
+  );
 }
 
 /** Each limit in a sentence. */

@@ -28,6 +28,7 @@ import type { RunVerdict } from '../verdict/reach-verdict.ts';
 import type { Impact } from '../verdict/impacts/impact.ts';
 import type { ChainLink } from '../result/chain.ts';
 import { findUnstatedFailure } from './single-run/failed-check.ts';
+import { listDamages } from './single-run/list-damages.ts';
 
 /** The listeners to the journal that an answer reads. The last two are null unless a report was asked for. */
 interface AnswerListeners {
@@ -153,9 +154,15 @@ function buildExplainedResult(
     findUnstatedFailure(verdict.judgement.checked, impacts, causes),
   );
   const atEnd = listFinalConditions(result, facts);
+  const damages = listDamages(
+    explained,
+    impacts,
+    { ...metrics, causes, explainer },
+    verdict.judgement.checked,
+  );
   const drawn = {
     ...explained,
-    answer: { ...explained.answer, ...(atEnd.length > 0 && { at_end: atEnd }) },
+    answer: { ...explained.answer, ...damages, ...(atEnd.length > 0 && { at_end: atEnd }) },
     lanes: buildRunLanes(facts, metrics, result, ledger.traffic),
   };
 

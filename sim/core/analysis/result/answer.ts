@@ -14,6 +14,7 @@ import type { Gravity, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { StepTable } from './advice-steps.ts';
+import type { DamageCause } from './damage-cause.ts';
 
 /** What happened, why, and what to do. Its fields are part of the output of `--json`. */
 export interface Answer {
@@ -35,8 +36,8 @@ export interface Answer {
   /** For one run: everything that went wrong, the worst first. The sentences above and `smaller_harms` state them. */
   readonly effects?: readonly StatedEffect[];
   /**
-   * The index of the effect that `why` is about, if a failed expectation makes that another than the first. Null if it
-   * is about a metric that is no effect, such as redeliveries.
+   * The index of the effect that the headline and `why` are about, if that is not the first. Null if `why` is
+   * about a metric that is no effect, such as redeliveries.
    */
   readonly explains?: number | null;
   /** Effects on the service that the sentences above do not state. Absent if there are none. */
@@ -51,6 +52,10 @@ export interface Answer {
   readonly chain?: Chain;
   /** For one run: each column of its scorecard that is not zero, with its main cause. */
   readonly columns?: readonly ExplainedColumn[];
+  /** For one run: each outcome of its messages by recorded cause, the worst first. Absent if there is no damage. */
+  readonly damages?: readonly DamageCause[];
+  /** The further causes of outcomes that have more than ten. */
+  readonly damages_omitted?: number;
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
   readonly hazard: string;
   /** The rule behind `why`, such as `PAR-26`; empty if none is known. */
@@ -115,6 +120,8 @@ export interface AnswerStatement {
 }
 
 export interface ServiceEffect {
+  /** For `blocked`: the longest block. */
+  readonly seconds?: number;
   /** `stall` is an effect that the headline has no room for, and that lasts to the end of the run. */
   readonly kind:
     | 'stall'

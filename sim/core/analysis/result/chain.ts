@@ -28,6 +28,8 @@ export interface ChainShare {
   readonly reason: JobReason;
   /** Present if the cause struck several times, of which the links show one. */
   readonly recurred?: true;
+  /** The times of the other rounds in seconds, if there are only a few. */
+  readonly recurred_at?: readonly number[];
 }
 
 export interface Attribution {

@@ -144,7 +144,7 @@ export {
   weighStake,
   toContender,
 } from './sweep/measures.ts';
-export { compareRuns, type RankedRun, rankRun } from './sweep/ranked-run.ts';
+export { compareRuns, countLeads, type RankedRun, rankRun } from './sweep/ranked-run.ts';
 export { describeLead, listWrittenFaultCaveats } from './sweep/recommendation-words.ts';
 export { recommend } from './sweep/recommendation.ts';
 export { formatMean, formatSomeRuns } from './sweep/remarks.ts';

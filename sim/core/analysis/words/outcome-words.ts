@@ -61,18 +61,22 @@ export function describeWorst(
 }
 
 /** The kind under which a run is counted. `unconfirmed_lost` also covers messages that are not lost. */
-export function classifyHeadline({ kind, level }: Headline): HeadlineKind {
+export function classifyHeadline({ kind, level }: Pick<Headline, 'kind' | 'level'>): HeadlineKind {
   if (kind !== 'unconfirmed_lost' || level === undefined || level === 'gone') return kind;
   return level === 'unfinished' ? 'queue_down' : 'refused';
 }
 
 /**
- * The outcomes of many runs, the worst first, such as `3 of 5 seeds lost confirmed messages, 2 lost nothing`. `what` is
- * the word for one run, such as `seed`.
+ * The outcomes of many runs, such as `3 of 5 seeds lost confirmed messages, 2 lost nothing`. `what` is the word for one
+ * run, such as `seed`. The kind `first` leads, and then come the worst.
  */
-export function describeOutcomes(counts: ReadonlyMap<HeadlineKind, number>, what: string): string {
+export function describeOutcomes(
+  counts: ReadonlyMap<HeadlineKind, number>,
+  what: string,
+  first = headlineKinds[0]!,
+): string {
   const byOutcome = new Map<string, number>();
-  for (const kind of headlineKinds) {
+  for (const kind of new Set([first, ...headlineKinds])) {
     const count = counts.get(kind) ?? 0;
     const outcome = getHeadlinePredicate(kind);
     if (count > 0) byOutcome.set(outcome, (byOutcome.get(outcome) ?? 0) + count);

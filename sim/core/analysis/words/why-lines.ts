@@ -49,13 +49,14 @@ export function listDatedLinks(chain: Chain): readonly ChainLink[] {
 function describeExtent({ share, wait_ended: ended }: Chain): readonly string[] {
   if (ended !== undefined) return [`The wait ended at ${formatMoment(ended)}.`];
   if (share === undefined || share.of === 1) return [];
-  const { messages, of, reason, recurred } = share;
+  const { messages, of, reason, recurred, recurred_at: rounds } = share;
   const all = of === 2 ? 'both' : `all ${formatNumber(of)}`;
   // The same events can affect further messages in another way, which the ledger counts under another cause.
   const part = messages === of ? all : `at least ${formatNumber(messages)} of the ${formatNumber(of)}`;
   // The headline of a short outage has its length, and not these messages.
   const noun = reason === 'unsent' ? ' unsent messages' : '';
-  return [`This ${recurred ? 'recurred, and ' : ''}explains ${part}${noun}.`];
+  const repetition = rounds ? `also happened at ${list(rounds.map(formatMoment))}` : 'recurred';
+  return [`This ${recurred ? `${repetition}, and ` : ''}explains ${part}${noun}.`];
 }
 
 /** The settings that "Why" may show beside a key link. */
@@ -83,7 +84,7 @@ export function formatColumnCause(
   return lines.map(({ text }) => text).join(' ');
 }
 
-function appendSettings({ text }: Pick<ChainLink, 'text'>, settings: readonly ChainSetting[]): string {
+export function appendSettings({ text }: Pick<ChainLink, 'text'>, settings: readonly ChainSetting[]): string {
   // The sentence names the node of a client without a `via`.
   const cited = settings.filter(({ key, file }) => key !== 'via' || file !== null);
   const texts = cited.slice(0, SETTINGS_MAX).map(abbreviateSetting);

@@ -98,7 +98,7 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
     case 'field':
       return renderLabelled(tint(block.tone ?? 'muted', block.label), block.text, block.blocks, scope);
     case 'paragraph':
-      return wrapText(block.text, paint, columns);
+      return wrapText(block.text, paint, block.isProse ? proseColumns : columns);
     case 'list':
       return [
         ...block.items.slice(0, limit).flatMap((item, nth) => {

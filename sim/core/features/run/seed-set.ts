@@ -2,6 +2,7 @@
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import {
   compareRuns,
+  countLeads,
   type Judgement,
   judgeSeeds,
   keepForSeeds,
@@ -112,6 +113,10 @@ export class SeedSet {
 
   get worstSeed(): number | null {
     return this.worstRun?.seed ?? null;
+  }
+
+  get leads(): ReadonlyMap<HeadlineKind, number> {
+    return countLeads(this.runs);
   }
 
   get worstOutcome(): HeadlineKind | null {

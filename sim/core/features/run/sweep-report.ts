@@ -1,6 +1,7 @@
 /** Builds the answer and the report of a sweep from the metrics that its sets have kept. */
 import {
   compareRuns,
+  countLeads,
   computeQuantile,
   computeQuantileInterval,
   computeRange,
@@ -82,6 +83,7 @@ function answerSweep(
     outcomes,
     mapped,
     worst: set?.worstAnswer ?? null,
+    leads: { counts: countLeads(sets.flatMap(({ runs }) => runs)), ofWorst: set?.worstRun?.leadKind },
   });
   // The map says enough about the configurations that lost.
   const beaten = mapped && dependsOnLength(mapped.map) ? recommendations.flatMap(({ losers }) => losers) : [];

@@ -41,6 +41,11 @@ export interface SweepFacts {
   readonly recommendations: readonly Recommendation[];
   /** Number of runs with each outcome, over all configurations. */
   readonly outcomes: ReadonlyMap<HeadlineKind, number>;
+  /** The same by the headlines that the runs show, and that of the worst run if it is not its outcome. */
+  readonly leads?: {
+    readonly counts: ReadonlyMap<HeadlineKind, number>;
+    readonly ofWorst: HeadlineKind | undefined;
+  };
   /** The answer of the worst run, which explains why; null if no run ended. */
   readonly worst: Answer | null;
   /** Absent if only the written faults were run. */
@@ -224,7 +229,7 @@ function describeCircumstances({ given }: Recommendation): string {
 }
 
 /** The answer of runs between which there is nothing to choose. */
-function buildRunsAnswer({ cells, outcomes, worst, mapped }: SweepFacts): Answer {
+function buildRunsAnswer({ cells, outcomes, leads, worst, mapped }: SweepFacts): Answer {
   const seen = findWorstKind(outcomes.keys()) ?? 'nothing_published';
   const kind =
     cells.some((cell) => countUnfinishedRuns(cell) > 0) && getRating(seen) === 'good' ? 'undecided' : seen;
@@ -239,13 +244,18 @@ function buildRunsAnswer({ cells, outcomes, worst, mapped }: SweepFacts): Answer
         lost + dropped + stuck + unconfirmed === 0 && !isIncomplete,
     ),
   );
+  const counts = leads?.counts ?? outcomes;
+  const lead = leads?.ofWorst ?? findWorstKind(counts.keys()) ?? seen;
   const loss =
-    isLossless && getRating(seen) !== 'good' && !outcomes.has('nothing_lost') ? '; no message was lost' : '';
-  const sentence = `${describeOutcomes(outcomes, 'run')}${where}${loss}.`;
+    isLossless && lead !== 'duplicated' && getRating(seen) !== 'good' && !outcomes.has('nothing_lost')
+      ? '; no message was lost'
+      : '';
+  const sentence = `${describeOutcomes(counts, 'run', lead)}${where}${loss}.`;
   const answer = createAnswer({
     ...buildVerdictAndLabel(kind),
     // Runs are counted under the kind that people see, which the released verdict can differ from.
     ...(kind === 'refused' && worst !== null && { verdict: worst.verdict, label: getHeadlineLabel(kind) }),
+    ...(lead !== seen && { label: getHeadlineLabel(lead) }),
     gravity: getRating(kind),
     ...(getRating(kind) === 'good' && findWarning(worst)),
     what_happened: sentence,

@@ -16,13 +16,14 @@ import { stateEffects } from './create-headline.ts';
 import { findFailureSubject } from './failed-check.ts';
 import type { ShortageFacts } from '../../why/chain/explain-shortage.ts';
 import { addShortages } from './shortages.ts';
-import { isBlocked, summarise, type SummaryFacts } from './what-happened.ts';
+import { findWholeLoss, isBlocked, summarise, type SummaryFacts } from './what-happened.ts';
 import { describeNotCovered, listPerformedFaults } from './clean-run.ts';
 import { appendNote, isDisproved } from './append-note.ts';
 import { listAssumedCauseCaveats, UNVERIFIED_RELEASE } from '../caveats/version-caveats.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
 import { getCaveatText, markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { collectAssumed } from '../../words/assumed.ts';
+import { chooseLead } from './choose-lead.ts';
 
 export interface AnswerFacts extends SummaryFacts, TracingFacts {
   readonly steps: readonly PerformedStep[];
@@ -41,29 +42,29 @@ export interface AnswerFacts extends SummaryFacts, TracingFacts {
 
 const TYPOS_MAX = 2;
 
-/** What "Why" explains unless a failed expectation is about something else: the worst impact. */
-const HEADLINE = { kind: 'impact', rank: 0 } as const;
-
 /**
  * The answer before remedies are tried. `do_this` stays null unless a note gives advice; the search fills it.
  */
 export function buildRunAnswer(facts: AnswerFacts): Answer {
   const { headline, impacts, explainer } = facts;
-  const subject = findFailureSubject(facts.checked ?? [], impacts, facts.causes) ?? HEADLINE;
+  const subject = findFailureSubject(facts.checked ?? [], impacts, facts.causes) ?? {
+    kind: 'impact',
+    rank: chooseLead(impacts),
+  };
   const rank = subject.kind === 'impact' ? subject.rank : null;
-  const isAboutHeadline = rank === HEADLINE.rank;
+  const isAboutWorst = rank === 0;
   const impact = rank === null ? undefined : impacts[rank];
   const { cause, chain: traced } =
     subject.kind === 'impact'
       ? traceImpact(facts, impact ?? {})
       : { cause: subject.cause, chain: explainer?.explainCause(subject.cause) };
   const { label, statesCrash = false, minor = [], ...summary } = summarise(facts, impact);
-  const note = isAboutHeadline ? findExplainingNote(facts, traced) : undefined;
+  const note = isAboutWorst ? findExplainingNote(facts, traced) : undefined;
   // The explanation of a shortage includes slow or absent consumers, but not what got past the alarm.
   const reason = cause?.shortage === undefined || note?.kind === 'link_passes_alarm' ? note : undefined;
   const noted = traced && reason ? appendNote(traced, reason) : traced;
-  const chain = noted && listSuspects(noted, explainer?.listFaults() ?? []);
-  const serviceEffects = chooseServiceEffects(facts, minor, chain, reason);
+  const chain = noted && listSuspects(widenShare(noted, impact, facts), explainer?.listFaults() ?? []);
+  const serviceEffects = chooseServiceEffects(facts, impact ?? impacts[0], minor, chain, reason);
   const why = chain ? formatWhy(chain) : (reason?.sentence ?? describeDisconnects(facts).join(' '));
   const isUneventful = why === '' && headline.gravity === 'good';
   const unstated = facts.notes.filter((each) => each !== reason && !isSettledByChain(each, chain, impact));
@@ -86,7 +87,7 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
     gravity: headline.gravity,
     ...summary,
     effects: stateEffects(impacts, facts.stalls),
-    ...(!isAboutHeadline && { explains: rank }),
+    ...(!isAboutWorst && { explains: rank }),
     ...(serviceEffects.length > 0 && { service_effects: serviceEffects }),
     why: isUneventful ? listPerformedFaults(facts) : why,
     ...(isUneventful && { is_uneventful: true }),
@@ -108,6 +109,13 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
     : addShortages(answer, cause, facts.ofShortages, statesCrash);
 }
 
+/** A headline of loss counts all lost messages, so its chain is measured against them too. */
+function widenShare(chain: Chain, impact: FoundImpact | undefined, facts: AnswerFacts): Chain {
+  const groups = impact && findWholeLoss(impact, facts.impacts);
+  if (!groups || !chain.share) return chain;
+  return { ...chain, share: { ...chain.share, of: facts.countMessages(groups) } };
+}
+
 /** A client that keeps losing its connection is a defect of the setup, even if no job suffered in this run. */
 function describeDisconnects({ explainer }: AnswerFacts): readonly string[] {
   const found = explainer?.explainDisconnects();
@@ -125,6 +133,7 @@ const STATED_BY: Readonly<Partial<Record<ServiceEffect['kind'], string>>> = {
 /** The effects on the service that neither the headline nor "Why" states. */
 function chooseServiceEffects(
   { impacts, serviceEffects = [] }: AnswerFacts,
+  lead: FoundImpact | undefined,
   minor: readonly FoundImpact[],
   chain: Chain | undefined,
   note: NoteSummary | undefined,
@@ -135,7 +144,7 @@ function chooseServiceEffects(
   const isStated = ({ kind, count }: ServiceEffect): boolean => {
     if (kind === 'locked_out') return count === 1 && note?.kind === 'consumer_away';
     if (kind === 'alarm' && count === 1 && note?.kind.endsWith('_alarm_from_start')) return true;
-    if (kind === 'blocked') return impacts[0] !== undefined && isBlocked(impacts[0]);
+    if (kind === 'blocked') return lead !== undefined && isBlocked(lead);
     if (kind === 'backlog') return impacts.some((each) => isBacklog(each) || each.kind === 'not_consumed');
     return count === 1 && chain?.links.some((link) => link.key && link.kind === STATED_BY[kind]) === true;
   };

@@ -4,6 +4,8 @@ import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { TracedCause } from '../../why/chain/cause-list.ts';
 import type { ScorecardColumn } from '../../verdict/scorecard/scorecard.ts';
 import type { FoundImpact, Impact } from '../../verdict/impacts/impact.ts';
+import type { DamageMeasure } from '../../result/substantial.ts';
+import type { JobGroup } from '../../result/work.ts';
 
 /** The states of the messages that each metric counts. Metrics of waits are about stalls. */
 const STATES: Readonly<Record<string, readonly JobState[] | undefined>> = {
@@ -41,6 +43,20 @@ export function failsOnWaiting(checked: readonly CheckedExpectation[]): boolean 
   return checked.some(
     (check) =>
       !check.held && listMetrics(check).some((name) => ['stuck', 'unfinished', 'waiting'].includes(name)),
+  );
+}
+
+/** True if an expectation has failed on this measure, or on a metric that counts these jobs. */
+export function failsOn(
+  checked: readonly CheckedExpectation[],
+  measure: DamageMeasure,
+  groups: readonly JobGroup[],
+): boolean {
+  const counts = (metric: string): boolean =>
+    metric === measure ||
+    groups.some(({ state, reason }) => metric === reason || STATES[metric]?.includes(state));
+  return checked.some(
+    (check) => !check.held && (check.column ? check.column === measure : listMetrics(check).some(counts)),
   );
 }
 
@@ -84,7 +100,10 @@ export function findFailureSubject(
   const outcomes: readonly string[] = failed.flatMap(({ harm = [] }) =>
     harm.flatMap((each) => (each.wanted ? [] : each.outcomes)),
   );
-  const cause = causes.find(({ outcome }) => outcomes.includes(outcome));
+  const isAboutRedeliveries = impacts.length === 0 && metrics.includes('redelivered');
+  const cause = causes.find(
+    ({ outcome }) => outcomes.includes(outcome) || (isAboutRedeliveries && outcome === 'duplicated'),
+  );
   return cause === undefined ? null : { kind: 'cause', cause };
 }
 

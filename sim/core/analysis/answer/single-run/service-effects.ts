@@ -78,8 +78,16 @@ function listBlocks({ history, endUs }: ServiceFacts): readonly ServiceEffect[] 
   const names = history.clients.connected().filter((name) => listBlocks(name).length > 0);
   if (names.length === 0) return [];
   const blocks = names.flatMap(listBlocks);
-  const sentence = `${formatSubject('publisher', names)} ${chooseVerb(names, 'was', 'were')} blocked ${formatLongest(blocks, endUs)}.`;
-  return [{ kind: 'blocked', count: blocks.length, sentence }];
+  const alarms = blocks.flatMap(({ because }) => history.behind(because, 'alarm') ?? []);
+  const [alarm, other] = new Set(alarms.map(({ resource, node }) => ` by the ${resource} alarm on ${node}`));
+  const by = alarms.length === blocks.length && other === undefined ? alarm : '';
+  const nodes = listFew([...new Set(blocks.map(({ node }) => node))], 'nodes');
+  const sentence = `${formatSubject('publisher', names)} on ${nodes} ${chooseVerb(names, 'was', 'were')} blocked${by} ${formatLongest(blocks, endUs)}.`;
+  const longestUs = blocks.reduce(
+    (most, { fromUs, untilUs }) => Math.max(most, Math.min(untilUs, endUs) - fromUs),
+    0,
+  );
+  return [{ kind: 'blocked', count: blocks.length, seconds: longestUs / 1_000_000, sentence }];
 }
 
 function listOutages({ history, endUs }: ServiceFacts, how: 'paused' | 'autoheal'): readonly ServiceEffect[] {

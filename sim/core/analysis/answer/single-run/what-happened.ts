@@ -24,13 +24,14 @@ import { findLargerEffect, isBacklog } from '../../result/stated-effect.ts';
 import { FEW_SHARE } from '../../words/brief.ts';
 import { describeUnroutable } from '../../words/unroutable.ts';
 import { compareLevels, LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
-import type { JobReason, Work } from '../../result/work.ts';
+import type { JobGroup, JobReason, Work } from '../../result/work.ts';
 import type { Answer, ServiceEffect, AnswerStatement } from '../../result/answer.ts';
 import { type FoundImpact, formatImpact } from '../../verdict/impacts/impact.ts';
 import { type ImpactFacts, isUnsent } from '../../verdict/impacts/rank-impacts.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import { stateAll } from '../../words/headline.ts';
 import { hasFanOut } from '../../words/job-table.ts';
+import { describeWholeLoss } from '../../verdict/impacts/job-impacts.ts';
 
 export interface SummaryFacts extends ImpactFacts {
   readonly headline: Headline;
@@ -61,7 +62,10 @@ const LATE_SECONDS = 60;
 export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerSummary {
   const lead = explained ?? facts.impacts[0];
   if (lead === undefined) return summariseSuccess(facts);
-  const others = facts.impacts.filter((impact) => impact !== lead);
+  const wholeLoss = findWholeLoss(lead, facts.impacts);
+  const others = facts.impacts.filter(
+    (impact) => impact !== lead && !(wholeLoss && impact.column === 'lost'),
+  );
   const needed = new Set([facts.impacts[0], findLargerEffect(facts.impacts)]);
   const serious = others
     .filter((impact) => needed.has(impact) || isSerious(impact, lead))
@@ -81,7 +85,7 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
   });
   const [label, ...opening] = (lead === facts.impacts[0] ? describeCoping(lead, facts) : undefined) ?? [
     chooseLabel(lead, facts),
-    ...describeWorst(lead, facts),
+    ...(wholeLoss ? [describeWholeLoss(wholeLoss, facts)] : describeWorst(lead, facts)),
   ];
   const { level, column, count = 0 } = facts.impacts[0]!;
   return {
@@ -101,6 +105,15 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
       ),
     ].filter((text) => text !== ''),
   };
+}
+
+/** The groups of all lost messages, if `lead` has only some of them. */
+export function findWholeLoss(
+  lead: FoundImpact,
+  impacts: readonly FoundImpact[],
+): readonly JobGroup[] | undefined {
+  const losses = impacts.filter(({ column }) => column === 'lost');
+  return losses.length > 1 && losses.includes(lead) ? losses.flatMap(({ groups = [] }) => groups) : undefined;
 }
 
 function stateReason({ sentence, clauses }: Reason, effect: number): AnswerStatement {
@@ -209,7 +222,7 @@ function describeSuccess({ work, messages }: SummaryFacts): string {
     const all = total === 1 ? `The only ${noun}` : `All ${formatCounted(total, noun)}`;
     if (processed === total)
       return isFanOut
-        ? `Every ${noun} was processed once by each of its subscribers.`
+        ? describeFanOutSuccess(work, noun)
         : `${all} ${total === 1 ? 'was' : 'were'} processed once.`;
     if (parked === total)
       return `${isFanOut ? `All ${noun}s` : all} ${total === 1 ? 'is' : 'are'} still queued.`;
@@ -221,6 +234,18 @@ function describeSuccess({ work, messages }: SummaryFacts): string {
     intended > 0 && `${formatNumber(intended)} went unprocessed, as intended`,
   ].filter((part) => part !== false);
   return `Of ${formatCounted(total + intended, noun)}${isFanOut ? ' across all subscribers' : ''}, ${list(parts)}.`;
+}
+
+/** A subscriber that binds late, or to fewer keys, gets fewer messages than the others. */
+function describeFanOutSuccess({ by_consumer: byConsumer }: Work, noun: string): string {
+  const sizes = Object.entries(byConsumer).toSorted(([, a], [, b]) => a.total - b.total);
+  const [fewest, most] = [sizes[0], sizes.at(-1)];
+  if (!fewest || !most || fewest[1].total === most[1].total)
+    return `Every ${noun} was processed once by each of its subscribers.`;
+  const count = ([name, { total }]: typeof most): string => `${formatNumber(total)} for "${name}"`;
+  const range =
+    sizes.length > 2 ? `from ${count(fewest)} to ${count(most)}` : `${count(most)} and ${count(fewest)}`;
+  return `The messages that were routed to each subscriber were processed once: ${range}.`;
 }
 
 function describeChainSuccess(work: Work, entered: number, noun: string): string {

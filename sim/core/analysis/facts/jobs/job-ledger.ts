@@ -25,7 +25,7 @@ import { Roles } from './roles.ts';
 import { settleJobs } from './settle-jobs.ts';
 import { Subscribers } from './subscribers.ts';
 import type { TracedJob } from './job-state.ts';
-import { Unsent } from './unsent.ts';
+import { Unsent, type UnsentBatch } from './unsent.ts';
 import { watchJobs, watchMoves } from './watch-jobs.ts';
 import type { JobGroup, Work, WorkSeriesKind } from '../../result/work.ts';
 import { StageTally } from './stage-tally.ts';
@@ -55,6 +55,7 @@ export interface WorkMetrics {
   readonly confirmedCopies: number;
   /** The number of messages that a client should have sent, and did not. */
   readonly countUnsent: (client: string) => number;
+  readonly unsentByWorkload: ReadonlyMap<string, readonly UnsentBatch[]>;
   /** The number of messages that have a job in any of these groups. */
   readonly countMessages: (groups: readonly JobGroup[]) => number;
   readonly measureFlow: JobAccounts['measureFlow'];
@@ -208,12 +209,13 @@ export class JobLedger {
       workSources: new Map(listed.map(([{ sources }, group]) => [group, sources])),
       measureFlow: (queue) => jobs.measureFlow(queue),
       countUnsent: (client) => (unsent.get(client) ?? []).reduce((sum, { messages }) => sum + messages, 0),
-      countMessages: (groups) => {
-        const meant = new Set(groups);
-        return classes
-          .filter((each) => each.groups.some((group) => meant.has(closed.get(group)!)))
-          .reduce((sum, { messages }) => sum + messages, 0);
-      },
+      unsentByWorkload: new Map(
+        [...groupBy([...unsent], ([client]) => roles.find(client).workload)].map(([workload, own]) => [
+          workload,
+          own.flatMap(([, batches]) => batches),
+        ]),
+      ),
+      countMessages: createMessageCounter(classes, closed),
     };
   }
 }
@@ -252,6 +254,20 @@ function addGroup(counts: JobCounters, group: JobGroup, intended: boolean): void
   counts[state] += jobs;
   if (isUnfinished(group)) counts.unfinished += jobs;
   if (state === 'parked' && !group.poison && group.reason !== 'stored') counts.parked_healthy += jobs;
+}
+
+function createMessageCounter(
+  classes: readonly MessageClass[],
+  closed: ReadonlyMap<OpenGroup, JobGroup>,
+): WorkMetrics['countMessages'] {
+  const byGroup = new Map<JobGroup, MessageClass[]>();
+  for (const each of classes)
+    for (const group of each.groups) getOrInsert(byGroup, closed.get(group)!, () => []).push(each);
+  return (groups) =>
+    [...new Set(groups.flatMap((group) => byGroup.get(group) ?? []))].reduce(
+      (sum, { messages }) => sum + messages,
+      0,
+    );
 }
 
 /** Counts each message in the first of its groups that ended in the same way. */

@@ -29,6 +29,7 @@ import type { History } from '../cluster/history.ts';
 import type { Accounts, PublisherAccount } from './accounts.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 import { confirmTimedOut } from '../../../../model/world/records/reasons.ts';
+import type { Decision } from './decisions.ts';
 
 const { K_6, K_32, B4_18, BRK_8, BRK_37 } = rulesByName;
 
@@ -98,16 +99,43 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
       copies.some((word) => (word & CopyFlag.stored) !== 0);
     // The nack causes such a duplicate, even if the publisher lost its channel before it could publish again.
     const cited = isPartlyRefused ? (lastNacks.get(name) ?? 0) : because;
-    const behind = cited || history.peers.since(node, times.of(sequence)) || apart;
+    const refusal = isPartlyRefused && cited === 0 ? findRefusal(accounts, publisher, sequence) : undefined;
+    const behind = refusal ? 0 : cited || history.peers.since(node, times.of(sequence)) || apart;
     // Without a new cause, the cause of the previous repetition stays.
-    if (behind !== 0 || repeats.get(sequence) === 0)
-      repeats.set(sequence, decisions.add('published_again', { timeUs, because: behind, state }));
+    if (behind !== 0 || refusal || repeats.get(sequence) === 0) {
+      const decision = decisions.add('published_again', {
+        timeUs,
+        because: behind,
+        state,
+        basis: refusal?.index,
+      });
+      repeats.set(sequence, decision);
+      if (refusal) linkToRefusal(history, decisions.at(decision)!, refusal);
+    }
     if (isPartlyRefused || (id & IdFlag.delivered) !== 0) ids.set(sequence, id | IdFlag.repeatedNeedlessly);
   });
 
   journal.on(publishSkipped, ({ workload }) => {
     accounts.workload(workload).counts.skipped_while_disconnected += 1;
   });
+}
+
+/** The decision by which a full queue refused the message. A nack does not name it. */
+function findRefusal(
+  { decisions }: Accounts,
+  { copyAccounts }: PublisherAccount,
+  sequence: number,
+): Decision | undefined {
+  return copyAccounts
+    .flatMap(({ endDecisions }) => decisions.at(endDecisions.get(sequence)) ?? [])
+    .find(({ kind }) => kind === 'refused');
+}
+
+function linkToRefusal({ records }: History, repetition: Decision, { queue }: Decision): void {
+  const refusals = records
+    .listSeries(publishRefused)
+    .findLast((each) => records.read(each, publishRefused).queue === queue);
+  records.get(repetition.record)?.addInferred(refusals ?? null);
 }
 
 /** The answers that a publisher gets. */

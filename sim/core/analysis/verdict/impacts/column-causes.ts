@@ -11,7 +11,7 @@ import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { isNoticeable } from '../../words/key-metrics.ts';
 import { formatWhy, listShownSettings } from '../../words/why-lines.ts';
 import { type TracedImpact, traceImpact, type TracingFacts } from '../../why/chain/impact-tracer.ts';
-import { findImpactLink } from '../../why/chain/shorten.ts';
+import { findStatedLink } from '../../why/chain/shorten.ts';
 import type { FoundImpact } from './impact.ts';
 import { isEndlessOutage, findConfirmWait, findDeliveryWait } from '../../result/waits.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
@@ -160,9 +160,7 @@ function summariseCause(
   count: number,
 ): Omit<ColumnCause, 'in_chain'> | undefined {
   const links = chain?.links ?? [];
-  // An impact that is a mere detail is stated by the link before it.
-  const found = findImpactLink(links);
-  const impact = found?.key === true ? found : (links.findLast(({ key, fault }) => key && !fault) ?? found);
+  const impact = findStatedLink(links);
   if (impact === undefined) return undefined;
   const timers = listShownSettings(
     { ...impact, settings: impact.timers ?? [] },

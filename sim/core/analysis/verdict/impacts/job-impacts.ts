@@ -20,7 +20,7 @@ import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts
 import type { Explainer } from '../../why/chain/explainer.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { countEntered, countStageMessages } from '../../result/stages.ts';
-import { formatDuplicateSize } from '../../words/duplicate-size.ts';
+import { findMostProcessed, formatDuplicateSize } from '../../words/duplicate-size.ts';
 
 export interface JobFacts extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, WordedResult {
   readonly byQueue?: LedgerMetrics['byQueue'];
@@ -101,7 +101,7 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
   timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
   call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
   processed: ({ share, were, consumers, queues, isShared, size }) =>
-    `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size}.`,
+    `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
 };
 
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
@@ -119,6 +119,14 @@ export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): read
     return `${reason} ${rateGroup(group)} ${isPromise && group.confirmed}`;
   });
   return [...byEnding.values()].map((own) => describeEnding(own, facts));
+}
+
+/** One sentence for losses with and without a confirm, which rank as two impacts. */
+export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts): string {
+  const count = facts.countMessages(groups);
+  const confirmed = facts.countMessages(groups.filter((group) => group.confirmed));
+  const of = Math.max(count, countComparable(groups, facts));
+  return `${formatNumber(count)} of ${formatCounted(of, 'message')} were lost, ${formatNumber(confirmed)} of them confirmed.`;
 }
 
 function classify(group: JobGroup, { messages }: JobFacts): JobReason {
@@ -249,7 +257,7 @@ function createPhrases(
     // The accounts do not say which of the competing consumers of a queue repeated a job.
     isShared: groups.some((group) => group.consumers.length > 1),
     hasLink: groups.some(({ queue }) => facts.explainer?.history.queue(queue).link),
-    size: formatDuplicateSize(groups, count),
+    size: formatDuplicateSize(findMostProcessed(groups), count),
     isCutOff: groups.every((group) => group.cut_off),
     words: findPublisherWords(facts, listNames(groups, 'publishers')),
   };

@@ -1,7 +1,7 @@
 /** What a comparison keeps of each run, and the order in which runs are worse than others. */
 import { compareKinds } from '../../result/headlines.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
-import { measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
+import { isGrave, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import { type KeyMetrics, measureKeyMetrics } from '../../words/key-metrics.ts';
 import { classifyHeadline } from '../../words/outcome-words.ts';
 import type { HeadlineKind, RunResult, Verdict } from '../../result/result.ts';
@@ -10,11 +10,14 @@ import { measureDamage } from '../../result/ordering.ts';
 import type { Damage } from '../../result/damage.ts';
 import { findPublisherWords, storeVocabulary, type StoredVocabulary } from '../../words/vocabulary.ts';
 import { measureLongestWait, findConfirmWait, findDeliveryWait, measureWait } from '../../result/waits.ts';
+import { findExplainedEffect } from '../../result/stated-effect.ts';
 
 export interface RankedRun extends StoredVocabulary {
   readonly seed: number;
   readonly verdict: Verdict;
   readonly kind: HeadlineKind;
+  /** Present if a tally counts the run under another kind, as its own headline does. None hides a grave outcome. */
+  readonly leadKind?: HeadlineKind;
   readonly damage: Damage;
   readonly jobs: JobOutcomeCounts;
   readonly metrics: KeyMetrics;
@@ -33,10 +36,16 @@ export interface RankedRun extends StoredVocabulary {
 
 export function rankRun(result: RunResult): RankedRun {
   const { seed, verdict, headline, answer, expectations } = result;
+  const lead =
+    answer.explains &&
+    !isGrave(result.scorecard) &&
+    result.scorecard.dropped === 0 &&
+    findExplainedEffect(answer);
   return {
     seed,
     verdict,
     kind: classifyHeadline(headline),
+    ...(lead && { leadKind: classifyHeadline(lead) }),
     damage: measureDamage(result),
     jobs: countJobOutcomes(result),
     metrics: measureKeyMetrics(result),
@@ -50,6 +59,13 @@ export function rankRun(result: RunResult): RankedRun {
     failedExpectations: expectations.failed,
     ...storeVocabulary(findPublisherWords(result)),
   };
+}
+
+/** The number of runs by the kind of headline that each shows. */
+export function countLeads(runs: readonly RankedRun[]): ReadonlyMap<HeadlineKind, number> {
+  const counts = new Map<HeadlineKind, number>();
+  for (const { kind, leadKind = kind } of runs) counts.set(leadKind, (counts.get(leadKind) ?? 0) + 1);
+  return counts;
 }
 
 /** Negative if `a` is worse. The rest only decides between equal scorecards. */

@@ -114,10 +114,14 @@ function traceGroup(group: CauseAcrossQueues): TracedCause {
   return { ...described, explanation: { ...group.cause, sentence, afterOutages: afterOutages ?? undefined } };
 }
 
+/** Follows a sentence that names only the first of these queues. */
+export function formatOtherQueues({ length }: readonly string[]): string {
+  return length <= 1 ? '' : ` (likewise in ${formatCounted(length - 1, 'other queue')})`;
+}
+
 function describeGroup(group: CauseAcrossQueues): DescribedCause {
   const { kind, key, ofAnyQueue, hazard, rule, outcome, afterOutages, decision } = group.cause;
-  const others = group.queues.length - 1;
-  const elsewhere = others === 0 ? '' : ` (likewise in ${formatCounted(others, 'other queue')})`;
+  const elsewhere = formatOtherQueues(group.queues);
   const sentence = `${group.cause.sentence}${elsewhere}`;
   const times = formatBurstTimes(listGroupBursts(group), formatCitedTime);
   const withImpact = `${sentence}: ${describeImpact(group)}`;

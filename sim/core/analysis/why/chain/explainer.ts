@@ -3,7 +3,7 @@ import { findBufferDrop } from './buffers.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { faultBegan } from '../../../../model/world/records/cluster.ts';
-import type { Chain, ChainLink } from '../../result/chain.ts';
+import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { explainRecord } from '../clauses/create-reason.ts';
@@ -27,6 +27,7 @@ import { SECOND_US } from '../../../../model/time.ts';
 import { findRefusedSubscription } from './refused-subscriber.ts';
 import { withholdTimers } from './timers.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
+import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
 
 /** The chain of an impact about which the journal has nothing. */
 const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };
@@ -76,7 +77,13 @@ export class Explainer {
 
   /** True if the scenario's file sets this key of the workload. */
   isWritten(workload: string, key: string): boolean {
-    return listKeys([workload], [key]).some((setting) => this.context.locate(setting).line !== null);
+    return this.listWritten([workload], [key]).length > 0;
+  }
+
+  listWritten(workloads: readonly string[], keys: readonly string[]): readonly ChainSetting[] {
+    return listKeys(workloads, keys)
+      .map(this.context.locate)
+      .filter(({ line }) => line !== null);
   }
 
   /** `conditions` are other stalls that keep this one from ending. */
@@ -115,7 +122,10 @@ export class Explainer {
   }
 
   /** The chain behind messages that were lost, duplicated, skipped or held back. */
-  explainCause({ explanation, queues, messages }: TracedCause, publishers: readonly string[] = []): Chain {
+  explainCause(
+    { explanation, queues, messages }: Pick<TracedCause, 'explanation' | 'queues' | 'messages'>,
+    publishers: readonly string[] = [],
+  ): Chain {
     if (explanation === undefined) return NO_CHAIN;
     const end = citeDependency(
       this.linkToConsumers(this.linkToAlarm(explanation, publishers), queues[0]),
@@ -188,6 +198,21 @@ export class Explainer {
       drop && {
         chain: this.build([drop.end], { queues: [group.queue], untilUs: drop.end.timeUs }),
         messages: drop.messages,
+      }
+    );
+  }
+
+  /** The chain behind most of these batches of one publisher, and how many messages that is. */
+  explainUnsent(
+    group: JobGroup,
+    batches: readonly UnsentBatch[],
+    targets?: readonly string[],
+  ): { chain: Chain; messages: number } {
+    const leads = { episode: this.jobs.findLargestEpisode(group, batches), targets };
+    return (
+      this.explainBufferDrop(group, leads) ?? {
+        chain: this.explainJobs(group, leads),
+        messages: leads.episode!.messages,
       }
     );
   }

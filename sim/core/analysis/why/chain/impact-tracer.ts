@@ -13,7 +13,7 @@ import type { Explainer } from './explainer.ts';
 import { DECIDED_BY_LEDGER, type JobLeads } from './jobs.ts';
 import { findImpactLink, isRooted } from './shorten.ts';
 import { BURST_GAP_US, cutBursts } from '../../result/bursts.ts';
-import { type CauseShare, countDistinct } from '../message-fates/cause-index.ts';
+import { type CauseShare, countDistinct, EVENT_US } from '../message-fates/cause-index.ts';
 import { withholdTimers } from './timers.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
@@ -81,16 +81,33 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedIm
   const isLate = (findImpactLink(chain.links)!.time - part.group.from) * SECOND_US > BURST_GAP_US;
   if (shares.length === 0 && part.group.state !== 'refused' && isLate) return { ...traced, messages, chain };
   if (shares.length === 0 && hasMixedOrigins(facts, part.group, chain)) return { ...traced, chain };
+  const roundsUs = listOtherRoundsUs(shares, findImpactLink(chain.links)!.time * SECOND_US);
   const hasRecurred =
     countBursts(facts, part.group) > 1 &&
-    shares.some((each) => each.hasRecurred || each.cause.fault?.line !== lines[0]);
+    (roundsUs.length > 0 || shares.some((each) => each.cause.fault?.line !== lines[0]));
+  const isDated = hasRecurred && roundsUs.length > 0 && roundsUs.length <= ROUNDS_MAX;
   const share = {
     messages: Math.min(messages, of),
     of,
     reason: part.group.reason,
     ...(hasRecurred && { recurred: true as const }),
+    ...(isDated && { recurred_at: roundsUs.map((timeUs) => timeUs / SECOND_US) }),
   };
   return { ...traced, messages, chain: { ...chain, share } };
+}
+
+/** More moments than this say no more than that the cause recurred. */
+const ROUNDS_MAX = 2;
+
+/** When the cause struck, apart from the round that the chain shows. */
+function listOtherRoundsUs(shares: readonly CauseShare[], shownUs: number): readonly number[] {
+  const timesUs = shares.flatMap((share) => share.timesUs).toSorted((a, b) => a - b);
+  const roundsUs = timesUs.filter((timeUs, nth) => timeUs - (timesUs[nth - 1] ?? -Infinity) > EVENT_US);
+  const shown = Math.max(
+    0,
+    roundsUs.findLastIndex((timeUs) => timeUs <= shownUs + EVENT_US),
+  );
+  return roundsUs.toSpliced(shown, 1);
 }
 
 /** The links follow one round of a repeated fault, and alone would put the whole impact at that time. */
@@ -158,7 +175,7 @@ function findLargestPart(
   };
 }
 
-function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
+export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   const { explainer, causes } = facts;
   const { group } = part;
   const leads: JobLeads = {

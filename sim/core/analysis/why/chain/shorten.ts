@@ -43,6 +43,12 @@ export function findImpactLink(links: readonly ChainLink[]): ChainLink | undefin
   return links.findLast(({ role }) => role === 'impact') ?? links.at(-1);
 }
 
+/** The same, unless the impact is a mere detail, which the link before it states. */
+export function findStatedLink(links: readonly ChainLink[]): ChainLink | undefined {
+  const found = findImpactLink(links);
+  return found?.key === true ? found : (links.findLast(({ key, fault }) => key && !fault) ?? found);
+}
+
 /** True if the chain begins with a fault, or with something that the workload and the settings explain. */
 export function isRooted({ links }: Chain): boolean {
   return links.some(({ fault, origin }) => fault !== undefined || origin === true);

@@ -23,17 +23,16 @@ export interface CauseShare {
   readonly queue: string;
   readonly messages: number;
   readonly ranges: readonly IdRange[];
-  /** True if it was decided at different times, as in each round of a rolling restart. */
-  readonly hasRecurred: boolean;
+  /** When it was decided for each range. A rolling restart does so in each round. */
+  readonly timesUs: readonly number[];
 }
 
-type Ids = { readonly from: number; to: number }[];
+type Ids = { readonly from: number; to: number; readonly timeUs: number }[];
 
 /** The records of one event follow each other within this time. */
-const EVENT_US = 5_000_000;
+export const EVENT_US = 5_000_000;
 
 interface IndexedCause {
-  hasRecurred: boolean;
   cause: Cause;
   readonly queue: string;
   readonly ids: Map<PublisherAccount, Ids>;
@@ -51,14 +50,12 @@ export class CauseIndex {
       cause,
       queue,
       ids: new Map(),
-      hasRecurred: false,
     }));
-    entry.hasRecurred ||= Math.abs(cause.timeUs - entry.cause.timeUs) > EVENT_US;
     if (!entry.ids.has(publisher)) getOrInsert(this.byPublisher, publisher, () => []).push(entry);
     const ids = getOrInsert(entry.ids, publisher, (): Ids => []);
     const last = ids.at(-1);
-    if (last?.to === from) last.to = to;
-    else ids.push({ from, to });
+    if (last?.to === from && Math.abs(cause.timeUs - last.timeUs) <= EVENT_US) last.to = to;
+    else ids.push({ from, to, timeUs: cause.timeUs });
   }
 
   /** Replaces the rule of each cause by the rule that `ruleFor` returns for it. */
@@ -104,17 +101,17 @@ export class CauseIndex {
 
   private countShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
     const outcomes = listOutcomes(group);
-    const found = new Map<IndexedCause, IdRange[]>();
+    const found = new Map<IndexedCause, (IdRange & Ids[number])[]>();
     for (const [publisher, own] of groupBy(ranges, (range) => range.publisher))
       for (const entry of this.byPublisher.get(publisher) ?? []) {
         if (!outcomes.includes(entry.cause.outcome)) continue;
         for (const ids of intersect(own, entry.ids.get(publisher)!))
           getOrInsert(found, entry, () => []).push({ publisher, ...ids });
       }
-    const shares = [...found].map(([{ cause, queue, hasRecurred }, common]) => ({
+    const shares = [...found].map(([{ cause, queue }, common]) => ({
       cause,
       queue,
-      hasRecurred,
+      timesUs: common.map(({ timeUs }) => timeUs),
       ranges: common,
       messages: countDistinct(common),
     }));
@@ -141,12 +138,13 @@ export function countDistinct(ranges: readonly IdRange[]): number {
   return count;
 }
 
-function intersect(one: Readonly<Ids>, other: Readonly<Ids>): Ids {
-  const [a, b] = [one, other].map((ids) => ids.toSorted((x, y) => x.from - y.from)) as [Ids, Ids];
+function intersect(one: readonly IdRange[], other: Readonly<Ids>): Ids {
+  const a = one.toSorted((x, y) => x.from - y.from);
+  const b = other.toSorted((x, y) => x.from - y.from);
   const common: Ids = [];
   for (let i = 0, j = 0; i < a.length && j < b.length;) {
     const [from, to] = [Math.max(a[i]!.from, b[j]!.from), Math.min(a[i]!.to, b[j]!.to)];
-    if (from < to) common.push({ from, to });
+    if (from < to) common.push({ from, to, timeUs: b[j]!.timeUs });
     if (a[i]!.to < b[j]!.to) i += 1;
     else j += 1;
   }

@@ -22,6 +22,7 @@ import type { ProtocolName } from '../../../../model/world/records/protocols.ts'
 import { chooseVocabulary } from '../../words/vocabulary.ts';
 import { statements } from '../clauses/statements.ts';
 import { addProtocolRows } from './repeated-in-protocols.ts';
+import { requestRefused } from '../../../../model/world/records/cluster.ts';
 
 export interface RepeatedCase {
   readonly id: number;
@@ -126,6 +127,13 @@ const arrivedAgain = (message: RepeatedCase): boolean => !otherLeader(message) &
 const findGivenUp = (message: RepeatedCase) =>
   message.history.behind(getBasis(message)?.because ?? 0, 'given_up');
 
+/** True if the broker refused a request of the channel after a consumer had answered with an old delivery tag. */
+const followsStaleAnswer = (message: RepeatedCase): boolean => {
+  const { because, timeUs } = getBasis(message)!;
+  const isRefused = message.history.records.get(because)?.type === requestRefused;
+  return isRefused && message.queue.staleAnswers.some((answer) => answer.timeUs <= timeUs);
+};
+
 /** The moment at which the copy was put back. The queue may have lost its consumer then, for a reason of its own. */
 const dateRequeue = (message: RepeatedCase): CitingMoment => {
   const back = getBasis(message);
@@ -161,7 +169,7 @@ const dateSplitLeadership = (message: RepeatedCase): DecisionMoment => {
 /** When the copy was handed out again. Its cause is the record that made the publisher publish again. */
 const dateRepublish = (message: RepeatedCase): DecisionMoment => ({
   timeUs: dateRedelivery(message).timeUs,
-  because: message.republished?.because ?? 0,
+  because: (message.republished?.basis ? message.republished.record : message.republished?.because) ?? 0,
 });
 
 /** Rows for dead letters that the source queue kept and sent again, to a classic queue or a quorum queue. */
@@ -225,6 +233,17 @@ const givenUpByBroker: DuplicateCauses = [
     rule: (message) => findGivenUp(message)!.rule,
     text: ({ other, queue }) =>
       `${other} considered a consumer of ${queue} dead, so its unacknowledged messages were requeued`,
+  },
+];
+const ackedOnNewChannel: DuplicateCauses = [
+  {
+    kind: 'acked_on_new_channel',
+    identity: ['queue'],
+    chain: { follows: 'channel_loss' },
+    when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && followsStaleAnswer(message),
+    hazard: 'HAZ-30',
+    text: ({ queue }) =>
+      `A consumer of ${queue} used the delivery tags of a closed channel on its new one, so the broker closed that too and requeued its messages`,
   },
 ];
 const publishedAgain: DuplicateCauses = [
@@ -300,6 +319,7 @@ const ofClassic: DuplicateCauses = [
     when: (message) => otherLeader(message) || putBackBy('MIR-33', 'MIR-34', 'MIR-41')(message),
   },
   ...givenUpByBroker,
+  ...ackedOnNewChannel,
   {
     kind: 'channel_lost',
     identity: ['node', 'queue'],
@@ -354,6 +374,7 @@ const ofQuorum: DuplicateCauses = [
       `A consumer of ${queue} did not acknowledge its deliveries within the consumer timeout, so they were requeued`,
   },
   ...givenUpByBroker,
+  ...ackedOnNewChannel,
   {
     kind: 'channel_gone',
     identity: ['queue'],

@@ -23,6 +23,8 @@ import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { formatCell } from '../../../experiments/plan.ts';
 import { DEFAULT_VERSION } from '../../../../model/catalog/versions/versions.ts';
 import { describeCommands } from './command-output.ts';
+import { describeDamage } from '../../../analysis/words/damage-lines.ts';
+import { findPublisherWords } from '../../../analysis/words/vocabulary.ts';
 
 const CAUSES_MAX = 6;
 const CHAINS_MAX = 3;
@@ -55,7 +57,7 @@ export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting
     .join(', ');
   return [
     describeJobs(result),
-    section('Causes', listFirst(run.causeSentences, CAUSES_MAX)),
+    describeAllCauses(run),
     describeKeyEvents(run),
     describeCommands(result),
     Object.values(resources).some(hasGrown) && group(describeResources(result)),
@@ -63,6 +65,28 @@ export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting
     section('Notes', listFirst(listSetupNotes(result, file), NOTES_MAX), bullets(listLimits(result.answer))),
     group(paragraph(`${subject}: ${describeExpectations(expectations)}`), command('Rerun', rerun)),
   ];
+}
+
+/** Each outcome by cause, and then what changed no outcome: waits, and the order of messages. */
+function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
+  const { damages = [], damages_omitted: omitted = 0 } = result.answer;
+  const ofOutcomes = damages.map((damage) => {
+    const codes = [damage.hazard, damage.rule].filter((code) => code !== '' && code !== 'unexplained');
+    const text = toExcerpt(describeDamage(damage, findPublisherWords(result)), SENTENCE_CHARACTERS_MAX);
+    return codes.length === 0 ? text : `${text} See ${codes.join(' and ')}.`;
+  });
+  const others = causes.filter(
+    ({ outcome, standstill: stall }) => outcome === 'reordered' || stall !== undefined,
+  );
+  return section(
+    'Causes',
+    bullets(ofOutcomes),
+    countRest(omitted, '(see export --format messages)'),
+    listFirst(
+      others.map(({ sentence }) => sentence),
+      CAUSES_MAX,
+    ),
+  );
 }
 
 function listFirst(sentences: readonly string[], most: number): Blocks {

@@ -1,0 +1,123 @@
+/** The entries of `answer.damages`: each outcome by cause, and what the chain has said of it. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import type { Answer } from '../../result/answer.ts';
+import type { CheckedExpectation } from '../../result/checked-expectation.ts';
+import type { DamageCause, DamageOutcome } from '../../result/damage-cause.ts';
+import { countJobOutcomes, refusalOutcomes } from '../../result/job-outcomes.ts';
+import type { RunResult } from '../../result/result.ts';
+import { type DamageMeasure, isSubstantial } from '../../result/substantial.ts';
+import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import { getColumn } from '../../verdict/scorecard/scorecard.ts';
+import { type DamageFacts, type DamagePart, listDamageParts } from '../../why/chain/damage-parts.ts';
+import { failsOn } from './failed-check.ts';
+
+/** Worst first. */
+const OUTCOMES: ReadonlySet<DamageOutcome> = new Set([
+  'lost',
+  'dropped',
+  'stuck',
+  'circling',
+  'unconfirmed',
+  'parked',
+  ...refusalOutcomes,
+  'unroutable',
+  'duplicates',
+  'interrupted',
+  'redelivered',
+]);
+
+/** A cluster with thousands of queues can have a cause in each. The export of messages has them all. */
+const CAUSES_PER_OUTCOME_MAX = 10;
+
+export function listDamages(
+  result: RunResult,
+  impacts: readonly FoundImpact[],
+  facts: DamageFacts,
+  checked: readonly CheckedExpectation[],
+): Pick<Answer, 'damages' | 'damages_omitted'> {
+  const { answer, messages } = result;
+  const parts = [...listDamageParts(facts), ...listUnroutable(answer, impacts)];
+  const byOutcome = groupBy(parts, ({ outcome }) => outcome);
+  const totals: Partial<Record<DamageOutcome, number>> = {
+    ...countJobOutcomes(result, 'messages'),
+    redelivered: messages.redelivered,
+  };
+  const lead = answer.explains === null ? undefined : impacts[answer.explains ?? 0];
+  const isSubstantialOutcome = (outcome: DamageOutcome): boolean => {
+    const own = byOutcome.get(outcome) ?? [];
+    const measure = toMeasure(outcome);
+    const total = totals[outcome] ?? own.reduce((sum, { count }) => sum + count, 0);
+    return isSubstantial(
+      measure,
+      total,
+      failsOn(
+        checked,
+        measure,
+        own.flatMap(({ groups }) => groups),
+      ),
+    );
+  };
+  const substantial = new Set([...OUTCOMES].filter(isSubstantialOutcome));
+  const damages = [...OUTCOMES].flatMap((outcome) =>
+    (byOutcome.get(outcome) ?? [])
+      .toSorted((a, b) => b.count - a.count)
+      .slice(0, CAUSES_PER_OUTCOME_MAX)
+      .map((part): DamageCause => {
+        const { groups: _groups, causeKeys: _keys, state, ...counts } = part;
+        const cause = state();
+        const inChain = compareWithChain(part, cause, answer, lead);
+        return {
+          ...counts,
+          ...cause,
+          substantial:
+            substantial.has(outcome) || (part.redeliveries !== undefined && substantial.has('redelivered')),
+          ...(inChain && { in_chain: inChain }),
+        };
+      }),
+  );
+  const omitted = parts.length - damages.length;
+  return { ...(damages.length > 0 && { damages }), ...(omitted > 0 && { damages_omitted: omitted }) };
+}
+
+function toMeasure(outcome: DamageOutcome): DamageMeasure {
+  return outcome === 'unroutable' || outcome === 'interrupted' || outcome === 'redelivered'
+    ? outcome
+    : getColumn(outcome);
+}
+
+/** These messages are no jobs. Events to which nobody listens at all are no impact either. */
+function listUnroutable({ columns = [] }: Answer, impacts: readonly FoundImpact[]): readonly DamagePart[] {
+  const count = impacts.find(({ column }) => column === 'unroutable')?.count;
+  const cause = columns.find(({ column }) => column === 'unroutable')?.cause;
+  if (count === undefined || !cause) return [];
+  const { kind, text, settings, hazard, rule } = cause;
+  return [
+    {
+      outcome: 'unroutable',
+      count,
+      groups: [],
+      queues: [],
+      state: () => ({ kind, actor: '', text, settings, hazard, rule }),
+    },
+  ];
+}
+
+function compareWithChain(
+  { outcome, count, groups, queues }: DamagePart,
+  { kind, actor, text }: Pick<DamageCause, 'kind' | 'actor' | 'text'>,
+  { chain }: Answer,
+  lead: FoundImpact | undefined,
+): DamageCause['in_chain'] {
+  const links = chain?.links.filter((link) => link.key && link.kind === kind && link.actor === actor) ?? [];
+  const measure = toMeasure(outcome);
+  const isOfLead = chain?.column === measure || groups.some((group) => lead?.groups?.includes(group));
+  const explainsAll = chain?.share ? chain.share.messages === chain.share.of : count === lead?.count;
+  if (isOfLead && (links.length > 0 || explainsAll)) return 'messages';
+  if (outcome === 'unroutable' && lead?.column === outcome) return 'messages';
+  // The headline of a stall counts the messages that it holds up.
+  const stall = lead?.stall;
+  if (stall?.kind === 'not_published' && outcome === 'never sent' && count === stall.messages)
+    return 'messages';
+  if (!links.some((link) => link.text === text)) return undefined;
+  return measure === 'stuck' && queues.every((queue) => stall?.queues.includes(queue)) ? 'messages' : 'cause';
+}

@@ -1,0 +1,32 @@
+/** The table of outcomes by outcome and cause, as `answer.damages` has it. Types only. */
+import type { ChainSetting } from './chain.ts';
+import type { JobOutcome } from './job-outcomes.ts';
+
+export type DamageOutcome = JobOutcome | 'unroutable' | 'interrupted' | 'redelivered';
+
+/** Messages with one outcome and one cause. A message counts under the cause of each of its subscribers. */
+export interface DamageCause {
+  readonly outcome: DamageOutcome;
+  /** Messages. For `redelivered` it is deliveries, and for `interrupted` handlers. */
+  readonly count: number;
+  /** Present for lost messages whose publishers asked for no confirms. */
+  readonly without_confirms?: true;
+  /** For duplicates: the redeliveries with the same cause, which have no entry of their own. */
+  readonly redeliveries?: number;
+  /** For duplicates: how often one of them was processed at most. Absent if the records do not tell them apart. */
+  readonly processed_max?: number;
+  /** As in a link of a chain. `kind` and `text` are empty if no record shows a cause. */
+  readonly kind: string;
+  readonly actor: string;
+  readonly text: string;
+  /** Present if this is only the most frequent cause of these messages. */
+  readonly is_mixed?: true;
+  readonly settings: readonly ChainSetting[];
+  readonly hazard: string;
+  readonly rule: string;
+  readonly queues: readonly string[];
+  /** True if the outcome is substantial in this run. */
+  readonly substantial: boolean;
+  /** Present if the chain of "Why" explains these very `messages`, or states the same `cause` for others. */
+  readonly in_chain?: 'messages' | 'cause';
+}

@@ -1,0 +1,214 @@
+/** Splits the messages of each outcome by their recorded cause. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
+import type { DamageCause } from '../../result/damage-cause.ts';
+import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
+import type { JobGroup } from '../../result/work.ts';
+import { findMostProcessed } from '../../words/duplicate-size.ts';
+import { formatSubject, formatNounWithNames, QUEUES_NAMED_MAX } from '../../words/phrases.ts';
+import { listShownSettings } from '../../words/why-lines.ts';
+import type { LedgerMetrics } from '../ledger.ts';
+import { type CauseShare, countDistinct } from '../message-fates/cause-index.ts';
+import type { Cause } from '../message-fates/cause.ts';
+import { describeShares, formatOtherQueues } from './cause-list.ts';
+import type { Explainer } from './explainer.ts';
+import { type TracedImpact, traceImpact, traceJobs, type TracingFacts } from './impact-tracer.ts';
+import { findStatedLink } from './shorten.ts';
+
+export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
+type StatedCause = Pick<DamageCause, 'kind' | 'actor' | 'text' | 'settings' | 'hazard' | 'rule' | 'is_mixed'>;
+
+export interface DamagePart extends Omit<DamageCause, keyof StatedCause | 'substantial' | 'in_chain'> {
+  readonly groups: readonly JobGroup[];
+  /** The keys of the ledger's causes, if it has any for these messages. */
+  readonly causeKeys?: readonly string[];
+  /** Builds a chain, which is too slow to do for thousands of parts. */
+  readonly state: () => StatedCause;
+}
+
+const NO_CAUSE: StatedCause = { kind: '', actor: '', text: '', settings: [], hazard: '', rule: '' };
+
+export function listDamageParts(facts: DamageFacts): readonly DamagePart[] {
+  const byOutcome = groupBy(facts.work.groups, (group) => classifyGroup(group, facts.messages));
+  const ofJobs = [...byOutcome].flatMap(([outcome, groups]) => {
+    if (outcome === null) return [];
+    return outcome === 'never sent' ? splitUnsent(groups, facts) : splitJobs(outcome, groups, facts);
+  });
+  return [...addRedeliveries(ofJobs, facts), ...listInterruptions(facts)];
+}
+
+/** One part for each cause and queue, unless a cause has struck too many queues to name. */
+function groupByCause<Item extends { readonly cause: Cause; readonly queue: string }>(
+  items: readonly Item[],
+): readonly Item[][] {
+  return [...groupBy(items, ({ cause }) => cause.ofAnyQueue).values()].flatMap((alike) => {
+    const ofQueues = [...groupBy(alike, ({ cause }) => cause.key).values()];
+    return ofQueues.length > QUEUES_NAMED_MAX ? [alike] : ofQueues;
+  });
+}
+
+function splitJobs(
+  outcome: JobOutcome,
+  groups: readonly JobGroup[],
+  facts: DamageFacts,
+): readonly DamagePart[] {
+  const { causeIndex, workSources, countMessages } = facts;
+  const listShares = (group: JobGroup) =>
+    causeIndex.listShares(group, workSources.get(group)!.ranges).map((share) => ({ ...share, group }));
+  const countShares = (shares: readonly CauseShare[]): number =>
+    countDistinct(shares.flatMap(({ ranges }) => ranges));
+  const create = (own: readonly JobGroup[], count: number, trace: () => TracedImpact): DamagePart => ({
+    outcome,
+    count,
+    ...(outcome === 'lost' &&
+      own.every(({ confirmed }) => !confirmed) &&
+      lacksConfirms(own, facts) && { without_confirms: true }),
+    ...(outcome === 'duplicates' &&
+      count === countMessages(own) && { processed_max: findMostProcessed(own) }),
+    groups: own,
+    queues: listQueues(own),
+    state: () => {
+      const traced = trace();
+      return {
+        ...stateCause(traced),
+        ...(outcome === 'parked' && traced.messages === undefined && { is_mixed: true }),
+      };
+    },
+  });
+  const recorded = groupByCause(groups.flatMap(listShares)).map((unsorted) => {
+    const alike = unsorted.toSorted((a, b) => b.messages - a.messages);
+    const { group } = alike[0]!;
+    const messages = countShares(alike);
+    const trace = () => traceJobs(facts, { group, alike, messages, cause: describeShares(alike, group) });
+    const own = [...new Set(alike.map((share) => share.group))];
+    return { ...create(own, messages, trace), causeKeys: alike.map(({ cause }) => cause.key) };
+  });
+  // For the others, the record that ended the job is the cause.
+  const byEnding = groupBy(
+    groups,
+    ({ reason, queue, publishers }) => `${reason} ${queue || publishers.join()}`,
+  );
+  const others = [...byEnding.values()].flatMap((own) => {
+    const explained = countShares(own.flatMap(listShares));
+    const messages = countMessages(own) - explained;
+    const trace = () =>
+      explained === 0
+        ? traceImpact(facts, { groups: own })
+        : traceJobs(facts, { group: own[0]!, alike: [], messages });
+    return messages > 0 ? create(own, messages, trace) : [];
+  });
+  return [...recorded, ...others];
+}
+
+function lacksConfirms(groups: readonly JobGroup[], { byWorkload }: DamageFacts): boolean {
+  return groups.every(({ publishers }) => publishers.every((name) => byWorkload.get(name)?.confirmed === 0));
+}
+
+/** A turn that came while its publisher was disconnected needs no further cause. */
+function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly DamagePart[] {
+  const { explainer, unsentByWorkload } = facts;
+  return [...unsentByWorkload].flatMap(([publisher, batches]) => {
+    const own = groups.filter(({ publishers }) => publishers.includes(publisher));
+    const total = sumMessages(batches);
+    const alone = { ...own[0]!, publishers: [publisher], messages: total };
+    const absences = explainer.history
+      .client(publisher)
+      .troubles.all.filter(({ kind }) => kind === 'disconnected' || kind === 'refused');
+    const isOffline = ({ timeUs }: (typeof batches)[number]): boolean =>
+      !explainer.isWritten(publisher, 'buffer') &&
+      absences.some(({ fromUs, untilUs }) => fromUs < findBinEndUs(timeUs) && timeUs <= untilUs);
+    const offline = groupBy(batches, isOffline);
+    return [...offline].map(([wasOffline, some]): DamagePart => {
+      const count = sumMessages(some);
+      const text = `${formatSubject('publisher', [publisher])} had no connection.`;
+      const state = (): StatedCause => {
+        if (wasOffline) return { ...NO_CAUSE, kind: 'no_connection', actor: publisher, text };
+        const traced = explainer.explainUnsent(
+          { ...alone, messages: count },
+          some,
+          facts.queuesByPublisher.get(publisher),
+        );
+        return { ...stateCause(traced), ...(traced.messages < count && { is_mixed: true }) };
+      };
+      return { outcome: 'never sent', count, groups: own, queues: [], state };
+    });
+  });
+}
+
+/** Duplicates share their part with the redeliveries that made them. */
+function addRedeliveries(
+  parts: readonly DamagePart[],
+  { seriesCells, explainer }: DamageFacts,
+): readonly DamagePart[] {
+  const cells = seriesCells.filter(({ kind }) => kind === 'redelivered');
+  const duplicates = new Map(
+    parts.flatMap((part) =>
+      (part.outcome === 'duplicates' ? (part.causeKeys ?? []) : []).map((key) => [key, part] as const),
+    ),
+  );
+  const byPart = groupBy(cells, ({ cause }) => duplicates.get(cause?.key ?? ''));
+  const alone = byPart.get(undefined) ?? [];
+  const sum = (some: typeof cells): number => some.reduce((total, { count }) => total + count, 0);
+  const create = (own: typeof cells): DamagePart => {
+    const { cause } = own[0]!;
+    const queues = listQueues(own);
+    const messages = sum(own);
+    const state = (): StatedCause => {
+      if (cause === null) return NO_CAUSE;
+      const explanation = { ...cause, sentence: cause.sentence + formatOtherQueues(queues) };
+      return stateCause({ cause, chain: explainer.explainCause({ explanation, queues, messages }) });
+    };
+    return { outcome: 'redelivered', count: messages, groups: [], queues, state };
+  };
+  const unexplained = alone.filter(({ cause }) => cause === null);
+  return [
+    ...parts.map((part) => (byPart.has(part) ? { ...part, redeliveries: sum(byPart.get(part)!) } : part)),
+    ...groupByCause(alone.flatMap(({ cause, ...cell }) => (cause ? { ...cell, cause } : []))).map(create),
+    ...(unexplained.length > 0 ? [create(unexplained)] : []),
+  ];
+}
+
+function listInterruptions({ interruptions, explainer }: DamageFacts): readonly DamagePart[] {
+  return [...interruptions].flatMap(([queue, { handlers, workloads }]) => {
+    const names = [...workloads];
+    const state = (): StatedCause => ({
+      ...NO_CAUSE,
+      kind: 'handler_interrupted',
+      actor: names[0]!,
+      text: `The work of ${formatNounWithNames('consumer', names)} was cut short, and began again with the next delivery.`,
+      settings: explainer.listWritten(names, ['shutdown']),
+    });
+    return handlers === 0
+      ? []
+      : { outcome: 'interrupted' as const, count: handlers, groups: [], queues: [queue], state };
+  });
+}
+
+function stateCause({
+  cause,
+  chain,
+}: {
+  readonly cause?: Pick<Cause, 'hazard' | 'rule'>;
+  readonly chain: TracedImpact['chain'];
+}): StatedCause {
+  const links = chain?.links ?? [];
+  const link = findStatedLink(links);
+  if (link === undefined) return NO_CAUSE;
+  const { kind, actor, text } = link;
+  return {
+    kind,
+    actor,
+    text,
+    settings: listShownSettings(link, links),
+    hazard: cause?.hazard ?? '',
+    rule: cause?.rule ?? link.rule,
+  };
+}
+
+function listQueues(items: readonly { readonly queue: string }[]): readonly string[] {
+  return [...new Set(items.map(({ queue }) => queue))].filter((queue) => queue !== '');
+}
+
+function sumMessages(batches: readonly { readonly messages: number }[]): number {
+  return batches.reduce((sum, { messages }) => sum + messages, 0);
+}

@@ -1,0 +1,69 @@
+/** Damage by cause in words: the short entries below the chain of "Why", and the list of `--details`. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { Answer } from '../result/answer.ts';
+import type { DamageCause, DamageOutcome } from '../result/damage-cause.ts';
+import { isSubstantial } from '../result/substantial.ts';
+import { formatDuplicateSize } from './duplicate-size.ts';
+import { formatCounted, formatNumber } from './phrases.ts';
+import { nameOutcome, type Vocabulary } from './vocabulary.ts';
+import { appendSettings } from './why-lines.ts';
+
+const ENTRIES_MAX = 3;
+
+/** The substantial damage that the chain leaves unexplained. */
+export function listDamageEntries(
+  { damages = [], damages_omitted: omitted = 0 }: Answer,
+  words: Vocabulary,
+): readonly string[] {
+  const open = damages.flatMap(findUnexplained).filter(({ substantial, text }) => substantial && text !== '');
+  const byOutcome = [...groupBy(open, ({ outcome }) => outcome).values()];
+  // Each outcome gets its main cause before any gets a second.
+  const turns = Array.from({ length: ENTRIES_MAX }, (_, turn) =>
+    byOutcome.flatMap((own) => own[turn] ?? []),
+  ).flat();
+  const chosen = turns.slice(0, ENTRIES_MAX);
+  const rest = open.length - chosen.length + omitted;
+  return [
+    ...open
+      .filter((each) => chosen.includes(each))
+      .toSorted((a, b) => Number(b.in_chain !== undefined) - Number(a.in_chain !== undefined))
+      .map((each) =>
+        each.in_chain ? `${formatDamage(each, words)}, for the reason above.` : describeDamage(each, words),
+      ),
+    ...(rest > 0 ? [`--details has ${formatCounted(rest, 'more cause')}.`] : []),
+  ];
+}
+
+/** A chain about duplicates does not count the further redeliveries that came with them. */
+function findUnexplained(damage: DamageCause): readonly DamageCause[] {
+  const { in_chain: inChain, count, redeliveries = 0 } = damage;
+  if (inChain !== 'messages') return [damage];
+  return isSubstantial('redelivered', redeliveries - count)
+    ? [{ ...damage, outcome: 'redelivered', count: redeliveries }]
+    : [];
+}
+
+export function describeDamage(damage: DamageCause, words: Vocabulary): string {
+  const cause = damage.text === '' ? 'No record shows the cause.' : appendSettings(damage, damage.settings);
+  return `${formatDamage(damage, words)}${damage.is_mixed ? ', most often' : ''}: ${cause}`;
+}
+
+const COUNTED: Readonly<Partial<Record<DamageOutcome, (count: number) => string>>> = {
+  circling: (count) => `${formatNumber(count)} retrying`,
+  'failed calls': (count) => formatCounted(count, 'failed call'),
+  interrupted: (count) => `${formatCounted(count, 'handler')} interrupted`,
+};
+
+function formatDamage(damage: DamageCause, words: Vocabulary): string {
+  const { outcome, count } = damage;
+  if (outcome === 'duplicates') return formatDuplicates(damage);
+  const counted = COUNTED[outcome]?.(count) ?? `${formatNumber(count)} ${nameOutcome(outcome, words)}`;
+  return damage.without_confirms ? `${counted}, sent without ${words.confirms}` : counted;
+}
+
+function formatDuplicates({ count, redeliveries = 0, processed_max: most = 0 }: DamageCause): string {
+  const size = formatDuplicateSize(most, count);
+  const duplicates = formatCounted(count, 'duplicate') + (size && ` (processed ${size})`);
+  if (redeliveries === 0) return duplicates;
+  return `${duplicates}, ${redeliveries === count ? '' : `${formatNumber(redeliveries)} `}redelivered`;
+}
