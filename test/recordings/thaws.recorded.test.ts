@@ -22,6 +22,7 @@ workloads:
     publish:
       routing_key: jobs
       confirms: true
+      reconnect: never
       body: ${bytes}B
       rate: ${backlog}/s
       messages: ${beforeFreeze + backlog}

@@ -34,6 +34,14 @@ test.each([
   expect(result.messages.drained).toBe(0);
 });
 
+test.each([
+  ['NET-32', '16-heavy-classic-isolate', { duplicated: 800 }],
+  ['NET-34', '04-heavy-mirrored-isolate', { duplicated: 1_600, redelivered: expect.closeTo(1_222, -1) }],
+])('%s: a seed of %s repeats as many messages as a real run', (_, name, counts) => {
+  const { scenario } = readRace('test/recordings/traffic-90517', `t90517-${name}`);
+  expect(simulate(scenario, { seed: 1 }).result.messages).toMatchObject(counts);
+});
+
 test.each(['h04-freeze-quorum', 'h13-isolate-mirrored', 'h14-blip-quorum'])(
   'all three real runs of %s are likely',
   (name) => {

@@ -1,6 +1,9 @@
 /** Asks the model's clients how they would behave. */
 import { getLibrary, negotiateHeartbeatUs } from '../../../model/world/clients/library.ts';
-import { SOCKET_BUFFER_BYTES } from '../../../model/world/clients/publisher.ts';
+import {
+  APPLICATION_BUFFER_BYTES,
+  CLIENT_SEND_BUFFER_BYTES,
+} from '../../../model/world/network/socket-buffer.ts';
 import {
   BROKER_RHYTHM,
   computeLongestSilenceUs,
@@ -38,7 +41,7 @@ export function predictLongestSilenceUs(scenario: Scenario, workload: Workload):
   );
 }
 
-/** For how long a publisher keeps writing to a node that no longer reads, until its socket buffer is full. */
+/** For how long a publisher keeps writing to a host that no longer answers, until its socket buffer is full. */
 export function predictBufferedSeconds(ratePerSecond: number, bodyBytes: number): number {
-  return SOCKET_BUFFER_BYTES / (ratePerSecond * bodyBytes);
+  return (APPLICATION_BUFFER_BYTES + CLIENT_SEND_BUFFER_BYTES.initial) / (ratePerSecond * bodyBytes);
 }

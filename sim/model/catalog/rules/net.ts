@@ -81,4 +81,16 @@ NET-29 Connections share a narrow link
 NET-30 A firewall silently forgets an idle connection
   After its idle timeout, a firewall, NAT gateway or load balancer drops the packets of a connection, and tells neither end. Heartbeats prevent that if they come sooner. The broker sends two per heartbeat timeout, but it skips the first one after a write, and so do amqplib and the Java and Go clients. The silence after a message can therefore last for the whole timeout. Other AMQP clients are assumed to skip none. Distribution connections are never idle (NET-4), but those that replicate a stream have no heartbeats.
   Linux netfilter, rabbit_heartbeat:heartbeater/3; CLI-26 | observed
+NET-31 A socket that nobody reads fills up
+  Unread data fills the receive buffer, which starts at 128 KiB and grows with bursts, and then the sender's buffer. A publisher can write about 1.2 MB to a blocked or frozen node before it has to wait, and under 200 kB to a host that does not answer. HAProxy stops reading one side while the other is full, so it only adds the buffers of a second connection.
+  Linux TCP (tcp_rmem, tcp_wmem), HAProxy 2.6 | observed
+NET-32 The first write to a departed client succeeds
+  A reader under flow control or an alarm does not see that its client has closed the socket. The client's host answers the next write with a reset, and discards its send buffer. Only a later write fails and ends the connection; through HAProxy, the third. Until then the reader can publish what its receive buffer holds, so republished messages become duplicates.
+  rabbit_reader:handle_other/2 (send_failed), Linux TCP | observed
+NET-33 The broker discards unsent data when it closes a socket
+  AMQP listeners have a linger time of zero. A client that was frozen or unreachable gets only what had reached its receive buffer. With automatic acknowledgements, the other deliveries are lost.
+  tcp_listen_options in deps/rabbit/Makefile, rabbit_net:fast_close/1
+NET-34 A reader takes turns with its channels
+  A reader parses a backlog frame by frame while its channels run. Credit from queues and mirrors therefore reaches a channel between those publishes, and not behind all of them.
+  rabbit_reader:recvloop/4
 `;

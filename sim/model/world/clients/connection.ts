@@ -50,6 +50,7 @@ export interface ConnectionOwner {
   /** A fault has silenced the connection. Only for citing settings for the record `wait`. */
   silenced?(wait: number): void;
   unblocked?(): void;
+  roomMade?(): void;
   /** The connection has ended by itself. `code` is AMQP's reply code, or 0. `because`: the record of the cause. */
   connectionLost(code: number, text: string, because: number): void;
 }
@@ -91,6 +92,8 @@ export interface ClientConnection {
   readonly heldUpEnd: TcpEnd | undefined;
   /** As negotiated; 0 if heartbeats are disabled. */
   readonly heartbeatUs?: number;
+  /** True if the socket is full because the server does not read. The owner then gets `roomMade`. */
+  awaitsRoom?(): boolean;
   /** Writes a method. If the connection has ended, the method is lost. */
   send(method: ClientMethod): void;
   /** Writes a method of the usual small size. A separate function, because every message needs it. */

@@ -2,7 +2,7 @@
  * One connection through HAProxy. The client's connection is accepted at once, and a second one is opened to a server.
  * Data from one side is written to the other. When one side ends, the other is closed, too: in order if the server's
  * side has ended, and with a reset if the client's side was reset. The proxy passes bytes and heartbeats on and knows
- * nothing of the protocol.
+ * nothing of the protocol. While one side takes no more data, it does not read the other (NET-31).
  *
  * Measured on HAProxy 2.6: after a refused connection, the proxy tries the same server again, `retries` times at
  * intervals of 1 s. With `option redispatch` it tries another server at once. After the last try the client's
@@ -12,6 +12,7 @@ import { estimateWireBytes, type ClientMethod, type ServerMethod } from '../rabb
 import { RingQueue } from '../../kernel/ring-queue.ts';
 import type { Dialling, DialFailure } from '../network/dial.ts';
 import { IdleLimit } from '../network/idle-limit.ts';
+import { CLIENT_SOCKET } from '../network/socket-buffer.ts';
 import type { CloseReason, TcpEnd } from '../network/tcp.ts';
 import type { ProxyProcess, ProxyServer } from './haproxy.ts';
 import { KERNEL_CONNECT_TIMEOUT_US } from './library-socket.ts';
@@ -72,7 +73,7 @@ export class ProxySession {
 
   /** Ends the session with the proxy's process. The kernel closes both sides, with a reset if bytes are unread. */
   abandon(because: number): void {
-    for (const end of [this.front, this.back]) end?.close(end.unreadBytes > 0 ? 'reset' : 'fin', because);
+    for (const end of [this.front, this.back]) end?.close(end.hasUnreadData ? 'reset' : 'fin', because);
     this.isOver = true;
     this.watched.session = null;
     this.dialling?.cancel();
@@ -101,7 +102,7 @@ export class ProxySession {
       to: server.name,
       port: this.port,
       timeoutUs: Math.min(this.limits.connectUs, KERNEL_CONNECT_TIMEOUT_US),
-      options: { chatterIntervalUs: this.front.chatterIntervalUs },
+      options: { chatterIntervalUs: this.front.chatterIntervalUs, ...CLIENT_SOCKET },
       opened: (end) => this.connected(end),
       failed: (reason) => this.proxy.whenAwake(() => this.refused(server, reason)),
     });
@@ -142,15 +143,15 @@ export class ProxySession {
 
   private own(end: TcpEnd, read: (payload: object) => void): void {
     end.owner = {
+      hasReceiveWindow: true,
       receive: (payload) => {
         if (this.proxy.isAwake) return read(payload);
-        const bytes = measurePayload(payload);
-        end.unreadBytes += bytes;
         this.proxy.whenAwake(() => {
-          end.unreadBytes -= bytes;
           if (!this.isOver) read(payload);
         });
       },
+      drained: () => this.back?.stopReading(this.front.isFull),
+      roomMade: () => this.front.stopReading(false),
       closed: (reason) => this.proxy.whenAwake(() => this.sideEnded(end, reason)),
     };
   }
@@ -158,14 +159,16 @@ export class ProxySession {
   private toServer(payload: object): void {
     this.clientWroteUs = this.proxy.nowUs;
     this.idleLimit.noteData(this.proxy.nowUs);
-    if (this.back === undefined) this.waiting.push(payload);
-    else this.back.send(payload, measurePayload(payload));
+    if (this.back === undefined) return this.waiting.push(payload);
+    this.back.send(payload, measurePayload(payload));
+    if (this.back.awaitsRoom()) this.front.stopReading(true);
   }
 
   private toClient(payload: object): void {
     this.serverWroteUs = this.proxy.nowUs;
     this.idleLimit.noteData(this.proxy.nowUs);
     this.front.send(payload, measurePayload(payload));
+    if (this.front.isFull) this.back!.stopReading(true);
   }
 
   // --- its end -------------------------------------------------------------------------------------------------

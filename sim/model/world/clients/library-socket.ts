@@ -5,7 +5,7 @@
 import { Priority, type EventHandle, type Simulation } from '../../kernel/simulation.ts';
 import type { Dialling } from '../network/dial.ts';
 import type { CloseReason, TcpEnd, TcpOwner } from '../network/tcp.ts';
-import { SOCKET_WATERMARKS } from '../network/socket-buffer.ts';
+import { CLIENT_SOCKET } from '../network/socket-buffer.ts';
 import type { ClientContext, ConnectionOptions, ConnectionOwner } from './connection.ts';
 import { LIBRARIES, type Library } from './library.ts';
 
@@ -21,6 +21,7 @@ interface SocketTarget {
 }
 
 export abstract class LibrarySocket<Received extends object> implements TcpOwner {
+  readonly hasReceiveWindow = true;
   protected readonly simulation: Simulation;
   protected readonly library: Library;
   protected state: LibrarySocketState = 'dialling';
@@ -45,7 +46,7 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
       to: options.node,
       port,
       timeoutUs: Math.min(connectTimeoutUs + 1, KERNEL_CONNECT_TIMEOUT_US),
-      options: { chatterIntervalUs, ...SOCKET_WATERMARKS },
+      options: { chatterIntervalUs, ...CLIENT_SOCKET },
       opened: (end) => this.tcpOpened(end),
       failed: (failure) => {
         const code = failure === 'timeout' ? 'ETIMEDOUT' : 'ECONNREFUSED';
@@ -67,7 +68,15 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
   }
 
   get bytesWaiting(): number {
-    return this.end?.bytesWaiting ?? 0;
+    return this.end?.bytesQueued ?? 0;
+  }
+
+  awaitsRoom(): boolean {
+    return this.end?.awaitsRoom() === true;
+  }
+
+  roomMade(): void {
+    this.owner.roomMade?.();
   }
 
   get heldUpEnd(): TcpEnd | undefined {

@@ -13,6 +13,7 @@ import { BasicPublish, type BasicNack } from '../rabbitmq/broker/amqp/message-me
 import { BasicMessage, type BasicProperties } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts';
 import type { EventHandle } from '../../kernel/simulation.ts';
+import { APPLICATION_BUFFER_BYTES } from '../network/socket-buffer.ts';
 import * as records from '../records/messages.ts';
 import { recordConfirmed, recordPublished } from '../records/message-path.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
@@ -30,8 +31,6 @@ import { confirmTimedOut } from '../records/reasons.ts';
 /** The messages written before a pause of `BURST_INTERVAL_US`. Encoding a message takes about 10 µs. */
 const BURST = 100;
 const BURST_INTERVAL_US = 1_000;
-/** The application stops writing while its socket holds more bytes than this. */
-export const SOCKET_BUFFER_BYTES = 131_072;
 
 const { CLI_12, CLI_19, CLI_28 } = rulesByName;
 
@@ -73,7 +72,7 @@ export class Publisher extends Client {
   private nack: Pick<BasicNack, 'because'> = { because: 0 };
   /** The number of publishes of each message that was published more than once. */
   private readonly publishCounts = new Map<number, number>();
-  /** Connects only to publish a message, as `RabbitTemplate` does. Without a connection the publish fails (CLI-12). */
+  /** Connects only to publish or republish, as `RabbitTemplate` does. Without a connection a publish fails (CLI-12). */
   private readonly isLazy: boolean;
   private uncommitted: number[] = [];
   /** The method that ends the transaction and has not been answered yet. */
@@ -217,10 +216,16 @@ export class Publisher extends Client {
     for (let written = 0; this.turns.owed > 0; written += 1) {
       if (this.ending !== null) return;
       if (inFlightLimit !== null && this.window.size >= inFlightLimit) return;
-      if (written === BURST || this.connection!.bytesWaiting > SOCKET_BUFFER_BYTES) return this.pumpLater();
+      if (written === BURST || this.connection!.bytesWaiting > APPLICATION_BUFFER_BYTES)
+        return this.pumpLater();
+      if (this.connection!.awaitsRoom?.() === true) return;
       this.takeTurn();
       this.endTransactionIfDue();
     }
+  }
+
+  roomMade(): void {
+    this.pumpLater();
   }
 
   protected takeTurn(): void {
@@ -240,7 +245,9 @@ export class Publisher extends Client {
   }
 
   protected override reconnect(): void {
-    if (!this.isLazy) super.reconnect();
+    // Each failed turn plans a retry, and only the latest one counts.
+    const mustRepublish = this.unanswered.length > 0 && this.simulation.nowUs >= this.resumesAtUs;
+    if (!this.isLazy || mustRepublish) super.reconnect();
   }
 
   /** Drops the turn that needed the connection, and connects again for the next waiting turn. */
@@ -493,7 +500,10 @@ export class Publisher extends Client {
       if (retrying !== this.retrying) return;
       retrying.messages -= again.length;
       if (this.hasChannel) for (const sequence of again) this.publishAgain(sequence, because);
-      else this.unanswered.push(...again);
+      else {
+        this.unanswered.push(...again);
+        if (this.isLazy) this.reconnect();
+      }
     });
   }
 

@@ -11,6 +11,7 @@ import type { LinkListener, PacketPath } from './network.ts';
 import { PacketFlow, type FlowOwner } from './packet-flow.ts';
 import { computeTimeoutUs, GIVE_UP_AFTER_US, losesPacket, RETRANSMISSION_MAX_US } from './retransmission.ts';
 import { SEND_BUFFER_BYTES, WaitingWrites, WRITE_PART_BYTES } from './send-buffer.ts';
+import { APPLICATION_BUFFER_BYTES, CLIENT_SEND_BUFFER_BYTES, ReceiveBuffer } from './socket-buffer.ts';
 import type { TcpStack } from './tcp-stack.ts';
 
 /** Reason for the end of a connection, as the other end sees it. */
@@ -21,6 +22,13 @@ export interface TcpOwner {
   closed(reason: CloseReason): void;
   /** Called when an end that was full has fewer than `lowWatermarkBytes` waiting. */
   drained?(): void;
+  /** Called when an end whose owner `awaitsRoom` takes data again. */
+  roomMade?(): void;
+  /**
+   * True: while the owner does not read, it only gets what fits its receive buffer. Absent: it gets everything, as a
+   * broker must, which records each publish that it never reads.
+   */
+  readonly hasReceiveWindow?: boolean;
   /** Called when a fault silences the connection, with the record of the wait. Only for citing settings. */
   silenced?(wait: number): void;
   /** Time until the owner's next heartbeat. Undefined: any time within `chatterIntervalUs`. */
@@ -53,6 +61,8 @@ export interface TcpOptions {
    */
   readonly highWatermarkBytes?: number;
   readonly lowWatermarkBytes?: number;
+  /** Payloads of one instant share a segment up to this size, so that a reader can stop in a burst. */
+  readonly segmentMaxBytes?: number;
   /**
    * True: packets that have left a host still arrive after its end is reset or loses power (NET-9). Absent: they are
    * dropped, for owners that count all of `bytesWaiting` as lost at that moment.
@@ -85,6 +95,7 @@ export class TcpStream implements LinkListener {
   private readonly pieceBytes: number;
   private readonly highWatermarkBytes: number;
   private readonly lowWatermarkBytes: number;
+  private readonly segmentMaxBytes: number;
   private readonly keepsPacketsInFlight: boolean;
   /** Arrival of the last packet that left before the source ended abruptly. */
   private inFlightUntilUs = 0;
@@ -119,8 +130,8 @@ export class TcpStream implements LinkListener {
   private suspicionIsFirm = false;
   private retransmission: EventHandle = 0;
   bytesWaiting = 0;
-  /** Bytes that have arrived since the target's owner stopped reading; null while the owner reads. */
-  private unreadBytes: number | null = null;
+  readonly receiveBuffer = new ReceiveBuffer<TcpSegment>();
+  private isRoomAwaited = false;
   isFull = false;
 
   constructor(
@@ -135,6 +146,7 @@ export class TcpStream implements LinkListener {
     this.pieceBytes = options.pieceBytes ?? 0;
     this.highWatermarkBytes = options.highWatermarkBytes ?? Infinity;
     this.lowWatermarkBytes = options.lowWatermarkBytes ?? 0;
+    this.segmentMaxBytes = options.segmentMaxBytes ?? Infinity;
     this.keepsPacketsInFlight = options.keepsPacketsInFlight ?? false;
     this.id = stack.add(this);
     this.epoch = stack.nextEpoch();
@@ -147,8 +159,12 @@ export class TcpStream implements LinkListener {
     return this.dataLink.isLossy || this.ackLink.isLossy;
   }
 
+  get roundTripUs(): number {
+    return this.dataLink.latencyUs + this.ackLink.latencyUs;
+  }
+
   private get timeoutUs(): number {
-    return computeTimeoutUs(this.dataLink.latencyUs + this.ackLink.latencyUs);
+    return computeTimeoutUs(this.roundTripUs);
   }
 
   /** The latest gaps between arrivals of chatter. Empty unless packets are lost: then chatter is regular. */
@@ -205,20 +221,54 @@ export class TcpStream implements LinkListener {
 
   /** Notes that the owner of the target stops reading, or reads again. */
   holdBack(held: boolean): void {
-    this.unreadBytes = held ? (this.unreadBytes ?? 0) : null;
-    if (!held && this.isFull) this.drain();
+    const { receiveBuffer } = this;
+    receiveBuffer.isRead = !held;
+    if (held) return;
+    this.noteRead(Infinity);
+    if (receiveBuffer.withheldBytes > 0)
+      this.stack.simulation.after(this.roundTripUs, Priority.network, () => this.admitWithheld(false));
   }
 
-  private drain(): void {
-    if (this.bytesWaiting >= this.lowWatermarkBytes) return;
-    this.isFull = false;
-    this.source.owner.drained?.();
+  noteRead(bytes: number): void {
+    this.receiveBuffer.unreadBytes = Math.max(0, this.receiveBuffer.unreadBytes - bytes);
+    this.reportRoom();
+  }
+
+  /** All that was written and not read. */
+  private get outstandingBytes(): number {
+    return this.bytesWaiting + this.receiveBuffer.unreadBytes + this.receiveBuffer.withheldBytes;
+  }
+
+  /** True if the send buffer holds more than packets in flight. */
+  get hasUnsentData(): boolean {
+    if (this.receiveBuffer.withheldBytes > 0) return true;
+    if (this.bytesWaiting === 0) return false;
+    const isBeyondWindow = this.bytesWaiting > this.receiveBuffer.capacityBytes;
+    return this.isHeldUp || (isBeyondWindow && (this.dataLink.isNarrow || this.isLossy));
+  }
+
+  private get isBackedUp(): boolean {
+    const { initial, grown } = CLIENT_SEND_BUFFER_BYTES;
+    if (this.stalled && this.bytesWaiting > initial + APPLICATION_BUFFER_BYTES) return true;
+    return this.bytesWaiting + this.receiveBuffer.excessBytes > grown + APPLICATION_BUFFER_BYTES;
+  }
+
+  awaitsRoom(): boolean {
+    return (this.isRoomAwaited = this.isBackedUp);
+  }
+
+  private reportRoom(): void {
+    if (this.isFull && this.outstandingBytes < this.lowWatermarkBytes) {
+      this.isFull = false;
+      this.source.owner.drained?.();
+    }
+    if (this.isRoomAwaited && !this.awaitsRoom()) this.source.owner.roomMade?.();
   }
 
   send(payload: object, bytes: number, ending: CloseReason | undefined): void {
     if (bytes > SEND_BUFFER_BYTES && this.dataLink.isNarrow) return this.sendInParts(payload, bytes);
     this.bytesWaiting += bytes;
-    if (this.bytesWaiting + (this.unreadBytes ?? 0) >= this.highWatermarkBytes) this.isFull = true;
+    if (this.outstandingBytes >= this.highWatermarkBytes) this.isFull = true;
     const { simulation } = this.stack;
     if (this.flow !== undefined) {
       this.append(this.segment(payload, bytes, ending, Infinity));
@@ -236,6 +286,7 @@ export class TcpStream implements LinkListener {
     if (
       tail !== undefined &&
       this.lastArrivalUs === arrivalUs &&
+      tail.bytes < this.segmentMaxBytes &&
       ending === undefined &&
       tail.ending === undefined
     ) {
@@ -312,8 +363,25 @@ export class TcpStream implements LinkListener {
     if (!this.target.isOpen) return this.answerWithReset();
     this.bytesWaiting -= segment.bytes;
     if (!this.waiting.isEmpty) this.fillBuffer();
-    if (this.unreadBytes !== null) this.unreadBytes += segment.bytes;
-    else if (this.isFull) this.drain();
+    const { receiveBuffer } = this;
+    const fits = receiveBuffer.withheldBytes === 0 && receiveBuffer.hasRoomFor(segment);
+    if (fits || this.target.owner.hasReceiveWindow !== true) return this.accept(segment);
+    receiveBuffer.withhold(segment);
+    // After an orderly close, the kernel sends the rest whenever the target reads it.
+    if (segment.ending !== undefined) this.admitWithheld(true);
+  }
+
+  private admitWithheld(ignoresRoom: boolean): void {
+    while (this.target.isOpen) {
+      const segment = this.receiveBuffer.admit(ignoresRoom);
+      if (segment === undefined) return;
+      this.accept(segment);
+    }
+  }
+
+  private accept(segment: TcpSegment): void {
+    this.receiveBuffer.accept(segment.bytes, this.stack.simulation.nowUs);
+    if (this.isFull || this.isRoomAwaited) this.reportRoom();
     const { payload, more, ending } = segment;
     segment.payload = NOTHING;
     segment.more = undefined;
@@ -556,6 +624,7 @@ export class TcpStream implements LinkListener {
       this.dataLink.giveBack(this.bytesWaiting - this.waiting.bytes);
     this.waiting.clear();
     this.segments.clear();
+    this.receiveBuffer.dropWithheld();
     this.tail = undefined;
     this.bytesWaiting = 0;
     this.epoch = this.stack.nextEpoch();

@@ -20,13 +20,14 @@ import {
 } from './heartbeat-rhythm.ts';
 import type { IdleLimit } from './idle-limit.ts';
 import type { Link } from './network.ts';
+import { CLIENT_SEND_BUFFER_BYTES } from './socket-buffer.ts';
 import { TcpStream, type CloseReason, type StreamEnd, type TcpOptions, type TcpOwner } from './tcp-stream.ts';
 import type { TcpStack } from './tcp-stack.ts';
 import { addCause, Wait } from '../records/reasons.ts';
 
 export type { CloseReason, TcpOptions, TcpOwner } from './tcp-stream.ts';
 
-const { NET_30 } = rulesByName;
+const { NET_30, NET_31, NET_33 } = rulesByName;
 
 /** Takes a new connection when the TCP handshake is complete. */
 export type Acceptor = (end: TcpEnd) => void;
@@ -111,6 +112,8 @@ export class TcpEnd implements StreamEnd {
   idleLimit: IdleLimit | null = null;
   /** True if the owner has only shut down its writing, so that its host answers later data without a reset. */
   isHalfClosed = false;
+  /** False with a linger time of zero. */
+  lingers = true;
   private bytesAtEnd = 0;
   private ending: CloseReason | undefined;
   /** Bytes that this end dropped when it was reset or its machine lost power. */
@@ -119,8 +122,6 @@ export class TcpEnd implements StreamEnd {
   private readonly closing = { because: 0 };
   /** The end of a relay's other connection. The relay writes data from each of the two ends into the other. */
   private relayed: TcpEnd | undefined;
-  /** Bytes that have arrived here and that a blocked relay has not passed on. */
-  unreadBytes = 0;
   private silence: Wait | undefined;
   /** Shared by both ends. Undefined on links without an idle timeout. */
   private entry: FirewallEntry | undefined;
@@ -281,9 +282,50 @@ export class TcpEnd implements StreamEnd {
   }
 
   private get bytesUnderWay(): number {
-    const { relayed, unreadBytes } = this.peer;
-    const behind = relayed?.isOpen === true ? relayed.outgoing.bytesWaiting : (relayed?.lostBytes ?? 0);
-    return this.outgoing.bytesWaiting + unreadBytes + behind;
+    const { bytesWaiting, receiveBuffer } = this.outgoing;
+    // What a relay has read before it stopped no longer depends on this connection.
+    if (receiveBuffer.withheldBytes > 0) return bytesWaiting + receiveBuffer.withheldBytes;
+    const { relayed } = this.peer;
+    if (relayed === undefined) return bytesWaiting;
+    const inRelay = this.peer.isMuted ? receiveBuffer.unreadBytes : 0;
+    return bytesWaiting + inRelay + (relayed.isOpen ? relayed.outgoing.bytesWaiting : relayed.lostBytes);
+  }
+
+  /** The bytes that a client sees waiting for the link. Its send buffer hides some that get no answer. */
+  get bytesQueued(): number {
+    const { bytesWaiting, isStalled } = this.outgoing;
+    return isStalled ? Math.max(0, bytesWaiting - CLIENT_SEND_BUFFER_BYTES.initial) : bytesWaiting;
+  }
+
+  /** True if a client's buffers are full. Its owner then gets `roomMade`. */
+  awaitsRoom(): boolean {
+    if (!this.outgoing.awaitsRoom()) return false;
+    this.stack.markRule(NET_31);
+    return true;
+  }
+
+  /** True if closing now would discard written data. */
+  discardsOnClose(): boolean {
+    if (this.lingers || !this.outgoing.hasUnsentData) return false;
+    this.stack.markRule(NET_33);
+    return true;
+  }
+
+  get hasUnreadData(): boolean {
+    return this.peer.outgoing.receiveBuffer.unreadBytes > 0;
+  }
+
+  get receiveBufferBytes(): number {
+    return this.peer.outgoing.receiveBuffer.capacityBytes;
+  }
+
+  /** The connections between this end and the other party: one, and another for each relay. */
+  get hops(): number {
+    return 1 + (this.peer.relayed?.hops ?? 0);
+  }
+
+  get roundTripUs(): number {
+    return this.outgoing.roundTripUs;
   }
 
   /**
@@ -320,6 +362,11 @@ export class TcpEnd implements StreamEnd {
     if (this.state !== 'open') return;
     this.isUnread = stopped;
     this.holdBack();
+  }
+
+  /** Notifies the connection that its owner has read part of a backlog. */
+  noteRead(bytes: number): void {
+    if (this.state === 'open') this.peer.outgoing.noteRead(bytes);
   }
 
   private holdBack(): void {
@@ -381,7 +428,7 @@ export class TcpEnd implements StreamEnd {
   }
 
   private giveUp(): void {
-    this.lostBytes = this.outgoing.bytesWaiting;
+    this.lostBytes = this.outgoing.bytesWaiting + this.outgoing.receiveBuffer.withheldBytes;
     this.outgoing.abort();
   }
 

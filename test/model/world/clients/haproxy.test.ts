@@ -300,7 +300,8 @@ describe('the process of HAProxy', () => {
     const waiting = call('b');
     world.runTo(3);
     expect(session.received).toHaveLength(before);
-    expect(client.connection.bytesWaiting).toBeGreaterThan(0);
+    // The proxy's kernel still takes the data (NET-31).
+    expect(client.connection.bytesWaiting).toBe(0);
     expect(waiting.notifications).toEqual([]);
     proxy.unfreeze();
     world.runTo(4);

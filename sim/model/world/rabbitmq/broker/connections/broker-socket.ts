@@ -4,6 +4,7 @@
  */
 import { RingQueue } from '../../../../kernel/ring-queue.ts';
 import { Priority } from '../../../../kernel/simulation.ts';
+import { CLIENT_SEND_BUFFER_BYTES } from '../../../network/socket-buffer.ts';
 import type { CloseReason, TcpEnd, TcpOwner } from '../../../network/tcp.ts';
 import type { Vm } from '../../../erlang/vm.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
@@ -11,7 +12,10 @@ import { drawNoticeDelayUs, holdsPublish, takeOverflow } from './departed-publis
 import { ReadBuffer } from './read-buffer.ts';
 import { PUBLISH_COST_US, SLICE_US } from '../channels/time-slice.ts';
 
-const { NET_28 } = rulesByName;
+const { NET_28, NET_32 } = rulesByName;
+
+/** On a faster network, a reset arrives before a real channel has its next confirms ready (`h14-blip-quorum`). */
+const LOCAL_ROUND_TRIP_US = 1_000;
 
 export interface SocketReader {
   /** True if the reader's buffer starts small. Otherwise one read returns all that the kernel holds. */
@@ -30,7 +34,10 @@ export class BrokerSocket implements TcpOwner {
   private readonly waiting = new RingQueue<object>();
   /** The close that waits behind the unread payloads. */
   private ending: CloseReason | undefined;
-  private wasReset = false;
+  /** When the reset of the peer's host arrives, from which on writes fail (NET-32). */
+  private resetUs = Infinity;
+  private writesAfterClose = 0;
+  private hasPeerClosed = false;
   private wroteUs = 0;
   private parsingUs = 0;
   /** When the reader can learn that a publisher has left during a freeze. 0: none has. */
@@ -57,7 +64,7 @@ export class BrokerSocket implements TcpOwner {
       this.vm.markRule(NET_28);
       const hasDynamicBuffer = this.reader?.hasDynamicBuffer === true;
       if (holdsPublish(this.waiting)) {
-        this.overflow = takeOverflow(this.waiting);
+        this.overflow = takeOverflow(this.waiting, this.kernelBytes);
         const floodsClassicQueue = !hasDynamicBuffer && this.reader?.usesClassicQueue === true;
         this.noticeAtUs = this.vm.simulation.nowUs + drawNoticeDelayUs(this.vm, floodsClassicQueue);
       }
@@ -86,11 +93,12 @@ export class BrokerSocket implements TcpOwner {
 
   /** A half-close comes behind the backlog, and discards none of it. */
   private reportClose(reason: CloseReason): void {
+    this.hasPeerClosed = true;
     this.reader?.socketClosed(this.noticeAtUs > 0 && this.end.isPeerHalfClosed ? 'fin' : reason);
   }
 
   /** True while no write reveals that the publisher has left. */
-  get hidesClose(): boolean {
+  private get hidesClose(): boolean {
     return this.noticeAtUs > 0 && (this.end.isPeerHalfClosed || this.vm.simulation.nowUs < this.noticeAtUs);
   }
 
@@ -98,25 +106,44 @@ export class BrokerSocket implements TcpOwner {
     this.vm.simulation.after(delayUs, Priority.timer, () => this.vm.whenScheduled(action));
   }
 
-  /**
-   * Writes a payload. Returns false if that reveals a close before the reader has reached it: the peer's host answers
-   * one write with a reset, and the next one fails.
-   */
-  write(payload: object, bytes: number): boolean {
-    if (this.wasReset) return this.hidesClose;
-    this.wasReset = this.ending !== undefined && !this.end.isPeerHalfClosed;
-    this.wroteUs = this.vm.simulation.nowUs;
-    this.end.send(payload, bytes);
-    return true;
+  private get kernelBytes(): number {
+    return this.end.hops * (this.end.receiveBufferBytes + CLIENT_SEND_BUFFER_BYTES.grown);
   }
 
-  /** Calls `failed` when a heartbeat reveals a close that has just arrived. After a FIN, the first one succeeds. */
-  whenHeartbeatFails(close: CloseReason, failed: () => void): void {
+  /** How much of a departed client's data can still be read. A thawed reader empties both kernels before it writes. */
+  get readableBytes(): number {
+    return this.resetUs === Infinity || this.noticeAtUs > 0 ? this.kernelBytes : this.end.receiveBufferBytes;
+  }
+
+  /** Writes a payload. Returns false if that fails, because the peer has left. */
+  write(payload: object, bytes: number): boolean {
+    this.wroteUs = this.vm.simulation.nowUs;
+    this.end.send(payload, bytes);
+    return !this.hasPeerClosed || this.writeAfterClose();
+  }
+
+  /** The peer's host answers the first write with a reset. A proxy passes that one on, and resets the second. */
+  private writeAfterClose(): boolean {
+    const { end, vm } = this;
+    const { nowUs } = vm.simulation;
+    vm.markRule(NET_32);
+    this.writesAfterClose += 1;
+    // The writer sends the frames of one instant together.
+    const delayUs = end.roundTripUs < LOCAL_ROUND_TRIP_US ? 1 : end.roundTripUs;
+    if (this.writesAfterClose >= end.hops) this.resetUs = Math.min(this.resetUs, nowUs + delayUs);
+    return nowUs < this.resetUs || this.hidesClose;
+  }
+
+  /** Sends heartbeats to a peer that has left, and calls `failed` when one reveals that. */
+  whenHeartbeatFails(failed: () => void): void {
     const { end, wroteUs } = this;
     const { nowUs } = this.vm.simulation;
-    const firstUs = end.findNextHeartbeatUs(wroteUs, nowUs);
-    if (firstUs === Infinity || end.isPeerHalfClosed) return;
-    this.after((close === 'fin' ? end.findNextHeartbeatUs(wroteUs, firstUs) : firstUs) - nowUs, failed);
+    const nextUs = end.findNextHeartbeatUs(wroteUs, nowUs);
+    if (nextUs === Infinity || end.isPeerHalfClosed) return;
+    this.after(nextUs - nowUs, () => {
+      if (this.wroteUs !== wroteUs || this.writeAfterClose()) this.whenHeartbeatFails(failed);
+      else failed();
+    });
   }
 
   /** Removes and returns the payloads that the VM has not read and never will. */
@@ -132,6 +159,8 @@ export class BrokerSocket implements TcpOwner {
 
   closed(reason: CloseReason): void {
     this.vm.whenScheduled(() => {
+      if (reason !== 'fin') this.resetUs = this.vm.simulation.nowUs;
+      this.hasPeerClosed = this.parsingUs === 0;
       if (this.waiting.length > 0) this.ending = reason;
       else if (this.parsingUs > 0) this.after(this.parsingUs, () => this.reportClose(reason));
       else this.reportClose(reason);

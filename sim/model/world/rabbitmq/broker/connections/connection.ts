@@ -25,7 +25,7 @@ import { formatReplyText } from '../amqp/reply-codes.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { DownMessage, ExitReason } from '../../../erlang/message.ts';
 import { Priority, type EventHandle } from '../../../../kernel/simulation.ts';
-import type { CloseReason, TcpEnd } from '../../../network/tcp.ts';
+import type { TcpEnd } from '../../../network/tcp.ts';
 import { clientGivenUp } from '../../../records/cluster.ts';
 import { publishDropped } from '../../../records/messages.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
@@ -42,6 +42,7 @@ import {
 } from '../channel-messages.ts';
 import type { ChannelOwner } from '../channels/channel-owner.ts';
 import { Channel } from '../channels/channel.ts';
+import { takeOverflow } from './departed-publisher.ts';
 import { shakeHands } from './handshake.ts';
 import { HeartbeatMonitor } from './heartbeat-monitor.ts';
 import { ReadThrottle } from './read-throttle.ts';
@@ -94,7 +95,7 @@ export class Connection
   readonly gate = new ReadThrottle(this);
   /** True for a link of this node that connects without a socket. */
   isDirect = false;
-  private socketEnd: CloseReason | undefined;
+  private hasClientLeft = false;
   private heartbeat: HeartbeatMonitor | undefined;
   private readonly exclusiveQueues = new Set<string>();
   private whenChannelsEnded: (() => void) | undefined;
@@ -130,15 +131,24 @@ export class Connection
     return this.livingChannels().some((channel) => channel.usesClassicQueue);
   }
 
-  socketClosed(reason: CloseReason): void {
-    // While the connection does not read, it does not notice an orderly close behind the unread data. A reset discards
-    // the unread data.
+  /** While the connection does not read, only a failed write shows that the client is gone (NET-32). */
+  socketClosed(): void {
     this.vm.why.noteEndUnlessKnown(this, this.end.because);
-    if (reason !== 'fin') this.loseUnread();
     if (!this.gate.isShut) return this.stop('normal');
-    this.socketEnd = reason;
-    if (this.endsOnFailedHeartbeat)
-      this.socket.whenHeartbeatFails(reason, () => this.deliverUrgent(() => this.stop('normal')));
+    this.hasClientLeft = true;
+    if (this.endsOnFailedHeartbeat) this.socket.whenHeartbeatFails(() => this.writeFailed());
+  }
+
+  private writeFailed(): void {
+    this.vm.why.noteEndUnlessKnown(this, this.end.because);
+    this.deliverUrgent(() => this.stop('normal'));
+  }
+
+  /** Drops what a departed client's host has discarded instead of sending it. */
+  dropUnreadable(): void {
+    if (!this.hasClientLeft) return;
+    for (const method of takeOverflow(this.gate.unread, this.socket.readableBytes))
+      if (method.type === 'basic.publish') this.drop(method);
   }
 
   /** Receives a method from the socket. The gate passes the method to `take`, at once or when it opens again. */
@@ -164,12 +174,8 @@ export class Connection
   }
 
   protected transmit(payload: object, bytes: number): void {
-    if (this.socketEnd !== undefined && !this.socket.hidesClose) {
-      // While the connection does not read, only a write shows that the client is gone.
-      return this.deliverUrgent(() => this.stop('normal'));
-    }
-    this.writtenBytes += bytes;
-    if (!this.socket.write(payload, bytes)) this.deliverUrgent(() => this.socketClosed('reset'));
+    if (this.end.isOpen) this.writtenBytes += bytes;
+    if (!this.socket.write(payload, bytes)) this.writeFailed();
   }
 
   say(method: ServerMethod): void {
@@ -327,7 +333,7 @@ export class Connection
   gateOpened(): void {
     this.heartbeat?.resume();
     this.end.stopReading(false);
-    if (this.socketEnd !== undefined) this.stop('normal');
+    if (this.hasClientLeft) this.stop('normal');
   }
 
   // --- the process --------------------------------------------------------------------------------------------
@@ -464,12 +470,12 @@ export class Connection
       why.noteEndUnlessKnown(channel, why.ended(this));
       channel.readerEnded();
     }
-    // Written data is still sent if the socket is open and all received data has been read. If received data is unread,
-    // closing the socket causes a reset. A farewell still reaches the client before this reset, even if an alarm has
-    // kept the connection from reading.
+    // Closing also causes a reset if received data is unread. A farewell still reaches the client before this reset,
+    // even if an alarm has kept the connection from reading.
     const isRead = this.gate.unread.length === 0;
     const because = reason === 'heartbeat_timeout' || reason === 'dismissed' ? why.ended(this) : undefined;
-    if (this.end.isOpen && (isRead || closeNotice === 'farewell')) this.end.close('fin', because);
+    if (this.end.isOpen && (isRead || closeNotice === 'farewell') && !this.end.discardsOnClose())
+      this.end.close('fin', because);
     else {
       this.end.close('reset', because);
       this.autoAcked.lose(this.node, arrivedBytes, why.ended(this));

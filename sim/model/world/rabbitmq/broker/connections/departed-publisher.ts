@@ -6,9 +6,6 @@ import type { RingQueue } from '../../../../kernel/ring-queue.ts';
 import type { Vm } from '../../../erlang/vm.ts';
 import { estimateWireBytes, type ClientMethod } from '../amqp/methods.ts';
 
-/** What the kernels at both ends hold for a frozen node. Their buffers grow with the traffic: 0.4 to 1 MB were seen. */
-const KERNEL_BYTES = 1_000_000;
-
 /**
  * The time until the reader learns of the close. Queues, the writer and the poll of the socket compete with the busy
  * channel, so it varies widely.
@@ -28,13 +25,16 @@ export function holdsPublish(backlog: RingQueue<object>): boolean {
 }
 
 /** Removes and returns the methods for which the kernels had no room. They ended with the client's connection. */
-export function takeOverflow(backlog: RingQueue<object>): object[] {
-  const methods = [...backlog] as ClientMethod[];
+export function takeOverflow<Payload extends object>(
+  backlog: RingQueue<Payload>,
+  roomBytes: number,
+): Payload[] {
+  const methods = [...backlog];
   backlog.clear();
   let bytes = 0;
   for (const method of methods) {
-    bytes += estimateWireBytes(method);
-    if (bytes > KERNEL_BYTES) break;
+    bytes += estimateWireBytes(method as ClientMethod);
+    if (bytes > roomBytes) break;
     backlog.push(method);
   }
   return methods.slice(backlog.length);

@@ -36,6 +36,7 @@ export class NodeListeners implements ConnectionTracking {
     const byPort = groupBy(this.protocols, (protocol) => protocol.port);
     for (const [port, protocols] of [...byPort, [DIRECT_PORT, [AMQP_091]] as const])
       vm.machine.listen(port, (end) => {
+        end.lingers = port !== AMQP_091.port;
         const socket = new BrokerSocket(vm, end);
         if (protocols.length > 1) this.awaitHeader(protocols, socket);
         else vm.whenRunning(() => this.accept(protocols[0], socket));

@@ -4,16 +4,17 @@
  * the client is read, not even acknowledgements and heartbeats (BRK-45). Methods that arrive meanwhile wait in order.
  * A direct connection is only notified of an alarm, and it is up to its link to pause (BRK-60).
  */
-import type { ClientMethod } from '../amqp/methods.ts';
+import { estimateWireBytes, type ClientMethod } from '../amqp/methods.ts';
 import { RingQueue } from '../../../../kernel/ring-queue.ts';
 import { Priority } from '../../../../kernel/simulation.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import type { Resource } from '../alarms/alarms.ts';
 import type { ConserveResources } from '../channel-messages.ts';
+import { SLICE_PUBLISHES } from '../channels/time-slice.ts';
 import type { Connection } from './connection.ts';
 import { Wait } from '../../../records/reasons.ts';
 
-const { BRK_45, BRK_46 } = rulesByName;
+const { BRK_45, BRK_46, NET_34 } = rulesByName;
 
 /**
  * The speed at which waiting publishes are read once the workload has raised an alarm: the 250 MB/s that RabbitMQ's
@@ -21,6 +22,8 @@ const { BRK_45, BRK_46 } = rulesByName;
  */
 const CATCH_UP_BYTES_PER_US = 250;
 const CATCH_UP_STEP_BYTES = 1_000_000;
+/** Processor time to parse the frames of a publish. An estimate: a quarter of what its channel needs. */
+const PARSE_COST_US = 20;
 
 export class ReadThrottle {
   readonly unread = new RingQueue<ClientMethod>();
@@ -34,8 +37,10 @@ export class ReadThrottle {
   /** The client's wait while it is blocked, and the record of the alarm behind it. */
   private wait: Wait | undefined;
   private alarm = 0;
-  /** The bodies of waiting publishes that were read since the last pause. */
+  /** The waiting publishes that were read since the last pause, and their bodies. */
+  private caughtUpPublishes = 0;
   private caughtUpBytes = 0;
+  private isPausing = false;
 
   constructor(private readonly connection: Connection) {}
 
@@ -111,11 +116,12 @@ export class ReadThrottle {
 
   private openOrShut(): void {
     const isHeldByAlarm = this.blocked && !this.connection.isDirect;
-    const isShut = isHeldByAlarm || this.slowChannels > 0 || this.caughtUpBytes >= CATCH_UP_STEP_BYTES;
+    const isShut = isHeldByAlarm || this.slowChannels > 0 || this.isPausing;
     if (isShut === this.isShut) return;
     this.isShut = isShut;
     const { connection, unread } = this;
     if (isShut) return connection.gateShut();
+    connection.dropUnreadable();
     // Waiting methods are read before new ones. One of them may shut the gate again.
     while (connection.alive && !this.isShut && unread.length > 0) {
       if (this.shortages.size > 0 && this.mustBlock(unread.peek()!)) this.block();
@@ -127,13 +133,27 @@ export class ReadThrottle {
   private catchUp(method: ClientMethod): void {
     const { connection } = this;
     connection.take(method);
-    if (method.type !== 'basic.publish' || connection.vm.resources?.limitsCatchingUp !== true) return;
-    this.caughtUpBytes += method.bodyBytes;
-    if (this.caughtUpBytes < CATCH_UP_STEP_BYTES) return;
-    const pauseUs = Math.round(this.caughtUpBytes / CATCH_UP_BYTES_PER_US);
+    connection.clientSocket.noteRead(estimateWireBytes(method));
+    if (method.type !== 'basic.publish') return;
+    this.caughtUpPublishes += 1;
+    if (connection.vm.resources?.limitsCatchingUp === true) this.caughtUpBytes += method.bodyBytes;
+    if (this.caughtUpPublishes === SLICE_PUBLISHES || this.caughtUpBytes >= CATCH_UP_STEP_BYTES) this.pause();
+  }
+
+  /** Takes the time for what was read, in which channels and queues work on (NET-34). */
+  private pause(): void {
+    const { connection } = this;
+    const pauseUs = Math.max(
+      this.caughtUpPublishes * PARSE_COST_US,
+      Math.round(this.caughtUpBytes / CATCH_UP_BYTES_PER_US),
+    );
+    connection.vm.markRule(NET_34);
+    this.caughtUpPublishes = 0;
+    this.caughtUpBytes = 0;
+    this.isPausing = true;
     connection.vm.simulation.after(pauseUs, Priority.timer, () =>
       connection.deliverUrgent(() => {
-        this.caughtUpBytes = 0;
+        this.isPausing = false;
         this.openOrShut();
       }),
     );

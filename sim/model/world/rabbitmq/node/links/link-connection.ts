@@ -24,7 +24,7 @@ import type { ExitReason, Message, Pid } from '../../../erlang/message.ts';
 import type { Vm } from '../../../erlang/vm.ts';
 import { Priority, type EventHandle } from '../../../../kernel/simulation.ts';
 import type { Dialling } from '../../../network/dial.ts';
-import { SOCKET_WATERMARKS } from '../../../network/socket-buffer.ts';
+import { CLIENT_SOCKET } from '../../../network/socket-buffer.ts';
 import type { CloseReason, TcpEnd } from '../../../network/tcp.ts';
 import { SECOND_US } from '../../../../time.ts';
 
@@ -91,7 +91,7 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
       to: uri.host ?? vm.node,
       port: uri.isDirect ? DIRECT_PORT : AMQP_PORT,
       timeoutUs: timeoutUs + 1,
-      options: { chatterIntervalUs, ...SOCKET_WATERMARKS },
+      options: { chatterIntervalUs, ...CLIENT_SOCKET },
       opened: (end) => this.opened(end),
       failed: () => vm.whenRunning(() => this.refused()),
     });

@@ -1,6 +1,7 @@
 /** Promise: connections open, slow down and end as described by BRK-36, BRK-37, BRK-42, BRK-46, BRK-48 and CLU-22. */
 import { describe, expect, test } from 'vitest';
 import { BasicMessage } from '../../../../../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { Connection } from '../../../../../../sim/model/world/rabbitmq/broker/connections/connection.ts';
 import { getRule } from '../../../../../../sim/model/catalog/rules/registry.ts';
 import { TestClient, deliveredTo, BrokerWorld } from '../world.ts';
 import type { Poke } from '../fake-queue-type.ts';
@@ -152,19 +153,39 @@ describe('flow (BRK-46)', () => {
     expect(world.cited.has(getRule('BRK-46').index)).toBe(true);
   });
 
-  test('unread publishes are lost with their connection (BRK-37)', () => {
-    const world = new BrokerWorld();
-    const client = world.connect();
-    client.declare('q');
-    client.publish('', 'q');
-    world.run(10_000);
-    world.queues.clients[0]!.port.flow(true);
-    for (let i = 0; i < 500; i += 1) client.publish('', 'q');
-    world.run(SECOND_US);
-    client.end.close('reset');
-    world.run(SECOND_US);
-    expect(world.records('publish_dropped')).toHaveLength(101);
-  });
+  // Of the publishes, 399 reach the channel. A receive buffer of 128 KiB holds 504 of the others.
+  test.each([
+    { close: 'fin', writes: 0, dropped: 0, isOpen: true },
+    { close: 'fin', writes: 1, dropped: 97, isOpen: true },
+    { close: 'fin', writes: 2, dropped: 601, isOpen: false },
+    { close: 'reset', writes: 0, dropped: 97, isOpen: true },
+    { close: 'reset', writes: 1, dropped: 601, isOpen: false },
+  ] as const)(
+    'after a $close and $writes writes, $dropped unread publishes are lost (BRK-37, NET-32)',
+    ({ close, writes, dropped, isOpen }) => {
+      const world = new BrokerWorld();
+      const client = world.connect();
+      client.declare('q');
+      client.publish('', 'q');
+      world.run(10_000);
+      world.queues.clients[0]!.port.flow(true);
+      for (let i = 0; i < 1_000; i += 1) {
+        client.publish('', 'q');
+        world.run(1_000);
+      }
+      client.end.close(close);
+      world.run(SECOND_US);
+      const connection = [...world.listener.connections][0] as Connection;
+      for (let i = 0; i < writes; i += 1) {
+        connection.say({ type: 'connection.unblocked' });
+        world.run(SECOND_US);
+      }
+      expect(connection.alive).toBe(isOpen);
+      world.queues.clients[0]!.port.flow(false);
+      world.run(1_000);
+      expect(world.records('publish_dropped')).toHaveLength(dropped);
+    },
+  );
 
   // The first row is `t48271-08`, where a real node logged `heartbeat_send_error` after 20 s.
   test.each([
