@@ -163,3 +163,10 @@ export interface BrokerDefaults {
   /** RabbitMQ's own keys that the simulator does not model. No version sets any of them. */
   readonly unmodelled: { readonly [key: string]: never };
 }
+
+/**
+ * Size of the fragments into which OTP 22 and later cut long messages. A tick only counts whole fragments. If a link
+ * needs longer than `net_ticktime` for one fragment, a sending node is taken for dead. (Measured, against NET-2: at
+ * 0.45 Mbit/s there is a nodedown with a `net_ticktime` of 1 s, and none with 2 s.)
+ */
+export const FRAGMENT_BYTES = 65_536;

@@ -81,3 +81,12 @@ export const unrecorded: Readonly<Partial<Record<BrokerVersion, readonly BrokerV
   '3.11': ['3.10', '3.13'],
   '4.4': ['4.3'],
 };
+
+/** Real behaviour whose cause is unknown, and the versions that have shown it. Runs that could meet it get a note. */
+export const UNEXPLAINED: Readonly<
+  Record<'lateRejoin' | 'linkLossAtHeal' | 'expiredSegments', readonly string[]>
+> = {
+  lateRejoin: ['4.2'],
+  linkLossAtHeal: ['3.13'],
+  expiredSegments: ['4.1'],
+};

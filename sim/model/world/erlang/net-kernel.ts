@@ -6,6 +6,7 @@
  * refused, as in the real handshake (NET-20). Bytes on an idle link are not simulated: every RabbitMQ node writes
  * something every 100 ms (NET-4), which the TCP connection knows as its chatter.
  */
+import { FRAGMENT_BYTES } from '../../catalog/versions/defaults.ts';
 import { Priority, type EventHandle, type Simulation } from '../../kernel/simulation.ts';
 import type { Internet } from '../network/dial.ts';
 import type { PeerLoss } from '../records/cluster.ts';
@@ -21,12 +22,6 @@ export const DISTRIBUTION_PORT = 25672;
 /** Checks of the byte counters in each `net_ticktime`. Four checks without a new byte end the connection (NET-2). */
 const LOOKS_PER_TICKTIME = 4;
 const CHATTER_INTERVAL_US = 100_000;
-/**
- * Size of the fragments into which OTP 22 and later cut long messages. A tick only counts whole fragments. If a link
- * needs longer than `net_ticktime` for one fragment, a sending node is taken for dead. (Measured, against NET-2: at
- * 0.45 Mbit/s there is a nodedown with a `net_ticktime` of 1 s, and none with 2 s.)
- */
-const FRAGMENT_BYTES = 65_536;
 const NET_SETUPTIME_US = 7_000_000;
 /** Time until a name server answers that it does not know a name. */
 const LOOK_UP_US = 1_000;

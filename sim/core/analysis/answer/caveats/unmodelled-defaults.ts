@@ -8,7 +8,6 @@ import {
   needsRecoveryCode,
 } from '../../../scenario/workload-clients.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
-import { isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
@@ -19,25 +18,7 @@ type SubscribingWorkload = Extract<Workload, { readonly kind: 'consume' | 'servi
 
 const PREFETCH_REDUCTION = 'worker_enable_prefetch_count_reduction';
 
-export function listUnmodelledDefaults(
-  scenario: Pick<Scenario, 'workloads' | 'nodes' | 'rabbitmq'>,
-  explainer: Explainer,
-): readonly string[] {
-  const { history } = explainer;
-  const reconnected = scenario.workloads
-    .filter(isSubscriber)
-    .filter(({ name, count }) => history.client(name).connections.all.length > count);
-  return [
-    ...describePrefetchReduction(reconnected),
-    ...describeResubscription(reconnected, explainer),
-    ...describeAssumedRecovery(scenario.workloads.filter(isSubscriber), explainer),
-    ...describeUnboundedLinks(scenario, history),
-    ...describeIgnoredSettling(scenario.workloads.filter(isSubscriber)),
-    ...describeRetainedByNode(scenario.workloads, history),
-  ];
-}
-
-function describeIgnoredSettling(consumers: readonly SubscribingWorkload[]): readonly string[] {
+export function describeIgnoredSettling(consumers: readonly SubscribingWorkload[]): readonly string[] {
   const names = consumers
     .filter(
       ({ ack, handlerModule, protocol, framework }) =>
@@ -51,7 +32,7 @@ function describeIgnoredSettling(consumers: readonly SubscribingWorkload[]): rea
 }
 
 /** Each node has its own store (MQ-15), and a stale message counts as delivered like any other. */
-function describeRetainedByNode(workloads: readonly Workload[], history: History): readonly string[] {
+export function describeRetainedByNode(workloads: readonly Workload[], history: History): readonly string[] {
   const nodes = workloads
     .filter(({ protocol }) => protocol !== undefined && 'retain' in protocol)
     .flatMap(({ name }) => history.client(name).connections.all.map(({ node }) => node));
@@ -63,7 +44,7 @@ function describeRetainedByNode(workloads: readonly Workload[], history: History
 }
 
 /** A worker that sets the key has the caveat about settings that are not modelled. */
-function describePrefetchReduction(reconnected: readonly SubscribingWorkload[]): readonly string[] {
+export function describePrefetchReduction(reconnected: readonly SubscribingWorkload[]): readonly string[] {
   // Only the limit of a whole channel recovers for a running consumer, and quorum queues have no such limit.
   const workers = reconnected.filter(
     ({ framework, prefetch }) =>
@@ -79,7 +60,7 @@ function describePrefetchReduction(reconnected: readonly SubscribingWorkload[]):
   ];
 }
 
-function describeResubscription(
+export function describeResubscription(
   reconnected: readonly SubscribingWorkload[],
   explainer: Explainer,
 ): readonly string[] {
@@ -93,7 +74,7 @@ function describeResubscription(
 }
 
 /** A consumer that names its library seems to recover through it, even where the model only assumes that it does. */
-function describeAssumedRecovery(
+export function describeAssumedRecovery(
   consumers: readonly SubscribingWorkload[],
   explainer: Explainer,
 ): readonly string[] {
@@ -124,7 +105,7 @@ function describeAssumedRecovery(
   });
 }
 
-function describeUnboundedLinks(
+export function describeUnboundedLinks(
   scenario: Pick<Scenario, 'nodes' | 'rabbitmq'>,
   { links, waits }: History,
 ): readonly string[] {

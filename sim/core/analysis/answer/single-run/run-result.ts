@@ -43,7 +43,7 @@ import {
   listNewFeatureCaveats,
   listPluginCaveats,
 } from '../caveats/ignored-settings.ts';
-import { listUnmodelledDefaults } from '../caveats/unmodelled-defaults.ts';
+import { listGapCaveats } from '../caveats/known-gaps.ts';
 import { describeUnsettled } from '../caveats/unsettled-caveat.ts';
 import { listResourceCaveats } from '../caveats/resource-caveats.ts';
 import {
@@ -83,6 +83,7 @@ export interface ResultParts {
     | 'lacking'
     | 'warnings'
     | 'pluginParts'
+    | 'netTicktimeUs'
   > &
     VersionFacts;
   readonly seed: number;
@@ -221,10 +222,15 @@ export function buildRunResult(parts: ResultParts): {
           ...listNewFeatureCaveats(scenario),
           ...markAsLimits('settings that are not modelled', listIgnoredSettingsCaveats(scenario)),
           ...markAsLimits('parts of the client framework', listFrameworkCaveats(scenario)),
-          ...markAsLimits(
-            'defaults that are not modelled',
-            parts.explainer ? listUnmodelledDefaults(scenario, parts.explainer) : [],
-          ),
+          ...(parts.explainer
+            ? listGapCaveats({
+                scenario,
+                metrics,
+                explainer: parts.explainer,
+                resources: parts.resources,
+                rules: usedRules,
+              })
+            : []),
           ...parts.unsent,
           ...listTimingCaveats(parts, outcome),
           ...describeHealedFailures(scenario.workloads, metrics.byWorkload),

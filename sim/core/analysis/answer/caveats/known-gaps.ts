@@ -1,0 +1,79 @@
+/**
+ * The known gaps of the model that can hide damage. Each gives a note in the runs that meet its condition, so that none
+ * ends in a silent all-clear. A gap that only overstates damage, or that no scenario can express, needs no entry.
+ */
+import type { Scenario } from '../../../scenario/model.ts';
+import type { LedgerMetrics } from '../../why/ledger.ts';
+import type { RunResult } from '../../result/result.ts';
+import type { Explainer } from '../../why/chain/explainer.ts';
+import * as clients from './unmodelled-defaults.ts';
+import * as cluster from './cluster-gaps.ts';
+import { markAsLimits, type RunCaveat } from './run-caveat.ts';
+import { isSubscriber } from '../../../scenario/workload-roles.ts';
+
+export interface GapFacts {
+  readonly scenario: Pick<Scenario, 'workloads' | 'nodes' | 'rabbitmq' | 'topology' | 'netTicktimeUs'>;
+  readonly explainer: Explainer;
+  readonly metrics: LedgerMetrics;
+  readonly resources: RunResult['resources'];
+  /** The ids of the rules that the run used. A gap whose condition only the model sees can mark a rule. */
+  readonly rules: readonly string[];
+}
+
+interface KnownGap {
+  /** No sentence unless the run meets the gap's condition. */
+  readonly describe: (facts: GapFacts) => readonly string[];
+  /** For a gap that common runs meet: it shares the closing note of a run that looks safe, under this name. */
+  readonly topic?: string;
+}
+
+const DEFAULTS = 'defaults that are not modelled';
+
+export const KNOWN_GAPS = {
+  prefetch_reduction: {
+    describe: (facts) => clients.describePrefetchReduction(listReconnected(facts)),
+    topic: DEFAULTS,
+  },
+  resubscription: {
+    describe: (facts) => clients.describeResubscription(listReconnected(facts), facts.explainer),
+    topic: DEFAULTS,
+  },
+  assumed_recovery: {
+    describe: (facts) => clients.describeAssumedRecovery(listConsumers(facts), facts.explainer),
+    topic: DEFAULTS,
+  },
+  ignored_settling: { describe: (facts) => clients.describeIgnoredSettling(listConsumers(facts)) },
+  retained_by_node: {
+    describe: ({ scenario, explainer }) =>
+      clients.describeRetainedByNode(scenario.workloads, explainer.history),
+  },
+  unbounded_link: {
+    describe: ({ scenario, explainer }) => clients.describeUnboundedLinks(scenario, explainer.history),
+  },
+  slow_qos0_subscriber: { describe: cluster.describeSlowSubscribers },
+  late_rejoin: { describe: cluster.describeLateRejoin },
+  refused_exchange_link: { describe: cluster.describeRefusedLinks },
+  partitioned_exchange_link: { describe: cluster.describePartitionedLinks },
+  slow_fragments: { describe: cluster.describeSlowFragments },
+  expired_segments: { describe: cluster.describeExpiredSegments },
+  hanging_autoheal: { describe: cluster.describeHangingAutoheal, topic: 'whether autoheal hangs' },
+  recovery_time: { describe: cluster.describeRecoveryTime, topic: 'the time to recover a backlog' },
+  processor_load: { describe: cluster.describeProcessorLoad, topic: "the brokers' CPU" },
+} as const satisfies Record<string, KnownGap>;
+
+export function listGapCaveats(facts: GapFacts): readonly RunCaveat[] {
+  return Object.values<KnownGap>(KNOWN_GAPS).flatMap<RunCaveat>(({ describe, topic }) =>
+    topic === undefined ? describe(facts) : markAsLimits(topic, describe(facts)),
+  );
+}
+
+function listConsumers({ scenario }: GapFacts) {
+  return scenario.workloads.filter(isSubscriber);
+}
+
+function listReconnected(facts: GapFacts) {
+  const { history } = facts.explainer;
+  return listConsumers(facts).filter(
+    ({ name, count }) => history.client(name).connections.all.length > count,
+  );
+}

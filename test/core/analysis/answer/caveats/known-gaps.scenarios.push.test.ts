@@ -1,0 +1,158 @@
+// Each known gap gives its note in a run that meets its condition, and not in a run that just misses it.
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import { KNOWN_GAPS } from '../../../../../sim/core/analysis/answer/caveats/known-gaps.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { loadScenario } from '../../../../../sim/core/inputs/load.ts';
+
+type GapName = keyof typeof KNOWN_GAPS;
+
+const SHOP = '{ name: shop, publish: { routing_key: jobs, via: a, rate: 2/s, stop: 10s, confirms: true } }';
+const consume = (keys: string): string => `
+nodes: [a]
+queues: [{ name: jobs }]
+workloads: [${SHOP}, { name: worker, consume: { queue: jobs, ${keys} } }]
+chaos: [{ at: 2s, restart: a }]
+settle: 30s`;
+const FEDERATION = `
+rabbitmq: "3.13"
+nodes: { a: { cluster: east }, b: { cluster: west }, c: { cluster: west }, d: { cluster: west } }
+net_ticktime: 4s
+exchanges: [{ name: sales, type: fanout, cluster: [east, west] }]
+queues: [{ name: jobs, cluster: west, type: quorum }]
+bindings: [{ source: sales, destination: jobs, cluster: west }]
+policies: [{ name: fed, pattern: ^sales$, definition: { federation-upstream: origin }, cluster: west }]
+parameters: [{ component: federation-upstream, name: origin, cluster: west, value: { uri: "amqp://a" } }]
+workloads: [{ name: shop, publish: { exchange: sales, via: a, rate: 1/s, start: 2s, stop: 6s, confirms: true } }]`;
+
+/** `miss` replaces a part of the scenario, so that it no longer meets the condition. */
+const TRIGGERS: Record<GapName, { readonly scenario: string; readonly miss: readonly [string, string] }> = {
+  prefetch_reduction: {
+    scenario: consume('client: celery').replace('name: jobs', 'name: jobs, type: quorum'),
+    miss: ['{ at: 2s, restart: a }', ''],
+  },
+  resubscription: { scenario: consume('resubscribe: false'), miss: ['false', 'true'] },
+  assumed_recovery: { scenario: consume('client: pika'), miss: ['pika', 'java'] },
+  ignored_settling: { scenario: consume('ack: auto, handler: ./handler.cjs'), miss: ['auto', 'manual'] },
+  retained_by_node: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a, b]
+workloads:
+  - { name: one, publish: { protocol: mqtt, topic: t, retain: true, via: a, messages: 1 } }
+  - { name: two, publish: { protocol: mqtt, topic: t, retain: true, via: b, messages: 1 } }`,
+    miss: ['via: b', 'via: a'],
+  },
+  unbounded_link: {
+    scenario: `
+nodes: { a: { cluster: east }, b: { cluster: west } }
+queues: [{ name: jobs, cluster: [east, west] }]
+parameters:
+  - { component: shovel, name: move, cluster: east, value: { src-uri: "amqp://", src-queue: jobs, dest-uri: "amqp://b", dest-queue: jobs, ack-mode: no-ack } }
+workloads: [${SHOP}]
+chaos: [{ at: 1s, fill_memory: b, for: 10s }]`,
+    miss: ['no-ack', 'on-confirm'],
+  },
+  slow_qos0_subscriber: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a]
+workloads:
+  - { name: sensor, publish: { protocol: mqtt, topic: t, start: 1s, messages: 20 } }
+  - { name: chart, consume: { protocol: mqtt, topic: t, qos: 0, keepalive: 5s, processing_time: 1s } }
+settle: 30s`,
+    miss: ['5s', '60s'],
+  },
+  late_rejoin: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a, b, c]
+net_ticktime: 4s
+config: { mqtt.durable_queue_type: quorum }
+workloads: [{ name: chart, consume: { protocol: mqtt, topic: t, qos: 1, clean_session: false, via: a } }]
+chaos: [{ at: 2s, partition: [a], for: 15s }]
+settle: 15s`,
+    miss: ['partition: [a]', 'partition: [b]'],
+  },
+  refused_exchange_link: {
+    scenario: `${FEDERATION}
+config: { consumer_timeout: 60000 }
+chaos: [{ at: 4s, partition: [[b], [c], [d]] }]
+settle: 3m`,
+    miss: ['60000', '600000'],
+  },
+  partitioned_exchange_link: {
+    scenario: `${FEDERATION}
+chaos: [{ at: 10s, partition: [[b], [c], [d]], for: 10s }]
+settle: 15s`,
+    miss: ['partition: [[b], [c], [d]]', 'kill: c'],
+  },
+  slow_fragments: {
+    scenario: `
+nodes: [a, b]
+net_ticktime: 1s
+links: [{ between: [a, b], bandwidth: 700kbit }]
+queues: [{ name: jobs, declare_on: b }]
+workloads: [{ name: shop, publish: { routing_key: jobs, via: a, messages: 10, body: 100kB, confirms: true } }]`,
+    miss: ['1s', '60s'],
+  },
+  expired_segments: {
+    scenario: `
+rabbitmq: "4.1"
+nodes: [a]
+disk: 10GB
+queues: [{ name: jobs, type: quorum, arguments: { x-message-ttl: 1000 } }]
+workloads: [${SHOP}]`,
+    miss: ['quorum', 'classic'],
+  },
+  hanging_autoheal: {
+    scenario: `
+rabbitmq: "3.13"
+nodes: [a, b]
+net_ticktime: 4s
+cluster_partition_handling: autoheal
+chaos: [{ at: 1s, partition: [a], for: 10s }]
+settle: 40s`,
+    miss: ['10s', '1s'],
+  },
+  recovery_time: {
+    scenario: `
+nodes: [a]
+queues: [{ name: jobs }]
+workloads: [{ name: shop, publish: { routing_key: jobs, messages: 60, body: 10MB, confirms: true } }]
+chaos: [{ at: 20s, restart: a }]`,
+    miss: ['10MB', '1MB'],
+  },
+  processor_load: {
+    scenario: `
+nodes: [a]
+workloads: [{ name: shop, publish: { exchange: amq.fanout, rate: 11000/s, messages: 12000 } }]`,
+    miss: ['12000', '100'],
+  },
+};
+
+const folder = mkdtempSync(path.join(tmpdir(), 'watership-gaps-'));
+writeFileSync(path.join(folder, 'handler.cjs'), 'module.exports = () => {};');
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function runWithGap(gap: GapName, text: string) {
+  const file = path.join(folder, `${gap}.yaml`);
+  writeFileSync(file, `name: gap${text}`);
+  const describe = vi.spyOn(KNOWN_GAPS[gap], 'describe');
+  try {
+    const { answer } = simulate(loadScenario(file), { seed: 1 }).result;
+    return { notes: describe.mock.results.at(-1)!.value as string[], caveats: answer.caveats };
+  } finally {
+    describe.mockRestore();
+  }
+}
+
+test.each(Object.keys(KNOWN_GAPS) as GapName[])('%s gives a note only if its condition is met', (gap) => {
+  const { scenario, miss } = TRIGGERS[gap];
+  const { notes, caveats } = runWithGap(gap, scenario);
+  expect(notes).toHaveLength(1);
+  expect(caveats).toContain(notes[0]);
+  expect(runWithGap(gap, scenario.replace(...miss)).notes).toEqual([]);
+});
