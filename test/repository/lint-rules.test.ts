@@ -270,6 +270,17 @@ const memory: readonly Fixture[] = [
   ),
 ];
 
+const READS_CLAIMANTS = 'export const a = (replicas: { claimants: 1 }) => replicas.claimants;';
+const claimants: readonly Fixture[] = [
+  refused('sim/core/adapters/events/reads-claimants.ts', READS_CLAIMANTS, 'states.ts'),
+  refused(
+    'sim/core/analysis/answer/takes-claimants.ts',
+    'export const a = ({ claimants }: { claimants: 1 }) => claimants;',
+    'states.ts',
+  ),
+  allowed('sim/core/analysis/why/reads-claimants.ts', READS_CLAIMANTS),
+];
+
 const causes: readonly Fixture[] = [
   refused(
     'sim/model/world/rabbitmq/broker/cause-field.ts',
@@ -353,6 +364,7 @@ beforeAll(() => {
     ...versions,
     ...memory,
     ...causes,
+    ...claimants,
     ...names,
     ...words,
   ]) {
@@ -406,6 +418,10 @@ describe('finished runs are forgotten', () => {
 
 describe('the record of a cause is called because', () => {
   test.each(causes)('oxlint judges the names in $file correctly', expectFinding);
+});
+
+describe('leaders come from states.ts', () => {
+  test.each(claimants)('oxlint judges who reads claimants in $file correctly', expectFinding);
 });
 
 describe('functions are verbs, and type names are unique', () => {
