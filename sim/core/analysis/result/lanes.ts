@@ -19,6 +19,8 @@ export interface StatePeriod extends LanePeriod {
   /** `frozen`, `no leader`, or the name of the leader's node. Empty for a node that simply runs. */
   readonly state: string;
   readonly is_healthy: boolean;
+  /** Present for a node that autoheal has stopped. */
+  readonly by?: 'autoheal';
 }
 
 /** A node, or the leader of a queue. A queue has no period while it does not exist. */
@@ -39,7 +41,12 @@ export interface CountLane {
  */
 export type TrafficMeasure = 'published' | 'confirmed' | 'received' | 'answered' | 'declared';
 
-export interface LaneWait extends LanePeriod, Pick<LongestOutage, 'end'> {}
+export interface LaneWait extends LanePeriod, Pick<LongestOutage, 'end'> {
+  /** Present if it is the wait of all consumers that compete for this queue, and not the workload's own. */
+  readonly queue?: string;
+  /** Present if an alarm blocked the client for most of the wait. */
+  readonly is_blocked?: true;
+}
 
 export interface TrafficLane extends CountLane {
   readonly workload: string;

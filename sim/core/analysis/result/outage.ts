@@ -5,6 +5,8 @@ export interface QueueWait {
   readonly queue: string;
   /** The workloads that waited. */
   readonly consumers: readonly string[];
+  /** The client that waited, if it is one of several readers of a stream. */
+  readonly reader?: string;
   readonly from: number;
   readonly until: number;
   /** Present if the consumers still cannot work when the run ends. `until` is then the end of the run. */

@@ -1,4 +1,7 @@
 /** The outage of a run: the longest time in which a client could not work. Every figure for it comes from here. */
+import { SECOND_US } from '../../../model/time.ts';
+import type { LaneWait } from './lanes.ts';
+import type { QueueWait } from './outage.ts';
 import type { LongestOutage } from './measured-run.ts';
 import type { ClientOutage, RunResult, Stall, StallKind } from './result.ts';
 
@@ -84,7 +87,20 @@ export function findDeliveryWait({
   const longest = waits?.[0];
   if (longest === undefined || measureWait(longest) <= measureWait(worst.with_backlog))
     return worst.with_backlog ?? null;
-  return { client: longest.consumers[0]!, from: longest.from, until: longest.until };
+  return toClientOutage(longest);
+}
+
+/** Names the consumer that was idle for longest. */
+export function toClientOutage({ consumers, from, until }: QueueWait): ClientOutage {
+  return { client: consumers[0]!, from, until };
+}
+
+/** The longer wait comes first, and one without end before all others. */
+export function compareWaits(a: LaneWait | null, b: LaneWait | null): number {
+  return (
+    Number(b?.end === 'never') - Number(a?.end === 'never') ||
+    Math.round((measureWait(b) - measureWait(a)) * SECOND_US)
+  );
 }
 
 export function measureWait(wait: Pick<ClientOutage, 'from' | 'until'> | null | undefined): number {

@@ -67,7 +67,7 @@ import type {
 } from '../result/result.ts';
 import { resolveRuleId } from '../../../model/catalog/rules/registry.ts';
 import type { BrokerVersion } from '../../../model/catalog/versions/versions.ts';
-import { getConfirmWaitSeconds, measureWait } from '../result/waits.ts';
+import { getConfirmWaitSeconds, measureWait, toClientOutage } from '../result/waits.ts';
 import { BusyPeriods } from '../facts/waits/busy-periods.ts';
 import { QueueWaits } from '../facts/waits/queue-waits.ts';
 import { describeQueueWaits } from './stalls/overdue.ts';
@@ -92,6 +92,8 @@ export interface LedgerMetrics
   /** The waits for deliveries, and the absences of consumers at the end, even if too short for a stall. */
   readonly deliveryWaits?: readonly ClientOutage[];
   readonly queueWaits: readonly QueueWait[];
+  /** The periods in which a queue had messages and idle consumers, and delivered nothing. */
+  readonly backlogWaits: readonly QueueWait[];
   readonly outboxWaits: readonly OutboxWait[];
   readonly atStake?: readonly MessagesAtStake[];
   /** The alarms and crashes that the workload caused. */
@@ -207,12 +209,14 @@ export class Ledger {
     this.traffic = new Traffic(journal, new Map(owners));
     this.accounts = new Accounts(journal, this.history, this.traffic);
     this.jobs = new JobLedger(journal, this.accounts, this.history, scenario, seriesEdgesUs);
+    this.readers = new StreamReaders(journal, this.accounts);
     this.queueWaits = new QueueWaits(
       journal,
       this.jobs.jobs,
       this.stays,
       this.jobs.roles,
       this.busy,
+      this.readers,
       scenario,
     );
     this.series = new MessageSeries(
@@ -239,7 +243,6 @@ export class Ledger {
     watchReplicas(journal, this.accounts, this.history);
     this.atStake = watchStakes(journal, this.accounts, this.history);
     watchKeptLetters(journal, this.accounts, this.history);
-    this.readers = new StreamReaders(journal, this.accounts);
     watchBulk(journal, this.accounts, this.availability, this.disorder, this.readers);
     const autoAcked = new Set(
       scenario.workloads
@@ -322,19 +325,26 @@ export class Ledger {
     const { byClient, waits, ...outages } = this.availability.close(endUs, openWaits, handled);
     const groups = tally.sorted();
     const blocked = this.blocks.longest(endUs);
-    const deliveryWaits = consumers.listAllWaits(queues);
+    const backlogWaits = consumers.listAllWaits(queues);
+    const deliveryWaits = backlogWaits.map(toClientOutage);
     const [backlog] = deliveryWaits;
-    const [gap] = consumers.listAllWaits(queues, { includesWork: true });
-    const { queueWaits: measured, outboxWaits } = this.queueWaits.close(
-      endUs,
-      work.missedJobs,
-      history.links.startedUs.values(),
-    );
+    const [gap] = consumers.listAllWaits(queues, { includesWork: true }).map(toClientOutage);
+    const {
+      queueWaits: measured,
+      outboxWaits,
+      starvedReaders,
+    } = this.queueWaits.close(endUs, work.missedJobs, history.links.startedUs.values());
+    const countStuck = (queue: string, reader: string): number =>
+      work.countMessages(
+        work.work.groups.filter(
+          (each) => each.state === 'waiting' && each.queue === queue && each.consumers.includes(reader),
+        ),
+      );
     const stalls = this.stalls(
       {
         endUs,
         observation: brokenOff ? null : observation,
-        unserved,
+        unserved: consumers.addStarvedReaders(unserved, starvedReaders, endUs, countStuck),
         unroutable: fates.unroutableSummaries,
         queueWaits: measured,
       },
@@ -350,6 +360,7 @@ export class Ledger {
       ...series,
       ...work,
       queueWaits,
+      backlogWaits,
       outboxWaits,
       deliveryWaits: [...deliveryWaits, ...ofConsumers, ...this.listAbsences(endUs)],
       worstClients: {

@@ -1,5 +1,4 @@
 /** The lane of each workload: its messages over time, and its longest wait. The most affected come first. */
-import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { isCaller, isFireAndForget, isPublisher, isReceiver } from '../../../scenario/workload-roles.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
@@ -7,10 +6,14 @@ import type { CountsOverTime, Traffic, WorkloadTraffic } from '../../facts/messa
 import { classifyGroup } from '../../result/job-outcomes.ts';
 import type { LaneWait, TrafficLane, TrafficMeasure } from '../../result/lanes.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
-import { measureWait } from '../../result/waits.ts';
+import { compareWaits, measureWait } from '../../result/waits.ts';
 import type { RunResult } from '../../result/result.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import { listWorkloadWaits, type WorkloadWait } from '../../why/stalls/workload-waits.ts';
+import { listSubscriberWaits, type SubscriberWait } from '../../why/stalls/subscriber-waits.ts';
+
+/** A wait begins with the last confirm before a block, and ends with the first one after it. */
+const BLOCKED_SHARE_MIN = 0.75;
 
 export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' | 'wait'> {
   readonly series: CountsOverTime;
@@ -24,13 +27,19 @@ export function listTraffic(
 ): readonly TrafficSeries[] {
   const written = new Map(facts.scenario.workloads.map((each) => [each.name, each]));
   const waits = listWorkloadWaits(facts.scenario.workloads, facts.history, metrics, result);
+  const shared = listSubscriberWaits(facts.history, metrics, result).filter(
+    ({ consumers }) => consumers.length > 1,
+  );
   const lanes = [...byWorkload]
     .flatMap(([workload, traffic]) =>
       chooseMeasures(written.get(workload), traffic).map((measure) => ({
         workload,
         measure,
         series: traffic[measure],
-        wait: findLongest(waits.get(workload) ?? []),
+        wait: findLongest(
+          waits.get(workload) ?? [],
+          shared.find(({ consumers }) => consumers.includes(workload)),
+        ),
       })),
     )
     .toSorted((a, b) => compareWaits(a.wait, b.wait));
@@ -56,17 +65,24 @@ function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic
   return [isReceiver(workload) ? 'received' : 'declared'];
 }
 
-function findLongest(waits: readonly WorkloadWait[]): LaneWait | null {
-  const [longest] = waits
-    .filter((wait) => wait.isDue && (wait.end === 'never' || measureWait(wait) >= OUTAGE_MIN_SECONDS))
-    .toSorted(compareWaits);
-  return longest === undefined ? null : { from: longest.from, until: longest.until, end: longest.end };
+/** `shared` is the longest wait that the workload shares with competing consumers. */
+function findLongest(waits: readonly WorkloadWait[], shared: SubscriberWait | undefined): LaneWait | null {
+  const [longest = null] = waits.filter((wait) => wait.isDue && isNotable(wait)).toSorted(compareWaits);
+  if (shared !== undefined && isNotable(shared) && compareWaits(shared, longest) <= 0)
+    return { from: shared.from, until: shared.until, end: shared.end, queue: shared.queue };
+  if (longest === null) return null;
+  const { from, until, end } = longest;
+  return { from, until, end, ...(isBlocked(longest, waits) && { is_blocked: true }) };
 }
 
-/** The longer wait comes first, and one without end before all others. */
-function compareWaits(a: LaneWait | null, b: LaneWait | null): number {
-  return (
-    Number(b?.end === 'never') - Number(a?.end === 'never') ||
-    Math.round((measureWait(b) - measureWait(a)) * SECOND_US)
+function isNotable(wait: LaneWait): boolean {
+  return wait.end === 'never' || measureWait(wait) >= OUTAGE_MIN_SECONDS;
+}
+
+function isBlocked(wait: LaneWait, waits: readonly WorkloadWait[]): boolean {
+  return waits.some(
+    ({ kind, from, until }) =>
+      kind === 'blocked' &&
+      Math.min(until, wait.until) - Math.max(from, wait.from) >= measureWait(wait) * BLOCKED_SHARE_MIN,
   );
 }

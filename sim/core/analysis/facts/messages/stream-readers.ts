@@ -7,7 +7,7 @@ import type { Journal } from '../../../../model/kernel/journal.ts';
 import { streamJumped } from '../../../../model/world/records/messages.ts';
 import { rulesByName } from '../../../../model/catalog/rules/registry.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import type { Accounts, CopyAccount } from './accounts.ts';
+import type { Accounts, CopyAccount, QueueAccount } from './accounts.ts';
 import { type Progression, StateTable } from './state-table.ts';
 
 const { S4_10, S4_15 } = rulesByName;
@@ -54,7 +54,8 @@ export interface ReadAgain {
 
 export class StreamReaders {
   readonly gaps: SkippedRange[] = [];
-  private readonly readers = new Map<string, StreamReader>();
+  /** By the interned names of the stream and the client. */
+  private readonly readers = new Map<number, Map<number, StreamReader>>();
 
   constructor(
     journal: Journal,
@@ -80,7 +81,8 @@ export class StreamReaders {
   }
 
   private reader(client: number, queue: number): StreamReader {
-    return getOrInsert(this.readers, `${client} ${queue}`, () => new StreamReader());
+    const ofStream = getOrInsert(this.readers, queue, () => new Map<number, StreamReader>());
+    return getOrInsert(ofStream, client, () => new StreamReader());
   }
 
   private read(client: number, copies: CopyAccount): { reader: StreamReader; read: ReadAccount } {
@@ -91,6 +93,20 @@ export class StreamReaders {
       () => new ReadAccount(new StateTable(this.accounts.pool)),
     );
     return { reader, read };
+  }
+
+  hasRead(client: number, copies: CopyAccount, sequence: number): boolean {
+    return (this.read(client, copies).read.words.get(sequence) & Read.had) !== 0;
+  }
+
+  /** The names of the clients that have read as far as any other. */
+  listForemost(stream: QueueAccount): ReadonlySet<string> {
+    const { publishers, journal } = this.accounts;
+    const feeds = publishers.flatMap(({ copies }) => copies[stream.nameId] ?? []);
+    const foremost = [...(this.readers.get(stream.nameId) ?? [])].filter(([, { accounts }]) =>
+      feeds.every((copies) => (accounts.get(copies)?.highest ?? -1) >= copies.highestDelivered),
+    );
+    return new Set(foremost.map(([client]) => journal.text(client)));
   }
 
   delivered(client: number, copies: CopyAccount, sequence: number): ReadAgain {

@@ -34,13 +34,16 @@ export class BusyPeriods {
 
   /**
    * The parts of a wait in which some client of these workloads had a free handler. A few duplicates in the middle of
-   * an outage do not make two shorter ones of it.
+   * an outage do not make two shorter ones of it. With `reader`, only that client counts.
    */
-  listIdleParts(consumers: readonly Workload[], { fromUs, untilUs }: GapSpan): readonly GapSpan[] {
+  listIdleParts(
+    consumers: readonly Workload[],
+    { fromUs, untilUs }: GapSpan,
+    reader?: string,
+  ): readonly GapSpan[] {
     const wait = { fromUs, untilUs };
-    const ofClients = consumers
-      .flatMap(listClientNames)
-      .map((client) => this.byClient.get(client)?.between(fromUs, untilUs) ?? []);
+    const clients = reader === undefined ? consumers.flatMap(listClientNames) : [reader];
+    const ofClients = clients.map((client) => this.byClient.get(client)?.between(fromUs, untilUs) ?? []);
     if (ofClients.some(({ length }) => length === 0)) return [wait];
     const busy = deriveSpans({ spans: ofClients.flat() }, ({ spans }) =>
       spans.length === ofClients.length ? {} : null,

@@ -1,4 +1,4 @@
-/** The periods in which the consumers of one queue had room for a message, and got no new one. */
+/** The periods in which the consumers of one subscriber had room for a message, and got no new one. */
 import type { Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, isPoller, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { SHORT_WAIT_US } from '../messages/accounts.ts';
@@ -55,6 +55,17 @@ export class DeliveryGaps {
       isPredictable && this.slots > 1 && this.workUs > JITTER_US
         ? new HandlerPool(this.slots, this.workUs)
         : null;
+  }
+
+  /** Takes over the past of a queue that has become a stream. */
+  continueFrom(earlier: DeliveryGaps): void {
+    this.gaps = earlier.gaps.map((gap) => ({ ...gap }));
+    this.serveUntil(earlier.lastNewUs);
+  }
+
+  /** When the last new message came; 0 if none did. */
+  get servedUs(): number {
+    return this.lastNewUs;
   }
 
   deliverNew(timeUs: number, dueUs: number): void {

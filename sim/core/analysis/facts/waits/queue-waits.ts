@@ -1,5 +1,5 @@
 /**
- * The waits of each consumed queue. One runs from the first overdue message until a consumer gets a new one. If none of
+ * The waits of each subscriber. One runs from the first overdue message until a consumer gets a new one. If none of
  * the overdue messages ever arrives, it ends when the last of them was due.
  *
  * For example, "shop" publishes every second to a node that loses power at 0:10. Its messages vanish until 0:40, and it
@@ -20,7 +20,7 @@ import { omitCluster } from '../../../../model/world/records/queue-key.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, describeRole } from '../../../scenario/workload-roles.ts';
 import type { OutboxWait } from '../../result/outage.ts';
-import { measureOverlapUs, type Span, extendSpans } from '../cluster/spans.ts';
+import { measureOverlapUs, extendSpans } from '../cluster/spans.ts';
 import type { MissedJobs } from '../jobs/missed-jobs.ts';
 import { QueuePurposes, type WorkScenario } from '../jobs/queue-purposes.ts';
 import type { Roles } from '../jobs/roles.ts';
@@ -34,30 +34,38 @@ import {
 import { computeTurnUs } from '../messages/availability.ts';
 import { compareByLength, type GapSpan, mergeWindows } from '../messages/gap-meter.ts';
 import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
-import type { Stays } from '../messages/stays.ts';
+import type { PossibleConsumer, Stays } from '../messages/stays.ts';
 import type { BusyPeriods } from './busy-periods.ts';
-import { type DeliveryGap, DeliveryGaps } from './delivery-gaps.ts';
+import type { DeliveryGap } from './delivery-gaps.ts';
 import { DueTimes } from './due-times.ts';
 import { PublisherPace } from './publisher-pace.ts';
-import { UnsentOutputs } from './unsent-outputs.ts';
+import { WatchedQueue, type WatchedSubscriber } from './watched-subscribers.ts';
+import type { StreamReaders } from '../messages/stream-readers.ts';
 import type { JobAccounts } from '../jobs/job-accounts.ts';
 import { skipStaging } from './staging.ts';
 
 export interface MeasuredQueueWait extends GapSpan {
   readonly queue: string;
   readonly consumers: readonly Workload[];
+  /** The client, if it is one of several readers of a stream. */
+  readonly reader?: string | undefined;
   /** No new message came after it. */
   readonly isLast: boolean;
 }
 
-interface WatchedQueue {
-  readonly name: string;
-  readonly consumers: readonly Workload[];
-  readonly gaps: DeliveryGaps;
-  /** When messages were due that the queue dropped or dead-lettered before any delivery. */
-  readonly dropped: Span[];
-  readonly unsentOutputs: UnsentOutputs;
-  waits?: readonly MeasuredQueueWait[];
+/** A reader of a stream that gets none of the messages that are left for it at the end. */
+export interface StarvedReader extends PossibleConsumer {
+  readonly queue: string;
+  /** When it got its last new message, and since when another has been due. */
+  readonly servedUs: number;
+  readonly sinceUs: number;
+}
+
+interface MeasuredWaits {
+  /** The longest come first. */
+  readonly queueWaits: readonly MeasuredQueueWait[];
+  readonly outboxWaits: readonly OutboxWait[];
+  readonly starvedReaders: readonly StarvedReader[];
 }
 
 /** What only the end of a run shows. */
@@ -72,9 +80,12 @@ interface WaitSources {
   readonly pauses: ReadonlyMap<string, readonly GapSpan[]>;
 }
 
+const NOBODY: readonly WatchedSubscriber[] = [];
+
 export class QueueWaits {
   /** By interned name; null for a queue without consumers. */
   private readonly queues = new Map<number, WatchedQueue | null>();
+  private readonly waits = new Map<WatchedSubscriber, readonly MeasuredQueueWait[]>();
   private readonly accounts: Accounts;
   private readonly dueTimes: DueTimes;
   private readonly pace: PublisherPace;
@@ -86,6 +97,7 @@ export class QueueWaits {
     private readonly stays: Stays,
     private readonly roles: Roles,
     private readonly busy: BusyPeriods,
+    private readonly readers: StreamReaders,
     private readonly scenario: WorkScenario & Partial<Pick<Scenario, 'chaos'>>,
   ) {
     const { accounts } = jobs;
@@ -93,23 +105,19 @@ export class QueueWaits {
     this.dueTimes = new DueTimes(journal, accounts, stays, roles, new QueuePurposes(scenario));
     this.pace = new PublisherPace(journal, roles);
     this.watchUnsentOutputs();
-    const findGaps = (queue: number): DeliveryGaps | undefined =>
-      accounts.isAfterEnd ? undefined : this.getQueue(queue)?.gaps;
     journal.on(delivered, ({ timeUs, workload, publisher, sequence, queue }) => {
       const copies = accounts.copies(publisher, sequence, queue, 'delivered');
-      const word = copies.flags.get(sequence);
-      if ((word & CopyFlag.deliveries) === 0 && !jobs.repeatsDelivery(copies, sequence))
-        return findGaps(queue)?.deliverNew(timeUs, this.findFirstDueUs(copies, sequence, word));
-      findGaps(queue)?.deliverAgain(timeUs);
-      const { spec, repeatsOutputs } = roles.get(workload);
-      if (repeatsOutputs)
-        this.getQueue(queue)?.unsentOutputs.redeliver(copies, sequence, timeUs + computeLongestWorkUs(spec!));
+      for (const subscriber of this.selectWaiting(queue, workload))
+        this.deliver(subscriber, timeUs, workload, copies, sequence);
     });
-    journal.on(bulkDelivered, ({ timeUs, queue }) => findGaps(queue)?.serveUntil(timeUs));
+    journal.on(bulkDelivered, ({ timeUs, workload, queue }) => {
+      for (const { gaps } of this.selectWaiting(queue, workload)) gaps.serveUntil(timeUs);
+    });
     const finish =
       (hasSucceeded: boolean) =>
-      ({ timeUs, queue }: { timeUs: number; queue: number }): void =>
-        findGaps(queue)?.finish(timeUs, hasSucceeded);
+      ({ timeUs, workload, queue }: Readonly<Record<'timeUs' | 'workload' | 'queue', number>>): void => {
+        for (const { gaps } of this.selectWaiting(queue, workload)) gaps.finish(timeUs, hasSucceeded);
+      };
     journal.on(acked, finish(true));
     journal.on(worked, finish(true));
     journal.on(handlerFailed, finish(false));
@@ -125,6 +133,24 @@ export class QueueWaits {
     });
   }
 
+  private deliver(
+    { queue, gaps, unsentOutputs }: WatchedSubscriber,
+    timeUs: number,
+    client: number,
+    copies: CopyAccount,
+    sequence: number,
+  ): void {
+    const word = copies.flags.get(sequence);
+    const isKnown =
+      (word & CopyFlag.deliveries) !== 0 &&
+      (!queue.hasSeveralReaders || this.readers.hasRead(client, copies, sequence));
+    if (!isKnown && !this.jobs.repeatsDelivery(copies, sequence))
+      return gaps.deliverNew(timeUs, this.findFirstDueUs(copies, sequence, word));
+    gaps.deliverAgain(timeUs);
+    const { spec, repeatsOutputs } = this.roles.get(client);
+    if (repeatsOutputs) unsentOutputs.redeliver(copies, sequence, timeUs + computeLongestWorkUs(spec!));
+  }
+
   private watchUnsentOutputs(): void {
     const { journal, accounts, roles, dueTimes } = this;
     const add = (
@@ -137,19 +163,25 @@ export class QueueWaits {
       const copies = accounts.copies(publisher, sequence, queue, 'an unsent output');
       const sentUs = this.jobs.getPublisherJobs(copies.publisher).clock.estimateUs(sequence);
       const plannedUs = Math.min(timeUs, sentUs + dueTimes.findDelayUs(copies)) + computeLongestWorkUs(spec!);
-      this.getQueue(queue)?.unsentOutputs.add(copies, sequence, readyUs ?? Math.max(timeUs, plannedUs));
+      for (const { unsentOutputs } of this.select(queue, workload))
+        unsentOutputs.add(copies, sequence, readyUs ?? Math.max(timeUs, plannedUs));
     };
     journal.on(outputUnsent, (record) => add(record, record.timeUs - record.durationUs));
-    journal.on(outputDelayed, ({ timeUs, queue, durationUs }) =>
-      this.getQueue(queue)?.unsentOutputs.addDelay(timeUs - durationUs, timeUs),
-    );
+    journal.on(outputDelayed, ({ timeUs, workload, queue, durationUs }) => {
+      for (const { unsentOutputs } of this.select(queue, workload))
+        unsentOutputs.addDelay(timeUs - durationUs, timeUs);
+    });
     journal.on(forgotten, (record) => add(record, record.timeUs));
     journal.on(handlerInterrupted, (record) => add(record));
   }
 
-  /** An output that replaces a lost one was due when that one was. */
+  /** An output that replaces a lost one was due when that one was. A stream outlasts the exact times of publishes. */
   private findFirstDueUs(copies: CopyAccount, sequence: number, word: number): number {
-    const first = this.jobs.repeatedOutputs.findAll(copies.publisher, sequence)?.[0];
+    const { publisher, queue } = copies;
+    const isForgotten = queue.isStream && publisher.sendTimes.of(sequence) === -1;
+    const first =
+      this.jobs.repeatedOutputs.findAll(publisher, sequence)?.[0] ??
+      (isForgotten ? { publisher, sequence } : undefined);
     if (first === undefined) return this.dueTimes.findDueUs(copies, sequence, word);
     return (
       this.jobs.getPublisherJobs(first.publisher).clock.estimateUs(first.sequence) +
@@ -157,12 +189,8 @@ export class QueueWaits {
     );
   }
 
-  /** Call once. The longest waits come first. */
-  close(
-    endUs: number,
-    missed: readonly MissedJobs[],
-    linkStartsUs: Iterable<number>,
-  ): { readonly queueWaits: readonly MeasuredQueueWait[]; readonly outboxWaits: readonly OutboxWait[] } {
+  /** Call once. */
+  close(endUs: number, missed: readonly MissedJobs[], linkStartsUs: Iterable<number>): MeasuredWaits {
     const { pauses, outboxWaits } = this.pace.close(endUs);
     const queues = this.accounts.queues.flatMap(({ nameId }) => this.getQueue(nameId) ?? []);
     const feeds = this.accounts.publishers
@@ -176,25 +204,48 @@ export class QueueWaits {
       feeds: groupBy(feeds, ({ queue }) => queue.name),
       missed: groupBy(missed, ({ publisher }) => publisher),
     };
-    const queueWaits = queues.flatMap((queue) => this.listWaits(queue, sources)).toSorted(compareByLength);
-    return { queueWaits, outboxWaits };
+    const queueWaits = queues
+      .flatMap(({ subscribers }) => subscribers)
+      .flatMap((subscriber) => this.listWaits(subscriber, sources))
+      .toSorted(compareByLength);
+    const starvedReaders = queues.flatMap((queue) => this.listStarvedReaders(queue, sources));
+    return { queueWaits, outboxWaits, starvedReaders };
   }
 
-  private listWaits(queue: WatchedQueue, sources: WaitSources): readonly MeasuredQueueWait[] {
-    if (queue.waits !== undefined) return queue.waits;
-    // Services can feed each other in a circle.
-    queue.waits = [];
+  private listStarvedReaders(
+    { name, account, subscribers }: WatchedQueue,
+    sources: WaitSources,
+  ): readonly StarvedReader[] {
+    if (!account.isStream) return [];
+    // Jobs name only the workload, whose other instances may have read everything.
+    const finished = account.left === 0 ? this.readers.listForemost(account) : new Set();
+    return subscribers.flatMap((subscriber) => {
+      const reader = subscriber.clients[0]!;
+      const { servedUs } = subscriber.gaps;
+      const [first] = mergeWindows(listStuck(subscriber, sources));
+      if (first === undefined || finished.has(reader.client)) return [];
+      return { ...reader, queue: name, servedUs, sinceUs: Math.max(servedUs, first.fromUs) };
+    });
+  }
+
+  private listWaits(subscriber: WatchedSubscriber, sources: WaitSources): readonly MeasuredQueueWait[] {
+    return getOrInsert(this.waits, subscriber, () => {
+      // Services can feed each other in a circle.
+      this.waits.set(subscriber, []);
+      return this.measureWaits(subscriber, sources);
+    });
+  }
+
+  private measureWaits(subscriber: WatchedSubscriber, sources: WaitSources): readonly MeasuredQueueWait[] {
+    const { queue, consumers, reader } = subscriber;
     const feeds = sources.feeds.get(queue.name) ?? [];
     // Losses are separate waits only if the traffic paused between them.
     const bridgeUs = LONG_WAIT_US + this.findIntervalUs(queue.name, sources, new Set());
     const neverCame = mergeWindows(
-      [...queue.dropped, ...feeds.flatMap((copies) => this.listMissing(copies, queue, sources))],
+      [...queue.dropped, ...feeds.flatMap((copies) => this.listMissing(copies, subscriber, sources))],
       SHORT_WAIT_US,
     );
-    const stuck = feeds
-      .flatMap(({ publisher }) => sources.missed.get(publisher) ?? [])
-      .filter(({ job }) => ['stalled', 'unreachable'].includes(job.reason) && isMeantFor(job, queue, sources))
-      .flatMap(({ spans }) => spans);
+    const stuck = listStuck(subscriber, sources);
     const turnUs = feeds.reduce((leastUs, { publisher }) => {
       const { spec } = this.roles.get(publisher.workload.nameId);
       return Math.min(leastUs, spec === null ? 0 : computeTurnUs(spec));
@@ -217,36 +268,40 @@ export class QueueWaits {
       );
     };
     let presence: readonly GapSpan[] | undefined;
-    const gaps = queue.gaps
+    const gaps = subscriber.gaps
       .close(sources.endUs)
       .map((gap) => (gap.fromUs === 0 ? { ...gap, fromUs: sources.linksUpUs } : gap));
     const listPresent = (span: GapSpan): readonly Workload[] =>
-      queue.consumers.filter((each) => measureOverlapUs(findLifetime(each), span) > 0);
-    queue.waits = gaps.flatMap((gap) =>
+      consumers.filter((each) => measureOverlapUs(findLifetime(each), span) > 0);
+    return gaps.flatMap((gap) =>
       listOverdue(gap)
-        .flatMap((span) => intersect((presence ??= this.listPresence(queue.name)), span))
+        .flatMap((span) => intersect((presence ??= this.listPresence(subscriber)), span))
         .map((span) => ({
           ...span,
-          fromUs: skipStaging(this.scenario.chaos ?? [], queue.consumers, span.fromUs),
+          fromUs: skipStaging(this.scenario.chaos ?? [], consumers, span.fromUs),
         }))
-        .flatMap((span) => this.busy.listIdleParts(listPresent(span), span))
-        .filter(({ fromUs, untilUs }) => untilUs - fromUs >= SHORT_WAIT_US + queue.gaps.pollUs)
+        .flatMap((span) => this.busy.listIdleParts(listPresent(span), span, reader))
+        .filter(({ fromUs, untilUs }) => untilUs - fromUs >= SHORT_WAIT_US + subscriber.gaps.pollUs)
         .map((span) => ({
           ...span,
           queue: queue.name,
           consumers: this.busy.sortByIdleness(listPresent(span), span),
+          reader,
           isLast: gap.untilUs === sources.endUs,
         })),
     );
-    return queue.waits;
   }
 
   /** When messages of one publisher were due that were lost on their way, or that it could not publish. */
-  private listMissing(copies: CopyAccount, queue: WatchedQueue, sources: WaitSources): readonly GapSpan[] {
+  private listMissing(
+    copies: CopyAccount,
+    subscriber: WatchedSubscriber,
+    sources: WaitSources,
+  ): readonly GapSpan[] {
     const { publisher } = copies;
     const { spec } = this.roles.get(publisher.workload.nameId);
     const lost = (sources.missed.get(publisher) ?? [])
-      .filter(({ job }) => isMeantFor(job, queue, sources))
+      .filter(({ job }) => isMeantFor(job, subscriber, sources))
       .flatMap(({ spans }) => spans);
     // A lost output that another one replaces is no lost job, but it was due.
     const { clock } = this.jobs.getPublisherJobs(publisher);
@@ -268,14 +323,17 @@ export class QueueWaits {
     ].map((span) => shift(span, this.dueTimes.findDelayUs(copies)));
   }
 
-  /** The queues whose messages a service turns into these copies. Its copies for an error queue have none. */
-  private listInputs({ publisher, queue }: CopyAccount, { queues }: WaitSources): readonly WatchedQueue[] {
+  /** The subscriptions whose messages a service turns into these copies. Its copies for an error queue have none. */
+  private listInputs(
+    { publisher, queue }: CopyAccount,
+    { queues }: WaitSources,
+  ): readonly WatchedSubscriber[] {
     const { spec, repeatsOutputs } = this.roles.get(publisher.workload.nameId);
     if (!repeatsOutputs || (spec?.kind === 'service' && spec.errorTarget?.routingKey === queue.name))
       return [];
     return this.stays
       .of(publisher.name)
-      .flatMap((stay) => stay.queues.flatMap((name) => queues.get(name) ?? []));
+      .flatMap((stay) => stay.queues.flatMap((name) => queues.get(name)?.select(publisher.name) ?? []));
   }
 
   /** The longest planned time between two messages of any publisher that feeds the queue. */
@@ -285,20 +343,20 @@ export class QueueWaits {
     return (sources.feeds.get(queue) ?? []).reduce((longestUs, copies) => {
       const { spec } = this.roles.get(copies.publisher.workload.nameId);
       if (spec === null) return longestUs;
-      const upstreamUs = this.listInputs(copies, sources).map(({ name }) =>
-        this.findIntervalUs(name, sources, seen),
+      const upstreamUs = this.listInputs(copies, sources).map((input) =>
+        this.findIntervalUs(input.queue.name, sources, seen),
       );
       const routes = describeRole(spec).publishes?.routingKeys.length ?? 1;
       return Math.max(longestUs, routes * Math.max(computeTurnUs(spec), ...upstreamUs));
     }, 0);
   }
 
-  /** The periods in which the scenario gives the queue a consumer. */
-  private listPresence(queue: string): readonly GapSpan[] {
-    const spans = this.stays.possibleConsumers(queue).flatMap(({ client, workload }) => {
+  /** The periods in which the scenario gives the subscriber a consumer. */
+  private listPresence({ queue, clients }: WatchedSubscriber): readonly GapSpan[] {
+    const spans = clients.flatMap(({ client, workload }) => {
       const stays = this.stays.of(client);
       const here = stays.flatMap(({ queues, move }, index) =>
-        queues.includes(queue)
+        queues.includes(queue.name)
           ? { fromUs: move?.timeUs ?? 0, untilUs: stays[index + 1]?.move?.timeUs ?? Infinity }
           : [],
       );
@@ -307,35 +365,46 @@ export class QueueWaits {
     return mergeWindows(spans);
   }
 
+  /** Both names are interned. */
+  private select(queue: number, client: number): readonly WatchedSubscriber[] {
+    return this.getQueue(queue)?.select(this.journal.text(client)) ?? NOBODY;
+  }
+
+  /** Nobody waits once the workloads have ended. */
+  private selectWaiting(queue: number, client: number): readonly WatchedSubscriber[] {
+    return this.accounts.isAfterEnd ? NOBODY : this.select(queue, client);
+  }
+
   private getQueue(nameId: number): WatchedQueue | null {
     const known = this.queues.get(nameId);
     if (known !== undefined) return known;
     return getOrInsert(this.queues, nameId, () => {
-      const name = this.journal.text(nameId);
-      const consumers = [...new Set(this.stays.possibleConsumers(name).map(({ workload }) => workload))];
-      return consumers.length === 0
-        ? null
-        : {
-            name,
-            consumers,
-            gaps: new DeliveryGaps(consumers),
-            dropped: [],
-            unsentOutputs: new UnsentOutputs(),
-          };
+      const clients = this.stays.possibleConsumers(this.journal.text(nameId));
+      return clients.length === 0 ? null : new WatchedQueue(this.accounts.queue(nameId), clients);
     });
   }
+}
+
+/** When the messages were published that the subscriber cannot get at the end. */
+function listStuck(subscriber: WatchedSubscriber, sources: WaitSources): readonly GapSpan[] {
+  return (sources.feeds.get(subscriber.queue.name) ?? [])
+    .flatMap(({ publisher }) => sources.missed.get(publisher) ?? [])
+    .filter(
+      ({ job }) => ['stalled', 'unreachable'].includes(job.reason) && isMeantFor(job, subscriber, sources),
+    )
+    .flatMap(({ spans }) => spans);
 }
 
 /** A message that was lost before it was routed may have been meant for any queue of its publisher. */
 function isMeantFor(
   job: MissedJobs['job'],
-  { name, consumers }: WatchedQueue,
+  { queue: { name }, consumers, reader }: WatchedSubscriber,
   { queues }: WaitSources,
 ): boolean {
-  if (job.queue === name) return true;
+  const owesJob = (consumer: Workload): boolean => job.consumers.includes(consumer.name);
+  if (job.queue === name) return reader === undefined || consumers.some(owesJob);
   if (job.consumers.length === 0)
     return job.queue === '' && (job.hadRoute === true || !['unroutable', 'returned'].includes(job.reason));
-  const owesJob = (consumer: Workload): boolean => job.consumers.includes(consumer.name);
   // The queue of the same name in another cluster can be the source of a shovel.
   const isOfOtherQueue =
     queues.get(job.queue)?.consumers.some(owesJob) && omitCluster(job.queue) !== omitCluster(name);

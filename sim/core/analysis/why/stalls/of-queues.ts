@@ -144,33 +144,42 @@ export function findUnservedQueues(
 ): readonly StallDraft[] {
   const downFor = (queue: string, consumers: readonly Workload[]): Reason | null =>
     atEnd.find((draft) => consumers.every((consumer) => isDownFor(draft, queue, consumer)))?.reason ?? null;
-  return unserved
+  const explained = unserved
     .filter(({ queue }) => getCounts(queue).held_back === 0)
-    .map(({ queue, messages: undelivered, returned, sinceUs, servedUs, consumers }) => {
-      // Unacknowledged messages are back in the queue once their consumers are gone.
-      const isRequeued = consumers.every(({ name }) => !reasons.clients.consumes(name));
-      const messages = undelivered + (isRequeued ? returned : 0);
+    .map((each) => {
+      const { queue, sinceUs, consumers } = each;
       const period = { workloads: consumers, queue, fromUs: sinceUs, untilUs: endUs, isLasting: true };
       const reason = downFor(queue, consumers) ?? reasons.obstacles.explain({ ...period, wants: 'delivery' });
-      const clients = consumers.map(({ name }) => name);
-      // The other consumers may be idle only because they have handled their whole share.
-      const isHeld =
-        reason?.kind === 'wait_frozen' && consumers.reduce((sum, { count }) => sum + count, 0) > 1;
-      return {
-        kind: 'not_consumed',
-        ...(isHeld
-          ? { sentence: texts.heldByFrozen(queue, messages) }
-          : {
-              ...texts.notConsumed(clients, queue, messages, servedUs),
-              withoutCount: texts.starved(clients, queue, servedUs),
-            }),
-        reason,
-        fromUs: isHeld ? reason.timeUs : sinceUs,
-        queues: [queue],
-        clients,
-        messages,
-      };
+      return { ...each, reason };
     });
+  // The readers of a stream that starve for one reason share a stall.
+  return [...groupBy(explained, ({ queue, reason }) => `${queue}\n${reason?.key}`).values()].map((alike) => {
+    const { queue, returned, reason } = alike[0]!;
+    const consumers = alike.flatMap((each) => each.consumers);
+    const sinceUs = Math.min(...alike.map((each) => each.sinceUs));
+    const servedUs = Math.max(...alike.map((each) => each.servedUs));
+    // Unacknowledged messages are back in the queue once their consumers are gone.
+    const isRequeued = consumers.every(({ name }) => !reasons.clients.consumes(name));
+    const messages = Math.max(...alike.map((each) => each.messages)) + (isRequeued ? returned : 0);
+    const clients = consumers.map(({ name }) => name);
+    const starved = alike.flatMap((each) => each.instances ?? each.consumers.map(({ name }) => name));
+    // The other consumers may be idle only because they have handled their whole share.
+    const isHeld = reason?.kind === 'wait_frozen' && consumers.reduce((sum, { count }) => sum + count, 0) > 1;
+    return {
+      kind: 'not_consumed',
+      ...(isHeld
+        ? { sentence: texts.heldByFrozen(queue, messages) }
+        : {
+            ...texts.notConsumed(starved, queue, messages, servedUs),
+            withoutCount: texts.starved(starved, queue, servedUs),
+          }),
+      reason,
+      fromUs: isHeld ? reason.timeUs : sinceUs,
+      queues: [queue],
+      clients,
+      messages,
+    };
+  });
 }
 
 /** Messages in a cluster that their consumers have left, grouped for each cluster. */

@@ -14,15 +14,22 @@ import type { StallDraft } from './facts.ts';
 import { isFinalConsumer } from '../../../scenario/workload-roles.ts';
 
 /** True if the wait is only the beginning of one of these stalls, which last to the end. */
-function isOngoing({ isLast, queue, consumers }: MeasuredQueueWait, lasting: readonly Stall[]): boolean {
-  const concerns = ({ kind, queues, clients }: Stall): boolean =>
-    kind === 'cluster_down' ||
-    (queues.length > 0 ? queues.includes(queue) : consumers.some(({ name }) => clients.includes(name)));
+function isOngoing(
+  { isLast, queue, consumers, reader }: MeasuredQueueWait,
+  lasting: readonly Stall[],
+): boolean {
+  const concerns = ({ kind, queues, clients }: Stall): boolean => {
+    const isNamed = consumers.some(({ name }) => clients.includes(name));
+    const isOfOtherReaders = reader !== undefined && clients.length > 0 && !isNamed;
+    return (
+      kind === 'cluster_down' || (queues.length > 0 ? queues.includes(queue) && !isOfOtherReaders : isNamed)
+    );
+  };
   return isLast && lasting.some(concerns);
 }
 
 /**
- * Adds the longest wait of each queue, in place of a shorter one of its consumers. A wait that only follows from that
+ * Adds the longest wait of each subscriber, in place of a shorter one of its consumers. A wait that only follows from that
  * of a publisher or service, or from an outage that never ends, is no stall of its own.
  */
 export function addQueueWaits(
@@ -36,9 +43,13 @@ export function addQueueWaits(
     kind === 'long_wait' && untilUs !== undefined && longest === undefined ? { fromUs, untilUs } : [],
   );
   const long = queueWaits.filter((wait) => measureUs(wait) >= LONG_WAIT_US && !(wait.isLast && isEndless));
-  const longest = [...groupBy(long, ({ queue }) => queue).values()].map(([first]) => first!);
+  const groups = [
+    ...groupBy(long, ({ queue, reader, consumers }) => `${queue}\n${reader && consumers[0]!.name}`).values(),
+  ];
   // In a chain, the wait upstream begins first.
-  for (const { queue, consumers, fromUs, untilUs } of longest.toSorted((a, b) => a.fromUs - b.fromUs)) {
+  for (const group of groups.toSorted(([a], [b]) => a!.fromUs - b!.fromUs)) {
+    const { queue, consumers, reader, fromUs, untilUs } = group[0]!;
+    const alike = group.filter((each) => measureOverlapUs(each, group[0]!) * 2 > untilUs - fromUs);
     const wait: ClientWait = {
       workload: consumers[0]!,
       consumers,
@@ -49,8 +60,14 @@ export function addQueueWaits(
       isLasting: false,
       unsent: 0,
       planned: 0,
+      ...(reader !== undefined && { clients: new Set(alike.map((each) => each.reader)).size }),
     };
-    const own = all.findIndex((each) => each.wants === 'delivery' && each.queue === queue);
+    const own = all.findIndex(
+      (each) =>
+        each.wants === 'delivery' &&
+        each.queue === queue &&
+        (reader === undefined || each.workload === wait.workload),
+    );
     const covers = (other: GapSpan): boolean =>
       measureOverlapUs(other, wait) * 2 > measureUs(wait) &&
       measureUs(wait) - measureUs(other) < OUTAGE_MIN_SECONDS * SECOND_US;
@@ -70,21 +87,26 @@ export function describeQueueWaits(
   const lasting = stalls.filter(isEndlessOutage);
   const ongoing = groupBy(
     waits.filter((wait) => isOngoing(wait, lasting)).toSorted((a, b) => a.fromUs - b.fromUs),
-    ({ queue }) => queue,
+    nameSubscriber,
   );
-  const describe = ({ queue, consumers, fromUs, untilUs }: MeasuredQueueWait): QueueWait => ({
+  const describe = ({ queue, consumers, reader, fromUs, untilUs }: MeasuredQueueWait): QueueWait => ({
     queue,
     consumers: consumers.map(({ name }) => name),
+    ...(reader !== undefined && { reader }),
     from: fromUs / SECOND_US,
     until: untilUs / SECOND_US,
   });
   return [
-    ...waits.filter((wait) => ongoing.get(wait.queue)?.includes(wait) !== true).map(describe),
+    ...waits.filter((wait) => ongoing.get(nameSubscriber(wait))?.includes(wait) !== true).map(describe),
     ...[...ongoing.values()].map(([first]) => ({
       ...describe({ ...first!, untilUs: endUs }),
       ongoing: true as const,
     })),
   ].toSorted((a, b) => measureWait(b) - measureWait(a));
+}
+
+function nameSubscriber({ queue, reader = '' }: MeasuredQueueWait): string {
+  return `${queue}\n${reader}`;
 }
 
 function measureUs({ fromUs, untilUs }: GapSpan): number {

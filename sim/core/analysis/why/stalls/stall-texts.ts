@@ -179,15 +179,15 @@ export const stallTexts = {
       toWaitingGroup,
     );
     if (how === 'stalled' && groups.length > 1 && areAlike(waits)) {
-      const clients = groups.map(({ noun, names }) => formatNounWithNames(noun, names));
+      const clients = groups.map(({ subject }) => subject);
       return [
         `${capitalise(list(clients))} waited up to ${formatLength(waits.toSorted(compareByLength)[0]!)}.`,
       ];
     }
-    const clauses = groups.map(({ noun, names, symptom, length, words }) =>
+    const clauses = groups.map(({ noun, names, subject, symptom, length, words }) =>
       noun === 'publisher' && how !== 'stalled'
         ? `${describeHeldUp(names, how, words)} for ${length}`
-        : `${formatNounWithNames(noun, names)} ${symptom} for ${length}`,
+        : `${subject} ${symptom} for ${length}`,
     );
     return clauses.map((clause) => `${capitalise(clause)}.`);
   },
@@ -246,6 +246,7 @@ const listSymptoms = ({ confirms }: Vocabulary) =>
 interface WaitingGroup {
   readonly noun: string;
   readonly names: readonly string[];
+  readonly subject: string;
   readonly symptom: string;
   readonly length: string;
   readonly words: Vocabulary;
@@ -261,14 +262,33 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
       ? ['RPC client', 'got no reply in time']
       : listSymptoms(words)[wants];
   const names = listWorkloadNames(waits);
-  const namesQueue = wants === 'delivery' && names.length === 1 && getWorkloadQueues(workload).length > 1;
+  const namesQueue =
+    wants === 'delivery' &&
+    names.length === 1 &&
+    !waits.some(isShared) &&
+    getWorkloadQueues(workload).length > 1;
   return {
     noun,
     names,
+    subject: nameWaiting(noun, waits),
     words,
     symptom: namesQueue ? `${symptom} from queue "${queue}"` : symptom,
-    length: `${names.length === 1 ? '' : 'up to '}${formatLength(longest)}`,
+    length: `${names.length === 1 && (waits.length === 1 || !waits.some(isShared)) ? '' : 'up to '}${formatLength(longest)}`,
   };
+}
+
+function isShared({ consumers = [] }: ClientWait): boolean {
+  return consumers.length > 1;
+}
+
+/** A wait of competing consumers is their queue's: each of them alone may have got nothing for longer. */
+function nameWaiting(noun: string, waits: readonly ClientWait[]): string {
+  const names = listWorkloadNames(waits.filter((wait) => !isShared(wait)));
+  const queues = [...new Set(waits.filter(isShared).map(({ queue }) => queue!))];
+  return list([
+    ...(names.length > 0 ? [formatNounWithNames(noun, names)] : []),
+    ...(queues.length > 0 ? [`the consumers of ${formatNounWithNames('queue', queues)}`] : []),
+  ]);
 }
 
 export function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {

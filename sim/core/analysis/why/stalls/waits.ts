@@ -15,7 +15,8 @@ import { compareByLength, type GapSpan } from '../../facts/messages/gap-meter.ts
 import type { PossibleConsumer, Stays } from '../../facts/messages/stays.ts';
 import type { CauseGroup } from '../message-fates/cause-tally.ts';
 import type { Cause } from '../message-fates/cause.ts';
-import type { ClientOutage } from '../../result/result.ts';
+import type { QueueWait } from '../../result/outage.ts';
+import type { StarvedReader } from '../../facts/waits/queue-waits.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import { skipStaging } from '../../facts/waits/staging.ts';
@@ -31,6 +32,8 @@ export interface UnservedQueue {
   /** The last delivery to one of the consumers, or else `sinceUs`. The queue may have been empty or down after it. */
   readonly servedUs: number;
   readonly consumers: readonly Workload[];
+  /** The instances that get nothing from a stream, if the others of their workload do. */
+  readonly instances?: readonly string[];
 }
 
 /** A queue that hands out the same messages repeatedly, because no consumer finishes them. */
@@ -66,7 +69,7 @@ export interface QueueLeftBehind {
 /** The longest wait of any client of one workload. */
 export interface ClientWait {
   readonly workload: Workload;
-  /** For a delivery: all workloads that consume the queue. */
+  /** For a delivery: all workloads that compete for the queue. */
   readonly consumers?: readonly Workload[];
   /** The queue for which the client waits. For a publisher, this is the first queue to which its messages came. */
   readonly queue: string | undefined;
@@ -93,6 +96,7 @@ export function isAfterStop({ wants, isLasting, unsent, workload, fromUs }: Clie
 type ServedQueue = Pick<
   QueueAccount,
   | 'name'
+  | 'isStream'
   | 'left'
   | 'leftByLink'
   | 'returned'
@@ -153,6 +157,38 @@ export class Consumers {
     );
   }
 
+  /** Judges each reader of a stream alone. `countStuck` counts the messages that a workload has yet to process. */
+  addStarvedReaders(
+    unserved: readonly UnservedQueue[],
+    readers: readonly StarvedReader[],
+    endUs: number,
+    countStuck: (queue: string, workload: string) => number,
+  ): readonly UnservedQueue[] {
+    const isKnown = (stream: string): boolean =>
+      this.stays.possibleConsumers(stream).length === 1 && unserved.some(({ queue }) => queue === stream);
+    const starved = readers.flatMap((reader) => {
+      const { queue, workload } = reader;
+      if (isKnown(queue) || !this.of(queue, endUs).includes(workload)) return [];
+      const sinceUs = this.waitedSince(queue, reader.sinceUs, endUs, [workload]);
+      return sinceUs === null ? [] : { ...reader, sinceUs };
+    });
+    const ofReaders = [...groupBy(starved, ({ queue, workload }) => `${queue}\n${workload.name}`).values()]
+      .map((own): UnservedQueue => {
+        const { queue, workload } = own[0]!;
+        return {
+          queue,
+          messages: countStuck(queue, workload.name),
+          returned: 0,
+          sinceUs: Math.min(...own.map(({ sinceUs }) => sinceUs)),
+          servedUs: Math.max(...own.map(({ servedUs, sinceUs }) => servedUs || sinceUs)),
+          consumers: [workload],
+          ...(own.length < workload.count && { instances: own.map(({ client }) => client) }),
+        };
+      })
+      .filter(({ messages }) => messages > 0);
+    return [...unserved.filter(({ queue }) => ofReaders.every((each) => each.queue !== queue)), ...ofReaders];
+  }
+
   /** Links that leave messages in their queue. Federation takes from a queue only what its consumers ask for. */
   idleLinks(
     queues: readonly ServedQueue[],
@@ -176,26 +212,27 @@ export class Consumers {
     });
   }
 
-  /** For each queue, the longest long period in which it had messages and idle consumers and handed out nothing. */
-  waits(queues: readonly Pick<ServedQueue, 'name' | 'waits'>[]): readonly ClientWait[] {
-    return queues.flatMap(({ name, waits }) =>
-      this.toClientWaits(name, waits, LONG_WAIT_US)
+  /** For each subscriber, the longest long period in which it was idle, and its queue handed out none of its messages. */
+  waits(queues: readonly Pick<ServedQueue, 'name' | 'isStream' | 'waits'>[]): readonly ClientWait[] {
+    return queues.flatMap((queue) => {
+      const waits = this.toClientWaits(queue, queue.waits, LONG_WAIT_US)
         .flatMap((wait) => this.omitWork(wait, LONG_WAIT_US))
-        .toSorted(compareByLength)
-        .slice(0, 1),
-    );
+        .toSorted(compareByLength);
+      return [...groupBy(waits, ({ workload }) => queue.isStream && workload).values()].map(
+        ([first]) => first!,
+      );
+    });
   }
 
   /** All such periods, including those that are too short for a stall. The longest comes first. */
-  listAllWaits(queues: readonly ServedQueue[], { includesWork = false } = {}): readonly ClientOutage[] {
+  listAllWaits(queues: readonly ServedQueue[], { includesWork = false } = {}): readonly QueueWait[] {
     return queues
-      .flatMap(({ name, waits, shortWaits }) =>
-        this.toClientWaits(name, [...waits, ...shortWaits], SHORT_WAIT_US),
-      )
+      .flatMap((queue) => this.toClientWaits(queue, [...queue.waits, ...queue.shortWaits], SHORT_WAIT_US))
       .flatMap((wait) => (includesWork ? wait : this.omitWork(wait, SHORT_WAIT_US)))
       .toSorted(compareByLength)
-      .map(({ workload, fromUs, untilUs }) => ({
-        client: workload.name,
+      .map(({ queue, consumers, fromUs, untilUs }) => ({
+        queue: queue!,
+        consumers: consumers!.map(({ name }) => name),
         from: fromUs / SECOND_US,
         until: untilUs / SECOND_US,
       }));
@@ -211,15 +248,21 @@ export class Consumers {
       });
   }
 
-  private toClientWaits(name: string, waits: ServedQueue['waits'], leastUs: number): readonly ClientWait[] {
+  private toClientWaits(
+    { name, isStream }: Pick<ServedQueue, 'name' | 'isStream'>,
+    waits: ServedQueue['waits'],
+    leastUs: number,
+  ): readonly ClientWait[] {
     return waits.flatMap(({ fromUs, untilUs, sentUs, cameUs }): readonly ClientWait[] => {
-      const consumers = this.of(name, untilUs);
-      // Consumers that moved away from a message do not wait for it until something brings it along.
-      const wasLeft = consumers.some((workload) => this.movedUs(workload, name) > sentUs);
-      const sinceUs = this.waitedSince(name, wasLeft ? cameUs : fromUs, untilUs, consumers, leastUs);
-      if (sinceUs === null) return [];
-      const wait = { wants: 'delivery', fromUs: sinceUs, untilUs, isLasting: false } as const;
-      return [{ workload: consumers[0]!, consumers, queue: name, unsent: 0, planned: 0, ...wait }];
+      const present = this.of(name, untilUs);
+      return (isStream ? present.map((each) => [each]) : [present]).flatMap((consumers) => {
+        // Consumers that moved away from a message do not wait for it until something brings it along.
+        const wasLeft = consumers.some((workload) => this.movedUs(workload, name) > sentUs);
+        const sinceUs = this.waitedSince(name, wasLeft ? cameUs : fromUs, untilUs, consumers, leastUs);
+        if (sinceUs === null) return [];
+        const wait = { wants: 'delivery', fromUs: sinceUs, untilUs, isLasting: false } as const;
+        return [{ workload: consumers[0]!, consumers, queue: name, unsent: 0, planned: 0, ...wait }];
+      });
     });
   }
 

@@ -1,0 +1,54 @@
+/** The longest wait of each subscriber: of the consumers that compete for a queue, or of one that reads a stream. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { LaneWait } from '../../result/lanes.ts';
+import type { QueueWait } from '../../result/outage.ts';
+import type { RunResult, Stall } from '../../result/result.ts';
+import { compareWaits, isEndlessOutage } from '../../result/waits.ts';
+
+export interface SubscriberWait extends Pick<LaneWait, 'from' | 'until' | 'end'> {
+  readonly queue: string;
+  /** The workloads that waited. The wait of several is their queue's: each alone may have got nothing for longer. */
+  readonly consumers: readonly string[];
+}
+
+/** The longest comes first. A subscriber that never waited for a second is absent. */
+export function listSubscriberWaits(
+  history: History,
+  { backlogWaits }: { readonly backlogWaits: readonly QueueWait[] },
+  {
+    queue_waits: overdue = [],
+    standstills: stalls,
+    duration,
+  }: Pick<RunResult, 'queue_waits' | 'standstills' | 'duration'>,
+): readonly SubscriberWait[] {
+  const isStream = (queue: string): boolean => history.queues.find(queue)?.type === 'stream';
+  const waits = [...overdue, ...backlogWaits, ...stalls.flatMap((stall) => listStalled(stall, duration))]
+    .flatMap(({ queue, consumers, from, until, ongoing }) => {
+      const end = until >= duration ? 'cut_short' : 'recovered';
+      const subscribers = isStream(queue) ? consumers.map((name) => [name]) : [consumers];
+      return subscribers.map((own): SubscriberWait => ({
+        queue,
+        consumers: own,
+        from,
+        until,
+        end: ongoing ? 'never' : end,
+      }));
+    })
+    .toSorted(compareWaits);
+  const bySubscriber = groupBy(
+    waits,
+    ({ queue, consumers }) => `${queue}\n${isStream(queue) ? consumers[0] : ''}`,
+  );
+  return [...bySubscriber.values()].map(([longest]) => longest!);
+}
+
+/** Consumers that are locked out, or never recover, wait even if no message is due. */
+function listStalled(stall: Stall, duration: number): readonly QueueWait[] {
+  const { queues, clients: consumers, from, until } = stall;
+  if (consumers.length === 0) return [];
+  if (until !== null) return queues.map((queue) => ({ queue, consumers, from, until }));
+  return isEndlessOutage(stall)
+    ? queues.map((queue) => ({ queue, consumers, from, until: duration, ongoing: true }))
+    : [];
+}
