@@ -79,7 +79,8 @@ export interface Decision extends DecisionDetails {
   /**
    * For `taken_again`, `basis` is the decision that put the copy back (null if there is none), and `state` has bits of
    * `Again`. For `jumped`, `state` is 1 for a jump forward and 0 for a jump back. For `published_again`, it is 1 after
-   * a confirm timeout, and `basis` is the refusal by a full queue, if that was the reason.
+   * a confirm timeout, and `basis` is the refusal by a full queue, if that was the reason. For `requeued`, `basis` is
+   * the decision by which a rival leader has requeued the same copy.
    */
   readonly basis: Decision | null;
   readonly state: number;

@@ -20,7 +20,7 @@ import { forwarded, linkDropped } from '../../../../model/world/records/links.ts
 import type { MessageMetric } from '../../../scenario/results.ts';
 import { fail } from '../../../../model/kernel/invariant.ts';
 import type { Accounts, CopyAccount } from './accounts.ts';
-import { Again } from './decisions.ts';
+import { Again, type Decision } from './decisions.ts';
 import type { History } from '../cluster/history.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 import { HandOuts } from './hand-outs.ts';
@@ -89,6 +89,8 @@ function watchLosses(journal: Journal, accounts: Accounts): void {
 /** Copies that are stored, handed out and put back. */
 function watchWaiting(journal: Journal, accounts: Accounts, history: History): void {
   const { decisions } = accounts;
+  const findRequeue = (copies: CopyAccount, sequence: number, word: number): Decision | null =>
+    (word & CopyFlag.requeued) === 0 ? null : decisions.at(copies.returnDecisions.get(sequence));
   journal.on(copyStored, ({ timeUs, publisher, sequence, queue, node, role, how, stage }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'copy_stored');
     const known = copies.routed(sequence, 'copy_stored');
@@ -118,7 +120,9 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
     const taker = copies.taker(sequence, word);
     if (taker >= 0) {
       const before = copies.queue.nodes[taker]!;
-      const basis = (word & CopyFlag.requeued) === 0 ? 0 : copies.returnDecisions.get(sequence);
+      const last = findRequeue(copies, sequence, word);
+      const own = [last, last?.basis].find((each) => each?.node === journal.text(node));
+      const basis = (own ?? last)?.index ?? 0;
       const state = encodeLeaderFlags(history, copies.queue.name, before, journal.text(node));
       const leader = history.queue(copies.queue.name).leaderships.get(journal.text(node));
       const isAnew = state !== 0 || (word & CopyFlag.recovered) !== 0;
@@ -145,7 +149,12 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
     const word = copies.routed(sequence, 'copy_requeued');
     if ((word & CopyFlag.lockedUp) !== 0) copies.endDecisions.set(sequence, 0);
     copies.flags.set(sequence, (word & ~CopyFlag.lockedUp) | CopyFlag.requeued);
-    const back = decisions.add('requeued', { timeUs, node, queue, rule, because });
+    // In a split-brain, each leader requeues its own instance, for a reason of its own.
+    const last = (word & CopyFlag.deliveries) < 2 ? findRequeue(copies, sequence, word) : null;
+    const rival = last?.node === journal.text(node) ? last.basis : last;
+    const basis =
+      rival?.kind === 'requeued' && history.queue(copies.queue.name).isLedBy(rival.node) ? rival.index : 0;
+    const back = decisions.add('requeued', { timeUs, node, queue, rule, because, basis });
     copies.returnDecisions.set(sequence, back);
   });
 

@@ -88,6 +88,13 @@ const words = indexByKind({
     rule: 'BRK-40',
     text: ({ queue }) => `Messages were dead-lettered back into ${queue}, which had already held them`,
   },
+  channel_lost: {
+    identity: ['node', 'queue'],
+    chain: { follows: 'channel_loss', dependsOn: 'prefetch' },
+    hazard: 'HAZ-30',
+    text: ({ node, queue, consumerWords }) =>
+      `A consumer of ${queue} lost its ${consumerWords.channel}, so ${node} requeued its unacknowledged messages`,
+  },
   took_over: {
     identity: ['node', 'queue'],
     chain: { dependsOn: 'prefetch' },
@@ -126,6 +133,16 @@ const arrivedAgain = (message: RepeatedCase): boolean => !otherLeader(message) &
 /** The record in which a broker took the consumer's client for dead, and ended its channel. */
 const findGivenUp = (message: RepeatedCase) =>
   message.history.behind(getBasis(message)?.because ?? 0, 'given_up');
+/** The node of a consumer whose channel is still open, but out of its leader's reach. */
+const findUnreachableHost = (message: RepeatedCase): string | undefined => {
+  if (!putBackBy('MIR-40')(message) || otherLeader(message)) return undefined;
+  const { history } = message;
+  const { node, timeUs, because } = getBasis(message)!;
+  const [lost, another] = history.peers
+    .between(node, { fromUs: timeUs, untilUs: Infinity })
+    .filter((each) => each.noticedUs === timeUs && [each.number, each.because].includes(because));
+  return lost && !another && history.node(lost.peer).at(timeUs) === 'running' ? lost.peer : undefined;
+};
 
 /** True if the broker refused a request of the channel after a consumer had answered with an old delivery tag. */
 const followsStaleAnswer = (message: RepeatedCase): boolean => {
@@ -321,14 +338,13 @@ const ofClassic: DuplicateCauses = [
   ...givenUpByBroker,
   ...ackedOnNewChannel,
   {
-    kind: 'channel_lost',
-    identity: ['node', 'queue'],
-    chain: { follows: 'channel_loss', dependsOn: 'prefetch' },
-    when: putBackBy('MIR-40', 'BRK-36'),
-    hazard: 'HAZ-30',
-    text: ({ node, queue, consumerWords }) =>
-      `A consumer of ${queue} lost its ${consumerWords.channel}, so ${node} requeued its unacknowledged messages`,
+    ...words.channel_lost,
+    identity: ['node', 'other', 'queue'],
+    when: (message) => findUnreachableHost(message) !== undefined,
+    text: ({ node, other, queue }) =>
+      `${node} lost contact with a consumer of ${queue} on ${other}, and requeued its unacknowledged messages`,
   },
+  { ...words.channel_lost, when: putBackBy('MIR-40', 'BRK-36') },
   {
     kind: 'recovered',
     identity: ['node', 'queue'],
@@ -454,7 +470,7 @@ export function findRepeatCause(message: RepeatedCase): Cause {
       queue: queue.name,
       link: forwarded?.link ?? '',
       source: back?.kind === 'sent_again' ? back.source : (forwarded?.queue ?? ''),
-      other: findGivenUp(message)?.node ?? again?.earlierNode ?? '',
+      other: findGivenUp(message)?.node ?? findUnreachableHost(message) ?? again?.earlierNode ?? '',
       client: again?.consumer ?? '',
       offset: again?.offset ?? '',
       words: chooseVocabulary([message.publisherProtocol]),
