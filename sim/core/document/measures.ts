@@ -51,11 +51,16 @@ const MEASURE_NAMES: Partial<Record<ScorecardColumn, string>> = {
 function toMeasureCell(
   key: ScorecardColumn,
   cell: AnswerCell,
-  { total, incomplete }: RowRunCounts,
+  { total, incomplete, endless }: RowRunCounts,
 ): MeasureCell {
   const { value } = cell;
   if (key !== 'outage' || total === 0) return { ...cell, isZero: value === 0 && incomplete === 0 };
-  if (value === null) return { ...cell, text: 'never ends', isZero: false };
+  if (value === null)
+    return {
+      ...cell,
+      text: endless === undefined ? 'never ends' : `no end in ${formatShare(endless)}`,
+      isZero: false,
+    };
   return { ...cell, isZero: value < OUTAGE_MIN_SECONDS };
 }
 

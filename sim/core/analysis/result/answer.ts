@@ -327,6 +327,8 @@ export interface RowRunCounts {
   readonly total: number;
   /** Runs that a limit ended, so that the figures are lower bounds. */
   readonly incomplete: number;
+  /** The runs whose outage never ends. Absent if that is none or all of them. */
+  readonly endless?: number;
   /** The runs with each bad ending. A run can have several. */
   readonly endings: Readonly<Partial<Record<Scorecard['ends'][number], number>>>;
 }

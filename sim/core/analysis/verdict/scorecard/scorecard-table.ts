@@ -112,9 +112,11 @@ function tallyRuns(runs: readonly Scorecard[]): RowRunCounts {
   const endings = badEndings
     .map((ending) => [ending, runs.filter(({ ends }) => ends.includes(ending)).length] as const)
     .filter(([, count]) => count > 0);
+  const endless = runs.filter(({ outage }) => outage.end === 'never').length;
   return {
     total: runs.length,
     incomplete: runs.filter(({ isIncomplete }) => isIncomplete).length,
+    ...(endless > 0 && endless < runs.length && { endless }),
     endings: Object.fromEntries(endings),
   };
 }
