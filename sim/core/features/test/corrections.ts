@@ -14,11 +14,12 @@ import type { CaseReport, RunMetrics } from './report.ts';
 import { computeFormerFingerprint } from './former-kubectl.ts';
 import type { ChaosRow } from '../../scenario/chaos/row-model.ts';
 import { computeFingerprintOnModel } from './former-defaults.ts';
-import { formatGridMove, hasSameFaults, hasSameSeeds, listGridMoves } from './grid-moves.ts';
+import { formatGridMove, hasSameFaults, hasSameSeeds, listGridMoves, storeCells } from './grid-moves.ts';
 import { listKnownColumns, readScorecard } from './stored-scorecard.ts';
+import { listFlowShortfalls } from './flow-changes.ts';
 
-/** Entries without it were written before 2.3.0, which wrote 2. 2.4.0 wrote 3. */
-export const METRICS_REVISION = 4;
+/** Entries without it were written before 2.3.0, which wrote 2. 2.4.0 wrote 3, and 2.5.0 wrote 4. */
+export const METRICS_REVISION = 5;
 
 /** Earlier revisions could overstate these, so that a lower figure need not be the merit of an edit. */
 export const OVERSTATED_COLUMNS: readonly ScorecardColumn[] = [
@@ -83,7 +84,7 @@ interface CorrectedEntry {
 export function correctEntry(entry: BaselineEntry, report: CaseReport): CorrectedEntry {
   if ((entry.revision ?? 0) >= METRICS_REVISION) return { entry, corrected: [], isOutdated: false };
   const { former_fingerprint: former, fingerprint_on_model: onModel } = report.runs[0]?.corrections ?? {};
-  // 2.4.0 had today's fingerprints, so there an earlier one means an edit.
+  // Fingerprints have not changed since 2.4.0, so there an earlier one means an edit.
   const fingerprints = [report.fingerprint?.written, ...((entry.revision ?? 0) < 3 ? [former, onModel] : [])];
   // Only in a scenario that nobody has edited can a difference be put down to the release.
   const isUnedited = entry.fingerprint !== undefined && fingerprints.includes(entry.fingerprint.written);
@@ -99,8 +100,11 @@ export function correctEntry(entry: BaselineEntry, report: CaseReport): Correcte
     return run;
   });
   const ofGrid = isUnedited || runsAlike ? correctGrid(entry, report) : null;
+  const flows = isUnedited && entry.flows !== undefined ? report.flows : undefined;
+  if (flows && listFlowShortfalls(entry.flows!, flows, report.survival !== undefined).length > 0)
+    changes.set('who gets what', '');
   return {
-    entry: { ...entry, runs, resilience: ofGrid?.resilience ?? entry.resilience },
+    entry: { ...entry, runs, ...(flows && { flows }), ...ofGrid?.fields },
     corrected: [...[...changes].map((change) => change.join(' ').trimEnd()), ...(ofGrid?.corrected ?? [])],
     isOutdated:
       !isUnedited || (ofGrid === null && entry.resilience !== undefined && report.survival !== undefined),
@@ -111,14 +115,28 @@ export function correctEntry(entry: BaselineEntry, report: CaseReport): Correcte
 function correctGrid(entry: BaselineEntry, report: CaseReport) {
   const [was, is] = [entry.resilience, report.survival?.resilience];
   if (was === undefined || is === undefined || !hasSameFaults(was, is)) return null;
-  const { scorecard, waits, outages, latencies } = is;
+  const { scorecard, waits, outages, latencies, full_queues: full } = is;
   const isItemised = was.outages !== undefined && hasSameSeeds(entry, report);
   return {
-    resilience: { ...was, scorecard, waits, latencies, outages: was.outages && outages },
-    corrected:
-      isItemised || areEqual(scorecard?.messages, was.scorecard?.messages)
+    fields: {
+      resilience: {
+        ...was,
+        scorecard,
+        waits,
+        latencies,
+        outages: was.outages && outages,
+        full_queues: was.full_queues && full,
+      },
+      cells: entry.cells && storeCells(report.survival!),
+    },
+    corrected: [
+      ...(isItemised || areEqual(scorecard?.messages, was.scorecard?.messages)
         ? listGridMoves(entry, report).map(formatGridMove)
-        : ['the counts under faults'],
+        : ['the counts under faults']),
+      ...(was.full_queues === undefined || areEqual(was.full_queues, full)
+        ? []
+        : ['the queues that fill up']),
+    ],
   };
 }
 
