@@ -1,4 +1,4 @@
-/** Live: the lanes show what the processes of the model hold. The run is made again, and stopped at many moments. */
+/** Live: lanes and exports show what the processes of the model hold. The run is made again, and stopped at many moments. */
 import type {
   ReportSpan,
   RunReport,
@@ -11,17 +11,21 @@ import type { Violation } from '../../checker/violation.ts';
 import type { AnswerTrial } from '../trial.ts';
 import { ModelReader, StateSheet } from './read-model.ts';
 import type { RunLanes, StateLane } from '../../../sim/core/analysis/result/lanes.ts';
+import { listPeriods, type RunPeriod } from '../../../sim/core/adapters/events/periods.ts';
 
 const REGULAR_LOOKS = 200;
 /** A queue is declared or deleted in steps on several nodes, so no one instant is right. A difference must last. */
 const LASTS_US = 50_000;
 
 /** Does not apply to fast-forward, nor to lanes that are too long to be drawn in full. */
-export function checkLiveStates({
-  scenario,
-  recording,
-  report,
-}: Pick<AnswerTrial, 'scenario' | 'recording' | 'report'>): readonly Violation[] | null {
+export function checkLiveStates(
+  { scenario, recording, report }: Pick<AnswerTrial, 'scenario' | 'recording' | 'report'>,
+  exported = listPeriods(
+    recording.run.history,
+    scenario.nodes.map(({ name }) => name),
+    recording.endUs,
+  ),
+): readonly Violation[] | null {
   const { history } = recording.run;
   const queues = report.queueLanes.map(({ queue }) => queue);
   if (scenario.fastForward || !new Truth(scenario, history, report).isDrawnInFull(queues)) return null;
@@ -33,6 +37,7 @@ export function checkLiveStates({
     while (experiment.nowUs < us && experiment.settleOn(us));
     const sheets = [readLanes(report, history, us), reader.read()] as const;
     addTimeline(report.result.lanes!, us, ...sheets);
+    addExport(exported, us, ...sheets);
     const before = differsSinceUs;
     differsSinceUs = new Map();
     for (const subject of new Set(sheets.flatMap((sheet) => [...sheet.keys()]))) {
@@ -138,4 +143,14 @@ function addTimeline({ nodes, leaders }: RunLanes, us: number, drawn: StateSheet
     // Without a process, the model does not tell a queue that is down from one that is gone.
     else compare('queue', lane, isGroup ? ['none'] : ['none', 'no quorum', 'absent']);
   }
+}
+
+/** Adds the nodes and leaders of an export, and those of the model. */
+function addExport(periods: readonly RunPeriod[], us: number, drawn: StateSheet, live: StateSheet): void {
+  for (const period of periods.filter(({ fromUs, untilUs }) => fromUs <= us && us < untilUs))
+    if (period.kind === 'leader') drawn.add(`exported leaders of ${period.queue}`, period.node);
+    else if (period.kind === 'node_state')
+      drawn.add(`exported state of ${period.node}`, period.state === 'pausing' ? 'stopping' : period.state);
+  for (const [subject, values] of [...live])
+    if (/^(?:leaders|state) of /.test(subject)) live.add(`exported ${subject}`, ...values);
 }

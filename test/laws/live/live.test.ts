@@ -4,6 +4,7 @@ import { drawVariant } from '../../../bench/laws/incidents/variant.ts';
 import { applyLaws } from '../../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../../bench/laws/trial.ts';
 import { checkLiveStates } from '../../../bench/laws/live/live.ts';
+import { listPeriods } from '../../../sim/core/adapters/events/periods.ts';
 
 test.each([0, 1, 2, 3, 4, 5, 6, 7])('variant %i of a bundled scenario has true lanes and counts', (index) => {
   const laws = ['live', 'counted'];
@@ -48,6 +49,16 @@ settle: 5s`);
       checkLiveStates({ scenario, recording, report: drawn })!.map(({ kind }) => kind);
     expect(judge(report)).toEqual([]);
     expect(judge({ ...report, ...change })).toContain(`false lane: ${subject}`);
+  });
+
+  test('an export that has a stale leader as a leader, or invents a node', () => {
+    const periods = listPeriods(recording.run.history, ['a', 'b', 'c', 'd'], recording.endUs).map((period) =>
+      period.kind === 'stale_leader' ? { ...period, kind: 'leader' as const, leaderFor: null } : period,
+    );
+    expect(checkLiveStates({ scenario, recording, report }, periods)!.map(({ kind }) => kind)).toEqual([
+      'false lane: exported state of d',
+      'false lane: exported leaders of mails',
+    ]);
   });
 });
 

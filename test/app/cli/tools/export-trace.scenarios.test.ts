@@ -72,6 +72,7 @@ describe('the events of an exported trace', () => {
         'channel of shop-left',
       ]),
     );
+    expect(names).not.toContain('node ');
     const spans = events.filter(({ ph }) => ph === 'b');
     const of = (wanted: string): TraceEvent[] => spans.filter(({ name }) => name === wanted);
     expect(of('partition: rabbit1 | rabbit2 rabbit3')).toHaveLength(1);
