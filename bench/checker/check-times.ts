@@ -18,7 +18,7 @@ const KEYWORDS: readonly (readonly [RegExp, ...TimeKind[]])[] = [
   [/\bled\b|leader|took over|failed over|^ later/, 'failover', 'outage', 'fault'],
   [/confirm|puback|receipt|had messages re(?:fus|ject)ed/, 'confirm'],
   [/(?:stalled |^)publishers? (?:§.|[& ])+(?:for (?:up to )?)?$/, 'confirm', 'publish', 'blocked'],
-  [/(?:stalled |^)consumers? (?:§.|[& ])+(?:for (?:up to )?)?$/, 'delivery'],
+  [/(?:stalled |^)(?:consumers?|the consumers of queues?) (?:§.|[& ])+(?:for (?:up to )?)?$/, 'delivery'],
   [/blocked|read no message/, 'blocked', 'confirm', 'publish'],
   [
     /no (?:new )?messages?\b|(?:gets?|got|receive[ds]?|forwarded) nothing|consum(?:ed|ing)|deliver|(?:is|are) waiting/,
@@ -186,7 +186,7 @@ function checkStay(
 
 /** In `stalled publisher "a" and consumer "b" for 10 s`, the duration has to be true of each. */
 function perSubject(quantity: StatedQuantity, { names }: Sentence): readonly StatedQuantity[] {
-  const subjects = quantity.before.split(/ & (?=(?:publisher|consumer|client)s? )/);
+  const subjects = quantity.before.split(/ & (?=(?:publisher|(?:the )?consumer|client)s? )/);
   if (subjects.length === 1) return [quantity];
   return subjects.map((before) => ({ ...quantity, before, names: namesWithin(before, names) }));
 }

@@ -222,7 +222,7 @@ function consumerSpans(recording: RunRecording): readonly UncertainSpan[] {
     let newUs = 0;
     for (const [index, delivery] of [...own.entries()].toReversed()) {
       const gap = gaps[index]!;
-      if (delivery.copy.deliveries[0] === delivery) newUs = delivery.copy.routedUs;
+      if (isNew(delivery, recording)) newUs = delivery.copy.routedUs;
       else {
         const sinceUs = newUs < delivery.timeUs ? newUs : findFirstRoutedUs(queue, gap, recording);
         gaps[index] = { ...gap, from: { ...gap.from, max: Math.max(gap.from.max, sinceUs) } };
@@ -246,7 +246,7 @@ function listGapsOfNewMessages(
   recording: RunRecording,
 ): readonly UncertainSpan[] {
   const { clients, endUs } = recording;
-  const firsts = deliveries.filter((each) => each.copy.deliveries[0] === each && each.timeUs <= endUs);
+  const firsts = deliveries.filter((each) => isNew(each, recording) && each.timeUs <= endUs);
   const publishers = [...clients.values()].filter(isOriginator);
   const paceUs = largest(publishers.map(({ ratePerSecond }) => 1_000_000 / (ratePerSecond ?? Infinity)));
   // A publisher uses its routing keys in turn, and only one of them may lead to this queue.
@@ -280,6 +280,13 @@ function listGapsOfNewMessages(
   });
 }
 
+/** What other readers of a stream have received is still new to this one. */
+function isNew(delivery: TrackedDelivery, recording: RunRecording): boolean {
+  const { queue, deliveries } = delivery.copy;
+  const isStream = streamsOf(recording).has(queue);
+  return deliveries.find(({ client }) => !isStream || client === delivery.client) === delivery;
+}
+
 /** The first new message of a long gap, which the queue may have lost. 0 if there is none. */
 function findFirstRoutedUs(queue: string, { from, until }: UncertainSpan, { copies }: RunRecording): number {
   if (until.min - from.min < 1_000_000) return 0;
@@ -310,7 +317,7 @@ function gapBefore(
     max: Math.max(readyUs, returnedUs, isDirect ? copy.message.publishedUs : copy.routedUs),
   };
   // A redelivery may be delayed on purpose.
-  const isDue = workload !== undefined && copy.deliveries[0] === delivery && timeUs <= recording.endUs;
+  const isDue = workload !== undefined && isNew(delivery, recording) && timeUs <= recording.endUs;
   // A freeze that only stages a backlog is no wait.
   const stagedUs = recording.scenario.chaos.flatMap(({ action, when, forUs }) =>
     isStaging(action) && when.kind === 'at' && when.atUs < timeUs ? when.atUs + forUs! : [],

@@ -8,6 +8,7 @@ import type { RunRecording, TrackedMessage } from '../checker/recording.ts';
 import { type AllowedRange, contains, largest, nearestText, type Violation } from '../checker/violation.ts';
 import { checkControlRun } from './control-run.ts';
 import { type AnswerLaw, joinLaws } from './law.ts';
+import { streamsOf } from '../checker/fates.ts';
 
 const ROUNDING_SECONDS = 0.01;
 /** A shorter delay is no wait. */
@@ -121,11 +122,14 @@ function listBlockSeconds(run: RunRecording): readonly number[] {
  * their work, and their next message was in the queue.
  */
 function listQueueSilences(run: RunRecording): readonly AllowedRange[] {
-  const byQueue = groupBy(run.deliveries, ({ copy }) => copy.queue);
+  const streams = streamsOf(run);
+  const bySubscriber = groupBy(run.deliveries, ({ client, copy: { queue } }) =>
+    streams.has(queue) ? `${queue}\n${client}` : queue,
+  );
   const hasIdleConsumer = [...run.clients].some(
     ([client, spec]) => !isPublisher(spec) && run.deliveries.every((each) => each.client !== client),
   );
-  const silences = [...byQueue.values()].map((deliveries) => {
+  const silences = [...bySubscriber.values()].map((deliveries) => {
     const firsts = [...groupBy(deliveries, ({ copy }) => findOriginal(run, copy.message)).values()];
     const waitsUs = deliveries.slice(1).map(({ client, timeUs, copy }, nth) => {
       const spec = run.clients.get(client);

@@ -19,7 +19,7 @@ export interface StatePeriod extends LanePeriod {
   /** `frozen`, `no leader`, or the name of the leader's node. Empty for a node that simply runs. */
   readonly state: string;
   readonly is_healthy: boolean;
-  /** Present for a node that autoheal has stopped. */
+  /** Present while autoheal restarts a node. */
   readonly by?: 'autoheal';
 }
 
@@ -71,6 +71,6 @@ export interface RunLanes {
   readonly leaders: readonly StateLane[];
   readonly traffic: readonly TrafficLane[];
   readonly damage: readonly DamageLane[];
-  /** The less affected subjects that have no room. */
+  /** The subjects without a lane, if any that changed has no room. */
   readonly omitted: { readonly nodes: number; readonly queues: number; readonly workloads: number };
 }

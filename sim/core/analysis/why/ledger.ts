@@ -337,7 +337,7 @@ export class Ledger {
     const countStuck = (queue: string, reader: string): number =>
       work.countMessages(
         work.work.groups.filter(
-          (each) => each.state === 'waiting' && each.queue === queue && each.consumers.includes(reader),
+          (each) => each.reason === 'stalled' && each.queue === queue && each.consumers.includes(reader),
         ),
       );
     const stalls = this.stalls(

@@ -1,12 +1,28 @@
 /** The names and figures of a timeline's lanes, which the terminal and the page share. */
-import type { LaneWait, RunLanes } from '../result/lanes.ts';
+import type { LaneWait, RunLanes, StatePeriod } from '../result/lanes.ts';
 import { formatCounted, formatSeconds, list } from './phrases.ts';
 
 export const LEADER_LANE = 'leader';
+export const SHARED_WAIT_LANE = 'shared wait';
 
 /** `73 s`, `≥ 73 s` if the client stopped first, or `no end`. */
 export function formatLaneWait({ from, until, end }: LaneWait): string {
   return end === 'never' ? 'no end' : `${end === 'cut_short' ? '≥ ' : ''}${formatSeconds(until - from)}`;
+}
+
+/** `waited 73 s`, `blocked 2 min` or `still waiting`. */
+export function describeLaneWait(wait: LaneWait): string {
+  if (wait.end === 'never') return wait.is_blocked ? 'still blocked' : 'still waiting';
+  return `${wait.is_blocked ? 'blocked' : 'waited'} ${formatLaneWait(wait)}`;
+}
+
+/** The labels of a state, the longest first. */
+export function listStateLabels({ state, by }: StatePeriod): readonly string[] {
+  if (by === undefined) return [state];
+  return [
+    state === 'stopping' ? `stopping for ${by}` : `${state === 'booting' ? 'restarted' : state} by ${by}`,
+    by,
+  ];
 }
 
 /** Empty if every subject has its lane. */

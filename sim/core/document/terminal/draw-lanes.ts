@@ -1,14 +1,13 @@
 /** Draws the timeline of a run in characters. It needs no colour. */
 import { toTimelineKind } from '../../analysis/answer/index.ts';
-import type {
-  CountLane,
-  FaultLane,
-  RunLanes,
-  StateLane,
-  StatePeriod,
-  TrafficLane,
-} from '../../analysis/result/lanes.ts';
-import { describeOmittedLanes, formatLaneWait, LEADER_LANE } from '../../analysis/words/lane-names.ts';
+import type { CountLane, FaultLane, RunLanes, LaneWait, TrafficLane } from '../../analysis/result/lanes.ts';
+import {
+  describeOmittedLanes,
+  formatLaneWait,
+  LEADER_LANE,
+  describeLaneWait,
+  SHARED_WAIT_LANE,
+} from '../../analysis/words/lane-names.ts';
 import { formatNumber } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { tint } from '../blocks.ts';
@@ -17,20 +16,16 @@ import { chooseTimelineTone } from '../tone.ts';
 import { USUAL_COLUMNS } from './lines.ts';
 import { ColumnScale } from './column-scale.ts';
 import { measureWidth } from './width.ts';
+import { drawStates } from './draw-states.ts';
+import { BLANK, joinCells, writeOver } from './lane-cells.ts';
+import { shortenName } from './shorten-name.ts';
 
 const BARS = '▁▂▃▄▅▆▇█';
 const NOTHING = tint('muted', '·');
-const HEALTHY = tint('muted', '─');
-const DISRUPTED = tint('stalled', '░');
 const FAULT = tint('fault', '━');
-const BLANK = tint('fault', ' ');
-/** A column into which a label reaches. */
-const COVERED = tint('muted', '');
 /** A narrower terminal has to wrap the lines. */
 const COLUMNS_MIN = 50;
 const HEAD_SHARE_MAX = 0.38;
-/** The state between these says more about a node. */
-const TRANSITIONS: ReadonlySet<string> = new Set(['stopping', 'pausing', 'booting']);
 
 interface DrawnLane {
   /** The user's name, which is shortened if need be. */
@@ -57,7 +52,7 @@ export function drawLanes(lanes: RunLanes, available = USUAL_COLUMNS, beside = l
     const omitted = describeOmittedLanes(lanes.omitted);
     return [
       [' '.repeat(headColumns + 2), tint('muted', scale.drawAxis(room))],
-      ...rows.map((row, nth) => [...drawHead(row, headColumns), '  ', ...plots[nth]!]),
+      ...rows.map((row, nth) => [...drawHead(row, headColumns, rows), '  ', ...plots[nth]!]),
       ...(omitted === '' ? [] : [[tint('muted', omitted)]]),
     ];
   }
@@ -67,19 +62,30 @@ function listRows(
   { faults, nodes, leaders, traffic, damage }: RunLanes,
   beside: RunLanes,
 ): readonly DrawnLane[] {
+  const sharedWaits = new Map(
+    traffic.flatMap(({ wait }) => (wait?.queue === undefined ? [] : [[wait.queue, wait]])),
+  );
   return [
     ...faults.map((lane): DrawnLane => ({ name: lane.name, draw: (scale) => drawFault(lane, scale) })),
-    ...nodes.map((lane): DrawnLane => ({ name: lane.subject, draw: (scale) => drawStates(lane, scale) })),
+    ...nodes.map((lane): DrawnLane => ({
+      name: lane.subject,
+      draw: (scale) => drawStates(lane.periods, scale),
+    })),
     ...leaders.map((lane): DrawnLane => ({
       name: lane.subject,
       detail: `: ${LEADER_LANE}`,
-      draw: (scale) => drawStates(lane, scale),
+      draw: (scale) => drawStates(lane.periods, scale),
     })),
     ...traffic.map((lane): DrawnLane => ({
       name: lane.workload,
       detail: `: ${lane.measure}`,
       total: { text: formatNumber(lane.total) },
       draw: (scale) => drawTraffic(lane, scale),
+    })),
+    ...[...sharedWaits].map(([name, wait]): DrawnLane => ({
+      name,
+      detail: `: ${SHARED_WAIT_LANE}`,
+      draw: (scale) => drawSharedWait(wait, scale),
     })),
     ...damage.map((lane): DrawnLane => {
       const tone = lane.total === 0 ? undefined : chooseTimelineTone(toTimelineKind(lane.outcome));
@@ -97,22 +103,15 @@ function measureFixedPart({ detail = '', total }: DrawnLane): number {
   return detail.length + (total === undefined ? 0 : total.text.length + 1);
 }
 
-function drawHead(row: DrawnLane, columns: number): readonly (string | TextSpan)[] {
+function drawHead(
+  row: DrawnLane,
+  columns: number,
+  rows: readonly DrawnLane[],
+): readonly (string | TextSpan)[] {
   const { detail = '', total = { text: '' } } = row;
-  const name = shorten(toPrintable(row.name), columns - measureFixedPart(row)) + detail;
+  const names = rows.filter((each) => each.detail === row.detail).map((each) => toPrintable(each.name));
+  const name = shortenName(toPrintable(row.name), columns - measureFixedPart(row), names) + detail;
   return [name, ' '.repeat(Math.max(0, columns - measureWidth(name) - total.text.length)), total];
-}
-
-/** Similar names mostly differ at their ends, so the middle goes. */
-function shorten(name: string, columns: number): string {
-  if (measureWidth(name) <= columns) return name;
-  const characters = [...name];
-  for (let kept = Math.min(columns, characters.length) - 1; kept > 0; kept -= 1) {
-    const tail = Math.ceil(kept / 3);
-    const text = `${characters.slice(0, kept - tail).join('')}…${characters.slice(-tail).join('')}`;
-    if (measureWidth(text) <= columns) return text;
-  }
-  return '…';
 }
 
 function drawFault({ periods }: FaultLane, scale: ColumnScale): readonly TextSpan[] {
@@ -121,46 +120,12 @@ function drawFault({ periods }: FaultLane, scale: ColumnScale): readonly TextSpa
   return cells;
 }
 
-function drawStates({ periods }: StateLane, scale: ColumnScale): readonly TextSpan[] {
-  // A disruption stays visible however short it is. Of two in a column, the longer one shows.
-  const layered = periods.toSorted(
-    (a, b) => Number(b.is_healthy) - Number(a.is_healthy) || a.until - a.from - (b.until - b.from),
-  );
-  const owners = Array.from<StatePeriod | undefined>({ length: scale.columns });
-  for (const period of layered) owners.fill(period, ...scale.cover(period));
-  const cells = owners.map((owner) => {
-    if (owner === undefined) return BLANK;
-    return owner.is_healthy ? HEALTHY : DISRUPTED;
-  });
-  const isNamed = new Set<string>();
-  for (const period of new Set(owners)) {
-    if (period === undefined || period.state === '') continue;
-    const from = owners.indexOf(period);
-    const room = owners.lastIndexOf(period) + 1 - from;
-    const state = toPrintable(period.state);
-    const forms = period.is_healthy ? [` ${state} `, state, `…${state.slice(-2)}`] : [`░ ${state} `, state];
-    const label = forms
-      .map((form) => (from === 0 ? form.trimStart() : form))
-      .find((form) => measureWidth(form) <= room);
-    if (label === undefined) continue;
-    writeOver(cells, from, { text: label, tone: period.is_healthy ? undefined : 'stalled' });
-    isNamed.add(period.state);
-  }
-  const disruptions = layered.filter((period) => !period.is_healthy);
-  const main = disruptions.findLast(({ state }) => !TRANSITIONS.has(state)) ?? disruptions.at(-1);
-  if (main !== undefined && !isNamed.has(main.state)) pointAtState(cells, scale.cover(main)[0], main.state);
-  return cells;
-}
-
-/** Names a state that is too short for its name, beside its mark, if the line has room there. */
-function pointAtState(cells: TextSpan[], column: number, state: string): void {
-  const after = cells.findIndex((cell, nth) => nth > column && cell !== DISRUPTED);
-  const before = cells.findLastIndex((cell, nth) => nth < column && cell !== DISRUPTED);
-  const width = state.length + 2;
-  const isFree = (from: number): boolean =>
-    from >= 0 && cells.slice(from, from + width + 1).filter((cell) => cell === HEALTHY).length > width;
-  if (isFree(after)) writeOver(cells, after, tint('stalled', `←${state} `));
-  else if (isFree(before - width)) writeOver(cells, before - width + 1, tint('stalled', ` ${state}→`));
+function drawSharedWait(wait: LaneWait, scale: ColumnScale): readonly TextSpan[] {
+  const periods = [
+    { from: 0, until: Infinity, state: '', is_healthy: true },
+    { from: wait.from, until: wait.until, state: formatLaneWait(wait), is_healthy: false },
+  ];
+  return drawStates(periods, scale);
 }
 
 function drawTraffic({ counts, wait }: TrafficLane, scale: ColumnScale): readonly TextSpan[] {
@@ -168,13 +133,15 @@ function drawTraffic({ counts, wait }: TrafficLane, scale: ColumnScale): readonl
   const busy = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
   // The usual rate has half the height, so that both a dip and a burst show.
   const cells = drawBars(sums, 2 * (busy[busy.length >> 1] ?? 0));
-  if (wait === null) return cells;
+  if (wait === null || wait.queue !== undefined) return cells;
   const length = formatLaneWait(wait);
-  const text = wait.end === 'never' ? 'still waiting' : `waited ${length}`;
+  const text = describeLaneWait(wait);
   const [from, until] = scale.cover(wait);
   const empty = sums.flatMap((sum, column) => (sum === 0 && column >= from && column < until ? column : []));
   const isGap = empty.length > 0 && empty.at(-1)! - empty[0]! + 1 === empty.length;
-  const label = [` ${text} `, ` ${length} `, length].find((form) => isGap && form.length <= empty.length);
+  // A bare length reads as an ordinary wait.
+  const forms = wait.is_blocked ? [` ${text} `, text] : [` ${text} `, ` ${length} `, length];
+  const label = forms.find((form) => isGap && form.length <= empty.length);
   if (label === undefined) return [...cells, tint('stalled', ` ${text}`)];
   writeOver(cells, empty[0]! + ((empty.length - label.length) >> 1), tint('stalled', label));
   return cells;
@@ -190,21 +157,4 @@ function drawBars(sums: readonly number[], full: number, tone?: TextTone): TextS
     const height = Math.max(1, Math.min(BARS.length, Math.round((sum / full) * BARS.length)));
     return sum === 0 ? NOTHING : { text: BARS[height - 1]!, tone };
   });
-}
-
-function writeOver(cells: TextSpan[], from: number, label: TextSpan): void {
-  cells.fill(COVERED, from, from + measureWidth(label.text));
-  cells[from] = label;
-}
-
-/** Joins neighbours of one colour, and drops the blanks at the end. */
-function joinCells(cells: readonly TextSpan[]): readonly TextSpan[] {
-  const spans: TextSpan[] = [];
-  for (const cell of cells.slice(0, cells.findLastIndex(({ text }) => text.trim() !== '') + 1)) {
-    const last = spans.at(-1);
-    if (last !== undefined && (last.tone === cell.tone || cell.text === ''))
-      spans[spans.length - 1] = { ...last, text: last.text + cell.text };
-    else spans.push(cell);
-  }
-  return spans.map((span, nth) => (nth === spans.length - 1 ? { ...span, text: span.text.trimEnd() } : span));
 }

@@ -161,10 +161,14 @@ const restartClient = defineVerb('restart_client', {
     downtimeUs: place.beside.downtime ?? DOWNTIME_US,
   }),
   durationUs: ({ graceUs, downtimeUs }) => graceUs + downtimeUs,
-  describe: ({ workloads }) => ({
-    began: `restart client ${joinWithCommas(workloads)}`,
-    past: `${formatClientsWere(workloads)} restarted`,
-  }),
+  describe: ({ workloads, graceUs }) =>
+    // The step `crash` is a restart without a grace period.
+    graceUs === 0
+      ? { began: `crash ${joinWithCommas(workloads)}`, past: `${nameClients(workloads)} crashed` }
+      : {
+          began: `restart client ${joinWithCommas(workloads)}`,
+          past: `${formatClientsWere(workloads)} restarted`,
+        },
   begin({ workloads, graceUs, downtimeUs }, target, step) {
     const hits = target.clients(workloads).map((client) => client.restart(graceUs, downtimeUs));
     reportHits(step, hits);

@@ -1,4 +1,4 @@
-/** Chooses the lanes of a run's timeline, so that it fits a first screen however large the run is. */
+/** Builds the timeline of a run. */
 import { SECOND_US } from '../../../../model/time.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
 import { chooseBinUs, type CountsOverTime, type Traffic } from '../../facts/messages/traffic.ts';
@@ -9,15 +9,11 @@ import { listDamage } from './damage-lanes.ts';
 import { fitFaultLanes, listFaultLanes } from './fault-lanes.ts';
 import { listLeaderLanes, listNodeLanes } from './state-lanes.ts';
 import { listTraffic } from './traffic-lanes.ts';
+import { chooseLanes, type LaneCandidates } from './choose-lanes.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 
-/** The rows below the time axis. */
-const ROWS_MAX = 13;
 /** The axis goes on so much beyond the last change, so that the final state can be seen. */
 const TAIL_SHARE = 0.12;
-
-/** The order in which the groups get their next row. */
-const GROUPS = ['faults', 'traffic', 'nodes', 'leaders'] as const;
-type RowCounts = Record<(typeof GROUPS)[number], number>;
 
 export function buildRunLanes(
   facts: RunFacts,
@@ -25,24 +21,59 @@ export function buildRunLanes(
   result: RunResult,
   ofWorkloads: Traffic,
 ): RunLanes {
-  const damage = listDamage(metrics, result);
-  const all = {
+  const all = listCandidates(facts, metrics, result, ofWorkloads, false);
+  const chosen = chooseLanes(all);
+  // Where a changed subject has no room, a missing lane no longer means that nothing happened.
+  const countOmitted = (group: 'nodes' | 'leaders', total: number): number =>
+    chosen[group].length < all[group].length ? total - chosen[group].length : 0;
+  return layOut(facts, result, ofWorkloads, chosen, {
+    nodes: countOmitted('nodes', facts.scenario.nodes.length),
+    queues: countOmitted('leaders', facts.history.queues.all.length),
+    workloads: all.traffic.length - chosen.traffic.length,
+  });
+}
+
+/** Without a limit on rows, and with the leader of every queue. */
+export function buildAllLanes(
+  facts: RunFacts,
+  metrics: LedgerMetrics,
+  result: RunResult,
+  ofWorkloads: Traffic,
+): RunLanes {
+  const all = listCandidates(facts, metrics, result, ofWorkloads, true);
+  const faults = fitFaultLanes(all.faults, all.faults.length);
+  return layOut(facts, result, ofWorkloads, { ...all, faults }, { nodes: 0, queues: 0, workloads: 0 });
+}
+
+function listCandidates(
+  facts: RunFacts,
+  metrics: LedgerMetrics,
+  result: RunResult,
+  ofWorkloads: Traffic,
+  includesUnchanged: boolean,
+): LaneCandidates {
+  return {
     faults: listFaultLanes(facts),
     traffic: listTraffic(facts, metrics, result, ofWorkloads),
     nodes: listNodeLanes(facts),
-    leaders: listLeaderLanes(facts, result),
+    leaders: listLeaderLanes(facts, result, { includesUnchanged }),
+    damage: listDamage(metrics, result),
   };
-  const rows = shareRows(all, ROWS_MAX - damage.length);
-  const faults = fitFaultLanes(all.faults, rows.faults);
-  const leaders = all.leaders.slice(0, rows.leaders);
+}
+
+/** Puts the lanes into the scenario's order, and onto one time axis. */
+function layOut(
+  facts: RunFacts,
+  result: RunResult,
+  ofWorkloads: Traffic,
+  lanes: LaneCandidates,
+  omitted: RunLanes['omitted'],
+): RunLanes {
+  const { faults, leaders, damage } = lanes;
   const nodeOrder = facts.scenario.nodes.map(({ name }) => name);
-  const nodes = all.nodes
-    .slice(0, rows.nodes)
-    .toSorted((a, b) => nodeOrder.indexOf(a.subject) - nodeOrder.indexOf(b.subject));
-  const workloadOrder = [...ofWorkloads.byWorkload.keys()];
-  const traffic = all.traffic
-    .slice(0, rows.traffic)
-    .toSorted((a, b) => workloadOrder.indexOf(a.workload) - workloadOrder.indexOf(b.workload));
+  const nodes = lanes.nodes.toSorted((a, b) => nodeOrder.indexOf(a.subject) - nodeOrder.indexOf(b.subject));
+  const byWorkload = groupBy(lanes.traffic, ({ workload }) => workload);
+  const traffic = [...ofWorkloads.byWorkload.keys()].flatMap((name) => byWorkload.get(name) ?? []);
   const lastChange = [...faults, ...nodes, ...leaders]
     .flatMap(({ periods }) => periods)
     .concat(traffic.flatMap(({ wait }) => wait ?? []))
@@ -66,23 +97,6 @@ export function buildRunLanes(
     leaders,
     traffic: traffic.map(({ series, ...lane }) => ({ ...lane, ...toCounts(series) })),
     damage: damage.map(({ series, ...lane }) => ({ ...lane, ...toCounts(series) })),
-    omitted: {
-      nodes: all.nodes.length - nodes.length,
-      queues: all.leaders.length - leaders.length,
-      workloads: all.traffic.length - traffic.length,
-    },
+    omitted,
   };
-}
-
-function shareRows(lanes: Record<keyof RowCounts, readonly unknown[]>, available: number): RowCounts {
-  const rows: RowCounts = { faults: 0, traffic: 0, nodes: 0, leaders: 0 };
-  const turns = Array.from({ length: available }, (_, round) =>
-    GROUPS.filter((group) => lanes[group].length > round),
-  );
-  for (const group of turns.flat().slice(0, available - 1)) rows[group] += 1;
-  // The last row counts what is left out, unless it can show that instead. Steps can always share a lane.
-  const short = GROUPS.filter((group) => group !== 'faults' && lanes[group].length > rows[group]);
-  const missing = short.reduce((sum, group) => sum + lanes[group].length - rows[group], 0);
-  if (missing <= 1) rows[short[0] ?? 'faults'] += 1;
-  return rows;
 }

@@ -1,7 +1,7 @@
 /** The lanes of the nodes and the queue leaders that changed, the most affected first. */
 import { SECOND_US } from '../../../../model/time.ts';
-import type { Span } from '../../facts/cluster/spans.ts';
-import { listLeadership, listNodeStates } from '../../facts/cluster/states.ts';
+import { findSpanAt, type Span } from '../../facts/cluster/spans.ts';
+import { listLeadership, listNodeStates, type NodePeriod } from '../../facts/cluster/states.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
 import type { StateLane, StatePeriod } from '../../result/lanes.ts';
 import type { RunResult } from '../../result/result.ts';
@@ -9,15 +9,18 @@ import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
 
-type LaneState = Pick<StatePeriod, 'state' | 'is_healthy'>;
+type LaneState = Pick<StatePeriod, 'state' | 'is_healthy' | 'by'>;
 
 export function listNodeLanes({ scenario, history, durationUs }: RunFacts): readonly StateLane[] {
   const alarmsOf = groupBy(history.alarms.all, ({ node }) => node);
   const lanes = scenario.nodes.map(({ name }) => {
+    const healings = history.node(name).listOutages('autoheal');
+    const isHealing = ({ state, fromUs }: NodePeriod): boolean =>
+      ['stopping', 'stopped', 'booting'].includes(state) && findSpanAt(healings, fromUs) !== undefined;
     const spans = listNodeStates(history, name).flatMap((span) =>
       span.state === 'running'
         ? splitAtAlarms(span, alarmsOf.get(name) ?? [])
-        : { ...span, is_healthy: false },
+        : { ...span, is_healthy: false, ...(isHealing(span) && { by: 'autoheal' as const }) },
     );
     return { subject: name, periods: toPeriods(spans, durationUs) };
   });
@@ -44,6 +47,7 @@ function splitAtAlarms(
 export function listLeaderLanes(
   { history, durationUs }: RunFacts,
   { work, messages }: Pick<RunResult, 'work' | 'messages'>,
+  { includesUnchanged = false } = {},
 ): readonly StateLane[] {
   const damaged = groupBy(
     work.groups.filter((group) => classifyGroup(group, messages) !== null),
@@ -60,7 +64,9 @@ export function listLeaderLanes(
       // A new queue takes a moment to get its first leader, and a temporary one ends with its client.
       const isGone = periods.length > 0 && periods.at(-1)!.until < durationUs / SECOND_US;
       const terms = periods.filter((period) => period.is_healthy).length;
-      return terms > 1 || disruptionSeconds >= OUTAGE_MIN_SECONDS || (isGone && jobs > 0);
+      return (
+        includesUnchanged || terms > 1 || disruptionSeconds >= OUTAGE_MIN_SECONDS || (isGone && jobs > 0)
+      );
     })
     .toSorted((a, b) => b.jobs - a.jobs || b.disruptionSeconds - a.disruptionSeconds)
     .map(({ lane }) => lane);
@@ -75,13 +81,13 @@ function nameLeadership({ leaders, hasMajority }: ReturnType<typeof listLeadersh
 /** Ends with the workloads, and joins neighbours with one state. */
 function toPeriods(spans: readonly (Span & LaneState)[], endUs: number): readonly StatePeriod[] {
   const periods: StatePeriod[] = [];
-  for (const { fromUs, untilUs, state, is_healthy } of spans) {
+  for (const { fromUs, untilUs, state, is_healthy, by } of spans) {
     const from = fromUs / SECOND_US;
     const until = Math.min(untilUs, endUs) / SECOND_US;
     if (until <= from) continue;
     const last = periods.at(-1);
     if (last?.state === state && last.until === from) periods[periods.length - 1] = { ...last, until };
-    else periods.push({ from, until, state, is_healthy });
+    else periods.push({ from, until, state, is_healthy, ...(by && { by }) });
   }
   return periods;
 }

@@ -67,10 +67,10 @@ function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic
 
 /** `shared` is the longest wait that the workload shares with competing consumers. */
 function findLongest(waits: readonly WorkloadWait[], shared: SubscriberWait | undefined): LaneWait | null {
-  const [longest = null] = waits.filter((wait) => wait.isDue && isNotable(wait)).toSorted(compareWaits);
-  if (shared !== undefined && isNotable(shared) && compareWaits(shared, longest) <= 0)
+  const [longest] = waits.filter((wait) => wait.isDue && isNotable(wait)).toSorted(compareWaits);
+  if (longest === undefined) return null;
+  if (shared !== undefined && compareWaits(shared, longest) <= 0)
     return { from: shared.from, until: shared.until, end: shared.end, queue: shared.queue };
-  if (longest === null) return null;
   const { from, until, end } = longest;
   return { from, until, end, ...(isBlocked(longest, waits) && { is_blocked: true }) };
 }

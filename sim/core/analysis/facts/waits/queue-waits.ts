@@ -19,6 +19,7 @@ import { acked, copyEnded, delivered, forgotten, worked } from '../../../../mode
 import { omitCluster } from '../../../../model/world/records/queue-key.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, describeRole } from '../../../scenario/workload-roles.ts';
+import type { JobReason } from '../../result/work.ts';
 import type { OutboxWait } from '../../result/outage.ts';
 import { measureOverlapUs, extendSpans } from '../cluster/spans.ts';
 import type { MissedJobs } from '../jobs/missed-jobs.ts';
@@ -53,7 +54,7 @@ export interface MeasuredQueueWait extends GapSpan {
   readonly isLast: boolean;
 }
 
-/** A reader of a stream that gets none of the messages that are left for it at the end. */
+/** A reader of a stream that has not got all of its messages at the end. */
 export interface StarvedReader extends PossibleConsumer {
   readonly queue: string;
   /** When it got its last new message, and since when another has been due. */
@@ -80,6 +81,7 @@ interface WaitSources {
   readonly pauses: ReadonlyMap<string, readonly GapSpan[]>;
 }
 
+const STUCK: readonly JobReason[] = ['stalled', 'unreachable'];
 const NOBODY: readonly WatchedSubscriber[] = [];
 
 export class QueueWaits {
@@ -222,7 +224,7 @@ export class QueueWaits {
     return subscribers.flatMap((subscriber) => {
       const reader = subscriber.clients[0]!;
       const { servedUs } = subscriber.gaps;
-      const [first] = mergeWindows(listStuck(subscriber, sources));
+      const [first] = mergeWindows(listUnprocessed(subscriber, sources, [...STUCK, 'draining']));
       if (first === undefined || finished.has(reader.client)) return [];
       return { ...reader, queue: name, servedUs, sinceUs: Math.max(servedUs, first.fromUs) };
     });
@@ -245,7 +247,10 @@ export class QueueWaits {
       [...queue.dropped, ...feeds.flatMap((copies) => this.listMissing(copies, subscriber, sources))],
       SHORT_WAIT_US,
     );
-    const stuck = listStuck(subscriber, sources);
+    const stuck = listUnprocessed(subscriber, sources, STUCK);
+    // The stream had these, so their reader waits until it gets another, as any consumer does behind a backlog.
+    const skipped =
+      reader === undefined ? [] : mergeWindows(listUnprocessed(subscriber, sources, ['skipped']));
     const turnUs = feeds.reduce((leastUs, { publisher }) => {
       const { spec } = this.roles.get(publisher.workload.nameId);
       return Math.min(leastUs, spec === null ? 0 : computeTurnUs(spec));
@@ -258,6 +263,7 @@ export class QueueWaits {
       const justBefore = { fromUs: gap.lastDueUs - bridgeUs, untilUs: gap.lastDueUs };
       const fromUs = Math.min(
         gap.dueUs,
+        gap.untilUs < sources.endUs ? (intersect(skipped, gap)[0]?.fromUs ?? Infinity) : Infinity,
         intersect(neverCame, justBefore).length > 0 ? gap.lastDueUs : Infinity,
       );
       // Unlike a lost message, one that is stuck stays overdue while no other is due.
@@ -385,13 +391,15 @@ export class QueueWaits {
   }
 }
 
-/** When the messages were published that the subscriber cannot get at the end. */
-function listStuck(subscriber: WatchedSubscriber, sources: WaitSources): readonly GapSpan[] {
+/** When the messages were published that the subscriber has not processed, for one of these reasons. */
+function listUnprocessed(
+  subscriber: WatchedSubscriber,
+  sources: WaitSources,
+  reasons: readonly JobReason[],
+): readonly GapSpan[] {
   return (sources.feeds.get(subscriber.queue.name) ?? [])
     .flatMap(({ publisher }) => sources.missed.get(publisher) ?? [])
-    .filter(
-      ({ job }) => ['stalled', 'unreachable'].includes(job.reason) && isMeantFor(job, subscriber, sources),
-    )
+    .filter(({ job }) => reasons.includes(job.reason) && isMeantFor(job, subscriber, sources))
     .flatMap(({ spans }) => spans);
 }
 

@@ -157,7 +157,7 @@ export class Consumers {
     );
   }
 
-  /** Judges each reader of a stream alone. `countStuck` counts the messages that a workload has yet to process. */
+  /** Judges each reader of a stream alone. `countStuck` counts the messages with which a workload makes no progress. */
   addStarvedReaders(
     unserved: readonly UnservedQueue[],
     readers: readonly StarvedReader[],

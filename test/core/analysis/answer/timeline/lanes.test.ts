@@ -121,6 +121,57 @@ describe('the timeline', () => {
     expect(faults.flatMap(({ periods }) => periods)).toHaveLength(chaos.length);
   });
 
+  test.each([
+    [{ crash: 'van', for: '12s' }, 'crash van', 22],
+    [{ restart_client: 'van', downtime: '12s' }, 'restart client van', 22],
+    [{ kill_client: 'van' }, 'kill client van', 11],
+  ])('draws the downtime of a client after %o', (step, name, until) => {
+    expect(answer({ chaos: [{ at: '10s', ...step }] }).lanes.faults).toEqual([
+      { name, periods: [{ from: 10, until: expect.closeTo(until, 0) }] },
+    ]);
+  });
+
+  test('says that an alarm blocked a publisher', () => {
+    const { lanes, screen } = answer({ chaos: [{ at: '5s', fill_disk: 'b', for: '30s' }] });
+    expect(lanes.traffic.map(({ wait }) => wait!.is_blocked)).toEqual([true, undefined]);
+    expect(screen).toMatch(/^desk.* blocked \d+ s/m);
+  });
+
+  test('tells a node that autoheal stopped from one that an operator stopped', () => {
+    const { lanes, screen } = answer({
+      cluster_partition_handling: 'autoheal',
+      net_ticktime: '4s',
+      chaos: [
+        { at: '2s', partition: ['c'], for: '20s' },
+        { at: '38s', rabbitmqctl: 'stop_app', on: 'c' },
+      ],
+    });
+    const stops = lanes.nodes.at(-1)!.periods.filter(({ state }) => state === 'stopped');
+    expect(stops.map(({ by }) => by)).toEqual(['autoheal', undefined]);
+    expect(screen).toMatch(/^c .*autoheal/m);
+  });
+
+  test('has every node before a second queue with the same leaders', () => {
+    const nodes = ['a', 'b', 'c', 'd', 'e'];
+    const { lanes } = answer({
+      nodes,
+      queues: ['mail', 'q1', 'q2', 'q3'].map((name) => ({ name, declare_on: 'c' })),
+      chaos: [{ at: '10s', kill: nodes.slice(1), for: '5s' }],
+    });
+    expect(lanes.omitted).toMatchObject({ nodes: 0, queues: 3 });
+  });
+
+  test('names a leader and a state that have no room in their marks', () => {
+    const { lanes } = answer(outage);
+    const periods = [
+      { from: 0, until: 37, state: 'no quorum', is_healthy: false },
+      { from: 37, until: 38, state: 'none', is_healthy: false },
+      { from: 38, until: 40, state: 'rabbit1', is_healthy: true },
+    ];
+    const text = renderTerminal({ kind: 'lanes', lanes: { ...lanes, leaders: [{ subject: 'q', periods }] } });
+    expect(text).toMatch(/^q: leader +░ no quorum ░+ rabbit1 +\(also none\)$/m);
+  });
+
   test('keeps a short outage of a long run in sight', () => {
     const { screen } = answer({
       nodes: ['c'],

@@ -98,19 +98,22 @@ export class TimelineBuilder {
   }
 
   /** Adds a line about a time in which the consumers of a queue got no new message. */
-  addQueueWait({ queue, from, until, ongoing }: QueueWait): void {
+  addQueueWait({ queue, reader, from, until, ongoing }: QueueWait): void {
     if (until - from < QUEUE_WAIT_MIN_SECONDS) return;
     this.board.add(Math.round(from * 1_000_000), {
       kind: 'silence',
-      about: `${ongoing}`,
+      about: reader === undefined ? `${ongoing}` : `${ongoing} ${queue}`,
       weight: 1,
       isWait: true,
-      name: queue,
+      name: reader ?? queue,
       lastedUs: (until - from) * 1_000_000,
-      sentence: (queues, _from, _until, lastedUs) => {
-        const source = formatNounWithNames('queue', queues);
+      sentence: (names, _from, _until, lastedUs) => {
+        const source =
+          reader === undefined
+            ? formatNounWithNames('queue', names)
+            : `${formatNounWithNames('queue', [queue])} at ${formatNounWithNames('consumer', names)}`;
         if (ongoing) return `No further messages arrive from ${source}`;
-        return `No new messages arrive from ${source} for ${queues.length > 1 ? 'up to ' : ''}${formatSeconds(lastedUs / 1_000_000)}`;
+        return `No new messages arrive from ${source} for ${names.length > 1 ? 'up to ' : ''}${formatSeconds(lastedUs / 1_000_000)}`;
       },
     });
   }
