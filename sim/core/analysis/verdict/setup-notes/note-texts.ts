@@ -289,10 +289,13 @@ const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string
       : `Remove the message at the head of queue "${queue}", and declare queues with x-message-ttl from the start.`,
   stream_keeps_messages: ({ queue }) =>
     `Declare stream "${queue}" with a smaller x-stream-max-segment-size-bytes.`,
-  message_kills_consumers: ({ queue, type }) =>
-    type === 'quorum'
-      ? `Give queue "${queue}" a dead-letter exchange to collect poison messages, and inspect them.`
-      : `Make "${queue}" a quorum queue with a delivery limit and a dead-letter exchange, and set the prefetch to 1.`,
+  message_kills_consumers: ({ queue, type, workload, hasDeadLetterExchange }) => {
+    if (type !== 'quorum')
+      return `Make "${queue}" a quorum queue with a delivery limit${hasDeadLetterExchange ? '' : ' and a dead-letter exchange'}, and set the prefetch to 1.`;
+    return hasDeadLetterExchange
+      ? `Let consumer "${workload}" reject a message that it cannot process, instead of crashing.`
+      : `Give queue "${queue}" a dead-letter exchange to collect poison messages, and inspect them.`;
+  },
   publishes_come_back: ({ to, workload, deletedUs }) =>
     `${deletedUs === null ? `Route "${to}" to a queue` : `Redeclare queue "${to}"`}, and make service "${workload}" back off before it retries.`,
   // A federation link has no URI for its local side.

@@ -228,6 +228,7 @@ interface FactsOfRun {
   stream_keeps_messages: { line: number; queue: string; key: string; value: string; segmentBytes: number };
   /** Messages kill each consumer that gets them. `message` is the worst of them. */
   message_kills_consumers: {
+    hasDeadLetterExchange: boolean;
     queue: string;
     type: QueueTypeName;
     workload: string;

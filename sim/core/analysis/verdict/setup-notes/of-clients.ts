@@ -70,7 +70,19 @@ function notePoisonMessages({ deaths }: NoteMoments, settings: ScenarioQueueSett
     const type = settings.getType(queue);
     const all = [...byMessage.values()].reduce((sum, each) => sum + each, 0);
     const messages = byMessage.size;
-    return [{ kind: 'message_kills_consumers', queue, type, workload, message, messages, times: all }];
+    const hasDeadLetterExchange = settings.of(queue, 'dead-letter-exchange').length > 0;
+    return [
+      {
+        kind: 'message_kills_consumers',
+        queue,
+        type,
+        hasDeadLetterExchange,
+        workload,
+        message,
+        messages,
+        times: all,
+      },
+    ];
   });
 }
 

@@ -373,3 +373,14 @@ settle: 3h
     ]);
   },
 );
+
+test.each([true, false])('only a queue without a dead-letter exchange is told to get one: %s', (hasOne) => {
+  const { answer } = simulateResult(`rabbitmq: "4.0"
+nodes: [rabbit1]
+queues: [{ name: tasks, type: quorum, backlog: 20 }, { name: failed }]
+policies:
+  - { name: limit, pattern: ^tasks$, definition: { delivery-limit: 2${hasOne ? ', dead-letter-exchange: "", dead-letter-routing-key: failed' : ''} } }
+workloads: [{ name: worker, consume: { queue: tasks, prefetch: 10, poison: 10%, refuse_with: crash } }]
+`);
+  expect(answer.do_this!.sentence.includes('dead-letter exchange')).toBe(!hasOne);
+});
