@@ -25,6 +25,7 @@ import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from '../edits/sites.ts';
 import type { MissingParts } from './standard-setup.ts';
 import type { Trials } from '../trials/trials.ts';
+import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
 
 /** Each move is one change for a class of queues or clients, without its companions. It is never split. */
 export type Plan = readonly Edits[];
@@ -87,7 +88,13 @@ export class Completer {
       ]),
     );
     // A quorum queue has no mirrors.
-    const isMoot = ({ key }: Edit): boolean => parts.includes('quorum_queues') && isMirroringKey(key);
+    const converted = edits
+      .filter(({ key }) => QUEUE_TYPE_KEYS.includes(key))
+      .map(({ entryName }) => entryName);
+    const isMoot = ({ key, entryName }: Edit): boolean =>
+      key === 'mirrors'
+        ? converted.includes(entryName)
+        : parts.includes('quorum_queues') && isMirroringKey(key);
     return this.restoreAlarm(this.leaveWaitsToWatchdogs(edits.filter((edit) => !isMoot(edit))));
   }
 
