@@ -12,12 +12,11 @@ import {
   wipeDisk,
   crashConsumers,
   hangConsumers,
-  isolateNode,
   killNode,
   powerOffNode,
 } from '../catalog.ts';
 import { findShortestTicktimeUs } from '../../scenario/ticktimes.ts';
-import type { Fault } from '../fault.ts';
+import { type Fault, lasting } from '../fault.ts';
 import { describeOmittedFaults } from '../omitted.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 
@@ -46,12 +45,17 @@ const BEGIN_S = 6;
 const RESTART_S = 15;
 const PAUSE_US = 5 * SECOND_US;
 
-function writeSteps({ steps }: Fault, atS = BEGIN_S): readonly Data[] {
+function writeSteps({ steps }: Pick<Fault, 'steps'>, atS = BEGIN_S): readonly Data[] {
   return steps.map(({ afterUs, row }) => ({ at: `${atS + afterUs / SECOND_US}s`, ...row }));
 }
 
+/** The step names no other side, so a node that a fix adds cannot bridge the partition. */
+function isolateFromAll(node: string, forUs: number): Pick<Fault, 'steps'> {
+  return { steps: lasting('partition', [node], forUs) };
+}
+
 /**
- * The failures hit `node`, and both scenarios get the same steps. One partition outlasts the net_ticktime of either. A
+ * The failures hit `node`, at the same times in both scenarios. One partition outlasts the net_ticktime of either. A
  * fix that lowers it also meets one that the original sits out, and a fix of the strategy meets a partial one.
  */
 export function selectFixFaults(original: Scenario, fixed: Scenario, node: string): readonly OtherFailure[] {
@@ -64,7 +68,7 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
   const peers = listPeers(original);
   const restart = (nodes: readonly string[]): readonly Data[] =>
     nodes.length === 0 ? [] : writeSteps(restartInTurn(nodes, PAUSE_US, PAUSE_US));
-  const peersBackS = BEGIN_S + RESTART_S * peers.length;
+  const peersBackS = BEGIN_S + RESTART_S * listPeers(fixed).length;
   const allBackS = peersBackS + RESTART_S;
   const cutOff = (name: string, lastsS: number): OtherFailure => ({
     kind: 'partition',
@@ -72,7 +76,9 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
     plainName: 'a partition',
     lastsS,
     listSteps: (scenario) =>
-      listPeers(scenario).flatMap((peer) => writeSteps(cutLink(node, peer, lastsS * SECOND_US))),
+      listPeers(scenario).length === scenario.nodes.length - 1
+        ? writeSteps(isolateFromAll(node, lastsS * SECOND_US))
+        : listPeers(scenario).flatMap((peer) => writeSteps(cutLink(node, peer, lastsS * SECOND_US))),
     publishUntilS: BEGIN_S + lastsS,
     overS: BEGIN_S + lastsS + RESTART_S,
   });
@@ -107,7 +113,7 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
       kind: 'lost_disk',
       name: 'a lost disk',
       // The peers have restarted before, as in any cluster that is in use. Only replicas that catch up count then.
-      listSteps: () => [...restart(peers), ...writeSteps(wipeDisk(node), peersBackS)],
+      listSteps: (scenario) => [...restart(listPeers(scenario)), ...writeSteps(wipeDisk(node), peersBackS)],
       publishUntilS: BEGIN_S - 1,
       overS: peersBackS + 1,
     },
@@ -115,7 +121,7 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
     {
       kind: 'rolling_restart',
       name: 'a rolling restart',
-      listSteps: () => restart([node, ...peers]),
+      listSteps: (scenario) => restart([node, ...listPeers(scenario)]),
       publishUntilS: allBackS,
       overS: allBackS,
     },
@@ -132,9 +138,8 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
 export function selectStepFaults(scenario: Scenario, nodes: readonly string[]): readonly StagedFailure[] {
   const forUs = computeDetectionUs(scenario);
   const lastsS = forUs / SECOND_US;
-  const all = scenario.nodes.map(({ name }) => name);
   const consumers = scenario.workloads.filter(isSubscriber).map(({ name }) => name);
-  const stage = (name: string, fault: Fault): StagedFailure => ({
+  const stage = (name: string, fault: Pick<Fault, 'steps'>): StagedFailure => ({
     name,
     lastsS,
     listSteps: () => writeSteps(fault),
@@ -154,7 +159,7 @@ export function selectStepFaults(scenario: Scenario, nodes: readonly string[]): 
     ...nodes.flatMap((node) => [
       stage(`${node} powered off`, powerOffNode(node, forUs)),
       stage(`${node} down`, killNode(node, forUs)),
-      ...(all.length > 1 ? [stage(`${node} isolated`, isolateNode(node, all, forUs))] : []),
+      ...(scenario.nodes.length > 1 ? [stage(`${node} isolated`, isolateFromAll(node, forUs))] : []),
     ]),
     ...(consumers.length > 0 ? [crash] : []),
   ];

@@ -13,6 +13,7 @@ import { toWrittenForm } from '../edits/sites.ts';
 import { addReplicas, GROUP_SIZE, REPLICAS_MAX } from './replica-count.ts';
 import { rehearsesUpgrade } from './upgrade-edits.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
+import { extendFaults } from './extend-faults.ts';
 
 /** The smallest cluster that keeps a majority without one node, and the default size of a quorum queue. */
 export const MAJORITY_NODES = 3;
@@ -103,7 +104,7 @@ export function growCluster(
     ...(nodes[0]!.config.discovery === undefined ? [] : discovery),
     ...replicas,
     ...addresses,
-    ...joinSides(scenario, added),
+    ...extendFaults(scenario, added),
   ];
   return createEdit({
     target: 'nodes',
@@ -137,19 +138,6 @@ function chooseZone(scenario: Scenario, ofNodes: readonly string[]): string {
   if (known.size < MAJORITY_NODES) return known.has(NEW_ZONE) ? `${NEW_ZONE}-2` : NEW_ZONE;
   const count = (zone: string): number => ofNodes.filter((each) => each === zone).length;
   return [...known].toSorted((a, b) => count(a) - count(b))[0]!;
-}
-
-/** A new node that belongs to no side would bridge the partition. It breaks a tie for the side of the first queue. */
-function joinSides({ nodes, topology, chaos }: Scenario, added: readonly string[]): readonly Change[] {
-  const home = nodes.length > 2 ? topology.queues[0]?.declareOn : undefined;
-  return chaos.flatMap(({ action, index }) => {
-    if (action.verb !== 'partition') return [];
-    const side = action.groups.findIndex(
-      (group) => 2 * group.length >= nodes.length && group.includes(home ?? ''),
-    );
-    const value = action.groups.with(side, [...action.groups.at(side)!, ...added]);
-    return { path: `chaos.${index}.partition`, value };
-  });
 }
 
 /** Continues the numbering of the last node, if it has one. */

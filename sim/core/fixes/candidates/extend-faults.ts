@@ -1,0 +1,61 @@
+/** Rewrites the steps of a scenario for a larger cluster, so that each fault keeps its meaning. */
+import { listSides } from '../../scenario/checks/link-ends.ts';
+import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
+import type { ChaosAction } from '../../scenario/chaos/actions.ts';
+import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
+import { getVerb } from '../../scenario/chaos/verbs.ts';
+import type { FieldValue, Scenario } from '../../scenario/model.ts';
+import type { Change } from '../edits/change.ts';
+
+export function extendFaults(scenario: Scenario, added: readonly string[]): readonly Change[] {
+  return listWrittenRows(scenario.chaos).flatMap(({ action, index }) => {
+    const value = extendAction(scenario, action, added);
+    return value === null ? [] : { path: `chaos.${index}.${action.verb}`, value };
+  });
+}
+
+/** Null if the step is about particular nodes. */
+function extendAction(scenario: Scenario, action: ChaosAction, added: readonly string[]): FieldValue {
+  const { nodes } = scenario;
+  const isWholeCluster = (named: readonly string[]): boolean =>
+    nodes.every(({ name }) => named.includes(name));
+  if (action.verb === 'partition') {
+    const sides = listSides(action);
+    const side = chooseSide(scenario, action.groups);
+    return sides.with(side, [...sides[side]!, ...added]);
+  }
+  // The only link of a cluster is all that connects its two sides.
+  if (
+    action.verb === 'cut' &&
+    action.sides === undefined &&
+    nodes.length === 2 &&
+    isWholeCluster(action.between)
+  )
+    return [[nodes[0]!.name], [nodes[1]!.name, ...added]];
+  if (action.verb === 'heal' && nodes.length === 2 && action.pairs?.some(isWholeCluster))
+    return [...action.pairs, ...nodes.flatMap(({ name }) => added.map((other) => [name, other]))];
+  if (!('nodes' in action) || findActionZone(action) !== undefined || !isWholeCluster(action.nodes))
+    return null;
+  // The crash of a single node is the very fault that more nodes are meant for.
+  const hitsAll = action.verb === 'rolling_restart' || (nodes.length > 1 && isUndoneForAll(scenario));
+  return hitsAll ? [...action.nodes, ...added] : null;
+}
+
+/** False if steps bring nodes back one by one, because none of them would bring back a new node. */
+function isUndoneForAll({ chaos, nodes }: Scenario): boolean {
+  return chaos.every(
+    ({ action }) =>
+      !getVerb(action).repairs?.(action).length ||
+      !('nodes' in action) ||
+      action.nodes.length >= nodes.length,
+  );
+}
+
+/** A new node that belongs to no side would bridge the partition. It breaks a tie for the side of the first queue. */
+function chooseSide({ nodes, topology }: Scenario, groups: readonly (readonly string[])[]): number {
+  const home = nodes.length > 2 ? topology.queues[0]?.declareOn : undefined;
+  const ofHome = groups.findIndex((group) => 2 * group.length >= nodes.length && group.includes(home ?? ''));
+  return ofHome >= 0
+    ? ofHome
+    : groups.findLastIndex((group) => nodes.some(({ name }) => group.includes(name)));
+}
