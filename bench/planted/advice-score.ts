@@ -7,7 +7,7 @@ import { findFix } from '../../sim/app/api/find-fix.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { type Change, tryIfValid } from '../../sim/core/fixes/edits/change.ts';
 import { setKeys } from '../../sim/core/fixes/edits/draft.ts';
-import { isWorthSearching } from '../../sim/core/fixes/acceptance/needs-fix.ts';
+import { isWorthSearching } from '../../sim/core/fixes/measures/needs-fix.ts';
 import { reread, toScenarioData } from '../../sim/core/fixes/edits/reread.ts';
 import { listSettingChanges } from '../../sim/core/fixes/candidates/setting-edits.ts';
 import { type Data, readDocument, toData } from '../../sim/core/scenario/text/document.ts';

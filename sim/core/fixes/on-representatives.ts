@@ -13,15 +13,11 @@ import { createExtender } from './large-clusters/extend-edits.ts';
 import { needsLoad, reduceLargeRun } from './large-clusters/reduce-large-run.ts';
 import { Judge } from './acceptance/judge.ts';
 import { failsWorse, measurePenalty, type Penalty } from './acceptance/penalty.ts';
-import {
-  type FixSearchOptions,
-  type Pausing,
-  performSteps,
-  searchRemedies,
-  type Sought,
-} from './remedies.ts';
+import { searchRemedies } from './remedies.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
 import type { PlannedFix } from './steps/step-planner.ts';
+import { type Pausing, performSteps } from './trials/perform-steps.ts';
+import type { FixSearchOptions, Sought } from './search-request.ts';
 
 const SEARCH = {
   /** One aimed length, another seed and a longer fault. */

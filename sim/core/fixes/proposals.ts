@@ -3,9 +3,9 @@ import type { Rounds } from '../experiments/rounds.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { Edits } from './edits/edit.ts';
 import { Judge } from './acceptance/judge.ts';
-import { needsFix } from './acceptance/needs-fix.ts';
+import { needsFix } from './measures/needs-fix.ts';
 import { createReader } from './edits/reread.ts';
-import { SafetyGate } from './search/safety-gate.ts';
+import { SafetyGate } from './safety/safety-gate.ts';
 import { searchFix } from './search/search.ts';
 import { type Steps, toRounds, Trials } from './trials/trials.ts';
 

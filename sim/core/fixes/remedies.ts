@@ -9,71 +9,32 @@ import {
   isSerious,
   measureScorecard,
 } from '../analysis/verdict/index.ts';
-import type { RecoveryPlan } from '../analysis/result/recovery.ts';
-import type { CauseRemedies } from '../analysis/result/result.ts';
 import { isResized, markMoreTraffic } from '../experiments/fault-lengths.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { type AdviceOptions, Advisor } from './advice/advisor.ts';
+import { Advisor } from './advice/advisor.ts';
 import { Alternatives } from './advice/alternatives.ts';
 import { listCandidates } from './candidates/candidates.ts';
 import { toRereadOptions, tryIfValid } from './edits/change.ts';
-import { createEdit, type Edit, findIntent, formatInstruction, listLines } from './edits/edit.ts';
+import { createEdit, findIntent, formatInstruction, listLines } from './edits/edit.ts';
 import { type AssessedFix, Judge } from './acceptance/judge.ts';
-import { hasMoreToTry, isLargeRun, isWorthSearching } from './acceptance/needs-fix.ts';
+import { hasMoreToTry, isLargeRun, isWorthSearching } from './measures/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
 import { addRecovery, planRecovery, RECOVERY_EFFORT } from './recovery/recover.ts';
-import { SafetyGate } from './search/safety-gate.ts';
+import { SafetyGate } from './safety/safety-gate.ts';
 import { searchFix } from './search/search.ts';
 import { findShortcut } from './trials/shortcut.ts';
-import {
-  type BatchRuns,
-  type MadeTrials,
-  type ScenarioRunner,
-  type Steps,
-  toTriedRun,
-  type TrialBatch,
-  Trials,
-  type TriedRun,
-} from './trials/trials.ts';
-import { fitAnswer, fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
+import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
+import { fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import type { PlannedFix } from './steps/step-planner.ts';
 import { isQuotable } from '../analysis/result/skipped-steps.ts';
+import { gainsClearly } from './acceptance/penalty.ts';
+import { type FixSearchOptions, type Sought, fitToScenario } from './search-request.ts';
+import { type Pausing, performSteps } from './trials/perform-steps.ts';
 
-/** `answer` and `remedies` replace those of the run's result, and so reach the terminal and the report. */
-export interface Sought {
-  /** The answer, now with `do_this` and the table of trials. */
-  readonly answer: Answer;
-  /** The remedies of each of the worst causes, for `--details` and the charts of a report. */
-  readonly remedies: readonly CauseRemedies[];
+interface SoughtSteps extends Sought {
   /** The steps of the advice, if it is a change. */
   readonly fix?: PlannedFix | undefined;
-}
-
-/**
- * Work that pauses after each run, so that the caller can do other things. It first yields each batch, and makes its
- * runs itself unless the caller answers with them.
- */
-export type Pausing<Result> = Generator<TrialBatch | undefined, Result, BatchRuns | undefined>;
-
-/** A fix that the caller expects to help. It is plain data, because it is sent to workers. */
-export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Pick<Edit, 'lines'>>;
-
-export interface FixSearchOptions extends AdviceOptions {
-  /** If true, what only ends this outage, such as starting a node, is not tried. */
-  readonly onlyPrevention?: boolean | undefined;
-  /** Gets the way out of a bad ending, before the search for a fix begins. */
-  readonly onRecovery?: ((plan: RecoveryPlan) => void) | undefined;
-  /** Tried before everything else, and judged, shrunk and checked like everything else. */
-  readonly proposed?: readonly ProposedFix[] | undefined;
-  /** The share of the usual budget of trials; 1 if absent. */
-  readonly effort?: number | undefined;
-  /** The most runs with other seeds and fault lengths; by default as many as the size of the scenario allows. */
-  readonly variationsMax?: number | undefined;
-  /** For Watership's own cache. The search adds its runs. */
-  readonly madeTrials?: MadeTrials | undefined;
-  /** For Watership's own features: the rules of `audit`, so that no fix brings a new finding. */
-  readonly listFindings?: ((scenario: Scenario) => ReadonlyMap<string, string>) | undefined;
 }
 
 const NOT_NEEDED = 'No fix is needed, because every message was processed.';
@@ -83,7 +44,7 @@ export function* searchRemedies(
   run: TriedRun,
   runner: ScenarioRunner,
   options: FixSearchOptions = {},
-): Pausing<Sought> {
+): Pausing<SoughtSteps> {
   const { result } = run;
   if (result.verdict === 'unknown') return { remedies: [], answer: result.answer };
   const shortcut = yield* findShortcut(scenario, run, runner);
@@ -122,41 +83,12 @@ export function* searchWithRecovery(
   };
 }
 
-function fitToScenario(sought: Sought, run: TriedRun): Sought {
-  const { release } = run.result;
-  if (release === undefined) return sought;
-  return {
-    ...sought,
-    answer: fitAnswer(release, sought.answer),
-    remedies: fitToRelease(sought.remedies, release),
-  };
-}
-
-export function* performSteps<Result>(
-  steps: Steps<Result>,
-  trials: Trials,
-  runner: ScenarioRunner,
-): Pausing<Result> {
-  let step = steps.next();
-  while (step.done !== true) {
-    const { value: batch } = step;
-    runner.onRunsLeft?.(trials.countRunsLeft());
-    const runs = [...((yield batch) ?? [])];
-    for (const changed of batch.scenarios.slice(runs.length)) {
-      runs.push(toTriedRun(tryIfValid(() => runner.run(changed, changed.seed))));
-      yield;
-    }
-    step = steps.next(runs);
-  }
-  return step.value;
-}
-
 function* advise(
   trials: Trials,
   run: TriedRun,
   runner: ScenarioRunner,
   options: FixSearchOptions,
-): Steps<Sought> {
+): Steps<SoughtSteps> {
   const { scenario } = trials;
   const judge = new Judge(trials);
   if (hasMoreToTry(scenario, run)) yield* judge.prepare(options.variationsMax);
@@ -176,6 +108,7 @@ function* advise(
     advised?.trial ?? null,
     found?.refused ?? [],
     advised?.chosen ?? null,
+    (trial) => gainsClearly(trials.baseline.run.result, trial.run.result),
   );
   const remedies = alternatives.listByCause(run, options.hasRecovery);
   const assessed = advised?.trial ? yield* judge.assess(advised.trial.edits) : null;

@@ -5,9 +5,9 @@ import type { Answer } from '../analysis/result/answer.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
 import type { Representatives } from './edits/representatives.ts';
-import { needsFix } from './acceptance/needs-fix.ts';
-import type { FixSearchOptions } from './remedies.ts';
+import { needsFix } from './measures/needs-fix.ts';
 import { addRemediesInSteps } from './with-remedies.ts';
+import type { FixSearchOptions } from './search-request.ts';
 
 interface RemedyRequest extends FixSearchOptions {
   readonly seed: number;

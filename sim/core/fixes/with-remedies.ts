@@ -5,9 +5,11 @@ import type { Scenario } from '../scenario/model.ts';
 import type { ScenarioRun, SimulateOptions } from '../engine/scenario-run.ts';
 import { simulate } from '../engine/simulate.ts';
 import type { Representatives } from './edits/representatives.ts';
-import { type FixSearchOptions, type Pausing, searchRemedies, searchWithRecovery } from './remedies.ts';
+import { searchRemedies, searchWithRecovery } from './remedies.ts';
 import { searchOnRepresentatives } from './on-representatives.ts';
 import type { ScenarioRunner } from './trials/trials.ts';
+import type { Pausing } from './trials/perform-steps.ts';
+import type { FixSearchOptions } from './search-request.ts';
 
 export interface RemedyOptions extends FixSearchOptions {
   /** Returns the command that repeats the run with a change, for people to copy. */

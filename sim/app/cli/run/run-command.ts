@@ -5,7 +5,7 @@ import { pointToNext, type WrittenFiles } from '../../../core/document/first-scr
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import type { RunListener } from '../../../core/features/run/run-sets.ts';
 import { runScenarios, type RunsResult } from '../../../core/features/run/run.ts';
-import { hasMoreToTry } from '../../../core/fixes/acceptance/needs-fix.ts';
+import { hasMoreToTry } from '../../../core/fixes/measures/needs-fix.ts';
 import { listInputFiles } from '../../../core/inputs/scenario-files.ts';
 import { UsageError } from '../../../core/inputs/usage-error.ts';
 import { reportBrokenExperiments } from '../broken-runs.ts';

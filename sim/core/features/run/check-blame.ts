@@ -2,7 +2,7 @@
 import { confirmBlame } from '../../experiments/confirm-blame.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AsyncFeature } from '../../experiments/rounds.ts';
-import { isLargeRun } from '../../fixes/acceptance/needs-fix.ts';
+import { isLargeRun } from '../../fixes/measures/needs-fix.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { checkTimers } from './check-timers.ts';
 

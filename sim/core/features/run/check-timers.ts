@@ -5,7 +5,7 @@ import { fixEnd } from '../../engine/run/schedule.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { countAffordableReruns, toRerunResult } from '../../experiments/reruns.ts';
 import type { Rounds } from '../../experiments/rounds.ts';
-import { isLargeRun } from '../../fixes/acceptance/needs-fix.ts';
+import { isLargeRun } from '../../fixes/measures/needs-fix.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { SECOND_US } from '../../../model/time.ts';

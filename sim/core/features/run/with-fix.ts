@@ -4,12 +4,12 @@ import { ENGINE } from '../../experiments/engine-key.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Session } from '../../experiments/runner.ts';
-import { hasMoreToTry } from '../../fixes/acceptance/needs-fix.ts';
-import type { FixSearchOptions } from '../../fixes/remedies.ts';
+import { hasMoreToTry } from '../../fixes/measures/needs-fix.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
 import type { BrokenTrial } from './trial-command.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { selectCritical } from '../../experiments/setup-risks.ts';
+import type { FixSearchOptions } from '../../fixes/search-request.ts';
 
 /** Returns the run with its remedies, and with the best one as the advice of its answer. */
 export async function addFix(

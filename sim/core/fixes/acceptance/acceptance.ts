@@ -11,15 +11,12 @@ import {
   readMeasure,
   type Scorecard,
   type ScorecardColumn,
-  seriousColumns,
 } from '../../analysis/verdict/index.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { isNoticeable } from '../../analysis/words/key-metrics.ts';
-
-/** A shorter outage is a quick failover. */
-export const LONG_OUTAGE_S = 20;
+import { LONG_OUTAGE_S, isSeriousMeasure } from '../measures/run-metrics.ts';
 
 type ScorecardPair = BeforeAndAfter<Scorecard>;
 
@@ -41,10 +38,6 @@ export interface FixAcceptance {
 export const MEASURES = impactOrder.flatMap((column): readonly ClaimedMeasure[] =>
   column === 'dropped' ? [column, 'at_stake'] : [column],
 );
-
-export function isSeriousMeasure(measure: ClaimedMeasure): boolean {
-  return measure === 'at_stake' || seriousColumns.includes(measure);
-}
 
 /**
  * The most serious measure that differs has to improve. `measured` begins with the user's own run. `breaksTie` is true

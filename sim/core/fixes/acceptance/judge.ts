@@ -7,9 +7,9 @@ import { aimVariations, RUN_BUDGET } from '../../experiments/aim-variations.ts';
 import { describeOwnRun, type FaultVariation } from '../../experiments/fault-lengths.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { acceptFix, type FixAcceptance, overlookRaceNoise } from './acceptance.ts';
-import { findOtherMetric, type OtherMetric } from './beyond-scorecard.ts';
+import { findOtherMetric, type OtherMetric } from '../measures/beyond-scorecard.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
-import { isWorthSearching } from './needs-fix.ts';
+import { isWorthSearching } from '../measures/needs-fix.ts';
 import { measureGain, measurePenalty, type Penalty, sumPoints } from './penalty.ts';
 import {
   CASE_SEED,
@@ -21,7 +21,7 @@ import {
   type Trials,
 } from '../trials/trials.ts';
 import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
-import { relabelsLoss } from './moved-messages.ts';
+import { relabelsLoss } from '../measures/moved-messages.ts';
 import { findStepGain } from './step-gain.ts';
 import { waitsForSavedMessages } from './saved-waits.ts';
 

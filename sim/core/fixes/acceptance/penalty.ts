@@ -4,7 +4,6 @@
  */
 import { log } from '../../../model/kernel/arithmetic.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import type { JobReason } from '../../analysis/result/work.ts';
 import {
   type BadEnding,
   compareScorecards,
@@ -15,6 +14,7 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { measureKeyMetrics } from '../../analysis/words/key-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
+import { countEvaded, countJobs, measureConfirmWait, measureLatency } from '../measures/run-metrics.ts';
 
 /**
  * Points for each doubling. Each of the first five includes the messages of those above it, so setting a message aside
@@ -61,9 +61,6 @@ const SCALE = {
   messages: 50,
   /** Runs that differ only in timing differ by up to so many doublings. */
   noise: 0.2,
-  /** And by these shares of their jobs, and of their early acknowledgements. */
-  jobsNoise: 0.01,
-  earlyNoise: 0.1,
 };
 
 /** `asWritten` is the same case without any change. A run gains nothing by doing less work than that. */
@@ -100,34 +97,6 @@ export function measurePenalty(result: RunResult, asWritten: RunResult): Penalty
     latency: countDoublings(charge('latency')),
     duplicates: repeatsByItself ? rateFailed('duplicates') : countDoublings(magnifier * count('duplicates')),
   };
-}
-
-/** The jobs that a run keeps from the failure by not having them, acknowledging them early or discarding them. */
-function countEvaded(result: RunResult, asWritten: RunResult): number {
-  const [own, before] = [result.work, asWritten.work];
-  // A cluster that recovers ends the run sooner, and with it every publisher without a `stop`.
-  const fewer = Math.min(before.total - own.total, result.duration < asWritten.duration ? 0 : Infinity);
-  // Consumers that acknowledged early before do so more often once more messages reach them.
-  const missed = before.refused + before.waiting + countJobs(asWritten, 'lost', 'unroutable');
-  const handled = Math.max(before.acknowledged_early, before.total - missed);
-  const earlyShare = handled === 0 ? 1 : before.acknowledged_early / handled;
-  const earlier = own.acknowledged_early - earlyShare * (1 + SCALE.earlyNoise) * own.total;
-  const countDiscarded = (run: RunResult): number => run.work.gone - countJobs(run, 'lost', 'unroutable');
-  return (
-    (fewer > Math.ceil(SCALE.jobsNoise * before.total) ? fewer : 0) +
-    Math.max(0, earlier) +
-    Math.max(0, countDiscarded(result) - countDiscarded(asWritten))
-  );
-}
-
-export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[]): number {
-  return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
-}
-
-/** In seconds. A job that still waits at the end has no latency yet, but it has an age. */
-export function measureLatency({ work, availability, duration }: RunResult): number {
-  const ages = work.groups.flatMap(({ reason, from }) => (reason === 'draining' ? duration - from : []));
-  return Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain, ...ages);
 }
 
 function measureAmounts(result: RunResult, asWritten: RunResult) {
@@ -186,10 +155,6 @@ function measureAmounts(result: RunResult, asWritten: RunResult) {
   };
 }
 
-export function measureConfirmWait({ worst_clients: { without_confirm: wait } }: RunResult): number {
-  return !wait || wait.between_turns ? 0 : wait.until - wait.from;
-}
-
 function log2(value: number): number {
   return log(value) / Math.LN2;
 }
@@ -238,4 +203,10 @@ export function isBehind({ latency, outage }: Penalty): boolean {
 export function scalePenalty(penalty: Penalty, factor: number): Penalty {
   const scaled = MEASURES.map((key) => [key, penalty[key] && penalty[key] + log2(factor)] as const);
   return { ...penalty, ...Object.fromEntries(scaled) };
+}
+
+/** True if a change saves more than a fifth of the points. */
+export function gainsClearly(asWritten: RunResult, changed: RunResult): boolean {
+  const before = measurePenalty(asWritten, asWritten);
+  return measureGain(before, measurePenalty(changed, asWritten)) > 0.2 * sumPoints(before);
 }

@@ -3,9 +3,10 @@ import type { StepMeasure } from '../../analysis/result/advice-steps.ts';
 import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/verdict/index.ts';
-import { compareBeyondNoise, isSeriousMeasure, LONG_OUTAGE_S, MEASURES } from './acceptance.ts';
-import { findOtherMetric } from './beyond-scorecard.ts';
-import { relabelsLoss } from './moved-messages.ts';
+import { compareBeyondNoise, MEASURES } from './acceptance.ts';
+import { findOtherMetric } from '../measures/beyond-scorecard.ts';
+import { relabelsLoss } from '../measures/moved-messages.ts';
+import { isSeriousMeasure, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 
 /** Any change reshuffles the timing of a failover by about so many seconds, refusals or duplicates. */
 const RESHUFFLED = 3;

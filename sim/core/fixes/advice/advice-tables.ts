@@ -11,12 +11,12 @@ import {
   summariseScorecards,
 } from '../../analysis/verdict/index.ts';
 import { capitalise, list } from '../../analysis/words/phrases.ts';
-import { findOtherMetric } from '../acceptance/beyond-scorecard.ts';
+import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { FixCheck } from './checks.ts';
 import { type Edits, formatLabel, identifyEdit } from '../edits/edit.ts';
 import type { AssessedFix, Judge } from '../acceptance/judge.ts';
-import type { TradeOff } from '../search/safety-gate.ts';
 import type { Steps, TrialCase } from '../trials/trials.ts';
+import type { TradeOff } from '../acceptance/trade-offs.ts';
 
 interface TabulatedFix {
   /** The edits after each step, beginning with none. */

@@ -29,11 +29,10 @@ import {
   formatLabel,
 } from '../edits/edit.ts';
 import { EvidenceCollector, type FixEvidence } from './evidence.ts';
-import { LONG_OUTAGE_S } from '../acceptance/acceptance.ts';
-import { findFurtherChanges, type FurtherChanges, type SecondChoice, toClause } from './further-changes.ts';
+import { findFurtherChanges, type FurtherChanges, type SecondChoice } from './further-changes.ts';
 import type { Judge, JudgedRun } from '../acceptance/judge.ts';
-import { needsFix } from '../acceptance/needs-fix.ts';
-import type { SafetyGate } from '../search/safety-gate.ts';
+import { needsFix } from '../measures/needs-fix.ts';
+import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { FoundFix } from '../search/search.ts';
 import { listRealised } from './standard-remedies.ts';
 import type { ScenarioRunner, Steps, Trial, TriedRun } from '../trials/trials.ts';
@@ -45,8 +44,12 @@ import {
 } from './untested-advice.ts';
 import { isSilentFault } from '../../scenario/chaos/traits.ts';
 import { type PlannedFix, StepPlanner } from '../steps/step-planner.ts';
-import { movesMessages } from '../acceptance/moved-messages.ts';
-import { omitIdleEdits } from '../steps/idle-edits.ts';
+import { movesMessages } from '../measures/moved-messages.ts';
+import { omitIdleEdits } from '../candidates/idle-edits.ts';
+import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import { listTradeOffs } from '../acceptance/trade-offs.ts';
+import { toClause } from './step-reasons.ts';
+import type { AdviceOptions } from './advice-options.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
@@ -59,13 +62,6 @@ interface Advised {
   /** The same with the values that are left to the user; null if there are none. */
   readonly chosen: Trial | null;
   readonly fix: PlannedFix | undefined;
-}
-
-export interface AdviceOptions {
-  /** For Watership's own search: true if a tested plan ends the outage, so that no untested one is given. */
-  readonly hasRecovery?: boolean | undefined;
-  /** If true, runs that only JSON would show are not made. What people read is the same. */
-  readonly omitsDetails?: boolean | undefined;
 }
 
 interface AdviceParts {
@@ -229,7 +225,7 @@ export class Advisor {
       trial,
       planned.filter(({ kind }) => kind !== 'other_node'),
     );
-    const { tradeOffs = [] } = safety;
+    const tradeOffs = listTradeOffs(safety, scenario, trial.scenario);
     const evidence = yield* new EvidenceCollector(judge, runner, this.found, edits).collect(
       needed,
       tradeOffs,

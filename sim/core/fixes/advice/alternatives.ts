@@ -8,12 +8,11 @@ import { type Change, formatChange, toRereadOptions } from '../edits/change.ts';
 import { type Edits, formatName, listChanges } from '../edits/edit.ts';
 import { expandChanges } from '../edits/representatives.ts';
 import { listCausesToRemedy } from '../candidates/causes-to-remedy.ts';
-import { measureGain, measurePenalty, sumPoints } from '../acceptance/penalty.ts';
-import type { RefusedFix } from '../search/search.ts';
 import { describeInstruction, findExplainedHazard } from './untested-advice.ts';
 import type { ScenarioRunner, Trial, Trials, TriedRun } from '../trials/trials.ts';
+import type { RefusedFix } from '../safety/safety-gate.ts';
 
-const SHOWN = { helpful: 4, useless: 5, causes: 3, remedies: 2, helpfulShare: 0.2 };
+const SHOWN = { helpful: 4, useless: 5, causes: 3, remedies: 2 };
 
 /** Changes as the user has to repeat them. */
 export function formatChanges(
@@ -42,12 +41,9 @@ export class Alternatives {
     private readonly advised: Trial | null,
     private readonly refused: readonly RefusedFix[],
     chosen: Trial | null,
+    gains: (trial: Trial) => boolean,
   ) {
-    const { baseline } = trials;
-    const measure = ({ run }: Trial) => measurePenalty(run.result, baseline.run.result);
-    const helps = (trial: Trial): boolean =>
-      measureGain(measure(baseline), measure(trial)) > SHOWN.helpfulShare * sumPoints(measure(baseline)) &&
-      this.findObjection(trial) === '';
+    const helps = (trial: Trial): boolean => gains(trial) && this.findObjection(trial) === '';
     const isNew = ({ edits }: Trial): boolean => {
       const targets = new Set(edits.map(({ target }) => target));
       return !this.helpful.some((row) => row.edits.every(({ target }) => targets.has(target)));

@@ -4,7 +4,7 @@ import { isResized } from '../../experiments/fault-lengths.ts';
 import { hasLeak } from '../candidates/causes.ts';
 import { type Edits, isCorrection } from '../edits/edit.ts';
 import type { Judge } from '../acceptance/judge.ts';
-import { needsFix } from '../acceptance/needs-fix.ts';
+import { needsFix } from '../measures/needs-fix.ts';
 import { failsWorse, measurePenalty, scalePenalty, sumPoints } from '../acceptance/penalty.ts';
 import { joinSteps, type Steps, type Trial } from '../trials/trials.ts';
 import { findBlamedLine, listVariations, type Variation } from '../trials/variations.ts';

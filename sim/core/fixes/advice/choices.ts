@@ -8,9 +8,9 @@ import { formatChanges } from './alternatives.ts';
 import { findIntent, formatInstruction, type Edits } from '../edits/edit.ts';
 import type { Judge } from '../acceptance/judge.ts';
 import { measureSaving } from '../acceptance/penalty.ts';
-import { toClause } from './further-changes.ts';
 import type { FoundFix } from '../search/search.ts';
 import type { ScenarioRunner, Steps, Trial } from '../trials/trials.ts';
+import { toClause } from './step-reasons.ts';
 
 export interface TestedChoice {
   readonly choice: NonNullable<Advice['choice']>;

@@ -26,7 +26,6 @@ import type { Judge } from '../acceptance/judge.ts';
 import { listShortages } from '../trials/affected.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
 import { endsBadly, openEnd, type RaceCase } from '../trials/races.ts';
-import type { TradeOff } from '../search/safety-gate.ts';
 import type { FoundFix } from '../search/search.ts';
 import {
   CASE_SEED,
@@ -39,6 +38,7 @@ import {
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { nameFailure, nameVariedFault, specifyFault } from '../trials/fault-names.ts';
 import type { StepMeasure } from '../../analysis/result/advice-steps.ts';
+import type { TradeOff } from '../acceptance/trade-offs.ts';
 
 export interface FixEvidence {
   readonly claims: readonly Claim[];

@@ -17,8 +17,8 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { isNoticeable } from '../../analysis/words/key-metrics.ts';
 import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
-import { isSeriousMeasure, LONG_OUTAGE_S } from '../acceptance/acceptance.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { isSeriousMeasure, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 
 export interface FixedRun extends RunWithScorecard {
   /** How it differs from the user's run, as a noun phrase: `the same fault on mq2`. */

@@ -7,7 +7,6 @@ import { listCitedPaths } from '../candidates/causes.ts';
 import { createEditBelowRange } from '../candidates/setting-edits.ts';
 import { listSites } from '../edits/sites.ts';
 import { type Edits, formatInstruction, listChanges, mergeEdits } from '../edits/edit.ts';
-import { LONG_OUTAGE_S } from '../acceptance/acceptance.ts';
 import type { Judge, JudgedRun } from '../acceptance/judge.ts';
 import { measureGain } from '../acceptance/penalty.ts';
 import { growCluster } from '../candidates/cluster-size.ts';
@@ -17,6 +16,8 @@ import { endsBadly } from '../trials/races.ts';
 import { failsOnlyUnconvertible } from '../candidates/to-quorum.ts';
 import type { Steps, TrialCase } from '../trials/trials.ts';
 import { listUpgrades } from '../candidates/upgrade-edits.ts';
+import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import { toClause } from './step-reasons.ts';
 
 export interface SecondChoice {
   /** With those of the advice. */
@@ -158,10 +159,6 @@ function* describeBelowRange(judge: Judge, { trial, penalty, each }: JudgedRun):
       return `${formatInstruction([edit])} (in one run: ${summariseWorst(after, 2) || 'no impact'}). Trade-off: ${edit.drawback}.`;
   }
   return '';
-}
-
-export function toClause(instruction: string): string {
-  return instruction[0]!.toLowerCase() + instruction.slice(1);
 }
 
 /** The next odd number of nodes, up to five. */

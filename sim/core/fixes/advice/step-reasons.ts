@@ -26,3 +26,7 @@ export function listCosts(edits: Edits): readonly string[] {
     [edit.drawback, findReason(edit)?.givesUp].filter((text) => text !== undefined),
   );
 }
+
+export function toClause(instruction: string): string {
+  return instruction[0]!.toLowerCase() + instruction.slice(1);
+}

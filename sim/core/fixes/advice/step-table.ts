@@ -3,7 +3,7 @@ import type { AdviceStep, StepRun, StepTable } from '../../analysis/result/advic
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { contrastScorecards, nameVariation } from '../../analysis/verdict/index.ts';
 import { capitalise, list, formatNumber } from '../../analysis/words/phrases.ts';
-import { findOtherMetric, type OtherMetric } from '../acceptance/beyond-scorecard.ts';
+import { findOtherMetric, type OtherMetric } from '../measures/beyond-scorecard.ts';
 import type { AssessedFix, Judge } from '../acceptance/judge.ts';
 import { formatInstruction, listChanges } from '../edits/edit.ts';
 import { expandInstruction } from '../edits/representatives.ts';

@@ -5,8 +5,8 @@ import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { isSerious, measureScorecard } from '../../analysis/verdict/index.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { listShortages } from '../trials/affected.ts';
-import { measureLatency } from '../acceptance/penalty.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { measureLatency } from '../measures/run-metrics.ts';
 
 /** The nearest to the worst impact first. */
 function listLinks({

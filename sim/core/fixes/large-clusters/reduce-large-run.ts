@@ -3,7 +3,7 @@ import { measureScorecard } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listShortages } from '../trials/affected.ts';
 import { keepOneOfEachClass } from './groups.ts';
-import { isLargeRun } from '../acceptance/needs-fix.ts';
+import { isLargeRun } from '../measures/needs-fix.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { TriedRun } from '../trials/trials.ts';
 

@@ -2,14 +2,7 @@
 import { hasImpact, impactOrder } from '../../analysis/verdict/index.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Judge, JudgedRun } from '../acceptance/judge.ts';
-import {
-  countJobs,
-  destroysMore,
-  failsWorse,
-  isBehind,
-  measureGain,
-  measureSaving,
-} from '../acceptance/penalty.ts';
+import { destroysMore, failsWorse, isBehind, measureGain, measureSaving } from '../acceptance/penalty.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import type { Completer, Plan } from '../candidates/complete.ts';
 import { findIntent } from '../edits/edit.ts';
@@ -17,6 +10,7 @@ import type { Steps, TrialCase } from '../trials/trials.ts';
 import { dropChoices } from './choices.ts';
 import { isQuickFailover, type Moves, PRICES } from './moves.ts';
 import { shrinkPlan } from './shrink.ts';
+import { countJobs } from '../measures/run-metrics.ts';
 
 /** Of the offers that gain this share of the best one's points, the plainest is taken. */
 export const NEARLY_ALL = 0.9;

@@ -19,17 +19,10 @@ import { Appraiser, NEARLY_ALL, type ScreenedOffer, SEQUELS_MAX } from './apprai
 import { dropChoices, listChoices } from './choices.ts';
 import { isQuickFailover, Moves, PRICES, TIERS } from './moves.ts';
 import { addCombinations, listOffers } from './offers.ts';
-import type { SafetyGate } from './safety-gate.ts';
+import type { SafetyGate, RefusedFix } from '../safety/safety-gate.ts';
 import { cures, findCure } from './single-cure.ts';
 import { chooseStrategy } from './strategy.ts';
 import { listLaterFeatures } from '../candidates/later-features.ts';
-
-export interface RefusedFix {
-  readonly edits: Edits;
-  readonly objection: string;
-  /** True if it is safe in other failures, and only loses over the variations. */
-  readonly isSafe?: true;
-}
 
 export interface FoundFix {
   /** Empty if nothing is worth changing. */

@@ -10,7 +10,7 @@ import { compareBeyondNoise } from '../acceptance/acceptance.ts';
 import type { Judge } from '../acceptance/judge.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edit, type Edits, isCorrection, isEssential, sparesNodes } from '../edits/edit.ts';
-import type { SafetyGate } from '../search/safety-gate.ts';
+import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { FoundFix } from '../search/search.ts';
 import { nameVariedFault } from '../trials/fault-names.ts';
 import type { Steps, Trial } from '../trials/trials.ts';

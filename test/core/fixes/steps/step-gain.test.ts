@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../../sim/core/analysis/result/measured-run.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { movesMessages } from '../../../../sim/core/fixes/acceptance/moved-messages.ts';
+import { movesMessages } from '../../../../sim/core/fixes/measures/moved-messages.ts';
 import { findClearGain, findStepGain } from '../../../../sim/core/fixes/acceptance/step-gain.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';

@@ -4,7 +4,7 @@ import { findFix, parse, simulate } from '../../../../sim/app/api/index.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/index.ts';
 import { listChanges } from '../../../../sim/core/fixes/edits/edit.ts';
 import { listUpgrades } from '../../../../sim/core/fixes/candidates/upgrade-edits.ts';
-import { text, scenario, findObjection } from '../../../core/fixes/search/gate-trials.ts';
+import { text, scenario, findObjection } from '../../../core/fixes/safety/gate-trials.ts';
 import { selectCritical } from '../../../../sim/core/experiments/setup-risks.ts';
 import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';

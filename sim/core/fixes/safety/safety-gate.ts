@@ -3,9 +3,9 @@ import type { AdviceSafetyCheck } from '../../analysis/result/answer.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatCounted, list } from '../../analysis/words/phrases.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import { measureScorecard, type Scorecard } from '../../analysis/verdict/index.ts';
+import { measureScorecard } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { isOriginator, isPublisher } from '../../scenario/workload-roles.ts';
+import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { ObservedQueue } from '../../../model/world/records/observation.ts';
 import { chooseNode } from '../trials/affected.ts';
 import { listUnconvertible } from '../candidates/to-quorum.ts';
@@ -15,17 +15,25 @@ import { stageFailure } from '../trials/other-failures.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { listClassicKeys } from '../edits/policies.ts';
 import { CASE_SEED, type Steps, type TrialCase, type Trials, type TriedRun } from '../trials/trials.ts';
-import { failsWorse, measureGain, measurePenalty } from '../acceptance/penalty.ts';
 import {
   describeOmittedFixFaults,
   type OtherFailure,
   selectFixFaults,
 } from '../../faults/selections/fixes.ts';
+import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 
-export interface TradeOff {
+export interface RefusedFix {
+  readonly edits: Edits;
+  readonly objection: string;
+  /** True if it is safe in other failures, and only loses over the variations. */
+  readonly isSafe?: true;
+}
+
+/** One failure without and with the fix. */
+interface SafetyRuns extends BeforeAndAfter<RunResult> {
   readonly failure: OtherFailure;
-  readonly before: Scorecard;
-  readonly after: Scorecard;
+  readonly isLossier: boolean;
+  readonly endsWorse: boolean;
 }
 
 export interface Safety {
@@ -34,8 +42,7 @@ export interface Safety {
   /** The run of the fix in which it lost more messages, if that is the objection. */
   readonly losingRun?: TriedRun;
   readonly checks: readonly AdviceSafetyCheck[];
-  /** The failures in which the fix is worse in some column of the scorecard. */
-  readonly tradeOffs?: readonly TradeOff[];
+  readonly runs?: readonly SafetyRuns[];
   /** A sentence about the usual faults that are not among the checks. */
   readonly omitted?: string;
   /** True if the rules of `audit` were applied to the fix. */
@@ -46,9 +53,6 @@ export interface Safety {
 const SAFE_REPLICAS = 3;
 /** Runs that differ only in timing differ by about this share of their losses. */
 const NOISE = 0.1;
-/** With so little traffic, fewer points say nothing. */
-const TRADE_OFF_POINTS = 3;
-
 export class SafetyGate {
   private readonly cases = new Map<string, TrialCase>();
   private ownFindings: ReadonlyMap<string, string> | undefined;
@@ -107,7 +111,7 @@ export class SafetyGate {
     const { trials } = this;
     const { scenario, baseline } = trials;
     const checks: AdviceSafetyCheck[] = [];
-    const tradeOffs: TradeOff[] = [];
+    const runs: SafetyRuns[] = [];
     let endsWorseInFreeze = false;
     let loss: Pick<Safety, 'objection' | 'losingRun'> | undefined;
     const failures = selectFixFaults(scenario, fixed, chooseNode(scenario, baseline.run));
@@ -124,19 +128,9 @@ export class SafetyGate {
         loss ??= { objection: `lost ${more} in a test with ${failure.name}`, losingRun: after };
       }
       const [own, changed] = [measureScorecard(before.result), measureScorecard(after.result)];
-      const [from, to] = [
-        measurePenalty(before.result, before.result),
-        measurePenalty(after.result, before.result),
-      ];
-      // Without confirms, a publisher does not notice that its messages wait.
-      const comparable =
-        countConfirming(fixed) > countConfirming(scenario)
-          ? { ...to, outage: from.outage, latency: from.latency }
-          : to;
       const endsWorse = changed.ends.length > 0 && own.ends.length === 0;
       endsWorseInFreeze ||= endsWorse && failure.isRace === true;
-      if (isLossier || endsWorse || failsWorse(from, to) || measureGain(comparable, from) > TRADE_OFF_POINTS)
-        tradeOffs.push({ failure, before: own, after: changed });
+      runs.push({ failure, before: before.result, after: after.result, isLossier, endsWorse });
       const thinned =
         failure.kind === 'rolling_restart' ? findThinnedQueue(before.result, after.result) : null;
       if (thinned !== null) return { objection: `leaves "${thinned}" with fewer replicas`, ...loss, checks };
@@ -146,7 +140,7 @@ export class SafetyGate {
       checks.reduce((total, { lost }) => total + (lost?.[side] ?? 0), 0);
     const isOutweighed = listUnconvertible(fixed, edits).length > 0 && sum('after') < sum('before');
     const omitted = describeOmittedFixFaults(fixed, failures);
-    return { objection: null, ...(!isOutweighed && loss), checks, tradeOffs, omitted };
+    return { objection: null, ...(!isOutweighed && loss), checks, runs, omitted };
   }
 
   private *run(edits: Edits, failure: OtherFailure): Steps<TriedRun | null> {
@@ -161,10 +155,6 @@ export class SafetyGate {
     );
     return (yield* this.trials.test(edits, each))?.run ?? null;
   }
-}
-
-function countConfirming({ workloads }: Scenario): number {
-  return workloads.filter((workload) => isPublisher(workload) && workload.confirms).length;
 }
 
 /** Messages in a queue that never becomes available again are as good as lost. */

@@ -2,7 +2,7 @@
 import { parse, simulate } from '../../../../sim/app/api/index.ts';
 import type { Change } from '../../../../sim/core/fixes/edits/change.ts';
 import { createEdit } from '../../../../sim/core/fixes/edits/edit.ts';
-import { SafetyGate } from '../../../../sim/core/fixes/search/safety-gate.ts';
+import { SafetyGate } from '../../../../sim/core/fixes/safety/safety-gate.ts';
 import { type Steps, Trials } from '../../../../sim/core/fixes/trials/trials.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parse, simulate } from '../../../../sim/app/api/index.ts';
 import type { Change } from '../../../../sim/core/fixes/edits/change.ts';
 import { createEdit } from '../../../../sim/core/fixes/edits/edit.ts';
-import { SafetyGate } from '../../../../sim/core/fixes/search/safety-gate.ts';
+import { SafetyGate } from '../../../../sim/core/fixes/safety/safety-gate.ts';
 import { findPolicy } from '../../../../sim/core/scenario/queries/queue-policy.ts';
 import { Trials } from '../../../../sim/core/fixes/trials/trials.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';

@@ -2,12 +2,12 @@
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { listShortages } from '../trials/affected.ts';
-import { measureLatency } from './penalty.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { measureLatency } from './run-metrics.ts';
 
 /** Advice on a green run is a bonus, which must not multiply the time of a large one. */
 const SLOW_RUN_EVENTS_MAX = 100_000;

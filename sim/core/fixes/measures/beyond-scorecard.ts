@@ -9,9 +9,9 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber, formatSeconds, list } from '../../analysis/words/phrases.ts';
 import { SECOND_US } from '../../../model/time.ts';
-import { measureConfirmWait, measureLatency } from './penalty.ts';
 import { measureLongestWait } from '../../analysis/result/waits.ts';
 import type { AnswerRow } from '../../analysis/result/answer.ts';
+import { measureConfirmWait, measureLatency } from './run-metrics.ts';
 
 type MetricRemark = Pick<AnswerRow, 'remark' | 'other_metric'>;
 

@@ -1,0 +1,47 @@
+/** What the search reads from a run besides its scorecard. */
+import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import type { JobReason } from '../../analysis/result/work.ts';
+import { seriousColumns } from '../../analysis/verdict/index.ts';
+
+/** A shorter outage is a quick failover. */
+export const LONG_OUTAGE_S = 20;
+
+/** Runs that differ only in timing differ by these shares of their jobs, and of their early acknowledgements. */
+const NOISE_SHARES = { jobs: 0.01, early: 0.1 };
+
+export function isSeriousMeasure(measure: ClaimedMeasure): boolean {
+  return measure === 'at_stake' || seriousColumns.includes(measure);
+}
+
+export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[]): number {
+  return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
+}
+
+/** In seconds. A job that still waits at the end has no latency yet, but it has an age. */
+export function measureLatency({ work, availability, duration }: RunResult): number {
+  const ages = work.groups.flatMap(({ reason, from }) => (reason === 'draining' ? duration - from : []));
+  return Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain, ...ages);
+}
+
+export function measureConfirmWait({ worst_clients: { without_confirm: wait } }: RunResult): number {
+  return !wait || wait.between_turns ? 0 : wait.until - wait.from;
+}
+
+/** The jobs that a run keeps from the failure by not having them, acknowledging them early or discarding them. */
+export function countEvaded(result: RunResult, asWritten: RunResult): number {
+  const [own, before] = [result.work, asWritten.work];
+  // A cluster that recovers ends the run sooner, and with it every publisher without a `stop`.
+  const fewer = Math.min(before.total - own.total, result.duration < asWritten.duration ? 0 : Infinity);
+  // Consumers that acknowledged early before do so more often once more messages reach them.
+  const missed = before.refused + before.waiting + countJobs(asWritten, 'lost', 'unroutable');
+  const handled = Math.max(before.acknowledged_early, before.total - missed);
+  const earlyShare = handled === 0 ? 1 : before.acknowledged_early / handled;
+  const earlier = own.acknowledged_early - earlyShare * (1 + NOISE_SHARES.early) * own.total;
+  const countDiscarded = (run: RunResult): number => run.work.gone - countJobs(run, 'lost', 'unroutable');
+  return (
+    (fewer > Math.ceil(NOISE_SHARES.jobs * before.total) ? fewer : 0) +
+    Math.max(0, earlier) +
+    Math.max(0, countDiscarded(result) - countDiscarded(asWritten))
+  );
+}
