@@ -33,6 +33,9 @@ import { REPORT_STYLE } from './page/style.ts';
 import { formatAnswer } from './sections/answer-as-text.ts';
 import { renderReplaySection, REPLAY_STYLE } from './sections/replay.ts';
 import { describeHeadline } from '../sim/core/document/run-answer.ts';
+import type { SweepReport } from '../sim/core/analysis/verdict/index.ts';
+import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
+import { nameChangedRun } from './sections/changed-run.ts';
 
 /** The views that repeat the headline in a line above them. */
 const OTHER_VIEWS = 'charts life explorer scenario';
@@ -40,18 +43,19 @@ const OTHER_VIEWS = 'charts life explorer scenario';
 /** The form of a report. `static` has no script, and no views that need one. */
 export type ReportForm = 'scripted' | 'static';
 
-/** The report as the text of an HTML file (UTF-8). Rejects only if there is a defect in the program. */
+/** The report as the text of an HTML file (UTF-8). `seeds` has the runs of which this is one. */
 export async function renderReport(
   run: RunReport,
   form: ReportForm = 'scripted',
   fixed?: FixedRunReport,
   recovered?: FixedRunReport,
+  seeds: SweepReport | null = null,
 ): Promise<string> {
   const { report, domain } = shortenNames(run);
   const links = { scripted: form === 'scripted' };
   const replay = buildReplay(report);
   const data = buildChartData(report);
-  const fixTitle = report.result.answer.do_this?.kind === 'mitigation' ? 'Mitigated' : 'Fixed';
+  const fixTitle = typeof fixed === 'object' ? nameChangedRun(fixed, run) : '';
   const fixedRuns = [
     { id: 'recovered-chart-data', title: 'Recovered', other: recovered },
     { id: 'fixed-chart-data', title: fixTitle, other: fixed },
@@ -79,14 +83,17 @@ export async function renderReport(
       OVERVIEW_STYLE +
       REPLAY_STYLE +
       RUN_TIMELINES_STYLE +
-      (figures.risk === false ? '' : RISK_MAP_STYLE) +
+      (figures.risk === false && seeds === null ? '' : RISK_MAP_STYLE) +
+      (seeds === null ? '' : SEED_TALLY_STYLE) +
       (figures.queues === false ? '' : buildQueueTableStyle()),
     html`${renderPatternDefinitions()} ${renderReportBar(report, links, domain)}
       <main>
         <h1 class="in-short" data-views="${OTHER_VIEWS}">
           ${renderInline(describeHeadline(report.result).headline ?? '')}
         </h1>
-        <section data-views="overview">${renderOverview(report, links.scripted, figures)}</section>
+        <section data-views="overview">
+          ${seeds && renderSeedTally(seeds, report.result)}${renderOverview(report, links.scripted, figures)}
+        </section>
         ${renderReplaySection(replay, links.scripted)} ${renderStackSection(report, data)}
         ${renderKeyEvents(report, links)}
         ${links.scripted && [renderEmptyView('cluster-views', 'charts'), renderEmptyView('life', 'life')]}

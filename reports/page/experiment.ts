@@ -1,6 +1,7 @@
 /** The data with which a page opens a run in the playground. */
 import type { Scalar } from '../../sim/core/analysis/result/result.ts';
 import type { ScenarioSource } from '../../sim/core/scenario/model.ts';
+import { type Html, html } from './markup.ts';
 
 export interface PageExperiment {
   readonly experiment: object;
@@ -16,6 +17,15 @@ export interface SelectableRun {
   readonly rerun: string;
   /** Without what all cells share. Null if a page cannot simulate it. */
   readonly opened: PageExperiment | null;
+}
+
+export function renderReportCommand({ rerun }: SelectableRun): Html {
+  return html`<p>
+    <small>For the full report of this run, add <code>--report FILE</code> to:</small><br /><code
+      class="command"
+      >${rerun}</code
+    >
+  </p>`;
 }
 
 export function toExperiment(

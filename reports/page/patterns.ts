@@ -55,7 +55,6 @@ export const QUEUE_FILLS: Readonly<Record<QueueState, Fill>> = {
 };
 
 export const LEADER_FILL: Fill = { fill: colour('leader'), ink: colour('page') };
-export const SPLIT_BRAIN_FILL: Fill = { fill: colour('unsure'), ink: colour('page') };
 export const SYNCHRONISED_FILL: Fill = { fill: colour('mirror'), ink: INK };
 export const UNSYNCHRONISED_FILL: Fill = { fill: fill('unsynchronised'), ink: INK };
 export const UNREADABLE_FILL: Fill = { fill: fill('unreadable'), ink: INK };

@@ -17,7 +17,7 @@ const loaded = new Map<string, PageScript>();
 
 /** A script that the build has bundled: `page` for reports, `play` for a playground. Throws without a build. */
 export function loadPageScript(
-  name: 'page' | 'play' | 'gallery' | 'suite' | 'sweep' | 'live' = 'page',
+  name: 'page' | 'play' | 'gallery' | 'several-runs' | 'live' = 'page',
 ): PageScript {
   return loadCached(`${name}.js`, name, (text) => `<script>${text}</script>`);
 }

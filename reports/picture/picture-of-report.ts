@@ -15,6 +15,7 @@ import { describeHeadline } from '../../sim/core/document/run-answer.ts';
 import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
 import { flatten, selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
 import { describeReasons } from '../sections/answer.ts';
+import { nameChangedRun } from '../sections/changed-run.ts';
 
 /** `domain` is the part that was removed from the names of nodes. */
 export function describePicture(report: RunReport, domain: string, fixed?: RunReport): RunPictureWords {
@@ -36,8 +37,8 @@ export function describePicture(report: RunReport, domain: string, fixed?: RunRe
     figures: listRunFigures(report),
     remarks: [...listRemarks(report), ...(fixed ? [] : ofAdvice)],
     ...(fixed && {
-      fixed: {
-        title: advice?.kind === 'mitigation' ? 'Mitigated' : 'Fixed',
+      second: {
+        title: nameChangedRun(fixed, report),
         figures: listRunFigures(fixed, report),
         remarks: ofAdvice,
       },

@@ -28,17 +28,19 @@ export interface RunPictureWords extends SheetWords {
   readonly figures: readonly KeyFigure[];
   /** Lines below "Why", such as caveats and the advice. */
   readonly remarks: readonly string[];
-  /** The same seed with the advised change. */
-  readonly fixed?: { readonly title: string } & Pick<RunPictureWords, 'figures' | 'remarks'>;
+  /** The name of the first run, beside a second one. */
+  readonly title?: string;
+  /** The same seed with the advised change, or the other side of a comparison. */
+  readonly second?: { readonly title: string } & Pick<RunPictureWords, 'figures' | 'remarks'>;
 }
 
 const TEXT_PX = 14;
 const STEP_INDENT_PX = 76;
 
-/** `scenes` begins with the run as written, and ends with the fixed one if `words` has it. */
+/** `scenes` begins with the run as written, and ends with the second one if `words` has it. */
 export function drawRunPicture(scenes: readonly ChartScene[], words: RunPictureWords): string {
-  const { fixed } = words;
-  const drawn = fixed ? [scenes[0]!, scenes.at(-1)!] : [scenes[0]!];
+  const { title = 'As written', second } = words;
+  const drawn = second ? [scenes[0]!, scenes.at(-1)!] : [scenes[0]!];
   return drawSheet(words, listNodeEntries(drawn), (widthPx) => {
     const [written, changed] = drawn.map((each) => ({
       ...each,
@@ -47,7 +49,7 @@ export function drawRunPicture(scenes: readonly ChartScene[], words: RunPictureW
       drainFromUs: null,
     }));
     const scene = pinWhy(written!);
-    const rows = listRows(scene);
+    const rows = listPicturedRows(scene);
     const lanes = drawLanes(rows, widthPx);
     const pins = placePins(scene).map(({ leftPx, rightPx, label }) =>
       drawPin(leftPx + 3, rightPx - leftPx - 6, label),
@@ -66,14 +68,14 @@ export function drawRunPicture(scenes: readonly ChartScene[], words: RunPictureW
     const drawRemarks = (remarks: readonly string[]): readonly SheetPart[] =>
       remarks.map((remark) => drawLines(wrapLines(remark, countCharacters(widthPx, TEXT_PX), 2), TEXT_PX));
     return [
-      fixed ? drawTitledFigures('As written', words.figures, widthPx) : drawFigures(words.figures, widthPx),
+      second ? drawTitledFigures(title, words.figures, widthPx) : drawFigures(words.figures, widthPx),
       { ...lanes, svg: lanes.svg + place(GUTTER_PX, rows[0]!.heightPx - BAND_HEIGHT + 3, pins.join('')) },
       stackParts([...steps, ...drawRemarks(words.remarks)], 3),
-      ...(fixed
+      ...(second
         ? [
-            drawTitledFigures(fixed.title, fixed.figures, widthPx),
-            drawLanes(listRows(changed!), widthPx),
-            stackParts(drawRemarks(fixed.remarks), 3),
+            drawTitledFigures(second.title, second.figures, widthPx),
+            drawLanes(listPicturedRows(changed!), widthPx),
+            stackParts(drawRemarks(second.remarks), 3),
           ]
         : []),
     ];
@@ -81,7 +83,7 @@ export function drawRunPicture(scenes: readonly ChartScene[], words: RunPictureW
 }
 
 /** The key figures already say that the other rows are empty. */
-function listRows(scene: ChartScene): readonly ChartView[] {
+export function listPicturedRows(scene: ChartScene): readonly ChartView[] {
   return buildSummaryViews(scene).filter(({ isEmpty }) => isEmpty !== true);
 }
 

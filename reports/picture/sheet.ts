@@ -102,8 +102,11 @@ function drawFoot(legend: readonly LegendEntry[], provenance: string, widthPx: n
   let x = 0;
   const entries = legend.map((entry) => {
     if (entry === false) return '';
-    const [fill, text, frame = colour('hairline')] = entry;
-    const swatch = drawRect({ x, y: 2, width: 18, height: 12 }, `rx="2" fill="${fill}" stroke="${frame}"`);
+    const [fill, text] = entry;
+    const swatch = drawRect(
+      { x, y: 2, width: 18, height: 12 },
+      `rx="2" fill="${fill}" stroke="${colour('hairline')}"`,
+    );
     const words = drawText(x + 23, 12, text, muted);
     x += 38 + text.length * 6.4;
     return swatch + words;

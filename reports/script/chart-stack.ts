@@ -5,7 +5,7 @@ import type { ChartData } from '../views/chart-data.ts';
 import { type ChartFilter, filterChartData, NO_FILTER } from '../views/filter.ts';
 import { buildAllRows, drawRows, buildSummaryViews } from '../views/rows.ts';
 import { frameEventfulPart, type ChartScene, buildScene, frameWholeRun, pinWhy } from '../views/scene.ts';
-import { AXIS_SHARE, type ChartRow, PLOT_WIDTH, type Spot } from '../views/time-row.ts';
+import { AXIS_SHARE, PLOT_WIDTH, type Spot } from '../views/time-row.ts';
 import { button, element, fill } from './dom.ts';
 import { openSpotCard } from './spot-card.ts';
 
@@ -25,8 +25,6 @@ export interface ChartStackActions {
   readonly choose?: (us: number) => void;
   /** Called with the range that the reader has chosen; null: the whole run. */
   readonly zoomed?: (zoom: Zoom | null) => void;
-  /** The rows to draw, if they are not those of a report. */
-  readonly buildRows?: (scene: ChartScene) => readonly ChartRow[];
   readonly drawn?: (scene: ChartScene) => void;
   /** The ids of some messages of a burst, on pages that can show a message. */
   readonly listMessages?: (burst: ImpactBurst) => readonly string[];
@@ -146,8 +144,7 @@ export class ChartStack {
       plotPx: this.plotPx,
       drainGoesOn: zoom === null && whole.drainGoesOn === true,
     };
-    const rows =
-      this.actions.buildRows?.(scene) ?? (isSummary ? buildSummaryViews(pinWhy(scene)) : buildAllRows(scene));
+    const rows = isSummary ? buildSummaryViews(pinWhy(scene)) : buildAllRows(scene);
     this.shown = scene;
     this.box.style.setProperty('--plot', `${Math.round(scene.plotPx / AXIS_SHARE)}px`);
     fill(this.rows, drawRows(rows));

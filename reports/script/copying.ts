@@ -59,7 +59,7 @@ export function addAnswerButton(answer: string): void {
 function addHeadlineButton(id: string, label: string, act: () => Promise<boolean>): void {
   const copy = element('button', { type: 'button', id }, label);
   copyOnClick(copy, act);
-  document.querySelector('.opening > h1')!.before(copy);
+  document.querySelector('.say > h1')!.before(copy);
 }
 
 /** Adds a button that copies the text of `source`, or selects it if the page may not copy. */

@@ -58,6 +58,10 @@ export function getById(id: string): HTMLElement {
   return found;
 }
 
+export function readJson(id: string): unknown {
+  return JSON.parse(getById(id).textContent);
+}
+
 function fillElement<E extends Element>(made: E, attributes: Attributes, children: readonly Child[]): E {
   for (const [name, value] of Object.entries(attributes)) {
     if (value === false || value === null || value === undefined) continue;

@@ -1,11 +1,13 @@
 /**
  * The script of the gallery. It filters the list, opens the hazard in the URL, and draws a hazard when it is opened.
  */
-import { renderSketchPicture, renderSketchTimelines } from '../sketch/draw-sketch.ts';
+import { renderSketchPicture } from '../sketch/draw-sketch.ts';
 import type { RunSketch } from '../sketch/sketch.ts';
-import { getById, fill } from './dom.ts';
+import { fill, readJson } from './dom.ts';
+import { renderTimelinesFigure } from '../sections/timelines.ts';
+import { unpackRows } from '../data/rows.ts';
 
-const sketches = JSON.parse(getById('sketches').textContent) as Readonly<Record<string, RunSketch>>;
+const sketches = unpackRows(readJson('sketches')) as Readonly<Record<string, RunSketch>>;
 const form = document.querySelector<HTMLFormElement>('.controls')!;
 const demos = [...document.querySelectorAll<HTMLDetailsElement>('details.demo')];
 
@@ -18,7 +20,7 @@ function draw(demo: HTMLDetailsElement): void {
     fill(
       demo.querySelector('.drawing')!,
       renderSketchPicture(sketch),
-      renderSketchTimelines(sketch.timeline),
+      renderTimelinesFigure(sketch.timeline),
     );
 }
 

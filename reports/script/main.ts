@@ -12,7 +12,7 @@ import { listBurstMessages } from './burst-messages.ts';
 import { ChartStack, type ChartStackActions } from './chart-stack.ts';
 import { ClusterView } from './cluster-view.ts';
 import { addAnswerButton, addCopyButton, addPictureButton } from './copying.ts';
-import { getById } from './dom.ts';
+import { getById, readJson } from './dom.ts';
 import { ExplorerView } from './explorer-view.ts';
 import { FilterControls } from './filter-controls.ts';
 import { listenForKeys } from './keys.ts';
@@ -247,10 +247,6 @@ function keepPlace(event: MouseEvent): void {
 /** Empty if the page does not have that run. */
 function readOtherRun(id: string): readonly ChartData[] {
   return document.getElementById(id) === null ? [] : [unpackRows(readJson(id)) as ChartData];
-}
-
-function readJson(id: string): unknown {
-  return JSON.parse(getById(id).textContent);
 }
 
 if (isModern()) void new ReportPage();

@@ -1,12 +1,12 @@
 /** Shows the run behind a selected cell. A worker simulates it, so that the page need not carry every run. */
-import type { SelectableRun } from '../page/experiment.ts';
+import { type SelectableRun, renderReportCommand } from '../page/experiment.ts';
 import type { RunView } from '../sketch/run-view.ts';
 import { element, fill, button, getById } from './dom.ts';
 import { trusted } from '../page/markup.ts';
 import { startPlay, unpackProgram } from './start-play.ts';
+import { fitTimelines } from './fit-timelines.ts';
 
-const NOT_PLAYABLE =
-  'A page cannot simulate this scenario. For its timelines, add --report FILE to this command.';
+const NOT_PLAYABLE = 'A page cannot simulate this scenario.';
 
 /** The part of the playground's replies that matters here. Progress has neither field. */
 interface ViewReply {
@@ -19,22 +19,14 @@ export class RunPanel {
   private worker: Worker | undefined;
   private isBusy = false;
 
-  constructor(
-    readonly box: HTMLElement,
-    private readonly onDrawn: (view: RunView) => void = () => undefined,
-  ) {}
+  constructor(readonly box: HTMLElement) {}
 
   /** `shared` completes the experiment of the run. */
   show(run: SelectableRun, shared: object): void {
-    const { title, verdict, rerun, opened } = run;
+    const { title, verdict, opened } = run;
     const status = element('p', { role: 'status' }, opened === null ? NOT_PLAYABLE : 'Simulating…');
     const body = element('div', {}, element('p', {}, verdict), status);
-    fill(
-      this.box,
-      element('h2', {}, title),
-      body,
-      element('p', {}, element('code', { class: 'command' }, rerun)),
-    );
+    fill(this.box, element('h2', {}, title), body, renderReportCommand(run));
     if (opened === null) return;
     this.offerPlayground(run, shared);
     this.simulate(
@@ -42,7 +34,7 @@ export class RunPanel {
       (view) => {
         if (view === undefined) return fill(status, NOT_PLAYABLE);
         fill(body, trusted(view.markup));
-        this.onDrawn(view);
+        fitTimelines(body, [view.sketch.timeline]);
       },
     );
   }

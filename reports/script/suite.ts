@@ -4,17 +4,19 @@
  */
 import type { OpenableGrid } from '../suite/openable-grid.ts';
 import { element, getById } from './dom.ts';
-import { decompress, isModern, sayTooOld, startPlay } from './start-play.ts';
+import { decompress, startPlay } from './start-play.ts';
 import { RunPanel } from './run-panel.ts';
 
 async function openRun(id: string): Promise<void> {
-  if (!isModern()) return sayTooOld();
   const [page, script] = await Promise.all([decompress(id).text(), decompress('run-scripts').text()]);
   const scripts = getById('play-page').outerHTML + script;
   // Unlike a frame, a rewritten document keeps its address, so links to a moment and the back button work.
   document.open();
   document.write(page.replace('<run-scripts>', () => scripts));
   document.close();
+  document
+    .querySelector('.page-bar')!
+    .prepend(element('a', { href: '?', style: 'flex:none' }, '← All results'));
 }
 
 const panel = new RunPanel(element('div', { class: 'run-panel' }));
@@ -33,7 +35,6 @@ async function showCell(): Promise<void> {
   const { grid, fault: asked } = readCell(first?.search ?? shownSearch);
   for (const each of links) each.setAttribute('aria-current', 'false');
   if (document.getElementById(grid) === null) return panel.box.remove();
-  if (!isModern()) return sayTooOld();
   const { cells, worst, files } = (await decompress(grid).json()) as OpenableGrid;
   const fault = first ? worst : asked;
   const link = links.find(({ search }) => readCell(search).grid === grid && readCell(search).fault === fault);
@@ -51,21 +52,23 @@ async function showCell(): Promise<void> {
   if (first === undefined) panel.box.scrollIntoView({ block: 'nearest' });
 }
 
-for (const grid of document.querySelectorAll('.scroll:has(.opens)')) {
-  const pair = element('div', { class: 'grid-and-run' });
-  grid.replaceWith(pair);
-  pair.append(grid);
-}
-for (const link of links)
-  link.addEventListener('click', (event) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    history.pushState(null, '', link.search);
-    void showCell();
-  });
-addEventListener('popstate', () => location.search !== shownSearch && void showCell());
-void showCell();
+export function startSuitePage(): void {
+  for (const grid of document.querySelectorAll('.scroll:has(.opens)')) {
+    const pair = element('div', { class: 'grid-and-run' });
+    grid.replaceWith(pair);
+    pair.append(grid);
+  }
+  for (const link of links)
+    link.addEventListener('click', (event) => {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      history.pushState(null, '', link.search);
+      void showCell();
+    });
+  addEventListener('popstate', () => location.search !== shownSearch && void showCell());
+  void showCell();
 
-const id = `run-${new URLSearchParams(location.search).get('run')}`;
-if (/^run-\d+$/.test(id) && document.getElementById(id) !== null)
-  addEventListener('load', () => void openRun(id));
+  const id = `run-${new URLSearchParams(location.search).get('run')}`;
+  if (/^run-\d+$/.test(id) && document.getElementById(id) !== null)
+    addEventListener('load', () => void openRun(id));
+}

@@ -5,8 +5,6 @@ import { type Html, html } from '../page/markup.ts';
 import { colour } from '../page/palette.ts';
 import * as fills from '../page/patterns.ts';
 import type { ChartData } from '../views/chart-data.ts';
-import { listLeaderships } from '../views/leaders.ts';
-import { REFUSED_AT_PUBLISH } from '../views/message-rows.ts';
 import { isInSync } from '../views/queues.ts';
 import type { ChartScene } from '../views/scene.ts';
 import { listPhases, type TimeAxis } from '../views/time-row.ts';
@@ -14,7 +12,7 @@ import { findDrawnState } from '../views/nodes.ts';
 import { DISRUPTED_FILL } from '../views/run-lanes.ts';
 
 /** A fill with its meaning, or false for an entry that does not apply. */
-export type LegendEntry = readonly [fill: string, label: string, frame?: string] | false;
+export type LegendEntry = readonly [fill: string, label: string] | false;
 
 export function renderLegend(
   entries: readonly LegendEntry[],
@@ -27,13 +25,7 @@ export function renderLegend(
         entry &&
         html`<li>
           <svg width="18" height="12" aria-hidden="true">
-            <rect
-              width="18"
-              height="12"
-              rx="2"
-              fill="${entry[0]}"
-              ${entry[2] !== undefined && html`style="stroke:${entry[2]};stroke-width:3"`}
-            /></svg
+            <rect width="18" height="12" rx="2" fill="${entry[0]}" /></svg
           >${entry[1]}
         </li>`,
     )}
@@ -62,28 +54,11 @@ export function listClusterEntries({
   ];
 }
 
-function listLeaderEntries(scenes: readonly ChartScene[]): readonly LegendEntry[] {
-  const all = scenes.flatMap((scene) =>
-    scene.nodeLanes.flatMap(({ node }) => listLeaderships(scene, node, scene.endUs)),
-  );
-  return [
-    all.length > 0 && ['none', 'leader', colour('leader')],
-    all.some(({ isSplitBrain }) => isSplitBrain) && [fills.SPLIT_BRAIN_FILL.fill, 'two leaders'],
-  ];
-}
-
 /** A short period in the lane of a leader has no room for its name. */
 function toDisruptionEntry(scenes: readonly ChartScene[]): LegendEntry {
   const periods = scenes.flatMap(({ lanes }) => lanes?.leaders ?? []).flatMap((lane) => lane.periods);
   const states = new Set(periods.filter((period) => !period.is_healthy).map(({ state }) => state));
   return states.size > 0 && [DISRUPTED_FILL.fill, `leader: ${[...states].join(' / ')}`];
-}
-
-/** The entries for several runs on one axis. */
-export function listAlignedEntries(scenes: readonly ChartScene[]): readonly LegendEntry[] {
-  const kinds = new Set(scenes.flatMap(({ timelines }) => timelines.cells.map(({ kind }) => kind)));
-  const refusals = REFUSED_AT_PUBLISH.filter((kind) => kinds.has(kind));
-  return [...listNodeEntries(scenes), refusals.length > 0 && [colour('unconfirmed'), refusals.join(' / ')]];
 }
 
 /** The entries for the faults, the nodes and the leaders of all these runs. */
@@ -94,14 +69,12 @@ export function listNodeEntries(scenes: readonly ChartScene[]): readonly LegendE
       nodeLanes: scenes.flatMap(({ nodeLanes }) => nodeLanes),
       fastForwarded: scenes.flatMap(({ fastForwarded }) => fastForwarded),
     }),
-    ...listLeaderEntries(scenes.filter(({ lanes }) => lanes === undefined)),
     toDisruptionEntry(scenes),
   ];
 }
 
 export function listQueueEntries(scene: ChartScene): readonly LegendEntry[] {
   const { queueLanes, depth } = scene;
-  const [, splitBrain = false] = listLeaderEntries([scene]);
   const replicas = (isSynchronised: boolean): string => {
     const lanes = queueLanes.filter(({ mirrors }) =>
       mirrors.some((span) => isInSync(span) === isSynchronised),
@@ -113,7 +86,6 @@ export function listQueueEntries(scene: ChartScene): readonly LegendEntry[] {
     queueLanes.some(({ leaders }) => leaders.some(({ view }) => view?.length === 0));
   return [
     queueLanes.length > 0 && [fills.LEADER_FILL.fill, 'leader'],
-    splitBrain,
     toDisruptionEntry([scene]),
     replicas(true) !== '' && [fills.SYNCHRONISED_FILL.fill, `${replicas(true)}, synchronised`],
     replicas(false) !== '' && [fills.UNSYNCHRONISED_FILL.fill, `${replicas(false)}, not synchronised`],

@@ -4,7 +4,6 @@
  */
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { type RunSketch, drawSketch } from './sketch.ts';
-import { renderSketchTimelines } from './draw-sketch.ts';
 import { renderHtml } from '../page/render-html.ts';
 import { flatten, paragraph } from '../../sim/core/document/blocks.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
@@ -12,6 +11,8 @@ import { shortenNames } from '../data/short-names.ts';
 import { html } from '../page/markup.ts';
 import { describeReasons } from '../sections/answer.ts';
 import { describeSidelights } from '../../sim/core/document/run-answer.ts';
+import { alignRuns } from '../views/align-runs.ts';
+import { renderTimelinesFigure } from '../sections/timelines.ts';
 
 export interface RunView {
   readonly sketch: RunSketch;
@@ -23,16 +24,15 @@ export interface RunView {
 export function drawRunView(run: RunReport, { hasCard = false } = {}): RunView {
   const sketch = drawSketch(run);
   const { result } = shortenNames(run).report;
-  const { answer, lanes } = result;
+  const { answer } = result;
   const { text, headline = text } = describeVerdict(answer);
   const reasons = describeReasons(
     hasCard ? result : { ...result, answer: { ...answer, hazard: '', rule: '' } },
   );
-  const timeline = { ...sketch.timeline, lanes };
   const markup = html`${renderHtml([paragraph([{ text: headline, style: 'strong' }])])}
-    ${renderSketchTimelines(timeline)}
+    ${renderTimelinesFigure(alignRuns([sketch.timeline])[0]!)}
     <div class="say">${renderHtml(flatten(reasons, describeSidelights(result)), { isNested: true })}</div>`;
-  return { sketch: { ...sketch, timeline }, markup: markup.text };
+  return { sketch, markup: markup.text };
 }
 
 export const RUN_PANEL_STYLE = `

@@ -119,7 +119,7 @@ function listWorstFigures(cell: SweepCell): readonly KeyFigure[] {
 function addScript({ view, picture, ...rest }: MapRuns): Pick<Drawings, 'scripts' | 'data'> {
   const data: SweepPageData = { ...rest, timeline: view.sketch.timeline, picture: picture! };
   return {
-    scripts: { script: loadPageScript('sweep'), playPage: loadPackedPlayPage() },
+    scripts: { script: loadPageScript('several-runs'), playPage: loadPackedPlayPage() },
     data: [
       renderJsonBlock('run-data', packRows(data)),
       // An address with `#play=` replaces it.

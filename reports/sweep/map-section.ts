@@ -11,7 +11,7 @@ import {
   formatMapLegend,
 } from '../../sim/core/analysis/verdict/index.ts';
 import { type RunView, RUN_PANEL_STYLE } from '../sketch/run-view.ts';
-import type { SelectableRun } from '../page/experiment.ts';
+import { type SelectableRun, renderReportCommand } from '../page/experiment.ts';
 
 export const MAP_STYLE = `
 ${RUN_PANEL_STYLE}
@@ -50,10 +50,10 @@ export async function renderMap({ map, marks }: ShownMap, isScripted: boolean): 
 }
 
 /** `script/run-panel.ts` fills it again. */
-export function renderRunPanel({ title, rerun }: SelectableRun, view: RunView): Html {
+export function renderRunPanel(run: SelectableRun, view: RunView): Html {
   return html`<div class="run-panel" id="selected-run">
-    <h2>${title}</h2>
+    <h2>${run.title}</h2>
     <div>${trusted(view.markup)}</div>
-    <p><code class="command">${rerun}</code></p>
+    ${renderReportCommand(run)}
   </div>`;
 }

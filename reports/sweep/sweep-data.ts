@@ -1,6 +1,6 @@
 /** The data that the script of a sweep's page reads. Types only. */
 import type { SelectableRun } from '../page/experiment.ts';
-import type { TimelineSketch } from '../sketch/sketch.ts';
+import type { ChartData } from '../views/chart-data.ts';
 
 export interface SweepPageData {
   /** The run of each cell of the map, by row and then by column; null if it has none. */
@@ -9,7 +9,7 @@ export interface SweepPageData {
   readonly sources: readonly object[];
   /** The run that the page opens with, as an index into `runs`, and its timelines. */
   readonly selected: number;
-  readonly timeline: TimelineSketch;
+  readonly timeline: ChartData;
   /** The SVG that "Copy picture" copies. */
   readonly picture: string;
 }

@@ -1,7 +1,6 @@
 /** The picture of a matrix or of many seeds: the worst run of each configuration, on one time axis. */
 import {
   formatColumn,
-  hasImpact,
   listShownColumns,
   type Scorecard,
   type SweepCell,
@@ -9,16 +8,12 @@ import {
 } from '../../sim/core/analysis/verdict/index.ts';
 import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
-import { COLUMN_TONES } from '../../sim/core/document/tone.ts';
 import { wrapLines } from '../page/format.ts';
-import { chooseTextColour, colour } from '../page/palette.ts';
+import { colour } from '../page/palette.ts';
 import { drawRect } from '../replay/svg.ts';
-import { listAlignedEntries } from '../sections/legend.ts';
-import { alignScenes, listAlignedLanes } from './aligned-scenes.ts';
 import { selectCompared } from './answer.ts';
 import type { DrawnExamples } from './examples.ts';
 import { describeOtherSeeds } from './other-seeds.ts';
-import { buildFaultsView } from '../views/faults.ts';
 import {
   countCharacters,
   drawLanes,
@@ -30,14 +25,18 @@ import {
   stackParts,
 } from '../picture/sheet.ts';
 import { listAssumedLines } from '../../sim/core/analysis/words/assumed.ts';
+import { alignRuns } from '../views/align-runs.ts';
+import { frameOpening } from '../views/scene.ts';
+import { listNodeEntries } from '../sections/legend.ts';
+import { listPicturedRows } from '../picture/run-picture.ts';
 
-const PANEL_PX = 190;
+const GAP_PX = 32;
 
 export function drawSweepPicture(report: SweepReport, all: DrawnExamples): string {
   const { cells, answer, names, version } = report;
   const examples = all.toSorted((a, b) => a.cell - b.cell);
   const { taken } = selectCompared(report);
-  const { scenes, sharesFaults } = alignScenes(examples.map(({ sketch }) => sketch));
+  const scenes = alignRuns(examples.map(({ sketch }) => sketch.timeline)).map(frameOpening);
   const { label, tone, text, headline = text } = describeVerdict(answer);
   const seeds = Math.max(...cells.map(({ runs }) => runs));
   const provenance = [
@@ -47,69 +46,56 @@ export function drawSweepPicture(report: SweepReport, all: DrawnExamples): strin
       ? [`${examples.length} of ${formatCounted(cells.length, 'configuration')}`]
       : []),
     ...(seeds > 1
-      ? [`${cells.length > 1 ? 'each row draws ' : ''}the worst of ${formatCounted(seeds, 'seed')}`]
+      ? [`${cells.length > 1 ? 'each is ' : ''}the worst of ${formatCounted(seeds, 'seed')}`]
       : []),
   ].join(', ');
-  return drawSheet({ label, tone, headline, provenance }, listAlignedEntries(scenes), (widthPx) => {
-    const lanesPx = widthPx - PANEL_PX;
-    const sized = scenes.map((scene) => ({ ...scene, plotPx: measurePlot(lanesPx) }));
-    const axis = sharesFaults ? [drawLanes([buildFaultsView(sized[0]!)], lanesPx)] : [];
-    const rows = examples.map(({ cell, seed, sketch }, nth): SheetPart => {
-      const lanes = drawLanes(listAlignedLanes(sized[nth]!, sharesFaults), lanesPx);
-      const panel = drawPanel(cells[cell]!, `seed ${seed}`, cell === taken, sketch.scorecard);
-      const heightPx = Math.max(lanes.heightPx, panel.heightPx + 8) + 4;
+  return drawSheet({ label, tone, headline, provenance }, listNodeEntries(scenes), (widthPx) => {
+    const columns = Math.min(2, examples.length);
+    const stepPx = (widthPx + GAP_PX) / columns;
+    const cardPx = stepPx - GAP_PX;
+    const cards = examples.map(({ cell, sketch, seed }, nth): SheetPart => {
+      const scene = { ...scenes[nth]!, plotPx: measurePlot(cardPx), settleFromUs: null, drainFromUs: null };
+      const heading = drawHeading(cells[cell]!, seed, cell === taken, sketch.scorecard, cardPx);
+      const { svg, heightPx } = stackParts([heading, drawLanes(listPicturedRows(scene), cardPx)], 2);
       const frame = drawRect(
-        { x: -10, y: 0, width: widthPx + 20, height: heightPx },
+        { x: -10, y: 0, width: cardPx + 20, height: heightPx + 12 },
         `rx="8" fill="none" stroke="${colour(cell === taken ? 'good' : 'faultLine')}" stroke-width="${cell === taken ? 2 : 1}"`,
       );
-      return { svg: place(2, 6, panel.svg) + place(PANEL_PX, 2, lanes.svg) + frame, heightPx };
+      return { svg: place((nth % columns) * stepPx, 0, place(0, 6, svg) + frame), heightPx: heightPx + 12 };
     });
+    const rows = [cards.slice(0, columns), cards.slice(columns)].map((row) => ({
+      svg: row.map(({ svg }) => svg).join(''),
+      heightPx: Math.max(0, ...row.map(({ heightPx }) => heightPx)),
+    }));
     const caveats = [...listAssumedLines(answer), ...answer.caveats]
       .slice(0, 2)
       .map((caveat) => drawLines(wrapLines(caveat, countCharacters(widthPx, 14), 2), 14));
-    return [
-      stackParts(
-        [...axis.map((part) => ({ ...part, svg: place(PANEL_PX, 0, part.svg) })), ...rows, ...caveats],
-        8,
-      ),
-    ];
+    return [stackParts([...rows, ...caveats], 8)];
   });
 }
 
 /** The name of a configuration, and the scorecard of its drawn run. */
-function drawPanel(
+function drawHeading(
   { name, scorecards }: SweepCell,
-  seed: string,
+  seed: number,
   isTaken: boolean,
   scorecard: Scorecard | undefined,
+  widthPx: number,
 ): SheetPart {
   const runs = scorecard === undefined ? [] : [scorecard];
-  const figures = runs.flatMap((run) =>
-    listShownColumns(runs).map((column) => {
-      const ink = colour(hasImpact(run, column) ? chooseTextColour(COLUMN_TONES[column]) : 'muted');
-      const lines = wrapLines(formatColumn(runs, column), countCharacters(PANEL_PX - 6, 15, true));
-      return drawLines(lines, 15, `font-weight="650" fill="${ink}"`);
-    }),
-  );
-  const others = describeOtherSeeds(scorecard, scorecards);
+  const figures = runs.flatMap(() => listShownColumns(runs).map((column) => formatColumn(runs, column)));
+  const draw = (text: string, fontPx: number, look: string): SheetPart =>
+    drawLines(text === '' ? [] : wrapLines(text, countCharacters(widthPx, fontPx, true), 2), fontPx, look);
   return stackParts(
     [
-      drawLines(wrapLines(name, countCharacters(PANEL_PX - 10, 18, true), 3), 18, 'font-weight="700"'),
-      drawLines(
-        [isTaken ? `✓ best choice, ${seed}` : seed],
+      draw(name, 18, 'font-weight="700"'),
+      draw(
+        `${isTaken ? '✓ best choice, ' : ''}seed ${seed}`,
         13,
         `fill="${colour(isTaken ? 'good' : 'muted')}"`,
       ),
-      ...figures,
-      ...(others === ''
-        ? []
-        : [
-            drawLines(
-              wrapLines(others, countCharacters(PANEL_PX - 6, 13), 4),
-              13,
-              `fill="${colour('muted')}"`,
-            ),
-          ]),
+      draw(figures.join(', '), 15, 'font-weight="650"'),
+      draw(describeOtherSeeds(scorecard, scorecards), 13, `fill="${colour('muted')}"`),
     ],
     1,
   );

@@ -1,4 +1,4 @@
-/** Puts the run as written and the fixed run on one time axis. Both the program and the page's script do this. */
+/** Puts runs on one time axis. Both the program and the page's script do this. */
 import { type ChartData, findPeakDepth } from './chart-data.ts';
 import { frameEventfulPart, frameWholeRun } from './scene.ts';
 import { findIncident } from './incident.ts';

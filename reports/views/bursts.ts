@@ -44,9 +44,16 @@ export function countText(kind: TimelineKind, count: number): string {
   }
 }
 
-/** `100 redeliveries at 0:11`. */
-export function formatBurstTitle({ kind, cells, fromUs, toUs }: ImpactBurst): string {
+/** `at 0:11`, or `from 0:11 to 0:30`. */
+export function formatPeriod({ fromUs, toUs }: TimeRange): string {
   const [from, to] = [fromUs, toUs].map((us) => formatMoment(toSeconds(us)));
-  if (kind === 'stuck') return `${countText(kind, sumCells(cells))}, the oldest published at ${from}`;
-  return `${countText(kind, sumCells(cells))} ${from === to ? `at ${from}` : `from ${from} to ${to}`}`;
+  return from === to ? `at ${from}` : `from ${from} to ${to}`;
+}
+
+/** `100 redeliveries at 0:11`. */
+export function formatBurstTitle(burst: ImpactBurst): string {
+  const count = countText(burst.kind, sumCells(burst.cells));
+  return burst.kind === 'stuck'
+    ? `${count}, the oldest published at ${formatMoment(toSeconds(burst.fromUs))}`
+    : `${count} ${formatPeriod(burst)}`;
 }

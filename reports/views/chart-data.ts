@@ -69,7 +69,7 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
   /** The steps of "Why". */
   readonly why: readonly TimelineLine[];
   readonly stalls: readonly ChartedStall[];
-  /** The timeline of the terminal. Absent from the sketches that compare runs. */
+  /** The timeline of the terminal. Absent for a served cluster, and for results of early versions. */
   readonly lanes?: RunLanes | undefined;
   readonly usage: readonly ChartedUsage[];
   /** The periods whose traffic was computed in bulk. */
@@ -86,10 +86,6 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
   readonly sharedEndUs?: number;
   /** The part of a long run with which the summary opens. */
   readonly incident?: TimeRange | null;
-  /** True for one row of a comparison, which has no empty lanes, and leaves the numbers to its metrics. */
-  readonly isBrief?: boolean;
-  /** True if the data is narrowed to one queue or client. */
-  readonly isFiltered?: boolean;
   /** The names of all queues and clients. */
   readonly queues: readonly string[];
   readonly clients: readonly string[];
@@ -138,6 +134,22 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
       sentence: text,
     })),
     timelinesBefore: before?.timelines ?? null,
+  };
+}
+
+/** Only what a first screen draws, and without links into the other tabs of a report. */
+export function keepSummary(data: ChartData): ChartData {
+  return {
+    ...data,
+    faults: data.faults.map((fault) => ({ ...fault, line: null })),
+    perSecond: { ...data.perSecond, points: [] },
+    confirmLatency: { ...data.confirmLatency, points: [] },
+    depth: data.hasBacklog === true ? data.depth : [],
+    queueLanes: [],
+    queues: [],
+    clients: [],
+    story: [],
+    why: [],
   };
 }
 

@@ -42,7 +42,6 @@ export function filterChartData(data: ChartData, { queue, client }: ChartFilter)
     ),
     queueLanes,
     lanes: data.lanes && filterLanes(data.lanes, { queue, client }),
-    isFiltered: queue !== '' || client !== '',
     queues: data.queues.filter(isQueue),
     depth: data.depth.filter((series) => isQueue(series.queue)),
   };

@@ -1,110 +1,84 @@
-/**
- * The marks of lost and dropped messages: the running total of each burst, solid only while messages vanish, so that
- * its width is a duration as in every other row. The pale area has the messages that are published, but not yet gone.
- */
-import type { TimelineCell, TimelineKind } from '../../sim/core/analysis/answer/index.ts';
+/** What the lanes of lost and dropped messages have beside their columns: counts, and when they were published. */
+import { formatPeriod, sumCells } from './bursts.ts';
+import { AXIS_SHARE, type TimeScale, estimateWidth, toPixel } from './time-row.ts';
+import { BURST_GAP_US, cutBursts } from '../../sim/core/analysis/result/bursts.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { colour } from '../page/palette.ts';
-import type { ImpactBurst } from './bursts.ts';
-import { drawArea, drawTexts, type PlacedText, type Point } from './draw.ts';
-import { AXIS_SHARE, estimateWidth, type TimeScale, toPixel } from './time-row.ts';
+import { drawRects, drawTexts, type PlacedText } from './draw.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
-import {
-  type Burst,
-  BURST_GAP_US,
-  type CountedCell,
-  cutBursts,
-} from '../../sim/core/analysis/result/bursts.ts';
+import type { TimelineCell } from '../../sim/core/analysis/answer/index.ts';
 
-export const LOSS_HEIGHT = 36;
-const TOP_PX = 4;
-/** A small loss must be seen beside a large one. */
-const TOTAL_HEIGHT_MIN = 6;
-const BURST_WIDTH_MIN = 8;
-const LABEL_FONT_PX = 15;
-const COUNT_FONT_PX = 12;
-const DIGIT_WIDTH = 8;
+export const PUBLISHED_HEIGHT = 18;
+const COUNT_FONT_PX = 14;
+/** Keeps a count clear of the columns of its burst. */
+const COUNT_GAP_PX = 6;
+const BAR_WIDTH_MIN = 3;
+const PAUSE_MIN_PX = 8;
+const COUNTED_PAUSE_MIN_PX = 24;
 
-export interface LossMarks {
-  readonly kind: TimelineKind;
-  readonly bursts: readonly Burst<TimelineCell>[];
-  /** The same messages at the time of their publish; empty if that is when they vanished. */
-  readonly published: readonly TimelineCell[];
-  /** The size of a burst that has the full height. */
-  readonly most: number;
+interface PixelSpan {
+  readonly x: number;
+  readonly x2: number;
 }
 
-/** Bursts that share a spot on a narrow chart are still drawn apart, or their pauses would look like loss. */
-export function separateLosses(
-  scale: TimeScale,
-  bursts: readonly ImpactBurst[],
-): readonly Burst<TimelineCell>[] {
-  const gapUs = Math.max(BURST_GAP_US, (BURST_WIDTH_MIN / scale.plotPx) * (scale.endUs - scale.fromUs));
-  return bursts.flatMap(({ cells }) => cutBursts(cells, { gapUs }));
-}
-
-export function drawLoss(scale: TimeScale, { kind, bursts, published, most }: LossMarks): string {
-  const largest = Math.max(...bursts.map(({ count }) => count));
-  const largestPx = Math.max(TOTAL_HEIGHT_MIN, (largest / most) * (LOSS_HEIGHT - TOP_PX));
-  const toY = (count: number): number =>
-    LOSS_HEIGHT - (count <= 0 ? 0 : Math.max(3, Math.min(1, count / largest) * largestPx));
-  const accumulate = (cells: readonly CountedCell[]): readonly Point[] => {
-    const sums = new Map<number, number>();
-    let sum = 0;
-    for (const { atUs, count } of cells.toSorted((a, b) => a.atUs - b.atUs))
-      sums.set(Math.min(Math.floor(toPixel(scale, atUs)), scale.plotPx - BURST_WIDTH_MIN), (sum += count));
-    return [...sums].map(([x, sofar]) => ({ x, y: toY(sofar) }));
-  };
-  const solids = bursts.map(({ cells }) => {
-    const points = accumulate(cells);
-    const last = points.at(-1)!;
-    return [...points, { x: last.x + BURST_WIDTH_MIN, y: last.y }];
-  });
-  const gone = bursts.map(({ toUs, count }) => ({ atUs: toUs, count: -count }));
-  const pale = published.length === 0 ? [] : accumulate([...published, ...gone]);
-  const fill = colour(chooseTimelineTone(kind));
-  const unit = bursts.length > 1 ? '' : ` ${kind === 'gone' ? 'lost or dropped' : kind}`;
-  const counts = bursts.map(({ count }, nth) =>
-    placeCount(scale, formatNumber(count) + unit, solids[nth]!, fill),
-  );
-  const labels = counts
-    .map(({ label }) => label)
-    .filter(({ x, text }, nth) => x + text.length * DIGIT_WIDTH <= (solids[nth + 1]?.[0]?.x ?? Infinity));
-  const fontPx = bursts.length > 1 ? COUNT_FONT_PX : LABEL_FONT_PX;
-  return (
-    drawArea(pale, LOSS_HEIGHT, { fill, 'fill-opacity': 0.2 }, true) +
-    solids.map((solid) => drawArea(solid, LOSS_HEIGHT, { fill }, true)).join('') +
-    drawTexts(placePublished(pale, Math.min(solids[0]![0]!.x, counts[0]!.leftPx)), { fill: colour('ink') }) +
-    drawTexts(labels, { 'font-size': `${fontPx}px`, 'font-weight': 650 })
-  );
-}
-
-/** After the burst, or else inside it where it is high enough, or else to the left of its high part. */
-function placeCount(
+/** The first label of each span that fits between it and its neighbours. */
+function placeBeside(
   { plotPx }: TimeScale,
-  text: string,
-  solid: readonly Point[],
-  fill: string,
-): { label: PlacedText; leftPx: number } {
-  const widthPx = (estimateWidth(text) * LABEL_FONT_PX) / 12;
-  const endX = solid.at(-1)!.x;
-  const middle = LOSS_HEIGHT / 2 + 1;
-  if (endX + widthPx <= plotPx / AXIS_SHARE)
-    return { label: { x: endX + 6, y: middle, text, look: { fill } }, leftPx: endX };
-  const endAt = (x: number, y: number, ink: string) => ({
-    label: { x: x - 6, y, text, look: { fill: ink, 'text-anchor': 'end' } },
-    leftPx: x - widthPx,
+  spans: readonly (PixelSpan & { readonly labels: readonly string[] })[],
+  y: number,
+  measure: (text: string) => number,
+): readonly PlacedText[] {
+  let takenPx = 0;
+  return spans.flatMap(({ x, x2, labels }, nth) => {
+    const afterPx = (spans[nth + 1]?.x ?? plotPx / AXIS_SHARE) - x2;
+    const text = labels.find((each) => measure(each) <= Math.max(afterPx, x - takenPx));
+    takenPx = x2;
+    if (text === undefined) return [];
+    if (measure(text) > afterPx) return { x: x - 4, y, text, look: { 'text-anchor': 'end' } };
+    takenPx += measure(text);
+    return { x: x2 + 4, y, text };
   });
-  const highFrom = solid.find(({ y }) => y <= middle - 2)?.x ?? endX;
-  if (endX - highFrom >= widthPx) return endAt(endX, LOSS_HEIGHT - 10, colour('page'));
-  return endAt(Math.max(widthPx, highFrom), 9, fill);
 }
 
-function placePublished(area: readonly Point[], untilPx: number): readonly PlacedText[] {
-  if (area.length === 0) return [];
-  const y = LOSS_HEIGHT - 10;
-  const look = { 'text-anchor': 'end' };
-  const text = 'published';
-  const x = untilPx - area[0]!.x >= estimateWidth(text) ? untilPx : Math.min(untilPx, area[0]!.x);
-  return x >= estimateWidth(text) ? [{ x: x - 6, y, text, look }] : [];
+/** Bursts that share a spot on a narrow chart are still told apart. */
+function separateBursts(scale: TimeScale, cells: readonly TimelineCell[], gapPx: number) {
+  return cutBursts(cells, {
+    gapUs: Math.max(BURST_GAP_US, (gapPx / scale.plotPx) * (scale.endUs - scale.fromUs)),
+  });
+}
+
+export function drawLossCounts(scale: TimeScale, gone: readonly TimelineCell[], y: number): string {
+  const { kind } = gone[0]!;
+  const bursts = separateBursts(scale, gone, COUNTED_PAUSE_MIN_PX);
+  const unit = kind === 'gone' ? 'lost or dropped' : kind;
+  const fontPx = bursts.length > 1 ? 12 : COUNT_FONT_PX;
+  const spans = bursts.map(({ fromUs, toUs, cells }) => {
+    const count = formatNumber(sumCells(cells));
+    return {
+      x: toPixel(scale, fromUs),
+      x2: toPixel(scale, toUs) + COUNT_GAP_PX,
+      labels: bursts.length > 1 ? [count] : [`${count} ${unit}`, count],
+    };
+  });
+  return drawTexts(
+    placeBeside(scale, spans, y, (text) => (estimateWidth(text) * fontPx) / 12),
+    { fill: colour(chooseTimelineTone(kind)), 'font-size': `${fontPx}px`, 'font-weight': 650 },
+  );
+}
+
+/** A bar for each period in which the messages were published: those that a sender would have to repeat. */
+export function drawPublished(scale: TimeScale, published: readonly TimelineCell[], topPx: number): string {
+  const y = topPx + PUBLISHED_HEIGHT / 2;
+  const bars = separateBursts(scale, published, PAUSE_MIN_PX).map(({ fromUs, toUs }) => {
+    const x = toPixel(scale, fromUs);
+    const x2 = Math.max(x + BAR_WIDTH_MIN, toPixel(scale, toUs));
+    const labels = [`published ${formatPeriod({ fromUs, toUs })}`, 'published'];
+    const text = labels.find((each) => estimateWidth(each) <= x2 - x);
+    return { x, x2, y: topPx + 1, y2: topPx + PUBLISHED_HEIGHT - 1, text, labels: text ? [] : labels };
+  });
+  const inside = bars.flatMap(({ x, text }) => (text ? { x: x + 6, y, text } : []));
+  return (
+    drawRects(bars, { fill: colour(chooseTimelineTone(published[0]!.kind)), 'fill-opacity': 0.3 }) +
+    drawTexts([...inside, ...placeBeside(scale, bars, y, estimateWidth)], { fill: colour('ink') })
+  );
 }

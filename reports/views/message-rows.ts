@@ -7,7 +7,6 @@ import {
   type TimelineCell,
   type TimelineKind,
 } from '../../sim/core/analysis/answer/index.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { formatSpan, formatTime } from '../page/format.ts';
 import { renderLaneNames, renderRowTitle, type RowTitle } from '../page/gutter.ts';
 import type { Html } from '../page/markup.ts';
@@ -17,7 +16,7 @@ import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { packBars } from './bars.ts';
 import { type ImpactBurst, groupBursts, formatBurstTitle, countText, sumCells } from './bursts.ts';
 import { drawRects, drawTexts } from './draw.ts';
-import { drawLoss, LOSS_HEIGHT, separateLosses } from './loss.ts';
+import { PUBLISHED_HEIGHT, drawLossCounts, drawPublished } from './loss.ts';
 import type { ChartScene } from './scene.ts';
 import {
   buildEmptyRow,
@@ -29,11 +28,12 @@ import {
 } from './time-row.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
+import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
 
 const KINDS = Object.keys(LANE_TITLES) as readonly TimelineKind[];
 
 const HEIGHT = 34;
-const BRIEF_HEIGHT = 22;
+const LOSS_HEIGHT = 24;
 const STRIP_HEIGHT = 16;
 const BAR_HEIGHT_MAX = 17;
 const BAR_HEIGHT_MIN = 3;
@@ -41,14 +41,10 @@ const COLUMN_PX = 6;
 const SPOT_WIDTH_MIN = 32;
 const BEFORE_LANE_HEIGHT = 18;
 const DESCRIBED_MAX = 12;
-const MINOR_SHARE = 0.05;
-/** The refusals that the row of the traffic shows at the same place as their own rows would. */
-export const REFUSED_AT_PUBLISH: readonly TimelineKind[] = ['unconfirmed', 'nacked', 'returned'];
 const GONE: readonly TimelineKind[] = ['lost', 'dropped', 'gone'];
 
 /** Lost, duplicated and redelivered messages always have a row; the other kinds only in runs that have any. */
 export function buildMessageViews(scene: ChartScene): readonly ChartView[] {
-  if (scene.isBrief === true) return listBriefKinds(scene).map((kind) => buildMessageView(scene, kind));
   const runs = [scene.timelines, ...(scene.timelinesBeside ?? [])];
   const present = new Set(runs.flatMap(({ cells }) => cells.map(({ kind }) => kind)));
   const isMixed = scene.timelines.cells.some(({ kind }) => kind === 'gone');
@@ -58,24 +54,12 @@ export function buildMessageViews(scene: ChartScene): readonly ChartView[] {
   return KINDS.filter((kind) => present.has(kind)).map((kind) => buildMessageView(scene, kind));
 }
 
-/** Only the rows that matter. Redeliveries alone have no impact, and any reconnect leaves a few messages unsent. */
-function listBriefKinds({ timelines, perSecond, lanes }: ChartScene): readonly TimelineKind[] {
-  const hasTraffic = lanes === undefined && perSecond.points.some(({ published }) => published > 0);
-  const cells = timelines.cells.filter(({ kind }) => kind !== 'redelivered');
-  return KINDS.filter((kind) => {
-    const count = sumCells(cells.filter((cell) => cell.kind === kind));
-    if (hasTraffic && REFUSED_AT_PUBLISH.includes(kind)) return false;
-    return count > (kind === 'never sent' ? sumCells(cells) * MINOR_SHARE : 0);
-  });
-}
-
 function nameRow(scene: ChartScene, kind: TimelineKind): RowTitle {
   return kind === 'gone' ? GONE_TITLE : [nameLane(kind, readVocabulary([scene]))];
 }
 
-/** A brief scene stands below metrics of its own, so its rows repeat no totals. */
 function renderTitle(scene: ChartScene, kind: TimelineKind, cells: readonly TimelineCell[]): Html {
-  const total = scene.isBrief === true ? '' : formatNumber(sumCells(cells));
+  const total = formatNumber(sumCells(cells));
   return renderRowTitle(nameRow(scene, kind), chooseTimelineTone(kind), {
     total,
     isEmpty: cells.length === 0,
@@ -150,19 +134,13 @@ function drawGone(
   const isExposed = periods.some(
     ({ fromUs }, nth) => toPixel(scene, bursts[nth]?.fromUs ?? Infinity) - toPixel(scene, fromUs) > COLUMN_PX,
   );
-  const beside = (scene.timelinesBeside ?? []).flatMap((run) =>
-    groupBursts(scene, selectCells(scene, run, kind)),
-  );
-  const most = Math.max(...separateLosses(scene, [...bursts, ...beside]).map(({ count }) => count));
+  const basePx = isExposed ? LOSS_HEIGHT : HEIGHT;
+  const marks = drawColumns(scene, gone, basePx, basePx - 3) + drawLossCounts(scene, gone, basePx / 2 + 1);
+  if (!isExposed) return { marks, heightPx: basePx };
   return {
-    marks: drawLoss(scene, {
-      kind,
-      bursts: separateLosses(scene, bursts),
-      published: isExposed ? published : [],
-      most,
-    }),
-    heightPx: LOSS_HEIGHT,
-    note: isExposed ? ` Published ${periods.slice(0, DESCRIBED_MAX).map(formatSpan).join(', ')}.` : '',
+    marks: marks + drawPublished(scene, published, basePx),
+    heightPx: basePx + PUBLISHED_HEIGHT,
+    note: ` Published ${periods.slice(0, DESCRIBED_MAX).map(formatSpan).join(', ')}.`,
   };
 }
 
@@ -171,15 +149,9 @@ function drawBursts(
   cells: readonly TimelineCell[],
   bursts: readonly ImpactBurst[],
 ): MessageLaneMarks {
-  const isBrief = scene.isBrief === true;
-  const heightPx = isBrief ? BRIEF_HEIGHT : HEIGHT;
-  const marks =
-    drawColumns(scene, cells, heightPx, BAR_HEIGHT_MAX) + (isBrief ? '' : drawCounts(scene, bursts));
-  if (cells[0]!.kind !== 'circling') return { marks, heightPx };
-  return {
-    marks: marks + drawCircling(scene, bursts[0]!.fromUs, heightPx),
-    heightPx: heightPx + STRIP_HEIGHT,
-  };
+  const marks = drawColumns(scene, cells, HEIGHT, BAR_HEIGHT_MAX) + drawCounts(scene, bursts);
+  if (cells[0]!.kind !== 'circling') return { marks, heightPx: HEIGHT };
+  return { marks: marks + drawCircling(scene, bursts[0]!.fromUs, HEIGHT), heightPx: HEIGHT + STRIP_HEIGHT };
 }
 
 /** Stuck messages have no moment, so their row is one strip: from the publish of the oldest to the end. */
@@ -195,7 +167,7 @@ function drawStuck(scene: ChartScene, cells: readonly TimelineCell[]): Omit<Char
   const { marks, heightPx, places } = packBars(scene, [
     { ...burst, tone, labels: [`${formatNumber(sumCells(cells))} still waiting at the end`, 'waiting'] },
   ]);
-  const rowPx = scene.isBrief === true ? heightPx : Math.max(heightPx, HEIGHT);
+  const rowPx = Math.max(heightPx, HEIGHT);
   return {
     chart: renderTimeRow(scene, rowPx, [marks]),
     heightPx: rowPx,
@@ -218,17 +190,8 @@ function drawCircling(scene: ChartScene, fromUs: number, topPx: number): string 
   );
 }
 
-/** A column adds up the cells within its width. */
-function sumColumns(
-  scene: ChartScene,
-  cells: readonly TimelineCell[],
-): readonly { x: number; count: number }[] {
-  return [...groupBy(cells, ({ atUs }) => Math.floor(toPixel(scene, atUs) / COLUMN_PX)).values()].map(
-    (own) => ({
-      x: Math.max(0, toPixel(scene, own[0]!.atUs) - COLUMN_PX / 2),
-      count: sumCells(own),
-    }),
-  );
+function sumColumns(scene: ChartScene, cells: readonly TimelineCell[]): readonly CountedColumn[] {
+  return spreadOverColumns(cells, (COLUMN_PX / scene.plotPx) * (scene.endUs - scene.fromUs));
 }
 
 /** The highest column of this kind, in any run on the page, has the full height. */
@@ -244,13 +207,13 @@ function drawColumns(
   );
   const most = Math.max(...[...sums, ...beside].map(({ count }) => count));
   return drawRects(
-    sums.map(({ x, count }) => ({
-      x,
-      x2: x + COLUMN_PX - 1,
-      y: baseY - Math.max(BAR_HEIGHT_MIN, (count / most) * heightMax),
+    sums.map(({ fromUs, toUs, count }) => ({
+      x: toPixel(scene, fromUs),
+      x2: toPixel(scene, toUs),
+      y: baseY - Math.max(BAR_HEIGHT_MIN, Math.round((count / most) * heightMax)),
       y2: baseY,
     })),
-    { fill: colour(chooseTimelineTone(cells[0]!.kind)) },
+    { fill: colour(chooseTimelineTone(cells[0]!.kind)), 'shape-rendering': 'crispEdges' },
   );
 }
 
@@ -258,7 +221,7 @@ function drawCounts(scene: ChartScene, bursts: readonly ImpactBurst[]): string {
   const words = bursts.map(({ fromUs, toUs, cells }) => {
     const text = formatNumber(sumCells(cells));
     const half = estimateWidth(text) / 2;
-    const middle = (toPixel(scene, fromUs) + toPixel(scene, toUs)) / 2;
+    const middle = (toPixel(scene, fromUs) + toPixel(scene, toUs) + COLUMN_PX) / 2;
     return { x: Math.min(Math.max(middle, half), scene.plotPx + 12 - half), y: 9, text };
   });
   return drawTexts(words, {

@@ -10,7 +10,6 @@ import { buildRatesView } from './rates.ts';
 import type { ChartScene } from './scene.ts';
 import { buildStallsView } from './stalls.ts';
 import type { ChartRow, ChartView } from './time-row.ts';
-import { buildTrafficView } from './traffic.ts';
 import { buildUsageView } from './usage.ts';
 import { buildLeadersView, buildWorkloadsView, listLaneFaults } from './run-lanes.ts';
 
@@ -22,17 +21,15 @@ export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
   const { lanes } = scene;
   // Without the lanes of workloads, only the stalls show who waited.
   if (lanes === undefined) return [...buildMainViews(scene), buildStallsView(scene)];
-  return buildMainViews({ ...scene, faults: listLaneFaults(scene, lanes) });
+  return buildMainViews({ ...scene, faults: listLaneFaults(scene, lanes) }, { drawsWaits: true });
 }
 
-function buildMainViews(scene: ChartScene): readonly ChartView[] {
+function buildMainViews(scene: ChartScene, { drawsWaits = false } = {}): readonly ChartView[] {
   const { lanes } = scene;
   const context = [
-    // Leaders are either lanes of their own, or frames in the lanes of nodes.
-    buildNodesView(lanes ? { ...scene, queueLanes: [] } : scene),
-    ...(lanes ? [buildLeadersView(scene, lanes), buildWorkloadsView(scene, lanes)] : []),
+    buildNodesView(scene),
+    ...(lanes ? [buildLeadersView(scene, lanes), buildWorkloadsView(scene, lanes, drawsWaits)] : []),
     ...buildUsageViews(scene, true),
-    lanes ? null : buildTrafficView(scene),
     ...buildDepthViews({
       ...scene,
       depth: scene.depth.filter(({ queue }) => queue === scene.backlog?.queue),

@@ -1,5 +1,5 @@
 /** The rows that draw `result.lanes`, as the terminal does: the leaders of queues, and each workload's traffic. */
-import type { LanePeriod, LaneWait, RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes.ts';
+import type { LanePeriod, LaneWait, RunLanes } from '../../sim/core/analysis/result/lanes.ts';
 import {
   describeOmittedLanes,
   formatLaneWait,
@@ -13,7 +13,7 @@ import { SYNCHRONISED_FILL } from '../page/patterns.ts';
 import { renderDataTable } from '../page/table.ts';
 import { packBars } from './bars.ts';
 import type { TimeRange } from './chart-data.ts';
-import { drawArea, drawTexts, type Point } from './draw.ts';
+import { drawArea, drawTexts, type Point, type PlacedText } from './draw.ts';
 import type { ChartScene } from './scene.ts';
 import {
   type ChartedFault,
@@ -23,14 +23,17 @@ import {
   renderTimeRow,
   type TimeScale,
   toPixel,
+  estimateWidth,
 } from './time-row.ts';
-import { chooseColumnUs } from './traffic.ts';
+import { levelBars } from './steady-rates.ts';
 
 export const LANE_HEIGHT = 26;
 export const BAR_BASE_Y = LANE_HEIGHT - 2;
 const STATE_HEIGHT = 18;
 const BAR_HEIGHT_MAX = 23;
 const BAR_HEIGHT_MIN = 2;
+const BAR_STEPS_S = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 3_600, 7_200, 21_600, 86_400];
+const WAIT_LABEL_PX = 11;
 const NOTE_HEIGHT = 18;
 /** With fewer bars in sight, a wait may leave no gap, so the row states their width. */
 const BARS_MIN = 20;
@@ -109,11 +112,19 @@ export function buildLeadersView(scene: ChartScene, { leaders, omitted }: RunLan
   };
 }
 
-export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes): ChartView | null {
+/** The bars of a long run are wider, so that they average over more of its noise. */
+function chooseBarUs({ fromUs, endUs }: ChartScene): number {
+  const lengthS = toSeconds(endUs - fromUs);
+  const leastS = lengthS / (lengthS > 1_000 ? 100 : 250);
+  return (BAR_STEPS_S.find((step) => step >= leastS) ?? Math.ceil(leastS)) * 1_000_000;
+}
+
+/** `drawsWaits` is false above a row of stalls, which has every wait with its cause. */
+export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes, drawsWaits = true): ChartView | null {
   const { traffic, omitted } = lanes;
   if (traffic.length === 0) return null;
   const binUs = Math.round(lanes.bin_seconds * 1_000_000);
-  const binsPerBar = Math.ceil(chooseColumnUs(scene) / binUs);
+  const binsPerBar = Math.ceil(chooseBarUs(scene) / binUs);
   const barUs = binsPerBar * binUs;
   const notes = [
     describeOmittedLanes({ ...omitted, nodes: 0, queues: 0 }),
@@ -123,7 +134,12 @@ export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes): ChartVie
     text: lane.workload,
     measure: lane.measure,
     total: formatNumber(lane.total),
-    marks: drawBars(scene, sumBins(lane.counts, binsPerBar), barUs) + drawWait(scene, lane),
+    marks: drawTraffic(
+      scene,
+      levelBars(sumBins(lane.counts, binsPerBar)),
+      barUs,
+      drawsWaits ? lane.wait : null,
+    ),
   }));
   const rows = traffic.map(({ workload, measure, total, wait }) => [
     workload,
@@ -173,20 +189,42 @@ export function traceBars(
     .filter(({ y }, nth, all) => y !== all[nth - 1]?.y);
 }
 
-function drawBars(scene: ChartScene, sums: readonly number[], barUs: number): string {
+function drawTraffic(
+  scene: ChartScene,
+  sums: readonly number[],
+  barUs: number,
+  wait: LaneWait | null,
+): string {
   const steps = traceBars(scene, sums, barUs, chooseFullBar(sums));
-  return drawArea(steps, BAR_BASE_Y, { fill: colour('mirrorLine'), 'fill-opacity': 0.65 }, true);
+  const bars = drawArea(steps, BAR_BASE_Y, { fill: colour('mirrorLine'), 'fill-opacity': 0.65 }, true);
+  return wait === null ? bars : bars + drawWait(scene, wait, steps);
 }
 
 function nameWait(wait: LaneWait): string {
   return wait.end === 'never' ? 'still waiting' : `waited ${formatLaneWait(wait)}`;
 }
 
-function drawWait(scene: ChartScene, { wait }: TrafficLane): string {
-  if (wait === null) return '';
-  const labels = [nameWait(wait), formatLaneWait(wait)];
-  return packBars(
-    scene,
-    clipPeriod(scene, wait).map((range) => ({ ...range, labels, tone: 'stalled' })),
-  ).marks;
+/** The label goes where it covers no bar: into the wait, or else above the usual traffic beside it. */
+function drawWait(scene: ChartScene, wait: LaneWait, steps: readonly Point[]): string {
+  const [range] = clipPeriod(scene, wait);
+  if (range === undefined) return '';
+  const [fromPx, toPx] = [toPixel(scene, range.fromUs), toPixel(scene, range.toUs)];
+  const isFree = ({ x, y, text }: PlacedText): boolean => {
+    const endPx = x + estimateWidth(text) - 10;
+    const below = steps.filter((step, nth) => step.x < endPx && (steps[nth + 1]?.x ?? Infinity) > x);
+    return x >= 0 && endPx <= scene.plotPx && below.every((step) => step.y >= y + WAIT_LABEL_PX / 2);
+  };
+  const labels = [nameWait(wait), formatLaneWait(wait)].flatMap((text) => {
+    const sparePx = toPx - fromPx - estimateWidth(text);
+    const inside = sparePx < 0 ? [] : [fromPx + 6, fromPx + 6 + sparePx / 2];
+    const beside = [toPx + 4, fromPx + 6 - estimateWidth(text)];
+    return [
+      ...inside.map((x) => ({ x, y: LANE_HEIGHT / 2, text })),
+      ...beside.map((x) => ({ x, y: WAIT_LABEL_PX / 2, text, look: { 'font-size': `${WAIT_LABEL_PX}px` } })),
+    ];
+  });
+  return (
+    packBars(scene, [{ ...range, labels: [], tone: 'stalled' }]).marks +
+    drawTexts(labels.filter(isFree).slice(0, 1), { fill: colour('stalled'), 'font-weight': 600 })
+  );
 }

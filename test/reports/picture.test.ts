@@ -9,7 +9,6 @@ import { drawSweepPicture } from '../../reports/sweep/sweep-picture.ts';
 import { listMessagesByOutcome } from '../../reports/trace/find-messages.ts';
 import { drawSketch } from '../../reports/sketch/sketch.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
-import { listLeaderships } from '../../reports/views/leaders.ts';
 import { findUsualPeak } from '../../reports/views/scale.ts';
 import { parse, simulate } from '../../sim/app/api/index.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
@@ -57,9 +56,13 @@ test('the picture of a run is 16:9, and has the split-brain, the lettered steps,
 test('the picture of a run has the fixed run below the one as written', () => {
   const fixed = report(`queues: [{ name: q, declare_on: a, type: quorum }]\n${PARTITION}`);
   const texts = listTexts(drawPictureFile(split, fixed));
-  const order = ['As written', 'Faults', 'Fixed', 'Faults'];
+  const order = ['As written', 'Faults', 'With the change', 'Faults'];
   expect(texts.filter((text) => order.includes(text))).toEqual(order);
-  expect(texts.slice(texts.indexOf('Fixed'), texts.indexOf('Fixed') + 3)).toEqual(['Fixed', 'Lost', '0']);
+  expect(texts.slice(texts.indexOf('With the change'), texts.indexOf('With the change') + 3)).toEqual([
+    'With the change',
+    'Lost',
+    '0',
+  ]);
 });
 
 test('the picture of a matrix has a row for each drawn configuration, with its seed', () => {
@@ -83,9 +86,9 @@ test('a row names the columns in which another seed was worse than the drawn one
 
 test('a partitioned leader of a quorum queue is never drawn as a split-brain', () => {
   const data = buildChartData(report(`queues: [{ name: q, declare_on: a, type: quorum }]\n${PARTITION}`));
-  const all = data.nodes.map((node) => listLeaderships(data, node, data.endUs));
-  expect(all.filter((own) => own.length > 0).length).toBeGreaterThan(1);
-  expect(all.flat().filter(({ isSplitBrain }) => isSplitBrain)).toEqual([]);
+  const { periods } = data.lanes!.leaders[0]!;
+  expect(periods.filter((period) => period.is_healthy).length).toBeGreaterThan(1);
+  expect(periods.map(({ state }) => state)).not.toContain('2 leaders');
 });
 
 test('the diagram of a message has a lifeline for each replica, and arrows that end at the partition', () => {

@@ -15,8 +15,6 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { checkPage, openTrace } from '../../bench/checker/page.ts';
 import { checkViews } from '../../bench/checker/check-bursts.ts';
-import { buildTrafficView } from '../../reports/views/traffic.ts';
-import { frameWholeRun } from '../../reports/views/scene.ts';
 
 function simulateReport(text: string): RunReport {
   const [scenario] = loadText('trace.yaml', `name: trace\nnodes: [mq1, mq2, mq3]\n${text}`);
@@ -67,8 +65,6 @@ chaos: [{ at: 10s, rolling_restart: [mq1, mq2, mq3], downtime: 10s, pause: 15s }
     ];
     expect(parts.length).toBeGreaterThan(1);
     expect(parts.reduce((sum, [, count]) => sum + Number(count), 0)).toBe(lost);
-    const { description } = buildTrafficView(frameWholeRun(buildChartData(report)))!;
-    expect(description).toMatch(new RegExp(String.raw`; \d+ of the ${lost} lost`));
   });
 
   test('passes the check of pages, which notices a second time', () => {

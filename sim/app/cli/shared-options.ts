@@ -5,7 +5,7 @@ import { flag, outputOptions, text, texts } from './options.ts';
 export const { json, answer, details, report, open, jobs, quiet, junit } = outputOptions;
 
 export const runReport = text(
-  'Write an HTML report to this file ("none" for no report, static=FILE for one without scripts). With several runs, it shows the one that lost most, or else the first that failed, or else the worst',
+  'Write an HTML report to this file ("none" for no report, static=FILE for one without scripts). With several runs, it shows the worst, and prefers one that lost messages or failed',
 );
 export const runDetails = flag('Also print all causes, the metrics and the timeline');
 export const seed = text("Use this seed (default: the scenario's own)");

@@ -19,8 +19,7 @@ const SCRIPTS = {
   page: 'reports/script/main.ts',
   play: 'reports/script/play.ts',
   gallery: 'reports/script/gallery.ts',
-  suite: 'reports/script/suite.ts',
-  sweep: 'reports/script/sweep.ts',
+  'several-runs': 'reports/script/several-runs.ts',
   live: 'sim/tools/live/serve/page/main.ts',
 };
 

@@ -29,8 +29,7 @@ export {
   type TimelineLanes,
 } from '../../../reports/sections/timelines.ts';
 export type { ComparisonPicture } from '../../../reports/picture/comparison-picture.ts';
-export { renderSketchTimelines } from '../../../reports/sketch/draw-sketch.ts';
-export type { TimelineSketch } from '../../../reports/sketch/sketch.ts';
+export { renderSketchTimelines, type TimelineSketch } from '../../../reports/sketch/counted-timeline.ts';
 
 // The lanes of a result, for charts in other formats
 export { LANE_TITLES, listStuckGroups, type ResultLane } from '../analysis/answer/index.ts';

@@ -26,6 +26,7 @@ describe('--report', () => {
     const runner = engine((_, { seed }) => ({ verdict: seed === 4 || seed === 7 ? 'failed' : 'passed' }));
     await perform(['run', quiet, '--seeds', '9', '--report', file], { runner });
     expect(readFileSync(file, 'utf8')).toContain('quiet-cluster, seed 4');
+    expect(readFileSync(file, 'utf8')).toMatch(/draws seed 4,\s+the worst\s+of\s+9 runs/);
   });
 
   test.each([{ args: [] }, { args: ['--report', 'none'] }])(

@@ -25,7 +25,7 @@ import {
   TERMINAL,
 } from '../../document/blocks.ts';
 import { tabulateConfigurations } from '../../document/configurations.ts';
-import type { Document, Inline } from '../../document/document.ts';
+import type { Document, Inline, VerdictBlock } from '../../document/document.ts';
 import { markOutcome } from '../../document/tone.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
@@ -34,6 +34,7 @@ import { buildComparisonAnswer } from './compare-pair.ts';
 import type { Comparison, ValueDifference } from './differences.ts';
 import type { SeedsVerdict } from './over-seeds.ts';
 import type { TraceRecord } from './parting.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
 
 const ROWS_MAX = 40;
 const RULES_MAX = 20;
@@ -73,10 +74,7 @@ export function describeComparison(
           'page',
           verdict === undefined
             ? [
-                {
-                  ...describeVerdict(answer),
-                  headline: stateWinner(comparison),
-                },
+                describePairVerdict(comparison, answer),
                 paragraph(answer.what_happened),
                 flatten(describeAnswer({ ...answer, caveats })).filter(({ kind }) => kind !== 'verdict'),
               ]
@@ -154,6 +152,14 @@ export function describeTotals(all: readonly Comparison[]): Blocks {
 
 export function namePair({ name, seed, cell }: Comparison): string {
   return [name, `seed ${seed}`, cell].filter(Boolean).join(', ');
+}
+
+/** Which side is better is neither an alarm nor an all-clear, so the badge is neutral. The lanes show the damage. */
+export function describePairVerdict(comparison: Comparison, answer: Answer): VerdictBlock {
+  return {
+    ...describeVerdict(answer, comparison.better === null ? undefined : 'fault'),
+    headline: stateWinner(comparison),
+  };
 }
 
 function stateWinner({ same, only: side, better }: Comparison): string {

@@ -1,12 +1,6 @@
 /** The figures of a comparison: the worse run, and the timelines of both on one axis. */
 import type { Drawings } from '../../../../reports/page/render-page.ts';
-import {
-  SKETCH_STYLE,
-  renderSketchPicture,
-  renderAlignedTimelines,
-  type TitledTimeline,
-} from '../../../../reports/sketch/draw-sketch.ts';
-import { sketchLanes } from '../../../../reports/sketch/sketch.ts';
+import { renderSketchPicture } from '../../../../reports/sketch/draw-sketch.ts';
 import { listResultLanes, listStuckGroups } from '../../analysis/answer/index.ts';
 import type { StoredResult } from '../../analysis/result/result.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
@@ -15,6 +9,11 @@ import { asInFile } from './as-written.ts';
 import type { Comparison } from './differences.ts';
 import type { RunPair } from './sides.ts';
 import { SECOND_US } from '../../../model/time.ts';
+import { chartSketch, sketchLanes } from '../../../../reports/sketch/counted-timeline.ts';
+import { type ComparedCard, drawComparedRuns } from '../../../../reports/sketch/compared-runs.ts';
+import { buildComparisonAnswer } from './compare-pair.ts';
+import { describePairVerdict, namePair } from './document.ts';
+import { readPackageVersion } from '../../engine/package.ts';
 
 /** Repeats the runs of the pair, to sketch them. */
 export async function drawComparison(
@@ -36,16 +35,19 @@ export async function drawComparison(
   const [pictured = null] = (comparison.better === 'a' ? sides.toReversed() : sides).flatMap(
     ({ title, sketch }) => (sketch === undefined ? [] : [{ title, sketch }]),
   );
-  const timelines = sides.map(({ title, note, entry, sketch }): TitledTimeline => {
-    if (sketch !== undefined) return { title, note, timeline: sketch.timeline };
-    if (entry?.kind === 'result') return buildSavedTimeline(title, note, entry.result);
-    return { title, note: `${note} has no such run.`, timeline: null };
+  const cards = sides.map(({ title, note, entry, sketch }): ComparedCard => {
+    if (sketch !== undefined) return { title, note, data: sketch.timeline, figures: sketch.figures };
+    if (entry?.kind === 'result') return { title, figures: [], ...chartSavedResult(note, entry.result) };
+    return { title, note: `${note} has no such run.`, data: null, figures: [] };
   });
-  const figures = {
-    'worse run': pictured && renderSketchPicture(pictured.sketch, pictured.title),
-    timelines: renderAlignedTimelines(timelines),
-  };
-  return { figures, style: SKETCH_STYLE };
+  const answer = buildComparisonAnswer(comparison, files);
+  const { figures, ...rest } = drawComparedRuns(cards, {
+    ...describePairVerdict(comparison, answer),
+    headline: answer.what_happened,
+    provenance: `Simulated with Watership ${readPackageVersion()}: ${namePair(comparison)}`,
+  });
+  const cluster = pictured && renderSketchPicture(pictured.sketch, pictured.title);
+  return { ...rest, figures: { ...figures, 'worse run': cluster } };
 }
 
 const SETTINGS_NAMED_MAX = 3;
@@ -58,13 +60,12 @@ function describeSide(files: readonly string[], { scenario }: Comparison, nth: n
   return [files[nth], ...(settings.length <= SETTINGS_NAMED_MAX ? settings : [])].join(', ');
 }
 
-function buildSavedTimeline(
-  title: string,
+function chartSavedResult(
   note: string,
   { series, standstills: stalls = [], duration, ...result }: StoredResult,
-): TitledTimeline {
+): Pick<ComparedCard, 'note' | 'data'> {
   if (series === undefined)
-    return { title, note: `${note} was saved without timelines, by an earlier version.`, timeline: null };
+    return { note: `${note} was saved without timelines, by an earlier version.`, data: null };
   const { work, messages } = result;
   const stuck = work === undefined ? [] : listStuckGroups({ work, messages });
   const stuckLane = {
@@ -72,12 +73,12 @@ function buildSavedTimeline(
     points: stuck.map(({ from, jobs }) => ({ at: from, count: jobs })),
   } as const;
   return {
-    title,
-    note: `${note}, a saved result, drawn without faults and node states`,
-    timeline: {
+    note: `${note}, a saved result, drawn without ${result.lanes ? '' : 'faults and '}node states`,
+    data: chartSketch({
       endUs: duration * SECOND_US,
       faults: [],
       nodeLanes: [],
+      lanes: result.lanes,
       ...sketchLanes([...listResultLanes(series, result), stuckLane]),
       stalls: stalls.map(({ from, until, sentence, cause, queues, clients }) => ({
         fromUs: from * SECOND_US,
@@ -88,6 +89,6 @@ function buildSavedTimeline(
         queues,
         clients,
       })),
-    },
+    }),
   };
 }

@@ -6,18 +6,17 @@ import { renderProse } from '../../../../reports/page/prose.ts';
 import type { Drawings } from '../../../../reports/page/render-page.ts';
 import { renderJsonBlock, loadPageScript } from '../../../../reports/page/script.ts';
 import { renderTableHead } from '../../../../reports/page/table.ts';
-import {
-  SKETCH_STYLE,
-  renderSketchPicture,
-  renderAlignedTimelines,
-} from '../../../../reports/sketch/draw-sketch.ts';
+import { renderSketchPicture } from '../../../../reports/sketch/draw-sketch.ts';
 import type { RunSketch } from '../../../../reports/sketch/sketch.ts';
 import type { ExhibitCell, GalleryReport, HazardDemo } from '../../analysis/answer/index.ts';
 import { formatMessageRange, IMPACTS } from './document.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
+import { renderRunCard, RUN_CARD_STYLE } from '../../../../reports/sections/run-card.ts';
+import { packRows } from '../../../../reports/data/rows.ts';
+import { renderSummaryLegend } from '../../../../reports/sections/timelines.ts';
 
 /** The style sheet of the gallery, beside the common one. */
-const GALLERY_STYLE = `${SKETCH_STYLE}
+const GALLERY_STYLE = `${RUN_CARD_STYLE}
 .demo .drawing{margin:0 0 .8rem}.demo .drawing .replay{max-width:600px}
 .runs,.demo .id{white-space:nowrap}
 .controls{position:sticky;top:0;z-index:2;background:var(--page);padding:.6rem 0}.controls input{flex:1 1 14rem;padding:.4rem .7rem}.controls select{max-width:18rem;padding:.4rem}.controls[hidden]{display:none}
@@ -62,14 +61,18 @@ export function drawGallery(report: GalleryReport, sketches: HazardSketches = {}
           </p>`,
       )}
     </section>
-    ${renderGlossary()} ${renderJsonBlock('sketches', sketches)}`;
+    ${renderGlossary()} ${renderJsonBlock('sketches', packRows(sketches))}`;
   const figures = {
     example: sketch && renderSketchPicture(sketch, example.id),
-    'example over time':
-      sketch &&
-      renderAlignedTimelines([
-        { title: `Example: ${example.id}`, note: example.title, timeline: sketch.timeline },
-      ]),
+    'example over time': sketch && [
+      renderRunCard({
+        title: `Example: ${example.id}`,
+        note: example.title,
+        data: sketch.timeline,
+        figures: sketch.figures,
+      }),
+      renderSummaryLegend([sketch.timeline]),
+    ],
     hazards,
   };
   return { figures, style: GALLERY_STYLE, scripts: { script: loadPageScript('gallery') } };

@@ -156,7 +156,9 @@ export function runScenarios(
           loadRules: session.loadRules,
           ...own,
         });
-        return runPage(page.run, page.scenario, page.command, { form, ...own });
+        // The run of an added fault is none of the seeds.
+        const isAmongSeeds = plan.sets.length === 1 && plan.total > 1 && page.scenario === shown.scenario;
+        return runPage(page.run, page.scenario, page.command, isAmongSeeds ? sweep : null, { form, ...own });
       },
       internal: { sweep, shown, drawPicture },
     };
@@ -183,6 +185,7 @@ function runPage(
   run: ScenarioRun,
   scenario: Scenario,
   command: string,
+  ofSeeds: SweepReport | null,
   { form = 'scripted', ...options }: FeatureOptions & { readonly form: ReportForm | undefined },
 ): Promise<string> {
   // oxlint-disable-next-line require-yield
@@ -196,6 +199,7 @@ function runPage(
         form,
         run.reportFixed?.(onProgress),
         run.reportRecovered?.(onProgress),
+        ofSeeds,
       ),
     );
   }, options);
@@ -257,6 +261,7 @@ function getShownRun(
   const [own, other] = [rankRun(first.result), worst.worstRun!];
   const isWorse =
     other.scorecard.lost > own.scorecard.lost ||
+    (worst === shown && other.verdict === own.verdict && compareRuns(other, own) < 0) ||
     (own.verdict === 'passed' &&
       compareRuns(other, own) < 0 &&
       (other.kind !== own.kind || isSerious(other.scorecard)));

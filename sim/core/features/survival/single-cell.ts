@@ -30,9 +30,10 @@ function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun
   const further = cell.failures
     .filter(({ isBeyondExpect }) => isBeyondExpect)
     .map(({ expected, observed, cause = '' }) => ({ line, expected, observed, cause }));
-  const failures = [...run.result.failures.filter(isInForce), ...further];
+  // The expectations of a cell are generated from `survives`, so they cite its line.
+  const failures = [...run.result.failures.filter(isInForce).map((each) => ({ ...each, line })), ...further];
   const checked = [
-    ...run.judgement.checked.filter(isInForce),
+    ...run.judgement.checked.filter(isInForce).map((each) => ({ ...each, line })),
     ...further.map((failure) => ({ ...failure, path: [], held: false })),
   ];
   const names = [...new Set(cell.waived.flatMap(({ hazards }) => hazards))];

@@ -14,6 +14,7 @@ import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { rebuildVariation } from './varied-faults.ts';
 import { isGood } from './wording.ts';
 import { describeOpenableGrid } from './openable-cells.ts';
+import type { CarriedReport } from '../../../../reports/suite/draw-suite.ts';
 
 /** Each takes another run, and makes the file larger. */
 const RUN_REPORTS_MAX = 5;
@@ -22,6 +23,8 @@ interface TellingRun {
   readonly plan: PlannedSet;
   readonly run: Pick<RunMetrics, 'seed' | 'trace_hash'>;
   readonly rerun: string;
+  /** As for `--fault`; absent if the run is no cell of a grid. */
+  readonly fault?: string;
 }
 
 /** Null if no run ended. A static page has commands in place of the reports of runs. */
@@ -45,11 +48,12 @@ export async function renderSuitePage(
   const failed = ended.filter(({ report }) => !isGood(report)).slice(0, RUN_REPORTS_MAX);
   const telling = failed.length > 0 ? failed : ended.slice(0, 1);
   const carried = form === 'static' ? [] : telling;
-  const pages: string[] = [];
-  for (const { plan, run, rerun } of carried.map(({ shown }) => shown!))
-    pages.push(
-      await renderHtmlReport(await repeatForReport(plan, run, { ...options, remedies: false }), rerun),
-    );
+  const pages: CarriedReport[] = [];
+  for (const { plan, run, rerun, fault } of carried.map(({ shown }) => shown!))
+    pages.push({
+      page: await renderHtmlReport(await repeatForReport(plan, run, { ...options, remedies: false }), rerun),
+      which: fault === undefined ? `of the scenario's own steps, seed ${run.seed}` : `with ${fault}`,
+    });
   const entries = cases.map((each) => ({
     ...each,
     opensCells: each.grid !== null,
@@ -87,7 +91,12 @@ function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWor
     ({ fault: kind, node }) => formatFaultId({ kind, node }) === fault,
   );
   if (fault !== undefined && cell?.shown_run !== undefined)
-    return { plan: { ...plan, ...planCell(plan.scenario, fault) }, run: cell.shown_run, rerun: cell.replay };
+    return {
+      plan: { ...plan, ...planCell(plan.scenario, fault) },
+      run: cell.shown_run,
+      rerun: cell.replay,
+      fault,
+    };
   const bad = findFirstLoss(runs.filter(({ verdict }) => verdict !== 'passed'));
   const badVariation = findFirstLoss(variedRuns.filter(({ verdict }) => verdict === 'failed'));
   if (

@@ -1,7 +1,5 @@
 /** Promise: lanes, key events and causes have the same states, and these are the model's. */
 import { expect, test } from 'vitest';
-import { listLeaderships } from '../../../../../reports/views/leaders.ts';
-import { buildChartData } from '../../../../../reports/views/chart-data.ts';
 import {
   listClientStates,
   listLeadership,
@@ -70,8 +68,8 @@ settle: 20s`);
   expect(listLeadership(history, queue).filter(({ leaders }) => leaders.length > 1)).toMatchObject([
     { untilUs: queue.replicas.forgotten.all[0]!.fromUs },
   ]);
-  const drawn = report.nodes.flatMap((node) => listLeaderships(buildChartData(report), node, report.endUs));
-  expect(drawn.filter(({ isSplitBrain }) => isSplitBrain).map(({ toUs }) => toUs < 40 * S)).toEqual([
+  const drawn = report.queueLanes[0]!.leaders;
+  expect(drawn.filter(({ view = [] }) => view.length > 0).map(({ toUs }) => toUs < 40 * S)).toEqual([
     true,
     true,
   ]);

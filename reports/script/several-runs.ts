@@ -1,0 +1,26 @@
+/** The script of the pages about several runs. They share it, because most of it draws lanes. */
+import type { ComparisonPageData } from '../sketch/compared-runs.ts';
+import { addPictureButton } from './copying.ts';
+import { drawRunPicture } from '../picture/run-picture.ts';
+import { fitTimelines } from './fit-timelines.ts';
+import { isModern, sayTooOld } from './start-play.ts';
+import { readJson } from './dom.ts';
+import { startSuitePage } from './suite.ts';
+import { startSweepPage } from './sweep.ts';
+import { unpackRows } from '../data/rows.ts';
+
+function startComparisonPage(): void {
+  const { runs, picture } = unpackRows(readJson('compared-runs')) as ComparisonPageData;
+  const stacks = fitTimelines(document.body, runs);
+  addPictureButton(() =>
+    drawRunPicture(
+      stacks.map(({ scene }) => scene),
+      picture,
+    ),
+  );
+}
+
+if (!isModern()) sayTooOld();
+else if (document.getElementById('compared-runs') !== null) startComparisonPage();
+else if (document.getElementById('selected-run') === null) startSuitePage();
+else startSweepPage();

@@ -1,0 +1,21 @@
+/** The name of the run with the advised change. */
+import { readMeasure } from '../../sim/core/analysis/verdict/index.ts';
+import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
+import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
+import { scorecardColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
+
+/** Expectations that held as written may demonstrate the damage, so only those that failed must hold now. */
+export function nameChangedRun(changed: RunReport, written: RunReport): string {
+  const { result } = changed;
+  const { scorecard } = result;
+  const isStillFailing = written.expectations.some(
+    ({ held, expected }) =>
+      !held && !changed.expectations.some((each) => each.held && each.expected === expected),
+  );
+  const hasDamage =
+    scorecardColumns.some((column) => isSubstantial(column, readMeasure(scorecard, column))) ||
+    isSubstantial('redelivered', measureKeyMetrics(result).redelivered);
+  const isMitigation = written.result.answer.do_this?.kind === 'mitigation';
+  return isStillFailing || hasDamage || isMitigation || scorecard.isIncomplete ? 'With the change' : 'Fixed';
+}
