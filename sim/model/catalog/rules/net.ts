@@ -85,7 +85,7 @@ NET-31 A socket that nobody reads fills up
   Unread data fills the receive buffer, which starts at 128 KiB and grows with bursts, and then the sender's buffer. A publisher can write about 1.2 MB to a blocked or frozen node before it has to wait, and under 200 kB to a host that does not answer. HAProxy stops reading one side while the other is full, so it only adds the buffers of a second connection.
   Linux TCP (tcp_rmem, tcp_wmem), HAProxy 2.6 | observed
 NET-32 The first write to a departed client succeeds
-  A reader under flow control or an alarm does not see that its client has closed the socket. The client's host answers the next write with a reset, and discards its send buffer. Only a later write fails and ends the connection; through HAProxy, the third. Until then the reader can publish what its receive buffer holds, so republished messages become duplicates.
+  A reader under flow control or an alarm does not see that its client has closed the socket. The client's host answers the next write with a reset, and discards its send buffer. Only a later write fails and ends the connection; through HAProxy, the third. Until then the reader can publish what its receive buffer holds, so republished messages become duplicates. Native MQTT and AMQP 1.0 connections are modelled to end at the first write, which agrees better with their recordings.
   rabbit_reader:handle_other/2 (send_failed), Linux TCP | observed
 NET-33 The broker discards unsent data when it closes a socket
   AMQP listeners have a linger time of zero. A client that was frozen or unreachable gets only what had reached its receive buffer. With automatic acknowledgements, the other deliveries are lost.

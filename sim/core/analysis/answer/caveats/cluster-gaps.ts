@@ -3,7 +3,7 @@ import { getVersion } from '../../../../model/catalog/versions/versions.ts';
 import { FRAGMENT_BYTES } from '../../../../model/catalog/versions/defaults.ts';
 import { UNEXPLAINED } from '../../../../model/catalog/versions/evidence.ts';
 import { linkRefused } from '../../../../model/world/records/links.ts';
-import { isSubscriber } from '../../../scenario/workload-roles.ts';
+import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { formatBytes } from '../../words/bytes.ts';
 import { nameLink } from '../../words/names.ts';
@@ -20,7 +20,8 @@ function hasShown({ rabbitmq }: GapFacts['scenario'], behaviour: keyof typeof UN
 }
 
 export function describeSlowSubscribers({ scenario, metrics }: GapFacts): readonly string[] {
-  const names = scenario.workloads.filter(isSubscriber).flatMap(({ name, protocol, heartbeatUs }) => {
+  const working = scenario.workloads.filter(isSubscriber).filter((each) => computeLongestWorkUs(each) > 0);
+  const names = working.flatMap(({ name, protocol, heartbeatUs }) => {
     if (protocol === undefined || !('qos' in protocol) || protocol.qos !== 0 || heartbeatUs === 0) return [];
     const lagUs = (metrics.byWorkload.get(name)?.end_to_end_latency_max ?? 0) * 1_000_000;
     return lagUs > heartbeatUs ? name : [];

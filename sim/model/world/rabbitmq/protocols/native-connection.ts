@@ -8,7 +8,7 @@ import { RingQueue } from '../../../kernel/ring-queue.ts';
 import { Priority } from '../../../kernel/simulation.ts';
 import { perform, wait, type Task } from '../../../kernel/task.ts';
 import type { ExitReason, Message } from '../../erlang/message.ts';
-import type { TcpEnd } from '../../network/tcp.ts';
+import type { CloseReason, TcpEnd } from '../../network/tcp.ts';
 import { clientGivenUp } from '../../records/cluster.ts';
 import { publishDropped } from '../../records/messages.ts';
 import { cite, Wait, type CitedSettings } from '../../records/reasons.ts';
@@ -125,10 +125,11 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
     this.readLater();
   }
 
-  /** A close is noticed behind the unread data, or when a write fails (NET-32). */
-  socketClosed(): void {
+  /** An orderly close is noticed behind the unread data. A reset discards that data. */
+  socketClosed(reason: CloseReason): void {
     this.vm.why.noteEndUnlessKnown(this, this.clientSocket.because);
     this.hasClientLeft = true;
+    if (reason !== 'fin') this.loseAllUnread();
     this.readLater();
   }
 
@@ -162,15 +163,16 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   }
 
   write(packet: Sent): void {
+    // The client's host answers a write to a closed socket with a reset, which discards what the process has not read.
+    if (this.hasClientLeft) {
+      this.hasWriteFailed = true;
+      this.loseAllUnread();
+      this.isThrottled = false;
+      return this.readLater();
+    }
     const bytes = measurePacket(packet);
-    if (!this.hasClientLeft) this.writtenBytes += bytes;
-    const isWritten = this.socket.write(packet, bytes);
-    // After a thaw, the recorded nodes published nothing beyond their first answer (NET-28).
-    if (!this.hasClientLeft || (isWritten && !this.hasReadToEnd)) return;
-    this.hasWriteFailed = true;
-    this.loseAllUnread();
-    this.isThrottled = false;
-    this.readLater();
+    this.writtenBytes += bytes;
+    this.clientSocket.send(packet, bytes);
   }
 
   /** Writes a message that no queue holds any more. It is lost if the connection ends before it arrives. */
