@@ -11,12 +11,28 @@ import type { AnswerTrial } from './trial.ts';
 import { checkClientCounts, checkObservedCounts } from './observed-counts.ts';
 import { checkWitnessed } from './witnessed.ts';
 import { checkLiveStates } from './live/live.ts';
+import { listHistories } from './outcomes/histories.ts';
+import { checkIndependent } from './outcomes/independent.ts';
+import { checkOwnMessages } from './outcomes/own-messages.ts';
+import { checkOwnWaits } from './outcomes/own-waits.ts';
+import { checkTabulated } from './outcomes/tabulated.ts';
+import { checkWindowed } from './outcomes/windowed.ts';
+
+/** Fast-forward records no single deliveries. */
+const checkSubscribed: AnswerLaw = ({ scenario, recording, rows }) =>
+  scenario.fastForward || listHistories(recording).length === 0
+    ? null
+    : [...checkOwnMessages(recording, rows), ...checkOwnWaits(recording, recording.run.outcomes.waits)];
 
 export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   complete: checkComplete,
   sound: checkSound,
   observed: joinLaws(checkObservedWaits, checkObservedCounts, checkDrawnWaits),
   counted: ({ recording }) => checkClientCounts(recording),
+  tabulated: ({ recording, rows }) => checkTabulated(recording.run.result, rows),
+  windowed: checkWindowed,
+  subscribed: checkSubscribed,
+  independent: checkIndependent,
   witnessed: checkWitnessed,
   live: checkLiveStates,
   settled: checkSettled,

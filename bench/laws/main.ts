@@ -4,6 +4,7 @@
  * there is a violation.
  *
  *   --bundled        draws variants of the bundled scenarios instead
+ *   --topologies     the same, with fan-out, streams, dead letters, RPC and shovels in turn
  *   --from N         begins with the Nth incident, so that processes can share a seed
  *   --law NAME       applies only this law; can be repeated
  *   --no-reruns      judges the answer that rests on records alone, as that of `--json` does
@@ -21,11 +22,13 @@ import { listUndrawnKeys } from './incidents/further-keys.ts';
 import { answerLaws, applyLaws, type LawFindings } from './laws.ts';
 import { AnswerTrial } from './trial.ts';
 import { drawVariant } from './incidents/variant.ts';
+import { drawTopologyVariant } from './outcomes/draw.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     bundled: { type: 'boolean' },
+    topologies: { type: 'boolean' },
     from: { type: 'string', default: '0' },
     law: { type: 'string', multiple: true },
     'no-reruns': { type: 'boolean' },
@@ -40,7 +43,7 @@ if (!(hasFiles || isDrawn) || values.law?.some((name) => !Object.hasOwn(answerLa
   stderr.write(`Give SEED COUNT or FILE... The laws are: ${Object.keys(answerLaws).join(', ')}.\n`);
   process.exit(2);
 }
-const draw = values.bundled === true ? drawVariant : drawIncident;
+const draw = (values.topologies && drawTopologyVariant) || (values.bundled && drawVariant) || drawIncident;
 const indexes = Array.from({ length: isDrawn ? count : 0 }, (_, nth) => Number(values.from) + nth);
 
 function tryLaws(text: string): LawFindings {

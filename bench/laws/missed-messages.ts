@@ -7,7 +7,7 @@ import type { RunRecording, TrackedMessage } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 
 /** Fewer messages in a row do not show a subscription. */
-const EVIDENCE_MIN = 3;
+export const EVIDENCE_MIN = 3;
 
 export function checkMissedMessages(recording: RunRecording): readonly Violation[] {
   const { scenario, clients, deliveries, endUs } = recording;
@@ -57,7 +57,7 @@ export function checkMissedMessages(recording: RunRecording): readonly Violation
 }
 
 /** The messages of each publisher, by their place in its rotation of routing keys and headers. */
-function listFlows({ messages, clients }: RunRecording): readonly (readonly TrackedMessage[])[] {
+export function listFlows({ messages, clients }: RunRecording): readonly (readonly TrackedMessage[])[] {
   const flows = groupBy(messages, ({ client, sequence, isRolledBack }) => {
     const spec = clients.get(client);
     if (spec === undefined || !isPublisher(spec) || isRolledBack) return null;

@@ -2,6 +2,7 @@
 import { parse } from 'yaml';
 import { SetupDice } from '../../bench/planted/dice.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { OutcomeRow } from '../../sim/core/analysis/result/outcome-rows.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { fixEnd } from '../../sim/core/engine/run/schedule.ts';
 import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
@@ -19,6 +20,7 @@ export class AnswerTrial {
   private readonly reruns = new Map<string, ScenarioRun | null>();
   private madeRecording: RunRecording | undefined;
   private madeReport: RunReport | undefined;
+  private madeRows: readonly OutcomeRow[] | undefined;
   private madeResult: RunResult | undefined;
 
   /** With `isSampled`, laws skip most of the experiments that seldom find anything. */
@@ -32,6 +34,11 @@ export class AnswerTrial {
   /** The run with its journal. Its answer rests on records alone, like that of `--json` and `--no-remedies`. */
   get recording(): RunRecording {
     return (this.madeRecording ??= new RunRecording(this.scenario, this.scenario.seed, { forReport: true }));
+  }
+
+  /** What `export --format messages` writes. */
+  get rows(): readonly OutcomeRow[] {
+    return (this.madeRows ??= [...this.recording.run.outcomes]);
   }
 
   /** What the page draws. */

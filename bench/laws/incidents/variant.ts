@@ -77,11 +77,11 @@ const VARIATIONS: Readonly<Record<string, Variation>> = {
 /**
  * With the same bundled files, a seed and an index always give the same valid scenario. The first trait is its file.
  */
-export function drawVariant(seed: number, index: number): DrawnIncident {
+export function drawVariant(seed: number, index: number, paths?: readonly string[]): DrawnIncident {
   const name = `variant-${seed}-${index}`;
   const dice = new SetupDice(name);
   for (let draw = 0; draw < DRAWS_MAX; draw += 1) {
-    const path = dice.pick(dice.chance(0.5) ? bundledPaths : dice.pick(listFamilies()));
+    const path = dice.pick(paths ?? (dice.chance(0.5) ? bundledPaths : dice.pick(listFamilies())));
     let data = readSetup(path, name, dice);
     let scenario = loadIfSmall(data);
     if (scenario === null) continue;
@@ -146,7 +146,7 @@ function isMap(value: unknown): value is IncidentKeys {
 }
 
 /** Null if it is invalid, needs other files, or would take long to run. */
-function loadIfSmall(data: IncidentData): Scenario | null {
+export function loadIfSmall(data: IncidentData): Scenario | null {
   const scenario = tryIfValid(() => loadText('incident.yaml', formatIncident(data))[0]!);
   if (scenario === null) return null;
   const isSmall =

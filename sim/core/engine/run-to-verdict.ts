@@ -12,7 +12,7 @@ import { watchPhases } from './run-phases.ts';
 import type { RunOptions, RunWithHistory } from './scenario-run.ts';
 import { JournalListeners } from './journal-listeners.ts';
 import { computeTraceHash } from './trace-hash.ts';
-import { explainRun } from '../analysis/why/index.ts';
+import { explainRun, listSubscriberWaits } from '../analysis/why/index.ts';
 import { reachVerdict } from '../analysis/verdict/index.ts';
 import { answerRun } from '../analysis/answer/index.ts';
 
@@ -189,7 +189,11 @@ export class OpenRun {
       flows,
       events,
       history,
-      outcomes: { series: outcomeSeries, [Symbol.iterator]: outcomes.listRows.bind(outcomes) },
+      outcomes: {
+        series: outcomeSeries,
+        waits: listSubscriberWaits(history, why.metrics, answer.result),
+        [Symbol.iterator]: outcomes.listRows.bind(outcomes),
+      },
       judgement,
       ...(this.experiment.rehearsal && { rehearsal: this.experiment.rehearsal }),
       ...(coverage && { coverage }),

@@ -7,7 +7,7 @@ import type { Journal } from '../../model/kernel/journal.ts';
 import type { ResourceSeries } from '../../model/world/records/resource-metrics.ts';
 import type { Impact, Judgement } from '../analysis/verdict/index.ts';
 import type { ClientOutage, MessageFigures, RunResult } from '../analysis/result/result.ts';
-import type { DescribedCause } from '../analysis/why/index.ts';
+import type { DescribedCause, SubscriberWait } from '../analysis/why/index.ts';
 import type { FixedRunReport, RunReport, StoryStep } from '../analysis/answer/index.ts';
 import type { OutcomeRow } from '../analysis/result/outcome-rows.ts';
 import type { OutcomeSeries } from '../analysis/result/job-outcomes.ts';
@@ -101,6 +101,8 @@ export interface ScenarioRun {
 /** What became of each message for each subscriber. The rows are made as they are read, as often as you like. */
 export interface RunOutcomes extends Iterable<OutcomeRow> {
   readonly series: OutcomeSeries;
+  /** The longest wait of each subscriber that had to wait. */
+  readonly waits: readonly SubscriberWait[];
 }
 
 /** Run of this process. Its history and its outcomes stay here: they cannot be sent to another process. */

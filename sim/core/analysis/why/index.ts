@@ -15,3 +15,4 @@ export { blameTimers } from './chain/timers.ts';
 export { explainRun } from './explain-run.ts';
 export { Ledger } from './ledger.ts';
 export { summariseStalls } from './stalls/stall-texts.ts';
+export { listSubscriberWaits, type SubscriberWait } from './stalls/subscriber-waits.ts';

@@ -1,10 +1,11 @@
-/** Figures that were corrected after 2.2.0 get a note against its baselines, and regressions still fail. */
+/** Figures that were corrected after a release get a note against its baselines, and regressions still fail. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { METRICS_REVISION } from '../../../../sim/core/features/test/corrections.ts';
 import { fileWith, perform } from '../captured.ts';
 
-const read = (name: string): string => readFileSync(`test/app/cli/released/2.2.0/${name}`, 'utf8');
+const read = (name: string, release = '2.2.0'): string =>
+  readFileSync(`test/app/cli/released/${release}/${name}`, 'utf8');
 const NOTE = 'the baseline predates a correction';
 
 function check(name: string, failOn: string, scenario = read(name), baseline = read('baseline.json')) {
@@ -66,4 +67,17 @@ test('cells that were named after their Erlang cookie are still compared', async
   expect((await check('cookies.yaml', 'changed', undefined, baseline)).code).toBe(0);
   const edited = read('cookies.yaml').replace('messages: 3', 'messages: 1');
   expect((await check('cookies.yaml', 'changed', edited, baseline)).code).toBe(1);
+});
+
+test.each([
+  ['readers.yaml', /outage none → \d+ s/],
+  ['catch-all.yaml', /lost 0 → 10/],
+])('what 2.5.0 missed in %s gets a note, unless the scenario was edited', async (name, change) => {
+  const [scenario, baseline] = [read(name, '2.5.0'), read('baseline.json', '2.5.0')];
+  for (const failOn of ['worse', 'changed']) {
+    const { code, out } = await check(name, failOn, scenario, baseline);
+    expect([code, out]).toEqual([0, expect.stringContaining(NOTE)]);
+    expect(out).toMatch(change);
+  }
+  expect((await check(name, 'worse', scenario.replace('for: 10s', 'for: 20s'), baseline)).code).toBe(1);
 });

@@ -137,3 +137,18 @@ describe('in the terminal', () => {
     expect(out).not.toMatch(GRID);
   });
 });
+
+test('the cells in which 2.5.0 missed the wait of one stream reader get a note', async () => {
+  const readNewer = (name: string): string => readFileSync(`test/app/cli/released/2.5.0/${name}`, 'utf8');
+  const { out } = await perform([
+    'test',
+    fileWith('grid.yaml', readNewer('grid.yaml')),
+    '--json',
+    '--no-remedies',
+  ]);
+  expect(await judge(out, readNewer('baseline.json'))).toEqual({
+    code: 0,
+    grid: [],
+    notes: expect.stringMatching(/predates a correction.*outage none → \d+ s \(power off mq3\)/),
+  });
+}, 120_000);

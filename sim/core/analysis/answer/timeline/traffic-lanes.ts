@@ -69,7 +69,7 @@ function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic
 function findLongest(waits: readonly WorkloadWait[], shared: SubscriberWait | undefined): LaneWait | null {
   const [longest] = waits.filter((wait) => wait.isDue && isNotable(wait)).toSorted(compareWaits);
   if (longest === undefined) return null;
-  if (shared !== undefined && compareWaits(shared, longest) <= 0)
+  if (shared !== undefined && (shared.end === 'never' || compareWaits(shared, longest) <= 0))
     return { from: shared.from, until: shared.until, end: shared.end, queue: shared.queue };
   const { from, until, end } = longest;
   return { from, until, end, ...(isBlocked(longest, waits) && { is_blocked: true }) };

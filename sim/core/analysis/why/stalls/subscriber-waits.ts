@@ -23,7 +23,15 @@ export function listSubscriberWaits(
   }: Pick<RunResult, 'queue_waits' | 'standstills' | 'duration'>,
 ): readonly SubscriberWait[] {
   const isStream = (queue: string): boolean => history.queues.find(queue)?.type === 'stream';
-  const waits = [...overdue, ...backlogWaits, ...stalls.flatMap((stall) => listStalled(stall, duration))]
+  // A stall can begin while new messages still arrive, as a redelivery loop does.
+  const endless = groupBy(
+    overdue.filter((wait) => wait.ongoing),
+    ({ queue }) => queue,
+  );
+  const isMeasured = ({ queue, consumers }: QueueWait): boolean =>
+    consumers.every((name) => endless.get(queue)?.some((wait) => wait.consumers.includes(name)));
+  const stalled = stalls.flatMap((stall) => listStalled(stall, duration)).filter((wait) => !isMeasured(wait));
+  const waits = [...overdue, ...backlogWaits, ...stalled]
     .flatMap(({ queue, consumers, from, until, ongoing }) => {
       const end = until >= duration ? 'cut_short' : 'recovered';
       const subscribers = isStream(queue) ? consumers.map((name) => [name]) : [consumers];
