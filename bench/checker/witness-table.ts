@@ -115,6 +115,7 @@ export const WITNESSES = {
   paused_after_confirming_alone: 'scenarios/hazards/HAZ-15-false-majority-confirms-alone.yaml',
   restarted_after_split: 'scenarios/hazards/HAZ-09-side-restarted-by-hand-is-wiped.yaml',
   leader_moved: 'scenarios/hazards/HAZ-19-leader-moves-to-an-unsynchronised-mirror.yaml',
+  deleted_after_promotion: 'scenarios/hazards/HAZ-99-promoted-mirror-deletes-its-queue.yaml',
   promoted_while_emptied: 'scenarios/hazards/HAZ-06-leader-dies-while-it-synchronises.yaml',
   promoted_on_shutdown: 'scenarios/seeds/promote-on-shutdown-always.yaml',
   promoted_in_spite: 'scenarios/hazards/HAZ-04-when-synced-looks-at-the-wrong-mirror.yaml',

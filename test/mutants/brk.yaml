@@ -350,3 +350,17 @@
   original: 'if (client.queue === queue) return true;'
   replacement: 'if (client.queue === queue) return false;'
   noticed_by: { file: test/recordings/differential/corpus.recorded.push.test.ts, test: 'as on RabbitMQ' }
+
+- rule: BRK-17
+  breaks: 'counts the end of a publisher as use'
+  file: sim/model/world/rabbitmq/queues/classic/leader.ts
+  original: 'else if (wasConsuming)'
+  replacement: 'else'
+  noticed_by: { file: test/recordings/clauses.recorded.push.test.ts, test: 'has the real counts of messages' }
+
+- rule: BRK-88
+  breaks: 'syncs large bodies on 3.13'
+  file: sim/model/world/rabbitmq/queues/classic/storage.ts
+  original: '!config.syncsMessageStore'
+  replacement: 'false'
+  noticed_by: { file: test/model/world/rabbitmq/queues/classic/storage.test.ts, test: 'BRK-88: with' }

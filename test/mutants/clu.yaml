@@ -168,3 +168,10 @@
   replacement: '.toSorted((a, b) => a.priority - b.priority)'
   noticed_by: { file: test/model/world/rabbitmq/broker/policies/policies.test.ts, test: 'the policy with the highest priority wins' }
   quick: true
+
+- rule: CLU-31
+  breaks: 'takes the fewer replicas'
+  file: sim/model/world/rabbitmq/broker/policies/operator-policies.ts
+  original: 'Math.max(user, operator)'
+  replacement: 'Math.min(user, operator)'
+  noticed_by: { file: test/model/world/rabbitmq/broker/policies/operator-policies.test.ts, test: 'CLU-31: the wider replication' }

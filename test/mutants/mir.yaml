@@ -371,3 +371,45 @@
   original: 'this.handleActivity(missed);'
   replacement: ''
   noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/gm.test.ts, test: 'MIR-53, MIR-12: survivors' }
+
+- rule: MIR-55
+  breaks: 'promotes with the current policy'
+  file: sim/model/world/rabbitmq/queues/mirrored/promotion.ts
+  original: 'startedWith: mirror.startedWith'
+  replacement: 'startedWith: record'
+  noticed_by: { file: test/recordings/clauses.recorded.push.test.ts, test: 'has the real counts of messages' }
+
+- rule: MIR-56
+  breaks: 'waits for disk alarms instead'
+  file: sim/model/world/rabbitmq/queues/mirrored/syncer.ts
+  original: 'findOldest(''memory'')'
+  replacement: 'findOldest(''disk'')'
+  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/held-synchronisation.test.ts, test: 'MIR-56: a memory alarm that begins midway' }
+
+- rule: MIR-57
+  breaks: 'never pauses'
+  file: sim/model/world/rabbitmq/queues/mirrored/leader-sync.ts
+  original: 'if (pauseUs === 0)'
+  replacement: 'if (pauseUs >= 0)'
+  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/held-synchronisation.test.ts, test: 'MIR-57: a cancellation waits' }
+
+- rule: MIR-58
+  breaks: 'survives the interruption'
+  file: sim/model/world/rabbitmq/queues/mirrored/leader-sync.ts
+  original: 'if (!this.hasLowerPriorityLeft())'
+  replacement: 'if (true)'
+  noticed_by: { file: test/recordings/clauses.recorded.push.test.ts, test: 'has the real counts of messages' }
+
+- rule: MIR-59
+  breaks: 'requeues only on the new leader'
+  file: sim/model/world/rabbitmq/queues/mirrored/promotion.ts
+  original: 'requeued.length > 0'
+  replacement: 'false'
+  noticed_by: { file: test/recordings/clauses.recorded.push.test.ts, test: 'has the real counts of messages' }
+
+- rule: MIR-60
+  breaks: 'keeps the time of x-expires'
+  file: sim/model/world/rabbitmq/queues/mirrored/queue-store.ts
+  original: '''expires'') === null'
+  replacement: '''expires'') !== null'
+  noticed_by: { file: test/recordings/clauses.recorded.push.test.ts, test: 'has the real counts of messages' }

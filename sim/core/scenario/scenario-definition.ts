@@ -2176,7 +2176,7 @@ export interface ScenarioDefinition {
   readonly bindings?: ReadonlyArray<DefinedBindings>;
   /** policies, for mirroring, length limits, dead-lettering and so on */
   readonly policies?: ReadonlyArray<DefinedPolicies>;
-  /** operator policies, which cap the values of other policies: the stricter limit wins */
+  /** operator policies, which combine with other policies: the stricter limit and the wider replication win */
   readonly operator_policies?: ReadonlyArray<DefinedPolicies>;
   /** dynamic shovels and federation */
   readonly parameters?: ReadonlyArray<DefinedParameters>;

@@ -46,6 +46,13 @@ const witnesses: Partial<Record<SettingKey, Witness>> = {
   },
   'disk_free_limit.relative': { value: 0.5, nodes: SMALL_NODE, chaos: '{ at: 1s, fill_disk: a }' },
   'disk_free_limit.absolute': { value: '500MB', nodes: SMALL_NODE, chaos: '{ at: 1s, fill_disk: a }' },
+  mirroring_sync_max_throughput: {
+    value: 1_000,
+    rabbitmq: '3.13',
+    nodes: 'a, b',
+    workloads: '{ name: shop, publish: { routing_key: q, rate: 1000/s, messages: 1200 } }',
+    chaos: `{ at: 3s, on: a, rabbitmqctl: 'set_policy ha q ''{"ha-mode":"all","ha-sync-mode":"automatic"}''' }`,
+  },
   cluster_queue_limit: {
     value: 1,
     chaos: '{ at: 1s, amqp: { queue.declare: { queue: r, durable: true } } }',
@@ -82,7 +89,6 @@ const UNCITED: ReadonlySet<string> = new Set<SettingKey>([
   'max_channels_per_connection',
   'max_message_size',
   'mirroring_sync_batch_size',
-  'mirroring_sync_max_throughput',
   'mnesia_table_loading_retry_limit',
   'mnesia_table_loading_retry_timeout',
   'mqtt.exchange',

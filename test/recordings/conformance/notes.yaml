@@ -338,10 +338,6 @@ experiments:
     machine: *loaded
   t20-cancelled-sync:
     machine: *loaded
-    differs:
-      - on: [delivered, delivered_unique, acked, drained_deliveries, "figure .*", "at the end: ha.q as rabbit[12] sees it"]
-        rules: [MIR-28, MIR-29]
-        reason: A real throttled synchronisation sleeps in one long interval, during which the leader ignores the cancellation (12 s here), and it ends with an unsynchronised mirror. The simulated copy finishes before it is first throttled, and would be cancelled at once. A longer queue reproduces the real end state.
   t20-frozen-leader-pause-minority:
     machine: *loaded
     laboratory:

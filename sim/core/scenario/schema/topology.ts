@@ -311,7 +311,7 @@ export const topologyKeys = {
   policies: rows(policy, 'policies, for mirroring, length limits, dead-lettering and so on'),
   operator_policies: rows(
     policy,
-    'operator policies, which cap the values of other policies: the stricter limit wins',
+    'operator policies, which combine with other policies: the stricter limit and the wider replication win',
   ),
   parameters: rows(parameter, 'dynamic shovels and federation'),
   shovels: rows(shovel, 'static shovels, as configured under `rabbitmq_shovel` in `advanced.config`'),

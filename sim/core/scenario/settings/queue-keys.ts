@@ -139,8 +139,9 @@ const sharedKeys: Readonly<Record<string, QueueKey>> = {
   'initial-cluster-size': { values: [3, 5], applies: isWritten },
   // It acts only when a queue is declared.
   'member-placement-tag': FACT,
-  // These change no result of the simulator.
+  // Version 1 is gone in 4.0, so going back to it is no advice.
   'queue-version': FACT,
+  // These change no result of the simulator.
   'max-in-memory-length': FACT,
   'max-in-memory-bytes': FACT,
 };

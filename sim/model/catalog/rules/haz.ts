@@ -490,4 +490,9 @@ HAZ-98 loss: A classic queue of 3.x confirms before the disk has the message
   What: Unless a mirror takes over, the confirmed messages of up to about 30 s are lost
   Prevented by: {quorum_queue}
   Follows from: BRK-88
+HAZ-99 loss: A promoted mirror deletes its queue
+  When: Before 3.10.14 and 3.11.4, the leader fails just after it began a synchronisation, and a busy mirror has not yet read that request
+  What: The mirror is promoted first. It then takes the request for one from a rival leader, and deletes the queue with its messages
+  Prevented by: {quorum_queue}; {upgrade}
+  Follows from: MIR-61 MIR-11
 `;

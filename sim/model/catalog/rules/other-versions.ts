@@ -66,10 +66,10 @@ const texts = `
   3.12: the timeout can be set per queue (policy) or per consumer (argument). The per-queue timeout is modelled, and closes the channel as the global one does.
   3.12.0 notes (#5437)
 3.11 to 3.13: BRK-51
-  3.12: "lazy" is ignored, and all classic queues keep few messages in memory. 3.13.0 recommends storage version 2. Paging is not modelled, so results are unaffected.
+  3.12: "lazy" is ignored, and all classic queues keep few messages in memory. 3.13.0 recommends storage version 2 (BRK-88). Paging is not modelled.
   3.12.0 and 3.13.0 notes; the second half is inferred
-3.11 to 3.13: MIR-32 BRK-41
-  Up to 3.11 a mirror of a queue at its length limit could diverge from its leader and crash. That is fixed in 3.12, and is not modelled.
+3.11 to 3.13: MIR-59 BRK-41
+  Up to 3.11, a mirror of a queue at its length limit can crash after another mirror was promoted.
   3.12.0 notes, PR #7579
 3.11 to 3.13: CLU-26
   3.12: "apply-to" may name a queue type ("classic_queues", "quorum_queues"). This is modelled.

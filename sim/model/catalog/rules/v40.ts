@@ -25,7 +25,7 @@ V40-6 With Khepri, the majority deletes the transient queues of a lost node
 
 /** Hazards of 3.10 that came with mirrors, and went with them. */
 export const goneIn40: ReadonlySet<string> = new Set(
-  [3, 4, 5, 6, 7, 8, 9, 12, 14, 15, 19, 37, 41, 47, 49, 51, 63, 65, 88, 89, 90, 95, 96, 97, 98].map(
+  [3, 4, 5, 6, 7, 8, 9, 12, 14, 15, 19, 37, 41, 47, 49, 51, 63, 65, 88, 89, 90, 95, 96, 97, 98, 99].map(
     (number) => `HAZ-${number}`,
   ),
 );

@@ -19,7 +19,7 @@ export interface Synchronisation extends Span {
   readonly record: number;
   /** The node of the leader. */
   readonly node: string;
-  /** The record of the alarm or the limit that last held it up after that; 0 if none did. */
+  /** The record of the alarm or the limit that last held it up; 0 if none did. */
   obstacle: number;
   /** The leader sent all messages. Otherwise the synchronisation lasts, was cancelled, or ended with its leader. */
   isFinished: boolean;

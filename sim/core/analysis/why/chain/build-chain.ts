@@ -76,11 +76,12 @@ export function buildChain(
   const drafts: readonly DraftLink[] = [
     ...ancestors
       .flatMap((record) => draftRecord(record, ends[0]?.restates, context) ?? [])
-      // Of a side branch, "Why" names only the fault, or its origin if no fault is involved. A fault that only
-      // shaped the course of a partition is not behind the impact.
+      // Of a side branch, "Why" names only the fault and conditions, or its origin if no fault is involved. A fault
+      // that only shaped the course of a partition is not behind the impact.
       .map((draft) =>
         (draft.fault !== undefined && behindEnds.has(draft.record!)) ||
         main.has(draft.record!) ||
+        draft.role === 'condition' ||
         (draft.isOrigin && !hasFault)
           ? draft
           : { ...draft, key: false },
@@ -226,6 +227,7 @@ function draftRecord(
     actor: clause.actor,
     text: fuller ?? `${clause.text}.`,
     identity: clause.identity,
+    ...(clause.isCondition === true && { role: 'condition' }),
     fact: identifyClause(base.kind, clause),
     rule: clause.rule ?? '',
     key: fuller !== null || isNews(record, clause, context) || isOpening(clause, record, restated),

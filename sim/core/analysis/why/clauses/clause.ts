@@ -13,6 +13,8 @@ export interface Clause {
   readonly rule?: string;
   /** A detail, which "Why" leaves out. */
   readonly isDetail?: boolean;
+  /** Without it, the fault would have done no damage. "Why" shows it even on a side branch. */
+  readonly isCondition?: boolean;
   /** It needs no earlier event: the workload and the settings explain it. */
   readonly isOrigin?: boolean;
   /** The moment that the text speaks of, if it is not that of the record. */

@@ -262,14 +262,17 @@ const RECORD_CLAUSES = new Map([
   })),
   row(cluster.syncSuspended, ({ queue }) => ({
     actor: queue,
-    text: `The synchronisation of queue "${queue}" waited for the memory alarm to clear`,
+    text: `Queue "${queue}" was blocked by a mirror synchronisation, which waits during a memory alarm`,
     hazard: 'HAZ-96',
     rule: 'MIR-56',
+    isCondition: true,
   })),
   row(cluster.syncThrottled, ({ queue }) => ({
     actor: queue,
     text: `The synchronisation of queue "${queue}" was throttled`,
+    hazard: 'HAZ-51',
     rule: 'MIR-57',
+    isCondition: true,
   })),
   row(cluster.syncCrashed, ({ queue, node }) => ({
     actor: queue,
@@ -277,6 +280,7 @@ const RECORD_CLAUSES = new Map([
     identity: node,
     hazard: 'HAZ-97',
     rule: 'MIR-58',
+    isCondition: true,
   })),
   row(cluster.formerPolicyApplied, ({ queue, node }) => ({
     actor: queue,

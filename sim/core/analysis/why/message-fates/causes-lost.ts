@@ -318,9 +318,13 @@ function describeLetterRoute({ decision, history }: LostCase): string {
 /** A mirror loses nothing by erasing its copy to follow a leader that has it. Its later promotion does. */
 function isErasureHarmless(known: KnownCase): boolean {
   const { decision, heldBy, queue } = known;
+  if (decision === null) return false;
+  const isOnLeader =
+    decision.why === 'erased'
+      ? heldBy.includes(findFollowed(known)?.node ?? '')
+      : decision.why === 'sync_interrupted' && heldBy.length > 0;
   return (
-    decision?.why === 'erased' &&
-    heldBy.includes(findFollowed(known)?.node ?? '') &&
+    isOnLeader &&
     queue?.promotions.some(({ synchronised, timeUs }) => !synchronised && timeUs > decision.timeUs) === true
   );
 }

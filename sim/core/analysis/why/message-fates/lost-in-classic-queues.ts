@@ -33,6 +33,11 @@ const inOutage =
     destroyed(message) && message.outage !== null && kinds.includes(message.outage.how);
 const deletedWhileAway = (message: LostCase): QueueGone | undefined =>
   wasDeleted(message) ? message.queue!.deletions.find(({ why }) => why === 'home_away') : undefined;
+/** The deletion by a promoted mirror (MIR-61), which also makes the other nodes give up their copies. */
+const findRivalDeletion = (message: LostCase): QueueGone | undefined =>
+  lostBy('rival_leader', 'mirrors_stopped', 'queue_unknown')(message) || message.heldBy.length > 0
+    ? message.queue?.deletions.find(({ why }) => why === 'rival_leader')
+    : undefined;
 /** True if the leader that went on was a promoted mirror that was not synchronised. */
 const promotedUnsynchronised: Test = ({ successor }) =>
   successor?.how === 'promoted' && !successor.synchronised;
@@ -317,6 +322,17 @@ export const inClassicQueues: LossCauseRows = [
       `After it had been unresponsive, ${node} discarded its copy of these messages in ${queue}`,
   },
   // Mirrors that take over.
+  {
+    kind: 'deleted_after_promotion',
+    identity: ['queue'],
+    when: (message) => findRivalDeletion(message) !== undefined,
+    at: (message) => gone(findRivalDeletion(message)!)!,
+    hazard: 'HAZ-99',
+    rule: 'MIR-61',
+    text: ({ queue }) =>
+      `The new leader of ${queue} deleted it on a late synchronisation request from the old leader`,
+    restates: ({ queue }) => statements.deletion(queue),
+  },
   {
     kind: 'leader_moved',
     identity: ['leader', 'queue'],

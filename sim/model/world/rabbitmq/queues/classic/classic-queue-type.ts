@@ -101,7 +101,18 @@ class ClassicQueueType implements QueueType {
   ): void {
     this.supervisor(context);
     const eligible = this.mirroring?.eligibleLeaders(context, record) ?? null;
-    const node = locateLeader(context, record, eligible);
+    locateLeader(context, caller, record, eligible, (node) =>
+      this.declareOn(node, context, caller, record, done),
+    );
+  }
+
+  private declareOn(
+    node: string,
+    context: NodeContext,
+    caller: ErlangProcess,
+    record: QueueRecord,
+    done: (result: DeclareResult) => void,
+  ): void {
     const failed = (): void =>
       done({ code: 541, text: `Cannot declare a queue '${record.name}' on node '${node}'` });
     const initialised = (answer: InitAnswer): void => {

@@ -329,7 +329,12 @@ export class LeaderLifecycle {
     const { context, work } = this.leader;
     const losing = loseVm(context.vm, work.backingQueue);
     context.vm.markRule(losing);
-    this.loseMemory('vm_died', losing, this.ended('vm_died'));
+    const ended = this.ended('vm_died');
+    const { version } = work.backingQueue.storage;
+    const { journal, queue } = work.records;
+    if (version > context.config.classicStorage)
+      cite(journal, ended, 'queue', journal.text(queue), { 'x-queue-version': version });
+    this.loseMemory('vm_died', losing, ended);
     this.down('vm_died');
   }
 

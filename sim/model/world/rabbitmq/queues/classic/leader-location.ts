@@ -2,33 +2,49 @@
 import { excludeDrained } from '../../broker/connections/maintenance.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
+import { findRunningNodes } from '../../broker/running-nodes.ts';
+import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { isBalanced, findLeastLeading } from '../shared/placement.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 
 const { BRK_16, MIR_7 } = rulesByName;
 
 /**
- * The node for the leader. `eligible` lists the allowed nodes; null allows all running nodes. An exclusive queue stays
- * with its connection (BRK-16).
+ * Finds the node for the leader, in `caller`. `eligible` lists the nodes that a mirroring policy allows; null allows
+ * all running nodes. An exclusive queue stays with its connection (BRK-16).
  */
 export function locateLeader(
+  context: NodeContext,
+  caller: ErlangProcess,
+  record: QueueRecord,
+  eligible: readonly string[] | null,
+  done: (node: string) => void,
+): void {
+  const { vm, node, database, config } = context;
+  if (record.exclusiveOwner !== null) {
+    vm.markRule(BRK_16);
+    return done(node);
+  }
+  vm.markRule(MIR_7);
+  if (!config.queueOptions.classic.queueArguments.includes('x-queue-leader-locator'))
+    return done(applyMasterLocator(context, record, eligible));
+  if (!isBalanced(context, record)) return done(node);
+  findRunningNodes(context, caller, (running) =>
+    done(findLeastLeading(context, excludeDrained(database, running).toSorted(), getLeaderNode)),
+  );
+}
+
+function getLeaderNode({ type, pid }: QueueRecord): string | undefined {
+  return type === 'classic' ? pid?.node : undefined;
+}
+
+function applyMasterLocator(
   context: NodeContext,
   record: QueueRecord,
   eligible: readonly string[] | null,
 ): string {
   const { vm, node } = context;
-  if (record.exclusiveOwner !== null) {
-    vm.markRule(BRK_16);
-    return node;
-  }
-  vm.markRule(MIR_7);
   const nodes = eligible === null || eligible.length === 0 ? context.database.runningNodes() : eligible;
-  if (context.config.queueOptions.classic.queueArguments.includes('x-queue-leader-locator')) {
-    const getLeaderNode = ({ type, pid }: QueueRecord): string | undefined =>
-      type === 'classic' ? pid?.node : undefined;
-    const candidates = excludeDrained(context.database, nodes).toSorted();
-    return isBalanced(context, record) ? findLeastLeading(context, candidates, getLeaderNode) : node;
-  }
   switch (readLocator(context, record)) {
     case 'random': {
       const candidates = excludeDrained(context.database, nodes);

@@ -364,7 +364,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
       return this.isToBeAutoDeleted();
     });
     const because = this.context.vm.why.gone(channel);
-    this.consumerLoss.because = because;
+    if (wasConsuming) this.consumerLoss.because = because;
     const { journal, queue, node } = this.work.records;
     if (because !== 0)
       recordRecipientLost(channel, queue, journal.record(consumerLost, { queue, node, because }));

@@ -31,7 +31,7 @@ import { SyncSpace } from './sync-space.ts';
 import { SyncThrottle } from './sync-throttle.ts';
 import { Syncer } from './syncer.ts';
 import { getMirrors } from '../classic/mirror-lists.ts';
-import { addCause, cite } from '../../../records/reasons.ts';
+import { cite } from '../../../records/reasons.ts';
 
 const { MIR_28, MIR_29, MIR_57, MIR_58 } = rulesByName;
 
@@ -83,7 +83,9 @@ export class LeaderSync {
     this.throttle = new SyncThrottle(mirroringSyncMaxThroughput, process.nowUs);
     const mirrors = record === undefined ? [] : getMirrors(record).slavePids;
     context.vm.markRule(MIR_28);
-    this.syncer = new Syncer(context, leader.work.records.queue, process.pid, this.round, mirrors).pid;
+    this.syncer = new Syncer(context, leader.work.records.queue, process.pid, this.round, mirrors, () =>
+      this.recordStart(),
+    ).pid;
     process.link(this.syncer);
     queue.broadcast({ type: 'sync_start', round: this.round, syncer: this.syncer, mirrors });
     process.receiveOnly((message) => this.accepts(message));
@@ -91,9 +93,8 @@ export class LeaderSync {
 
   handle(signal: SyncerSignal): void {
     if (signal.round !== this.round) return;
-    if (signal.type === 'syncer_next') return this.whenReceiving(() => this.sendBatch());
-    this.recordStart();
-    this.readBatch();
+    if (signal.type === 'syncer_next') this.whenReceiving(() => this.sendBatch());
+    else this.readBatch();
   }
 
   /** Handles an exit signal. Returns true if it came from the syncer. */
@@ -232,15 +233,15 @@ export class LeaderSync {
     if (this.isBusy) this.receive();
   }
 
-  private recordStart(): void {
+  private recordStart(): number {
     const { process, work } = this.leader;
     const { journal, queue, node } = work.records;
     const because = process.vm.why.acts(this.from.pid.process);
     this.started = journal.record(syncStarted, { queue, node, messages: this.total, because });
-    addCause(journal, this.started, this.round.obstacle);
     const record = this.leader.record();
     if (record !== undefined && readPolicyKey(record, 'ha-sync-mode') === 'automatic')
       cite(journal, this.started, 'queue', journal.text(queue), { 'ha-sync-mode': 'automatic' });
+    return this.started;
   }
 
   /** One record stands for all pauses in a row. */

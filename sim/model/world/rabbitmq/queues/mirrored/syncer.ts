@@ -7,6 +7,7 @@ import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { syncSuspended } from '../../../records/cluster.ts';
 import type { QueueId } from '../../../records/names.ts';
+import { addCause } from '../../../records/reasons.ts';
 import { Alarms } from '../../broker/alarms/alarms.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { CreditAccount } from '../classic/credit-flow.ts';
@@ -21,7 +22,8 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
   private readonly mirrors = new Map<QueuePid, CreditAccount>();
   /** Mirrors that have died. As in RabbitMQ, they are only removed while the syncer waits. */
   private readonly dead = new Set<QueuePid>();
-  private isReady = false;
+  /** The number of the record `sync_started`; 0 until the mirrors have answered. */
+  private started = 0;
   private held: SyncMessages | undefined;
   /** The work that waits for a memory alarm to clear; undefined if there is no alarm. */
   private afterAlarm: (() => void)[] | undefined;
@@ -32,6 +34,7 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
     private readonly leader: QueuePid,
     private readonly round: SyncRound,
     mirrors: readonly QueuePid[],
+    private readonly recordStart: () => number,
   ) {
     super(vm, `syncer/${leader.process.name}`);
     this.unanswered = new Set(mirrors.filter((mirror) => database.isRunning(mirror.node)));
@@ -86,9 +89,9 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
   }
 
   private beginWhenAnswered(): void {
-    if (this.isReady || this.unanswered.size > 0) return;
+    if (this.started !== 0 || this.unanswered.size > 0) return;
     if (this.mirrors.size === 0) return this.exit('normal');
-    this.isReady = true;
+    this.started = this.recordStart();
     this.notifyLeader('syncer_ready');
     Alarms.find(this.vm)?.register(this.pid);
     this.checkAlarms();
@@ -101,11 +104,9 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
     if (alarm !== 0 && afterAlarm === undefined) {
       vm.markRule(MIR_56);
       this.afterAlarm = [];
-      this.round.obstacle = vm.simulation.journal.record(syncSuspended, {
-        queue,
-        node: vm.node,
-        because: alarm,
-      });
+      const { journal } = vm.simulation;
+      this.round.obstacle = journal.record(syncSuspended, { queue, node: vm.node, because: alarm });
+      addCause(journal, this.round.obstacle, this.started);
     } else if (alarm === 0 && afterAlarm !== undefined) {
       this.afterAlarm = undefined;
       this.round.obstacle = 0;
