@@ -242,8 +242,8 @@
 - rule: MIR-33
   breaks: 'forgets at its promotion what the dead leader had out'
   file: sim/model/world/rabbitmq/queues/mirrored/promotion.ts
-  original: 'requeueAll(mirror); const'
-  replacement: 'const'
+  original: 'const requeued = requeueAll(mirror);'
+  replacement: 'const requeued: number[] = [];'
   noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/failover.test.ts, test: 'MIR-33: unacknowledged messages of a dead leader return' }
 
 - rule: MIR-33
