@@ -53,6 +53,8 @@ export interface TrafficLane extends CountLane {
   readonly measure: TrafficMeasure;
   /** The longest wait of one of its clients; null if none had to wait. */
   readonly wait: LaneWait | null;
+  /** The long periods in which all its handlers were at work. Absent if there is none. */
+  readonly busy?: readonly LanePeriod[];
 }
 
 export interface DamageLane extends CountLane {

@@ -90,6 +90,17 @@ export function findDeliveryWait({
   return toClientOutage(longest);
 }
 
+/** The queue whose competing consumers share this wait for a delivery; undefined if it is the client's own. */
+export function findSharingQueue(
+  { queue_waits: waits }: WaitedResult,
+  { client, from, until }: ClientOutage,
+): string | undefined {
+  return waits?.find(
+    (wait) =>
+      wait.consumers.length > 1 && wait.consumers.includes(client) && wait.from < until && from < wait.until,
+  )?.queue;
+}
+
 /** Names the consumer that was idle for longest. */
 export function toClientOutage({ consumers, from, until }: QueueWait): ClientOutage {
   return { client: consumers[0]!, from, until };

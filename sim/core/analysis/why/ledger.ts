@@ -94,6 +94,7 @@ export interface LedgerMetrics
   readonly queueWaits: readonly QueueWait[];
   /** The periods in which a queue had messages and idle consumers, and delivered nothing. */
   readonly backlogWaits: readonly QueueWait[];
+  readonly busy: Pick<BusyPeriods, 'listBusyParts'>;
   readonly outboxWaits: readonly OutboxWait[];
   readonly atStake?: readonly MessagesAtStake[];
   /** The alarms and crashes that the workload caused. */
@@ -361,6 +362,7 @@ export class Ledger {
       ...work,
       queueWaits,
       backlogWaits,
+      busy: this.busy,
       outboxWaits,
       deliveryWaits: [...deliveryWaits, ...ofConsumers, ...this.listAbsences(endUs)],
       worstClients: {

@@ -1,6 +1,13 @@
 /** Draws the timeline of a run in characters. It needs no colour. */
 import { toTimelineKind } from '../../analysis/answer/index.ts';
-import type { CountLane, FaultLane, RunLanes, LaneWait, TrafficLane } from '../../analysis/result/lanes.ts';
+import type {
+  CountLane,
+  FaultLane,
+  LanePeriod,
+  RunLanes,
+  LaneWait,
+  TrafficLane,
+} from '../../analysis/result/lanes.ts';
 import {
   describeOmittedLanes,
   formatLaneWait,
@@ -17,7 +24,7 @@ import { USUAL_COLUMNS } from './lines.ts';
 import { ColumnScale } from './column-scale.ts';
 import { measureWidth } from './width.ts';
 import { drawStates } from './draw-states.ts';
-import { BLANK, joinCells, writeOver } from './lane-cells.ts';
+import { BLANK, HEALTHY, joinCells, writeOver } from './lane-cells.ts';
 import { shortenName } from './shorten-name.ts';
 
 const BARS = '▁▂▃▄▅▆▇█';
@@ -128,16 +135,19 @@ function drawSharedWait(wait: LaneWait, scale: ColumnScale): readonly TextSpan[]
   return drawStates(periods, scale);
 }
 
-function drawTraffic({ counts, wait }: TrafficLane, scale: ColumnScale): readonly TextSpan[] {
+function drawTraffic({ counts, wait, busy = [] }: TrafficLane, scale: ColumnScale): readonly TextSpan[] {
   const sums = scale.sum(counts);
-  const busy = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
+  const usual = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
   // The usual rate has half the height, so that both a dip and a burst show.
-  const cells = drawBars(sums, 2 * (busy[busy.length >> 1] ?? 0));
+  const cells = drawBars(sums, 2 * (usual[usual.length >> 1] ?? 0));
+  markBusy(cells, busy, scale);
   if (wait === null || wait.queue !== undefined) return cells;
   const length = formatLaneWait(wait);
   const text = describeLaneWait(wait);
   const [from, until] = scale.cover(wait);
-  const empty = sums.flatMap((sum, column) => (sum === 0 && column >= from && column < until ? column : []));
+  const empty = cells.flatMap((cell, column) =>
+    cell === NOTHING && column >= from && column < until ? column : [],
+  );
   const isGap = empty.length > 0 && empty.at(-1)! - empty[0]! + 1 === empty.length;
   // A bare length reads as an ordinary wait.
   const forms = wait.is_blocked ? [` ${text} `, text] : [` ${text} `, ` ${length} `, length];
@@ -145,6 +155,23 @@ function drawTraffic({ counts, wait }: TrafficLane, scale: ColumnScale): readonl
   if (label === undefined) return [...cells, tint('stalled', ` ${text}`)];
   writeOver(cells, empty[0]! + ((empty.length - label.length) >> 1), tint('stalled', label));
   return cells;
+}
+
+/** A consumer that works through its prefetched messages receives nothing, which would look like an outage. */
+function markBusy(cells: TextSpan[], busy: readonly LanePeriod[], scale: ColumnScale): void {
+  const marked = [...cells];
+  for (const [from, until] of busy.map((period) => scale.cover(period)))
+    for (let column = from; column < until; column += 1)
+      if (cells[column] === NOTHING) marked[column] = HEALTHY;
+  const label = tint('muted', ' processing ');
+  const start = marked
+    .map(({ text }) => text)
+    .join('')
+    .indexOf(HEALTHY.text.repeat(label.text.length));
+  // Without its label, the line would say nothing.
+  if (start === -1) return;
+  cells.splice(0, cells.length, ...marked);
+  writeOver(cells, start, label);
 }
 
 /** The lanes of damage share one scale, so that six duplicates do not look like a thousand losses. */

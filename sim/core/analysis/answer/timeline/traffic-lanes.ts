@@ -11,11 +11,12 @@ import type { RunResult } from '../../result/result.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import { listWorkloadWaits, type WorkloadWait } from '../../why/stalls/workload-waits.ts';
 import { listSubscriberWaits, type SubscriberWait } from '../../why/stalls/subscriber-waits.ts';
+import { SECOND_US } from '../../../../model/time.ts';
 
 /** A wait begins with the last confirm before a block, and ends with the first one after it. */
 const BLOCKED_SHARE_MIN = 0.75;
 
-export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' | 'wait'> {
+export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' | 'wait' | 'busy'> {
   readonly series: CountsOverTime;
 }
 
@@ -30,12 +31,21 @@ export function listTraffic(
   const shared = listSubscriberWaits(facts.history, metrics, result).filter(
     ({ consumers }) => consumers.length > 1,
   );
+  const findBusy = (workload: Workload | undefined): Pick<TrafficLane, 'busy'> => {
+    const parts = workload === undefined ? [] : metrics.busy.listBusyParts(workload, facts.durationUs);
+    const busy = parts.map(({ fromUs, untilUs }) => ({
+      from: fromUs / SECOND_US,
+      until: untilUs / SECOND_US,
+    }));
+    return busy.length === 0 ? {} : { busy };
+  };
   const lanes = [...byWorkload]
     .flatMap(([workload, traffic]) =>
       chooseMeasures(written.get(workload), traffic).map((measure) => ({
         workload,
         measure,
         series: traffic[measure],
+        ...findBusy(written.get(workload)),
         wait: findLongest(
           waits.get(workload) ?? [],
           shared.find(({ consumers }) => consumers.includes(workload)),

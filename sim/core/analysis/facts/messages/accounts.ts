@@ -60,6 +60,9 @@ export class QueueAccount {
   returned = 0;
   /** Messages of `left` that a link has read from a stream, where they stay. */
   leftByLink = 0;
+  /** The messages of a stream after the last that a link has read, whatever its other readers did with them. */
+  readonly unforwarded = { messages: 0, oldestUs: Infinity };
+  lastForwardedUs = 0;
   /** Number of messages that clients received three times or more, and that nobody had finished at the end. */
   spinning = 0;
   /** Number of messages that came back as dead letters three times or more, and that nobody had finished at the end. */

@@ -216,6 +216,7 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
       decisions.add('forwarded', { timeUs, node, queue, rule, because: back, details: { link, ackMode } }),
     );
     copies.highestForwarded = Math.max(copies.highestForwarded, sequence);
+    copies.queue.lastForwardedUs = timeUs;
     const isMoved = copies.queue.isStream || (word & CopyFlag.finished) !== 0;
     if (isMoved && (word & CopyFlag.deliveries) === 0) copies.queue.move(timeUs);
     // With automatic acknowledgement the source queue had finished the copy before the link received it.

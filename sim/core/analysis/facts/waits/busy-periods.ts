@@ -54,6 +54,14 @@ export class BusyPeriods {
     return deriveSpans({ waits: [wait], busy }, (now) => (now.waits.length > now.busy.length ? {} : null));
   }
 
+  /** The long periods in which every handler of the workload was at work. */
+  listBusyParts(workload: Workload, endUs: number): readonly GapSpan[] {
+    const run = { fromUs: 0, untilUs: endUs };
+    return deriveSpans({ run: [run], idle: this.listIdleParts([workload], run) }, (now) =>
+      now.run.length > now.idle.length ? {} : null,
+    ).filter(({ fromUs, untilUs }) => untilUs - fromUs >= LONG_WAIT_US);
+  }
+
   /** Of the workloads that share a wait, those that were idle for longest come first. */
   sortByIdleness(consumers: readonly Workload[], wait: GapSpan): readonly Workload[] {
     const measureIdleUs = (workload: Workload): number =>

@@ -234,6 +234,7 @@ const givenUpByBroker: DuplicateCauses = [
   {
     kind: 'acked_too_late',
     identity: ['other', 'queue'],
+    chain: { dependsOn: 'prefetch' },
     when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && findGivenUp(message)?.rule === 'BRK-35',
     hazard: 'HAZ-38',
     rule: 'BRK-35',
@@ -383,6 +384,7 @@ const ofQuorum: DuplicateCauses = [
   {
     kind: 'held_too_long',
     identity: ['queue'],
+    chain: { dependsOn: 'prefetch' },
     when: putBackBy('Q4-30'),
     hazard: 'HAZ-38',
     rule: 'Q4-30',

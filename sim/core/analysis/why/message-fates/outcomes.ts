@@ -488,6 +488,11 @@ function countCopies(copy: RangeCopies, fate: CopyFate, range: MessageRange): vo
   if (fate === 'unreachable') counts.unreachable += count;
   if (!isStream && (copy.flags & SPINNING) === CopyFlag.deliveries) queue.spinning += count;
   if (isCircling(copy, range)) queue.circling += count;
+  if (isStream && from > highestForwarded && fate !== 'lost' && fate !== 'ended') {
+    const { unforwarded } = queue;
+    unforwarded.messages += count - countLateArrivals(copy.account, range);
+    unforwarded.oldestUs = Math.min(unforwarded.oldestUs, range.publisher.times.about(from));
+  }
   // Nobody waits for messages of a stream that its consumers have skipped.
   const isPassedOver = isStream && from < highestDelivered;
   if (!isPassedOver && (fate === 'waiting' || fate === 'unreachable' || isOnlyDrained)) {

@@ -99,6 +99,8 @@ type ServedQueue = Pick<
   | 'isStream'
   | 'left'
   | 'leftByLink'
+  | 'unforwarded'
+  | 'lastForwardedUs'
   | 'returned'
   | 'waitingSinceUs'
   | 'lastDeliveredUs'
@@ -196,16 +198,22 @@ export class Consumers {
     findLink: (queue: string) => { readonly link: string | null; readonly linkType: string },
     startedUs: ReadonlyMap<string, number>,
   ): readonly IdleLink[] {
-    return queues.flatMap(({ name, left: all, leftByLink, waitingSinceUs }): readonly IdleLink[] => {
+    return queues.flatMap((queue): readonly IdleLink[] => {
+      const { name, isStream, unforwarded } = queue;
       const { link, linkType } = findLink(name);
-      const left = all - leftByLink;
+      // Consumers take the messages of a queue in place of its link, but not those of a stream.
+      const hasReaders = isStream && this.stays.possibleConsumers(name).length > 0;
+      const left = hasReaders ? unforwarded.messages : queue.left - queue.leftByLink;
+      const waitingSinceUs = hasReaders
+        ? Math.max(queue.lastForwardedUs, unforwarded.oldestUs)
+        : queue.waitingSinceUs;
       const sinceUs = Math.max(waitingSinceUs, startedUs.get(link ?? '') ?? 0);
       const isIdle = left > 0 && endUs - sinceUs >= LONG_WAIT_US;
       if (
         link === null ||
         (linkType === 'federation' && !name.includes('federation: ')) ||
         !isIdle ||
-        this.of(name, endUs).length > 0
+        (!isStream && this.of(name, endUs).length > 0)
       )
         return [];
       return [{ link, queue: name, messages: left, sinceUs }];

@@ -131,6 +131,18 @@ describe('the timeline', () => {
     ]);
   });
 
+  test('tells a consumer that works through its prefetch from one that waits', () => {
+    const { lanes, screen } = answer({
+      queues: [{ name: 'mail', backlog: 10 }, { name: 'other' }],
+      workloads: [
+        { name: 'desk', publish: { ...publisher, routing_key: 'other' } },
+        { name: 'van', consume: { ...consumer, prefetch: 10, processing_time: '3s' } },
+      ],
+    });
+    expect(lanes.traffic[1]).toMatchObject({ wait: null, busy: [{ until: expect.closeTo(30, 0) }] });
+    expect(screen).toMatch(/^van.* processing ─+·+$/m);
+  });
+
   test('says that an alarm blocked a publisher', () => {
     const { lanes, screen } = answer({ chaos: [{ at: '5s', fill_disk: 'b', for: '30s' }] });
     expect(lanes.traffic.map(({ wait }) => wait!.is_blocked)).toEqual([true, undefined]);

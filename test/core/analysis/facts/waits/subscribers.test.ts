@@ -86,3 +86,21 @@ test('the wait of competing consumers is shown once, as that of their queue', ()
   expect(rows.filter((row) => /\d s\b/.test(row))).toEqual([expect.stringMatching(/^log: shared wait/)]);
   expect(stalls[0]!.sentence).toMatch(/^The consumers of queue "log" /);
 });
+
+test.each([
+  ['cut off', '[{ at: 5s, cut: [east, west] }]', [['log']]],
+  ['working', '[]', []],
+])('a shovel that is %s is judged apart from a reader of its stream', (_, chaos, stalled) => {
+  const [scenario] = parse(`name: shovel-and-reader
+rabbitmq: "4.2"
+nodes: { east: { cluster: one }, west: { cluster: two } }
+queues: [{ name: log, type: stream }, { name: copy, cluster: two }]
+parameters:
+  - { component: shovel, name: mover, value: { src-uri: "amqp://", src-queue: log, dest-uri: "amqp://west?heartbeat=2", dest-queue: copy } }
+workloads:
+  - { name: source, publish: { routing_key: log, via: east, rate: 1/s, start: 2s, stop: 30s } }
+  - { name: reader, consume: { queue: log, via: east, prefetch: 5 } }
+chaos: ${chaos}
+settle: 15s`);
+  expect(simulate(scenario!).result.standstills.map(({ queues }) => queues)).toEqual(stalled);
+});
