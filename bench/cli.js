@@ -93,6 +93,11 @@ const TASKS = {
       'draw FOLDER SEED COUNT [--failovers|--streams] [--advised] | advise FOLDER FILE... | record FOLDER [NAME...] [--repeat N] [--jobs N] [--broker FOLDER]... | compare FOLDER [NAME...] [--seeds N] | save FOLDER [NAME...]',
     purpose: 'Repeat partitions, failovers and advice on real clusters, and compare outcomes and scorecards.',
   },
+  features: {
+    entry: 'features/main.ts',
+    usage: 'draw FOLDER SEED COUNT | record FOLDER [NAME...] [--jobs N] [--broker FOLDER]... | compare FOLDER [NAME...] [--seeds N]',
+    purpose: 'Run queues with random features through failovers on real clusters, and compare their counts.',
+  },
   libraries: {
     entry: 'libraries/main.ts',
     usage: '[--record] [--broker FOLDER] [FAULT...]',

@@ -32,6 +32,7 @@ import { ScenarioError } from '../../sim/core/public/parsing.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { describeMatches } from '../../sim/tools/conform/match-table.ts';
 import { describeOutcomeShares } from '../../sim/tools/conform/outcome-table.ts';
+import { LABORATORIES_MAX, readNumber } from '../shared/laboratories.ts';
 import { ADVISED_SUFFIX, adviseOn, describeAdviceTrial, formatAdviceSummary, judgeAdvice } from './advice.ts';
 import {
   compareRace,
@@ -55,7 +56,7 @@ import {
   STORED_RACES,
   writeScenarios,
 } from './folder.ts';
-import { LABORATORIES_MAX, recordRaces } from './record.ts';
+import { recordRaces } from './record.ts';
 import { reportTimelines } from './timelines.ts';
 
 const USAGE = 'see npm run bench -- races --help';
@@ -252,7 +253,3 @@ function readArguments() {
   }
 }
 
-function readNumber(label: string, text: string | undefined, least: number, most: number): number {
-  if (/^\d+$/.test(text ?? '') && Number(text) >= least && Number(text) <= most) return Number(text);
-  throw new LaboratoryError(`${label} must be a whole number from ${least} to ${most}`, USAGE);
-}

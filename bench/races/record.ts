@@ -1,23 +1,17 @@
 /** Repeats races on real clusters, in several laboratories at once. Each run is saved as it ends. */
 import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import path from 'node:path';
 import process, { stdout } from 'node:process';
 import { computeScheduledEndUs, type Scenario } from '../../sim/core/public/scenario.ts';
 import { LABORATORY_VARIABLE } from '../../sim/tools/conform/addresses.ts';
-import { chooseDialect } from '../../sim/tools/conform/dialects.ts';
-import { findBrokers } from '../../sim/tools/conform/installed-broker.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { showsOutcome } from '../../sim/tools/conform/recording.ts';
 import { refuseUndoable } from '../../sim/tools/conform/refusals.ts';
-import { checkComputer, thisComputer } from '../../sim/tools/conform/this-computer.ts';
+import { findBrokerFolder, reserveLaboratories } from '../shared/laboratories.ts';
 import { appendRun, type RecordedRace } from './folder.ts';
 import type { RaceMessage, RaceOrder, RaceReply } from './worker.ts';
 
-/** Laboratory 0 is left to `conform`. */
-export const LABORATORIES_MAX = 24;
 /** A race is given up after this many failures in a row. */
 const FAILURES_MAX = 3;
 /** The time that a run may take beyond its scenario. */
@@ -109,31 +103,9 @@ function checkRace(scenario: Scenario, brokerFolders: readonly string[]): string
       `${scenario.name} has no outcome that both sides can show`,
       'a race needs "settle" and the final drain, and no limit, TTL or step that removes messages',
     );
-  const dialect = chooseDialect(scenario);
-  const folder = brokerFolders.find((one) =>
-    findBrokers(thisComputer, dialect.version, one).some(({ version }) =>
-      version.startsWith(`${dialect.version}.`),
-    ),
-  );
-  checkComputer(thisComputer, dialect, folder);
-  return folder;
+  return findBrokerFolder(scenario, brokerFolders);
 }
 
-/** Numbers of laboratories that no other recording uses. An abstract socket is a lock that ends with its process. */
-async function reserveLaboratories(count: number): Promise<readonly number[]> {
-  const numbers: number[] = [];
-  for (let number = 1; number <= LABORATORIES_MAX && numbers.length < count; number += 1) {
-    const lock = createServer().listen(`\0watership-laboratory-${number}`).unref();
-    try {
-      await once(lock, 'listening');
-      numbers.push(number);
-    } catch {
-      // Another recording has this one.
-    }
-  }
-  if (numbers.length < count) throw new LaboratoryError(`only ${numbers.length} laboratories are free`);
-  return numbers;
-}
 
 /** A worker that stays for many runs, because loading the sources costs seconds. It is replaced if it dies. */
 class LaboratoryProcess {
