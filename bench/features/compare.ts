@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { delayCommands } from './commands.ts';
 import { countByQueue, countMissing, type FeatureCounts, type RealFeatureRun } from './counts.ts';
 
 export const FEATURE_SEEDS = 8;
@@ -17,9 +18,14 @@ export function findDifferingQueues(
   run: RealFeatureRun,
   seeds = FEATURE_SEEDS,
 ): readonly DifferingQueue[] {
-  let open = Object.entries(run.queues).map(([queue, real]): DifferingQueue => ({ queue, real, simulated: [] }));
+  const asRun = delayCommands(scenario, run.command_ends_ms);
+  let open = Object.entries(run.queues).map(([queue, real]): DifferingQueue => ({
+    queue,
+    real,
+    simulated: [],
+  }));
   for (let seed = 1; seed <= seeds && open.length > 0; seed += 1) {
-    const { result } = simulate(scenario, { seed });
+    const { result } = simulate(asRun, { seed });
     const counts = countByQueue(scenario, result.by_workload, result.by_queue);
     open = open
       .filter(({ queue, real }) => !isDeepStrictEqual(real, counts[queue]))

@@ -16,6 +16,7 @@ const runShape = z.strictObject({
   /** `busy`: other work may have delayed the run. */
   machine: z.enum(['quiet', 'busy']),
   scenario_hash: z.string(),
+  command_ends_ms: z.array(z.int()),
   queues: z.record(z.string(), countsShape),
 });
 
@@ -54,8 +55,15 @@ export function readFeatureRun(folder: string, scenario: Scenario): RealFeatureR
   throw new LaboratoryError(`${file} is not a run of this scenario`, 'delete it, and record it again');
 }
 
-export function writeFeatureRun(folder: string, scenario: Scenario, run: Omit<RealFeatureRun, 'scenario_hash'>): void {
-  writeFileSync(locateRun(folder, scenario), `${JSON.stringify({ scenario_hash: hashText(scenario), ...run })}\n`);
+export function writeFeatureRun(
+  folder: string,
+  scenario: Scenario,
+  run: Omit<RealFeatureRun, 'scenario_hash'>,
+): void {
+  writeFileSync(
+    locateRun(folder, scenario),
+    `${JSON.stringify({ scenario_hash: hashText(scenario), ...run })}\n`,
+  );
 }
 
 function parseRun(text: string): RealFeatureRun | null {

@@ -18,12 +18,12 @@ const AT = {
   firstBatch: '3s',
   earlyConsumer: '8s',
   promptRejectsEnd: '10s',
-  policyChanges: ['10s', '12s'],
+  policyChange: '10s',
   operatorPolicy: '14s',
   secondBatch: ['18s', '53s'],
   alarm: '21s',
   firstFailure: '24s',
-  restart: '30s',
+  restart: '36s',
   alarmEnd: ['47s', '63s'],
   secondFailure: '58s',
   earlyConsumerEnd: '68s',
@@ -73,8 +73,8 @@ function formatScenario(scenario: object): string {
     .join('');
 }
 
-function toPattern(group: string): string {
-  return `^${group}[0-9]$`;
+function toPattern(groups: string): string {
+  return `^[${groups}][0-9]$`;
 }
 
 function runCommand(at: string, rabbitmqctl: string): object {
@@ -104,9 +104,7 @@ class FeatureDice extends RandomStream {
       queues: queues.flatMap(({ declared }) => declared),
       workloads: queues.flatMap(({ workloads }) => workloads),
       chaos: [
-        ...AT.policyChanges.map((at, index) =>
-          runCommand(at, `set_policy ${formatPolicy(GROUPS[index]!, this.drawPolicy())}`),
-        ),
+        runCommand(AT.policyChange, `set_policy --priority 1 ${formatPolicy('ab', this.drawPolicy())}`),
         runCommand(AT.operatorPolicy, `set_operator_policy ${formatPolicy(cappedLater!, this.drawCap())}`),
         ...this.drawAlarm(),
         ...(failure === null
@@ -178,7 +176,11 @@ class FeatureDice extends RandomStream {
   private drawEarlyConsumer(queue: string): object {
     const holds = { ack: 'never' };
     // Only a delivery limit ends a loop of prompt requeues.
-    const rejectsAtOnce = { fail: '100%', requeue: this.isQuorum && this.chance(1 / 2), stop: AT.promptRejectsEnd };
+    const rejectsAtOnce = {
+      fail: '100%',
+      requeue: this.isQuorum && this.chance(1 / 2),
+      stop: AT.promptRejectsEnd,
+    };
     const rejectsLate = { fail: '100%', requeue: this.chance(1 / 2), concurrency: 4, processing_time: '43s' };
     return {
       queue,

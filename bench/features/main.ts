@@ -45,7 +45,10 @@ async function runStep(): Promise<boolean> {
   if (folder === undefined) throw new LaboratoryError('expected a step and a folder', USAGE);
   switch (step) {
     case 'draw': {
-      const drawn = drawFeatureScenarios(readNumber('SEED', rest[0], 0, 1e9), readNumber('COUNT', rest[1], 1, 99));
+      const drawn = drawFeatureScenarios(
+        readNumber('SEED', rest[0], 0, 1e9),
+        readNumber('COUNT', rest[1], 1, 99),
+      );
       writeScenarios(folder, drawn);
       stdout.write(drawn.map(({ name }) => `${name}\n`).join(''));
       return true;
@@ -85,7 +88,9 @@ function printComparison(folder: string, names: readonly string[], seeds: number
   const total = recorded.flatMap(({ run }) => Object.keys(run.queues)).length;
   const agreeing = total - differing.length;
   const hidden = differing.filter(hidesLoss).length;
-  stdout.write(`Queues that agree: ${agreeing} of ${total}\nQueues that miss more than in any seed: ${hidden}\n`);
+  stdout.write(
+    `Queues that agree: ${agreeing} of ${total}\nQueues that miss more than in any seed: ${hidden}\n`,
+  );
   return agreeing >= AGREEING_SHARE_MIN * total && hidden === 0;
 }
 

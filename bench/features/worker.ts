@@ -5,6 +5,7 @@ import path from 'node:path';
 import { argv } from 'node:process';
 import { observeOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import { readRace } from '../races/folder.ts';
+import { listCommandEndsMs } from './commands.ts';
 import { countByQueue, writeFeatureRun } from './counts.ts';
 
 /** No latency is compared, and finer timers only cost processor time. */
@@ -19,12 +20,17 @@ const { broker, observed } = await observeOnRealCluster(scenario, {
   brokerFolder,
   bootPriority: os.getPriority(),
   tickMs: TICK_MS,
-  inspect: ({ nodes }) => nodes.forEach((node) => writeFileSync(path.join(logs, `${node.name}.log`), node.log())),
+  inspect: ({ nodes }) =>
+    nodes.forEach((node) => writeFileSync(path.join(logs, `${node.name}.log`), node.log())),
 });
 const { byClient, byQueue, timeline, wasBusy } = observed[0]!;
-writeFileSync(path.join(logs, 'timeline.jsonl'), timeline.map((event) => `${JSON.stringify(event)}\n`).join(''));
+writeFileSync(
+  path.join(logs, 'timeline.jsonl'),
+  timeline.map((event) => `${JSON.stringify(event)}\n`).join(''),
+);
 writeFeatureRun(folder, scenario, {
   broker,
   machine: wasBusy ? 'busy' : 'quiet',
+  command_ends_ms: listCommandEndsMs(scenario, timeline),
   queues: countByQueue(scenario, Object.fromEntries(byClient), Object.fromEntries(byQueue)),
 });
