@@ -75,6 +75,9 @@ const losses = [
   bug('mirrored', '3.10.10 3.11.2', '#6115', 'mirrors can get operations in the wrong order'),
   bug('classic', '3.11.0', '#4563', 'losing a node can remove a durable classic queue altogether'),
   bug('stream', '3.13.1', '#10822', 'the log of a stream can be corrupted on Windows'),
+  bug('dead_letter', '3.13.3', '#11159', 'a retry loop can be taken for a cycle, which drops the message', {
+    since: '3.13.0',
+  }),
   bug('direct_reply', '3.13.4', '#11401', 'a reply from a 3.12 node to a 3.13 node is lost', {
     since: '3.13.0',
   }),

@@ -8,6 +8,7 @@ import type { RunResult } from '../../result/result.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
 import * as clients from './unmodelled-defaults.ts';
 import * as cluster from './cluster-gaps.ts';
+import * as replication from './replication-gaps.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
 
@@ -56,6 +57,11 @@ export const KNOWN_GAPS = {
   partitioned_exchange_link: { describe: cluster.describePartitionedLinks },
   slow_fragments: { describe: cluster.describeSlowFragments },
   expired_segments: { describe: cluster.describeExpiredSegments },
+  slow_catch_up: { describe: replication.describeSlowCatchUp, topic: 'how fast a replica catches up' },
+  stalled_stream_reader: {
+    describe: replication.describeStalledStreamReaders,
+    topic: 'whether stream consumers stall',
+  },
   hanging_autoheal: { describe: cluster.describeHangingAutoheal, topic: 'whether autoheal hangs' },
   recovery_time: { describe: cluster.describeRecoveryTime, topic: 'the time to recover a backlog' },
   processor_load: { describe: cluster.describeProcessorLoad, topic: "the brokers' CPU" },

@@ -107,6 +107,25 @@ queues: [{ name: jobs, type: quorum, arguments: { x-message-ttl: 1000 } }]
 workloads: [${SHOP}]`,
     miss: ['quorum', 'classic'],
   },
+  slow_catch_up: {
+    scenario: `
+nodes: [a, b, c]
+links: [{ between: [a, b], bandwidth: 700kbit }]
+queues: [{ name: jobs, type: quorum, declare_on: a }]
+workloads: [{ name: shop, publish: { routing_key: jobs, via: a, start: 2s, messages: 10, body: 100kB, confirms: true } }]
+chaos: [{ at: 1s, kill: b, for: 3s }]
+settle: 40s`,
+    miss: ['{ at: 1s, kill: b, for: 3s }', ''],
+  },
+  stalled_stream_reader: {
+    scenario: `
+nodes: [a, b, c]
+queues: [{ name: jobs, type: stream }]
+workloads: [${SHOP}, { name: worker, consume: { queue: jobs, via: b, prefetch: 10 } }]
+chaos: [{ at: 2s, restart: c }]
+settle: 20s`,
+    miss: ['restart: c', 'restart: b'],
+  },
   hanging_autoheal: {
     scenario: `
 rabbitmq: "3.13"
