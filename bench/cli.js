@@ -95,7 +95,8 @@ const TASKS = {
   },
   features: {
     entry: 'features/main.ts',
-    usage: 'draw FOLDER SEED COUNT | record FOLDER [NAME...] [--jobs N] [--broker FOLDER]... | compare FOLDER [NAME...] [--seeds N]',
+    usage:
+      'draw FOLDER SEED COUNT | record FOLDER [NAME...] [--jobs N] [--broker FOLDER]... | compare FOLDER [NAME...] [--seeds N]',
     purpose: 'Run queues with random features through failovers on real clusters, and compare their counts.',
   },
   libraries: {

@@ -77,6 +77,7 @@ const ASSERTED: Readonly<Record<string, AssertedEvent>> = {
       'unused_queue_deleted',
       'exclusive_queue_deleted',
       'expired_with_queue',
+      'expired_at_election',
       'queue_expired',
     ],
   },

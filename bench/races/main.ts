@@ -252,4 +252,3 @@ function readArguments() {
     throw new LaboratoryError((error as Error).message, USAGE);
   }
 }
-

@@ -106,7 +106,6 @@ function checkRace(scenario: Scenario, brokerFolders: readonly string[]): string
   return findBrokerFolder(scenario, brokerFolders);
 }
 
-
 /** A worker that stays for many runs, because loading the sources costs seconds. It is replaced if it dies. */
 class LaboratoryProcess {
   private child: ChildProcess | null = null;

@@ -352,3 +352,38 @@
   original: 'member.stateMachine.install(snapshot.state);'
   replacement: ''
   noticed_by: { file: test/model/world/raft/group.test.ts, test: 'a member that was away gets a snapshot for the truncated' }
+
+- rule: QQ-44
+  breaks: 'does not renew x-expires for a policy'
+  file: sim/model/world/rabbitmq/queues/quorum/fifo-apply.ts
+  original: 'if (state.version.settingsRenewExpiry) renewExpiry(state, context);'
+  replacement: ''
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/departures.test.ts, test: 'renews x-expires' }
+
+- rule: QQ-45
+  breaks: 'never applies a missed policy'
+  file: sim/model/world/rabbitmq/queues/quorum/quorum-machine.ts
+  original: 'repairSettings(this, because);'
+  replacement: ''
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/without-leader.test.ts, test: 'applies a missed' }
+
+- rule: QQ-46
+  breaks: 'waits for the first tick after an election'
+  file: sim/model/world/rabbitmq/queues/quorum/quorum-machine.ts
+  original: 'this.tick(promotion);'
+  replacement: ''
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/without-leader.test.ts, test: 'x-expires running out without a quorum' }
+
+- rule: QQ-47
+  breaks: 'repeats dead letters on a follower too'
+  file: sim/model/world/raft/applying.ts
+  original: 'if (isLeader) this.repeats?'
+  replacement: 'this.repeats?'
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/without-leader.test.ts, test: 's after dead-lettering' }
+
+- rule: QQ-48
+  breaks: 'leaves its messages with an outranked consumer'
+  file: sim/model/world/rabbitmq/queues/quorum/deadlines.ts
+  original: 'else if (state.config.singleActive) takeFromFormerActive(state, context, consumer);'
+  replacement: ''
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/departures.test.ts, test: 'gives up its message' }

@@ -200,4 +200,9 @@ HAZ4-Q-57 loss: A stream discards confirmed messages after a leader change
   What: The new writer confirms the channel's next messages without storing them, as many as the channel had published elsewhere. The resent messages can be duplicated, or never confirmed
   Prevented by: {upgrade: RabbitMQ 4.0 or later}; a channel of its own for each stream
   Follows from: S4-26
+HAZ4-Q-58 loss: A quorum queue expires while it has no leader
+  When: From RabbitMQ 4.1 on, a quorum queue without consumers loses its quorum, and its "x-expires" runs out before the next election
+  What: The new leader deletes the queue with its messages, although consumers were waiting to subscribe
+  Prevented by: {longer_expiry: a queue TTL above the longest outage}; {lasting_queue}
+  Follows from: QQ-46 QQ-44 BRK-17
 `;

@@ -49,7 +49,7 @@ QQ-16 Internal publishes are not retried
   Dead-lettered messages and other internal publishes are sent once, to one member. They are lost if that member is unreachable or does not know the leader.
   rabbit_fifo_client:untracked_enqueue/2
 QQ-17 Deliveries have per-consumer sequence numbers
-  A channel requests any deliveries that it missed, and ignores duplicates. A replica on the channel's own node may deliver in place of the leader.
+  A channel requests any deliveries that it missed, and ignores duplicates. A replica on the channel's own node delivers in place of the leader, once it may vote.
   rabbit_fifo:delivery_effect/3, rabbit_fifo_client:handle_delivery/3
 QQ-18 An ack takes effect when it is committed
   Acks are commands in the Raft log. The channel resends a lost ack when the leader changes.
@@ -93,4 +93,37 @@ QQ-30 A channel looks up the leader only once
 QQ-31 A channel's exit overtakes its publishes
   A leader buffers publishes and writes them in batches. Up to RabbitMQ 3.12, it writes a channel's exit immediately, ahead of that buffer. The queue then forgets the channel, finds its remaining publishes out of sequence, and drops them. How often this happens, and to how many messages, depends on scheduling and is not calibrated.
   ra_server:handle_down/5, rabbit_fifo:handle_down/3, rabbit_fifo:maybe_enqueue/7; ra pull request 396 | observed
+QQ-44 What renews the TTL of a quorum queue
+  The time of x-expires starts again at a basic.get, when a consumer has left and settled its last message, and when the node of a channel is lost. Before 4.3, a policy change also renews it, and with a single active consumer only the loss of that consumer's node does. Publishes, elections and standbys that leave do not.
+  rabbit_fifo:apply/3 (down), rabbit_fifo:update_config/2, rabbit_fifo:update_or_remove_con/4 | observed
+QQ-45 A quorum queue without a leader misses a policy
+  A changed policy is sent once, to the recorded leader. From 4.0.4 on, a leader also compares its settings with the policy every 5 s, and applies what it has missed. From 4.1.5 through 4.2, it overlooks a change of the delivery limit alone.
+  rabbit_quorum_queue:policy_changed/1, rabbit_quorum_queue:maybe_apply_policies/2 | observed
+QQ-46 From 4.1 on, a new leader checks the queue's TTL at once
+  If x-expires ran out while the queue had no quorum, the next leader deletes the queue, although consumers are waiting to subscribe. Earlier releases give them 5 s.
+  ra_server_proc:candidate/3, rabbit_fifo:tick/2 | observed
+QQ-47 A crash repeats the last dead letters
+  A member saves its position in the log through a write cache. A kill loses up to 3 s of it, and a power failure up to 35 s. If the member is then elected without having followed another leader, it applies those entries again, and repeats their at-most-once dead letters.
+  ra_server:persist_last_applied/1, ra_log_meta:handle_batch/2, dets:update_cache/2 | observed
+QQ-48 A lost node takes the messages of a former single active consumer too
+  Before 4.3, a single active consumer on an unreachable node loses its messages even if it was cancelled, or outranked by a higher priority. An outranked one becomes a standby, unless its last message exceeds the delivery limit: then the queue forgets the consumer.
+  rabbit_fifo:apply/3 (down) | observed
+QQ-49 A change of the members can outlive its command
+  A change waits 5 s for a leader at each member, or 20 s from 3.13.2 on unless it comes from add_member. It can still succeed later. From 3.13.4 on, the leader corrects the members in the queue's record every 5 s.
+  rabbit_quorum_queue:add_member/4, rabbit_quorum_queue:delete_member/2, rabbit_quorum_queue:repair_amqqueue_nodes/1
+QQ-50 A cancel that finds no leader closes the connection
+  A channel crashes if no leader answers its basic.cancel, or if its request for missed deliveries fails. The connection closes with error 541, so other queues requeue what it held too. From 4.0 on, a cancel first sends the acks that the channel has buffered.
+  rabbit_channel:handle_method/3 (basic.cancel), rabbit_fifo_client:cancel_checkout/3, rabbit_fifo_client:get_missing_deliveries/4 | observed
+QQ-51 A dead-letter worker outlasts a lost quorum
+  A worker that cannot register within 5 min crashes, and is started again. From 3.11 on, a worker that registers ends its predecessor.
+  rabbit_fifo_dlx_sup:init/1, rabbit_fifo_dlx:apply/4
+QQ-52 From 4.2.5 on, a deletion begins with the bindings
+  A quorum queue loses its bindings before its members are deleted. If the metadata store has no majority, the deletion fails there, and the members keep their messages.
+  rabbit_quorum_queue:delete/4
+QQ-53 A leader resumes after a failed transfer
+  If the chosen member does not take over, the leader goes on after 30 s. It announces itself, so channels resend what it ignored meanwhile, and it restarts its timer for expired messages.
+  ra_server_proc:leader/3 (enter), rabbit_fifo:state_enter/2
+QQ-54 Forgetting a node delivers nothing by itself
+  The leader requeues the messages of consumers on a node that was removed from the cluster. It delivers them only with the next publish, ack or other command.
+  rabbit_fifo:apply/3 (purge_nodes)
 `;

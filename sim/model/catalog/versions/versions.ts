@@ -149,6 +149,12 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['CLU-30', (version) => version.asksWhoIsRunning],
   ['CLU-31', () => true],
   ['BRK-78', (version) => version.lowestMaxPriority !== null],
+  ...['QQ-44', 'QQ-45', 'QQ-47', 'QQ-49', 'QQ-50', 'QQ-51', 'QQ-53', 'QQ-54'].map(
+    (rule) => [rule, () => true] as const,
+  ),
+  ['QQ-46', (version) => version.ticksWhenElected],
+  ['QQ-52', (version) => version.unbindsBeforeDeleting],
+  ['QQ-48', (version) => !version.hasTimedQuorumQueues],
   ['QQ-42', (version) => version.listsFollowedLeader],
   ['QQ-31', ({ closeOvertakesPublishes }) => closeOvertakesPublishes],
   ['V40-6', ({ deletesLostTransientQueues }) => deletesLostTransientQueues],

@@ -10,7 +10,7 @@ export const EVENT_BYTES = 100;
 const ANSWER_BYTES = 20;
 
 export class Applying extends MemberPart<
-  'endForGood' | 'enter' | 'following',
+  'endForGood' | 'enter' | 'following' | 'system',
   'install' | 'isChangePermitted' | 'noteApplied' | 'takeMembers'
 > {
   /** Messages and other effects, in order. They wait until all entries at hand are applied. */
@@ -22,10 +22,14 @@ export class Applying extends MemberPart<
   isReplay = false;
   /** True while uncommitted entries are applied. They do not count as applied for the first time. */
   private isUncommitted = false;
+  /** Effects of replayed entries that a leader runs again with its first commit. */
+  private repeats: (() => void)[] | undefined;
 
   /** Applies all entries up to `index`. */
   applyTo(index: number): void {
     const { member, state } = this;
+    const { log, lastApplied } = state;
+    if (index > (log.savedIndex ?? lastApplied)) this.saveProgress();
     while (state.lastApplied < index && state.role !== 'terminating') {
       if (member.stateMachine.isOutdated) break;
       const entry = state.log.entry(state.lastApplied + 1);
@@ -34,6 +38,23 @@ export class Applying extends MemberPart<
       if (!member.alive) return;
     }
     this.flush();
+  }
+
+  private saveProgress(): void {
+    const { log, lastApplied, isLeader } = this.state;
+    this.member.system.appliedIndexes?.update(log, log.savedIndex ?? lastApplied);
+    if (isLeader) this.repeats?.forEach((effect) => this.later(effect));
+    this.repeats = undefined;
+    log.savedIndex = undefined;
+  }
+
+  /**
+   * Keeps a leader's effect of a replayed entry if a crash has erased the note that it was applied (QQ-47). Ra applies
+   * such entries anew. Here the state is replayed in full, because the journal already has their records.
+   */
+  repeatIfUnsaved(effect: () => void): void {
+    const { log, lastApplied } = this.state;
+    if (lastApplied > (log.savedIndex ?? Infinity)) this.repeats = appendTo(this.repeats, effect);
   }
 
   /** Applies uncommitted entries of this member's own log, as Ra 2 can do. */
@@ -82,7 +103,7 @@ export class Applying extends MemberPart<
         state.isChangePermitted = true;
         return this.answer(replyTo, 'ok');
       case 'delete':
-        member.stateMachine.eol(isFirst, isReplay);
+        member.stateMachine.eol(command, isFirst, isReplay);
         return this.deleted(replyTo);
       default: {
         const reply = member.stateMachine.apply(entry, isFirst, isReplay);
@@ -127,10 +148,11 @@ export class Applying extends MemberPart<
     this.later(() => member.reply(from, { ok: reply, leader }, bytes));
   }
 
-  /** True if this member serves processes on this node: it is there, or it leads and no member is there. */
+  /** True if this member serves processes on this node: it votes there, or it leads and no voter is there. */
   isNearest(node: string): boolean {
     const { state } = this;
-    return node === state.node || (state.isLeader && !state.members.includes(node));
+    if (node === state.node) return state.isLeader || state.isVoter(node);
+    return state.isLeader && !(state.members.includes(node) && state.isVoter(node));
   }
 
   /** Runs `say` after all entries at hand are applied. */

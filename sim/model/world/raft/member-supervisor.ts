@@ -8,6 +8,7 @@ import { ErlangProcess } from '../erlang/erlang-process.ts';
 import type { CallFrom, CallRequest, ExitMessage, ProcessName } from '../erlang/message.ts';
 import type { Vm } from '../erlang/vm.ts';
 import { allAtOnce } from '../../kernel/callbacks.ts';
+import type { AppliedIndexes } from './applied-indexes.ts';
 import { askLeader } from './leader-calls.ts';
 import { Member } from './member.ts';
 import { RaftLog } from './raft-log.ts';
@@ -32,6 +33,8 @@ export interface RaftSystem {
   readonly tickIntervalUs: number;
   /** Number of commands of low priority that a leader writes at once (`low_priority_commands_flush_size`). */
   readonly batchSize: number;
+  /** Absent if the machine has no effects that a restart could repeat. */
+  readonly appliedIndexes?: AppliedIndexes;
   createMachine(member: Member): StateMachine;
   /** Erases the log of a group that has no member on this node. The entries can be recorded before. */
   eraseLog(group: string, why: MemberEnd, because: number): void;

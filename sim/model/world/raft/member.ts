@@ -100,7 +100,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
     this.node = system.vm.node;
     this.safety = system.safety;
     this.rules = system.rules;
-    this.state = new RaftState(group, this.node, log);
+    this.state = new RaftState(group, this.node, log, system.appliedIndexes);
     this.followed = new FollowedLeader(this);
     this.timer = new StateTimer(this);
     this.applying = new Applying(this);
@@ -176,6 +176,8 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
   resumeLeading(): void {
     this.timer.cancel();
     this.state.role = 'leader';
+    this.leading.flushCommands();
+    this.stateMachine.resumed();
     this.stateMachine.roleEntered();
   }
 
@@ -449,6 +451,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
 
   /** The VM dies. Entries that were not synced are lost from this log; the other members send them again. */
   override perish(): void {
+    this.log.savedIndex ??= this.system.appliedIndexes?.findSurviving(this.log);
     this.stateMachine.perish(this.log.loseUnwritten());
     super.perish();
   }

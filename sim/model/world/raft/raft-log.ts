@@ -25,6 +25,8 @@ export class RaftLog implements SizedFile {
   votedFor: string | null = null;
   /** Index of the last applied entry. A restart replays the log up to here without effects. */
   appliedIndex = 0;
+  /** Set if a crash left an older applied index on disk. The effects of the entries after it can happen again. */
+  savedIndex: number | undefined;
   snapshot: RaftSnapshot | null = null;
   /** True after uncommitted entries were applied and replaced. The next process replays the log and corrects that. */
   hasDiverged = false;

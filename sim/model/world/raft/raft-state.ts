@@ -3,6 +3,7 @@
  * the last committed and the last applied entry. Term and vote are on disk at once.
  */
 import { invariant } from '../../kernel/invariant.ts';
+import type { AppliedIndexes } from './applied-indexes.ts';
 import type { Learner, LogEntry, MembersCommand } from './raft-messages.ts';
 import type { Member } from './member.ts';
 import type { RaftLog, RaftSnapshot } from './raft-log.ts';
@@ -32,6 +33,7 @@ export class RaftState {
     readonly group: string,
     readonly node: string,
     readonly log: RaftLog,
+    private readonly appliedIndexes?: AppliedIndexes,
   ) {
     const { members = log.initialMembers, learners = [], index: lastApplied = 0 } = log.snapshot ?? {};
     this.membership = { index: 0, members, learners };
@@ -56,6 +58,7 @@ export class RaftState {
     invariant(term >= this.term, 'the term of a member never falls');
     this.log.term = term;
     this.log.votedFor = candidate;
+    this.appliedIndexes?.sync();
   }
 
   noteApplied(index: number): void {

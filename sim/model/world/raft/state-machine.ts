@@ -50,10 +50,13 @@ export abstract class StateMachine {
   abstract install(state: unknown): void;
 
   /** Called when the group is deleted. */
-  eol(_isFirst: boolean, _isReplay: boolean): void {}
+  eol(_command: LogCommand, _isFirst: boolean, _isReplay: boolean): void {}
 
   /** Called when this member has become leader and has told the other members. */
   elected(_isFirstLeader: boolean): void {}
+
+  /** Called when this leader goes on after a transfer of its role has failed. */
+  resumed(): void {}
 
   /** Called when this leader has changed the members. */
   membersChanged(): void {}

@@ -242,6 +242,8 @@ export const syncThrottled = record('sync_throttled', 'queue node because');
 export const syncCrashed = record('sync_crashed', 'queue node because');
 /** A promoted mirror applies the limits of a policy that has changed since the mirror started (MIR-55). */
 export const formerPolicyApplied = record('former_policy_applied', 'queue node because');
+/** The leader of a quorum queue finds that its settings lag behind the policy (QQ-45). */
+export const missedPolicyApplied = record('missed_policy_applied', 'queue node because');
 export const syncFinished = record('sync_finished', 'queue node');
 export const syncCancelled = record('sync_cancelled', 'queue node why');
 /** The depth of a queue according to its leader, after a change and at most ten times a second. */

@@ -83,6 +83,8 @@ export const deadLetterRouted = record(
   'message queue from reason node',
   takes<{ reason: DeathReason }>(),
 );
+/** Follows `dead_letter_routed` if `from` had already published that dead letter before a crash (QQ-47). */
+export const deadLetterRepeated = record('dead_letter_repeated', 'message queue from node');
 /** A message that died in queue `from` was published again and found no queue. `queue` is as in `unroutable`. */
 export const deadLetterUnrouted = record('dead_letter_unrouted', 'message from node rule queue exchange key');
 /** The same for a dead letter that queue `from` keeps, and will publish again (QQ-25). */

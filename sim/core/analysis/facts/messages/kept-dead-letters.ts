@@ -1,18 +1,26 @@
 /**
  * Dead letters that a queue keeps until the target queues have them (QQ-25), and how often each was sent to each
  * target. If no answer comes, the queue sends a dead letter again, and the target may then have it twice. The second
- * sending is noted as the decision that put the copy back.
+ * sending is noted as the decision that put the copy back. So is a dead letter that a crash repeats (QQ-47).
  */
 import type { Journal } from '../../../../model/kernel/journal.ts';
-import { copyEnded, deadLetterKept, deadLetterRouted } from '../../../../model/world/records/messages.ts';
-import { rulesByName } from '../../../../model/catalog/rules/registry.ts';
+import type { RecordType } from '../../../../model/kernel/record-type.ts';
+import {
+  copyEnded,
+  deadLetterKept,
+  deadLetterRepeated,
+  deadLetterRouted,
+} from '../../../../model/world/records/messages.ts';
+import { rulesByName, type Rule } from '../../../../model/catalog/rules/registry.ts';
 import type { History } from '../cluster/history.ts';
 import { type Accounts, type CopyAccount, SHORT_WAIT_US } from './accounts.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 import { extendSpans } from '../cluster/spans.ts';
 
-const { QQ_25 } = rulesByName;
+const { QQ_25, QQ_47 } = rulesByName;
+
+type SentLetter = typeof deadLetterRepeated extends RecordType<infer Fields> ? Fields : never;
 
 /** Dead letters of one copy that the queue keeps. A circulating message can die in the same queue more than once. */
 interface DeadLetterTally {
@@ -51,8 +59,9 @@ export function watchKeptLetters(journal: Journal, accounts: Accounts, history: 
     if ((word & CopyFlag.passedOn) !== 0) copies.flags.set(sequence, word & ~CopyFlag.passedOn);
   }
 
-  journal.on(deadLetterRouted, ({ timeUs, publisher, sequence, queue, from, node }) => {
+  journal.on(deadLetterRouted, (record) => {
     if (kept.size === 0) return;
+    const { timeUs, publisher, sequence, queue, from } = record;
     const source = accounts.copies(publisher, sequence, from, 'dead_letter_routed');
     const letter = kept.get(source)?.get(sequence);
     if (letter === undefined) return;
@@ -65,20 +74,25 @@ export function watchKeptLetters(journal: Journal, accounts: Accounts, history: 
         { fromUs: letter.keptUs, untilUs: timeUs },
       );
     }
-    if (before < letter.total) return;
+    if (before >= letter.total) noteSentAgain(record, QQ_25);
+  });
+
+  journal.on(deadLetterRepeated, (record) => noteSentAgain(record, QQ_47));
+
+  function noteSentAgain({ timeUs, publisher, sequence, queue, from, node }: SentLetter, rule: Rule): void {
     const copies = accounts.copies(publisher, sequence, queue, 'dead_letter_routed');
     const because = history.queues.takeoverOf(from, node) || history.queues.lastGoneBy(queue);
     const again = accounts.decisions.add('sent_again', {
       timeUs,
       node,
       queue,
-      rule: QQ_25.index,
+      rule: rule.index,
       because,
       details: { source: from },
     });
     copies.flags.set(sequence, copies.flags.get(sequence) | CopyFlag.requeued);
     copies.returnDecisions.set(sequence, again);
-  });
+  }
 
   journal.on(copyEnded, ({ publisher, sequence, queue }) => {
     if (kept.size === 0) return;

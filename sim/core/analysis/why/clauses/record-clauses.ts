@@ -289,6 +289,11 @@ const RECORD_CLAUSES = new Map([
     hazard: 'HAZ-95',
     rule: 'MIR-55',
   })),
+  row(cluster.missedPolicyApplied, ({ queue }) => ({
+    actor: queue,
+    text: `Queue "${queue}" applied a policy that it had missed while its leader was unavailable`,
+    rule: 'QQ-45',
+  })),
   row(cluster.consumerLost, ({ queue, node }) => ({
     actor: queue,
     text: `Queue "${queue}" lost a consumer on ${node}`,

@@ -189,8 +189,17 @@ const dateRepublish = (message: RepeatedCase): DecisionMoment => ({
   because: (message.republished?.basis ? message.republished.record : message.republished?.because) ?? 0,
 });
 
-/** Rows for dead letters that the source queue kept and sent again, to a classic queue or a quorum queue. */
+/** Rows for dead letters that the source queue sent again, to a classic queue or a quorum queue. */
 const sentAgain: DuplicateCauses = [
+  {
+    kind: 'dead_letter_replayed',
+    identity: ['queue', 'source'],
+    when: putBackBy('QQ-47'),
+    hazard: 'HAZ-36',
+    rule: 'QQ-47',
+    text: ({ source, queue }) =>
+      `${capitalise(source)} replayed the last seconds of its log, and dead-lettered the same messages to ${queue} again`,
+  },
   {
     kind: 'dead_letter_sent_again',
     identity: ['queue', 'source'],

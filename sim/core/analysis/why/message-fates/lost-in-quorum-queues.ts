@@ -11,6 +11,7 @@ import {
   confirmed,
   destroyed,
   endedAs,
+  gone,
   isDeadLetter,
   isQuorum,
   isStuckWithOldLeader,
@@ -19,6 +20,7 @@ import {
   not,
   refused,
   type LossCauseRows,
+  type LostCase,
   wasDeleted,
   wasStored,
   whileLeaderWasLost,
@@ -29,6 +31,21 @@ import { statements } from '../clauses/statements.ts';
 /** True if a channel refused the publish because no member answered. */
 const foundNoLeader = cites('QQ-10');
 const neverCommitted = all(isQuorum, neverArrived, not(isDeadLetter));
+
+/** The deletion that destroyed a copy. It is recorded after its members have ended, except those that were down. */
+const findDeletion = ({ queue, decision }: LostCase) =>
+  queue!.deletions.find(({ timeUs }) => timeUs >= decision!.timeUs) ?? queue!.deletions.at(-1);
+/** A member that is deleted by force, or when its node is back, does not know that its queue has expired. */
+const hasExpired = all(
+  isQuorum,
+  destroyed,
+  (message) =>
+    lostBy('expired')(message) || (cites('BRK-52')(message) && findDeletion(message)?.why === 'expired'),
+);
+const findExpiringElection = (message: LostCase) => {
+  const fact = message.history.at(findDeletion(message)?.because ?? 0);
+  return fact?.kind === 'leadership' ? fact : null;
+};
 
 /** A publish that was only held up, or whose end has no record, ended with the queue. */
 const atDeletionIfHeldUp: typeof atEnd = (message) =>
@@ -104,8 +121,21 @@ export const inQuorumQueues: LossCauseRows = [
     when: all(destroyed, cites('U-35')),
   },
   {
+    kind: 'expired_at_election',
+    identity: ['queue'],
+    chain: { condition: 'lost_quorum' },
+    when: all(hasExpired, (message) => findExpiringElection(message) !== null),
+    at: (message) => gone(findDeletion(message)!)!,
+    hazard: 'HAZ4-Q-58',
+    rule: 'QQ-46',
+    text: ({ queue }) =>
+      `The new leader found ${queue} unused for too long, counting the time without a leader, and deleted it with its messages`,
+    restates: ({ queue }) => statements.expiry(queue),
+  },
+  {
     ...classicWords.expired_with_queue,
-    when: all(isQuorum, lostBy('expired'), cites('BRK-17')),
+    when: hasExpired,
+    rule: 'BRK-17',
   },
   {
     ...classicWords.unused_queue_deleted,

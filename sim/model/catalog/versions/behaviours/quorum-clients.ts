@@ -184,4 +184,19 @@ export const quorumClients = {
       '4.3': read(60_000_000, 'v4.3.5'),
     },
   }),
+  /** True: a cancel first sends the consumer's acknowledgements that the channel has held back. */
+  cancelSendsHeldAcks: defineRow({
+    rules: ['QQ-50'],
+    source: 'rabbit_fifo_client:cancel_checkout',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
 };

@@ -277,4 +277,49 @@ export const quorumMachine = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** True: new settings count as a use of the queue, for `x-expires`. */
+  settingsRenewExpiry: defineRow({
+    rules: ['QQ-44'],
+    source: 'rabbit_fifo:update_config',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
+  /** The settings that a leader compares with the policy at each tick. */
+  repairsPolicies: defineRow<'never' | 'all' | 'except_delivery_limit'>({
+    rules: ['QQ-45'],
+    source: 'rabbit_quorum_queue:maybe_apply_policies',
+    in: {
+      '3.10': read('never', 'v3.10.8'),
+      '3.11': read('never', 'v3.11.28'),
+      '3.12': read('never', 'v3.12.14'),
+      '3.13': read('never', 'v3.13.7'),
+      '4.0': read('all', 'v4.0.5', { before: { patch: 4, value: 'never' } }),
+      '4.1': read('except_delivery_limit', 'v4.1.8', { before: { patch: 5, value: 'all' } }),
+      '4.2': read('except_delivery_limit', 'v4.2.9'),
+      '4.3': read('all', 'v4.3.5'),
+    },
+  }),
+  /** True: the registration of a dead-letter worker ends its predecessor. */
+  endsReplacedWorker: defineRow({
+    rules: ['QQ-51'],
+    source: 'rabbit_fifo_dlx:apply',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
 };

@@ -158,4 +158,64 @@ export const raft = {
       '4.3': read(true, 'ra v3.1.10'),
     },
   }),
+  /** True: a new leader ticks at once. False: after 5 s. */
+  ticksWhenElected: defineRow({
+    rules: ['QQ-46'],
+    source: 'ra_server_proc:candidate',
+    in: {
+      '3.10': read(false, 'ra v2.2.0'),
+      '3.11': read(false, 'ra v2.6.3'),
+      '3.12': read(false, 'ra v2.6.3'),
+      '3.13': read(false, 'ra v2.13.5'),
+      '4.0': read(false, 'ra v2.14.0'),
+      '4.1': read(true, 'ra v2.16.13'),
+      '4.2': read(true, 'ra v2.17.3'),
+      '4.3': read(true, 'ra v3.1.10'),
+    },
+  }),
+  /** True: a leader writes its members into the queue's record at each tick. */
+  repairsRecordedMembers: defineRow({
+    rules: ['QQ-49'],
+    source: 'rabbit_quorum_queue:handle_tick',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7', { before: { patch: 4, value: false } }),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** How long a change of the members waits for a leader, except that of `add_member`. */
+  memberChangeTimeoutUs: defineRow<number>({
+    rules: ['QQ-49'],
+    source: 'rabbit_quorum_queue:MEMBER_CHANGE_TIMEOUT',
+    in: {
+      '3.10': read(5_000_000, 'v3.10.8'),
+      '3.11': read(5_000_000, 'v3.11.28'),
+      '3.12': read(5_000_000, 'v3.12.14'),
+      '3.13': read(20_000_000, 'v3.13.7', { before: { patch: 2, value: 5_000_000 } }),
+      '4.0': read(20_000_000, 'v4.0.5'),
+      '4.1': read(20_000_000, 'v4.1.8'),
+      '4.2': read(20_000_000, 'v4.2.9'),
+      '4.3': read(20_000_000, 'v4.3.5'),
+    },
+  }),
+  /** True: the deletion of a quorum queue begins with its bindings. */
+  unbindsBeforeDeleting: defineRow({
+    rules: ['QQ-52'],
+    source: 'rabbit_quorum_queue:delete',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9', { before: { patch: 5, value: false } }),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
 };

@@ -126,7 +126,7 @@ export interface QueueClient {
     spec: ConsumeRequest,
     done: (error: ChannelError | 'retry' | null) => void,
   ): void;
-  cancel(queue: QueueRecord, consumerTag: string, done: () => void): void;
+  cancel(queue: QueueRecord, consumerTag: string, done: (error?: ChannelError) => void): void;
   /** Fetches a message for `basic.get`. */
   get(queue: QueueRecord, noAck: boolean, done: (answer: GetResult) => void): void;
   settle(
@@ -200,6 +200,8 @@ export interface ReplicaStatus {
 export interface QueueMembership {
   members(record: QueueRecord): readonly string[];
   readonly add: QueueOperation<string | null, [node: string]>;
+  /** `add` for a command that names one queue, and brings a timeout of its own. Absent: the same as `add`. */
+  readonly addToOne?: QueueOperation<string | null, [node: string]>;
   readonly remove: QueueOperation<string | null, [node: string]>;
   /** The metrics of each replica of a stream. Absent: the type has no such metrics. */
   readonly replicas?: QueueOperation<readonly ReplicaStatus[]>;

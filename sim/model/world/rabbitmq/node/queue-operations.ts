@@ -41,10 +41,12 @@ export function changeMember(
   const membership = record === undefined ? undefined : findMembership(context, record, type);
   if (record === undefined) done({ reason: 'not_found' });
   else if (membership === undefined) done({ reason: 'has_no_members', detail: record.type });
-  else
-    membership[change](context, steps, record, node, (error) =>
+  else {
+    const operate = change === 'add' ? (membership.addToOne ?? membership.add) : membership.remove;
+    operate(context, steps, record, node, (error) =>
       done(error === null ? null : { reason: 'invalid', detail: error }),
     );
+  }
 }
 
 /** Removes the member on a node from every queue of the type that has a member there. */

@@ -97,7 +97,10 @@ export function cancel(channel: Channel, method: BasicCancel): void {
   channel.consumers.delete(consumerTag);
   const record = consumer && channel.context.database.read(rabbitQueue, consumer.queue);
   if (record === undefined) cancelled();
-  else channel.getQueueClient(record).cancel(record, consumerTag, cancelled);
+  else
+    channel
+      .getQueueClient(record)
+      .cancel(record, consumerTag, (error) => (error === undefined ? cancelled() : channel.refuse(error)));
 }
 
 /**

@@ -11,6 +11,7 @@ import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { deadLetterCycle } from '../../../records/cluster.ts';
 import {
   deadLetterHeld,
+  deadLetterRepeated,
   deadLetterRouted,
   deadLetterUnrouted,
   type DeathReason,
@@ -26,7 +27,7 @@ import type { QueueRecord } from '../queue-record.ts';
 import type { DeadLetterTarget } from './queue-settings.ts';
 import { SECOND_US } from '../../../../time.ts';
 
-const { B4_13, BRK_40, BRK_59, BRK_63, QQ_25 } = rulesByName;
+const { B4_13, BRK_40, BRK_59, BRK_63, QQ_25, QQ_47 } = rulesByName;
 
 const NO_HEADERS: FieldTable = {};
 
@@ -60,6 +61,32 @@ export function publishDeadLetter(
     getQueueType(context, group[0]!).deliverUntracked(context, process, group, letter),
   );
 }
+
+/** Publishes a dead letter a second time (QQ-47). What this copy fails to reach is no loss, and is not recorded. */
+export const repeatDeadLetter: typeof publishDeadLetter = (
+  context,
+  process,
+  message,
+  reason,
+  target,
+  queue,
+) => {
+  const { vm, node } = context;
+  vm.markRule(QQ_47);
+  const letter = createDeadLetter(context, message, reason, target, queue);
+  const queues = dropCycles(routeDeadLetter(context, letter, target), letter, reason);
+  sendDeadLetter(context, letter, reason, queue, queues, (group) =>
+    getQueueType(context, group[0]!).deliverUntracked(context, process, group, letter),
+  );
+  const from = context.queueId(queue);
+  for (const { name } of queues)
+    vm.simulation.journal.record(deadLetterRepeated, {
+      message: letter,
+      queue: context.queueId(name),
+      from,
+      node,
+    });
+};
 
 /** Records the queues that do not get a dead letter of `from`, because the message has died there before. */
 export function noteCycles(

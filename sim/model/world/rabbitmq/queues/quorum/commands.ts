@@ -82,7 +82,8 @@ export type FifoCommand =
   /** Checks for expired messages and passed deadlines. */
   | { readonly kind: 'expire' }
   | { readonly kind: 'purge_nodes'; readonly nodes: readonly string[] }
-  | { readonly kind: 'update_config'; readonly config: FifoConfig }
+  /** `because` is the record that says why these settings come late. */
+  | { readonly kind: 'update_config'; readonly config: FifoConfig; readonly because?: number }
   /** The simulator removes all ready messages, or those in run-length form. `taken` gets null if it cannot. */
   | {
       readonly kind: 'take_backlog';

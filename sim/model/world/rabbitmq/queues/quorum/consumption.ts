@@ -3,6 +3,7 @@
  * for each consumer. So repeated deliveries are dropped, and lost ones are requested again (QQ-17).
  */
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
+import { CHANNEL_CRASHED } from '../../broker/errors.ts';
 import type { ChannelPort, QueueDelivery, SettleOperation } from '../../broker/queue-type.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { ConsumerId, type AskCheckedOut, type DeliveryItem } from './commands.ts';
@@ -10,7 +11,7 @@ import { toMemberName } from './queue-group.ts';
 import type { ClientParts } from './quorum-parts.ts';
 import { countReportedDeliveries, type QueuedMessage } from './waiting-messages.ts';
 
-const { QQ_17 } = rulesByName;
+const { QQ_17, QQ_50 } = rulesByName;
 
 /** Time to wait for the answer to a request for lost deliveries. */
 const QUERY_TIMEOUT_US = 30_000_000;
@@ -85,7 +86,10 @@ export class Consumption {
     const request: AskCheckedOut = { type: 'checked_out', consumer, from, to };
     process.call(toMemberName(this.queue, node), request, {
       reply: then,
-      failed: () => then([]),
+      failed: () => {
+        context.vm.markRule(QQ_50);
+        this.port.failed?.(CHANNEL_CRASHED);
+      },
       timeoutUs: QUERY_TIMEOUT_US,
     });
   }

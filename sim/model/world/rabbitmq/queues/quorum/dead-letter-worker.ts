@@ -35,7 +35,7 @@ import type { FifoCommand } from './commands.ts';
 import type { QuorumMachine } from './quorum-machine.ts';
 import { toGroupName, toMemberName } from './queue-group.ts';
 
-const { QQ_25 } = rulesByName;
+const { QQ_25, QQ_51 } = rulesByName;
 
 /** `dead_letter_worker_consumer_prefetch`, and the default of `dead_letter_worker_publisher_confirm_timeout`. */
 const PREFETCH = 32;
@@ -117,10 +117,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     };
   }
 
-  /**
-   * Starts or ends the worker after the member has changed its role. Only a leader has a worker. A worker that has
-   * crashed is only started again after the next election. RabbitMQ tries once more before, with the same result.
-   */
+  /** Starts or ends the worker after the member has changed its role. Only a leader has a worker. */
   static roleEntered(replica: QuorumMachine): void {
     const { state, member } = replica;
     const { workerPid } = state.deadLetters;
@@ -182,9 +179,16 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     const command: FifoCommand = { kind: 'dead_letter_checkout', pid: this.pid, prefetch: PREFETCH };
     processCommand(call, command, (answer) => {
       if ('leader' in answer && answer.leader === node) this.lookUpTopology();
-      else if ('leader' in answer || triesLeft === 1) this.crash();
-      else this.checkout(triesLeft - 1);
+      else if ('leader' in answer || answer.nobody) this.crash();
+      else if (triesLeft > 1) this.checkout(triesLeft - 1);
+      else this.restart();
     });
+  }
+
+  private restart(): void {
+    this.vm.markRule(QQ_51);
+    new DeadLetterWorker(this.context, this.queue, this.node).deliver(BEGIN);
+    this.crash();
   }
 
   private lookUpTopology(): void {

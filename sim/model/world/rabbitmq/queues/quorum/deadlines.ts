@@ -6,11 +6,18 @@
 import type { Pid } from '../../../erlang/message.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
-import { restoreCredit, returnAll, returnOne, updateOrRemove, type ApplyContext } from './fifo-checkout.ts';
-import { activateNext, standDown } from './fifo-consumers.ts';
+import {
+  renewExpiry,
+  restoreCredit,
+  returnAll,
+  returnOne,
+  updateOrRemove,
+  type ApplyContext,
+} from './fifo-checkout.ts';
+import { activateNext, standDown, standsDownOnReturn } from './fifo-consumers.ts';
 import type { FifoConsumer, FifoState } from './fifo-state.ts';
 
-const { Q4_16, Q4_29, Q4_30, Q4_31, Q4_33, QQ_40 } = rulesByName;
+const { Q4_16, Q4_29, Q4_30, Q4_31, Q4_33, QQ_40, QQ_48 } = rulesByName;
 
 export function retryDelayed(state: FifoState, context: ApplyContext): void {
   for (const queued of state.delayed.takeDue(context.timeUs)) {
@@ -67,7 +74,7 @@ function takeOverdue(state: FifoState, context: ApplyContext, consumer: FifoCons
     consumer.status = 'timed_out';
   }
   context.effects.consumerTimedOut(consumer.id);
-  updateOrRemove(state, consumer);
+  updateOrRemove(state, context, consumer);
   return true;
 }
 
@@ -83,6 +90,7 @@ export function loseSight(state: FifoState, context: ApplyContext, pid: Pid): vo
   context.records.markRule(state.version.rules.lostNode);
   if (state.config.keepsForLostNodesUs === null) takeFromAll(state, context, pid.node);
   else for (const consumer of state.listConsumers(pid)) suspect(state, context, consumer);
+  if (!state.config.singleActive || state.config.keepsForLostNodesUs !== null) renewExpiry(state, context);
   for (const enqueuer of state.enqueuers.values()) {
     if (enqueuer.pid.node === pid.node) enqueuer.isSuspected = true;
   }
@@ -95,8 +103,20 @@ export function loseSight(state: FifoState, context: ApplyContext, pid: Pid): vo
 function takeFromAll(state: FifoState, context: ApplyContext, node: string): void {
   for (const consumer of state.consumers.noteLost(node)) {
     if (consumer.status === 'up') takeFrom(state, context, consumer);
+    else if (state.config.singleActive) takeFromFormerActive(state, context, consumer);
   }
   for (const consumer of state.waiting.noteLost(node)) consumer.status = 'suspected';
+}
+
+/** Takes the messages of a single active consumer that was cancelled or outranked (QQ-48). */
+function takeFromFormerActive(state: FifoState, context: ApplyContext, consumer: FifoConsumer): void {
+  const isForgotten = standsDownOnReturn(state, consumer);
+  context.records.markRule(QQ_48);
+  if (consumer.status === 'cancelled') consumer.before = 'cancelled';
+  takeFrom(state, context, consumer);
+  if (!isForgotten) return;
+  state.waiting.delete(consumer);
+  context.records.leftOut(consumer.id.pid, QQ_48);
 }
 
 /** Returns the messages of a lost consumer. Another consumer may become active in its place. */
@@ -106,10 +126,11 @@ function takeFrom(state: FifoState, context: ApplyContext, consumer: FifoConsume
   restoreCredit(consumer, consumer.checkedOut.size);
   consumer.status = 'suspected';
   returnAll(state, context, consumer, version.rules.lostNode, isFailure);
-  if (consumer.before === 'cancelled') return updateOrRemove(state, consumer);
+  if (consumer.before === 'cancelled') return updateOrRemove(state, context, consumer);
   if (!config.singleActive || state.consumers.get(consumer.key) !== consumer) return;
   state.consumers.delete(consumer.key);
   state.waiting.push(consumer);
+  renewExpiry(state, context);
 }
 
 /**
@@ -156,7 +177,7 @@ export function nodeReturned(state: FifoState, context: ApplyContext, node: stri
       consumer.status = consumer.overdue.size > 0 ? 'timed_out' : consumer.before;
     }
     consumer.lostAtUs = 0;
-    updateOrRemove(state, consumer);
+    updateOrRemove(state, context, consumer);
   }
   for (const pid of suspected) context.effects.monitor(pid);
   const prompted = state.version.tellsReturnedConsumers ? [...suspected] : publishers;

@@ -15,9 +15,9 @@ import {
   forget,
   isBelowLowLimit,
   isOverLimit,
-  isSpent,
   release,
   releaseCursors,
+  renewExpiry,
   restoreCredit,
   returnAll,
   returnOne,
@@ -27,12 +27,19 @@ import {
 } from './fifo-checkout.ts';
 import type { FifoConfig } from './fifo-config.ts';
 import { loseSight, nodeReturned, passDeadlines, retryDelayed, settleLate } from './deadlines.ts';
-import { activateNext, cancelConsumer, grantCredit, noteAnswer, subscribe } from './fifo-consumers.ts';
+import {
+  activateNext,
+  cancelConsumer,
+  grantCredit,
+  noteAnswer,
+  standsDownOnReturn,
+  subscribe,
+} from './fifo-consumers.ts';
 import { FifoConsumer, type Enqueuer, type FifoState } from './fifo-state.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 
 const { BRK_31, BRK_36, BRK_52, QQ_11, QQ_18, QQ_21, QQ_23, QQ_25, V40_5 } = rulesByName;
-const { QQ_33, QQ_36, QQ_38, QQ_39 } = rulesByName;
+const { QQ_33, QQ_36, QQ_38, QQ_39, QQ_51, QQ_54 } = rulesByName;
 
 const US_PER_MS = 1000;
 
@@ -76,7 +83,7 @@ export function applyCommand(state: FifoState, command: FifoCommand, context: Ap
       checkout(state, context);
       return 'ok';
     case 'credit':
-      grantCredit(state, command);
+      grantCredit(state, context, command);
       checkout(state, context);
       return 'ok';
     case 'cancel':
@@ -108,10 +115,11 @@ export function applyCommand(state: FifoState, command: FifoCommand, context: Ap
       for (const pid of state.pids()) {
         if (command.nodes.includes(pid.node)) processDown(state, context, pid);
       }
-      checkout(state, context);
+      context.records.markRule(QQ_54);
       releaseCursors(state, context);
       return 'ok';
     case 'update_config':
+      context.records.settingsCause = command.because ?? 0;
       reconfigure(state, context, command.config);
       return 'ok';
     case 'take_backlog':
@@ -249,7 +257,7 @@ function settle(
     }
   }
   restoreCredit(consumer, count);
-  updateOrRemove(state, consumer);
+  updateOrRemove(state, context, consumer);
   noteAnswer(state, context);
   checkout(state, context);
   releaseCursors(state, context);
@@ -276,7 +284,7 @@ function giveBack(
   }
   restoreCredit(consumer, count);
   // Only a message that really comes back puts its consumer in line again (Q4-31).
-  if (count > 0) updateOrRemove(state, consumer);
+  if (count > 0) updateOrRemove(state, context, consumer);
   if (state.version.returnsHandOver) noteAnswer(state, context);
   else noteStall(context, consumer);
   checkout(state, context);
@@ -306,7 +314,7 @@ function requeue(state: FifoState, context: ApplyContext, id: ConsumerId, messag
   state.ready.push({ ...queued, index: context.index, acquiredCount, deliveryCount });
   state.readyBytes += queued.bytes;
   context.records.requeued(message, QQ_23, id.pid);
-  updateOrRemove(state, consumer);
+  updateOrRemove(state, context, consumer);
   noteStall(context, consumer);
   checkout(state, context);
   state.noteEnqueue(context.index);
@@ -318,7 +326,7 @@ function requeue(state: FifoState, context: ApplyContext, id: ConsumerId, messag
 /** Answers a `basic.get` with a consumer that takes a single message. */
 function dequeue(state: FifoState, context: ApplyContext, id: ConsumerId, settled: boolean): FifoReply {
   if (state.config.singleActive) return 'single_active';
-  state.lastActiveUs = context.timeUs;
+  renewExpiry(state, context);
   expire(state, context);
   if (state.messagesReady === 0 || state.consumers.has(id.key)) {
     enforceLimits(state, context);
@@ -378,6 +386,11 @@ function attachWorker(
   pid: DeadLetterWorkerPid,
   prefetch: number,
 ): void {
+  const { workerPid: former } = state.deadLetters;
+  if (former !== null && former !== pid && state.version.endsReplacedWorker) {
+    context.records.markRule(QQ_51);
+    context.effects.notifyDeadLetterWorker(former, 'end');
+  }
   if (state.config.keepsDeadLetters) state.deadLetters.attach(pid, prefetch);
   checkout(state, context);
   releaseCursors(state, context);
@@ -415,6 +428,7 @@ function reconfigure(state: FifoState, context: ApplyContext, config: FifoConfig
     state.deadLetters = new DeadLetters();
   }
   state.config = config;
+  if (state.version.settingsRenewExpiry) renewExpiry(state, context);
   if (state.version.unblocksWithoutLimits && hasLengthLimit(before) && !hasLengthLimit(config))
     unblockPublishers(state, context);
   if (!before.keepsDeadLetters && config.keepsDeadLetters) context.effects.startDeadLetterWorker();
@@ -431,15 +445,15 @@ function hasLengthLimit({ maxLength, maxLengthBytes }: FifoConfig): boolean {
 /** Removes a process that has ended. Messages that its consumers held are returned. */
 function processDown(state: FifoState, context: ApplyContext, pid: Pid): void {
   state.enqueuers.delete(pid);
-  if (state.listConsumers(pid).length > 0) state.lastActiveUs = context.timeUs;
   for (const consumer of state.waiting.listOnChannel(pid)) {
     returnAll(state, context, consumer, BRK_36);
     state.waiting.delete(consumer);
   }
   const ended = state.consumers.listOnChannel(pid);
+  if (ended.length > 0) renewExpiry(state, context);
   if (ended.length > 1) context.records.markRule(QQ_33);
   for (const consumer of ended.toSorted((a, b) => compareKeys(state, a, b))) {
-    const isLeftInLine = outlivesItsChannel(state, consumer);
+    const isLeftInLine = standsDownOnReturn(state, consumer);
     restoreCredit(consumer, consumer.checkedOut.size);
     returnAll(state, context, consumer, BRK_36);
     state.consumers.delete(consumer.key);
@@ -449,17 +463,6 @@ function processDown(state: FifoState, context: ApplyContext, pid: Pid): void {
     state.waiting.push(consumer);
   }
   activateNext(state, context);
-}
-
-/**
- * True for a single active consumer that was about to hand over. Giving up its last message puts it back in line, even
- * if the reason is the end of its channel (QQ-39).
- */
-function outlivesItsChannel(state: FifoState, { status, checkedOut }: FifoConsumer): boolean {
-  const [, last] = [...checkedOut].at(-1) ?? [];
-  if (status !== 'fading' || last === undefined) return false;
-  const returned = { ...last, acquiredCount: last.acquiredCount + 1, deliveryCount: last.deliveryCount + 1 };
-  return state.version.updatesOnEveryReturn || isSpent(state, returned);
 }
 
 /**

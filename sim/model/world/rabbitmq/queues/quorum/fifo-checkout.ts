@@ -14,7 +14,7 @@ import type { MachineEffects } from './machine-effects.ts';
 import type { QuorumRecords } from './quorum-records.ts';
 import { computeDelayUs, countReportedDeliveries, type QueuedMessage } from './waiting-messages.ts';
 
-const { QQ_25, QQ_26, QQ_32, QQ_34 } = rulesByName;
+const { QQ_25, QQ_26, QQ_32, QQ_34, QQ_44 } = rulesByName;
 
 /** Share of its limit below which a full queue accepts publishes again (`LOW_LIMIT`). */
 const LOW_LIMIT = 0.8;
@@ -84,7 +84,7 @@ export function assign(state: FifoState, context: ApplyContext, consumer: FifoCo
   consumer.credit -= 1;
   consumer.checkedOut.set(id, queued);
   state.readyBytes -= queued.bytes;
-  updateOrRemove(state, consumer);
+  updateOrRemove(state, context, consumer);
   if (consumer.timeoutUs !== null) {
     const dueUs = context.timeUs + consumer.timeoutUs;
     consumer.deadlines.set(id, dueUs);
@@ -97,14 +97,21 @@ export function assign(state: FifoState, context: ApplyContext, consumer: FifoCo
 }
 
 /** Puts a consumer with credit into the service queue, or removes a `once` consumer without messages. */
-export function updateOrRemove(state: FifoState, consumer: FifoConsumer): void {
+export function updateOrRemove(state: FifoState, context: ApplyContext, consumer: FifoConsumer): void {
   if (consumer.once && consumer.credit === 0) {
-    if (consumer.checkedOut.size === 0) state.consumers.delete(consumer.key);
-    return;
+    if (consumer.checkedOut.size > 0) return;
+    state.consumers.delete(consumer.key);
+    return renewExpiry(state, context);
   }
   if (consumer.credit > 0 && consumer.status === 'up' && state.consumers.get(consumer.key) === consumer) {
     state.service.push(consumer.key, consumer.priority);
   }
+}
+
+/** Starts the time of `x-expires` again (QQ-44). */
+export function renewExpiry(state: FifoState, { timeUs, records }: ApplyContext): void {
+  state.lastActiveUs = timeUs;
+  if (state.config.expiresUs !== null) records.markRule(QQ_44);
 }
 
 /** Returns credit for messages that a consumer has settled or returned. */

@@ -81,7 +81,7 @@ export class FifoClient {
   private heldUpTo = -1;
   private readonly pending = new IntMap<PendingCommand>();
   /** Settlements that wait while `holdsBack` is true, by consumer tag. */
-  private unsent = new Map<string, Record<SettleOperation, number[]>>();
+  private readonly unsent = new Map<string, Record<SettleOperation, number[]>>();
   private timer: EventHandle = 0;
 
   constructor(
@@ -282,6 +282,15 @@ export class FifoClient {
     this.holdsBack = this.pending.size > SOFT_LIMIT;
   }
 
+  /** Sends the settlements of a consumer that have waited. */
+  sendHeldBack(tag: string): void {
+    const settlements = this.unsent.get(tag);
+    if (settlements === undefined) return;
+    this.unsent.delete(tag);
+    for (const operation of OPERATIONS)
+      if (settlements[operation].length > 0) this.sendSettlement(operation, tag, settlements[operation]);
+  }
+
   grantCredit(tag: string, link: LinkCredit): void {
     this.send({ kind: 'credit', consumer: this.consumption.getConsumerId(tag), link }, 'normal', 0);
   }
@@ -361,12 +370,8 @@ export class FifoClient {
     }
     if (!this.holdsBack || this.pending.size >= SOFT_LIMIT) return;
     this.cancelTimer();
-    const { unsent, isSlow } = this;
-    this.unsent = new Map();
-    for (const [tag, settlements] of unsent) {
-      for (const operation of OPERATIONS)
-        if (settlements[operation].length > 0) this.sendSettlement(operation, tag, settlements[operation]);
-    }
+    const { isSlow } = this;
+    for (const tag of this.unsent.keys()) this.sendHeldBack(tag);
     this.holdsBack = this.pending.size > SOFT_LIMIT;
     this.isSlow = false;
     if (isSlow) this.flowChanged();

@@ -1,7 +1,7 @@
 /** Consumers of a quorum queue: subscribing, cancelling, and the choice of the single active consumer (QQ-26). */
 import { computeCreditLeft } from '../../broker/queue-type.ts';
 import type { CommandOf, ConsumerId } from './commands.ts';
-import { updateOrRemove, type ApplyContext } from './fifo-checkout.ts';
+import { isSpent, updateOrRemove, type ApplyContext } from './fifo-checkout.ts';
 import { FifoConsumer, type FifoState } from './fifo-state.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 
@@ -26,7 +26,7 @@ export function subscribe(
     known.status = 'up';
     state.consumers.noteUp(id.pid.node);
     known.credit = Math.max(0, credit - known.checkedOut.size);
-    return updateOrRemove(state, known);
+    return updateOrRemove(state, context, known);
   }
   const consumer = new FifoConsumer(id, credit, noAck, priority, false);
   consumer.subscribedAt = context.index;
@@ -38,15 +38,19 @@ export function subscribe(
     return activateNext(state, context);
   }
   state.consumers.add(consumer);
-  updateOrRemove(state, consumer);
+  updateOrRemove(state, context, consumer);
 }
 
 /** Sets the credit of an AMQP 1.0 receiver. A command that is applied twice grants nothing more (A1-4). */
-export function grantCredit(state: FifoState, { consumer: id, link }: CommandOf<'credit'>): void {
+export function grantCredit(
+  state: FifoState,
+  context: ApplyContext,
+  { consumer: id, link }: CommandOf<'credit'>,
+): void {
   const consumer = state.consumer(id);
   if (consumer === undefined || consumer.once) return;
   consumer.credit = computeCreditLeft(link, consumer.nextMessageId);
-  updateOrRemove(state, consumer);
+  updateOrRemove(state, context, consumer);
 }
 
 /** Cancels a consumer. It gets no more messages, and is removed when it has settled those that it holds. */
@@ -56,11 +60,10 @@ export function cancelConsumer(state: FifoState, context: ApplyContext, id: Cons
     if (standby.key === key && standby.checkedOut.size === 0) state.waiting.delete(standby);
   const consumer = state.consumers.get(key);
   if (consumer === undefined) return;
-  state.lastActiveUs = context.timeUs;
   consumer.once = true;
   consumer.credit = 0;
   consumer.status = 'cancelled';
-  updateOrRemove(state, consumer);
+  updateOrRemove(state, context, consumer);
   if (state.config.singleActive) context.records.markRule(state.version.rules.singleActive);
   activateNext(state, context);
 }
@@ -93,7 +96,7 @@ export function activateNext(state: FifoState, context: ApplyContext): void {
   }
   state.waiting.delete(next);
   state.consumers.add(next);
-  updateOrRemove(state, next);
+  updateOrRemove(state, context, next);
 }
 
 /**
@@ -153,4 +156,15 @@ function findActiveConsumer({ consumers }: FifoState): FifoConsumer | undefined 
     if (standing === 'up' || standing === 'fading') return consumer;
   }
   return undefined;
+}
+
+/**
+ * True for a single active consumer that was about to hand over. Giving up its last message puts it back in line, even
+ * if the reason is the end of its channel (QQ-39).
+ */
+export function standsDownOnReturn(state: FifoState, { status, checkedOut }: FifoConsumer): boolean {
+  const [, last] = [...checkedOut].at(-1) ?? [];
+  if (status !== 'fading' || last === undefined) return false;
+  const returned = { ...last, acquiredCount: last.acquiredCount + 1, deliveryCount: last.deliveryCount + 1 };
+  return state.version.updatesOnEveryReturn || isSpent(state, returned);
 }

@@ -330,6 +330,7 @@ export class FifoState {
   /** An independent copy of the state. Fields that belong to the log are not copied. */
   copy(): FifoState {
     const copy = new FifoState(this.config, this.version);
+    if (this.ready instanceof TwoBands) copy.ready = this.ready.copyTurn();
     for (const message of this.ready) copy.ready.push(message);
     for (const message of this.returns) copy.returns.push(message);
     copy.backlog = this.backlog.copy();

@@ -1,6 +1,6 @@
 /** Runs the effects of commands. A follower delivers to channels on its own node, because it is nearer (QQ-17). */
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
-import { publishDeadLetter, takesDeadLetters } from '../../broker/policies/dead-letter.ts';
+import { publishDeadLetter, repeatDeadLetter, takesDeadLetters } from '../../broker/policies/dead-letter.ts';
 import type { Pid } from '../../../erlang/message.ts';
 import { EVENT_BYTES } from '../../../raft/applying.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
@@ -95,6 +95,10 @@ export class MachineEffects {
   deadLetter(message: BasicMessage, reason: DeathReason): void {
     const { context, member, state, queue } = this.replica;
     const { deadLetter } = state.config;
+    if (deadLetter !== null && member.applying.isReplay)
+      return member.applying.repeatIfUnsaved(() =>
+        repeatDeadLetter(context, member, message, reason, deadLetter, queue),
+      );
     if (!takesDeadLetters(context, deadLetter)) return;
     const overtakes = reason === 'maxlen' && this.dropsNewestFirst;
     this.asLeader(() => {

@@ -12,13 +12,8 @@ import type { Message, Recipient } from '../../../erlang/message.ts';
 import { inTurn } from '../../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
 import { askStatus } from '../../../raft/ask-status.ts';
-import { DELETE, type LocalQuery } from '../../../raft/raft-messages.ts';
-import {
-  changeMembers,
-  processCommand,
-  type LeaderAnswer,
-  type NoAnswer,
-} from '../../../raft/leader-calls.ts';
+import type { LocalQuery } from '../../../raft/raft-messages.ts';
+import { changeMembers, type LeaderAnswer, type NoAnswer } from '../../../raft/leader-calls.ts';
 import type { MemberEnd, RaftSupervisorCall } from '../../../raft/member-supervisor.ts';
 import { Member } from '../../../raft/member.ts';
 import { forcedToOneMember } from '../../../records/cluster.ts';
@@ -28,25 +23,26 @@ import type { FifoConfig } from './fifo-config.ts';
 import { toGroupName, createLeaderCall, listMemberNodes, toMemberName, SUPERVISOR } from './queue-group.ts';
 import type { QuorumParts } from './quorum-parts.ts';
 
-const { QQ_2, QQ_3, QQ_41 } = rulesByName;
+const { QQ_2, QQ_3 } = rulesByName;
 
 const CHANGE_TIMEOUT_US = 5_000_000;
-/** Number of checks within that time whether the leader of a deleted queue has ended. */
-const LOOKS = 10;
 const RPC_TIMEOUT_US = 1_000_000;
-const STATUS: Message<'ra_status'> = { type: 'ra_status' };
 
 /** Creates the membership commands for queues with these parts. */
 export function createMembership(parts: QuorumParts): QueueMembership {
-  return {
-    members: (record) => record.quorum?.nodes ?? [],
-
-    add(context, caller, record, node, done) {
+  const createAdd =
+    (timeoutUs?: number): QueueMembership['add'] =>
+    (context, caller, record, node, done) => {
       context.vm.markRule(QQ_2);
       if (!context.database.isRunning(node)) done('node_not_running');
       else if (record.quorum!.nodes.includes(node)) done(null);
-      else perform(addMember(parts, context, caller, record, node), done);
-    },
+      else perform(addMember(parts, context, caller, record, node, timeoutUs), done);
+    };
+  return {
+    members: (record) => record.quorum?.nodes ?? [],
+
+    add: createAdd(),
+    addToOne: createAdd(CHANGE_TIMEOUT_US),
 
     remove(context, caller, record, node, done) {
       context.vm.markRule(QQ_2);
@@ -69,6 +65,7 @@ function* addMember(
   caller: ErlangProcess,
   record: QueueRecord,
   node: string,
+  timeoutUs = context.config.memberChangeTimeoutUs,
 ): Task<string | null> {
   const { nodes, cluster } = record.quorum!;
   const born = yield* askInitialVersion(context, record);
@@ -79,7 +76,7 @@ function* addMember(
   };
   const notStarted = yield* callMember(caller, { node, name: SUPERVISOR }, start);
   if (notStarted !== null) return notStarted;
-  const refusal = yield* changeMember(caller, record, 'join', node);
+  const refusal = yield* changeMember(caller, record, 'join', node, timeoutUs);
   if (refusal === null)
     yield* wait((written) => writeMembers(context, caller, record, [node, ...nodes], written));
   else yield* wait((deleted) => deleteMember(caller, record, node, 'removed', deleted));
@@ -93,7 +90,7 @@ function* removeMember(
   record: QueueRecord,
   node: string,
 ): Task<string | null> {
-  const refusal = yield* changeMember(caller, record, 'leave', node);
+  const refusal = yield* changeMember(caller, record, 'leave', node, context.config.memberChangeTimeoutUs);
   if (refusal !== null) return refusal;
   const left = record.quorum!.nodes.filter((name) => name !== node);
   yield* wait((written) => writeMembers(context, caller, record, left, written));
@@ -121,7 +118,7 @@ function* keepOnlyThis(
 }
 
 /** Makes a call whose answer has no content. Returns the reason if the call fails, or null. */
-function callMember<Request extends Message = never>(
+export function callMember<Request extends Message = never>(
   caller: ErlangProcess,
   to: Recipient<never, Request>,
   request: NoInfer<Request>,
@@ -141,8 +138,9 @@ function* changeMember(
   record: QueueRecord,
   change: 'join' | 'leave',
   node: string,
+  timeoutUs: number,
 ): Task<string | null> {
-  const call = createLeaderCall(caller, record, CHANGE_TIMEOUT_US);
+  const call = createLeaderCall(caller, record, timeoutUs);
   const answer = yield* wait<LeaderAnswer<unknown> | NoAnswer>((answered) =>
     changeMembers(call, change, node, answered),
   );
@@ -212,38 +210,7 @@ function writeMembers(
   );
 }
 
-/**
- * Deletes all members of a queue with their data (`ra:delete_cluster`). The leader commits the deletion, tells the
- * other members, and ends when all of them know. If that is not possible in time, each reachable member is deleted by
- * force (QQ-3). Always calls `then` at the end. The caller is blocked meanwhile.
- */
-export function deleteMembers(
-  context: NodeContext,
-  caller: ErlangProcess,
-  record: QueueRecord,
-  then: () => void,
-): void {
-  perform(runDeletion(context, caller, record), then);
-}
-
-function* runDeletion(context: NodeContext, caller: ErlangProcess, record: QueueRecord): Task {
-  const call = createLeaderCall(caller, record, CHANGE_TIMEOUT_US);
-  const answer = yield* wait<LeaderAnswer<unknown> | NoAnswer>((answered) =>
-    processCommand(call, DELETE, answered),
-  );
-  if ('leader' in answer) {
-    context.vm.markRule(QQ_41);
-    for (let look = 0; look < LOOKS; look += 1) {
-      const end = yield* callMember(caller, toMemberName(record.name, answer.leader), STATUS);
-      if (end !== null) return;
-      yield* wait((rested) => caller.sleep(CHANGE_TIMEOUT_US / LOOKS, rested));
-    }
-  } else if (answer.nobody) return;
-  else context.vm.markRule(QQ_3);
-  yield* wait((deleted) => deleteEach(caller, record, listMemberNodes(record), 'deleted', deleted));
-}
-
-function deleteEach(
+export function deleteEach(
   caller: ErlangProcess,
   record: QueueRecord,
   nodes: readonly string[],

@@ -1,6 +1,12 @@
 /** The part of quorum queues that lives in a channel. It has one `FifoClient` for each queue. */
 import type { ChannelMailbox } from '../../broker/channel-messages.ts';
-import { getFromSingleActive, noGlobalQos, formatQueue, type ChannelError } from '../../broker/errors.ts';
+import {
+  CHANNEL_CRASHED,
+  getFromSingleActive,
+  noGlobalQos,
+  formatQueue,
+  type ChannelError,
+} from '../../broker/errors.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 import type {
   ChannelPort,
@@ -20,7 +26,7 @@ import { ConsumerId, type FifoCommand, type FifoReply, type QuorumEvent } from '
 import { FifoClient, type ResendTimeout } from './fifo-client.ts';
 import type { ClientParts } from './quorum-parts.ts';
 
-const { QQ_1, QQ_26, QQ_35 } = rulesByName;
+const { QQ_1, QQ_26, QQ_35, QQ_50 } = rulesByName;
 
 declare module '../../broker/queue-type.ts' {
   interface QueueTypeMessages {
@@ -80,15 +86,21 @@ export class QuorumQueueClient extends ChannelClient<FifoClient> implements Queu
     });
   }
 
-  cancel(queue: QueueRecord, consumerTag: string, done: () => void): void {
+  cancel(queue: QueueRecord, consumerTag: string, done: (error?: ChannelError) => void): void {
+    const { config, vm } = this.port.context;
     const client = this.client(queue);
+    if (config.cancelSendsHeldAcks) client.sendHeldBack(consumerTag);
     client.consumption.remove(consumerTag);
     const cancel: FifoCommand = {
       kind: 'cancel',
       consumer: new ConsumerId(consumerTag, this.port.process.pid),
     };
     processCommand(client.leaderCall(), cancel, (answer) => {
-      if ('leader' in answer) client.leader = answer.leader;
+      if ('error' in answer) {
+        vm.markRule(QQ_50);
+        return done({ ...CHANNEL_CRASHED, queue: queue.name });
+      }
+      client.leader = answer.leader;
       done();
     });
   }

@@ -4,13 +4,10 @@
  * processes that work beside a leader.
  */
 import type { NodeContext } from '../../broker/node-context.ts';
-import { readQueueSettings } from '../../broker/policies/queue-settings.ts';
-import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
+import { rabbitQueue } from '../../broker/queue-record.ts';
 import type { QueueStatistics } from '../../broker/queue-type.ts';
 import type { CallFrom, ExitReason, Message } from '../../../erlang/message.ts';
-import { TaskProcess } from '../../../erlang/task-process.ts';
 import type { EventHandle } from '../../../../kernel/simulation.ts';
-import { perform, wait, type Task } from '../../../../kernel/task.ts';
 import { UNREADABLE, type LogCommand, type LogEntry, type ReplyTo } from '../../../raft/raft-messages.ts';
 import type { MemberEnd } from '../../../raft/member-supervisor.ts';
 import type { Member } from '../../../raft/member.ts';
@@ -24,7 +21,6 @@ import * as events from '../../../records/cluster.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { ConsumerStateNotifier } from '../shared/consumer-state.ts';
 import { DepthRecorder } from '../shared/depth-recorder.ts';
-import { deleteRecords, listQueueLocks, storeQueue } from '../shared/queue-store.ts';
 import {
   estimateCommandBytes,
   type AskCheckedOut,
@@ -40,13 +36,14 @@ import { FifoState } from './fifo-state.ts';
 import type { LogSpace } from './log-space.ts';
 import { MachineEffects } from './machine-effects.ts';
 import { MachineVersions } from './machine-versions.ts';
-import { deleteMembers } from './membership.ts';
+import { deleteUnused, EXPIRE_QUEUE } from './deletion.ts';
 import { toQueueName } from './queue-group.ts';
 import type { QuorumParts } from './quorum-parts.ts';
 import { QuorumRecords } from './quorum-records.ts';
+import { repairRecordedLeader, repairRecordedMembers, repairSettings } from './repairs.ts';
 import { WalSpace } from './wal-space.ts';
 
-const { BRK_17, BRK_52, QQ_2, QQ_23, QQ_29, QQ_37, U_35, U_36 } = rulesByName;
+const { BRK_17, BRK_52, QQ_2, QQ_23, QQ_29, QQ_37, QQ_46, QQ_53, U_35, U_36 } = rulesByName;
 
 const EXPIRE: Message<'expire_messages'> = { type: 'expire_messages' };
 const BREAK: Message<'break'> = { type: 'break' };
@@ -177,9 +174,9 @@ export class QuorumMachine extends StateMachine {
    * Notifies all channels that the queue is deleted. A user who deletes a queue gives its messages up. If the queue has
    * expired, its messages are lost.
    */
-  override eol(isFirst: boolean, isReplay: boolean): void {
+  override eol(command: LogCommand, isFirst: boolean, isReplay: boolean): void {
     this.records.begin(isReplay, isFirst);
-    if (!this.state.isExpired(this.context.vm.simulation.nowUs)) this.records.purged();
+    if (command !== EXPIRE_QUEUE) this.records.purged();
     else if (!isReplay) this.records.destroyed('expired', BRK_17);
     if (this.member.state.isLeader) for (const pid of this.state.pids()) this.effects.tell(pid, 'eol');
   }
@@ -191,14 +188,31 @@ export class QuorumMachine extends StateMachine {
     const { leading } = this.member;
     this.links.forget();
     this.records.membersChanged(isFirstLeader);
-    if (!isFirstLeader) this.records.elected();
+    const promotion = isFirstLeader ? 0 : this.records.elected();
     for (const pid of this.state.pids()) {
       leading.monitor(pid);
       leading.monitorNode(pid.node);
       this.effects.sayWhoLeads(pid);
     }
-    this.repairRecord();
+    if (isFirstLeader || !this.context.config.ticksWhenElected) repairRecordedLeader(this);
+    else {
+      if (this.isExpired) this.context.vm.markRule(QQ_46);
+      this.tick(promotion);
+    }
     this.upgrades?.elected();
+  }
+
+  /** Commands and timers were ignored during the transfer (QQ-53). */
+  override resumed(): void {
+    this.context.vm.markRule(QQ_53);
+    for (const pid of this.state.pids()) this.effects.sayWhoLeads(pid);
+    this.expiryDueUs = 0;
+    this.watchExpiry();
+  }
+
+  /** The time of `x-expires` begins with the first entry. */
+  private get isExpired(): boolean {
+    return this.member.state.lastApplied > 0 && this.state.isExpired(this.member.vm.systemTimeUs);
   }
 
   override membersChanged(): void {
@@ -231,34 +245,16 @@ export class QuorumMachine extends StateMachine {
     this.records.leaderEnded('follower');
   }
 
-  override tick(): void {
-    const { context, member, state } = this;
-    this.repairRecord();
-    if (state.isExpired(member.vm.systemTimeUs)) deleteUnused(context, this.queue);
+  /** `because` is the record of the election that brought this tick forward. */
+  override tick(because = 0): void {
+    const { context, state } = this;
+    repairRecordedLeader(this);
+    if (this.isExpired) return deleteUnused(context, this.queue, because);
+    repairRecordedMembers(this);
+    repairSettings(this, because);
     const known = context.database.members();
     const nodes = new Set([...state.pids()].map((pid) => pid.node).filter((node) => !known.includes(node)));
     if (nodes.size > 0) this.process({ kind: 'purge_nodes', nodes: [...nodes] });
-  }
-
-  /** Writes this member as leader into the queue's record, and works on meanwhile. Its next tick checks that again. */
-  private repairRecord(): void {
-    const { context, queue, member } = this;
-    const { pid, log, rules } = member;
-    const isOurs = (record: QueueRecord | undefined): record is QueueRecord =>
-      record !== undefined && (record.quorum?.cluster === log.cluster || rules.groupsOfOneName !== undefined);
-    const known = context.database.read(rabbitQueue, queue);
-    if (!isOurs(known) || known.pid === pid) return;
-    context.database.transaction(
-      member,
-      { locks: listQueueLocks(queue), suspends: false },
-      (transaction) => {
-        const record = transaction.read(rabbitQueue, queue);
-        if (isOurs(record)) storeQueue(transaction, { ...record, pid, state: 'live' });
-      },
-      () => {},
-      // After a failure, the next tick tries again.
-      () => {},
-    );
   }
 
   /** Called on a leader: writes a command into the log. */
@@ -440,21 +436,4 @@ export class QuorumMachine extends StateMachine {
     for (const { message } of (state as FifoState).queued()) bytes += message.wireBytes;
     return bytes;
   }
-}
-
-/** Deletes an unused queue (BRK-17). This needs a process of its own: the leader cannot wait for its own end. */
-function deleteUnused(context: NodeContext, queue: string): void {
-  TaskProcess.start(context.vm, `deleter of ${queue}`, (deleter) =>
-    perform(deleteExpired(context, deleter, queue), () => deleter.finish()),
-  );
-}
-
-function* deleteExpired(context: NodeContext, deleter: TaskProcess, queue: string): Task {
-  const record = context.database.read(rabbitQueue, queue);
-  if (record === undefined) return;
-  context.vm.markRule(BRK_17);
-  yield* wait((deleted) => deleteMembers(context, deleter, record, deleted));
-  const { expiresUs } = readQueueSettings(record);
-  const settings = { 'x-expires': expiresUs === null ? undefined : expiresUs / 1_000 };
-  yield* wait<boolean>((deleted) => deleteRecords(context, deleter, queue, 'expired', deleted, settings));
 }

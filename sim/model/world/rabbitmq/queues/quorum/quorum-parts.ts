@@ -39,6 +39,8 @@ export interface FifoVersion extends Pick<
   | 'limitsPropertyBytes'
   | 'updatesOnEveryReturn'
   | 'compactsLog'
+  | 'settingsRenewExpiry'
+  | 'endsReplacedWorker'
 > {
   readonly number: Behaviours['quorumMachine'];
   readonly priorities: Behaviours['quorumPriorities'];
@@ -118,6 +120,8 @@ function buildFifoVersion(version: Behaviours): FifoVersion {
     limitsPropertyBytes: version.limitsPropertyBytes,
     updatesOnEveryReturn: version.updatesOnEveryReturn,
     compactsLog: version.compactsLog,
+    settingsRenewExpiry: version.settingsRenewExpiry,
+    endsReplacedWorker: version.endsReplacedWorker,
     rules: RULES_BY_PRIORITIES[version.quorumPriorities],
   };
 }

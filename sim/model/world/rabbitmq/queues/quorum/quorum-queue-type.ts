@@ -2,7 +2,7 @@
 import { QUORUM_SIZE } from '../../../../catalog/versions/defaults.ts';
 import type { Message } from '../../../erlang/message.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
-import { QUEUE_DELETION_TIMED_OUT, formatQueue } from '../../broker/errors.ts';
+import { CHANNEL_CRASHED, QUEUE_DELETION_TIMED_OUT, formatQueue } from '../../broker/errors.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import type {
@@ -19,6 +19,7 @@ import type {
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { findRunningNodes, pollNodes } from '../../broker/running-nodes.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
+import { AppliedIndexes } from '../../../raft/applied-indexes.ts';
 import { processCommand } from '../../../raft/leader-calls.ts';
 import {
   MemberSupervisor,
@@ -39,9 +40,10 @@ import {
 } from '../shared/queue-store.ts';
 import { checkReplicatedProperties } from '../shared/replicated-properties.ts';
 import type { AskCheckedOut, AskStatistics, FifoCommand, FifoReply, ReturnCommand } from './commands.ts';
+import { deleteMembers, unbindFirst } from './deletion.ts';
 import { eraseLog } from './erase-log.ts';
 import { leadership, stopMembers } from './leadership.ts';
-import { createMembership, deleteMembers, isCritical } from './membership.ts';
+import { createMembership, isCritical } from './membership.ts';
 import { QuorumQueueClient } from './quorum-client.ts';
 import {
   GROUP_PREFIX,
@@ -107,6 +109,7 @@ class QuorumQueueType implements QueueType {
         rules: parts.raft,
         tickIntervalUs: TICK_INTERVAL_US,
         batchSize: parts.batchSize,
+        appliedIndexes: new AppliedIndexes(vm),
         createMachine: (member) => new QuorumMachine(context, member, parts),
         eraseLog: (...erased) => eraseLog(context, ...erased),
       })
@@ -224,10 +227,11 @@ class QuorumQueueType implements QueueType {
   }
 
   private *deletion(context: NodeContext, caller: ErlangProcess, record: QueueRecord): Task<DeleteResult> {
+    if (!(yield* unbindFirst(context, caller, record.name))) return CHANNEL_CRASHED;
     const statistics = yield* wait<StatisticsResult>((answered) =>
       this.statistics(context, caller, record, answered),
     );
-    yield* wait((deleted) => deleteMembers(context, caller, record, deleted));
+    yield* deleteMembers(context, caller, record);
     const isDeleted = yield* wait<boolean>((deleted) =>
       deleteRecords(context, caller, record.name, 'deleted', deleted),
     );

@@ -56,6 +56,8 @@ export class QuorumRecords {
   /** True if the present entry was already applied before the last restart. Its records exist already. */
   private isReplay = false;
   private isFirst = false;
+  /** The record behind the settings that the present entry brings; 0 if there is none. */
+  settingsCause = 0;
   private readonly citations: LimitCitations;
 
   constructor(replica: QuorumMachine) {
@@ -75,6 +77,7 @@ export class QuorumRecords {
   begin(isReplay: boolean, isFirst: boolean): void {
     this.isReplay = isReplay;
     this.isFirst = isFirst;
+    this.settingsCause = 0;
   }
 
   markRule(cited: Rule): void {
@@ -195,7 +198,7 @@ export class QuorumRecords {
     const { context, state } = this.replica;
     const goesOn = takesDeadLetters(context, state.config.deadLetter);
     const record = this.ended(message, goesOn ? 'dead_lettered' : ENDS[reason], decidedBy, reason);
-    this.citations.cite(record, message, reason, state.config);
+    this.citations.cite(record, message, reason, state.config, this.settingsCause);
     this.count(goesOn ? 'at_most_once' : 'disabled', reason);
   }
 
@@ -294,13 +297,13 @@ export class QuorumRecords {
     });
   }
 
-  /** Records the election of a new leader as a promotion. */
-  elected(): void {
+  /** Records the election of a new leader as a promotion, and returns that record. */
+  elected(): RecordNumber {
     const { journal, queue, node } = this;
     const { member, state } = this.replica;
     const peers = member.state.peers().filter((peer) => member.vm.netKernel.isConnected(peer));
     const online = peers.join(' ');
-    journal.record(events.queuePromoted, {
+    const promotion = journal.record(events.queuePromoted, {
       queue,
       node,
       synchronised: true,
@@ -311,6 +314,7 @@ export class QuorumRecords {
       mirrors: online,
     });
     journal.announce(leaderElected, { queue, node, term: member.state.term });
+    return promotion;
   }
 
   /** Records the first answer of a follower. It has the leader's messages, or will have them soon. */

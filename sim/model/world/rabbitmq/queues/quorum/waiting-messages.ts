@@ -127,6 +127,13 @@ export class TwoBands {
     return next.shift();
   }
 
+  /** An empty pair of rows in which the same row has its turn. */
+  copyTurn(): TwoBands {
+    const copy = new TwoBands();
+    copy.sinceOther = this.sinceOther;
+    return copy;
+  }
+
   private next(): RingQueue<QueuedMessage> {
     const { urgent, others } = this;
     const first = urgent.peek();

@@ -36,6 +36,8 @@ function item(id: number): DeliveryItem {
 class Channel {
   readonly got: number[] = [];
   readonly asked: string[] = [];
+  readonly errors: number[] = [];
+  isMemberDown = false;
   readonly consumption: Consumption;
 
   constructor(...held: readonly number[]) {
@@ -47,12 +49,14 @@ class Channel {
         outcome: CallOutcome<readonly DeliveryItem[]>,
       ) => {
         this.asked.push(`${node}: ${from} to ${to}`);
-        outcome.reply(held.filter((id) => id >= from && id <= to).map(item));
+        if (this.isMemberDown) outcome.failed('noproc');
+        else outcome.reply(held.filter((id) => id >= from && id <= to).map(item));
       },
     };
     const port = {
       process,
       context: { vm: { markRule: () => {} } },
+      failed: ({ code }: { code: number }) => void this.errors.push(code),
       deliver: (_noAck: boolean, deliveries: readonly QueueDelivery[]) =>
         void this.got.push(...deliveries.map(({ messageId }) => messageId)),
     };
@@ -85,4 +89,12 @@ test('a channel asks for lost deliveries, and passes them on before later ones (
   channel.take(4, 5);
   expect(channel.asked).toEqual(['rabbit1: 1 to 3']);
   expect(channel.got).toEqual([0, 1, 3, 4, 5]);
+});
+
+test('a channel that cannot get its lost deliveries crashes, and skips none (QQ-50)', () => {
+  const channel = new Channel(1);
+  channel.take(0);
+  channel.isMemberDown = true;
+  channel.take(2);
+  expect(channel).toMatchObject({ got: [0], errors: [541] });
 });
