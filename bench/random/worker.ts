@@ -13,6 +13,7 @@ import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { ScenarioError } from '../../sim/core/scenario/problem.ts';
 import { checkRun, type Depth } from '../checker/check.ts';
 import { RunRecording } from '../checker/recording.ts';
+import { checkMemberStates } from './member-states.ts';
 import { randomProtocolExperiment } from './random-protocols.ts';
 import type { RandomScenario } from './random-scenario.ts';
 import { CHUNK, THOROUGH_EVERY, drawChunk, type BrokenLine, type Line } from './chunk.ts';
@@ -48,9 +49,12 @@ for await (const order of createInterface({ input: stdin })) {
 /** Runs the experiment with its own seed, and returns all that is wrong with it. */
 function runAndCheck(experiment: RandomScenario, depth: Depth): readonly Line[] {
   try {
-    const recording = new RunRecording(load(experiment), Number(experiment['seed'] ?? 1), {
-      forReport: depth.advice === true,
-    });
+    const recording = checkMemberStates(
+      () =>
+        new RunRecording(load(experiment), Number(experiment['seed'] ?? 1), {
+          forReport: depth.advice === true,
+        }),
+    );
     const { result } = recording.run;
     const unexplained = result.causes.find(({ hazard }) => hazard === 'unexplained');
     if (unexplained !== undefined) return [broken(`${unexplained.outcome} without a cause`)];

@@ -16,6 +16,7 @@ import {
   keptDeadLetters,
   replayable,
 } from './accounting.ts';
+import { checkMemberStates } from '../../bench/random/member-states.ts';
 import { randomScenario43 } from '../../bench/random/random-scenario-4.3.ts';
 import { randomScenario, type RandomScenario } from '../../bench/random/random-scenario.ts';
 import { randomSurroundings } from './random-surroundings.ts';
@@ -40,7 +41,9 @@ function findLeastImpact(
   fc.assert(
     fc.property(experiments, (scenario) => {
       try {
-        const recording = new RunRecording(loadText('random.yaml', JSON.stringify(scenario))[0]!, 1);
+        const recording = checkMemberStates(
+          () => new RunRecording(loadText('random.yaml', JSON.stringify(scenario))[0]!, 1),
+        );
         const { result } = recording.run;
         if (!recording.isIncomplete) expect(checkSum(recording)).toEqual([]);
         for (const hold of promises) hold(result);
