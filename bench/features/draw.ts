@@ -20,16 +20,19 @@ const AT = {
   promptRejectsEnd: '10s',
   policyChange: '10s',
   operatorPolicy: '14s',
-  secondBatch: ['18s', '53s'],
+  secondBatch: ['18s', '60s'],
   alarm: '21s',
   firstFailure: '24s',
   restart: '36s',
-  alarmEnd: ['47s', '63s'],
-  secondFailure: '58s',
-  earlyConsumerEnd: '68s',
-  reader: '72s',
-  readerEnd: '76s',
+  alarmEnd: ['54s', '69s'],
+  secondFailure: '65s',
+  earlyConsumerEnd: '75s',
+  reader: '80s',
+  readerEnd: '84s',
 } as const;
+
+/** Long enough for a node to miss its ticks, dial both peers in vain, and pause. */
+const PARTITION = '26s';
 
 /** The strategy of a partition. Null: the node is restarted instead. */
 const FIRST_FAILURES = [null, null, 'ignore', 'autoheal', 'pause_minority', 'pause_if_all_down'] as const;
@@ -109,10 +112,10 @@ class FeatureDice extends RandomStream {
         ...this.drawAlarm(),
         ...(failure === null
           ? [this.drawStop(AT.firstFailure, 'mq1'), { at: AT.restart, start: 'mq1' }]
-          : [{ at: AT.firstFailure, partition: ['mq1'], for: '18s' }]),
+          : [{ at: AT.firstFailure, partition: ['mq1'], for: PARTITION }]),
         this.drawStop(AT.secondFailure, 'mq2'),
       ],
-      settle: '4s',
+      settle: '2s',
     };
   }
 
@@ -131,7 +134,7 @@ class FeatureDice extends RandomStream {
   }
 
   private drawCap(): object {
-    return this.pick([{ 'max-length': 8 }, { 'message-ttl': 45_000 }, { expires: 52_000 }]);
+    return this.pick([{ 'max-length': 8 }, { 'message-ttl': 50_000 }, { expires: 33_000 }]);
   }
 
   private drawAlarm(): readonly object[] {
@@ -153,8 +156,8 @@ class FeatureDice extends RandomStream {
       arguments: {
         ...(this.isQuorum ? { 'x-queue-type': 'quorum' } : { 'x-max-priority': priority?.at(-1) }),
         ...(dead !== undefined && { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': dead }),
-        'x-message-ttl': this.sometimes(32_000, 45_000),
-        'x-expires': this.sometimes(37_000, 52_000),
+        'x-message-ttl': this.sometimes(37_000, 50_000),
+        'x-expires': this.sometimes(33_000),
         'x-single-active-consumer': this.sometimes(true),
       },
     };
@@ -181,7 +184,7 @@ class FeatureDice extends RandomStream {
       requeue: this.isQuorum && this.chance(1 / 2),
       stop: AT.promptRejectsEnd,
     };
-    const rejectsLate = { fail: '100%', requeue: this.chance(1 / 2), concurrency: 4, processing_time: '43s' };
+    const rejectsLate = { fail: '100%', requeue: this.chance(1 / 2), concurrency: 4, processing_time: '50s' };
     return {
       queue,
       via: this.pick(NODES),
