@@ -131,7 +131,8 @@ const PARTS = {
 
 /** The code of the analysis that pages may run, and not only take types from. */
 const RUN_BY_PAGES = [
-  'sim/core/analysis/answer/report-data/format/run-report.ts',
+  'sim/core/analysis/answer/report-data/format/',
+  'sim/core/analysis/answer/report-data/key-events/fate-events.ts',
   'sim/core/analysis/verdict/sweep/measures.ts',
   'sim/core/analysis/answer/report-data/result-lanes.ts',
   'sim/core/analysis/verdict/sweep/remarks.ts',

@@ -1,6 +1,5 @@
 /** The data that the script of a report reads. Program and script share these types. */
 import type { ClusterMoment, EventRows, NodeSnapshot, RunReport } from '../sim/core/analysis/answer/index.ts';
-import { countMessages } from '../sim/core/analysis/result/job-outcomes.ts';
 import type { FlowHead } from './data/flow.ts';
 
 export interface PageData {
@@ -8,19 +7,22 @@ export interface PageData {
   readonly moments: PackedMoments;
   readonly events: EventRows;
   readonly flow: FlowHead;
-  /** The number of lost messages, as the headline counts them. */
-  readonly lostMessages: number;
+  readonly scenario: string;
+  /** The command that writes the whole table of outcomes. */
+  readonly exportCommand: string;
 }
 
 export function buildPageData(report: RunReport): PageData {
   const { endUs, nodes, clusterMoments, clusterMomentsTotal, events, flow } = report;
+  const rerun = report.replayCommand || `npx watership run FILE --seed ${report.result.seed}`;
   const { bytes: _, ...head } = flow;
   return {
     endUs,
     moments: packMoments(nodes, clusterMoments, clusterMomentsTotal),
     events,
     flow: head,
-    lostMessages: countMessages(report.result, 'lost'),
+    scenario: report.result.scenario,
+    exportCommand: `${rerun.replace(' run ', ' export ')} --format messages --out messages.csv`,
   };
 }
 

@@ -36,6 +36,7 @@ import { describeHeadline } from '../sim/core/document/run-answer.ts';
 import type { SweepReport } from '../sim/core/analysis/verdict/index.ts';
 import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
 import { nameChangedRun } from './sections/changed-run.ts';
+import { listRunFigures } from './sections/run-metrics.ts';
 
 /** The views that repeat the headline in a line above them. */
 const OTHER_VIEWS = 'charts life explorer scenario';
@@ -95,9 +96,10 @@ export async function renderReport(
           ${seeds && renderSeedTally(seeds, report.result)}${renderOverview(report, links.scripted, figures)}
         </section>
         ${renderReplaySection(replay, links.scripted)} ${renderStackSection(report, data)}
-        ${renderKeyEvents(report, links)}
-        ${links.scripted && [renderEmptyView('cluster-views', 'charts'), renderEmptyView('life', 'life')]}
-        ${renderMessagesSection(report, links)} ${renderMetricsFold(report, renderMetrics(report))}
+        ${renderKeyEvents(report, links, data.story)}
+        ${links.scripted && renderEmptyView('cluster-views', 'charts')}
+        ${renderMessagesSection(report, data, links)} ${links.scripted && renderEmptyView('life', 'life')}
+        ${renderMetricsFold(report, renderMetrics(report))}
         ${links.scripted && renderEmptyView('explorer', 'explorer')} ${renderScenarioSection(report)}
         ${renderRulesSection(report, links)} ${renderGlossary()}
       </main>
@@ -105,6 +107,11 @@ export async function renderReport(
       ${
         links.scripted && [
           renderJsonBlock('run-data', buildPageData(report)),
+          renderJsonBlock('listing-data', packRows(report.listings)),
+          renderJsonBlock(
+            'figure-data',
+            [{ report }, ...fixedRuns].map((each) => listRunFigures(each.report, report)),
+          ),
           renderJsonBlock('replay-data', packRows(replay)),
           renderJsonBlock('answer-text', formatAnswer(report)),
           renderJsonBlock(

@@ -1,5 +1,4 @@
 /** Checks that no loss precedes its publish, and that every view has the times and counts of `series`. */
-import { groupFates } from '../../reports/fates/groups.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { BurstSpan } from '../../sim/core/analysis/result/bursts.ts';
@@ -72,21 +71,18 @@ function* checkResult(result: RunResult): Generator<Violation> {
 
 export function* checkViews(report: RunReport): Generator<Violation> {
   const { result, timelines } = report;
-  const groups = groupFates(report);
   for (const outcome of ['lost', 'duplicated'] as const) {
     // What only one of its queues lost is in the series of jobs alone.
     const partial = outcome === 'lost' && result.messages.lost_from_queue > 0 ? result.work.series.gone : [];
     const series = [...selectSeries(result, outcome), ...toSpans(partial)];
-    const rows = groups.filter((group) => group.outcome === outcome);
-    yield* compare(
-      `messages tab: ${outcome}`,
-      rows.flatMap(({ bursts }) => bursts),
-      series,
-    );
-    const lines = report.story.filter(({ because }) =>
-      rows.some(({ cause }) => cause.sentence === because?.sentence),
-    );
-    yield* compare(`key events: ${outcome}`, lines.map(readKeyEvent), series);
+    const traced = report.flow.fates
+      .filter((fate) => fate.outcome === outcome)
+      .map(({ timeUs, untilUs = timeUs, messages }) => ({ fromUs: timeUs, toUs: untilUs, count: messages }));
+    yield* compare(`messages tab: ${outcome}`, traced, series);
+    const verb = outcome === 'lost' ? / (is|are) lost\b/ : / (is|are) processed again\b/;
+    const lines = report.story.filter(({ because, sentence }) => because && verb.test(sentence));
+    const jobs = result.work.series[outcome === 'lost' ? 'gone' : 'repeated'];
+    yield* compare(`key events: ${outcome}`, lines.map(readKeyEvent), toSpans(jobs));
   }
   const selectLane = (wanted: string, cells = timelines.cells): readonly BurstSpan[] =>
     cells.filter(({ kind }) => kind === wanted).map(({ atUs, count }) => at(atUs, count));

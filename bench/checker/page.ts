@@ -1,19 +1,16 @@
 /** Checks that the report of a run agrees with itself, and that its first trace tells a whole story on one screen. */
 import { unpackFlow } from '../../reports/data/flow.ts';
-import { countGroup, groupFates } from '../../reports/fates/groups.ts';
-import { buildPageData } from '../../reports/page-data.ts';
 import { findFates, findMessageById, pickFirstMessage } from '../../reports/trace/find-messages.ts';
 import type { TraceRow } from '../../reports/trace/fold.ts';
 import { describeRow } from '../../reports/trace/row-words.ts';
 import { buildTrace, listTraceRows } from '../../reports/trace/trace.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { chartStalls } from '../../reports/views/stall-data.ts';
-import {
-  MESSAGE_LIVES_MAX,
-  type RunReport,
-} from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { Violation } from './violation.ts';
-import { countJobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
+import { jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
+import { groupByCause, toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
+import { countRows, NO_FILTER } from '../../reports/outcomes/select.ts';
 
 const ROWS_MAX = 25;
 const ORIGINS: readonly string[] = ['published', 'bulk_published', 'followed', 'republished'];
@@ -28,8 +25,7 @@ export function openTrace(report: RunReport, id?: string) {
   const message =
     id === undefined ? pickFirstMessage(flow, report.timelines.cells)?.message : findMessageById(flow, id);
   if (message === undefined) return null;
-  const { events, lostMessages } = buildPageData(report);
-  const setting = { ...buildChartData(report), events, lostMessages };
+  const setting = { ...buildChartData(report), events: report.events, listings: report.listings };
   const trace = buildTrace(flow, message, setting);
   const describe = (row: TraceRow) => describeRow(row, trace.steps, setting);
   return { trace, rows: listTraceRows(trace), fates: findFates(flow, message), describe };
@@ -61,24 +57,20 @@ function* checkTrace(report: RunReport): Generator<Violation> {
     if (/undefined|""|^ | {2}/.test(sentence)) yield fault(`a name is missing in: ${sentence}`);
 }
 
-/** The rows of affected messages add up to the counts of their outcomes, and the lost ones to the headline's. */
-export function* checkParts(report: RunReport): Generator<Violation> {
-  const groups = groupFates(report);
-  const fault = (claim: string, problem: string): Violation => ({ kind: 'parts differ', claim, problem });
-  const { result, flow } = report;
-  const shown = flow.fates.reduce((sum, { lost = 0 }) => sum + lost, flow.lostWithoutFate ?? 0);
-  // A message that several queues lost is in a row for each.
-  if (shown < result.scorecard.lost || shown > countJobOutcomes(result).lost)
-    yield fault('lost', `the rows have ${shown} of ${result.scorecard.lost}`);
-  // Beyond the limit, a cause may have no row.
-  if (report.messageLives.length >= MESSAGE_LIVES_MAX) return;
-  for (const outcome of new Set(report.flow.fates.map((fate) => fate.outcome))) {
-    const parts = groups.reduce((sum, group) => sum + (group.outcome === outcome ? countGroup(group) : 0), 0);
-    const whole = report.flow.fates.reduce(
-      (sum, fate) => sum + (fate.outcome === outcome ? fate.messages : 0),
-      0,
-    );
-    if (parts !== whole) yield fault(outcome, `the rows have ${parts} of ${whole}`);
+/** The key figures, and the causes on the Messages tab, add up to the counts of the result. */
+export function* checkParts({ result, timelines }: RunReport): Generator<Violation> {
+  const causes = groupByCause(timelines);
+  for (const outcome of [...jobOutcomes, 'redelivered'] as const) {
+    const kind = toTimelineKind(outcome);
+    const whole = outcome === 'redelivered' ? result.messages.redelivered : countMessages(result, outcome);
+    const parts = causes.reduce((sum, cause) => sum + (cause.kind === kind ? cause.count : 0), 0);
+    const total = countRows(timelines.groups, kind, NO_FILTER);
+    if (parts !== whole || total !== whole)
+      yield {
+        kind: 'parts differ',
+        claim: outcome,
+        problem: `of ${whole}, the causes have ${parts} and the figure ${total}`,
+      };
   }
 }
 

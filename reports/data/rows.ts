@@ -10,14 +10,14 @@ const ALIKE_MIN = 4;
 
 export function packRows(data: unknown): unknown {
   if (!Array.isArray(data)) return mapValues(data, packRows);
-  const [first] = data as readonly unknown[];
-  const keys = isPlain(first) ? Object.keys(first) : [];
-  const isAlike = (each: unknown): each is PlainObject =>
-    isPlain(each) && Object.keys(each).join('\n') === keys.join('\n');
-  if (data.length < ALIKE_MIN || keys.length === 0 || !data.every(isAlike)) return data.map(packRows);
+  if (data.length < ALIKE_MIN || !data.every(isPlain)) return data.map(packRows);
+  // A row may lack its last keys.
+  const keys = data.map((each) => Object.keys(each)).reduce((a, b) => (b.length > a.length ? b : a));
+  const isAlike = (each: PlainObject): boolean => Object.keys(each).every((key, nth) => key === keys[nth]);
+  if (keys.length === 0 || !data.every(isAlike)) return data.map(packRows);
   return {
     $keys: keys,
-    rows: data.map((each) => keys.map((key) => packRows(each[key]))),
+    rows: data.map((each) => Object.values(each).map(packRows)),
   } satisfies PackedRows;
 }
 

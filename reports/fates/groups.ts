@@ -1,14 +1,7 @@
-/** Groups messages by outcome and cause, for one queue or many similar ones, and within a group by their steps. */
+/** Groups the traced examples by outcome and cause, for one queue or many similar ones, and within a group by their steps. */
 import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
 import { QUEUES_NAMED_MAX } from '../../sim/core/analysis/words/phrases.ts';
-import type {
-  FlowFate,
-  LifeCause,
-  LifeStep,
-  MessageLife,
-  RunReport,
-} from '../../sim/core/analysis/answer/index.ts';
-import { type BurstSpan, cutBursts, INSTANT_US } from '../../sim/core/analysis/result/bursts.ts';
+import type { LifeCause, LifeStep, MessageLife, RunReport } from '../../sim/core/analysis/answer/index.ts';
 
 export interface Course {
   readonly steps: readonly LifeStep[];
@@ -18,8 +11,8 @@ export interface Course {
 export interface FateGroup {
   readonly outcome: MessageOutcome;
   readonly confirmed: boolean;
-  /** How many of the messages the headline counts as lost. */
-  readonly lost: number;
+  /** True if the headline counts the messages as lost. */
+  readonly isLost: boolean;
   /** True if the broker nacked all messages with this cause. */
   readonly isNacked: boolean;
   /** The queue of the first message; empty if the message reached no queue. */
@@ -28,11 +21,7 @@ export interface FateGroup {
   readonly isOfMany: boolean;
   /** The cause of the first message; the causes of the others differ at most in their time. */
   readonly cause: LifeCause;
-  /** When the messages met their fate, listed or not. */
-  readonly bursts: readonly BurstSpan[];
   readonly lives: readonly MessageLife[];
-  /** The number of messages, listed or not. Null if the result does not distinguish this group from another one. */
-  readonly total: number | null;
 }
 
 /** The outcomes, the worst first. */
@@ -43,7 +32,7 @@ const IMPACT: readonly MessageOutcome[] = ['lost', 'stuck', 'missed', 'duplicate
  * small ones.
  */
 export function groupFates(report: RunReport): readonly FateGroup[] {
-  const groups = groupLives(report.messageLives).flatMap((lives): readonly GroupWithoutTotal[] => {
+  const groups = groupLives(report.messageLives).flatMap((lives): readonly FateGroup[] => {
     const first = lives[0];
     if (first === undefined) return [];
     const fates = report.flow.fates.filter(
@@ -52,6 +41,7 @@ export function groupFates(report: RunReport): readonly FateGroup[] {
     return [
       {
         isNacked: fates.length > 0 && fates.every(({ nacked, messages }) => nacked === messages),
+        isLost: fates.some(({ lost = 0, confirmed }) => lost > (first.confirmed ? 0 : confirmed)),
         outcome: first.outcome,
         confirmed: first.confirmed,
         queue: first.queue,
@@ -61,19 +51,12 @@ export function groupFates(report: RunReport): readonly FateGroup[] {
       },
     ];
   });
-  return groups
-    .map((group) => ({
-      ...group,
-      total: countGroupMessages(report, group, groups),
-      lost: countLostOfGroup(report, group),
-      bursts: listBursts(report, group),
-    }))
-    .toSorted(
-      (a, b) =>
-        IMPACT.indexOf(a.outcome) - IMPACT.indexOf(b.outcome) ||
-        Number(b.confirmed) - Number(a.confirmed) ||
-        b.lives.length - a.lives.length,
-    );
+  return groups.toSorted(
+    (a, b) =>
+      IMPACT.indexOf(a.outcome) - IMPACT.indexOf(b.outcome) ||
+      Number(b.confirmed) - Number(a.confirmed) ||
+      b.lives.length - a.lives.length,
+  );
 }
 
 /** Messages with the same fate and the same cause. If this happened to many queues, their messages form one list. */
@@ -92,82 +75,6 @@ function groupLives(lives: readonly MessageLife[]): readonly (readonly MessageLi
     queues.size > QUEUES_NAMED_MAX ? [[...queues.values()].flat()] : [...queues.values()],
   );
 }
-
-type GroupWithoutTotal = Omit<FateGroup, 'total' | 'lost' | 'bursts'>;
-
-/** The fates that a group stands for. */
-function listFates(
-  { flow }: RunReport,
-  group: Pick<FateGroup, 'outcome' | 'queue' | 'isOfMany' | 'cause'>,
-): readonly FlowFate[] {
-  const { hazard, rule, ofAnyQueue } = group.cause;
-  return flow.fates.filter(
-    (fate) =>
-      fate.outcome === group.outcome &&
-      (group.isOfMany || fate.queue === group.queue) &&
-      fate.ofAnyQueue === ofAnyQueue &&
-      fate.hazard === hazard &&
-      fate.rule === rule,
-  );
-}
-
-/**
- * The number of messages in the group, listed or not. It comes from the fates of the same queues and cause. Otherwise
- * it comes from the result's causes, if no other group has the same cause.
- */
-function countGroupMessages(
-  report: RunReport,
-  group: GroupWithoutTotal,
-  groups: readonly GroupWithoutTotal[],
-): number | null {
-  const { result } = report;
-  const counted = listFates(report, group).reduce(
-    (sum, { messages, confirmed }) => sum + (group.confirmed ? confirmed : messages - confirmed),
-    0,
-  );
-  if (counted >= group.lives.length) return counted;
-  const alike = groups.filter(
-    (other) =>
-      other.outcome === group.outcome &&
-      other.confirmed === group.confirmed &&
-      other.cause.hazard === group.cause.hazard &&
-      other.cause.rule === group.cause.rule,
-  );
-  const causes = result.causes.filter(
-    (cause) =>
-      cause.outcome === group.outcome &&
-      cause.hazard === group.cause.hazard &&
-      cause.rule === group.cause.rule,
-  );
-  const only = causes[0];
-  if (alike.length !== 1 || causes.length !== 1 || only === undefined) return null;
-  const total = group.confirmed ? only.confirmed : only.messages - only.confirmed;
-  return total < group.lives.length ? null : total;
-}
-
-/** Bursts that several queues had together count as one. */
-function listBursts(report: RunReport, group: GroupWithoutTotal): readonly BurstSpan[] {
-  const cells = listFates(report, group).map(({ timeUs, untilUs, messages, confirmed }) => ({
-    atUs: timeUs,
-    untilUs,
-    count: group.confirmed ? confirmed : messages - confirmed,
-  }));
-  return cutBursts(
-    cells.filter(({ count }) => count > 0),
-    { gapUs: INSTANT_US },
-  );
-}
-
-/** The confirmed messages of a fate are the first to count as lost. */
-function countLostOfGroup(report: RunReport, group: GroupWithoutTotal): number {
-  return listFates(report, group).reduce((sum, fate) => {
-    const { lost = 0 } = fate;
-    const confirmed = Math.min(lost, fate.confirmed);
-    return sum + (group.confirmed ? confirmed : lost - confirmed);
-  }, 0);
-}
-
-export const countGroup = ({ total, lives }: FateGroup): number => total ?? lives.length;
 
 /** The courses of a group's messages, the commonest first. */
 export function rankCourses(lives: readonly MessageLife[]): readonly Course[] {

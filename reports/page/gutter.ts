@@ -1,6 +1,6 @@
 /** The column left of the charts. It is HTML, so that the browser shortens long names. */
 import { truncateMiddle } from './format.ts';
-import { type Html, html, trusted } from './markup.ts';
+import { type Html, html, trusted, type HtmlContent } from './markup.ts';
 import type { ColourName } from './palette.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
 
@@ -37,7 +37,11 @@ export function renderLaneNames(names: readonly LaneName[]): Html {
 export type RowTitle = readonly [name: string, alternative?: string];
 
 /** The title of a row in its colour, with an optional total. */
-export function renderRowTitle(title: RowTitle, tone: Tone, { total = '', isEmpty = false } = {}): Html {
+export function renderRowTitle(
+  title: RowTitle,
+  tone: Tone,
+  { total = '', isEmpty = false }: { total?: HtmlContent; isEmpty?: boolean } = {},
+): Html {
   const [first, other] = title;
   return html`<span class="row-title${isEmpty && ' is-empty'}" style="--tone:var(--${tone})"
     ><span>${first}${other !== undefined && html`<i> or ${other}</i>`}</span

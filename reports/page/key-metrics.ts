@@ -1,9 +1,10 @@
 /** The large numbers that answer "how bad was it?" at a glance. */
 import { formatOutage, isNoticeable, type LongestOutage } from '../../sim/core/analysis/words/key-metrics.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
-import { type Html, html } from './markup.ts';
+import { type Html, html, type HtmlContent } from './markup.ts';
 import { chooseTextColour } from './palette.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import type { TimelineKind } from '../../sim/core/analysis/answer/index.ts';
 
 type KeyMetricName = 'lost' | 'duplicated' | 'redelivered' | 'outage';
 
@@ -26,6 +27,8 @@ export const KEY_METRICS_STYLE = `
 
 export interface KeyFigure {
   readonly name: string;
+  /** Present if it counts rows of the table of outcomes. */
+  readonly kind?: TimelineKind | 'unroutable';
   readonly label: string;
   readonly tone: Tone;
   readonly value: string;
@@ -53,16 +56,19 @@ export function listKeyFigures(
   ];
 }
 
-export function renderKeyFigures(figures: readonly KeyFigure[]): Html {
+export function renderKeyFigures(
+  figures: readonly KeyFigure[],
+  renderValue = (figure: KeyFigure): HtmlContent => figure.value,
+): Html {
   return html`<dl class="key-figures">
     ${figures.map(
-      ({ name, label, tone, value, isZero, note }) =>
+      ({ name, label, tone, isZero, note }, nth) =>
         html`<div
           class="figure-${name}${isZero && ' is-zero'}"
           style="--tone:var(--${chooseTextColour(tone)})"
         >
           <dt>${label}</dt>
-          <dd class="value">${value}</dd>
+          <dd class="value">${renderValue(figures[nth]!)}</dd>
           ${note !== '' && html`<dd>${note}</dd>`}
         </div>`,
     )}

@@ -1,17 +1,16 @@
 /** The style of a report's sections below its first screen: fates, tables, the source, node cards and the explorer. */
 export const SECTION_STYLE = `
 .fate{background:var(--surface);border:1px solid var(--hairline);border-left:4px solid var(--fate);border-radius:4px;margin:0 0 .5rem}
-.fate>summary{display:grid;grid-template-columns:minmax(5.4rem,max-content) 12rem 1fr auto;gap:.2rem 1rem;padding:.55rem .9rem;align-items:baseline;list-style:none}
+.fate>summary{display:grid;grid-template-columns:12rem 1fr auto;gap:.2rem 1rem;padding:.55rem .9rem;align-items:baseline;list-style:none}
 .fate>summary::-webkit-details-marker{display:none}
 .fate>summary .rules::after{content:"+";font-weight:700;margin-left:.7rem;color:var(--muted);display:inline-block;width:.8em}
 .fate[open]>summary .rules::after{content:"–"}
-.count{white-space:nowrap;font-size:1.3rem;font-weight:650;font-variant-numeric:tabular-nums;text-align:right}
 .what b{color:var(--fate)}
 .what small,.why small{display:block}
 .why{overflow-wrap:anywhere;min-width:0}
 .rules{max-width:11rem}.rules code{overflow-wrap:anywhere}
 .rules code,.step code{background:var(--sunken);border-radius:3px;padding:.05rem .35rem}
-.fate .count small{display:block;font-size:.72rem;font-weight:400;color:var(--muted)}.fate>.cut{padding:0 .9rem}
+.fate>.cut{padding:0 .9rem}
 .course{display:grid;grid-template-columns:minmax(0,3fr) minmax(0,2fr);gap:.4rem 2rem;padding:.7rem .9rem .9rem;border-top:1px solid var(--hairline)}
 .life{list-style:none;margin:0;padding:0;font-size:.86rem}
 .life li{display:grid;grid-template-columns:6.4rem minmax(7rem,10rem) 1fr;gap:0 1.5rem;padding:.2rem 0;position:relative}
@@ -22,6 +21,7 @@ export const SECTION_STYLE = `
 .life li:last-child::after{display:none}
 .life li:last-child::before{background:var(--fate)}
 .life .place,.life .step{min-width:0}
+.ids{display:flex;flex-wrap:wrap;gap:.15rem .8rem;margin:0}
 .siblings{min-width:0;position:relative}
 .siblings table,.siblings tbody{display:block}.siblings td:first-child{font-weight:600}.siblings tr{display:flex;flex-wrap:wrap;gap:0 .7rem;padding:.2rem 0;border-bottom:1px solid var(--hairline)}
 .siblings td{border:0;padding:0;min-width:0;white-space:normal;overflow-wrap:anywhere}

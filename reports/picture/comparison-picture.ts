@@ -11,7 +11,7 @@ import { chooseTextColour, colour } from '../page/palette.ts';
 import { drawRect, drawText } from '../replay/svg.ts';
 import { drawArea } from '../views/draw.ts';
 import { buildFaultsView } from '../views/faults.ts';
-import { BAR_BASE_Y, chooseFullBar, LANE_HEIGHT, sumBins, toRange, traceBars } from '../views/run-lanes.ts';
+import { BAR_BASE_Y, chooseFullBar, LANE_HEIGHT, toRange, traceBars } from '../views/run-lanes.ts';
 import { renderTimeRow, type TimeAxis } from '../views/time-row.ts';
 import {
   countCharacters,
@@ -22,6 +22,7 @@ import {
   type SheetWords,
   stackParts,
 } from './sheet.ts';
+import { sumBins } from '../views/steady-rates.ts';
 
 interface PicturedSide {
   readonly title: string;

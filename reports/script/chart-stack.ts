@@ -1,13 +1,15 @@
 /** Makes charts interactive: they fit their box, follow the pointer, zoom, filter, and open their bursts. */
 import { formatSpan, formatTime } from '../page/format.ts';
-import type { ImpactBurst } from '../views/bursts.ts';
 import type { ChartData } from '../views/chart-data.ts';
-import { type ChartFilter, filterChartData, NO_FILTER } from '../views/filter.ts';
+import { filterChartData } from '../views/filter.ts';
 import { buildAllRows, drawRows, buildSummaryViews } from '../views/rows.ts';
 import { frameEventfulPart, type ChartScene, buildScene, frameWholeRun, pinWhy } from '../views/scene.ts';
 import { AXIS_SHARE, PLOT_WIDTH, type Spot } from '../views/time-row.ts';
 import { button, element, fill } from './dom.ts';
 import { openSpotCard } from './spot-card.ts';
+import { type ChartFilter, NO_FILTER } from '../outcomes/select.ts';
+import type { MessageSelection } from '../outcomes/words.ts';
+import { spanCells } from '../../sim/core/analysis/answer/index.ts';
 
 /** The shortest drag. A shorter movement counts as a click. */
 const DRAG_PX = 6;
@@ -26,8 +28,8 @@ export interface ChartStackActions {
   /** Called with the range that the reader has chosen; null: the whole run. */
   readonly zoomed?: (zoom: Zoom | null) => void;
   readonly drawn?: (scene: ChartScene) => void;
-  /** The ids of some messages of a burst, on pages that can show a message. */
-  readonly listMessages?: (burst: ImpactBurst) => readonly string[];
+  /** Present on pages that can list messages. */
+  readonly openMessages?: (selection: MessageSelection) => void;
 }
 
 export class ChartStack {
@@ -142,6 +144,7 @@ export class ChartStack {
     const scene = {
       ...buildScene(filterChartData(this.data(), this.filter), fromUs, toUs),
       plotPx: this.plotPx,
+      opensMessages: this.actions.openMessages !== undefined,
       drainGoesOn: zoom === null && whole.drainGoesOn === true,
     };
     const rows = isSummary ? buildSummaryViews(pinWhy(scene)) : buildAllRows(scene);
@@ -163,7 +166,12 @@ export class ChartStack {
   private createButton(spot: Spot): HTMLElement {
     const { leftPx, rightPx, topPx, heightPx, title } = spot;
     const style = `left:${leftPx}px;width:${rightPx - leftPx}px;top:${topPx}px;height:${heightPx}px`;
-    const open = (): void => openSpotCard(spot, this.data().timelines, this.actions.listMessages);
+    const { subject } = spot;
+    const { openMessages } = this.actions;
+    const open = (): void =>
+      openMessages && 'cells' in subject
+        ? openMessages({ kind: subject.kind, ...spanCells(subject.cells) })
+        : openSpotCard(spot, this.data(), this.filter);
     return button(open, { class: 'spot', style, title, 'aria-label': title, 'aria-haspopup': 'dialog' });
   }
 

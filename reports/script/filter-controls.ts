@@ -1,8 +1,10 @@
-/** The menus that narrow the charts to one queue or one client. Affected ones come first. */
+/** The menus that narrow the page to one queue or one client. Affected ones come first. */
 import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 import type { ChartData } from '../views/chart-data.ts';
-import { listAffectedNames, type ChartFilter } from '../views/filter.ts';
+import { listAffectedNames } from '../views/filter.ts';
 import { element } from './dom.ts';
+import { type ChartFilter, isOfKind } from '../outcomes/select.ts';
+import type { MessageSelection } from '../outcomes/words.ts';
 
 export class FilterControls {
   readonly element: HTMLElement;
@@ -12,7 +14,12 @@ export class FilterControls {
     const queue = createSelect('queue', data.queues, listAffectedNames(data, 'queue'));
     const client = createSelect('client', data.clients, listAffectedNames(data, 'client'));
     this.selects = { queue, client };
-    this.element = element('div', { class: 'filters' }, queue, client);
+    const hasUnprocessed = data.timelines.groups.some((group) => isOfKind(group, 'unprocessed'));
+    const selection: MessageSelection = { kind: 'unprocessed' };
+    const list =
+      hasUnprocessed &&
+      element('button', { type: 'button', 'data-messages': JSON.stringify(selection) }, 'List unprocessed');
+    this.element = element('div', { class: 'filters' }, queue, client, list);
     this.element.addEventListener('change', () => changed({ queue: queue.value, client: client.value }));
   }
 

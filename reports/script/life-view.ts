@@ -1,26 +1,27 @@
 /** Finds a message by its id or its outcome, and shows its trace. */
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import type { DecodedFlow } from '../data/flow.ts';
-import { nameCountedFate } from '../fates/names.ts';
 import type { PageData } from '../page-data.ts';
 import { formatDuration, formatSpan, formatTime } from '../page/format.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderTableHead } from '../page/table.ts';
-import {
-  findFates,
-  findMessageById,
-  formatMessageId,
-  hasStepWithin,
-  isAmong,
-  type LifeOutcome,
-  listMessagesByOutcome,
-  OUTCOMES,
-  pickFirstMessage,
-} from '../trace/find-messages.ts';
+import { findMessageById, formatMessageId, hasStepWithin, pickFirstMessage } from '../trace/find-messages.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
 import { getById, element, fill } from './dom.ts';
 import { formatMessageFragment } from '../trace/place.ts';
 import { renderLegs } from './legs-view.ts';
+import {
+  KINDS_WORST_FIRST,
+  NO_FILTER,
+  countRows,
+  filterTimelines,
+  isFiltering,
+  listKinds,
+} from '../outcomes/select.ts';
+import { type ListedTable, findRows } from '../outcomes/ranges.ts';
+import type { MessageLists } from './message-list.ts';
+import { nameKind } from '../outcomes/words.ts';
+import { renderSubscriberRows } from './trace-view.ts';
 
 const LISTED_MAX = 100;
 
@@ -36,24 +37,15 @@ export class LifeView {
   private readonly trace = element('div', { 'aria-live': 'polite' });
   /** The selected range, to which the list keeps; null for the whole run. */
   private range: TimeRange | null = null;
+  private filter = NO_FILTER;
 
   constructor(
     private readonly data: PageData,
     private readonly flow: DecodedFlow,
-    private readonly chartData: ChartData,
+    private readonly chartData: ChartData & ListedTable,
+    private readonly lists: MessageLists,
   ) {
     if (flow.messages > 0) this.input.placeholder = formatMessageId(flow, 0);
-    this.outcome.append(
-      element('option', { value: '' }, 'any outcome'),
-      ...OUTCOMES.map(([outcome, words]) => {
-        const { total } = listMessagesByOutcome(flow, outcome, 0);
-        return element(
-          'option',
-          { value: outcome, disabled: total === 0 },
-          `${words} (${formatNumber(total)})`,
-        );
-      }),
-    );
     const form = element(
       'form',
       { class: 'controls', role: 'search' },
@@ -65,8 +57,14 @@ export class LifeView {
       event.preventDefault();
       this.search();
     });
-    this.outcome.addEventListener('change', () => this.listFound());
-    this.input.addEventListener('input', () => this.listFound());
+    for (const [used, other] of [
+      [this.outcome, this.input],
+      [this.input, this.outcome],
+    ] as const)
+      used.addEventListener('input', () => {
+        other.value = '';
+        this.listFound();
+      });
     const one = flow.oneOf > 1 ? ` Of the others it samples one in ${formatNumber(flow.oneOf)}.` : '';
     const unit = flow.quantumUs > 1 ? ` Times are accurate to ${formatDuration(flow.quantumUs)}.` : '';
     fill(
@@ -76,7 +74,7 @@ export class LifeView {
         ? html`<p class="lead">No message was published, so there is nothing to trace.</p>`
         : html`<p class="lead">
             The report traces
-            ${flow.oneOf === 1 && flow.messages > 1 && !flow.hasBulk && 'all '}${formatCounted(flow.messages, 'message')}${flow.oneOf > 1 ? ', including the affected ones listed below.' : '.'}${one}${unit}
+            ${flow.oneOf === 1 && flow.messages > 1 && !flow.hasBulk && 'all '}${formatCounted(flow.messages, 'message')}${flow.oneOf > 1 ? ', including examples of each cause.' : '.'}${one}${unit}
             ${flow.others.size > 0 && 'That includes the copies and outputs that consumers published.'}
           </p>`,
       flow.messages > 0 && form,
@@ -86,16 +84,28 @@ export class LifeView {
   }
 
   /** Shows a message. Null lists the messages that match the search; at first also the worst affected one. */
-  show(id: string | null, range: TimeRange | null): void {
+  show(id: string | null, range: TimeRange | null, filter = this.filter): void {
+    const isRefiltered = JSON.stringify(filter) !== JSON.stringify(this.filter);
     this.range = range;
+    this.filter = filter;
+    this.fillMenu();
     if (id === null) {
       this.listFound();
-      if (this.trace.childElementCount === 0) this.begin();
+      if (isRefiltered || this.trace.childElementCount === 0) this.begin();
       return;
     }
     this.input.value = id;
     const message = findMessageById(this.flow, id);
     if (message === -1) {
+      const rows = findRows(this.chartData, id);
+      if (rows.length > 0) {
+        fill(this.list);
+        return fill(
+          this.trace,
+          html`<p class="cut">${id}: The report has no steps of this message.</p>`,
+          renderSubscriberRows(rows, this.chartData.timelines),
+        );
+      }
       const holds =
         this.flow.oneOf > 1
           ? 'This message is not in the sample that the report traces.'
@@ -109,8 +119,11 @@ export class LifeView {
 
   /** Shows the worst affected message, for readers who have not chosen a message. */
   private begin(): void {
-    const begin = pickFirstMessage(this.flow, this.chartData.timelines.cells);
-    if (begin === null) return;
+    const { flow, filter } = this;
+    const { cells } = filterTimelines(this.chartData.timelines, filter);
+    // The fates of the flow are those of the whole run.
+    const begin = pickFirstMessage(isFiltering(filter) ? { ...flow, fates: [] } : flow, cells);
+    if (begin === null || (isFiltering(filter) && !begin.isAffected)) return fill(this.trace);
     const { message, isAffected } = begin;
     const words = isAffected ? 'Here is one of the worst affected messages:' : 'Here is a typical message:';
     fill(this.trace, html`<p class="lead">${words}</p>`, ...this.renderLife(message));
@@ -118,7 +131,7 @@ export class LifeView {
 
   private search(): void {
     const id = this.input.value.trim();
-    if (findMessageById(this.flow, id) !== -1) {
+    if (findMessageById(this.flow, id) !== -1 || findRows(this.chartData, id).length > 0) {
       if (location.hash === formatMessageFragment(id)) this.show(id, this.range);
       else location.hash = formatMessageFragment(id);
       return;
@@ -127,15 +140,29 @@ export class LifeView {
     this.list.querySelector('a')?.focus();
   }
 
-  /** Lists the messages with the chosen outcome whose ids contain the typed text. */
+  private fillMenu(): void {
+    const { chartData, filter, outcome } = this;
+    const { groups } = chartData.timelines;
+    const options = listKinds(groups).map((kind) =>
+      element(
+        'option',
+        { value: kind, selected: kind === outcome.value },
+        `${nameKind(kind, chartData)} (${formatNumber(countRows(groups, kind, filter))})`,
+      ),
+    );
+    fill(outcome, element('option', { value: '' }, 'any outcome'), ...options);
+  }
+
+  /** Lists the messages with the chosen outcome, or else the traced ones whose ids contain the typed text. */
   private listFound(): void {
     const typed = this.input.value.trim();
-    const wanted = OUTCOMES.find(([outcome]) => outcome === this.outcome.value)?.[0] ?? null;
-    const { range } = this;
-    if (typed === '' && wanted === null && range === null) return fill(this.list);
+    const kind = KINDS_WORST_FIRST.find((each) => each === this.outcome.value);
+    const { range, filter } = this;
+    if (kind !== undefined) return fill(this.list, this.lists.render({ kind, filter }));
+    if (typed === '' && range === null) return fill(this.list);
     const within =
       range !== null && html` with a step from ${formatSpan(range)}. <a href="#life">Show the whole run</a>`;
-    const { messages, total } = this.matching(typed, wanted);
+    const { messages, total } = this.matching(typed);
     if (total === 0) return fill(this.list, html`<p class="cut">No message${within || ' matches.'}</p>`);
     fill(
       this.list,
@@ -153,18 +180,11 @@ export class LifeView {
     );
   }
 
-  private matching(
-    typed: string,
-    wanted: LifeOutcome | null,
-  ): { messages: readonly number[]; total: number } {
+  private matching(typed: string): { messages: readonly number[]; total: number } {
     const { flow, range } = this;
-    if (typed === '' && wanted !== null && range === null)
-      return listMessagesByOutcome(flow, wanted, LISTED_MAX);
-    const among = wanted === null ? null : new Set(listMessagesByOutcome(flow, wanted, Infinity).messages);
     const messages: number[] = [];
     let total = 0;
     for (let message = 0; message < flow.messages; message += 1) {
-      if (among !== null && !among.has(message)) continue;
       if (range !== null && !hasStepWithin(flow, message, range)) continue;
       if (typed !== '' && !formatMessageId(flow, message).includes(typed)) continue;
       total += 1;
@@ -177,17 +197,9 @@ export class LifeView {
     const { flow } = this;
     const id = formatMessageId(flow, message);
     const kinds = flow.coursesOf[flow.course[message]!] ?? [];
-    const fates = findFates(flow, message);
+    const outcomes = new Set(findRows(this.chartData, id).map(({ outcome }) => outcome));
     const last = flow.kinds[kinds.at(-1) ?? 0];
-    const words =
-      fates.length > 0
-        ? fates
-            .map(
-              (fate) =>
-                `${nameCountedFate(fate, fate.outcome === 'lost' && isAmong(flow, message, flow.lost ?? []))}${fate.hazard && ` (${fate.hazard})`}`,
-            )
-            .join(', ')
-        : `last: ${last?.process ?? ''} ${last?.what ?? ''}`;
+    const words = [...outcomes].join(', ') || `last: ${last?.process ?? ''} ${last?.what ?? ''}`;
     return html`<tr>
       <td>
         <a href="${formatMessageFragment(id)}"><code>${id}</code></a>
@@ -199,8 +211,7 @@ export class LifeView {
   }
 
   private renderLife(message: number): readonly (Node | Html)[] {
-    const { events, lostMessages } = this.data;
-    const setting = { ...this.chartData, events, lostMessages };
+    const setting = { ...this.chartData, events: this.data.events };
     const neighbour = (by: number, label: string): Html | false => {
       const other = message + by;
       if (other < 0 || other >= this.flow.messages) return false;

@@ -7,18 +7,16 @@ import { unpackRows } from '../data/rows.ts';
 import type { PageData } from '../page-data.ts';
 import { alignRuns } from '../views/align-runs.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
-import { NO_FILTER } from '../views/filter.ts';
-import { listBurstMessages } from './burst-messages.ts';
 import { ChartStack, type ChartStackActions } from './chart-stack.ts';
 import { ClusterView } from './cluster-view.ts';
 import { addAnswerButton, addCopyButton, addPictureButton } from './copying.ts';
-import { getById, readJson } from './dom.ts';
+import { getById, readJson, whenClicked } from './dom.ts';
 import { ExplorerView } from './explorer-view.ts';
 import { FilterControls } from './filter-controls.ts';
 import { listenForKeys } from './keys.ts';
 import { LifeView } from './life-view.ts';
 import { MomentPanel } from './moment-panel.ts';
-import { linkRange, reveal, showTab, findAnchorTab, findView } from './tabs.ts';
+import { reveal, showTab, findAnchorTab, findView, linkSelection } from './tabs.ts';
 import {
   formatChartsFragment,
   type ChartsPlace,
@@ -36,6 +34,12 @@ import { isModern, sayTooOld, startPlay } from './start-play.ts';
 import { covers } from '../replay/periods.ts';
 import type { Replay } from '../replay/replay.ts';
 import { drawRunPicture, type RunPictureWords } from '../picture/run-picture.ts';
+import { type ChartFilter, NO_FILTER, isFiltering } from '../outcomes/select.ts';
+import { FilteredParts } from './filtered-parts.ts';
+import { MessageLists } from './message-list.ts';
+import { type MessageSelection, nameFilter } from '../outcomes/words.ts';
+import type { RowListing } from '../../sim/core/analysis/answer/index.ts';
+import { filterFigures } from '../sections/counted-figures.ts';
 
 type ChartTab = 'overview' | 'charts';
 
@@ -56,7 +60,7 @@ class ReportPage {
   private readonly incident = this.runs[0]!.incident ?? null;
   private readonly clusterView = new ClusterView(this.data);
   private readonly replay = new ReplayView(unpackRows(readJson('replay-data')) as Replay, {
-    shown: (us) => this.charts.charts.stacks[0]!.showMoment(us),
+    shown: (us) => this.charts.charts[0]!.showMoment(us),
     pinned: (us) => this.goToCharts('charts', { pinnedUs: us }),
   });
   private readonly panel = new MomentPanel(
@@ -74,6 +78,17 @@ class ReportPage {
       choose: (us) => this.goToCharts('charts', { pinnedUs: us }),
     }),
   };
+  private readonly listed = {
+    ...this.chartData,
+    listings: unpackRows(readJson('listing-data')) as readonly RowListing[],
+  };
+  private readonly lists = new MessageLists(this.data, this.listed);
+  private readonly parts = new FilteredParts(this.runs, (filter) => this.chooseFilter(filter));
+  private readonly menus = ['.run-timelines', '#timeline', '#messages'].map((section) => {
+    const menus = new FilterControls(this.chartData, (filter) => this.chooseFilter(filter));
+    document.querySelector(`${section} .below-stack`)!.append(menus.element);
+    return menus;
+  });
   private lifeView: LifeView | null = null;
   private explorerView: ExplorerView | null = null;
   private flow: DecodedFlow | null = null;
@@ -82,6 +97,7 @@ class ReportPage {
   private place: ChartsPlace = { pinnedUs: null, zoom: null, filter: NO_FILTER };
   /** The range that all tabs show; null for the whole run. */
   private range: TimeRange | null = null;
+  private filter = NO_FILTER;
   private isPlayed = false;
 
   constructor() {
@@ -90,13 +106,14 @@ class ReportPage {
       addCopyButton(source);
     addPictureButton(() =>
       drawRunPicture(
-        this.charts.overview.stacks.map(({ scene }) => scene),
-        readJson('picture-data') as RunPictureWords,
+        this.charts.overview.map(({ scene }) => scene),
+        this.describePicture(),
       ),
     );
     addAnswerButton(readJson('answer-text') as string);
     openRuleCards();
     addQueueTableControls();
+    whenClicked(document.body, 'messages', (json) => this.openMessages(JSON.parse(json) as MessageSelection));
     listenForKeys(() => !this.isPlayed);
     addEventListener('click', keepPlace, { capture: true });
     addEventListener('hashchange', () => this.follow());
@@ -114,21 +131,43 @@ class ReportPage {
     const boxes = section.querySelectorAll<HTMLElement>('.stack');
     const ofWrittenRun: ChartStackActions = {
       ...actions,
-      listMessages: (burst) => listBurstMessages(this.readFlow(), this.chartData.timelines, burst),
+      openMessages: (selection) => this.openMessages(selection),
     };
     // An address without a range opens on the incident, so the whole run needs one.
     const endUs = Math.max(...this.runs.map((run) => run.endUs));
     const wholeRun = this.incident && { fromUs: 0, toUs: endUs };
-    const stacks = runs.map(
+    return runs.map(
       (run, nth) =>
         new ChartStack(boxes[nth]!, () => run, {
           zoomed: (zoom) => this.goToCharts(tab, { zoom: zoom ?? wholeRun }),
           ...(nth === 0 && ofWrittenRun),
         }),
     );
-    const filters = new FilterControls(this.chartData, (filter) => this.goToCharts(tab, { filter }));
-    section.querySelector('.below-stack')!.append(filters.element);
-    return { stacks, filters };
+  }
+
+  private describePicture(): RunPictureWords {
+    const { filter, runs } = this;
+    const { second, ...words } = readJson('picture-data') as RunPictureWords;
+    return {
+      ...words,
+      figures: filterFigures(words.figures, runs[0]!, filter),
+      remarks: [
+        ...(isFiltering(filter) ? [`The figures and lanes show only ${nameFilter(filter)}.`] : []),
+        ...words.remarks,
+      ],
+      ...(second && { second: { ...second, figures: filterFigures(second.figures, runs.at(-1)!, filter) } }),
+    };
+  }
+
+  private openMessages(selection: MessageSelection): void {
+    this.lists.open({ filter: this.filter, ...selection });
+  }
+
+  private chooseFilter(filter: ChartFilter): void {
+    const { tab, range: zoom } = this;
+    if (tab === 'overview' || tab === 'charts') return this.goToCharts(tab, { filter });
+    history.pushState({ scrollY }, '', formatChartsFragment({ pinnedUs: null, zoom, filter }, tab));
+    this.follow();
   }
 
   private follow(): void {
@@ -149,6 +188,7 @@ class ReportPage {
     else if (section !== undefined && !isSameView) getById(section).scrollIntoView();
     else if (this.tab === 'overview' && place.more.size > 0)
       document.querySelector('.run-timelines')!.scrollIntoView();
+    else if (place.message !== null) getById('life').scrollIntoView();
     else if (section === undefined && place.view === null) scrollTo(0, 0);
     const left = readScrollPosition(history.state);
     if (left !== null) scrollTo(0, left);
@@ -159,28 +199,32 @@ class ReportPage {
     const { tab, data } = this;
     if (tab === 'overview' || tab === 'charts') this.showCharts(tab, readChartsPlace(place));
     if (tab === 'life') {
-      // The address of a message has no range, and keeps the selected one.
-      if (place.message === null) this.selectRange(readChartsPlace(place).zoom);
-      this.lifeView ??= new LifeView(data, this.readFlow(), this.chartData);
-      this.lifeView.show(place.message, this.range);
+      // The address of a message keeps the selected range and filter.
+      const { zoom, filter } = readChartsPlace(place);
+      if (place.message === null) this.select(zoom, filter);
+      else this.select(this.range);
+      this.lifeView ??= new LifeView(data, this.readFlow(), this.listed, this.lists);
+      this.lifeView.show(place.message, this.range, this.filter);
     }
     if (tab === 'explorer') {
-      this.explorerView ??= new ExplorerView(data, this.readFlow(), (range) => this.selectRange(range));
+      this.explorerView ??= new ExplorerView(data, this.readFlow(), (range) => this.select(range));
       this.explorerView.show(place.timeUs, place.more);
     }
   }
 
-  private selectRange(range: TimeRange | null): void {
+  private select(range: TimeRange | null, filter = this.filter): void {
     this.range = range;
-    linkRange(range);
+    this.filter = filter;
+    linkSelection(range, filter);
+    for (const menus of this.menus) menus.show(filter);
+    this.parts.show(filter);
   }
 
   private showCharts(tab: ChartTab, place: ChartsPlace): void {
     const { pinnedUs, zoom, filter } = place;
-    const { stacks, filters } = this.charts[tab];
+    const stacks = this.charts[tab];
     this.place = place;
-    this.selectRange(zoom);
-    filters.show(filter);
+    this.select(zoom, filter);
     const { incident } = this;
     const isElsewhere = incident !== null && pinnedUs !== null && !covers(incident, pinnedUs);
     for (const stack of stacks) {
@@ -189,7 +233,7 @@ class ReportPage {
     }
     if (tab === 'overview') return stacks[0]!.showMoment(pinnedUs);
     this.replay.show(pinnedUs);
-    markKeyEvents(this.chartData, zoom);
+    this.parts.markEvents(zoom);
     this.panel.pin(pinnedUs);
     this.clusterView.show(pinnedUs ?? this.clusterView.worthALookUs);
   }
@@ -219,15 +263,6 @@ class ReportPage {
     this.isPlayed = true;
     startPlay();
   }
-}
-
-/** Key events outside the selected range recede. They stay, since later ones refer to them. */
-function markKeyEvents({ story: keyEvents }: ChartData, range: TimeRange | null): void {
-  for (const [nth, { timeUs }] of keyEvents.entries())
-    getById(`step-${nth + 1}`).classList.toggle(
-      'frame',
-      range !== null && (timeUs < range.fromUs || timeUs > range.toUs),
-    );
 }
 
 /** The scroll position that this entry of the browser's history holds; null for a new entry. */

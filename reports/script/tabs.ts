@@ -1,7 +1,8 @@
 /** Selects the visible tab. In print, and without the script, all tabs are visible. */
-import { formatZoom, type PageLocation, type PageView, parseView } from '../trace/place.ts';
+import { type PageLocation, type PageView, parseView, listSelectionParts } from '../trace/place.ts';
 import type { TimeRange } from '../views/chart-data.ts';
 import { type Tab, TABS } from '../page/tab-names.ts';
+import { type ChartFilter, NO_FILTER } from '../outcomes/select.ts';
 
 /** Anchors of released reports, with the view that now has their content. */
 const VIEW_OF_ANCHOR: ReadonlyMap<string, PageView> = new Map([
@@ -18,10 +19,13 @@ function listLinks(): readonly (readonly [tab: string, link: HTMLElement])[] {
   ]);
 }
 
-/** The links to the other tabs carry the selected range along. Null stands for the whole run. */
-export function linkRange(range: TimeRange | null): void {
-  for (const [tab, link] of listLinks())
-    link.setAttribute('href', range === null ? `#${tab}` : `#view=${tab}&${formatZoom(range)}`);
+/** The links to the other tabs carry the filter and the selected range along. Null stands for the whole run. */
+export function linkSelection(zoom: TimeRange | null, filter: ChartFilter): void {
+  for (const [tab, link] of listLinks()) {
+    // The Events tab has filters of its own.
+    const parts = listSelectionParts({ zoom, filter: tab === 'explorer' ? NO_FILTER : filter });
+    link.setAttribute('href', parts.length === 0 ? `#${tab}` : `#view=${tab}&${parts.join('&')}`);
+  }
 }
 
 export function showTab(tab: Tab): void {

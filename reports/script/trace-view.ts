@@ -1,6 +1,5 @@
 /** Shows the trace of a message: its rows with their lifelines, and the state of the copies at the selected row. */
-import type { FlowFate } from '../../sim/core/analysis/answer/index.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, listFew } from '../../sim/core/analysis/words/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -17,6 +16,11 @@ import { listTraceRows, type MessageTrace } from '../trace/trace.ts';
 import { element, fill, whenClicked } from './dom.ts';
 import { formatMomentFragment } from '../trace/place.ts';
 import { renderRuleLink } from './rule-card.ts';
+import type { MessageRow } from '../outcomes/ranges.ts';
+import { type MessageTimelines, hasLane } from '../../sim/core/analysis/answer/index.ts';
+import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import { nameSubscriber } from '../outcomes/words.ts';
+import { renderDataTable } from '../page/table.ts';
 
 /** The most copies that get a button of their own. */
 const FOLLOWED_MAX = 12;
@@ -51,6 +55,7 @@ export class TraceView {
     fill(table, this.renderCaption(), this.renderHead(), this.body);
     fill(
       this.element,
+      renderSubscriberRows(trace.rows, setting.timelines),
       this.renderEarlierFaults(),
       trace.copies > 1 && this.renderCopyButtons(),
       table,
@@ -147,7 +152,7 @@ export class TraceView {
         ${markUpNames(sentence)}.
         ${row.parts.length === 0 && step.rule !== undefined && depth > 0 && renderRuleLink(step.rule)}
         ${row.parts.length > 0 && renderFoldButton(row, nth, this.opened.has(row))}
-        ${this.listDecisions(shown).map((decision) => renderDecision(decision, trace.steps[decision.index]!.rule, this.setting.lostMessages))}
+        ${this.listDecisions(shown).map((decision) => renderDecision(decision, trace))}
       </td>
     </tr>`;
   }
@@ -207,27 +212,51 @@ function renderFoldButton(row: TraceRow, nth: number, isOpen: boolean): Html {
 }
 
 function renderDecision(
-  { name, tone, why, fate }: TraceDecision,
-  ruleOfStep: string | undefined,
-  lost: number,
+  { index, name, tone, why, fate }: TraceDecision,
+  { steps, rows }: MessageTrace,
 ): Html {
-  const rules = (fate === null ? [ruleOfStep] : [fate.hazard, fate.rule]).filter(Boolean) as string[];
+  const rules = (fate === null ? [steps[index]!.rule] : [fate.hazard, fate.rule]).filter(Boolean) as string[];
+  const subscribers = rows
+    .filter(
+      ({ outcome, group }) =>
+        outcome === name && group.queue !== '' && (!fate?.queue || fate.queue === group.queue),
+    )
+    .map(({ group }) => nameSubscriber(group));
   return html`<p class="fate-box" style="--fate:var(--${chooseTextColour(tone)})">
     <b>${name}</b>
+    ${subscribers.length > 0 && markUpNames(`for ${listFew(subscribers, 'subscribers')}:`)}
     ${markUpNames(why)}. ${rules.map((rule) => html`${renderRuleLink(rule)} `)}
     ${
       fate !== null &&
       fate.messages > 1 &&
-      html`This cause affected ${formatAffected(fate, name === 'lost' ? lost : 0)} in a burst starting at
+      html`It is part of a burst starting at
         <a href="${formatMomentFragment(fate.timeUs)}">${formatTime(fate.timeUs)}</a>.`
     }
   </p>`;
 }
 
-function formatAffected({ messages, confirmed }: FlowFate, lost: number): string {
-  if (confirmed > 0 && confirmed < messages)
-    return `${formatCounted(messages, 'message')} (${formatNumber(confirmed)} confirmed)`;
-  return messages < lost
-    ? `${formatNumber(messages)} of the ${formatNumber(lost)} lost messages`
-    : formatCounted(messages, 'message');
+/** The rows of one message in the table of outcomes. */
+export function renderSubscriberRows(
+  rows: readonly MessageRow[],
+  { causes }: MessageTimelines,
+): Html | false {
+  return (
+    rows.length > 0 &&
+    html`<div class="message-list">
+      ${renderDataTable(
+        'Outcome by subscriber',
+        ['subscriber', 'queue', 'outcome', { numbers: 'deliveries' }, { numbers: 'processed' }, 'cause'],
+        rows.map(({ group, outcome, deliveries, processed }) => [
+          group.consumers.join(', ') || 'no consumer',
+          group.queue,
+          hasLane(group.kind)
+            ? html`<b style="color:var(--${chooseTextColour(chooseTimelineTone(group.kind))})">${outcome}</b>`
+            : outcome,
+          deliveries,
+          processed,
+          markUpNames(causes[group.cause]!.sentence),
+        ]),
+      )}
+    </div>`
+  );
 }

@@ -1,17 +1,22 @@
 /** The key events of a run. Their numbers match the pins on the time axis. */
-import type { RunReport, TimelineStep } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { GlossaryExplainer } from '../page/glossary.ts';
-import { linkCitations } from '../page/citations.ts';
-import { type PageLinks, renderMessageLink, renderMomentLink, renderRuleLink } from '../page/links.ts';
+import { type PageLinks, renderMomentLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { formatMermaidTimeline } from './mermaid-timeline.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import type { ChartedEvent } from '../views/chart-data.ts';
+import { renderCountingEvent } from './message-causes.ts';
 
 /** The smallest number of lines. A shorter timeline also gets lines about the beginning and the end of the run. */
 const STEPS_MIN = 5;
 
-export function renderKeyEvents(report: RunReport, links: PageLinks): Html {
+export function renderKeyEvents(
+  report: RunReport,
+  links: PageLinks,
+  events: readonly ChartedEvent[] = report.story,
+): Html {
   const words = new GlossaryExplainer();
   const frame = frameTimeline(report);
   const before = frame.filter(({ timeUs }) => timeUs === 0);
@@ -20,7 +25,7 @@ export function renderKeyEvents(report: RunReport, links: PageLinks): Html {
     <h2>Key events</h2>
     <ol class="story">
       ${before.map((line) => renderFrameLine(line, links))}
-      ${report.story.map((step, index) => renderKeyEvent(step, index, links, words))}
+      ${events.map((event, index) => renderKeyEvent(event, index, links, words))}
       ${after.map((line) => renderFrameLine(line, links))}
     </ol>
     ${
@@ -33,22 +38,16 @@ export function renderKeyEvents(report: RunReport, links: PageLinks): Html {
   </section>`;
 }
 
-function renderKeyEvent(step: TimelineStep, index: number, links: PageLinks, words: GlossaryExplainer): Html {
-  const { timeUs, sentence, because } = step;
-  return html`<li id="step-${index + 1}">
+function renderKeyEvent(
+  event: ChartedEvent,
+  index: number,
+  links: PageLinks,
+  words: GlossaryExplainer,
+): Html {
+  const { timeUs, sentence, because } = event;
+  return html`<li id="step-${index + 1}" ${because && html`class="counts"`}>
     <span class="pin" aria-hidden="true">${index + 1}</span>${renderMomentLink(links, timeUs)}
-    <span
-      >${words.in(sentence)}${
-        because !== undefined &&
-        html`<small class="because"
-          >${markUpNames(because.sentence, linkCitations)}
-          <span
-            >${renderRuleLink(because.hazard)} ${because.rule !== '' && renderRuleLink(because.rule)}</span
-          >
-          <span>first message: ${renderMessageLink(links, because.message)}</span></small
-        >`
-      }</span
-    >
+    <span>${because ? renderCountingEvent(event, renderRuleLink, false) : words.in(sentence)}</span>
   </li>`;
 }
 

@@ -1,24 +1,21 @@
-/**
- * The affected messages: a row for each outcome and cause, with the trace of one message. Limits keep the page small.
- */
-import { countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { rateGroup } from '../../sim/core/analysis/result/ordering.ts';
+/** The affected messages by outcome and cause, and written examples of their paths. Limits keep the page small. */
 import {
   LIFE_STEPS_MAX,
   MESSAGE_LIVES_MAX,
   type MessageLife,
   type RunReport,
 } from '../../sim/core/analysis/answer/index.ts';
-import { countGroup, type Course, type FateGroup, rankCourses, groupFates } from '../fates/groups.ts';
+import { type Course, type FateGroup, rankCourses, groupFates } from '../fates/groups.ts';
 import { nameCountedFate } from '../fates/names.ts';
 import { formatDuration, formatTime } from '../page/format.ts';
-import { type PageLinks, renderMessageLink } from '../page/links.ts';
+import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
-import { renderUnprocessedRows } from './jobs.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { findPublisherWords, type Vocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
-import { formatBurstTimes } from '../../sim/core/analysis/words/burst-times.ts';
+import type { ChartData } from '../views/chart-data.ts';
+import { NO_FILTER } from '../outcomes/select.ts';
+import { renderAffected } from './message-causes.ts';
 
 const GROUPS_MAX = 40;
 /** The largest numbers of life lines: on the whole page, and in one group. */
@@ -38,78 +35,37 @@ const OUTCOME_COLOURS = {
 } as const;
 const MARKS = { lost: '✗', stuck: '■', missed: '↷', duplicated: '⇉', reordered: '⇄' } as const;
 
-export function renderMessagesSection(report: RunReport, links: PageLinks): Html {
-  const groups = groupFates(report);
-  const lost = countMessages(report.result, 'lost');
-  const { lostWithoutFate = 0 } = report.flow;
-  const unprocessed = renderUnprocessedRows(report.result, links);
-  if (groups.length + unprocessed.length === 0 && lostWithoutFate === 0) {
-    return html`<section id="messages" data-views="life">
-      <h2>Affected messages</h2>
-      <p>
-        ${report.result.work.groups.some((group) => rateGroup(group) !== 'none') ? 'The affected messages have no recorded cause, and are not listed here. The table "Messages by consumer" counts them.' : 'No message was lost, dropped, parked, refused, duplicated or reordered.'}
-      </p>
-    </section>`;
-  }
+export function renderMessagesSection(report: RunReport, data: ChartData, links: PageLinks): Html {
+  return html`<section id="messages" data-views="life">
+    <div class="below-stack"><h2>Affected messages</h2></div>
+    <div id="affected">${renderAffected(data, NO_FILTER, renderRuleLink, false)}</div>
+    ${renderExamples(report, links)}
+  </section>`;
+}
+
+/** With a script, each count leads to traces. That leaves the order of messages, which the table does not have. */
+function renderExamples(report: RunReport, links: PageLinks): Html | false {
+  const groups = groupFates(report).filter(({ outcome }) => !links.scripted || outcome === 'reordered');
+  if (groups.length === 0) return false;
+  const setting = { links, faults: report.faults, words: findPublisherWords(report.result) };
   let left = LIFE_LINES_MAX;
   const shown = groups.slice(0, GROUPS_MAX).map((group, index) => {
     const courses = rankCourses(group.lives);
     const drawn = courses.slice(0, Math.min(left, LIFE_LINES_IN_GROUP_MAX));
     left -= drawn.length;
-    return groupDetails(group, drawn, courses.length, index === 0 && !links.scripted, {
-      links,
-      faults: report.faults,
-      lost,
-      words: findPublisherWords(report.result),
-    });
+    return groupDetails(group, drawn, courses.length, index === 0 && !links.scripted, setting);
   });
-  if (lostWithoutFate > 0)
-    shown.splice(
-      groups.findLastIndex((group) => group.lost > 0) + 1,
-      0,
-      renderLostWithoutFate(lostWithoutFate, lost),
-    );
-  return html`<section id="messages" data-views="life">
-    <h2>Affected messages</h2>
-    <p class="lead">
-      Each row groups the messages with the same outcome and cause. A message can be in several rows if it had
-      several
-      outcomes.${groups.length > GROUPS_MAX && html` The first ${GROUPS_MAX} of ${groups.length} rows are shown.`}
-      ${report.messageLives.length >= MESSAGE_LIVES_MAX && `The rows were found among ${formatNumber(report.messageLives.length)} of the ${formatNumber(report.messageLivesTotal)} affected messages, so a rare cause may be missing.`}
+  return html`<p class="lead">
+      Examples from the whole run${links.scripted && ' of messages that arrived out of order'}.
+      ${groups.length > GROUPS_MAX && `The first ${GROUPS_MAX} of ${groups.length} are shown.`}
+      ${report.messageLives.length >= MESSAGE_LIVES_MAX && `They were found among ${formatNumber(report.messageLives.length)} of the ${formatNumber(report.messageLivesTotal)} affected messages, so a rare cause may be missing.`}
     </p>
-    ${shown} ${unprocessed}
-  </section>`;
+    ${shown}`;
 }
 
 interface GroupSetting extends Pick<RunReport, 'faults'> {
   readonly links: PageLinks;
-  /** The number of lost messages in the headline. */
-  readonly lost: number;
   readonly words: Vocabulary;
-}
-
-/** Relates a row of `count` messages, of which `part` are lost, to the `whole` loss of the headline. */
-function renderShare(count: number, part: number, whole: number): Html | false {
-  if (part === 0 || (part >= count && count >= whole)) return false;
-  return html`<small
-    >${part < count && `with ${formatNumber(part)} `}of the ${formatNumber(whole)} lost</small
-  >`;
-}
-
-function renderLostWithoutFate(count: number, lost: number): Html {
-  return html`<details class="fate" style="--fate:var(--lost)">
-    <summary>
-      <span class="count">${formatNumber(count)}${renderShare(count, count, lost)}</span>
-      <span class="what"
-        ><b><span aria-hidden="true">${MARKS.lost}</span> lost</b><small>for a subscriber</small></span
-      >
-      <span class="why">A subscriber that they were meant for never processed them</span>
-      <span class="rules"></span>
-    </summary>
-    <p class="cut">
-      Either a failure destroyed them before the consumer had finished, or they never reached its queue.
-    </p>
-  </details>`;
 }
 
 function groupDetails(
@@ -119,8 +75,8 @@ function groupDetails(
   open: boolean,
   setting: GroupSetting,
 ): Html {
-  const count = countGroup(group);
-  const isLost = group.lost >= count;
+  const count = group.lives.length;
+  const { isLost } = group;
   const name = nameCountedFate(
     {
       outcome: group.outcome,
@@ -131,30 +87,20 @@ function groupDetails(
     isLost,
     setting.words,
   );
-  const span = group.bursts.length > 0 && formatBurstTimes(group.bursts, formatTime);
   return html`<details
     class="fate"
     style="--fate:var(--${group.outcome === 'lost' && !group.confirmed && !isLost ? 'unconfirmed' : OUTCOME_COLOURS[group.outcome]})"
     ${open && html` open`}
   >
     <summary>
-      <span class="count">${formatNumber(count)}${renderShare(count, group.lost, setting.lost)}</span>
       <span class="what"
         ><b><span aria-hidden="true">${MARKS[group.outcome]}</span> ${name}</b
         ><small>${describeConfirms(group)}</small></span
       >
-      <span class="why"
-        >${markUpNames(group.cause.sentence)} <small>${renderQueue(group)}${span}</small></span
-      >
+      <span class="why">${markUpNames(group.cause.sentence)} <small>${renderQueue(group)}</small></span>
       <span class="rules"><code>${group.cause.hazard}</code> <code>${group.cause.rule}</code></span>
     </summary>
-    ${
-      group.lives.length < count &&
-      html`<p class="cut">
-        The paths below are those of ${formatNumber(group.lives.length)} of these ${formatNumber(count)}
-        messages.
-      </p>`
-    }${drawn.map((course) => renderCourse(course, setting))}${
+    ${drawn.map((course) => renderCourse(course, setting))}${
       courses > drawn.length &&
       html`<p class="cut">
         ${formatCounted(courses - drawn.length, 'more path')} in this group
@@ -168,13 +114,13 @@ function groupDetails(
 function describeConfirms({ confirmed, lives }: FateGroup): string {
   const copies = lives.filter(({ isCopy }) => isCopy).length;
   if (copies === lives.length) return 'republished by a consumer';
-  return `${confirmed ? 'confirmed' : 'unconfirmed'}${copies > 0 ? ', some republished by a consumer' : ''}`;
+  return `${confirmed ? 'confirmed' : 'no confirm'}${copies > 0 ? ', some republished by a consumer' : ''}`;
 }
 
 /** The queue of a group, or the first of many queues. Nothing for messages that reached no queue. */
 function renderQueue({ queue, isOfMany }: FateGroup): Html | false {
   if (queue === '') return false;
-  return html`in <code>${queue}</code>${isOfMany && html` and other queues`}, `;
+  return html`in <code>${queue}</code>${isOfMany && html` and other queues`}`;
 }
 
 function renderCourse(course: Course, { links, faults }: GroupSetting): Html {
@@ -227,7 +173,7 @@ function renderLifeLine(life: MessageLife, faults: RunReport['faults']): Html {
 /** With a script, each message has its own trace, so links replace the table of times. */
 function renderSiblingLinks(siblings: readonly MessageLife[], links: PageLinks): Html {
   return html`<div class="siblings">
-    <h3>${formatCounted(siblings.length, 'other message')} took the same path</h3>
+    <h3>${formatCounted(siblings.length, 'other example')} took the same path</h3>
     <p class="ids">
       ${siblings.slice(0, SIBLING_LINKS_MAX).map(({ id }) => html`${renderMessageLink(links, id)} `)}${siblings.length > SIBLING_LINKS_MAX && '…'}
     </p>
@@ -237,7 +183,7 @@ function renderSiblingLinks(siblings: readonly MessageLife[], links: PageLinks):
 function renderSiblingsTable(course: Course, siblings: readonly MessageLife[]): Html {
   const shown = siblings.slice(0, SIBLINGS_MAX);
   return html`<div class="siblings">
-    <h3>${formatCounted(siblings.length, 'other message')} took the same path, at these times</h3>
+    <h3>${formatCounted(siblings.length, 'other example')} took the same path, at these times</h3>
     ${
       shown.length < siblings.length &&
       html`<p class="cut">Showing the first ${shown.length} of ${formatNumber(siblings.length)}.</p>`

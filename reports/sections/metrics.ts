@@ -15,7 +15,6 @@ import { GlossaryExplainer } from '../page/glossary.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
-import { renderJobTable } from './jobs.ts';
 import { renderMessageWaits } from './message-waits.ts';
 import { formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import {
@@ -179,7 +178,7 @@ function formatTile(
 export function renderMetrics(report: RunReport): Html {
   return html`<section id="figures">
     <h2>Metrics and expectations</h2>
-    ${renderJobTable(report.result)} ${renderExpectationsTable(report)} ${renderDeliveryCounts(report.result)}
+    ${renderExpectationsTable(report)} ${renderDeliveryCounts(report.result)}
     <div class="columns">
       ${listGroups(findPublisherWords(report.result)).map(
         ({ title, metrics }) =>

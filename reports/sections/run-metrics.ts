@@ -3,23 +3,19 @@ import {
   isNoticeable,
   type KeyMetrics,
   measureKeyMetrics,
+  formatOutage,
 } from '../../sim/core/analysis/words/key-metrics.ts';
-import { nameLane, type RunReport, toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
+import { type RunReport, toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { formatMoment, formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
-import {
-  classifyGroup,
-  countJobOutcomes,
-  type JobOutcome,
-  jobOutcomes,
-} from '../../sim/core/analysis/result/job-outcomes.ts';
-import { type KeyFigure, listKeyFigures } from '../page/key-metrics.ts';
-import { findPublisherWords, nameOutcome } from '../../sim/core/analysis/words/vocabulary.ts';
-import { countEntered } from '../../sim/core/analysis/result/stages.ts';
+import { formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { classifyGroup, type JobOutcome, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
+import type { KeyFigure } from '../page/key-metrics.ts';
+import { findPublisherWords, storeVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 import { isBacklog, type StatedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import { formatScorecardCell } from '../../sim/core/analysis/verdict/index.ts';
-import { chooseTimelineTone, COLUMN_TONES } from '../../sim/core/document/tone.ts';
+import { COLUMN_TONES } from '../../sim/core/document/tone.ts';
 import { findPeakDepth } from '../views/chart-data.ts';
+import { countFigure } from './counted-figures.ts';
 
 /** The damage that the headline of `written` states comes first, so that its fixed run has the same figures. */
 export function listRunFigures(report: RunReport, written = report): readonly KeyFigure[] {
@@ -54,28 +50,13 @@ function nameFigure(outcome: JobOutcome): string {
 }
 
 /** The figures that a page shows only if they come first. */
-function listOtherFigures({ result, depth }: RunReport): readonly KeyFigure[] {
+function listOtherFigures(report: RunReport): readonly KeyFigure[] {
+  const { result, depth } = report;
   const { scorecard, answer } = result;
-  const { messages } = measureKeyMetrics(result);
   const toValue = (count: number) => ({ value: formatNumber(count), isZero: count === 0 });
-  const ofOutcomes = jobOutcomes
-    .filter((outcome) => outcome !== 'lost' && outcome !== 'duplicates')
-    .map((outcome) => ({
-      name: nameFigure(outcome),
-      label: nameLane(toTimelineKind(outcome), findPublisherWords(result)),
-      tone: chooseTimelineTone(toTimelineKind(outcome)),
-      ...toValue(messages[outcome]),
-      note: messages[outcome] === 1 ? 'message' : 'messages',
-    }));
+  const kinds = jobOutcomes.filter((outcome) => outcome !== 'lost' && outcome !== 'duplicates');
   return [
-    ...ofOutcomes,
-    {
-      name: 'unroutable',
-      label: 'Unroutable',
-      tone: COLUMN_TONES.unroutable,
-      ...toValue(scorecard.unroutable),
-      note: 'reached no queue',
-    },
+    ...countFigures(report, [...kinds, 'unroutable']),
     {
       name: 'not_recovered',
       label: 'Not recovered',
@@ -102,44 +83,27 @@ function listOtherFigures({ result, depth }: RunReport): readonly KeyFigure[] {
   ];
 }
 
-function listUsualFigures({ result }: RunReport): readonly KeyFigure[] {
-  const metrics = measureKeyMetrics(result);
-  const { messages, redelivered, outage } = metrics;
-  const copies = countJobOutcomes(result);
-  // The table of consumers counts a message once for each subscriber.
-  const noteCopies = (outcome: 'lost' | 'duplicates'): string =>
-    copies[outcome] > messages[outcome] ? `${formatNumber(copies[outcome])} across all subscribers` : '';
-  const join = (...notes: readonly string[]): string => notes.filter((note) => note !== '').join('; ');
-  return listKeyFigures(
-    { lost: messages.lost, duplicated: messages.duplicates, redelivered, outage },
-    {
-      lost: join(describeLoss(result, metrics), noteCopies('lost')),
-      duplicated: join('processed twice or more', noteCopies('duplicates')),
-      redelivered: 'flagged deliveries',
-      outage: describeOutage(result, metrics),
-    },
-  );
+function countFigures(
+  { timelines, result }: RunReport,
+  kinds: readonly NonNullable<KeyFigure['kind']>[],
+): readonly KeyFigure[] {
+  const run = { timelines, ...storeVocabulary(findPublisherWords(result)) };
+  return kinds.map((kind) => countFigure(run, kind));
 }
 
-/** Whether the lost messages were confirmed. No loss is no all-clear, so it names the other outcomes. */
-function describeLoss(result: RunResult, { messages }: KeyMetrics): string {
-  const { work, messages: counts } = result;
-  if (messages.lost === 0) {
-    const others = jobOutcomes
-      .filter((outcome) => outcome !== 'duplicates' && messages[outcome] > 0)
-      .map(
-        (outcome) => `${formatNumber(messages[outcome])} ${nameOutcome(outcome, findPublisherWords(result))}`,
-      );
-    return others.length > 0
-      ? `but ${others.join(', ')}`
-      : `of ${formatCounted(countEntered(result), 'message')}`;
-  }
-  const confirmed = work.groups
-    .filter((group) => group.confirmed && classifyGroup(group, counts) === 'lost')
-    .reduce((sum, group) => sum + group.messages, 0);
-  if (confirmed === messages.lost) return 'confirmed messages';
-  if (confirmed === 0) return `of ${formatCounted(countEntered(result), 'message')}`;
-  return `${formatNumber(confirmed)} confirmed, ${formatNumber(messages.lost - confirmed)} unconfirmed`;
+function listUsualFigures(report: RunReport): readonly KeyFigure[] {
+  const metrics = measureKeyMetrics(report.result);
+  return [
+    ...countFigures(report, ['lost', 'duplicated', 'redelivered']),
+    {
+      name: 'outage',
+      label: 'Outage',
+      tone: 'stalled',
+      value: formatOutage(metrics.outage),
+      isZero: !isNoticeable(metrics.outage),
+      note: describeOutage(report.result, metrics),
+    },
+  ];
 }
 
 function describeOutage({ duration }: RunResult, { outage }: KeyMetrics): string {

@@ -10,10 +10,19 @@ import { buildChartData, type ChartData, keepSummary } from '../views/chart-data
 import { listRunFigures } from './run-metrics.ts';
 import { renderSummaryLegend } from './timelines.ts';
 import { RUN_CARD_STYLE, renderRunCard } from './run-card.ts';
+import { renderSubscribers } from './subscribers.ts';
 
 export const RUN_TIMELINES_STYLE = `
 .run-timelines{margin-bottom:22px}.run-timelines>.halves{margin-top:14px}@media print{.zoom-hint{display:none}}
 ${RUN_CARD_STYLE}
+.subscribers{margin:6px 0 16px}.subscribers table{width:100%}.subscribers :is(th,td){padding:2px 8px;vertical-align:baseline}
+.subscribers tbody th{font-weight:600;overflow-wrap:anywhere}.subscribers th small{font-weight:400}.subscribers .is-zero{color:var(--muted)}
+.subscribers [data-filter]{cursor:pointer}.subscribers [data-filter]:is(:hover,:has([aria-pressed=true])){background:var(--sunken)}
+.subscribers tr:has([aria-pressed=true]){box-shadow:inset 3px 0 var(--accent)}
+.filter-note{position:sticky;top:0;z-index:6;margin:0 0 8px;padding:5px 12px;border-left:3px solid var(--accent);background:var(--sunken);font-size:15px}
+.filter-note:empty{display:none}.filter-note button{margin-left:8px;padding-block:0}html:has(.filter-note button){scroll-padding-top:3.5rem}
+.message-list{margin-top:10px}.message-list table{width:100%}.message-list .command{display:block}
+.value .opener{text-decoration-thickness:1px}
 `.replaceAll('\n', '');
 
 export interface ChartedRun {
@@ -26,7 +35,7 @@ export interface ChartedRun {
 /** Lanes that fill less of the axis need an explanation, or they would look like nodes that vanished. */
 const FILLED_SHARE_MIN = 0.95;
 
-const ZOOM_HINT = html`<span class="zoom-hint">Drag to zoom, or select a burst for its cause.</span>`;
+const ZOOM_HINT = html`<span class="zoom-hint">Select a count for its messages. Drag to zoom.</span>`;
 
 const OMISSIONS = {
   too_large:
@@ -63,7 +72,10 @@ export function renderRunTimelines(
         figures: listRunFigures(report, runs[0]!.report),
         data: aligned[nth]!,
       };
-      return [renderRunCard(card, isScripted), nth === 0 && [renderSummaryLegend(aligned), explanation]];
+      return [
+        renderRunCard(card, isScripted),
+        nth === 0 && [renderSummaryLegend(aligned), renderSubscribers(aligned[0]!, isScripted), explanation],
+      ];
     })}
     ${omission !== null && html`<p class="cut">${OMISSIONS[omission]}</p>`}
   </div>`;

@@ -39,6 +39,7 @@ export function chartSketch({ counts, published = [], ...timeline }: TimelineSke
     nodes: timeline.nodeLanes.map(({ node }) => node),
     timelines: {
       causes: [{ sentence: 'Only the counts were saved', hazard: '', rule: '' }],
+      groups: [],
       cells: counts.map(toCell),
       published: published.map(toCell),
     },

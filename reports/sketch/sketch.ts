@@ -31,7 +31,11 @@ export function drawSketch(run: RunReport): RunSketch {
     atUs: replay.worstUs,
     rabbitmq: formatVersions(report) ?? report.result.release ?? report.result.rabbitmq ?? DEFAULT_VERSION,
     scorecard: measureScorecard(report.result),
-    timeline: { ...keepSummary(data), usage: data.usage.filter(({ isProminent }) => isProminent) },
+    timeline: {
+      ...keepSummary(data),
+      allLanes: undefined,
+      usage: data.usage.filter(({ isProminent }) => isProminent),
+    },
     figures: listRunFigures(report),
   };
 }

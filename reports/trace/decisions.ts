@@ -2,6 +2,7 @@
 import type { FlowFate } from '../../sim/core/analysis/answer/index.ts';
 import { nameCountedFate } from '../fates/names.ts';
 import { type FollowedStep, STORES } from './copies.ts';
+import { formatNounWithNames } from '../../sim/core/analysis/words/phrases.ts';
 
 export interface TraceDecision {
   /** The index of the step. */
@@ -17,6 +18,8 @@ export interface TraceDecision {
 /** What the headline's counts say about the message. */
 export interface CountedAs {
   readonly isLost: boolean;
+  /** The queues of the subscribers that lost it, if the report lists them. */
+  readonly lostIn: readonly string[];
   readonly isRepeated: boolean;
   /** The fates of all lost messages. */
   readonly losses: readonly FlowFate[];
@@ -67,9 +70,16 @@ const TONES = {
 } as const;
 
 /** The end of a trace, for a fate that no step or event decides. */
-export function describeEnd(steps: readonly FollowedStep[], fates: readonly FlowFate[]): string | null {
+export function describeEnd(
+  steps: readonly FollowedStep[],
+  fates: readonly FlowFate[],
+  missedQueues: readonly string[],
+): string | null {
   const fate = fates.find((each) => findDecidingStep(steps, each) === undefined);
-  if (fate === undefined) return null;
+  if (fate === undefined) {
+    const isUnmarked = missedQueues.length > 0 && fates.every(({ outcome }) => outcome !== 'lost');
+    return isUnmarked ? `It never reaches ${formatNounWithNames('queue', [...new Set(missedQueues)])}` : null;
+  }
   if (fate.outcome === 'missed') return 'A consumer continues after it';
   if (!steps.some(({ record }) => STORES.includes(record))) return 'No queue ever stores it';
   return fate.outcome === 'stuck'
@@ -82,7 +92,7 @@ export function findDecisions(
   fates: readonly FlowFate[],
   counted: CountedAs,
 ): readonly TraceDecision[] {
-  const { isLost, losses } = counted;
+  const { isLost, lostIn, losses } = counted;
   const own = steps.filter(({ isContext }) => !isContext);
   const decisions = fates.map((fate): TraceDecision => {
     return {
@@ -102,7 +112,13 @@ export function findDecisions(
       );
       return event === undefined ? [] : { index: event.index, why: `${fate.sentence}. ${UNPROCESSED}` };
     });
-    const { index } = own.findLast(({ record }) => LOSSES.includes(record)) ?? own.at(-1)!;
+    // What other subscribers did with their copies decides nothing.
+    const failed = own.filter(({ queue }) => lostIn.length === 0 || queue === '' || lostIn.includes(queue));
+    const { index } =
+      failed.findLast(({ record }) => LOSSES.includes(record)) ??
+      steps.find(({ record }) => record === END) ??
+      failed.at(-1) ??
+      own.at(-1)!;
     return [...decisions, { index, why: UNPROCESSED, ...shared, name: 'lost', tone: 'lost', fate: null }];
   }
   // A publish that failed decides nothing if the publisher tried again.

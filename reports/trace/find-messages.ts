@@ -1,7 +1,6 @@
-/** Finds messages by their id or their outcome. It does not use the page, so tests need none. */
+/** Finds messages among those that a report traces. It does not use the page, so tests need none. */
 import type { FlowFate, TimelineCell } from '../../sim/core/analysis/answer/index.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { FATE_NAMES } from '../../sim/core/analysis/words/fate-names.ts';
 import { findMessage, findMessageFrom, type DecodedFlow } from '../data/flow.ts';
 import type { TimeRange } from '../views/chart-data.ts';
 
@@ -36,54 +35,6 @@ export function hasStepWithin(flow: DecodedFlow, message: number, { fromUs, toUs
     .some((us) => us >= fromUs && us <= toUs);
 }
 
-/** The outcomes that a reader can choose. An outcome is either a fate, or a property of the whole course. */
-export const OUTCOMES = [
-  ['gone', 'lost'],
-  ['lost', 'destroyed or refused before delivery'],
-  ['stuck', FATE_NAMES.stuck],
-  ['missed', FATE_NAMES.missed],
-  ['repeated', 'duplicates: processed more than once'],
-  ['duplicated', FATE_NAMES.duplicated],
-  ['reordered', FATE_NAMES.reordered],
-  ['unconfirmed', 'unconfirmed'],
-  ['nacked', 'nacked'],
-  ['returned', 'returned as unroutable'],
-  ['requeued', 'requeued'],
-  ['dead_lettered', 'dead-lettered'],
-  ['ended', 'expired, dropped, rejected or purged'],
-  ['undelivered', 'never delivered'],
-  ['drained', 'still queued at the end'],
-  ['well', 'delivered once and acknowledged'],
-] as const;
-
-export type LifeOutcome = (typeof OUTCOMES)[number][0];
-
-const RECORDS_OF: Readonly<Partial<Record<LifeOutcome, readonly string[]>>> = {
-  nacked: ['nacked'],
-  returned: ['returned'],
-  requeued: ['copy_requeued'],
-  dead_lettered: ['dead_letter_routed', 'dead_letter_unrouted'],
-  ended: ['copy_ended', 'publish_refused'],
-  drained: ['drained'],
-};
-
-/** The messages with this outcome that the page has, in order: at most `max` of them, and their total number. */
-export function listMessagesByOutcome(
-  flow: DecodedFlow,
-  outcome: LifeOutcome,
-  max: number,
-): { readonly messages: readonly number[]; readonly total: number } {
-  const matches = createMatcher(flow, outcome);
-  const messages: number[] = [];
-  let total = 0;
-  for (let message = 0; message < flow.messages; message += 1) {
-    if (!matches(message)) continue;
-    total += 1;
-    if (messages.length < max) messages.push(message);
-  }
-  return { messages, total };
-}
-
 /** The adverse outcomes, the worst first. */
 const IMPACT = ['lost', 'stuck', 'missed', 'duplicated', 'reordered'] as const;
 
@@ -115,46 +66,22 @@ export function pickFirstMessage(
   ].find((each) => each !== -1);
   if (message !== undefined) return { message, isAffected: true };
   if (flow.messages === 0) return null;
-  return { message: listMessagesByOutcome(flow, 'well', 1).messages[0] ?? 0, isAffected: false };
+  const isPlain = flow.coursesOf.map(
+    (kinds) => kinds.filter((kind) => flow.kinds[kind]!.record === 'delivered').length === 1,
+  );
+  return {
+    message: Math.max(
+      0,
+      flow.course.findIndex((course) => isPlain[course]!),
+    ),
+    isAffected: false,
+  };
 }
 
-export function* listMessages(flow: DecodedFlow, { ranges }: Pick<FlowFate, 'ranges'>): Iterable<number> {
+function* listMessages(flow: DecodedFlow, { ranges }: Pick<FlowFate, 'ranges'>): Iterable<number> {
   for (const [publisher, from, to] of ranges) {
     const end = flow.publisherStart[publisher + 1] ?? 0;
     for (let at = findMessageFrom(flow, publisher, from); at < end && flow.sequence[at]! < to; at += 1)
       yield at;
   }
-}
-
-function createMatcher(flow: DecodedFlow, outcome: LifeOutcome): (message: number) => boolean {
-  const affected = (wanted: (fate: FlowFate) => boolean): Set<number> =>
-    new Set(flow.fates.filter(wanted).flatMap((fate) => [...listMessages(flow, fate)]));
-  if (outcome === 'repeated' || outcome === 'gone') {
-    const found = new Set(
-      listMessages(flow, { ranges: (outcome === 'gone' ? flow.lost : flow.repeated) ?? [] }),
-    );
-    return (message) => found.has(message);
-  }
-  if (IMPACT.some((impact) => impact === outcome)) {
-    const found = affected((fate) => fate.outcome === outcome);
-    return (message) => found.has(message);
-  }
-  const ofCourse = flow.coursesOf.map((kinds) =>
-    hasOutcome(
-      [...kinds].map((kind) => flow.kinds[kind]!.record),
-      outcome,
-    ),
-  );
-  if (outcome !== 'well') return (message) => ofCourse[flow.course[message]!] === true;
-  const anyImpact = affected(() => true);
-  return (message) => ofCourse[flow.course[message]!] === true && !anyImpact.has(message);
-}
-
-function hasOutcome(records: readonly string[], outcome: LifeOutcome): boolean {
-  const count = (record: string): number => records.filter((one) => one === record).length;
-  if (outcome === 'unconfirmed') return count('published') > 0 && count('confirmed') === 0;
-  if (outcome === 'undelivered') return count('delivered') === 0 && count('drained') === 0;
-  if (outcome === 'well')
-    return count('delivered') === 1 && count('copy_requeued') === 0 && count('copy_ended') === 0;
-  return RECORDS_OF[outcome]?.some((record) => records.includes(record)) === true;
 }

@@ -3,9 +3,9 @@
  * `#msg=shop-17` a message, `#line=23` a line of the scenario, and `#view=explorer&t=55.048` a view at a moment. Any
  * other text is the id of an element. The module does not use the page, so it can be tested without one.
  */
-import type { ChartFilter } from '../views/filter.ts';
 import type { Tab } from '../page/tab-names.ts';
 import type { TimeRange } from '../views/chart-data.ts';
+import type { ChartFilter } from '../outcomes/select.ts';
 
 /** The tab of each view that an address can name. `story`, `cluster` and `rules` are sections of a tab. */
 export const TAB_OF_VIEW = {
@@ -90,20 +90,23 @@ export interface ChartsPlace {
   readonly filter: ChartFilter;
 }
 
-/** The address of the charts on the overview or on the timeline tab. */
-export function formatChartsFragment(
-  { pinnedUs, zoom, filter }: ChartsPlace,
-  tab: 'overview' | 'charts',
-): string {
-  const parts = [
-    ...(pinnedUs === null ? [] : [`t=${pinnedUs / 1_000_000}`]),
+export function listSelectionParts({ zoom, filter }: Omit<ChartsPlace, 'pinnedUs'>): readonly string[] {
+  return [
     ...(zoom === null ? [] : [formatZoom(zoom)]),
     ...(['queue', 'client'] as const).flatMap((key) =>
       filter[key] === '' ? [] : `${key}=${encodeURIComponent(filter[key])}`,
     ),
   ];
+}
+
+/** The address of a tab that can be filtered. */
+export function formatChartsFragment({ pinnedUs, ...selection }: ChartsPlace, tab: Tab): string {
+  const parts = [
+    ...(pinnedUs === null ? [] : [`t=${pinnedUs / 1_000_000}`]),
+    ...listSelectionParts(selection),
+  ];
   if (parts.length === 0) return `#${tab}`;
-  return `#${tab === 'charts' ? 'view=charts&' : ''}${parts.join('&')}`;
+  return `#${tab === 'overview' ? '' : `view=${tab}&`}${parts.join('&')}`;
 }
 
 export function readChartsPlace(place: PageLocation): ChartsPlace {

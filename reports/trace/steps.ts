@@ -6,6 +6,7 @@ import type { DecodedFlow } from '../data/flow.ts';
 import type { PageData } from '../page-data.ts';
 import { describeEvent, type EventWords, findFirstRow, readEvent } from './events.ts';
 import type { ChartData } from '../views/chart-data.ts';
+import type { ListedTable } from '../outcomes/ranges.ts';
 
 export interface TraceStep extends Omit<FlowStepKind, 'refers'> {
   readonly timeUs: number;
@@ -17,7 +18,8 @@ export interface TraceStep extends Omit<FlowStepKind, 'refers'> {
 export interface TraceSetting
   extends
     Pick<ChartData, 'nodes' | 'nodeLanes' | 'queueLanes' | 'faults'>,
-    Pick<PageData, 'events' | 'lostMessages'> {}
+    Pick<PageData, 'events'>,
+    ListedTable {}
 
 const CONTEXT_MAX = 200;
 const OF_QUEUES: readonly string[] = ['queue_promoted', 'queue_deleted'];

@@ -9,11 +9,14 @@ import { findRole } from './roles.ts';
 import { CONSUMER, findLifeline, PUBLISHER } from './row-words.ts';
 import { addContext, alignTime, readSteps, type TraceSetting, type TraceStep } from './steps.ts';
 import { isRepublishedCopy, listSuccessors } from './legs.ts';
+import { type MessageRow, findRows } from '../outcomes/ranges.ts';
 
 export interface MessageTrace {
   readonly id: string;
   readonly steps: readonly FollowedStep[];
   readonly decisions: readonly TraceDecision[];
+  /** What became of it for each subscriber. */
+  readonly rows: readonly MessageRow[];
   /** All queues that the message reached. The first is the one whose roles the lifelines show. */
   readonly queues: readonly string[];
   /** `PUBLISHER`, the nodes that the message passed or that have a replica, and `CONSUMER`. */
@@ -26,9 +29,19 @@ export function buildTrace(flow: DecodedFlow, message: number, setting: TraceSet
   const own = readStepsWithSuccessors(flow, message);
   const align = (fate: FlowFate): FlowFate => ({ ...fate, timeUs: alignTime(fate.timeUs, flow.quantumUs) });
   const fates = findFates(flow, message).map(align);
-  const steps = listSteps(own, fates, flow.quantumUs, setting);
+  const rows = findRows(setting, formatMessageId(flow, message));
+  const lostRows = rows.filter(({ outcome }) => outcome === 'lost');
+  // The retries and outputs of a consumer have traces of their own.
+  const missed = lostRows
+    .filter(
+      ({ group, deliveries }) =>
+        deliveries === 0 && group.queue !== '' && own.every(({ queue }) => queue !== group.queue),
+    )
+    .map(({ group }) => group.queue);
+  const steps = listSteps(own, fates, missed, flow.quantumUs, setting);
   const decisions = findDecisions(steps, fates, {
     isLost: isAmong(flow, message, flow.lost ?? []),
+    lostIn: lostRows.map(({ group }) => group.queue),
     isRepeated: isAmong(flow, message, flow.repeated ?? []),
     losses: flow.fates.filter(({ outcome }) => outcome === 'lost').map(align),
   });
@@ -47,6 +60,7 @@ export function buildTrace(flow: DecodedFlow, message: number, setting: TraceSet
     id: formatMessageId(flow, message),
     steps,
     decisions,
+    rows,
     queues,
     lifelines: [
       ...(own[0]!.how === 'backlog' ? [] : [PUBLISHER]),
@@ -82,13 +96,14 @@ function readStepsWithSuccessors(flow: DecodedFlow, message: number): readonly T
 function listSteps(
   own: readonly TraceStep[],
   fates: readonly FlowFate[],
+  missedQueues: readonly string[],
   quantumUs: number,
   setting: TraceSetting,
 ): readonly FollowedStep[] {
   // The loss of a message may be decided after its last step.
   const timeUs = Math.max(own.at(-1)!.timeUs, ...fates.map((fate) => fate.timeUs));
   const steps = followCopies(addContext(own, timeUs, quantumUs, setting));
-  const what = describeEnd(steps, fates);
+  const what = describeEnd(steps, fates, missedQueues);
   if (what === null) return steps;
   const end = { record: END, what, timeUs, index: steps.length, held: steps.at(-1)!.held };
   return [

@@ -1,11 +1,14 @@
 /** The part of a report from which charts are drawn. Pages carry it, so that their script can zoom and filter. */
-import type {
-  DepthSeries,
-  MessageTimelines,
-  NodeLaneSpan,
-  QueueLane,
-  RunReport,
-  TimelineLine,
+import {
+  type DepthSeries,
+  type MessageTimelines,
+  type NodeLaneSpan,
+  type QueueLane,
+  type RunReport,
+  type TimelineLine,
+  type CountedMessages,
+  type TimelineStep,
+  describeFates,
 } from '../../sim/core/analysis/answer/index.ts';
 import { isBacklog } from '../../sim/core/analysis/result/stated-effect.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
@@ -18,9 +21,11 @@ import {
   findPublisherWords,
   storeVocabulary,
   type StoredVocabulary,
+  readVocabulary,
 } from '../../sim/core/analysis/words/vocabulary.ts';
 import type { RunLanes } from '../../sim/core/analysis/result/lanes.ts';
 import { listDatedLinks } from '../../sim/core/analysis/words/why-lines.ts';
+import { sumBins } from './steady-rates.ts';
 
 export interface TimeRange {
   readonly fromUs: number;
@@ -51,6 +56,11 @@ export interface ChartedQueueLane extends QueueLane {
   readonly alike: readonly string[];
 }
 
+export interface ChartedEvent extends Omit<TimelineStep, 'follows'> {
+  /** The messages that the sentence counts. */
+  readonly counts?: CountedMessages;
+}
+
 type ChartedParts =
   | 'nodes'
   | 'endUs'
@@ -59,18 +69,23 @@ type ChartedParts =
   | 'perSecond'
   | 'depth'
   | 'confirmLatency'
+  | 'subscriberWaits'
   | 'timelines';
 
 export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabulary {
   readonly faults: readonly ChartedFault[];
   readonly nodeLanes: readonly ChartedNodeLane[];
   readonly queueLanes: readonly ChartedQueueLane[];
-  readonly story: readonly TimelineLine[];
+  readonly story: readonly ChartedEvent[];
   /** The steps of "Why". */
   readonly why: readonly TimelineLine[];
   readonly stalls: readonly ChartedStall[];
   /** The timeline of the terminal. Absent for a served cluster, and for results of early versions. */
   readonly lanes?: RunLanes | undefined;
+  /** The lanes from which a filter chooses. Absent if `lanes` has them all. */
+  readonly allLanes?: Pick<RunLanes, 'bin_seconds' | 'leaders' | 'traffic'> | undefined;
+  /** True if the page can list the messages behind a count. */
+  readonly opensMessages?: boolean;
   readonly usage: readonly ChartedUsage[];
   /** The periods whose traffic was computed in bulk. */
   readonly fastForwarded: readonly TimeRange[];
@@ -95,11 +110,14 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
 const QUEUES_SINGLE_MAX = 4;
 const QUEUE_LANES_MAX = 12;
 const DEPTHS_MAX = 4;
+/** With more bins in the lanes of all workloads together, neighbours are joined. */
+const TRAFFIC_BINS_MAX = 60_000;
 
 /** `before` is the run to compare with. */
 export function buildChartData(report: RunReport, before: RunReport | null = null): ChartData {
   const { nodes, endUs, settleFromUs, drainFromUs, perSecond, confirmLatency, timelines } = report;
   const { chain, effects = [], service_effects: ofService = [] } = report.result.answer;
+  const words = storeVocabulary(findPublisherWords(report.result));
   const stalls = chartStalls(report);
   const affected = new Set([
     ...timelines.cells.map(({ queue }) => queue),
@@ -113,9 +131,11 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
     perSecond,
     confirmLatency,
     timelines,
-    ...storeVocabulary(findPublisherWords(report.result)),
+    ...words,
     stalls,
     lanes: report.result.lanes,
+    subscriberWaits: report.subscriberWaits,
+    allLanes: selectAllLanes(report),
     faults: report.faults.map(({ fromUs, toUs, past, line }) => ({ fromUs, toUs, label: past, line })),
     nodeLanes: buildNodeLanes(report),
     queueLanes: buildQueueLanes(report.queueLanes, affected),
@@ -128,12 +148,37 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
       fromUs: Math.round(from * 1_000_000),
       toUs: Math.round(until * 1_000_000),
     })),
-    story: report.story.map(({ timeUs, sentence }) => ({ timeUs, sentence })),
+    story: recountKeyEvents({ story: report.story, timelines, ...words }),
     why: (chain ? listDatedLinks(chain) : []).map(({ time, text }) => ({
       timeUs: Math.round(time * 1_000_000),
       sentence: text,
     })),
     timelinesBefore: before?.timelines ?? null,
+  };
+}
+
+/** The key events, with those that count messages taken from these timelines. */
+export function recountKeyEvents(
+  run: Pick<ChartData, 'story' | 'timelines' | 'vocabulary'>,
+): readonly ChartedEvent[] {
+  const events = run.story.filter(({ because }) => because === undefined);
+  if (events.length === run.story.length) return events;
+  // The other events keep their order, which is not strictly that of time.
+  for (const fate of describeFates(run.timelines, readVocabulary([run])))
+    events.splice(events.findLastIndex(({ timeUs }) => timeUs <= fate.timeUs) + 1, 0, fate);
+  return events;
+}
+
+function selectAllLanes({ allLanes, result: { lanes } }: RunReport): ChartData['allLanes'] {
+  if (allLanes === undefined) return undefined;
+  const { leaders, traffic } = allLanes;
+  if (leaders.length === lanes?.leaders.length && traffic.length === lanes.traffic.length) return undefined;
+  const joined =
+    1 + Math.floor(traffic.reduce((sum, { counts }) => sum + counts.length, 0) / TRAFFIC_BINS_MAX);
+  return {
+    bin_seconds: allLanes.bin_seconds * joined,
+    leaders,
+    traffic: traffic.map((lane) => ({ ...lane, counts: sumBins(lane.counts, joined) })),
   };
 }
 

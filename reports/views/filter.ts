@@ -1,60 +1,107 @@
 /** Narrows the charts to one queue or one client. */
-import type { ChartData } from './chart-data.ts';
-import { CONSUMER_KINDS } from '../../sim/core/analysis/answer/index.ts';
-import type { RunLanes } from '../../sim/core/analysis/result/lanes.ts';
+import { type ChartData, recountKeyEvents } from './chart-data.ts';
+import type { RunLanes, LaneWait } from '../../sim/core/analysis/result/lanes.ts';
+import { type ChartFilter, filterTimelines, isFiltering, passesFilter } from '../outcomes/select.ts';
+import { formatLaneWait } from '../../sim/core/analysis/words/lane-names.ts';
+import { hasLane } from '../../sim/core/analysis/answer/index.ts';
 
-/** An empty name stands for all. */
-export interface ChartFilter {
-  readonly queue: string;
-  readonly client: string;
+/** The lanes of queues, and those of workloads, that a filter draws. */
+const LANES_MAX = 6;
+
+/** The queues and clients that have messages under the filter. */
+function listInvolved({ timelines }: ChartData, filter: ChartFilter) {
+  const { queue, client } = filter;
+  const groups = timelines.groups.filter((group) => passesFilter(group, filter));
+  // A stream's reader has the lane of its workload.
+  const ofReader = groups
+    .filter(({ consumers }) => consumers.join() === client)
+    .flatMap(({ clients }) => clients);
+  return {
+    queues: new Set(queue === '' ? groups.flatMap((group) => [group.home, group.queue]) : [queue]),
+    clients: new Set(client === '' ? groups.flatMap(({ clients }) => clients) : [client, ...ofReader]),
+    publishers: new Set(client === '' ? groups.map(({ publisher }) => publisher) : []),
+  };
 }
 
-export const NO_FILTER: ChartFilter = { queue: '', client: '' };
-
 /** A wait that is not tied to particular queues, such as one for an alarm, applies to each of them. */
-export function filterChartData(data: ChartData, { queue, client }: ChartFilter): ChartData {
-  const isQueue = (name: string): boolean => queue === '' || name === queue;
-  const isClient = (name: string): boolean => client === '' || name === client;
-  const isShown = (cell: ChartFilter): boolean => isQueue(cell.queue) && isClient(cell.client);
-  // What several subscribers suffered shows for each of their queues and consumers, but once for its publisher.
-  const select = (lanes: 'cells' | 'published') => {
-    const further = data.timelines.further?.[lanes].filter(
-      ({ kind }) => queue !== '' || (client !== '' && CONSUMER_KINDS.includes(kind)),
-    );
-    return [...data.timelines[lanes], ...(further ?? [])].filter(isShown);
-  };
-  const queueLanes =
-    queue === ''
-      ? data.queueLanes
-      : data.queueLanes
-          .filter((lane) => [lane.queue, ...lane.alike].includes(queue))
-          .map((lane) => (lane.queue === queue ? { ...lane, alike: [] } : { ...lane, alike: [queue] }));
+export function filterChartData(data: ChartData, filter: ChartFilter): ChartData {
+  if (!isFiltering(filter)) return data;
+  const { queues, clients, publishers } = listInvolved(data, filter);
+  const isQueue = (name: string): boolean => queues.size === 0 || queues.has(name);
+  const isClient = (name: string): boolean => clients.has(name) || publishers.has(name);
+  const timelines = filterTimelines(data.timelines, filter);
   return {
     ...data,
-    timelines: {
-      ...data.timelines,
-      cells: select('cells'),
-      published: select('published'),
-    },
+    timelines,
+    timelinesBeside: (data.timelinesBeside ?? []).map((each) => filterTimelines(each, filter)),
+    story: recountKeyEvents({ ...data, timelines }),
     stalls: data.stalls.filter(
-      ({ queues, clients }) =>
-        (queues.length === 0 || queues.some(isQueue)) && (clients.length === 0 || clients.some(isClient)),
+      (stall) =>
+        (stall.queues.length === 0 || stall.queues.some(isQueue)) &&
+        (stall.clients.length === 0 || stall.clients.some(isClient)),
     ),
-    queueLanes,
-    lanes: data.lanes && filterLanes(data.lanes, { queue, client }),
+    queueLanes: data.queueLanes
+      .map((lane) => ({ ...lane, alike: lane.alike.filter(isQueue) }))
+      .filter(({ queue, alike }) => isQueue(queue) || alike.length > 0),
+    lanes: data.lanes && filterLanes({ ...data.lanes, ...data.allLanes }, isQueue, isClient),
     queues: data.queues.filter(isQueue),
     depth: data.depth.filter((series) => isQueue(series.queue)),
   };
 }
 
-/** Traffic is counted by workload, whichever queues it uses. Its clients are `NAME`, or `NAME.1` and so on. */
-function filterLanes(lanes: RunLanes, { queue, client }: ChartFilter): RunLanes {
-  const workloads = [client, client.replace(/\.\d+$/, '')];
+/** Traffic is counted by workload, whichever queues it uses. */
+function filterLanes(
+  lanes: RunLanes,
+  isQueue: (name: string) => boolean,
+  isClient: (name: string) => boolean,
+): RunLanes {
+  const leaders = lanes.leaders.filter(({ subject }) => isQueue(subject));
+  const traffic = lanes.traffic.filter(({ workload }) => isClient(workload));
+  const longest = new Set(
+    traffic.toSorted((a, b) => rankWait(b.wait) - rankWait(a.wait)).slice(0, LANES_MAX),
+  );
   return {
     ...lanes,
-    leaders: lanes.leaders.filter(({ subject }) => queue === '' || subject === queue),
-    traffic: lanes.traffic.filter(({ workload }) => client === '' || workloads.includes(workload)),
+    leaders: leaders.slice(0, LANES_MAX),
+    traffic: traffic.filter((lane) => longest.has(lane)),
+    omitted: {
+      nodes: 0,
+      queues: Math.max(0, leaders.length - LANES_MAX),
+      workloads: traffic.length - longest.size,
+    },
   };
+}
+
+/** A wait without end outranks all others. */
+export function rankWait(wait: LaneWait | null | undefined): number {
+  if (!wait) return 0;
+  return wait.end === 'never' ? Number.MAX_SAFE_INTEGER : wait.until - wait.from;
+}
+
+/** That of the client, or else of the queue's consumers. Null if nobody waited, and undefined if nobody could. */
+export function findLongestWait(data: ChartData, filter: ChartFilter): LaneWait | null | undefined {
+  const { clients } = listInvolved(data, filter);
+  const lanes = (data.allLanes ?? data.lanes)?.traffic.filter(({ workload }) => clients.has(workload)) ?? [];
+  // The lane of a consumer covers all of its queues.
+  const waits = lanes.flatMap(({ workload, measure, wait }): readonly (LaneWait | null)[] => {
+    if (filter.queue === '' || measure !== 'received' || data.subscriberWaits === undefined) return [wait];
+    const own = data.subscriberWaits.filter(
+      ({ queue, consumers }) => queue === filter.queue && consumers.includes(workload),
+    );
+    return [
+      null,
+      ...own.map(({ queue, consumers, ...period }) => ({
+        ...period,
+        ...(consumers.length > 1 && { queue }),
+      })),
+    ];
+  });
+  return waits.toSorted((a, b) => rankWait(b) - rankWait(a))[0];
+}
+
+export function formatLongestWait(wait: LaneWait | null | undefined): string {
+  if (wait === undefined) return '–';
+  return wait === null ? 'none' : formatLaneWait(wait);
 }
 
 /** The queues or clients that something happened to, the most affected first. */
@@ -64,8 +111,11 @@ export function listAffectedNames(
 ): readonly string[] {
   const counts = new Map<string, number>();
   for (const name of stalls.flatMap((stall) => stall[`${facet}s`])) counts.set(name, 0);
-  for (const cell of [...timelines.cells, ...(timelines.further?.cells ?? [])])
-    counts.set(cell[facet], (counts.get(cell[facet]) ?? 0) + cell.count);
+  for (const { kind, redeliveries, messages, queue, home, publisher, clients } of timelines.groups) {
+    if (!hasLane(kind) && redeliveries === 0) continue;
+    for (const name of new Set(facet === 'queue' ? [queue, home] : [publisher, ...clients]))
+      counts.set(name, (counts.get(name) ?? 0) + messages);
+  }
   counts.delete('');
   return [...counts].toSorted(([, a], [, b]) => b - a).map(([name]) => name);
 }

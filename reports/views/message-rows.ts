@@ -6,6 +6,7 @@ import {
   nameLane,
   type TimelineCell,
   type TimelineKind,
+  spanCells,
 } from '../../sim/core/analysis/answer/index.ts';
 import { formatSpan, formatTime } from '../page/format.ts';
 import { renderLaneNames, renderRowTitle, type RowTitle } from '../page/gutter.ts';
@@ -29,6 +30,7 @@ import {
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
+import { renderOpener } from '../outcomes/words.ts';
 
 const KINDS = Object.keys(LANE_TITLES) as readonly TimelineKind[];
 
@@ -59,7 +61,12 @@ function nameRow(scene: ChartScene, kind: TimelineKind): RowTitle {
 }
 
 function renderTitle(scene: ChartScene, kind: TimelineKind, cells: readonly TimelineCell[]): Html {
-  const total = formatNumber(sumCells(cells));
+  const isPart = scene.timelines.cells.filter((cell) => cell.kind === kind).length > cells.length;
+  const opens = scene.opensMessages === true && cells.length > 0;
+  const total = renderOpener(
+    formatNumber(sumCells(cells)),
+    opens && { kind, ...(isPart && spanCells(cells)) },
+  );
   return renderRowTitle(nameRow(scene, kind), chooseTimelineTone(kind), {
     total,
     isEmpty: cells.length === 0,
@@ -89,7 +96,8 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
       ),
   };
   const hasUnconfirmed = kind === 'lost' && selectCells(scene, scene.timelines, 'unconfirmed').length > 0;
-  const none = hasUnconfirmed ? 'no confirmed message' : 'none';
+  const inRun = hasUnconfirmed ? 'no confirmed message' : 'none';
+  const none = scene.timelines.cells.some((cell) => cell.kind === kind) ? 'none in this range' : inRun;
   if (cells.length === 0)
     return {
       ...view,

@@ -4,6 +4,8 @@ import {
   describeOmittedLanes,
   formatLaneWait,
   LEADER_LANE,
+  SHARED_WAIT_LANE,
+  describeLaneWait,
 } from '../../sim/core/analysis/words/lane-names.ts';
 import { formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
 import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
@@ -25,7 +27,7 @@ import {
   toPixel,
   estimateWidth,
 } from './time-row.ts';
-import { levelBars } from './steady-rates.ts';
+import { levelBars, sumBins } from './steady-rates.ts';
 
 export const LANE_HEIGHT = 26;
 export const BAR_BASE_Y = LANE_HEIGHT - 2;
@@ -138,16 +140,26 @@ export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes, drawsWait
       scene,
       levelBars(sumBins(lane.counts, binsPerBar)),
       barUs,
-      drawsWaits ? lane.wait : null,
+      drawsWaits && lane.wait?.queue === undefined ? lane.wait : null,
     ),
+  }));
+  const sharedWaits = new Map(
+    traffic.flatMap(({ wait }) => (drawsWaits && wait?.queue ? [[wait.queue, wait]] : [])),
+  );
+  const shared = [...sharedWaits].map(([text, wait]) => ({
+    text,
+    measure: SHARED_WAIT_LANE,
+    marks: drawWait(scene, wait, []),
   }));
   const rows = traffic.map(({ workload, measure, total, wait }) => [
     workload,
     `${formatNumber(total)} ${measure}`,
-    wait === null ? 'no wait' : `${nameWait(wait)} from ${formatTime(toRange(wait).fromUs)}`,
+    wait === null
+      ? 'no wait'
+      : `${wait.queue ? 'its queue ' : ''}${describeLaneWait(wait)} from ${formatTime(toRange(wait).fromUs)}`,
   ]);
   return {
-    ...stackLanes(scene, drawn, notes.filter(Boolean).join('; ')),
+    ...stackLanes(scene, [...drawn, ...shared], notes.filter(Boolean).join('; ')),
     name: 'workloads',
     heading: 'Workloads',
     description: `Workloads: ${formatRows(rows)}.`,
@@ -160,12 +172,6 @@ function formatRows(rows: readonly (readonly string[])[]): string {
     .slice(0, DESCRIBED_MAX)
     .map((row) => row.join(', '))
     .join('; ');
-}
-
-export function sumBins(counts: readonly number[], binsPerBar: number): readonly number[] {
-  return Array.from({ length: Math.ceil(counts.length / binsPerBar) }, (_, nth) =>
-    counts.slice(nth * binsPerBar, (nth + 1) * binsPerBar).reduce((sum, count) => sum + count),
-  );
 }
 
 /** The usual rate has half the height, so that both a dip and a burst show. */
@@ -200,10 +206,6 @@ function drawTraffic(
   return wait === null ? bars : bars + drawWait(scene, wait, steps);
 }
 
-function nameWait(wait: LaneWait): string {
-  return wait.end === 'never' ? 'still waiting' : `waited ${formatLaneWait(wait)}`;
-}
-
 /** The label goes where it covers no bar: into the wait, or else above the usual traffic beside it. */
 function drawWait(scene: ChartScene, wait: LaneWait, steps: readonly Point[]): string {
   const [range] = clipPeriod(scene, wait);
@@ -214,7 +216,7 @@ function drawWait(scene: ChartScene, wait: LaneWait, steps: readonly Point[]): s
     const below = steps.filter((step, nth) => step.x < endPx && (steps[nth + 1]?.x ?? Infinity) > x);
     return x >= 0 && endPx <= scene.plotPx && below.every((step) => step.y >= y + WAIT_LABEL_PX / 2);
   };
-  const labels = [nameWait(wait), formatLaneWait(wait)].flatMap((text) => {
+  const labels = [describeLaneWait(wait), formatLaneWait(wait)].flatMap((text) => {
     const sparePx = toPx - fromPx - estimateWidth(text);
     const inside = sparePx < 0 ? [] : [fromPx + 6, fromPx + 6 + sparePx / 2];
     const beside = [toPx + 4, fromPx + 6 - estimateWidth(text)];

@@ -61,3 +61,9 @@ function takeSteadyBars(sums: readonly number[]): readonly number[] {
   }
   return sums.slice(0, length);
 }
+
+export function sumBins(counts: readonly number[], binsPerBar: number): readonly number[] {
+  return Array.from({ length: Math.ceil(counts.length / binsPerBar) }, (_, nth) =>
+    counts.slice(nth * binsPerBar, (nth + 1) * binsPerBar).reduce((sum, count) => sum + count),
+  );
+}

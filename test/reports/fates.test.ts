@@ -7,17 +7,12 @@ import { sampleReport } from './sample.ts';
 describe('groups of messages with the same fate', () => {
   test('messages with the same fate are one group, and the worst comes first', () => {
     expect(
-      groupFates(sampleReport()).map((group) => [
-        group.outcome,
-        group.confirmed,
-        group.lives.length,
-        group.total,
-      ]),
+      groupFates(sampleReport()).map((group) => [group.outcome, group.confirmed, group.lives.length]),
     ).toEqual([
-      ['lost', true, 37, 37],
-      ['lost', false, 526, 526],
-      ['duplicated', true, 2, 2],
-      ['reordered', true, 9, 9],
+      ['lost', true, 37],
+      ['lost', false, 526],
+      ['duplicated', true, 2],
+      ['reordered', true, 9],
     ]);
   });
 
@@ -27,14 +22,6 @@ describe('groups of messages with the same fate', () => {
       .slice(0, 6)
       .map((life, index) => ({ ...life, confirmed: index % 2 === 0 }));
     expect(groupFates({ ...sample, messageLives }).map((group) => group.lives.length)).toEqual([3, 3]);
-  });
-
-  test('a group of messages has no total if the result does not give it', () => {
-    const sample = sampleReport();
-    const messageLives = sample.messageLives
-      .slice(0, 6)
-      .map((life, index) => ({ ...life, queue: `q${index % 2}` }));
-    expect(groupFates({ ...sample, messageLives }).map((group) => group.total)).toEqual([null, null]);
   });
 
   test('messages with the same cause are one group for four queues, and three groups for three queues', () => {

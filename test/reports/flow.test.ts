@@ -8,7 +8,6 @@ import { findMessage, unpackFlow } from '../../reports/data/flow.ts';
 import {
   findFates,
   findMessageById,
-  listMessagesByOutcome,
   pickFirstMessage,
   formatMessageId,
 } from '../../reports/trace/find-messages.ts';
@@ -110,16 +109,10 @@ describe('the flow of messages in a report', () => {
     expect(begin(unpacked(flowFrom(() => undefined)))).toBeNull();
   });
 
-  test('the message explorer finds messages by id and by outcome', () => {
+  test('the message explorer finds messages by id', () => {
     expect(findMessageById(held, 'shop-21')).toBe(-1);
     expect(findMessageById(held, 'nobody-1')).toBe(-1);
     expect(findMessageById(held, '')).toBe(-1);
-    const names = (outcome: Parameters<typeof listMessagesByOutcome>[1]) =>
-      listMessagesByOutcome(held, outcome, 99).messages.map((message) => formatMessageId(held, message));
-    expect(names('lost')).toContain('shop-10');
-    expect(names('undelivered')).toEqual(['shop-5', 'shop-10', 'shop-15', 'shop-20']);
-    expect(names('well')).toHaveLength(16);
-    expect(listMessagesByOutcome(held, 'well', 3)).toMatchObject({ total: 16, messages: { length: 3 } });
     const [lost] = findFates(held, findMessageById(held, 'shop-10'));
     expect(lost).toMatchObject({ outcome: 'lost', hazard: expect.any(String), rule: 'MIR-23' });
   });

@@ -1,12 +1,10 @@
 /** The picture of a run, the rows that it adds to the timeline, and the diagram of a message in a partition. */
 import { expect, test } from 'vitest';
-import { unpackFlow } from '../../reports/data/flow.ts';
 import { formatTime } from '../../reports/page/format.ts';
 import { drawPictureFile } from '../../reports/picture/picture-of-report.ts';
 import { describeOtherSeeds } from '../../reports/sweep/other-seeds.ts';
 import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
 import { drawSweepPicture } from '../../reports/sweep/sweep-picture.ts';
-import { listMessagesByOutcome } from '../../reports/trace/find-messages.ts';
 import { drawSketch } from '../../reports/sketch/sketch.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { findUsualPeak } from '../../reports/views/scale.ts';
@@ -15,6 +13,7 @@ import type { RunReport } from '../../sim/core/analysis/answer/report-data/forma
 import { measureScorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { openTrace } from '../../bench/checker/page.ts';
 import { sampleSweep } from './sweep-sample.ts';
+import { selectRanges } from '../../reports/outcomes/ranges.ts';
 
 function report(rest: string): RunReport {
   const text = `name: small\nrabbitmq: "3.13"\nnodes: [a, b, c]\nnet_ticktime: 4s\nseed: 7\n${rest}`;
@@ -33,10 +32,6 @@ ${PARTITION}`);
 
 function listTexts(svg: string): readonly string[] {
   return [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, text]) => text!);
-}
-
-function readFlow({ flow: { bytes, ...head } }: RunReport) {
-  return unpackFlow(head, bytes);
 }
 
 test('the picture of a run is 16:9, and has the split-brain, the lettered steps, the version and the seed', () => {
@@ -120,11 +115,10 @@ chaos: [{ at: 5300ms, kill: b }]
 settle: 30s
 `);
   const { duplicates } = measureScorecard(run.result);
-  const count = (outcome: 'repeated' | 'duplicated') =>
-    listMessagesByOutcome(readFlow(run), outcome, 0).total;
+  const listed = selectRanges(run, { kind: 'duplicated' })!;
   expect(duplicates).toBeGreaterThan(0);
-  expect(count('repeated')).toBe(duplicates);
-  expect(count('duplicated')).toBeGreaterThan(duplicates);
+  expect(listed.reduce((sum, { messages }) => sum + messages, 0)).toBe(duplicates);
+  expect(run.result.messages.duplicated).toBeGreaterThan(duplicates);
 });
 
 test('a burst does not set the scale of the rates', () => {

@@ -162,15 +162,19 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     expect(await titles()).toEqual(all);
     await time.getByLabel('Filter by client').selectOption('con3');
     expect(await readFragment(page)).toBe('#client=con3');
-    expect(await titles()).toEqual(['Lost 0', 'Duplicates 2', 'Redelivered 309']);
+    expect(await titles()).toEqual(all);
     expect(await time.locator('.row-workloads .lane').allTextContents()).toEqual(['con3: received 1,250']);
+    await time.getByLabel('Filter by client').selectOption('pub2');
+    expect(await titles()).toEqual(['Lost 0', 'Duplicates 2', 'Redelivered 309']);
     await answered(page, async () => page.goBack());
     expect(await titles()).toEqual(all);
     await time.getByRole('button', { name: '37 messages lost at 0:31' }).click();
     const card = page.locator('.spot-card');
-    expect(await card.innerText()).toMatch(/37 messages, queue ha\.q, publisher pub1 HAZ-8 PAR-26/);
-    await card.getByRole('link', { name: 'pub1-1443' }).click();
-    await waitForLife(page, 'pub1-1443');
+    expect(await card.innerText()).toMatch(
+      /37 lost[^]*publisher pub1; queue ha\.q; consumer con3 HAZ-8 PAR-26/,
+    );
+    await card.getByRole('link', { name: 'pub1-1476' }).click();
+    await waitForLife(page, 'pub1-1476');
     expect(complaints).toEqual([]);
   });
 
@@ -235,7 +239,7 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
   test('the report finds messages by id and by outcome, and shows the trace of a message', async () => {
     await at('life');
     await page.getByLabel('Outcome').selectOption('lost');
-    expect(await page.locator('#life .found').innerText()).toContain('563 messages, the first 100');
+    expect(await page.locator('#life .found').innerText()).toContain('pub1-1440 to pub1-1476');
     await page.getByLabel('Message id').fill('pub1-144');
     expect(await page.locator('#life .found tbody tr').count()).toBe(10);
     await page.getByLabel('Message id').fill('pub1-1443');

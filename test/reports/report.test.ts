@@ -154,6 +154,7 @@ describe('the report', () => {
       perSecond: { bucketUs: 1_000_000, points: [] },
       depth: [],
       confirmLatency: { bucketUs: 1_000_000, points: [] },
+      timelines: { causes: [], groups: [], cells: [], published: [] },
       messageLives: [],
       messageLivesTotal: 0,
       story: [],
@@ -191,10 +192,11 @@ describe('a report of 100,000 messages', () => {
 
   test('a report of 100,000 messages says how much it leaves out', async () => {
     const page = await flat(largestReport());
-    expect(page).toContain('among 2,500 of the 40,000 affected messages');
-    expect(await renderReport(largestReport(), 'static')).toContain('Showing the first 1,000 of 20,000.');
+    const still = await renderReport(largestReport(), 'static');
+    expect(still).toContain('among 2,500 of the 40,000 affected messages');
+    expect(still).toContain('Showing the first 1,000 of 20,000.');
     expect(page).toContain('the first 2,000 of 4,000 lines');
     expect(page).toContain('Queues (60, grouped by history)');
-    expect(page).toMatch(/more paths in this group are not shown/);
+    expect(still).toMatch(/more paths in this group\s+are not shown/);
   });
 });

@@ -14,6 +14,7 @@ import { lives } from './sample-lives.ts';
 import { clusterMoments, sampleEvents } from './sample-moments.ts';
 import { S, depth, latency, perSecond, us } from './sample-series.ts';
 import { NO_WORK } from '../core/analysis/facts/jobs/sample-work.ts';
+import { tabulateSample } from './sample-outcomes.ts';
 
 const END_US = 46 * S;
 const NODES = ['rabbit1', 'rabbit2', 'rabbit3'];
@@ -433,28 +434,7 @@ export function sampleReport(): RunReport {
         waits: [{ kind: 'stalled', fromUs: us(10), toUs: us(15.25) }],
       },
     ],
-    timelines: {
-      published: [],
-      causes: messageLives
-        .filter(({ id }) => ['pub1-1440', 'pub1-1480', 'pub2-352'].includes(id))
-        .map(({ cause: { sentence, hazard, rule } }) => ({ sentence, hazard, rule })),
-      cells: (
-        [
-          ['lost', 30.636, 37, 'pub1', 0, 'pub1-1440'],
-          ['unconfirmed', 30.636, 526, 'pub1', 1, 'pub1-1480'],
-          ['duplicated', 13.92, 2, 'con3', 2, 'pub2-352'],
-          ['redelivered', 13.92, 309, 'con3', 2, 'pub2-352'],
-        ] as const
-      ).map(([kind, seconds, count, client, cause, example]) => ({
-        kind,
-        atUs: us(seconds),
-        count,
-        queue: 'ha.q',
-        client,
-        cause,
-        example,
-      })),
-    },
+    ...tabulateSample(messageLives),
     confirmLatency: { bucketUs: S, points: latency() },
     messageLives,
     messageLivesTotal: messageLives.length,

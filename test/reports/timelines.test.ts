@@ -1,10 +1,8 @@
 /** The picture and the timelines show what failed, when, and what it did to messages and clients. */
 import { describe, expect, test } from 'vitest';
-import { unpackFlow } from '../../reports/data/flow.ts';
 import { drawClusterPicture } from '../../reports/replay/cluster-picture.ts';
 import { getClusterAt } from '../../reports/replay/frame.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
-import { listBurstMessages } from '../../reports/script/burst-messages.ts';
 import { groupBursts, formatBurstTitle } from '../../reports/views/bursts.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { listAffectedNames, filterChartData } from '../../reports/views/filter.ts';
@@ -12,6 +10,8 @@ import { buildSummaryViews } from '../../reports/views/rows.ts';
 import { frameEventfulPart, frameWholeRun } from '../../reports/views/scene.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
+import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
+import { selectRanges } from '../../reports/outcomes/ranges.ts';
 
 const S = 1_000_000;
 
@@ -46,9 +46,8 @@ settle: 20s
   });
 
   test('a burst has its cause and its own messages', () => {
-    const { bytes, ...head } = report.flow;
     const [first, second] = bursts.map((burst) =>
-      listBurstMessages(unpackFlow(head, bytes), data.timelines, burst),
+      selectRanges(report, burst)!.flatMap((range) => Array.from(listRows(range), ({ message }) => message)),
     );
     expect([first!.length, second!.length]).toEqual([5, 5]);
     expect(second).not.toEqual(first);
@@ -81,8 +80,9 @@ settle: 20s
   test('filters keep only the messages of their queue or client', () => {
     const filterCells = (queue: string, client: string) =>
       filterChartData(data, { queue, client }).timelines.cells;
-    expect(filterCells('jobs', 'worker')).toEqual(data.timelines.cells);
-    expect([...filterCells('idle-2', ''), ...filterCells('', 'api')]).toEqual([]);
+    const all = data.timelines.cells.toSorted((a, b) => a.atUs - b.atUs);
+    expect([filterCells('jobs', 'worker'), filterCells('', 'api')]).toEqual([all, all]);
+    expect(filterCells('idle-2', '')).toEqual([]);
   });
 });
 

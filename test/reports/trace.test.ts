@@ -1,7 +1,6 @@
 /** Promise: a trace tells where a message came from, who held it, and which step decided its outcome. */
 import { describe, expect, test } from 'vitest';
 import { unpackFlow } from '../../reports/data/flow.ts';
-import { groupFates } from '../../reports/fates/groups.ts';
 import { formatTime } from '../../reports/page/format.ts';
 import { foldSteps, getLast, TRACE_ROWS_MAX } from '../../reports/trace/fold.ts';
 import { findRole } from '../../reports/trace/roles.ts';
@@ -15,6 +14,7 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { checkPage, openTrace } from '../../bench/checker/page.ts';
 import { checkViews } from '../../bench/checker/check-bursts.ts';
+import { joinIds, selectRanges } from '../../reports/outcomes/ranges.ts';
 
 function simulateReport(text: string): RunReport {
   const [scenario] = loadText('trace.yaml', `name: trace\nnodes: [mq1, mq2, mq3]\n${text}`);
@@ -42,7 +42,7 @@ chaos: [{ at: 10s, rolling_restart: [mq1, mq2, mq3], downtime: 10s, pause: 15s }
 
   test('is decided by the promotion, when only the stopped leader has it', () => {
     expect(deciding.record).toBe('queue_promoted');
-    const setting = { ...buildChartData(report), events: report.events, lostMessages: 0 };
+    const setting = { ...buildChartData(report), events: report.events, listings: report.listings };
     const findWord = (node: string) => findRole(setting, 'jobs', node, deciding.timeUs).word;
     expect([deciding.node, ...deciding.held.map(({ node }) => node)].map(findWord)).toEqual([
       'leader',
@@ -57,13 +57,10 @@ chaos: [{ at: 10s, rolling_restart: [mq1, mq2, mq3], downtime: 10s, pause: 15s }
     expect(trace.steps.at(-1)!.timeUs).toBeGreaterThan(deciding.timeUs + 5_000_000);
   });
 
-  test('has parts that name their whole and add up to it', async () => {
+  test('has causes that add up to its loss', async () => {
     const page = await renderReport(report, 'static');
     const lost = countMessages(report.result, 'lost');
-    const parts = [
-      ...page.matchAll(new RegExp(String.raw`class="count"\s*>(\d+)<small\s*>of the ${lost} lost`, 'g')),
-    ];
-    expect(parts.length).toBeGreaterThan(1);
+    const parts = [...page.matchAll(/class="cause"[^>]*>\s*<b\s*>(\d+) lost/g)];
     expect(parts.reduce((sum, [, count]) => sum + Number(count), 0)).toBe(lost);
   });
 
@@ -171,7 +168,9 @@ chaos: [{ at: 8s, wipe_disk: mq1 }, { at: 9s, rabbitmqctl: forget_cluster_node m
 settle: 5s
 `);
   expect(countMessages(report.result, 'lost')).toBe(2_200);
-  expect(groupFates(report).map(({ lost }) => lost)).toEqual([2_200]);
+  expect(joinIds(selectRanges(report, { kind: 'lost' })!)).toMatchObject([
+    { first: 2, step: 2, messages: 2_200 },
+  ]);
   expect(openTrace(report, 'api-4400')!.trace.decisions).toMatchObject([
     { name: 'lost', fate: { lost: 2_200 } },
   ]);
@@ -186,7 +185,7 @@ settle: 5s
 `);
   const flow = unpackFlow(report.flow, report.flow.bytes);
   const timesUs = flow.timesUs.map((us) => Math.floor(us / 100) * 100);
-  const setting = { ...buildChartData(report), events: report.events, lostMessages: 1 };
+  const setting = { ...buildChartData(report), events: report.events, listings: report.listings };
   const describeTrace = ({ steps, decisions }: MessageTrace) => ({
     steps: steps.map(({ record, timeUs }) => [record, formatTime(Math.max(0, timeUs))]),
     deciding: decisions.map(({ index }) => index),

@@ -9,7 +9,7 @@ import type { MessageFlow, MessageLife, TimelineStep, RunReport } from './report
 import type { RunReportBuilder } from './report-data/run-report-builder.ts';
 import { buildRunResult, stripInternals } from './single-run/run-result.ts';
 import { listFinalConditions } from './timeline/at-end.ts';
-import { buildRunLanes } from './timeline/build-lanes.ts';
+import { buildRunLanes, buildAllLanes } from './timeline/build-lanes.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';
 import { StepLog } from './report-data/steps/step-log.ts';
 import { describeOpenPartitions, type TimelineBuilder } from './report-data/key-events/timeline-builder.ts';
@@ -29,6 +29,9 @@ import type { Impact } from '../verdict/impacts/impact.ts';
 import type { ChainLink } from '../result/chain.ts';
 import { findUnstatedFailure } from './single-run/failed-check.ts';
 import { listDamages } from './single-run/list-damages.ts';
+import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
+import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
+import { findPublisherWords } from '../words/vocabulary.ts';
 
 /** The listeners to the journal that an answer reads. The last two are null unless a report was asked for. */
 interface AnswerListeners {
@@ -78,7 +81,12 @@ export function* answerRun(
   const { result, impacts } = buildExplainedResult(facts, why, verdict, listeners, isChanged);
   yield;
   const groups = listShownGroups(metrics);
-  const keyEvents = buildTimeline(facts, { ...metrics, groups }, listeners);
+  const keyEvents = buildTimeline(
+    facts,
+    metrics,
+    describeFates(tabulateDamage(metrics), findPublisherWords(result)),
+    listeners,
+  );
   const described = new Map(causes.map((cause) => [cause as DescribedCause, stripExplanation(cause)]));
   let texts: MessageTexts | undefined;
   return {
@@ -104,6 +112,7 @@ export function* answerRun(
           chaos: facts,
           judgement: verdict.judgement,
           keyEvents,
+          allLanes: buildAllLanes(facts, metrics, result, ledger.traffic),
           commandLines: facts.commandLines,
           resourceSeries: facts.resourceSeries,
           ...(texts ??= describeMessages((listen) => rerun(listen, onProgress), ledger, stepLog, {
@@ -175,7 +184,8 @@ function buildExplainedResult(
 /** Adds client waits, the impact on messages, and unhealed partitions to the timeline. */
 function buildTimeline(
   facts: RunFacts,
-  { confirmGaps, queueWaits, unattended, groups }: LedgerMetrics,
+  { confirmGaps, queueWaits, unattended }: LedgerMetrics,
+  fates: readonly FateEvent[],
   { keyEvents }: AnswerListeners,
 ): readonly TimelineStep[] {
   const { endUs, durationUs, atEnd } = facts;
@@ -192,7 +202,7 @@ function buildTimeline(
   const partitions = Object.entries(atEnd?.nodes ?? {}).map(
     ([name, node]) => [name, node.partitions] as const,
   );
-  return keyEvents.lines(groups, describeOpenPartitions(durationUs, Object.fromEntries(partitions)));
+  return keyEvents.lines(fates, describeOpenPartitions(durationUs, Object.fromEntries(partitions)));
 }
 
 interface MessageTexts {

@@ -50,6 +50,9 @@ export {
   type QueueLane,
   type QueueSnapshot,
   type ReportSpan,
+  type CountedMessages,
+  type RowGroup,
+  type RowListing,
   type RunReport,
   type StopSpan,
   type StoryLine,
@@ -67,6 +70,7 @@ export {
   CONSUMER_KINDS,
   GONE_TITLE,
   LANE_TITLES,
+  hasLane,
   listResultLanes,
   listStuckGroups,
   nameLane,
@@ -77,3 +81,16 @@ export { RunReportBuilder } from './report-data/run-report-builder.ts';
 export { logBeginnings, logSteps } from './report-data/steps/lives.ts';
 export { StepLog } from './report-data/steps/step-log.ts';
 export { listImpactColumns } from './single-run/failed-check.ts';
+export {
+  hasSequence,
+  LISTED_RANGES_MAX,
+  type ListedRange,
+  readListing,
+  roundToUs,
+} from './report-data/format/row-listings.ts';
+export {
+  type CausedCells,
+  describeFates,
+  groupByCause,
+  spanCells,
+} from './report-data/key-events/fate-events.ts';

@@ -29,6 +29,10 @@ export const LANE_TITLES: Readonly<Record<TimelineKind, string>> = {
   redelivered: 'Redelivered',
 };
 
+export function hasLane(kind: string): kind is TimelineKind {
+  return Object.hasOwn(LANE_TITLES, kind);
+}
+
 /** The lanes whose cells name a consumer. The others name the publisher. */
 export const CONSUMER_KINDS: readonly TimelineKind[] = ['duplicated', 'redelivered', 'parked', 'circling'];
 

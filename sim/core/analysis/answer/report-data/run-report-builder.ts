@@ -23,7 +23,6 @@ import {
   buildStopSpans,
 } from './lanes/lanes.ts';
 import { LinkCuts } from './link-cuts.ts';
-import { buildMessageTimelines } from './message-timelines.ts';
 import { Piles } from './piles.ts';
 import { type LedgerMetrics, listShownGroups } from '../../why/ledger.ts';
 import type { RunResult } from '../../result/result.ts';
@@ -47,6 +46,9 @@ import { redactSource } from '../../../scenario/redaction/scenario-text.ts';
 import { maskPasswords } from '../../../scenario/redaction/passwords.ts';
 import { cutBursts } from '../../result/bursts.ts';
 import { listClusters } from '../../../scenario/clusters.ts';
+import { tabulateOutcomes } from './outcomes/tabulate-outcomes.ts';
+import type { RunLanes } from '../../result/lanes.ts';
+import { listSubscriberWaits } from '../../why/stalls/subscriber-waits.ts';
 
 export interface ReportParts {
   readonly result: RunResult;
@@ -56,6 +58,7 @@ export interface ReportParts {
   readonly keyEvents: readonly TimelineStep[];
   readonly commandLines: readonly CommandLine[];
   readonly resourceSeries?: RunReport['resourceSeries'];
+  readonly allLanes: RunLanes;
   readonly lives: readonly MessageLife[];
   readonly flow: MessageFlow;
   /** The end of the run, drain included. */
@@ -102,7 +105,7 @@ export class RunReportBuilder {
     const source = redactSource(scenario.source);
     const faults = buildFaultSpans(history, endUs, parts.chaos);
     const clientLanes = this.clients.take(metrics, result, drainFromUs ?? endUs);
-    const timelines = buildMessageTimelines(metrics, this.clients.workloadOf, (rule) =>
+    const { timelines, listings } = tabulateOutcomes(metrics, this.clients.workloadOf, (rule) =>
       resolveRuleId(version, rule),
     );
     const eventful = [...faults, ...cutBursts(timelines.cells), ...clientLanes.flatMap(({ waits }) => waits)];
@@ -146,6 +149,9 @@ export class RunReportBuilder {
       zones: labelNodePlaces(scenario),
       clientLanes,
       timelines,
+      listings,
+      subscriberWaits: listSubscriberWaits(history, metrics, result),
+      allLanes: parts.allLanes,
       confirmLatency: series.confirmLatency(),
       messageLives: parts.lives,
       messageLivesTotal: listShownGroups(metrics).reduce((sum, { messages }) => sum + messages, 0),

@@ -11,6 +11,7 @@ import type { JobCounter, JobOrigin, JobSink } from './job-sink.ts';
 import type { TracedJob } from './job-state.ts';
 import type { OutcomeClock } from './outcome-clock.ts';
 import { type SettleContext, settleJobs } from './settle-jobs.ts';
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 
 /** `queued` jobs would be processed in a longer run. An `unroutable` message had no subscriber. */
 export type TableOutcome = JobOutcome | 'processed once' | 'queued' | 'intended' | 'unroutable';
@@ -25,6 +26,8 @@ export interface RowFate {
   readonly origin: JobOrigin;
   /** Another subscriber's row has the same message and outcome, and counts in its place. */
   readonly isFurther: boolean;
+  /** All jobs of the message with this outcome, in order. Absent if it has only one. */
+  readonly peers?: readonly TracedJob[] | undefined;
 }
 
 /** The rows of the messages [from, to) of one client, for one subscriber. */
@@ -71,6 +74,9 @@ class RangeCollector implements JobSink {
     if (jobs.length === 0) return [];
     const groups = jobs.map((job) => this.source.findGroup(job, origin));
     const outcomes = groups.map((group) => this.classify(group));
+    const peers = jobs.length > 1 ? new Map<TableOutcome, TracedJob[]>() : undefined;
+    if (peers)
+      for (const [nth, job] of jobs.entries()) getOrInsert(peers, outcomes[nth]!, () => []).push(job);
     const fates = outcomes
       .map((outcome, nth) => ({
         outcome,
@@ -78,6 +84,7 @@ class RangeCollector implements JobSink {
         group: groups[nth],
         origin,
         isFurther: outcomes.indexOf(outcome) < nth,
+        peers: peers?.get(outcome),
       }))
       .filter(this.isWanted);
     let unsent = 1;
@@ -111,7 +118,13 @@ class RangeCollector implements JobSink {
     to: number,
   ): void {
     const origin = this.findOrigin({ publisher, sequence: from });
-    const fates = jobs.map((job, nth): RowFate => ({ outcome: 'intended', job, origin, isFurther: nth > 0 }));
+    const fates = jobs.map((job, nth): RowFate => ({
+      outcome: 'intended',
+      job,
+      origin,
+      isFurther: nth > 0,
+      peers: jobs,
+    }));
     this.add(fates.filter(this.isWanted), publisher, from, to);
   }
 

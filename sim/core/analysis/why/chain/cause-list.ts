@@ -226,19 +226,6 @@ function joinAcrossQueues(groups: readonly CauseGroup[]): readonly CauseAcrossQu
   return joinIfManyQueues(each, ({ outcome, rule, ofAnyQueue }) => `${outcome} ${rule} ${ofAnyQueue}`);
 }
 
-/**
- * Joins groups for the timeline, which reports hazards only: groups with the same hazard may differ in rules and nodes.
- */
-export function joinHazardsAcrossQueues(groups: readonly CauseGroup[]): readonly CauseAcrossQueues[] {
-  const ofQueues = groupBy(groups, ({ cause, queue }) =>
-    JSON.stringify([cause.outcome, cause.hazard, queue]),
-  );
-  return joinIfManyQueues(
-    [...ofQueues.values()].map(joinGroups),
-    ({ outcome, hazard }) => `${outcome} ${hazard}`,
-  );
-}
-
 /** Joins groups whose causes have the same key, if there are more than `QUEUES_NAMED_MAX` such groups. */
 function joinIfManyQueues(
   groups: readonly CauseAcrossQueues[],

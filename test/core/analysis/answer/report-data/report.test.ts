@@ -22,6 +22,9 @@ import * as cluster from '../../../../../sim/model/world/records/cluster.ts';
 import { confirmed, published } from '../../../../../sim/model/world/records/messages.ts';
 import type { ClientId, NodeId } from '../../../../../sim/model/world/records/names.ts';
 import { consumer, publisher, Script } from '../../script.ts';
+import { tabulateDamage } from '../../../../../sim/core/analysis/answer/report-data/outcomes/tabulate-outcomes.ts';
+import { describeFates } from '../../../../../sim/core/analysis/answer/report-data/key-events/fate-events.ts';
+import { readVocabulary } from '../../../../../sim/core/analysis/words/vocabulary.ts';
 
 const workloads = [publisher('shop'), consumer('warehouse')];
 const S = 1_000_000;
@@ -104,9 +107,12 @@ describe('the story', () => {
     script.write(cluster.phase, { phase: 'workload' });
     const ledger = new Ledger(script.journal, { workloads });
     autoheal(script);
-    const { groups } = ledger.close({ endUs: 40 * S, observation: null });
+    const metrics = ledger.close({ endUs: 40 * S, observation: null });
+    const { groups } = metrics;
     builder.close(40 * S);
-    const lines = builder.lines(groups).map(({ sentence }) => sentence);
+    const lines = builder
+      .lines(describeFates(tabulateDamage(metrics), readVocabulary([])))
+      .map(({ sentence }) => sentence);
     expect(lines[0]).toBe('partition: rabbit1 | rabbit2');
     expect(lines).toContain('rabbit2 loses contact with rabbit1');
     expect(lines).toContain(

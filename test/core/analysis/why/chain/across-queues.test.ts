@@ -4,11 +4,9 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { CauseGroup } from '../../../../../sim/core/analysis/why/message-fates/cause-tally.ts';
-import { History } from '../../../../../sim/core/analysis/facts/cluster/history.ts';
-import { TimelineBuilder } from '../../../../../sim/core/analysis/answer/report-data/key-events/timeline-builder.ts';
 import { listCauseSentences } from '../../../../../sim/core/analysis/why/chain/cause-list.ts';
-import { phase } from '../../../../../sim/model/world/records/cluster.ts';
-import { Script } from '../../script.ts';
+import { describeFates } from '../../../../../sim/core/analysis/answer/report-data/key-events/fate-events.ts';
+import { readVocabulary } from '../../../../../sim/core/analysis/words/vocabulary.ts';
 
 /** 37 lost messages in each queue, all by the same decision. */
 function wiped(queues: number): CauseGroup[] {
@@ -44,10 +42,17 @@ function wiped(queues: number): CauseGroup[] {
 }
 
 function listKeyEvents(groups: readonly CauseGroup[]): string[] {
-  const script = new Script();
-  const told = new TimelineBuilder(script.journal, new History(script.journal));
-  script.write(phase, { phase: 'workload' });
-  return told.lines(groups).map(({ sentence }) => sentence);
+  const cells = groups.map(({ queue, messages: count, timeUs: atUs, first: example }, cause) => ({
+    kind: 'unconfirmed' as const,
+    atUs,
+    count,
+    queue,
+    client: 'shop',
+    cause,
+    example,
+  }));
+  const table = { cells, causes: groups.map(({ cause }) => cause), groups: [] };
+  return describeFates(table, readVocabulary([])).map(({ sentence }) => sentence);
 }
 
 describe('the same loss in many queues', () => {
@@ -58,14 +63,14 @@ describe('the same loss in many queues', () => {
       ]
     `);
     expect(listKeyEvents(wiped(134))).toEqual([
-      '4,958 unconfirmed messages for 134 queues are never delivered (HAZ-14)',
+      '4,958 messages for 134 queues, published now, end up unconfirmed (HAZ-14)',
     ]);
   });
 
   test('a loss in three queues has one sentence for each queue', () => {
     expect(listCauseSentences(wiped(3))).toHaveLength(3);
-    expect(listKeyEvents(wiped(3))).toEqual(
-      [0, 1, 2].map((n) => `37 unconfirmed messages for "orders.${n}" are never delivered (HAZ-14)`),
-    );
+    expect(listKeyEvents(wiped(3))).toEqual([
+      expect.stringContaining('111 messages for "orders.0", "orders.1" and "orders.2"'),
+    ]);
   });
 });

@@ -17,6 +17,10 @@ import type { MessageOutcome, NodeState, QueueState, RunResult, SeriesKind } fro
 import type { JobOutcome } from '../../../result/job-outcomes.ts';
 import type { ScenarioSource } from '../../../../scenario/model.ts';
 import type { QueueTypeName } from '../../../../../model/world/records/queue-types.ts';
+import type { OutcomeRange } from '../../../result/outcome-rows.ts';
+import type { RunLanes } from '../../../result/lanes.ts';
+import type { TableOutcome } from '../../../facts/jobs/outcome-table.ts';
+import type { SubscriberWait } from '../../../why/stalls/subscriber-waits.ts';
 
 /** Reads `MessageFlow.bytes`. */
 export { ByteReader } from './packed-bytes.ts';
@@ -195,7 +199,7 @@ export interface ClientLane {
 }
 
 export interface TimelineCause {
-  /** Empty for a redelivery of a message that no consumer had been given before. */
+  /** Empty if nothing went wrong, or no record shows why. */
   readonly sentence: string;
   readonly hazard: string;
   readonly rule: string;
@@ -221,15 +225,50 @@ export interface TimelineCell {
   readonly cause: number;
   /** The id of one of the messages. */
   readonly example: string;
+  /** An index into `groups`. Absent in lanes that are drawn without the run itself. */
+  readonly group?: number;
+  /** The time of the last message. */
+  readonly lastUs?: number;
   /** For lost messages: the node that held them, or to which they were sent if their queue never stored them. */
   readonly place?: { readonly node: string; readonly isInFlight: boolean };
 }
 
-/**
- * `result.work.series` and the redeliveries, by queue, client and cause. The cells of each kind are in order of time.
- */
+/** The outcomes that have no lane. */
+export type QuietOutcome = Exclude<TableOutcome, JobOutcome>;
+
+/** The rows of the table of outcomes that no filter tells apart, and that have one outcome and cause. */
+export interface RowGroup extends Pick<
+  OutcomeRange,
+  'publisher' | 'confirmed' | 'queue' | 'consumers' | 'messages'
+> {
+  readonly kind: TimelineKind | QuietOutcome;
+  /** The subscriber's own queue. It differs from `queue` if the messages were dead-lettered or republished. */
+  readonly home: string;
+  /** The consumers, and the workload of a stream's reader. */
+  readonly clients: readonly string[];
+  /** The filters under which another subscriber's row counts for the same messages. An empty name stands for all. */
+  readonly furtherUnder: readonly (readonly [queue: string, consumer: string])[];
+  /** An index into `causes`. */
+  readonly cause: number;
+  /** Either all of the messages were redelivered, or none. */
+  readonly redeliveries: number;
+}
+
+/** Ranges of one group that differ only in their IDs and times. */
+export interface RowListing extends Pick<
+  OutcomeRange,
+  'prefix' | 'step' | 'outcome' | 'deliveries' | 'redeliveries' | 'processed' | 'cause' | 'isFastForwarded'
+> {
+  /** An index into `groups`. */
+  readonly group: number;
+  /** See `row-listings.ts`. */
+  readonly numbers: readonly number[];
+}
+
+/** The table of outcomes over time. The cells of each kind are in order of time. */
 export interface MessageTimelines {
   readonly causes: readonly TimelineCause[];
+  readonly groups: readonly RowGroup[];
   /** As in the headline, a message counts once, however many subscribers it was meant for. */
   readonly cells: readonly TimelineCell[];
   /** The lost and dropped jobs again, at the time when their messages were published. */
@@ -361,8 +400,6 @@ export interface MessageFlow {
   readonly repeated?: FlowFate['ranges'];
   /** The messages that the headline counts as lost, whether or not they had been delivered. Absent if there are none. */
   readonly lost?: FlowFate['ranges'];
-  /** How many of the headline's lost messages are in none of `fates`. Absent if there are none. */
-  readonly lostWithoutFate?: number;
   /** True if some messages were computed in bulk. Those that never took a step of their own are missing. */
   readonly hasBulk?: true;
   readonly courses: number;
@@ -371,6 +408,13 @@ export interface MessageFlow {
   readonly oneOf: number;
   readonly quantumUs: number;
   readonly bytes: Uint8Array;
+}
+
+/** The messages behind a count. */
+export interface CountedMessages extends Partial<ReportSpan> {
+  readonly kind: TimelineKind | QuietOutcome | 'processed' | 'unprocessed';
+  /** Indexes into `causes`. */
+  readonly causes?: readonly number[];
 }
 
 /** A line of the timeline, with the line from which it follows. */
@@ -482,6 +526,11 @@ export interface RunReport {
   readonly zones: readonly { readonly node: string; readonly zone: string; readonly name: string }[];
   readonly clientLanes: readonly ClientLane[];
   readonly timelines: MessageTimelines;
+  /** The rows themselves. Beyond `LISTED_RANGES_MAX`, some groups have none. */
+  readonly listings: readonly RowListing[];
+  /** The lanes of all queues and workloads, from which a filter chooses. */
+  readonly allLanes?: RunLanes;
+  readonly subscriberWaits?: readonly SubscriberWait[] | undefined;
   readonly confirmLatency: LatencySeries;
   readonly messageLives: readonly MessageLife[];
   /** Number of all lives, including those beyond `MESSAGE_LIVES_MAX`. */

@@ -1,60 +1,137 @@
-/** The key events about lost, stuck, skipped and duplicated messages: a line for each burst. */
-import { isInstant } from '../../../result/bursts.ts';
-import { joinHazardsAcrossQueues } from '../../../why/chain/cause-list.ts';
-import type { CauseGroup } from '../../../why/message-fates/cause-tally.ts';
-import { UNEXPLAINED } from '../../../why/message-fates/cause.ts';
-import { type GroupBurst, listGroupBursts } from '../../../why/message-fates/group-bursts.ts';
-import { nameFate } from '../../../words/fate-names.ts';
-import { formatCounted, formatMoment, formatNumber, quote } from '../../../words/phrases.ts';
-import type { WeighedLine } from './timeline-board.ts';
+/** The key events that count messages: a line for each burst of an outcome and cause. A page redoes them to filter. */
+import { groupBy } from '../../../../../model/kernel/get-or-insert.ts';
+import { type Burst, cutBursts, isInstant } from '../../../result/bursts.ts';
+import {
+  formatCounted,
+  formatMoment,
+  formatNumber,
+  quote,
+  quoteFew,
+  list,
+  QUEUES_NAMED_MAX,
+} from '../../../words/phrases.ts';
+import type { Vocabulary } from '../../../words/vocabulary.ts';
+import type {
+  CountedMessages,
+  MessageTimelines,
+  TimelineCause,
+  TimelineCell,
+  TimelineKind,
+  TimelineStep,
+} from '../format/run-report.ts';
+import { LANE_TITLES, nameLane } from '../result-lanes.ts';
 
 const FATES_MAX = 4;
 /** Lines for the later bursts of all fates together. A fate with more bursts shows its first, and sums up. */
 const LATER_BURSTS_MAX = 4;
 
-/** The worst fate first. Messages that were only reordered get no line. */
-export function describeFates(groups: readonly CauseGroup[]): WeighedLine[] {
-  const affected = groups.filter(({ cause }) => cause.outcome !== 'reordered');
+type DamageCells = Omit<MessageTimelines, 'published'>;
+
+/** The cells of one outcome, whose causes differ at most in their queue. */
+export interface CausedCells extends CountedMessages {
+  readonly kind: TimelineKind;
+  readonly causes: readonly number[];
+  /** That of the first cell. */
+  readonly cause: TimelineCause;
+  readonly cells: readonly TimelineCell[];
+  readonly count: number;
+}
+
+export interface FateEvent extends Pick<TimelineStep, 'timeUs' | 'sentence' | 'because'> {
+  readonly counts: CountedMessages;
+}
+
+/** The worst outcome first, and then the largest cause. */
+export function groupByCause({
+  cells,
+  causes,
+}: Pick<MessageTimelines, 'cells' | 'causes'>): readonly CausedCells[] {
+  const order = Object.keys(LANE_TITLES);
+  const keys = causes.map(({ rule, ofAnyQueue, sentence }) => `${rule} ${ofAnyQueue ?? sentence}`);
+  return [...groupBy(cells, ({ kind, cause }) => `${kind} ${keys[cause]}`).values()]
+    .map((own) => ({
+      kind: own[0]!.kind,
+      cause: causes[own[0]!.cause]!,
+      causes: [...keys.keys()].filter((nth) => keys[nth] === keys[own[0]!.cause]),
+      cells: own,
+      count: own.reduce((sum, { count }) => sum + count, 0),
+    }))
+    .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind) || b.count - a.count);
+}
+
+/** From the first message of the cells to the last. */
+export function spanCells(cells: readonly TimelineCell[]): {
+  readonly fromUs: number;
+  readonly toUs: number;
+} {
+  return {
+    fromUs: cells.reduce((first, { atUs }) => Math.min(first, atUs), Infinity),
+    toUs: cells.reduce((last, { atUs, lastUs = atUs }) => Math.max(last, lastUs), 0),
+  };
+}
+
+export function describeFates(table: DamageCells, words: Vocabulary): readonly FateEvent[] {
   let linesLeft = LATER_BURSTS_MAX;
-  return joinHazardsAcrossQueues(affected)
+  return groupByCause(table)
     .slice(0, FATES_MAX)
-    .flatMap((group) => {
-      const { queue, queues, messages } = group;
-      const owner = queues.length > 1 ? formatCounted(queues.length, 'queue') : queue && quote(queue);
-      const bursts = listGroupBursts(group);
+    .flatMap(({ kind, causes, cells, count }) => {
+      const bursts = cutBursts(cells.map((cell) => ({ ...cell, untilUs: cell.lastUs })));
       const shown = bursts.length - 1 <= linesLeft ? bursts : bursts.slice(0, 1);
       linesLeft -= shown.length - 1;
-      const total = `${formatNumber(messages)} in total${shown === bursts ? '' : ` by ${formatEnd(bursts.at(-1)!)}`}`;
+      const total = `${formatNumber(count)} in total${shown === bursts ? '' : ` by ${formatEnd(bursts.at(-1)!)}`}`;
       return shown.map((burst, nth) => {
-        const { cause, first } = bursts.length === 1 ? group : burst;
-        const { hazard, rule, sentence } = cause;
+        const { cause, example } = burst.cells[0]!;
+        const { hazard, rule, sentence } = table.causes[cause]!;
+        const name = hazard || rule;
         const place = bursts.length === 1 ? '' : `: burst ${nth + 1} of ${bursts.length}, ${total}`;
         return {
           timeUs: burst.fromUs,
-          weight: -2,
-          sentence: describeBurst({ ...burst, cause }, owner) + place,
-          records: [],
-          because: { hazard, rule, sentence, message: first },
+          sentence: `${describeBurst(burst, table, words)}${name && ` (${name})`}${place}`,
+          because: { hazard, rule, sentence, message: example },
+          counts: { kind, causes, ...(bursts.length > 1 && spanCells(burst.cells)) },
         };
       });
     });
 }
 
-function formatEnd({ toUs }: GroupBurst): string {
+function formatEnd({ toUs }: Burst<TimelineCell>): string {
   return formatMoment(toUs / 1_000_000);
 }
 
-function describeBurst(burst: GroupBurst, owner: string): string {
-  const { count: messages, confirmed, nacked, cause } = burst;
-  const { outcome, hazard, rule } = cause;
-  const isLoss = outcome === 'lost' || outcome === 'stuck';
-  const status = confirmed === 0 ? 'unconfirmed ' : 'confirmed ';
-  const which = isLoss && nacked < messages && (confirmed === 0 || confirmed === messages) ? status : '';
-  const some =
-    isLoss && confirmed > 0 && confirmed < messages ? `, ${formatNumber(confirmed)} of them confirmed` : '';
-  const what = `${formatCounted(messages, `${which}message`)}${owner && ` for ${owner}`}`;
-  const fate = nameFate({ outcome, messages, confirmed, nacked }, cause.words);
+/** The other outcomes count at the time of the publish. */
+const VERBS: Readonly<Partial<Record<TimelineKind, string>>> = {
+  lost: 'lost',
+  dropped: 'dropped',
+  parked: 'parked',
+  duplicated: 'processed again',
+  'never sent': 'never sent',
+};
+
+function describeBurst(burst: Burst<TimelineCell>, { groups }: DamageCells, words: Vocabulary): string {
+  const { cells, count } = burst;
+  const { kind } = cells[0]!;
   const period = isInstant(burst) ? '' : ` between now and ${formatEnd(burst)}`;
-  const name = hazard === UNEXPLAINED ? 'no known hazard' : hazard || rule;
-  return `${what} ${messages === 1 ? 'is' : 'are'} ${fate}${period}${some}${name && ` (${name})`}`;
+  const queues = [...new Set(cells.map(({ queue }) => queue))].filter((queue) => queue !== '');
+  const place =
+    queues.length > QUEUES_NAMED_MAX ? formatCounted(queues.length, 'queue') : list(queues.map(quote));
+  if (kind === 'redelivered')
+    return `${formatCounted(count, 'redelivery', 'redeliveries')} from ${place}${period}`;
+  const own = [...new Set(cells.flatMap(({ group = -1 }) => groups[group] ?? []))];
+  // A cell names only the first of the subscribers that share its messages.
+  const isShared = groups.some(
+    (other) =>
+      other.kind === kind &&
+      other.furtherUnder.length > 0 &&
+      !queues.includes(other.queue) &&
+      own.some(({ publisher }) => publisher === other.publisher),
+  );
+  const owner =
+    isShared || queues.length === 0
+      ? ` from ${quoteFew([...new Set(own.map(({ publisher }) => publisher))], 'publishers')}`
+      : ` for ${place}`;
+  const isConfirmed = kind === 'lost' && own.every(({ confirmed }) => confirmed);
+  const what = formatCounted(count, isConfirmed ? 'confirmed message' : 'message') + owner;
+  if (VERBS[kind] !== undefined) return `${what} ${count === 1 ? 'is' : 'are'} ${VERBS[kind]}${period}`;
+  const outcome = kind === 'failed calls' ? 'without a reply' : nameLane(kind, words).toLowerCase();
+  return `${what}, published${period || ' now'}, ${count === 1 ? 'ends' : 'end'} up ${outcome}`;
 }

@@ -5,8 +5,7 @@
 import type { History } from '../../../facts/cluster/history.ts';
 import type { Journal } from '../../../../../model/kernel/journal.ts';
 import * as records from '../../../../../model/world/records/cluster.ts';
-import type { CauseGroup } from '../../../why/message-fates/cause-tally.ts';
-import { describeFates } from './fate-events.ts';
+import type { FateEvent } from './fate-events.ts';
 import type { TimelineStep } from '../format/run-report.ts';
 import { TimelineBoard, type WeighedLine } from './timeline-board.ts';
 import { addLostPeers, watchNodes } from './node-events.ts';
@@ -66,8 +65,11 @@ export class TimelineBuilder {
   }
 
   /** At most fifteen lines in order of time, from events, the impact on messages and `more`. Call once, at the end. */
-  lines(groups: readonly CauseGroup[], more: readonly WeighedLine[] = []): TimelineStep[] {
-    return this.board.lines([...describeFates(groups), ...more]);
+  lines(fates: readonly FateEvent[], more: readonly WeighedLine[] = []): TimelineStep[] {
+    return this.board.lines([
+      ...fates.map((fate): WeighedLine => ({ ...fate, weight: -2, records: [] })),
+      ...more,
+    ]);
   }
 
   /** Adds a line about a publisher that got no confirm for a while. */

@@ -112,15 +112,6 @@ export function buildMessageFlow({
   );
   const repeated = listTraced(collectJobs(({ state }) => state === 'processed_repeatedly').ranges);
   const lost = listTraced(lostIds.ranges);
-  const withFate = new IdSet(
-    groups.flatMap(({ cause, ranges, laterRanges }) =>
-      cause.outcome === 'lost' ? [...ranges, ...laterRanges] : [],
-    ),
-  );
-  const lostWithoutFate = lostIds.ranges.reduce(
-    (sum, range) => sum + range.to - range.from - withFate.countWithin(range),
-    0,
-  );
   const packedCourses = courses.bytes.take();
   const packedMessages = messageBytes.take();
   const bytes = new Uint8Array(packedCourses.length + packedMessages.length);
@@ -132,7 +123,6 @@ export function buildMessageFlow({
     fates,
     ...(repeated.length > 0 && { repeated }),
     ...(lost.length > 0 && { lost }),
-    ...(lostWithoutFate > 0 && { lostWithoutFate }),
     ...(log.hasBulk && { hasBulk: true as const }),
     courses: courses.count,
     messages,

@@ -1,0 +1,157 @@
+/** The messages behind a count: their causes, their IDs as ranges, and all their rows as CSV. */
+import { type Child, button, element } from './dom.ts';
+import { renderRuleLink } from './rule-card.ts';
+import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
+import { formatTime } from '../page/format.ts';
+import type { ChartData } from '../views/chart-data.ts';
+import { type Html, html } from '../page/markup.ts';
+import {
+  type JoinedRange,
+  type ListedTable,
+  joinIds,
+  selectCells,
+  selectRanges,
+} from '../outcomes/ranges.ts';
+import {
+  LISTED_RANGES_MAX,
+  type ListedRange,
+  type TimelineCell,
+  groupByCause,
+  hasLane,
+  roundToUs,
+  spanCells,
+} from '../../sim/core/analysis/answer/index.ts';
+import { MEANINGS, type MessageSelection, nameFilter, nameKind } from '../outcomes/words.ts';
+import { NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
+import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/analysis/words/outcome-csv.ts';
+import type { PageData } from '../page-data.ts';
+import { countText, formatBurstTitle, sumCells } from '../views/bursts.ts';
+import { formatCounted, formatNumber, formatShortList } from '../../sim/core/analysis/words/phrases.ts';
+import { formatMessageFragment } from '../trace/place.ts';
+import { markUpNames } from '../page/mark-up-names.ts';
+import { openCard } from './spot-card.ts';
+import { renderCauses } from '../sections/message-causes.ts';
+import { renderTableHead } from '../page/table.ts';
+
+const SHOWN_RANGES_MAX = 500;
+const SUBSCRIBERS_MAX = 8;
+/** A browser builds the file in memory. */
+const SAVED_ROWS_MAX = 1_000_000;
+
+export class MessageLists {
+  constructor(
+    private readonly page: PageData,
+    private readonly data: ChartData & ListedTable,
+  ) {}
+
+  open(selection: MessageSelection): void {
+    const { data } = this;
+    const { kind, filter = NO_FILTER } = selection;
+    const cells = selectCells(data.timelines, selection);
+    const opensMessages = groupByCause({ ...data.timelines, cells }).length > 1;
+    openCard(
+      this.formatTitle(selection, cells),
+      html`<p class="lead">
+        ${MEANINGS[kind]} ${isFiltering(filter) && markUpNames(`Filtered by ${nameFilter(filter)}.`)}
+      </p>`,
+      renderCauses(cells, { ...data, selection, opensMessages, renderRule: renderRuleLink }),
+      this.render(selection),
+    );
+  }
+
+  render(selection: MessageSelection): HTMLElement {
+    const ranges = selectRanges(this.data, selection);
+    const parts =
+      ranges === null
+        ? [
+            this.renderCommand(
+              `A report lists up to ${formatNumber(LISTED_RANGES_MAX)} ranges of messages, and has no room for these.`,
+            ),
+          ]
+        : this.renderRanges(ranges, selection);
+    return element('div', { class: 'message-list' }, ...parts);
+  }
+
+  private formatTitle(
+    { kind, fromUs, filter = NO_FILTER }: MessageSelection,
+    cells: readonly TimelineCell[],
+  ): string {
+    if (kind === 'unprocessed') return 'Messages that were not processed';
+    if (!hasLane(kind))
+      return `${formatCounted(countRows(this.data.timelines.groups, kind, filter), 'message')} ${nameKind(kind, this.data)}`;
+    return fromUs === undefined
+      ? countText(kind, sumCells(cells))
+      : formatBurstTitle({ kind, cells, ...spanCells(cells) });
+  }
+
+  private renderRanges(ranges: readonly ListedRange[], { kind, fromUs }: MessageSelection): readonly Child[] {
+    const rows = ranges.reduce(
+      (sum, { isFastForwarded, messages }) => sum + (isFastForwarded ? 1 : messages),
+      0,
+    );
+    if (rows === 0) return [html`<p class="cut">No message matches.</p>`];
+    const joined = joinIds(ranges);
+    const isRough =
+      kind === 'redelivered' && fromUs !== undefined && ranges.some(({ redeliveries }) => redeliveries > 1);
+    const unit = ranges.some(({ isFastForwarded }) => isFastForwarded)
+      ? 'message or fast-forwarded range,'
+      : 'message';
+    const save = (): void =>
+      saveCsv(`${this.page.scenario}-${nameKind(kind, this.data)}.csv`.replaceAll(' ', '-'), ranges);
+    return [
+      rows > SAVED_ROWS_MAX
+        ? this.renderCommand(`A report saves up to ${formatNumber(SAVED_ROWS_MAX)} rows.`)
+        : element(
+            'p',
+            {},
+            button(save, {}, 'Save as CSV'),
+            html` <small>${formatCounted(rows, 'row')}, one for each ${unit} and subscriber</small>`,
+          ),
+      html`<div class="scroll tall" tabindex="0" role="group" aria-label="Ranges of messages">
+          <table class="stacks">
+            ${renderTableHead('IDs', { numbers: 'messages' }, 'published', 'confirmed', 'outcome', 'subscribers')}
+            <tbody>
+              ${joined.slice(0, SHOWN_RANGES_MAX).map(renderRange)}
+            </tbody>
+          </table>
+        </div>
+        ${joined.length > SHOWN_RANGES_MAX && html`<p class="cut">These are the first ${SHOWN_RANGES_MAX} of ${formatNumber(joined.length)} ranges. The CSV has all.</p>`}
+        ${isRough && html`<p class="cut">Messages with several redeliveries may have had none in this period.</p>`}`,
+    ];
+  }
+
+  private renderCommand(reason: string): Html {
+    return html`<p>
+      ${reason} This command exports all messages of the run:
+      <code class="command">${this.page.exportCommand}</code>
+    </p>`;
+  }
+}
+
+function renderRange(range: JoinedRange): Html {
+  const { prefix, first, step, messages, subscribers } = range;
+  const renderId = (nth: number): Html => {
+    const id = `${prefix}${first + nth * step}`;
+    return html`<a href="${formatMessageFragment(id)}"><code>${id}</code></a>`;
+  };
+  const times = [range.published_s, range.last_published_s].map((seconds) =>
+    formatTime(Math.max(0, roundToUs(seconds)), 1),
+  );
+  return html`<tr>
+    <td>
+      ${renderId(0)}${messages > 1 && html` to ${renderId(messages - 1)}${step > 1 && `, in steps of ${step}`}`}
+    </td>
+    <td class="n" data-head="messages">${formatNumber(messages)}</td>
+    <td data-head="published"><time>${[...new Set(times)].join(' to ')}</time></td>
+    <td data-head="confirmed">${range.confirmed ? 'yes' : 'no'}</td>
+    <td>${range.outcome}</td>
+    <td data-head="for">${markUpNames(formatShortList(subscribers, SUBSCRIBERS_MAX))}</td>
+  </tr>`;
+}
+
+function saveCsv(name: string, ranges: readonly ListedRange[]): void {
+  const lines = ranges.map((range) => Array.from(listRows(range), formatOutcomeLine).join(''));
+  const href = URL.createObjectURL(new Blob([OUTCOME_CSV_HEADER, lines.join('')], { type: 'text/csv' }));
+  element('a', { href, download: name }).click();
+  URL.revokeObjectURL(href);
+}

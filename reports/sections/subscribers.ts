@@ -1,0 +1,103 @@
+/** The table of who was hit: a row for each subscriber, the worst first. */
+import type { ChartData } from '../views/chart-data.ts';
+import {
+  type ChartFilter,
+  type CountedKind,
+  KINDS_WORST_FIRST,
+  countRows,
+  listKinds,
+} from '../outcomes/select.ts';
+import { type Html, html } from '../page/markup.ts';
+import type { LaneWait } from '../../sim/core/analysis/result/lanes.ts';
+import { chooseTextColour } from '../page/palette.ts';
+import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import { findLongestWait, formatLongestWait, rankWait } from '../views/filter.ts';
+import { formatNumber, listFew } from '../../sim/core/analysis/words/phrases.ts';
+import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { hasLane } from '../../sim/core/analysis/answer/index.ts';
+import { nameKind, renderOpener } from '../outcomes/words.ts';
+import { renderTableHead } from '../page/table.ts';
+
+const ROWS_MAX = 200;
+const ALWAYS: readonly CountedKind[] = ['lost', 'duplicated', 'redelivered'];
+
+interface SubscriberRow {
+  readonly consumers: readonly string[];
+  /** It selects exactly the counted rows. */
+  readonly filter: ChartFilter;
+  readonly processed: number;
+  readonly counts: readonly number[];
+  readonly wait: LaneWait | null | undefined;
+}
+
+function listSubscribers(data: ChartData, kinds: readonly CountedKind[]): readonly SubscriberRow[] {
+  const { groups } = data.timelines;
+  const arrivals = groupBy(
+    groups.filter(({ queue, home }) => queue !== home),
+    ({ queue }) => queue,
+  );
+  const homes = groupBy(
+    groups.filter(({ home }) => home !== ''),
+    ({ home }) => home,
+  );
+  const rows = [...homes].flatMap(([queue, own]) => {
+    const all = [...own, ...(arrivals.get(queue) ?? [])];
+    const teams = new Map(own.map(({ consumers }) => [consumers[0] ?? '', consumers]));
+    if (teams.size > 1) teams.delete('');
+    return [...teams].map(([first, consumers]): SubscriberRow => {
+      const filter = { queue, client: teams.size > 1 || consumers.length === 1 ? first : '' };
+      const counts = kinds.map((kind) => countRows(all, kind, filter));
+      const wait = findLongestWait({ ...data, timelines: { ...data.timelines, groups: all } }, filter);
+      return { consumers, filter, processed: countRows(all, 'processed', filter), counts, wait };
+    });
+  });
+  const compareDamage = (a: SubscriberRow, b: SubscriberRow): number =>
+    kinds.reduce((order, kind, nth) => order || (hasLane(kind) ? b.counts[nth]! - a.counts[nth]! : 0), 0);
+  return rows.toSorted((a, b) => compareDamage(a, b) || rankWait(b.wait) - rankWait(a.wait));
+}
+
+/** False unless the run has several subscribers. */
+export function renderSubscribers(data: ChartData, isScripted: boolean): Html | false {
+  const present = listKinds(data.timelines.groups.filter(({ home }) => home !== ''));
+  const kinds = KINDS_WORST_FIRST.filter(
+    (kind) => kind !== 'processed once' && (ALWAYS.includes(kind) || present.includes(kind)),
+  );
+  const rows = listSubscribers(data, kinds);
+  if (rows.length < 2) return false;
+  const renderCount = (kind: CountedKind, count: number, filter: ChartFilter): Html => {
+    const text = renderOpener(formatNumber(count), isScripted && count > 0 && { kind, filter });
+    const isDamage = count > 0 && hasLane(kind);
+    return html`<td class="n${count === 0 && ' is-zero'}" data-head="${nameKind(kind, data)}">
+      ${isDamage ? html`<b style="color:var(--${chooseTextColour(chooseTimelineTone(kind))})">${text}</b>` : text}
+    </td>`;
+  };
+  const renderRow = ({ consumers, filter, processed, counts, wait }: SubscriberRow): Html => {
+    const name = consumers.length === 0 ? 'no consumer' : listFew(consumers, 'consumers');
+    return html`<tr ${isScripted && html`data-filter="${JSON.stringify(filter)}"`}>
+      <th scope="row">
+        ${isScripted ? html`<button type="button" class="opener" aria-pressed="false">${name}</button>` : name}
+        <small>${filter.queue}</small>
+      </th>
+      ${renderCount('processed', processed, filter)}
+      ${counts.map((count, nth) => renderCount(kinds[nth]!, count, filter))}
+      <td class="n${!wait && ' is-zero'}" data-head="longest wait">${formatLongestWait(wait)}</td>
+    </tr>`;
+  };
+  const headings = ['processed', ...kinds.map((kind) => nameKind(kind, data)), 'longest wait'];
+  const isShared = data.timelines.further !== undefined;
+  return html`<div class="subscribers">
+    <div class="scroll tall" tabindex="0" role="group" aria-label="Messages by subscriber">
+      <table class="stacks">
+        ${renderTableHead('subscriber and its queue', ...headings.map((numbers) => ({ numbers })))}
+        <tbody>
+          ${rows.slice(0, ROWS_MAX).map(renderRow)}
+        </tbody>
+      </table>
+    </div>
+    <small>
+      ${rows.length > ROWS_MAX ? `The worst ${ROWS_MAX} of ${formatNumber(rows.length)}` : `All ${rows.length}`}
+      subscribers. ${isScripted && 'Select one to filter the page.'}
+      ${isShared && 'A message counts here for each of its subscribers, but only once in the totals above.'}
+    </small>
+  </div>`;
+}

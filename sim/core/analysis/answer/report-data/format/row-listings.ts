@@ -1,0 +1,134 @@
+/**
+ * Packs ranges of the table of outcomes for a page, and reads them back. A range has six numbers: the distances of its
+ * first ID and publish from those of the previous range, its size, the time to its last publish, and the times of its
+ * outcome and its last redelivery, or -1.
+ */
+import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../../../model/time.ts';
+import type { OutcomeRange } from '../../../result/outcome-rows.ts';
+import type { RowGroup, RowListing } from './run-report.ts';
+
+/** They take about a megabyte. */
+export const LISTED_RANGES_MAX = 40_000;
+
+type PackedRange = [
+  ids: number,
+  sinceUs: number,
+  messages: number,
+  lengthUs: number,
+  atUs: number,
+  redeliveredUs: number,
+];
+const NUMBERS = 6;
+
+export interface ListedRange extends OutcomeRange {
+  readonly redeliveredUs: number;
+}
+
+interface OpenListing {
+  readonly listing: RowListing & { readonly numbers: number[] };
+  first: number;
+  publishedUs: number;
+}
+
+/** The ranges of one outcome, which a page has either all or none of. */
+interface ListedOutcome {
+  readonly isAffected: boolean;
+  readonly listings: Map<string, OpenListing>;
+  ranges: number;
+}
+
+export const roundToUs = (seconds: number): number => Math.round(seconds * SECOND_US);
+
+export class RowListings {
+  private readonly outcomes = new Map<string, ListedOutcome>();
+
+  add(group: number, range: OutcomeRange, redeliveredUs: number, isAffected: boolean): void {
+    const { prefix, step, outcome, deliveries, redeliveries, processed, cause, isFastForwarded } = range;
+    const own = getOrInsert(this.outcomes, `${outcome} ${isAffected}`, () => ({
+      isAffected,
+      listings: new Map<string, OpenListing>(),
+      ranges: 0,
+    }));
+    own.ranges += 1;
+    if (own.ranges > LISTED_RANGES_MAX) return;
+    const shared = {
+      group,
+      prefix,
+      step,
+      outcome,
+      deliveries,
+      redeliveries,
+      processed,
+      cause,
+      isFastForwarded,
+    };
+    const open = getOrInsert(own.listings, Object.values(shared).join('\n'), (): OpenListing => ({
+      listing: { ...shared, numbers: [] },
+      first: 0,
+      publishedUs: 0,
+    }));
+    const publishedUs = roundToUs(range.published_s);
+    const packed: PackedRange = [
+      range.first - open.first,
+      publishedUs - open.publishedUs,
+      range.messages,
+      roundToUs(range.last_published_s) - publishedUs,
+      range.at_s === null ? -1 : roundToUs(range.at_s),
+      redeliveredUs,
+    ];
+    open.listing.numbers.push(...packed);
+    open.first = range.first;
+    open.publishedUs = publishedUs;
+  }
+
+  /** Affected messages get their room first, and rare outcomes before common ones. */
+  take(): readonly RowListing[] {
+    let room = LISTED_RANGES_MAX;
+    return [...this.outcomes.values()]
+      .toSorted((a, b) => Number(b.isAffected) - Number(a.isAffected) || a.ranges - b.ranges)
+      .flatMap(({ ranges, listings }) => {
+        if (ranges > room) return [];
+        room -= ranges;
+        return [...listings.values()].map(({ listing }) => listing);
+      });
+  }
+}
+
+export function readListing(
+  { numbers, group, ...shared }: RowListing,
+  groups: readonly RowGroup[],
+): readonly ListedRange[] {
+  const { publisher, confirmed, queue, consumers } = groups[group]!;
+  let [first, publishedUs] = [0, 0];
+  return Array.from({ length: numbers.length / NUMBERS }, (_, nth) => {
+    const [ids, sinceUs, messages, lengthUs, atUs, redeliveredUs] = numbers.slice(
+      nth * NUMBERS,
+      (nth + 1) * NUMBERS,
+    ) as PackedRange;
+    first += ids;
+    publishedUs += sinceUs;
+    return {
+      ...shared,
+      publisher,
+      confirmed,
+      queue,
+      consumers,
+      first,
+      messages,
+      published_s: publishedUs / SECOND_US,
+      last_published_s: (publishedUs + lengthUs) / SECOND_US,
+      at_s: atUs === -1 ? null : atUs / SECOND_US,
+      redeliveredUs,
+    };
+  });
+}
+
+export function hasSequence({ numbers, step }: RowListing, sequence: number): boolean {
+  for (let at = 0, first = 0; at < numbers.length; at += NUMBERS) {
+    first += numbers[at]!;
+    const nth = (sequence - first) / step;
+    if (Number.isInteger(nth) && nth >= 0 && nth < numbers[at + 2]!) return true;
+  }
+  return false;
+}

@@ -1,0 +1,146 @@
+/** Reads the table of outcomes once for all that a report shows of it: counts, lanes and lists. */
+import type { RowFate } from '../../../facts/jobs/outcome-table.ts';
+import { classifyGroup } from '../../../result/job-outcomes.ts';
+import type { OutcomeRange } from '../../../result/outcome-rows.ts';
+import type { LedgerMetrics } from '../../../why/ledger.ts';
+import type { ExplainedRange } from '../../../why/message-fates/explained-table.ts';
+import { roundToUs, RowListings } from '../format/row-listings.ts';
+import type { MessageTimelines, RunReport, TimelineCell, TimelineKind } from '../format/run-report.ts';
+import { CONSUMER_KINDS, hasLane } from '../result-lanes.ts';
+import { CellBins } from './cell-bins.ts';
+import { assignRedeliveries, type RedeliveredRows } from './redeliveries.ts';
+import { RowGroups } from './row-groups.ts';
+
+type TabulatedMetrics = Pick<LedgerMetrics, 'outcomes' | 'seriesCells' | 'work' | 'messages'>;
+
+/** A range that took longer to publish is drawn in slices of a second, but in no more than these. */
+const SLICES_MAX = 600;
+
+export function tabulateOutcomes(
+  metrics: TabulatedMetrics,
+  workloadOf: ReadonlyMap<string, string>,
+  cite: (rule: string) => string,
+): Pick<RunReport, 'timelines' | 'listings'> {
+  const groups = new RowGroups(cite);
+  const listings = new RowListings();
+  const createLanes = () => ({ cells: new CellBins(), published: new CellBins() });
+  const [first, further] = [createLanes(), createLanes()];
+  const redelivered: RedeliveredRows[] = [];
+  for (const explained of metrics.outcomes.select()) {
+    const { range, fate } = explained;
+    const group = groups.add(explained);
+    const { kind, cause } = groups.all[group]!;
+    const redeliveries = range.messages * range.redeliveries;
+    const lastUs = fate.job?.received?.lastRedelivery?.mark.timeUs ?? -1;
+    listings.add(group, range, lastUs, hasLane(kind) || redeliveries > 0);
+    if (redeliveries > 0) redelivered.push({ group, prefix: range.prefix, lastUs, redeliveries });
+    if (!hasLane(kind)) continue;
+    const { cells, published } = fate.isFurther ? further : first;
+    for (const cell of listPublishedCells(explained, kind, group, cause)) {
+      cells.add(dateByOutcome(cell, explained));
+      if (kind === 'lost' || kind === 'dropped') published.add(cell);
+    }
+  }
+  const again = new CellBins();
+  const deliveries = listRedeliveries(metrics, groups).map((cell) => ({
+    ...cell,
+    client: workloadOf.get(cell.client) ?? cell.client,
+  }));
+  for (const cell of assignRedeliveries(deliveries, redelivered, groups.all)) again.add(cell);
+  const furtherCells = further.cells.take();
+  return {
+    listings: listings.take(),
+    timelines: {
+      causes: groups.causes,
+      groups: groups.all,
+      cells: [...first.cells.take(), ...again.take()],
+      published: first.published.take(),
+      ...(furtherCells.length > 0 && {
+        further: { cells: furtherCells, published: further.published.take() },
+      }),
+    },
+  };
+}
+
+/** Only what key events need. Every run has those, so this leaves out most of the work. */
+export function tabulateDamage(metrics: TabulatedMetrics): Omit<MessageTimelines, 'published'> {
+  const groups = new RowGroups((rule) => rule);
+  const cells = new CellBins();
+  const damaged = new Set(
+    metrics.work.groups.filter((group) => classifyGroup(group, metrics.messages) !== null),
+  );
+  const isCounted = ({ group }: RowFate): boolean => damaged.has(group!);
+  for (const explained of damaged.size === 0 ? [] : metrics.outcomes.select(isCounted)) {
+    const group = groups.add(explained);
+    if (explained.fate.isFurther) continue;
+    const { kind, cause } = groups.all[group]!;
+    for (const cell of listPublishedCells(explained, kind as TimelineKind, group, cause))
+      cells.add(dateByOutcome(cell, explained));
+  }
+  return {
+    causes: groups.causes,
+    groups: groups.all,
+    cells: [...cells.take(), ...listRedeliveries(metrics, groups)],
+  };
+}
+
+function listRedeliveries({ seriesCells }: TabulatedMetrics, groups: RowGroups): readonly TimelineCell[] {
+  return seriesCells
+    .filter(({ kind }) => kind === 'redelivered')
+    .map(({ kind, atUs, count, queue, client, example, cause }) => ({
+      kind,
+      atUs,
+      lastUs: atUs,
+      count,
+      queue,
+      client,
+      example,
+      cause: groups.internCause(cause ?? {}),
+    }));
+}
+
+function listPublishedCells(
+  { range, fate }: ExplainedRange,
+  kind: TimelineKind,
+  group: number,
+  cause: number,
+): readonly TimelineCell[] {
+  const { messages, queue, prefix, first, step } = range;
+  const consumers = fate.group!.by ?? fate.group!.consumers;
+  const consumer = consumers.length === 1 ? consumers[0]! : '';
+  const client = CONSUMER_KINDS.includes(kind) ? consumer : range.publisher;
+  const slices = Math.min(messages, SLICES_MAX, 1 + Math.floor(range.last_published_s - range.published_s));
+  return Array.from({ length: slices }, (_, nth) => {
+    const from = Math.floor((messages * nth) / slices);
+    const to = Math.floor((messages * (nth + 1)) / slices);
+    const [atUs, lastUs] = [findPublishUs(range, from), findPublishUs(range, to - 1)];
+    return {
+      kind,
+      atUs,
+      lastUs,
+      count: to - from,
+      queue,
+      client,
+      example: `${prefix}${first + from * step}`,
+      cause,
+      group,
+    };
+  });
+}
+
+function findPublishUs(
+  { published_s: firstS, last_published_s: lastS, messages }: OutcomeRange,
+  nth: number,
+): number {
+  return roundToUs(firstS + ((lastS - firstS) * nth) / Math.max(1, messages - 1));
+}
+
+function dateByOutcome(cell: TimelineCell, { range, place }: ExplainedRange): TimelineCell {
+  const outcomeUs = Math.max(0, roundToUs(range.at_s!));
+  return {
+    ...cell,
+    atUs: Math.max(cell.atUs, outcomeUs),
+    lastUs: Math.max(cell.lastUs!, outcomeUs),
+    ...(place && { place }),
+  };
+}
