@@ -1,4 +1,4 @@
-/** Lists the rows behind a count, and joins their IDs into ranges that a reader can take in. */
+/** Lists the rows behind a count. */
 import {
   type CountedMessages,
   type ListedRange,
@@ -12,10 +12,11 @@ import {
   readListing,
   roundToUs,
 } from '../../sim/core/analysis/answer/index.ts';
-import { type MessageSelection, nameSubscriber } from './words.ts';
-import { NO_FILTER, filterTimelines, isOfKind, passesFilter } from './select.ts';
+import type { MessageSelection } from './words.ts';
+import { NO_FILTER, filterTimelines, isOfKind, passesFilter, isCounted } from './select.ts';
 import type { OutcomeRange } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { joinNeighbours } from './join-ids.ts';
 
 export type ListedTable = Pick<RunReport, 'timelines' | 'listings'>;
 
@@ -60,9 +61,16 @@ export function selectRanges(
   const groups = selectGroups(timelines, selection);
   const own = listings.filter(({ group }) => groups.has(group));
   if (new Set(own.map(({ group }) => group)).size < groups.size) return null;
-  const ranges = own
-    .flatMap((listing) => readListing(listing, timelines.groups))
-    .flatMap((range) => clipRange(range, selection));
+  const { kind, causes, fromUs, filter = NO_FILTER } = selection;
+  const read = (wanted: boolean): readonly ListedRange[] =>
+    own
+      .filter(({ group }) => isCounted(timelines.groups[group]!, filter) === wanted)
+      .flatMap((listing) => readListing(listing, timelines.groups))
+      .flatMap((range) => clipRange(range, selection));
+  const [counted, further] = [read(true), read(false)];
+  // A message counts at the time and under the cause of its first subscriber. Another may have others.
+  const isPart = kind !== 'redelivered' && (causes ?? fromUs) !== undefined;
+  const ranges = [...counted, ...(isPart ? intersectIds(further, counted) : further)];
   return [...groupBy(ranges, ({ prefix }) => prefix).values()].flatMap((each) =>
     each.toSorted((a, b) => a.first - b.first),
   );
@@ -77,30 +85,49 @@ function clipRange(range: ListedRange, { kind, fromUs, toUs }: CountedMessages):
     const earliestUs = range.redeliveries > 1 ? roundToUs(firstS) : redeliveredUs;
     return redeliveredUs > fromUs - REDELIVERY_BIN_US && earliestUs < toUs + REDELIVERY_BIN_US ? [range] : [];
   }
-  const findPublishS = (nth: number): number =>
-    firstS + ((range.last_published_s - firstS) * nth) / Math.max(1, messages - 1);
   const countBefore = (us: number): number => {
     let [low, high] = [0, messages];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      if (roundToUs(Math.max(0, range.at_s ?? 0, findPublishS(middle))) < us) low = middle + 1;
+      if (roundToUs(Math.max(0, range.at_s ?? 0, findPublishS(range, middle))) < us) low = middle + 1;
       else high = middle;
     }
     return low;
   };
   // The times of a listing are rounded to a microsecond.
-  const [from, to] = [countBefore(fromUs - 1), countBefore(toUs + 2)];
-  if (from === to) return [];
-  const first = range.first + from * range.step;
-  return [
-    {
-      ...range,
-      first,
-      messages: to - from,
-      published_s: findPublishS(from),
-      last_published_s: findPublishS(to - 1),
-    },
-  ];
+  return sliceRange(range, countBefore(fromUs - 1), countBefore(toUs + 2));
+}
+
+function findPublishS(
+  { published_s: firstS, last_published_s: lastS, messages }: OutcomeRange,
+  nth: number,
+): number {
+  return firstS + ((lastS - firstS) * nth) / Math.max(1, messages - 1);
+}
+
+function sliceRange(range: ListedRange, from: number, to: number): readonly ListedRange[] {
+  if (from >= to) return [];
+  if (to - from === range.messages) return [range];
+  const times = { published_s: findPublishS(range, from), last_published_s: findPublishS(range, to - 1) };
+  return [{ ...range, ...times, first: range.first + from * range.step, messages: to - from }];
+}
+
+/** The parts of `ranges` whose messages are also in `others`. */
+function intersectIds(
+  ranges: readonly ListedRange[],
+  others: readonly ListedRange[],
+): readonly ListedRange[] {
+  const toSeries = ({ prefix, first, step }: OutcomeRange): string => `${prefix} ${step} ${first % step}`;
+  const toIds = (range: OutcomeRange): string => `${toSeries(range)} ${range.first} ${range.messages}`;
+  const equal = new Set(others.map(toIds));
+  const series = groupBy(joinNeighbours(others), toSeries);
+  return ranges.flatMap((range) => {
+    if (equal.has(toIds(range))) return range;
+    return (series.get(toSeries(range)) ?? []).flatMap(({ first, messages }) => {
+      const from = (first - range.first) / range.step;
+      return sliceRange(range, Math.max(0, from), Math.min(range.messages, from + messages));
+    });
+  });
 }
 
 /** A row of one message, with its group. */
@@ -118,60 +145,4 @@ export function findRows(
     .filter((listing) => listing.prefix === prefix && hasSequence(listing, Number(digits)))
     .map((listing) => ({ ...listing, group: groups[listing.group]! }))
     .toSorted((a, b) => Number(hasLane(b.group.kind)) - Number(hasLane(a.group.kind)));
-}
-
-/** Evenly spaced IDs, with all subscribers for which exactly these have the outcome. */
-export interface JoinedRange extends OutcomeRange {
-  readonly subscribers: readonly string[];
-}
-
-/** `ranges` are in the order of their IDs. The result is in the order of their publishes. */
-export function joinIds(ranges: readonly OutcomeRange[]): readonly JoinedRange[] {
-  const toKey = ({ prefix, outcome, queue, consumers, confirmed }: OutcomeRange): string =>
-    [prefix, outcome, confirmed, queue, ...consumers].join('\n');
-  const joined = [...groupBy(ranges, toKey).values()].flatMap((own) => joinSpaced(joinNeighbours(own)));
-  return [
-    ...groupBy(joined, ({ prefix, first, step, messages, outcome }) =>
-      [prefix, first, step, messages, outcome].join('\n'),
-    ).values(),
-  ]
-    .map((alike) => ({ ...alike[0]!, subscribers: [...new Set(alike.map(nameSubscriber))] }))
-    .toSorted((a, b) => a.published_s - b.published_s);
-}
-
-function extend(range: OutcomeRange, next: OutcomeRange, step: number): OutcomeRange {
-  return {
-    ...range,
-    step,
-    messages: range.messages + next.messages,
-    last_published_s: next.last_published_s,
-  };
-}
-
-function joinNeighbours(ranges: readonly OutcomeRange[]): readonly OutcomeRange[] {
-  const joined: OutcomeRange[] = [];
-  for (const range of ranges) {
-    const last = joined.at(-1);
-    const follows = last?.step === range.step && last.first + last.messages * last.step === range.first;
-    joined.push(follows ? extend(joined.pop()!, range, range.step) : range);
-  }
-  return joined;
-}
-
-/** With rotating routing keys or competing consumers, an outcome strikes every nth message. Three make a pattern. */
-function joinSpaced(ranges: readonly OutcomeRange[]): readonly OutcomeRange[] {
-  const joined: OutcomeRange[] = [];
-  for (const [nth, range] of ranges.entries()) {
-    const last = joined.at(-1);
-    const step = last?.messages === 1 ? range.first - last.first : (last?.step ?? 0);
-    const next = ranges[nth + 1];
-    const follows =
-      range.messages === 1 &&
-      step > 1 &&
-      (last!.messages === 1
-        ? next?.messages === 1 && next.first === range.first + step
-        : last!.first + last!.messages * step === range.first);
-    joined.push(follows ? extend(joined.pop()!, range, step) : range);
-  }
-  return joined;
 }

@@ -31,7 +31,7 @@ export function passesFilter(group: RowGroup, { queue, client }: ChartFilter): b
 }
 
 /** A message counts once, however many of the selected subscribers share its outcome. */
-function isCounted({ furtherUnder, publisher }: RowGroup, filter: ChartFilter): boolean {
+export function isCounted({ furtherUnder, publisher }: RowGroup, filter: ChartFilter): boolean {
   const consumer = filter.client === publisher ? '' : filter.client;
   return !furtherUnder.some(([queue, client]) => queue === filter.queue && client === consumer);
 }

@@ -70,7 +70,7 @@ const STACK = `
 .pins{position:absolute;z-index:1;bottom:0;left:0;height:24px}
 .pins a{position:absolute;top:0;height:24px;border:3px solid transparent;text-align:center;text-decoration:none;white-space:nowrap;font-size:11px;font-weight:700;line-height:18px;font-variant-numeric:tabular-nums;border-radius:12px;background:var(--ink) padding-box;color:var(--surface)}.pins a:hover{background-color:var(--accent)}
 .spot,.spot:hover{position:absolute;padding:0;border:0;background:none;border-radius:4px}.spot:hover{outline:2px solid var(--accent);outline-offset:-2px}
-.spot-card{width:min(900px,calc(100vw - 32px));border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink);box-shadow:0 12px 40px #0004}.spot-card h2{font-size:1.1rem}.spot-card .close{float:right;margin-left:12px}
+.spot-card{width:min(1040px,calc(100vw - 32px));border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink);box-shadow:0 12px 40px #0004}.spot-card h2{font-size:1.1rem}.spot-card .close{float:right;margin-left:12px}
 button.opener,button.opener:hover{min-width:24px;min-height:24px;padding:0;border:0;background:none;font:inherit;color:inherit;text-align:inherit;text-decoration:underline dotted;text-underline-offset:.2em}button.opener:hover{text-decoration-style:solid}
 .row-title button.opener{min-height:0}@media (min-width:730px){.row-title b{text-align:right}}
 .cause{display:flex;flex-wrap:wrap;gap:0 1rem;align-items:baseline;margin:0 0 .4rem;padding:.35rem .8rem;border:1px solid var(--hairline);border-left:4px solid var(--fate);border-radius:4px;background:var(--surface)}

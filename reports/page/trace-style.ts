@@ -7,7 +7,7 @@ export const TRACE_STYLE = `
 .steps td{padding:.2rem .4rem;border:0;overflow-wrap:anywhere}.steps tbody tr{cursor:pointer}
 .steps thead th{padding:.2rem .4rem;vertical-align:bottom}.steps th:first-child{width:5.4rem}
 .steps .lifelines{position:relative;padding:0;width:min(calc(var(--count)*var(--lifeline)),26rem)}
-.steps th.lifelines div{display:flex;align-items:end}.steps th.lifelines span{flex:1 1 0;min-width:0;text-align:center;overflow-wrap:anywhere;color:var(--ink);font-weight:600;font-size:.72rem;line-height:1.15;padding-bottom:.2rem}
+.steps th.lifelines div{display:flex;align-items:end}.steps th.lifelines span{flex:1 1 0;min-width:0;text-align:center;overflow-wrap:anywhere;color:var(--ink);font-weight:600;font-size:.72rem;line-height:1.15;padding:0 2px .2rem}
 .steps button{font-size:.8rem;padding:0 .35rem;min-width:24px;min-height:24px;margin:-2px 0}.steps td:first-child button{border:0;background:none;padding:0;font-variant-numeric:tabular-nums;color:var(--muted)}
 .steps [aria-expanded]{border-color:var(--hairline);text-align:left}.steps [aria-expanded]::before{content:"▸ "}.steps [aria-expanded=true]::before{content:"▾ "}
 .steps .is-selected{background:var(--sunken);outline:2px solid var(--accent);outline-offset:-2px}

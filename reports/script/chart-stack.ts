@@ -200,7 +200,9 @@ export class ChartStack {
   }
 
   private press(event: PointerEvent): void {
-    if (event.button !== 0 || !(event.target instanceof Element) || isControl(event.target)) return;
+    if (event.button !== 0 || !(event.target instanceof Element)) return;
+    // Spots can fill a whole lane, so a drag may begin on them.
+    if (isControl(event.target) && !event.target.matches('.spot')) return;
     const startUs = this.timeAt(event.clientX);
     if (startUs === null) return;
     const { selection } = this;

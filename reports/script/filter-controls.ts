@@ -3,7 +3,7 @@ import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { listAffectedNames } from '../views/filter.ts';
 import { element } from './dom.ts';
-import { type ChartFilter, isOfKind } from '../outcomes/select.ts';
+import { type ChartFilter, isOfKind, NO_FILTER, passesFilter } from '../outcomes/select.ts';
 import type { MessageSelection } from '../outcomes/words.ts';
 
 export class FilterControls {
@@ -20,7 +20,13 @@ export class FilterControls {
       hasUnprocessed &&
       element('button', { type: 'button', 'data-messages': JSON.stringify(selection) }, 'List unprocessed');
     this.element = element('div', { class: 'filters' }, queue, client, list);
-    this.element.addEventListener('change', () => changed({ queue: queue.value, client: client.value }));
+    for (const [facet, select] of Object.entries(this.selects))
+      select.addEventListener('change', () => {
+        // A client and a queue that have nothing in common would show nothing but zeros.
+        const both = { queue: queue.value, client: client.value };
+        const isShared = data.timelines.groups.some((group) => passesFilter(group, both));
+        changed(isShared ? both : { ...NO_FILTER, [facet]: select.value });
+      });
   }
 
   show(filter: ChartFilter): void {

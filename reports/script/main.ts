@@ -40,6 +40,7 @@ import { MessageLists } from './message-list.ts';
 import { type MessageSelection, nameFilter } from '../outcomes/words.ts';
 import type { RowListing } from '../../sim/core/analysis/answer/index.ts';
 import { filterFigures } from '../sections/counted-figures.ts';
+import { resolveFilter } from '../views/filter.ts';
 
 type ChartTab = 'overview' | 'charts';
 
@@ -118,6 +119,7 @@ class ReportPage {
     addEventListener('click', keepPlace, { capture: true });
     addEventListener('hashchange', () => this.follow());
     document.getElementById('change-it')?.addEventListener('click', () => this.play());
+    this.select(null);
     this.follow();
   }
 
@@ -197,10 +199,11 @@ class ReportPage {
   /** Fills the visible tab. The message and event views are made when they are first needed. */
   private fill(place: PageLocation): void {
     const { tab, data } = this;
-    if (tab === 'overview' || tab === 'charts') this.showCharts(tab, readChartsPlace(place));
+    const { pinnedUs, zoom, filter: named } = readChartsPlace(place);
+    const filter = resolveFilter(this.chartData, named);
+    if (tab === 'overview' || tab === 'charts') this.showCharts(tab, { pinnedUs, zoom, filter });
     if (tab === 'life') {
       // The address of a message keeps the selected range and filter.
-      const { zoom, filter } = readChartsPlace(place);
       if (place.message === null) this.select(zoom, filter);
       else this.select(this.range);
       this.lifeView ??= new LifeView(data, this.readFlow(), this.listed, this.lists);

@@ -5,13 +5,7 @@ import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { formatTime } from '../page/format.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { type Html, html } from '../page/markup.ts';
-import {
-  type JoinedRange,
-  type ListedTable,
-  joinIds,
-  selectCells,
-  selectRanges,
-} from '../outcomes/ranges.ts';
+import { type ListedTable, selectCells, selectRanges } from '../outcomes/ranges.ts';
 import {
   LISTED_RANGES_MAX,
   type ListedRange,
@@ -32,6 +26,7 @@ import { markUpNames } from '../page/mark-up-names.ts';
 import { openCard } from './spot-card.ts';
 import { renderCauses } from '../sections/message-causes.ts';
 import { renderTableHead } from '../page/table.ts';
+import { type JoinedRange, joinIds } from '../outcomes/join-ids.ts';
 
 const SHOWN_RANGES_MAX = 500;
 const SUBSCRIBERS_MAX = 8;

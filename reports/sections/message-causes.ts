@@ -15,6 +15,7 @@ import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { formatPeriod } from '../views/bursts.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { selectGroups } from '../outcomes/ranges.ts';
+import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 
 const CAUSES_MAX = 40;
 
@@ -27,7 +28,16 @@ interface CauseListSetting extends Pick<ChartData, 'timelines' | 'vocabulary'> {
 
 export function renderCauses(cells: readonly TimelineCell[], setting: CauseListSetting): Html {
   const all = groupByCause({ cells, causes: setting.timelines.causes });
+  const { timelines, selection } = setting;
+  const hasOthers = [...groupBy(all, ({ kind }) => kind)].some(([kind, own]) => {
+    if (kind === 'redelivered' || selection.fromUs !== undefined) return false;
+    const shown = new Set(own.flatMap(({ causes }) => causes));
+    return [...selectGroups(timelines, { ...selection, kind })].some(
+      (nth) => !shown.has(timelines.groups[nth]!.cause),
+    );
+  });
   return html`${all.slice(0, CAUSES_MAX).map((each) => renderCause(each, setting))}
+  ${hasOthers && html`<p class="cut">Some of these messages also failed other subscribers, for other causes. Filter by a subscriber to see its own.</p>`}
   ${all.length > CAUSES_MAX && html`<p class="cut">The first ${CAUSES_MAX} of ${all.length} causes are shown.</p>`}`;
 }
 

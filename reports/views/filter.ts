@@ -23,6 +23,16 @@ function listInvolved({ timelines }: ChartData, filter: ChartFilter) {
   };
 }
 
+/** The clients of a workload are `NAME.1` and so on. Only the readers of a stream have rows of their own. */
+export function resolveFilter(
+  { clients, timelines }: ChartData,
+  { queue, client }: ChartFilter,
+): ChartFilter {
+  const isKnown =
+    clients.includes(client) || timelines.groups.some((group) => passesFilter(group, { queue: '', client }));
+  return { queue, client: isKnown ? client : client.replace(/\.\d+$/, '') };
+}
+
 /** A wait that is not tied to particular queues, such as one for an alarm, applies to each of them. */
 export function filterChartData(data: ChartData, filter: ChartFilter): ChartData {
   if (!isFiltering(filter)) return data;

@@ -1,5 +1,5 @@
 /** The rows that draw `result.lanes`, as the terminal does: the leaders of queues, and each workload's traffic. */
-import type { LanePeriod, LaneWait, RunLanes } from '../../sim/core/analysis/result/lanes.ts';
+import type { LanePeriod, LaneWait, RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes.ts';
 import {
   describeOmittedLanes,
   formatLaneWait,
@@ -26,6 +26,7 @@ import {
   type TimeScale,
   toPixel,
   estimateWidth,
+  type Spot,
 } from './time-row.ts';
 import { levelBars, sumBins } from './steady-rates.ts';
 
@@ -160,11 +161,37 @@ export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes, drawsWait
   ]);
   return {
     ...stackLanes(scene, [...drawn, ...shared], notes.filter(Boolean).join('; ')),
+    spots: drawsWaits ? traffic.flatMap((lane, nth) => listWaitSpots(scene, lane, nth * LANE_HEIGHT)) : [],
     name: 'workloads',
     heading: 'Workloads',
     description: `Workloads: ${formatRows(rows)}.`,
     table: () => renderDataTable('Workloads', ['Workload', 'Messages', 'Longest wait'], rows),
   };
+}
+
+/** A wait opens the cause of the stall that covers most of it. */
+function listWaitSpots(scene: ChartScene, { workload, wait }: TrafficLane, topPx: number): readonly Spot[] {
+  if (wait === null || wait.queue !== undefined) return [];
+  const { fromUs, toUs } = toRange(wait);
+  const subject = scene.stalls.find(
+    (stall) =>
+      stall.cause !== '' &&
+      stall.clients.includes(workload) &&
+      Math.min(toUs, stall.toUs) - Math.max(fromUs, stall.fromUs) > (toUs - fromUs) / 2,
+  );
+  if (subject === undefined) return [];
+  const { places } = packBars(
+    scene,
+    clipPeriod(scene, wait).map((range) => ({ ...range, labels: [], tone: 'stalled' })),
+  );
+  return places.map(({ leftPx, rightPx, heightPx }) => ({
+    leftPx,
+    rightPx,
+    topPx,
+    heightPx,
+    title: subject.sentence,
+    subject,
+  }));
 }
 
 function formatRows(rows: readonly (readonly string[])[]): string {

@@ -108,6 +108,8 @@ export async function checkCounts(
 ): Promise<{ readonly checked: number; readonly problems: readonly string[] }> {
   const problems: string[] = [];
   let checked = 0;
+  // Laying out hundreds of cards would take most of the time.
+  await page.evaluate('document.body.hidden = true');
   for (const { queue, client } of await page.evaluate<readonly ChartFilter[]>(LIST_FILTERS)) {
     const filter = `queue=${encodeURIComponent(queue)}&client=${encodeURIComponent(client)}`;
     await follow(page, `view=life&${filter}`);

@@ -5,7 +5,7 @@ import { formatAnswer } from '../../reports/sections/answer-as-text.ts';
 import { listRunFigures } from '../../reports/sections/run-metrics.ts';
 import { drawRunView } from '../../reports/sketch/run-view.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
-import { filterChartData } from '../../reports/views/filter.ts';
+import { filterChartData, resolveFilter } from '../../reports/views/filter.ts';
 import { buildLeadersView, buildWorkloadsView, listLaneFaults } from '../../reports/views/run-lanes.ts';
 import { buildScene, frameWholeRun } from '../../reports/views/scene.ts';
 import { renderReport } from '../../reports/write-report.ts';
@@ -166,7 +166,9 @@ describe('the lanes', () => {
   });
 
   test("narrow to a client's workload, and to a queue", () => {
-    expect(filterChartData(data, { queue: 'orders', client: 'packer.2' }).lanes).toMatchObject({
+    expect(
+      filterChartData(data, resolveFilter(data, { queue: 'orders', client: 'packer.2' })).lanes,
+    ).toMatchObject({
       leaders: [{ subject: 'orders' }],
       traffic: [{ workload: 'packer' }],
     });

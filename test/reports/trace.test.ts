@@ -14,7 +14,8 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { checkPage, openTrace } from '../../bench/checker/page.ts';
 import { checkViews } from '../../bench/checker/check-bursts.ts';
-import { joinIds, selectRanges } from '../../reports/outcomes/ranges.ts';
+import { selectRanges } from '../../reports/outcomes/ranges.ts';
+import { joinIds } from '../../reports/outcomes/join-ids.ts';
 
 function simulateReport(text: string): RunReport {
   const [scenario] = loadText('trace.yaml', `name: trace\nnodes: [mq1, mq2, mq3]\n${text}`);
