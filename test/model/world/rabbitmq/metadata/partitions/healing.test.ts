@@ -255,3 +255,17 @@ settle: 10s
   expect([first![0], second![0]]).toEqual(['rabbit3', 'rabbit2']);
   expect(first![1]).toBeGreaterThanOrEqual(6);
 });
+
+test('PAR-42: a node whose monitor has crashed no longer reports its partition, and keeps running', () => {
+  const cluster = new TestCluster({ kind: 'ignore' });
+  cluster.partition(['a'], ['b', 'c']);
+  cluster.run(DETECTED_S);
+  cluster.heal(['a'], ['b', 'c']);
+  cluster.run(15);
+  const node = cluster.node('a');
+  expect(node.partitions).toEqual(['b', 'c']);
+  node.monitor!.crashAndRestart();
+  cluster.run(5);
+  expect(node.monitor!.alive).toBe(true);
+  expect(cluster.nodes.map(({ partitions }) => partitions)).toEqual([[], ['a'], ['a']]);
+});

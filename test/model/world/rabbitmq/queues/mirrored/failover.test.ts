@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { held, MirrorWorld, getMirror, listNodes, range, TestChannel } from './world.ts';
 import { rabbitQueue } from '../../../../../../sim/model/world/rabbitmq/broker/queue-record.ts';
+import { getLeaderPid } from '../../../../../../sim/model/world/rabbitmq/queues/classic/mirror-lists.ts';
 
 /**
  * A queue with a leader on a and a backlog of 50 messages. The mirror on c was added later and only has the next 10.
@@ -230,4 +231,12 @@ describe('deletion', () => {
     world.mirrored(world.node('b'), 'q');
     expect(listNodes(world.at('a').syncSlavePids).toSorted()).toEqual(['a', 'c']);
   });
+});
+
+it('MIR-61: a leader crashes on an instruction from the ring, and its mirror takes over', () => {
+  const world = lateMirror();
+  const batch = { type: 'gm', number: 0, instructions: [], bytes: 0, hasControl: false } as const;
+  world.node('a').context.vm.send(getLeaderPid(world.at('a'))!, batch, 0);
+  world.settle(3);
+  expect(world.at('a').pid?.node).toBe('c');
 });
