@@ -120,6 +120,7 @@ const LOSSES: Readonly<Record<records.CopyLoss, string>> = {
   promotion_refused: 'the mirror could not be promoted',
   purged_for_sync: 'the mirror was emptied for synchronisation',
   sync_interrupted: 'synchronisation was interrupted',
+  rival_leader: 'the new leader deleted the queue',
   erased: 'the node discarded its copy of the queue',
   leader_away: 'the node discarded its copy while the leader was down',
   queue_unknown: 'the cluster no longer has the queue',
