@@ -299,7 +299,7 @@ function buildClient(place: WorkloadPlace, given: WrittenClient, parts: Connecti
       reconnectBackoffUs: reconnect === undefined ? parts.reconnectBackoffUs : undefined,
       maxReconnects: reconnect === undefined ? parts.maxReconnects : undefined,
       exitsOnChannelError: parts.exitsOnChannelError,
-      shuffleMode: parts.shuffleMode,
+      rotatesAddresses: parts.rotatesAddresses,
       supervisor: supervisor && { delayUs: supervisor.delay, maxRestarts: supervisor.max_restarts ?? null },
     }),
     ...(configured && describeUse(configured, given)),

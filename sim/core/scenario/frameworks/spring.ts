@@ -92,7 +92,7 @@ export function planConnection(values: ConnectionValues): ConnectionParts {
   return {
     heartbeatUs: values['requested-heartbeat'],
     library: values['address-shuffle-mode'] === 'random' ? 'spring-3' : undefined,
-    shuffleMode: values['address-shuffle-mode'],
+    rotatesAddresses: values['address-shuffle-mode'] === 'inorder' || undefined,
   };
 }
 

@@ -27,6 +27,8 @@ export interface ClientOptions extends Omit<ConnectionOptions, 'from' | 'node'>,
   readonly stopUs: number | null;
   /** The delay before the client tries again. Null: it never tries again. */
   readonly reconnectUs: number | null;
+  /** Present if a framework runs the library. */
+  readonly framework?: object;
   /** The application's own limit for connecting, which `library` already has. Null: no limit. */
   readonly connectionTimeoutUs?: number | null;
 }

@@ -195,11 +195,16 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       if (waitedUs < patienceUs) this.watch(patienceUs, sinceUs);
       else if (this.connection?.isOpen === true) {
         // A partitioned node still accepts connections, so the library's own choice could lead back to it.
-        if (this.options.shuffleMode === undefined) this.nextAddress = this.via.indexOf(this.dialled) + 1;
+        if (this.choosesNextNode) this.nextAddress = this.via.indexOf(this.dialled) + 1;
         this.breakOff(`nothing came for ${patienceUs / 1_000_000} s`, this.connection.heldUpEnd?.because);
         if (this.isLive) this.journal.announce(watchdogFired, { workload: this.workloadId });
       }
     });
+  }
+
+  /** Spring Boot's connection factory follows its `address-shuffle-mode`, whoever has closed the connection. */
+  private get choosesNextNode(): boolean {
+    return this.library.name !== 'spring' || this.options.framework === undefined;
   }
 
   /** Called when the channel is open. The client starts its work. */
@@ -377,7 +382,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     if (!this.isLive) return connection.close();
     this.nodeId = this.journal.intern(connection.node);
     this.hasBeenConnected = true;
-    this.nextAddress = this.options.shuffleMode === 'inorder' ? (this.nextAddress ?? 0) + 1 : undefined;
+    this.nextAddress = this.options.rotatesAddresses ? (this.nextAddress ?? 0) + 1 : undefined;
     this.connectedUs = this.simulation.nowUs;
     this.refusal = 0;
     this.isBlocked = false;

@@ -220,8 +220,8 @@ export interface ProcessOptions {
   /** The number of failed attempts to reconnect after which the process exits. Absent: no limit. */
   readonly maxReconnects?: number;
   readonly exitsOnChannelError?: true;
-  /** Spring Boot's `address-shuffle-mode`, which also chooses the node after a watchdog has fired (CLI-1). */
-  readonly shuffleMode?: 'none' | 'random' | 'inorder';
+  /** True if the first address moves to the end after each connection (CLI-1). */
+  readonly rotatesAddresses?: true;
   /** True if the client never tries again once a broker has refused its connection. */
   readonly stopsWhenRefused?: true;
   /** Starts the process again whenever it ends. `maxRestarts` is null if there is no limit. */

@@ -229,7 +229,7 @@ test.each([
   [
     'spring-boot',
     '{ address-shuffle-mode: IN_ORDER }',
-    { shuffleMode: 'inorder', framework: { ignored: [] } },
+    { rotatesAddresses: true, framework: { ignored: [] } },
   ],
   ['spring-boot', '{ requested-heartbeat: PT1M30S }', { heartbeatUs: 90_000_000 }],
   [
