@@ -63,7 +63,7 @@ export function isOnlyRenamed(before?: ScenarioFingerprint, after?: ScenarioFing
   return before?.structure === after?.structure && before?.written !== after?.written;
 }
 
-/** These follow from the text of the steps, and the fingerprints in stored baselines were made without them. */
+/** These follow from the rest of the scenario, and the fingerprints in stored baselines were made without them. */
 const DERIVED_FIELDS = new Set([
   'deletesLocalData',
   'skipsEviction',
@@ -71,13 +71,14 @@ const DERIVED_FIELDS = new Set([
   'otherMachines',
   'returnsAtOnce',
   'isSelected',
+  'keepsHandlers',
 ]);
 
 function omitDerivedFields(action: ChaosAction): object {
   const omit = (fields: object) =>
     Object.fromEntries(Object.entries(fields).filter(([key]) => !DERIVED_FIELDS.has(key)));
   if (action.verb === 'kubectl') return { ...action, task: omit(action.task) };
-  return action.verb === 'amqp' ? { ...action, call: omit(action.call) } : action;
+  return action.verb === 'amqp' ? { ...action, call: omit(action.call) } : omit(action);
 }
 
 function listFacts(scenario: Scenario): readonly StructureTerm[] {
