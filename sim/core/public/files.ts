@@ -11,16 +11,24 @@ export { SCENARIO_CHARACTERS_MAX } from '../scenario/text/document.ts';
 export { inspectText, loadFile, loadText, type TextLoadOptions } from '../scenario/load.ts';
 
 // The source of a loaded scenario
-export { findLostDeadLetters, isEvident, listFileNotes, summariseNote } from '../analysis/verdict/index.ts';
+export {
+  findLostDeadLetters,
+  isEvident,
+  listFileNotes,
+  listUnusedBindings,
+  nameBinding,
+  summariseNote,
+} from '../analysis/verdict/index.ts';
 export { listScenarioWarnings } from '../engine/scenario-warnings.ts';
 export { listHandlerModules } from '../scenario/files/handler-modules.ts';
 export { readSourceData } from '../scenario/reading/source-data.ts';
 
 // Files that the user names, which may be pipes
 export { isClusterFile, isCompose } from '../inputs/cluster-file.ts';
+export { findHeapShortage, MORE_HEAP } from '../inputs/heap-room.ts';
 export { parseJsonFile } from '../inputs/json-file.ts';
 export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
-export { isStream, openNamedFile, readNamedBytes } from '../scenario/files/named-file.ts';
+export { findLoadablePath, isStream, openNamedFile, readNamedBytes } from '../scenario/files/named-file.ts';
 
 // Files that a tool finds in a folder, or in the package
 export { findPackageRoot } from '../engine/package.ts';

@@ -69,7 +69,7 @@ export { collectDeclarations, declaresQueueType } from '../scenario/declared.ts'
 export { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 export { computeNodeSizes, getWalSizeKey, getPagingRatio } from '../scenario/predictions/node-sizes.ts';
 export { toShortNodeName } from '../scenario/values/values.ts';
-export { BindingGraph } from '../scenario/queries/binding-graph.ts';
+export { BindingGraph, type GraphBinding } from '../scenario/queries/binding-graph.ts';
 export { ScenarioQueueSettings } from '../scenario/queries/queue-settings.ts';
 
 // Steps, and the end of a run

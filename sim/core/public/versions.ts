@@ -17,6 +17,7 @@ export {
 } from '../../model/catalog/versions/versions.ts';
 
 // Any real release
+export { findApplyToRelease } from '../../model/catalog/versions/cli-commands.ts';
 export { ADVISED_SERIES, describeRelease } from '../../model/catalog/versions/releases.ts';
 
 // Feature flags and metadata stores

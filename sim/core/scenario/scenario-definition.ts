@@ -422,6 +422,8 @@ interface DefinedQueues {
   readonly auto_delete?: boolean;
   /** optional arguments, such as `x-max-length: 1000` */
   readonly arguments?: { readonly [key: string]: DefinedValue };
+  /** keeps the queue of this name in `definitions`, and only adds the keys beside it */
+  readonly imported?: true;
   /** the node to declare the queue on; the first running node by default */
   readonly declare_on?: string;
   /** the nodes of a quorum queue's members at the start, the leader first */

@@ -97,6 +97,7 @@ export {
 } from './scorecard/scorecard.ts';
 export { describeBlindSpots } from './setup-notes/blind-spots.ts';
 export { findLostDeadLetters } from './setup-notes/dead-letters.ts';
+export { listUnusedBindings, nameBinding } from './setup-notes/setup-coverage.ts';
 export { NoteMoments } from './setup-notes/moments.ts';
 export { isEvident } from './setup-notes/no-effect.ts';
 export { summariseNote } from './setup-notes/note-texts.ts';

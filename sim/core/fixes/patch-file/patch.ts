@@ -63,6 +63,8 @@ function carryValue(
   imports = false,
 ): Data | undefined {
   if (isSameData(before, after)) return own;
+  // Such a row cannot take an argument away from the imported queue, so it has to replace it.
+  if (readField(own, 'imported') === true) return after;
   if (isDataMap(before) && isDataMap(after)) return carryOver(toMap(own), before, after);
   const rows = toList(before);
   if (rows.length === 0 || !rows.every(isDataMap) || !Array.isArray(after)) return after;

@@ -223,8 +223,22 @@ function checkExchange(at: Checker, row: WrittenExchange): void {
 }
 
 function buildQueue({ row, at, cluster }: Declared<WrittenQueue>, nodes: readonly NodeSpec[]): Queue {
-  const { type: _type, cluster: _cluster, declare_on: node, backlog: _backlog, members, ...queue } = row;
+  const {
+    type: _type,
+    cluster: _cluster,
+    declare_on: node,
+    backlog: _backlog,
+    members,
+    imported,
+    ...queue
+  } = row;
   const { name } = queue;
+  // Merging the definitions removes this key from each queue that they have.
+  if (imported)
+    at.in('imported').problem(
+      `no definitions file has queue "${name}"`,
+      'remove the queue, or its key "imported"',
+    );
   at.in('vhost').known(queue.vhost, 'vhost');
   const isReserved = name.startsWith('amq.') && !name.startsWith(namedByServer);
   if (isReserved && !at.in('name').isImported)

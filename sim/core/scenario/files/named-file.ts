@@ -71,6 +71,14 @@ export function findScenarioFolder(file: string): string {
   return file === '-' || isDescriptor(file) ? '.' : path.dirname(file);
 }
 
+/** The name by which a scenario can load `file`, which must be in its folder or below it. */
+export function findLoadablePath(scenario: string, file: string): string | undefined {
+  if ([scenario, file].some((each) => isStream(each) || isDescriptor(each))) return undefined;
+  const relative = path.relative(path.dirname(scenario), file);
+  const steps = relative.split(path.sep);
+  return steps[0] === '..' || path.isAbsolute(relative) ? undefined : steps.join('/');
+}
+
 /** True for the names under which a system shows open files, such as `/dev/fd/63`. */
 function isDescriptor(file: string): boolean {
   return /^\/(?:dev|proc)\//.test(file);

@@ -192,9 +192,20 @@ function addRows(target: YAMLMap, name: string, key: Node, rows: YAMLSeq<Node>):
   const ownRows = isSeq(own) ? own.items : [];
   const ids = new Set(identity.length === 0 ? [] : ownRows.map(toRowId));
   const imported = rows.items.filter((row) => !ids.has(toRowId(row)));
-  if (isSeq(own)) own.items = [...imported, ...ownRows];
+  const amendable = new Map(name === 'queues' ? rows.items.map((row) => [toRowId(row), row]) : []);
+  if (isSeq(own))
+    own.items = [...imported, ...ownRows.map((row) => amendRow(row, amendable.get(toRowId(row))))];
   else if (there !== undefined) there.value = Object.assign(rows, { items: imported });
   else target.items.push(new Pair(key, Object.assign(rows, { items: imported })));
+}
+
+/** A row with `imported: true` adds its keys to the exported row. Any other replaces it. */
+function amendRow(own: unknown, exported: Node | undefined): unknown {
+  if (!isMap(own) || !isMap(exported) || own.get('imported') !== true) return own;
+  const added = own.items.filter((pair) => !['name', 'vhost', 'imported'].includes(readKeyText(pair) ?? ''));
+  const keys = added.map(readKeyText);
+  exported.items = [...exported.items.filter((pair) => !keys.includes(readKeyText(pair))), ...added];
+  return exported;
 }
 
 /** Default type of queues in a virtual host. An export may have a value that stands for no type. */

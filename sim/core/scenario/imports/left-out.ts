@@ -45,8 +45,9 @@ interface RowRange {
 }
 
 /** Whether an argument or policy key changes the nature of its row. If it has no model, the whole row is left out. */
-export function isEssentialEntry(key: string): boolean {
-  return essentialEntries.includes(key);
+export function isEssentialEntry(list: string | null, key: string): boolean {
+  // Some tools give exchanges and bindings the arguments of their queues, which RabbitMQ ignores there.
+  return list !== 'exchanges' && list !== 'bindings' && essentialEntries.includes(key);
 }
 
 export class LeftOut {
@@ -78,7 +79,7 @@ export class LeftOut {
     const found = problems.map((problem) => {
       const at = (imported.lines.lineStarts[problem.line - 1] ?? 0) + problem.column - 1;
       const span = findSpan(spans, at);
-      return { problem, span, entry: span?.pair && findEntry(span.pair, at) };
+      return { problem, span, entry: span?.pair && findEntry(span.list, span.pair, at) };
     });
     // If a whole row is left out, problems of its entries are not reported.
     for (const { problem, span, entry } of found)
@@ -191,10 +192,10 @@ function findSpan(spans: readonly RowRange[], at: number): RowRange | undefined 
 }
 
 /** Entry of `arguments` or `definition` at this offset, if the entry can be left out alone. */
-function findEntry({ key, value }: Pair, at: number): Pair | undefined {
+function findEntry(list: string, { key, value }: Pair, at: number): Pair | undefined {
   if (!isMap(value) || !isScalar(key) || !divisible.includes(String(key.value))) return undefined;
   const entry = value.items.find((each) => at >= getStartOffset(each.key) && at < getEndOffset(each.value));
-  return entry !== undefined && !isEssentialEntry(readKeyText(entry) ?? '') ? entry : undefined;
+  return entry !== undefined && !isEssentialEntry(list, readKeyText(entry) ?? '') ? entry : undefined;
 }
 
 function nameRow(list: string, row: YAMLMap): string {

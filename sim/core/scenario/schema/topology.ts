@@ -168,6 +168,12 @@ const queue = z.strictObject({
     table.describe('optional arguments, such as `x-max-length: 1000`'),
     queueArgumentSettings,
   ),
+  imported: fact(
+    z
+      .literal(true)
+      .optional()
+      .describe('keeps the queue of this name in `definitions`, and only adds the keys beside it'),
+  ),
   declare_on: fact(
     nodeName.optional().describe('the node to declare the queue on; the first running node by default'),
   ),

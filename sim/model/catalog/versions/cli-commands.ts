@@ -112,3 +112,8 @@ export const CLI_OPTIONS: Readonly<Record<string, OptionTable>> = {
 
 /** The first version whose `--apply-to` takes a type of queue. */
 export const APPLY_TO_TYPES_SINCE = '3.12';
+
+/** The first version that takes this `apply-to` of a policy; undefined if that makes no difference. */
+export function findApplyToRelease(applyTo: string): string | undefined {
+  return ['classic_queues', 'quorum_queues', 'streams'].includes(applyTo) ? APPLY_TO_TYPES_SINCE : undefined;
+}

@@ -1,13 +1,8 @@
 /** Makes a first scenario from the files of a real cluster, or from a running one. */
-import { type FeatureOptions, predictFlows, surveyQueues } from '../../../core/public/experiments.ts';
-import { formatFlowValue, formatKey } from '../../../core/public/language.ts';
+import { type FeatureOptions, surveyQueues } from '../../../core/public/experiments.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
 import { type QueueRisk, SURVEYED_QUEUES_MIN } from '../../../core/public/results.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
-import { groupBy } from '../../../core/public/utilities.ts';
 import { type ClusterFiles, importClusterFiles } from '../readers/cluster-scenario.ts';
-import type { ClusterFacts } from '../readers/management/facts.ts';
-import { formatScenarioData } from '../readers/management/format-scenario-data.ts';
 import { type ClusterSources, readChosenSource } from '../readers/read-cluster.ts';
 import {
   describeNamedFiles,
@@ -20,15 +15,22 @@ import {
   collectSetupRisks,
 } from '../rules/index.ts';
 import { markGuesses } from '../readers/cluster/guess.ts';
+import { writeFirstCheck } from './first-check.ts';
 import { listAssumed, summariseImport } from './imported.ts';
 import { type FactQuestion, listQuestions } from '../questions.ts';
-import { formatCheck } from '../readers/cluster/write-scenario.ts';
+
+export interface InitOptions extends FeatureOptions {
+  /** Where the caller will save the scenario. It then loads a definitions file in that folder or below it. */
+  readonly out?: string | undefined;
+}
 
 export interface InitResult {
   /** The text of the scenario file. */
   readonly scenario: string;
   /** The nodes, version and queues that were imported, as a sentence. */
   readonly summary: string;
+  /** Whether the scenario loads its sources or is a copy of them, as its first comment says. */
+  readonly freshness: string;
   /** What was guessed because the files do not say it. */
   readonly caveats: readonly string[];
   /** The guesses that decide most verdicts, each with the line that replaces it. */
@@ -45,35 +47,37 @@ export interface InitResult {
 /** Simulates nothing, so it reports no progress. Rejects with UsageError or ScenarioError if the input is wrong. */
 export async function init(
   cluster: string | ClusterFiles | ClusterSources,
-  { signal }: FeatureOptions = {},
+  { signal, out }: InitOptions = {},
 ): Promise<InitResult> {
   signal?.throwIfAborted();
   const given = typeof cluster === 'string' ? { sources: [cluster] } : cluster;
-  if (!('sources' in given)) return writeFirstScenario(describeNamedFiles(importClusterFiles(given)));
+  if (!('sources' in given)) return writeFirstScenario(describeNamedFiles(importClusterFiles(given)), out);
   const notes: string[] = [];
   const chosen = await readChosenSource({ signal, ...given, readsExample: true }, (note) => notes.push(note));
   if (chosen.source === 'scenario')
     throw new UsageError(`${chosen.file} is already a scenario`, 'run it with watership run');
-  const result = writeFirstScenario(requireModel(describeSource(chosen)), chosen.factsFile);
+  const result = writeFirstScenario(requireModel(describeSource(chosen)), out, chosen.factsFile);
   return { ...result, notes: [...notes, ...result.notes] };
 }
 
-function writeFirstScenario(cluster: ModelledCluster, factsFile: string | null = null): InitResult {
-  const { model, runtime, queues } = cluster;
-  const { text, warnings, notes, leftOut } = model.generated!;
+function writeFirstScenario(
+  cluster: ModelledCluster,
+  out: string | undefined,
+  factsFile: string | null = null,
+): InitResult {
+  const { model, queues } = cluster;
+  const { warnings, notes, leftOut } = model.generated!;
   const unread = model.assumptions.filter(({ kind }) => kind === 'not_read').map(({ message }) => message);
-  const assumed = listAssumed(cluster);
-  // The scenario of a cluster's files comes with a fault.
-  const scenario =
-    markGuesses(text, assumed, unread) +
-    (runtime === null ? '' : writeFirstFault(runtime)) +
-    writeFurtherChecks(
-      model.load(),
-      runtime === null && cluster.deployment?.scenario?.withholdsChecks === true,
-    );
+  const { text, freshness, unchecked } = writeFirstCheck(cluster, out);
+  const scenario = markGuesses(
+    text.replace('\n', () => `\n# ${freshness}\n`),
+    [...listAssumed(cluster), ...unchecked],
+    unread,
+  );
   return {
     scenario,
     summary: summariseImport(cluster),
+    freshness,
     caveats: model.assumptions.map(({ message }) => message),
     warnings,
     questions: listQuestions(
@@ -86,39 +90,4 @@ function writeFirstScenario(cluster: ModelledCluster, factsFile: string | null =
       queueRisks: surveyQueues(collectSetupRisks(cluster)).risks,
     }),
   };
-}
-
-/** More lines for `expect`, with which the text ends. */
-function writeFurtherChecks(scenario: Scenario, areWithheld: boolean): string {
-  const flows = Object.entries(predictFlows(scenario) ?? {});
-  const lines = [
-    ...(flows.length === 0
-      ? []
-      : ['receives: # the routing keys of which each consumer must get every message']),
-    ...flows.map(([consumer, keys]) => `  ${formatKey(consumer)} ${formatFlowValue(keys)}`),
-    '# Also kills, powers off, freezes and isolates each node in turn. To run only the steps above, remove this line:',
-    'survives: any_node',
-  ];
-  return lines.map((line) => `${formatCheck(line, areWithheld)}\n`).join('');
-}
-
-/** The first fault to try is the loss of the node that leads the most queues. */
-function writeFirstFault({ nodes, queues }: ClusterFacts): string {
-  const led = groupBy(queues, ({ leader }) => leader);
-  const countOn = (node: string): number => led.get(node)?.length ?? 0;
-  const busiest = nodes.map(({ name }) => name).toSorted((a, b) => countOn(b) - countOn(a))[0]!;
-  return formatScenarioData({
-    chaos: [
-      { at: '10s', kill: busiest },
-      { at: '40s', start: busiest },
-    ],
-    expect: {
-      strict: true,
-      guarantee: 'at_least_once',
-      unconfirmed: 'any',
-      refused: 'any',
-      duplicates: 'any',
-      outage: 'any',
-    },
-  });
 }

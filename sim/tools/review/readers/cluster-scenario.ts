@@ -27,7 +27,9 @@ import {
   type SettingsFiles,
   listUnreadSettings,
 } from './project/settings-file.ts';
-import { chooseModelledVersion, writeFirstScenario } from './cluster/write-scenario.ts';
+import { chooseModelledVersion, type InitRequest, writeFirstScenario } from './cluster/write-scenario.ts';
+import { writeForOldestFit } from './cluster/infer-version.ts';
+import { addShovelDestinations } from './cluster/shovel-queues.ts';
 import type { ScenarioOfCluster, ScenarioAdditions } from './cluster/scenario-of-cluster.ts';
 import { describeOmittedClients, listCodeClients } from './cluster/code-clients.ts';
 import { listCodeQueues, listQueueGuesses, permitTransientQueues } from './cluster/code-queues.ts';
@@ -35,6 +37,7 @@ import { createDefinitionResolver } from './cluster/queue-uses.ts';
 import {
   getVersion,
   CONF_FILE,
+  DEFAULT_VERSION,
   describeAddition,
   lacks,
   QUORUM_QUEUES,
@@ -160,7 +163,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   };
   const hasNodes =
     assumed === undefined || parts.nodes.length > 0 || joinSettings(settings).some(isNodeSetting);
-  const { origins, hasLoneReplicas, ...scenario } = writeFirstScenario({
+  const request: InitRequest = {
     definitions: selectQueues(definitions, queues),
     settings: [...joinSettings(settings), ...(permit === null ? [] : [permit.setting])],
     version,
@@ -179,10 +182,30 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     queueLocations: new Map(codeQueues.map(({ fields, location }) => [fields, location])),
     name: parts.name,
     sources: parts.files.map((input) => (input === '-' ? 'standard input' : path.basename(input))),
-  });
+  };
+  const write = (own: InitRequest) => ({ ...writeFirstScenario(own), fitted: own });
+  const { origins, hasLoneReplicas, fitted, ...scenario } =
+    version === null
+      ? writeForOldestFit(definitions, (series) =>
+          write(
+            series === DEFAULT_VERSION
+              ? request
+              : { ...request, version: parseVersion(series), isVersionInferred: true },
+          ),
+        )
+      : write(request);
+  const isReduced = request.definitions.queues.length < definitions.queues.length;
   const others = kubernetes?.others ?? [];
   return {
     ...scenario,
+    writeCheck: (nodes, additions) =>
+      writeFirstScenario({
+        ...fitted,
+        ...additions,
+        definitions: isReduced ? fitted.definitions : addShovelDestinations(fitted.definitions, nodes),
+        exportedRows: new Set(Object.values(read).flat()),
+      }),
+    isReduced,
     files: parts.files,
     hasConfiguration: settings.length > 0,
     set,
@@ -205,6 +228,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
       ...(codeClients ? describeOmittedClients(codeClients) : []),
       ...listGuesses({
         version,
+        simulated: chooseModelledVersion(fitted.version ?? null),
         isDefaultImage: isDefaultImage && ofExport === null,
         isFloating,
         standIn: hasQueues ? null : standIn,

@@ -19,7 +19,7 @@ async function written(version: string, ...conf: readonly string[]): Promise<Wri
   const options = ['--definitions', definitions(version), ...conf.flatMap((file) => ['--conf', file])];
   const { code, out, err } = await perform(['init', ...options]);
   const notes =
-    /^(?:Cluster "|Caveat {2}(?:Client behaviour|The scenario assumes that clients) |\d+ items? |nothing joins |service "\w+" has no hostname).*\n(?: {8}.*\n)*/gm;
+    /^(?:Cluster "|Note {4}The scenario is a copy|Caveat {2}(?:Client behaviour|The scenario assumes that clients) |\d+ items? |nothing joins |service "\w+" has no hostname).*\n(?: {8}.*\n)*/gm;
   expect([code, err.replaceAll(notes, '')]).toEqual([0, '']);
   return { text: out, scenario: loadText('init.yaml', out)[0]! };
 }

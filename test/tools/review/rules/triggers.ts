@@ -537,6 +537,15 @@ channel.basic_consume("jobs", work)
       conf: 'classic_queue.default_version = 1\nmax_message_size = 1024\nmqtt.max_packet_size_authenticated = 4096\nmqtt.default_user = mill',
     }),
   ],
+  [
+    ['refused_definition'],
+    inCompose({
+      others: {
+        'definitions.json':
+          '{ "queues": [{ "name": "jobs", "durable": true, "arguments": { "x-queue-type": "qourum" } }] }',
+      },
+    }),
+  ],
   [['invalid_definitions'], inCompose({ others: { 'definitions.json': '{ "queues": [], }' } })],
   [
     ['idle_setting', 'unrecommended_setting'],

@@ -33,15 +33,17 @@ export async function runInitCommand(
   const {
     scenario,
     summary,
+    freshness,
     leftOut,
     caveats,
     notes,
     warnings,
     questions,
     queueRisks = [],
-  } = await init(cluster);
+  } = await init(cluster, { out: readTextOption(options, 'out') ?? undefined });
   printErr(terminal, field('Cluster', summary), { proseColumns: Infinity });
   printCaveats(caveats, terminal);
+  printErr(terminal, field('Note', freshness), { proseColumns: Infinity });
   printErr(terminal, describeQueueClasses('At risk', queueRisks));
   writeScenario(scenario, options, terminal);
   terminal.err(printWarnings(warnings, { colour: wantsColour(terminal.paintErr) }));

@@ -38,6 +38,34 @@ export function measureCoverage(
   const graph = new BindingGraph(scenario);
   const messages = listPublishedMessages(scenario, flows);
   const arrivals = groupByQueue(graph, messages);
+  // Shovels, federation links, steps and handler modules publish what the scenario does not show.
+  const isFedOtherwise = ({ vhost, source }: GraphBinding): boolean =>
+    graph
+      .follow({ exchange: toResourceName(vhost, source), key: null })
+      .queues.some(
+        (queue) => !arrivals.has(queue) && (byQueue.get(toDisplayName(queue))?.published ?? 0) > 0,
+      );
+  const hasUnknownSources = hasUnknownPublishers(scenario);
+  const idle = listUnusedBindings(scenario, graph, messages).filter(
+    (binding) => !(hasUnknownSources && isFedOtherwise(binding)),
+  );
+  const gaps = [
+    ...idle.map((binding) => describeIdleBinding(binding, graph, messages)),
+    ...notes.filter((note) => note.kind === 'dead_letters_lead_nowhere').map(describeDroppedLetters),
+  ];
+  return {
+    faultEffects: listFaultEffects(history, performed, flows),
+    sparedNodes: listSparedNodes(scenario, performed),
+    gaps,
+  };
+}
+
+/** The bindings that none of these messages takes, and that are not reserved for failures. */
+export function listUnusedBindings(
+  scenario: Scenario,
+  graph: BindingGraph,
+  messages = listPublishedMessages(scenario),
+): readonly GraphBinding[] {
   const deadLetters = followDeadLetters(scenario, graph, messages);
   const regular = new Set(messages.map(({ exchange }) => exchange));
   const reserved = [
@@ -52,26 +80,12 @@ export function measureCoverage(
   const used = new Set(
     dropRepeats([...messages, ...reserved]).flatMap((each) => graph.follow(each).bindings),
   );
-  // Shovels, federation links, steps and handler modules publish what the scenario does not show.
-  const isFedOtherwise = ({ vhost, source }: GraphBinding): boolean =>
-    graph
-      .follow({ exchange: toResourceName(vhost, source), key: null })
-      .queues.some(
-        (queue) => !arrivals.has(queue) && (byQueue.get(toDisplayName(queue))?.published ?? 0) > 0,
-      );
-  const hasUnknownSources = hasUnknownPublishers(scenario);
-  const idle = graph.bindings.filter(
-    (binding) => binding.isWritten && !used.has(binding) && !(hasUnknownSources && isFedOtherwise(binding)),
-  );
-  const gaps = [
-    ...idle.map((binding) => describeIdleBinding(binding, messages)),
-    ...notes.filter((note) => note.kind === 'dead_letters_lead_nowhere').map(describeDroppedLetters),
-  ];
-  return {
-    faultEffects: listFaultEffects(history, performed, flows),
-    sparedNodes: listSparedNodes(scenario, performed),
-    gaps,
-  };
+  return graph.bindings.filter((binding) => binding.isWritten && !used.has(binding));
+}
+
+/** As `allow.idle_binding` names it. */
+export function nameBinding({ vhost, destination, routingKey }: GraphBinding): string {
+  return `${formatDisplayName(vhost, destination)}:${routingKey}`;
 }
 
 function listErrorCopies({ workloads }: Scenario): readonly RoutedMessage[] {
@@ -90,17 +104,23 @@ function hasUnknownPublishers({ topology, workloads, chaos }: Scenario): boolean
   );
 }
 
-function describeIdleBinding(binding: GraphBinding, published: readonly RoutedMessage[]): CoverageGap {
+function describeIdleBinding(
+  binding: GraphBinding,
+  graph: BindingGraph,
+  published: readonly RoutedMessage[],
+): CoverageGap {
   const { vhost, source, destination, destinationType, routingKey, line } = binding;
-  const keys = published.flatMap(({ exchange, key }) =>
-    exchange === toResourceName(vhost, source) ? key! : [],
-  );
+  // A key that reaches the queue through another binding is not what this one was meant for.
+  const keys = published
+    .filter(({ exchange }) => exchange === toResourceName(vhost, source))
+    .filter((message) => !graph.follow(message).queues.includes(toResourceName(vhost, destination)))
+    .map(({ key }) => key!);
   const target = formatDisplayName(vhost, destination);
   const name = routingKey === '' ? 'The binding' : `The binding ${quote(routingKey)}`;
   const hint = routingKey === '' ? undefined : didYouMean(routingKey, keys);
   return {
     kind: 'idle_binding',
-    subject: `${target}:${routingKey}`,
+    subject: nameBinding(binding),
     line,
     sentence: `${name} from exchange ${quote(source)} to ${destinationType} ${quote(target)} carried no message${hint === undefined ? '.' : `: ${hint}`}`,
   };

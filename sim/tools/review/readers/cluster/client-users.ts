@@ -55,11 +55,12 @@ export class ClientUsers {
     }
   }
 
-  publisher(vhost: string, exchange: string, routingKey: string): User {
+  publisher(vhost: string, exchange: string, routingKeys: readonly string[]): User {
     return this.who(
       vhost,
       (permission) =>
-        permission.mayPublish(exchange) && this.mayUseKey(vhost, permission.user, exchange, routingKey),
+        permission.mayPublish(exchange) &&
+        routingKeys.every((key) => this.mayUseKey(vhost, permission.user, exchange, key)),
     );
   }
 

@@ -99,17 +99,26 @@ export class DefinitionRoutes {
     const type = this.findType(readVhost(binding), exchange);
     if (type === 'direct' || type === 'fanout') return { exchange, routing_key: key };
     if (type === 'topic') {
-      const sample = key
-        .split('.')
-        .map((word) => (word === '*' || word === '#' ? 'any' : word))
-        .join('.');
-      return Buffer.byteLength(sample) > ROUTING_KEY_BYTES_MAX ? null : { exchange, routing_key: sample };
+      const sample = sampleTopicKey(key);
+      return sample === null ? null : { exchange, routing_key: sample };
     }
     if (type !== 'headers') return null;
-    const given = Object.entries(toMap(binding['arguments']));
-    const headers = Object.fromEntries(given.filter(([header]) => !header.startsWith('x-')));
-    return { exchange, routing_key: '', headers };
+    return { exchange, routing_key: '', headers: sampleHeaders(toMap(binding['arguments'])) };
   }
+}
+
+/** A routing key that the pattern matches; null if it would be too long. */
+export function sampleTopicKey(pattern: string): string | null {
+  const sample = pattern
+    .split('.')
+    .map((word) => (word === '*' || word === '#' ? 'any' : word))
+    .join('.');
+  return Buffer.byteLength(sample) > ROUTING_KEY_BYTES_MAX ? null : sample;
+}
+
+/** Headers that a binding with these arguments matches. */
+export function sampleHeaders(table: DefinitionFields): DefinitionFields {
+  return Object.fromEntries(Object.entries(table).filter(([header]) => !header.startsWith('x-')));
 }
 
 function endsInQueue(binding: DefinitionFields): boolean {

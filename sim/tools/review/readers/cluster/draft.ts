@@ -1,6 +1,6 @@
 /** Scenario in the making. Each part that the loader refuses becomes a comment, until nothing is refused. */
 import { inspectText } from '../../../../core/public/files.ts';
-import { type Problem, ScenarioError } from '../../../../core/public/parsing.ts';
+import { type DataMap, type Problem, ScenarioError } from '../../../../core/public/parsing.ts';
 import { getOrInsert, invariant } from '../../../../core/public/utilities.ts';
 import { toPrintable } from '../../../../core/public/wording.ts';
 import type { DraftRow } from './row.ts';
@@ -15,6 +15,12 @@ export interface DraftSection {
   readonly rows: readonly DraftRow[];
 }
 
+/** A row of a list as it was written, with a mistake that the loader found in it. */
+export interface InvalidRow {
+  readonly list: string;
+  readonly fields: DataMap;
+}
+
 /** File name for the loader. The loader's messages have this name, but they are never shown. */
 const NAME = 'draft';
 
@@ -22,6 +28,8 @@ export class ScenarioDraft {
   private rowOfLine = new Map<number, DraftRow>();
   /** Problems of settings that RabbitMQ itself refuses, by the keys of the settings. */
   readonly invalidSettings = new Map<string, Problem>();
+  /** The rows from the user's files that have a mistake, each with its fields before anything was refused. */
+  private readonly invalidFields = new Map<DraftRow, DataMap>();
 
   /** `head` and `foot` are lines that are always valid, whatever happens to the rows. */
   constructor(
@@ -36,12 +44,27 @@ export class ScenarioDraft {
       .length;
   }
 
+  get invalidRows(): readonly InvalidRow[] {
+    return this.sections.flatMap(({ key, rows }) =>
+      rows.flatMap((row) => {
+        const fields = this.invalidFields.get(row);
+        return fields === undefined ? [] : { list: key ?? '', fields };
+      }),
+    );
+  }
+
+  /** The text with other sections, unchecked. */
+  formatWith(change: (sections: readonly DraftSection[]) => readonly DraftSection[]): string {
+    return new ScenarioDraft(this.head, change(this.sections), this.foot).text();
+  }
+
   get length(): number {
     return this.text().length;
   }
 
   /** Returns the text of a valid scenario. The loop ends, because each round removes something. */
   settle(): string {
+    const lists = new Map(this.sections.flatMap(({ key, rows }) => rows.map((row) => [row, key] as const)));
     for (;;) {
       const text = this.text();
       const problems = findProblems(text);
@@ -52,8 +75,9 @@ export class ScenarioDraft {
         invariant(row !== undefined, `the generated scenario is invalid on line ${line}: ${message}`);
         const advice = kind === 'invalid' && hint !== undefined ? `; ${hint}` : '';
         if (kind === 'invalid' && row.settingKey !== null) this.invalidSettings.set(row.settingKey, problem);
+        if (kind === 'invalid' && row.serves === null) getOrInsert(this.invalidFields, row, () => row.data);
         const reason = fault?.kind === 'unmodelled_setting' ? fault.ofAny : message;
-        row.refuse(column - 1, toPrintable(reason) + toPrintable(advice));
+        row.refuse(column - 1, toPrintable(reason) + toPrintable(advice), lists.get(row));
       }
     }
   }

@@ -2,7 +2,6 @@
 import { chooseVerb, formatShortList, quote, formatNounWithNames } from '../../../../core/public/wording.ts';
 import { DEAD_LETTER_BACKLOG, isUntested, type QueueUse } from './queue-uses.ts';
 import { parseVersion, formatVersion, type VersionNumber } from './broker-version.ts';
-import { chooseModelledVersion } from './write-scenario.ts';
 import { citeLine, type Guess } from './guess.ts';
 import type { ClientOrigin } from './traffic.ts';
 import type { ConfSetting } from './conf-file.ts';
@@ -16,6 +15,8 @@ const NAMES_MAX = 3;
 interface KnownClusterFacts {
   /** Null if no file names a version and no chart or operator has a default image. */
   readonly version: VersionNumber | null;
+  /** The version that the scenario asks for. */
+  readonly simulated: string;
   readonly isDefaultImage: boolean;
   /** True if the image tag does not fix the release series. */
   readonly isFloating: boolean;
@@ -30,9 +31,8 @@ interface KnownClusterFacts {
 }
 
 export function listGuesses(facts: KnownClusterFacts): readonly Guess[] {
-  const { version, isDefaultImage, isFloating, standIn, hasNodes, refusedParts } = facts;
-  const simulated = chooseModelledVersion(version);
-  const ofVersion = describeVersionGuess(version, isDefaultImage, isFloating);
+  const { simulated, standIn, hasNodes, refusedParts } = facts;
+  const ofVersion = describeVersionGuess(facts);
   const standInType = standIn === 'quorum' ? 'quorum queue' : 'queue of the default type';
   const guesses: readonly (Guess | false)[] = [
     ofVersion !== null && { kind: 'version', sentence: ofVersion, entry: `RabbitMQ ${simulated}` },
@@ -177,12 +177,12 @@ function describeUses(uses: readonly QueueUse[]): readonly Guess[] {
   ];
 }
 
-function describeVersionGuess(
-  version: VersionNumber | null,
-  isDefaultImage: boolean,
-  isFloating: boolean,
-): string | null {
-  const simulated = chooseModelledVersion(version);
+function describeVersionGuess({
+  version,
+  simulated,
+  isDefaultImage,
+  isFloating,
+}: KnownClusterFacts): string | null {
   if (version === null)
     return `RabbitMQ ${simulated} is assumed: the version could not be determined from the files.`;
   if (isFloating) return `RabbitMQ ${simulated} is assumed: the image tag stands for the newest release.`;

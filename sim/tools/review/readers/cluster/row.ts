@@ -100,10 +100,10 @@ export class DraftRow {
   }
 
   /** Removes the part at a column (from 0) of the row as it was last rendered, or the whole row. */
-  refuse(column: number, reason: string): void {
+  refuse(column: number, reason: string, list: string | null = null): void {
     if (this.isRefused) return;
     const span = this.spans.find(({ from, to }) => column >= from && column < to);
-    if (span === undefined || (span.entry !== null && isEssentialEntry(span.entry))) {
+    if (span === undefined || (span.entry !== null && isEssentialEntry(list, span.entry))) {
       this.isRefused = true;
       this.reason = reason;
       return;

@@ -5,12 +5,16 @@ import type { ConfSetting } from './conf-file.ts';
 import type { DefinitionsSource } from './definition-sources.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import type { Guess } from './guess.ts';
-import type { FirstScenario } from './write-scenario.ts';
+import type { CheckAdditions, FirstScenario } from './write-scenario.ts';
 import type { Application } from '../application-facts.ts';
 import type { DefinitionFields } from './definitions.ts';
 import type { ClientFailover } from '../failover-keys.ts';
 
 export interface ScenarioOfCluster extends FirstScenario {
+  /** Writes it again for `init`. `nodes` are those of this scenario. Throws UsageError. */
+  readonly writeCheck: (nodes: readonly string[], additions: CheckAdditions) => FirstScenario;
+  /** True if `--queues` has left queues out. */
+  readonly isReduced: boolean;
   /** The files that were read. */
   readonly files: readonly string[];
   /** False if only definitions were read. */

@@ -1,7 +1,6 @@
 /** Makes a plausible load. Real rates, sizes and prefetches are in no export, so users have to fill them in. */
 import { toMap } from '../../../../core/public/parsing.ts';
-import { parseAmqpUri } from '../../../../core/public/rabbitmq.ts';
-import { getOrInsert } from '../../../../core/public/utilities.ts';
+import { getOrInsert, groupBy } from '../../../../core/public/utilities.ts';
 import { ClientUsers } from './client-users.ts';
 import {
   type DefinitionLists,
@@ -14,12 +13,20 @@ import type { PublishAddress } from './definition-routes.ts';
 import type { QueueUse } from './queue-uses.ts';
 import { DraftRow } from './row.ts';
 import { assignClients, ASSUMED_PREFETCH, type CodeClient, type CodeClients } from './code-clients.ts';
+import { findShovelledQueues } from './shovel-queues.ts';
 import { citeLine } from './guess.ts';
 
 /** Messages per second: of all publishers together, and at most of one publisher. */
 const rateOfAll = 200;
 const rateOfOneMax = 2;
 const nameCharacters = 240;
+/** Even the slowest publisher gets through this many routing keys in a run. */
+const KEYS_OF_ONE_MAX = 5;
+
+/** A message for a binding that the publishers of the queues do not use. */
+export interface FurtherMessage extends PublishAddress {
+  readonly vhost: string;
+}
 
 export interface GeneratedTraffic {
   readonly invented: ReturnType<ClientUsers['invented']>;
@@ -44,6 +51,7 @@ interface TrafficOptions {
   /** Without them, every queue has one publisher, and the clients take the nodes in turn. */
   readonly clientNodes?: ClientNodes | undefined;
   readonly codeClients?: CodeClients | undefined;
+  readonly furtherMessages?: readonly FurtherMessage[] | undefined;
   /** The keys of a client that does not reconnect to any node. */
   readonly limitFailover?: ((code: CodeClient | null) => DefinitionFields) | undefined;
 }
@@ -63,7 +71,7 @@ export function generateTraffic(
   uses: readonly QueueUse[],
   nodes: readonly string[],
   stop: string,
-  { rate: wantedRate, clientNodes, codeClients, limitFailover }: TrafficOptions,
+  { rate: wantedRate, clientNodes, codeClients, limitFailover, furtherMessages = [] }: TrafficOptions,
 ): GeneratedTraffic {
   const names = new Set<string>();
   const nameClient = (queue: DefinitionFields, role: string): string => {
@@ -75,7 +83,7 @@ export function generateTraffic(
     return name;
   };
   const users = new ClientUsers(definitions);
-  const shovelled = findShovelledQueues(definitions);
+  const shovelled = findShovelledQueues(definitions, nodes);
   const clients = new Map<string, number>();
   // Each client knows all nodes.
   const via = (index: number, firstNodes = nodes): string[] => {
@@ -99,10 +107,10 @@ export function generateTraffic(
     origins.push({ role, queue: readTextField(queue, 'name'), code, row });
     return row;
   };
-  const publishings = addCodeClients(
-    planPublishers(definitions, queueRows, uses),
-    codeClients?.publishers,
-  ).flatMap((one) => Array.from({ length: clientNodes?.publishers.length ?? 1 }, () => one));
+  const publishings = [
+    ...addCodeClients(planPublishers(definitions, queueRows, uses), codeClients?.publishers),
+    ...planFurtherPublishers(furtherMessages, queueRows).map((draft) => ({ ...draft, code: null })),
+  ].flatMap((one) => Array.from({ length: clientNodes?.publishers.length ?? 1 }, () => one));
   const share = Math.floor(((wantedRate ?? rateOfAll) / Math.max(1, publishings.length)) * 10) / 10;
   const rate = `${Math.max(0.1, wantedRate === undefined ? Math.min(rateOfOneMax, share) : share)}/s`;
   const publishers = publishings.map(({ queue, rows, code, publishing }, index) =>
@@ -112,7 +120,7 @@ export function generateTraffic(
       {
         publish: {
           ...inVhost(queue),
-          ...users.publisher(readVhost(queue), publishing.exchange, publishing.routing_key),
+          ...users.publisher(readVhost(queue), publishing.exchange, [publishing.routing_key].flat()),
           ...publishing,
           via: via(index, clientNodes?.publishers),
           rate,
@@ -163,19 +171,6 @@ function addCodeClients<Draft extends ClientDraft>(
   });
 }
 
-/** Queues that a shovel in this cluster drains. An additional consumer would take half of the messages. */
-function findShovelledQueues({ parameters }: DefinitionLists): ReadonlySet<string> {
-  return new Set(
-    parameters.flatMap(({ component, value }) => {
-      const { 'src-uri': written, 'src-queue': queue } = toMap(value);
-      const uri = parseAmqpUri(String(Array.isArray(written) ? written[0] : written));
-      const isHere =
-        component === 'shovel' && typeof queue === 'string' && !('problem' in uri) && uri.host === null;
-      return isHere ? [JSON.stringify([uri.vhost ?? '/', queue])] : [];
-    }),
-  );
-}
-
 /** Queues that are transient or auto-delete are declared by the application that needs them, again and again. */
 function buildDeclaration(queue: DefinitionFields): { readonly declare?: DefinitionFields } {
   const { durable = true, auto_delete = false, arguments: table } = queue;
@@ -189,7 +184,29 @@ interface ClientDraft {
 }
 
 interface PublisherDraft extends ClientDraft {
-  readonly publishing: PublishAddress;
+  readonly publishing: Omit<PublishAddress, 'routing_key'> & {
+    readonly routing_key: string | readonly string[];
+  };
+}
+
+/** They serve no single queue, so each is named after its exchange. */
+function planFurtherPublishers(
+  messages: readonly FurtherMessage[],
+  queueRows: readonly DraftRow[],
+): readonly PublisherDraft[] {
+  const rows = [...queueRows];
+  const groups = groupBy(messages, ({ vhost, exchange, headers }) =>
+    JSON.stringify([vhost, exchange, headers]),
+  );
+  return [...groups.values()].flatMap((alike) => {
+    const { vhost, ...address } = alike[0]!;
+    const keys = alike.map((message) => message.routing_key);
+    return Array.from({ length: Math.ceil(keys.length / KEYS_OF_ONE_MAX) }, (_, nth) => ({
+      queue: { vhost, name: address.exchange },
+      rows,
+      publishing: { ...address, routing_key: keys.slice(nth * KEYS_OF_ONE_MAX, (nth + 1) * KEYS_OF_ONE_MAX) },
+    }));
+  });
 }
 
 function planPublishers(

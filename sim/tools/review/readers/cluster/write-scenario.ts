@@ -1,5 +1,5 @@
 /** Writes a first scenario of a real cluster, with a plausible load, one fault, and common expectations. */
-import { SCENARIO_CHARACTERS_MAX } from '../../../../core/public/files.ts';
+import { findHeapShortage, MORE_HEAP, SCENARIO_CHARACTERS_MAX } from '../../../../core/public/files.ts';
 import { selectsKubernetesDiscovery } from '../../../../core/public/kubernetes.ts';
 import { formatFlowValue } from '../../../../core/public/language.ts';
 import { type Problem, toMap, UsageError } from '../../../../core/public/parsing.ts';
@@ -9,29 +9,45 @@ import { redactSetting } from './allowed-settings.ts';
 import { translateSettings, type ClusterSettings } from './cluster-rows.ts';
 import type { ConfSetting } from './conf-file.ts';
 import { readTextField, type DefinitionLists, type DefinitionFields } from './definitions.ts';
-import { ScenarioDraft, type DraftSection } from './draft.ts';
+import { ScenarioDraft, type DraftSection, type InvalidRow } from './draft.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import { canBeSet, setHead, setRows } from './set-rows.ts';
 import { createDefinitionResolver, guessQueueUses, isUntested, type QueueUse } from './queue-uses.ts';
 import { DraftRow } from './row.ts';
 import { parseVersion, type VersionNumber } from './broker-version.ts';
-import { type ClientNodes, generateTraffic, type ClientOrigin } from './traffic.ts';
+import { type ClientNodes, generateTraffic, type ClientOrigin, type FurtherMessage } from './traffic.ts';
 import { isNodeSetting } from './yaml-settings.ts';
 import { type FlagStatement, translateFlags } from './feature-flags.ts';
 import type { CodeClients } from './code-clients.ts';
 import { citeLine } from './guess.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
+import { toLoadedSections } from './loaded-sections.ts';
 import { listRefusedParts } from './refused-parts.ts';
 import { type ClientFailover, toFailoverKeys } from '../failover-keys.ts';
 
 const nodesMax = 24;
 const nodePattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
 
-export interface InitRequest {
+/** What only the scenario of `init` needs, because it becomes a check. */
+export interface CheckAdditions {
+  readonly furtherMessages?: readonly FurtherMessage[];
+  /** False for a binding that the scenario leaves out, so that no publisher may rely on it. */
+  readonly hasBinding?: (binding: DefinitionFields) => boolean;
+  /** True if `ignore` is only a guess, so that the check has no verdict on a cluster that stays partitioned. */
+  readonly isStrategyGuessed?: boolean;
+  /** The path by which the scenario can load the definitions. */
+  readonly loadedFile?: string | undefined;
+}
+
+export interface InitRequest extends CheckAdditions {
   readonly definitions: DefinitionLists;
+  /** The rows of `definitions` that `loadedFile` has. */
+  readonly exportedRows?: ReadonlySet<DefinitionFields>;
   readonly settings: readonly ConfSetting[];
   /** Version of the brokers; null if no file gives it. */
   readonly version?: VersionNumber | null;
+  /** True if no file gives `version`, which is then the oldest that accepts them. */
+  readonly isVersionInferred?: boolean;
   /** Their patch release, if it is an old one. */
   readonly release?: string | undefined;
   /** Names of the nodes; empty: those in the settings. */
@@ -74,6 +90,9 @@ export interface Happened {
 
 export interface FirstScenario {
   readonly text: string;
+  /** The same scenario with `definitions: FILE`, if the request has such a file. It has not been loaded. */
+  readonly loadingText: string | undefined;
+  readonly invalidRows: readonly InvalidRow[];
   /** The text without the guessed fault, the time to settle and the expectations. */
   readonly withoutGuessedFault: string;
   /** The number of rows that could not be imported from the files, and appear as comments. */
@@ -89,6 +108,8 @@ export interface FirstScenario {
 
 interface TopologySections extends Pick<FirstScenario, 'withholdsChecks'> {
   readonly sections: readonly DraftSection[];
+  /** The rows that repeat `exportedRows`. */
+  readonly repeated: ReadonlySet<DraftRow>;
   readonly origins: readonly ClientOrigin[];
   /** True if one of `earlyQueues` would otherwise be replicated. */
   readonly hasLoneReplicas: boolean;
@@ -103,7 +124,9 @@ function isImpliedByPods({ key, value }: ConfSetting): boolean {
 }
 
 /** Writes the scenario. Throws UsageError if the nodes are not known, or if the cluster is too large for one file. */
-export function writeFirstScenario(request: InitRequest): FirstScenario & Omit<TopologySections, 'sections'> {
+export function writeFirstScenario(
+  request: InitRequest,
+): FirstScenario & Omit<TopologySections, 'sections' | 'repeated'> {
   const isOfPods = request.nodes.length === 0 && (request.set ?? null) !== null;
   const settings = translateSettings(
     request.settings.filter((setting) => !isOfPods || !isImpliedByPods(setting)).map(redactSetting),
@@ -121,16 +144,16 @@ export function writeFirstScenario(request: InitRequest): FirstScenario & Omit<T
     );
   // An unreachable node is detected after at most 1.25 times `net_ticktime`. A shorter partition would have no effect.
   const lastsS = Math.max(30, Math.ceil(settings.netTicktimeS * 1.5));
-  const { happened } = request;
+  const { happened, loadedFile, hasBinding = () => true, isStrategyGuessed = false } = request;
   const stop = happened?.stop ?? `${10 + lastsS + 20}s`;
   const clusterName = settings.clusterName ?? request.definitions.clusterName;
   const guessedUses = guessQueueUses(
-    request.definitions,
+    { ...request.definitions, bindings: request.definitions.bindings.filter(hasBinding) },
     getVersion(chooseModelledVersion(request.version ?? null)),
   );
   // An incident is not charged with messages that were invented before it.
   const queueUses = happened === undefined ? guessedUses : guessedUses.map((use) => ({ ...use, backlog: 0 }));
-  const { sections, ...topology } = buildSections(
+  const { sections, repeated, ...topology } = buildSections(
     request,
     queueUses,
     { ...settings, clusterName },
@@ -150,7 +173,7 @@ export function writeFirstScenario(request: InitRequest): FirstScenario & Omit<T
       ...sections,
     ],
     happened === undefined
-      ? formatFooter(nodes, `${lastsS}s`, set !== null, topology.withholdsChecks)
+      ? formatFooter(nodes, `${lastsS}s`, set !== null, topology.withholdsChecks, isStrategyGuessed)
       : ['settle: 20s'],
   );
   if (draft.length > SCENARIO_CHARACTERS_MAX)
@@ -158,9 +181,17 @@ export function writeFirstScenario(request: InitRequest): FirstScenario & Omit<T
       `the scenario would be ${formatNumber(draft.length)} characters long, but the limit is ${formatNumber(SCENARIO_CHARACTERS_MAX)}`,
       'use --queues PATTERN to include only the matching queues and their related definitions',
     );
+  const shortage = findHeapShortage(draft.withoutFoot);
+  if (shortage !== null)
+    throw new UsageError(
+      `the scenario would be too large: ${shortage}`,
+      `use --queues PATTERN, or ${MORE_HEAP}`,
+    );
   const text = draft.settle();
   return {
     text,
+    loadingText: loadedFile && draft.formatWith((all) => toLoadedSections(all, repeated, loadedFile)),
+    invalidRows: draft.invalidRows,
     withoutGuessedFault: draft.withoutFoot,
     leftOut: draft.leftOut,
     invalidSettings: draft.invalidSettings,
@@ -214,7 +245,7 @@ function formatHeader(
   name: string,
   nodes: readonly string[],
   arePods: boolean,
-  { sources, version = null, release, happened }: InitRequest,
+  { sources, version = null, isVersionInferred = version === null, release, happened }: InitRequest,
 ): readonly string[] {
   const about = happened?.description ?? `${describeFault(nodes, arePods)} while every queue is in use.`;
   const remarks = happened?.remarks.map((remark) => `# ${remark}`) ?? [
@@ -225,7 +256,7 @@ function formatHeader(
     ...remarks,
     `name: ${formatFlowValue(name.slice(0, 200))}`,
     `description: ${happened === undefined ? about : formatFlowValue(about)}`,
-    formatVersionLine(version, release),
+    formatVersionLine(version, isVersionInferred, release),
   ];
 }
 
@@ -254,9 +285,9 @@ function formatNodesLine(
   return `nodes: ${formatFlowValue(rows)}`;
 }
 
-function formatVersionLine(version: VersionNumber | null, release = ''): string {
+function formatVersionLine(version: VersionNumber | null, isInferred: boolean, release = ''): string {
   const series = chooseModelledVersion(version);
-  return `rabbitmq: "${release.startsWith(`${series}.`) ? release : series}"${version === null ? ' # assumed: no version was found in the files' : ''}`;
+  return `rabbitmq: "${release.startsWith(`${series}.`) ? release : series}"${isInferred ? ' # assumed: no version was found in the files' : ''}`;
 }
 
 /** Returns the version that the scenario asks for: the nearest older one that is modelled, or else the oldest. */
@@ -268,6 +299,8 @@ export function chooseModelledVersion(version: VersionNumber | null): string {
 function buildSections(
   {
     definitions,
+    exportedRows,
+    furtherMessages,
     happened,
     codeClients,
     queueLocations,
@@ -283,8 +316,13 @@ function buildSections(
   set: FoundSet | null,
   stop: string,
 ): TopologySections {
+  const repeated = new Set<DraftRow>();
+  const track = (fields: DefinitionFields, row: DraftRow): DraftRow => {
+    if (exportedRows?.has(fields)) repeated.add(row);
+    return row;
+  };
   const rows = (list: readonly DefinitionFields[]): DraftRow[] =>
-    list.map((fields) => DraftRow.fromList(omitDefaults(fields)));
+    list.map((fields) => track(fields, DraftRow.fromList(omitDefaults(fields))));
   const nodeType = conf.findLast(({ key }) => key === 'default_queue_type')?.value;
   const resolve = createDefinitionResolver(definitions, getVersion(chooseModelledVersion(version)), nodeType);
   const lone = definitions.queues.map((queue) =>
@@ -300,7 +338,7 @@ function buildSections(
     const location = queueLocations?.get(queue);
     if (location !== undefined) row.remark(citeLine(location));
     if (happened === undefined && isUntested(use)) row.remark('not tested: this queue gets no messages');
-    return row;
+    return track(queue, row);
   });
   // Clients connect to the Service in front of the pods, which has the name of the set.
   const hosts = set === null ? nodes : [set.name];
@@ -308,6 +346,7 @@ function buildSections(
     rate: happened?.rate,
     clientNodes: happened?.clientNodes,
     codeClients,
+    furtherMessages,
     limitFailover: failover && ((code) => toFailoverKeys(failover, nodes, code)),
   });
   const { publishers, consumers, invented, clients } = traffic;
@@ -329,7 +368,7 @@ function buildSections(
     section(
       'vhosts',
       definitions.vhosts.map((vhost) =>
-        buildVhostRow(omitDefaults(vhost), clients.get(readTextField(vhost, 'name')) ?? 0),
+        track(vhost, buildVhostRow(omitDefaults(vhost), clients.get(readTextField(vhost, 'name')) ?? 0)),
       ),
     ),
     section(
@@ -379,6 +418,7 @@ function buildSections(
   const withholdsChecks = classic.length > 0 && classic.every((queue) => untypedQueues?.has(queue));
   return {
     sections,
+    repeated,
     withholdsChecks,
     origins: traffic.origins,
     hasLoneReplicas: lone.some((keys) => keys !== null),
@@ -438,6 +478,14 @@ function formatFaultRows([first = '', ...others]: readonly string[], lasts: stri
   ];
 }
 
+const HEALTHY_ENDING =
+  '  ends: healthy # every node is back in the cluster. If a fault never ends, write: degraded';
+const OPEN_ENDING = [
+  '  # The assumed strategy, ignore, leaves the cluster partitioned. Once cluster_partition_handling is yours, write',
+  '  # "ends: healthy", and remove under_faults and the allowed risk below:',
+  '  ends: [healthy, partitioned]',
+];
+
 const MESSAGE_CHECKS = [
   'strict: true # whatever is not named here must be zero, and a run that proves nothing fails',
   'guarantee: at_least_once # every message is processed, unless its publisher was told that it failed',
@@ -455,6 +503,7 @@ function formatFooter(
   lasts: string,
   arePods: boolean,
   withholdsChecks: boolean,
+  isStrategyGuessed: boolean,
 ): readonly string[] {
   return [
     '',
@@ -466,7 +515,7 @@ function formatFooter(
     '# seeds: 10',
     '',
     'expect:',
-    '  ends: healthy # every node is back in the cluster. If a fault never ends, write: degraded',
+    ...(isStrategyGuessed ? OPEN_ENDING : [HEALTHY_ENDING]),
     ...(withholdsChecks
       ? ['  # A queue of a guessed type could fail these checks. Correct its type, then enable them:']
       : []),

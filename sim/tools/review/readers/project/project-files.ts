@@ -1,8 +1,9 @@
 /** The files of a project: reads each once, stays inside the project, and keeps one broken file from failing others. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { tryReadOrdinaryFile } from '../../../../core/public/files.ts';
+import { findHeapShortage, tryReadOrdinaryFile } from '../../../../core/public/files.ts';
 import { type Part, readDocuments, ScenarioError } from '../../../../core/public/parsing.ts';
+import { looksLikeDefinitions } from '../cluster/definition-sources.ts';
 import type { FindingLocation } from '../../../../core/public/results.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { formatCounted, formatNumber } from '../../../../core/public/wording.ts';
@@ -282,7 +283,11 @@ export class ProjectFiles {
     const read = tryReadOrdinaryFile(file, this.limits.fileBytes);
     if (read.text === null && isExpected && read.obstacle !== 'folder')
       this.skip({ file, line: 1 }, `This file was not read: ${read.reason}.`);
-    return read.text;
+    const shortage =
+      read.text !== null && looksLikeDefinitions(read.text) ? findHeapShortage(read.text) : null;
+    if (shortage === null) return read.text;
+    this.skip({ file, line: 1 }, `This file was not read: ${shortage}.`);
+    return null;
   }
 
   /** References may lead anywhere in the Git repository around `start`; without one, anywhere in `otherwise`. */

@@ -11,6 +11,7 @@ import {
   containerChecks,
   checkUnreadConf,
 } from '../deployment/containers.ts';
+import { checkRefusedDefinitions } from '../deployment/refused-definitions.ts';
 import { checkClassicMirroring, checkDanglingBindings } from '../deployment/declarations.ts';
 import { endOfLife } from '../deployment/end-of-life.ts';
 import { literalChecks } from '../deployment/literals.ts';
@@ -276,6 +277,14 @@ export const settingRules = {
       },
     },
   }),
+  refused_definition: {
+    severity: 'warning',
+    since: 4,
+    fix: 'Correct this entry.',
+    hasOwnGuess: true,
+    detectors: [detectInFiles('settings', [], checkRefusedDefinitions)],
+    exceptions: ONLY_IN_FILES,
+  },
   unread_conf: {
     severity: 'warning',
     since: 3,

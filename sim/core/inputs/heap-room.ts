@@ -1,0 +1,25 @@
+/** Says in advance whether a text can be parsed, because Node.js cannot recover from a full heap. */
+import { getHeapStatistics } from 'node:v8';
+import { formatThousands } from '../scenario/text/format-thousands.ts';
+
+/** An estimate. Readers keep each value with its place in the file, and several of them read one text. */
+const HEAP_BYTES_PER_VALUE = 2_500;
+/** The program itself, and the young generation, which holds nothing for long. */
+const RESERVED_BYTES = 80_000_000;
+
+export const MORE_HEAP = 'give Node.js more memory with NODE_OPTIONS=--max-old-space-size=MEGABYTES';
+
+/** Why the text is too large, as a clause; null if it fits. Commas must separate its values, as in JSON. */
+export function findHeapShortage(
+  text: string,
+  heapBytes = getHeapStatistics().heap_size_limit,
+): string | null {
+  let values = 1;
+  for (let at = text.indexOf(','); at !== -1; at = text.indexOf(',', at + 1)) values += 1;
+  const neededBytes = RESERVED_BYTES + values * HEAP_BYTES_PER_VALUE;
+  if (neededBytes <= heapBytes) return null;
+  const [needed, present] = [neededBytes, heapBytes].map((bytes) =>
+    formatThousands(Math.ceil(bytes / 1_000_000)),
+  );
+  return `it needs about ${needed} MB of heap, and Node.js has ${present} MB`;
+}
