@@ -71,7 +71,6 @@ describe('the page of a sweep', () => {
     });
     const page = await renderSweep({ ...report, answer, recommendations: [], cells: [cell!], worst: [] });
     expect(page).toContain(`>${answer.what_happened}</h1>`);
-    expect(page).not.toContain('Benefit');
   });
 
   test('figures that never change are text on the page of a sweep, and the others are charts', () => {

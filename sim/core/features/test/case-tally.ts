@@ -57,8 +57,8 @@ import {
   planVariedRuns,
   type VariedPlan,
   type VariedRun,
-  waiveAcceptedHazards,
 } from './varied-faults.ts';
+import { waiveAcceptedHazards } from './varied-expectations.ts';
 import {
   assessCoverage,
   type CheckCoverage,

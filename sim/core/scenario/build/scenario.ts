@@ -10,8 +10,6 @@ import type { Checker } from '../checks/checker.ts';
 import { checkReach } from './clusters.ts';
 import {
   buildLimits,
-  buildLinks,
-  buildNodes,
   buildMetadataLeader,
   buildPartitionHandling,
   buildTimings,
@@ -19,6 +17,8 @@ import {
   findLongestTicktimeUs,
   resolveClusterVersion,
 } from './cluster.ts';
+import { buildLinks } from './links.ts';
+import { buildNodes } from './nodes.ts';
 import { markDowngrades } from './downgrades.ts';
 import { buildExpect } from './expect.ts';
 import { createKnownQueues } from './known-queues.ts';

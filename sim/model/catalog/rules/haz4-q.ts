@@ -130,7 +130,7 @@ HAZ4-Q-43 stall: The single active consumer is unreachable
   Follows from: Q4-34 Q4-32
 HAZ4-Q-44 stall: A stream stalls until its writer's node is declared down
   When: The node of a stream's writer is partitioned or loses power
-  What: The stream confirms and delivers nothing for 0.75 to 1.25 times "net_ticktime", whereas quorum queues recover in seconds
+  What: The stream confirms and delivers nothing for 1 to 1.25 times "net_ticktime", whereas quorum queues recover in seconds
   Prevented by: {lower_net_ticktime}
   Follows from: S4-6
 HAZ4-Q-45 stall: A brief network glitch delays confirms

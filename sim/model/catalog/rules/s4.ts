@@ -16,7 +16,7 @@ S4-5 The stream coordinator monitors and replaces the writer
   When the writer exits or its node becomes unreachable, the coordinator tells all members to stop. Once a majority has stopped, the member with the most complete log becomes the writer for a new epoch.
   rabbit_stream_coordinator:update_stream0/3, rabbit_stream_coordinator:select_leader/2 | observed
 S4-6 An unresponsive node stalls a stream until the net tick times out
-  The coordinator monitors members only through distribution connections. It replaces a killed writer within a second, but an unresponsive one only after 0.75 to 1.25 times "net_ticktime".
+  The coordinator monitors members only through distribution connections. It replaces a killed writer within a second, but an unresponsive one only after 1 to 1.25 times "net_ticktime".
   rabbit_stream_coordinator:update_stream0/3 (down) | observed
 S4-7 A partitioned writer loses its unreplicated messages
   A partitioned writer keeps accepting publishes but confirms none. When it rejoins as a replica of the next writer, it truncates its log to the part that they have in common.

@@ -21,9 +21,9 @@ export interface AlertableImpact {
 }
 
 /** The shortest stall that needs an alert. A stall that never ends always does. */
-export const WAIT_S = 120;
+export const ALERTABLE_STALL_S = 120;
 /** Impacts this close together are one failure to an operator. */
-const SAME_S = 60;
+const SAME_FAILURE_S = 60;
 
 /** In order of their start. */
 export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readonly AlertableImpact[] {
@@ -33,8 +33,14 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
     const kind = groups?.[0]?.reason === 'rejected' ? 'refused' : impact.kind;
     return period === null ? [] : [{ kind, sentence: stall?.sentence ?? sentence, queues, ...period }];
   });
+  return keepWorstOfEachFailure([...worstFirst, ...listUnroutable(run)]).toSorted(
+    (a, b) => a.fromS - b.fromS,
+  );
+}
+
+function keepWorstOfEachFailure(worstFirst: readonly AlertableImpact[]): readonly AlertableImpact[] {
   const distinct: AlertableImpact[] = [];
-  for (const impact of [...worstFirst, ...listUnheard(run)]) {
+  for (const impact of worstFirst) {
     const nth = distinct.findIndex((worse) => areClose(worse, impact));
     const worse = distinct[nth];
     if (worse === undefined) distinct.push(impact);
@@ -42,11 +48,11 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
     else if (isStall(worse) && isStall(impact) && impact.fromS < worse.fromS)
       distinct[nth] = { ...worse, fromS: impact.fromS };
   }
-  return distinct.toSorted((a, b) => a.fromS - b.fromS);
+  return distinct;
 }
 
-/** Events to which nobody listens are no impact of a run. But an operator who lost the last binding needs an alert. */
-function listUnheard({ result, impacts, drops }: ClosedRun): readonly AlertableImpact[] {
+/** A run accepts messages to which nobody subscribes. But a lost binding looks the same, and needs an alert. */
+function listUnroutable({ result, impacts, drops }: ClosedRun): readonly AlertableImpact[] {
   const count = result.unroutable.reduce((sum, each) => sum + (each.exchange === '' ? 0 : each.messages), 0);
   const span = drops.findSpan(['unroutable']);
   if (count === 0 || span === null || impacts.some(({ kind }) => kind === 'unroutable')) return [];
@@ -59,7 +65,9 @@ function toPeriod({ fromUs, untilUs }: { readonly fromUs: number; readonly until
 }
 
 function areClose(a: AlertableImpact, b: AlertableImpact): boolean {
-  return a.fromS - SAME_S <= (b.untilS ?? Infinity) && b.fromS - SAME_S <= (a.untilS ?? Infinity);
+  return (
+    a.fromS - SAME_FAILURE_S <= (b.untilS ?? Infinity) && b.fromS - SAME_FAILURE_S <= (a.untilS ?? Infinity)
+  );
 }
 
 function isStall({ kind }: AlertableImpact): boolean {
@@ -75,21 +83,20 @@ const DROPS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_
 function findPeriod(impact: Impact, { result, drops }: ClosedRun, { chaos }: Scenario): Period | null {
   const { kind, column, stall, groups: [group] = [], isImplied = false } = impact;
   if (stall !== undefined) return findStallPeriod(stall);
-  if (column === 'lost') {
-    // The timeline has events only for the first few thousand messages.
-    const times = result.timeline
-      .filter(
-        (each) =>
-          each.event === 'message_lost' && impact.causes.some(({ hazard }) => hazard === each['hazard']),
-      )
-      .map(({ time }) => time);
-    return times.length === 0 ? findFaultPeriod(chaos) : { fromS: times[0]!, untilS: times.at(-1)! };
-  }
+  if (column === 'lost') return findLossPeriod(impact, result) ?? findFaultPeriod(chaos);
   if (!isImplied && (kind === 'held_back' || kind === 'confirmed_unreachable'))
     return { fromS: listLongestWaits(result).at(-1)?.from ?? result.duration, untilS: null };
   const reason = kind === 'unroutable' ? kind : DROPS.find((each) => each === group?.reason);
   const span = reason === undefined ? null : drops.findSpan([reason]);
   return span && toPeriod(span);
+}
+
+/** Null if the timeline lacks the losses: it has events only for the first few thousand messages. */
+function findLossPeriod({ causes }: Impact, { timeline }: ClosedRun['result']): Period | null {
+  const losses = timeline.filter(
+    (each) => each.event === 'message_lost' && causes.some(({ hazard }) => hazard === each['hazard']),
+  );
+  return losses.length === 0 ? null : { fromS: losses[0]!.time, untilS: losses.at(-1)!.time };
 }
 
 /** Stands in for the time of a loss that the timeline does not record. */
@@ -103,8 +110,8 @@ function findFaultPeriod(chaos: Scenario['chaos']): Period {
 }
 
 function findStallPeriod({ from, until, fault }: NonNullable<Impact['stall']>): Period | null {
-  if ((until ?? Infinity) - from < WAIT_S) return null;
+  if ((until ?? Infinity) - from < ALERTABLE_STALL_S) return null;
   // The first client notices the fault only with its next message.
   const faultS = fault?.time ?? from;
-  return { fromS: faultS < from && from - faultS < SAME_S ? faultS : from, untilS: until };
+  return { fromS: faultS < from && from - faultS < SAME_FAILURE_S ? faultS : from, untilS: until };
 }

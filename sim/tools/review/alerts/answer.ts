@@ -22,7 +22,7 @@ import {
   runCaveats,
   listUnjudgedCaveats,
 } from './caveats.ts';
-import { type AlertableImpact, WAIT_S } from './alertable-impacts.ts';
+import { type AlertableImpact, ALERTABLE_STALL_S } from './alertable-impacts.ts';
 import { type FiredAlert, findPendingAlerts } from './detection.ts';
 import type { PrometheusRule } from './rule-file.ts';
 import type { ThresholdCopy } from './thresholds.ts';
@@ -225,8 +225,8 @@ function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
     );
   const waitS = measureWaitS(worst);
   const sentence =
-    waitS > 0 && waitS < WAIT_S
-      ? `Clients waited up to ${formatSeconds(waitS)}, which is too short to test a rule. Make the fault last longer than ${formatSeconds(WAIT_S)}, and than the "for" of your alerts.`
+    waitS > 0 && waitS < ALERTABLE_STALL_S
+      ? `Clients waited up to ${formatSeconds(waitS)}, which is too short to test a rule. Make the fault last longer than ${formatSeconds(ALERTABLE_STALL_S)}, and than the "for" of your alerts.`
       : 'These runs affect messages or clients, but not in a way that needs an alert, so they test no rule.';
   const why = `Scenario "${worst.name}": ${worst.result.answer.what_happened}`;
   return { ...buildHeadline('No harm', 'unsure', sentence, why), label: 'Not tested' };

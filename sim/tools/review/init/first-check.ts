@@ -36,7 +36,9 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
     ...(idle.size > 0 && { idle_binding: [...idle] }),
   };
   const waivers = {
-    ...(isStrategyGuessed && { under_faults: { freeze: MAY_STAY_PARTITIONED, isolate: MAY_STAY_PARTITIONED } }),
+    ...(isStrategyGuessed && {
+      under_faults: { freeze: MAY_STAY_PARTITIONED, isolate: MAY_STAY_PARTITIONED },
+    }),
     ...(Object.keys(allow).length > 0 && { allow }),
   };
   return {
@@ -53,7 +55,9 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
 /** More lines for `expect`, with which the text ends. */
 function writeFurtherChecks(scenario: Scenario, waivers: DataMap = {}, areWithheld = false): string {
   const flows = Object.entries(predictFlows(scenario) ?? {});
-  const waived = Object.entries(waivers).map(([key, value]) => `${key}: ${formatFlowValue(value)} # see "assumed"`);
+  const waived = Object.entries(waivers).map(
+    ([key, value]) => `${key}: ${formatFlowValue(value)} # see "assumed"`,
+  );
   const lines = [
     ...(flows.length === 0
       ? []

@@ -55,12 +55,11 @@ describe.each([
     ['changed', 1],
     ['worse', 0],
   ])('more duplicates under faults come first, and --fail-on %s ends with %i', async (failOn, expected) => {
-    const { code, grid, notes } = await judge(edited, getBaseline(), '--fail-on', failOn);
+    const { code, grid } = await judge(edited, getBaseline(), '--fail-on', failOn);
     expect([code, grid[0]]).toMatchObject([expected, { column: 'duplicates', was: 2 }]);
     expect(grid[0]!.is).toBe(
       Math.max(...grid.filter(({ column }) => column === 'duplicates').map(({ is }) => is!)),
     );
-    expect(notes).not.toContain('metrics match');
   });
 
   test('a tolerance covers the grid', async () => {

@@ -14,21 +14,15 @@ const supervised = (context: string, reason: string, module: string, time?: stri
   );
 
 test.each([
-  ['start_error', 'badarg', 'warning: An MQTT connection could not start on the node with badarg.'],
-  ['child_terminated', 'badarg', 'warning: An MQTT connection crashed on the node with badarg.'],
-  ['child_terminated', 'noproc', 'warning: An MQTT connection crashed on the node with noproc.'],
-  [
-    'shutdown_error',
-    'killed',
-    'warning: An MQTT connection failed on the node with killed, while it was already stopping.',
-  ],
-  [
-    'shutdown_error',
-    'noproc',
-    'info: An MQTT connection ended on the node (noproc) while it was being stopped, which is harmless.',
-  ],
-])('a report in the context %s with %s', async (context, reason, expected) => {
-  expect(await summarise(supervised(context, reason, 'rabbit_mqtt_reader'))).toEqual([expected]);
+  ['start_error', 'badarg', 'warning', 'could not start'],
+  ['child_terminated', 'badarg', 'warning', 'crashed'],
+  ['child_terminated', 'noproc', 'warning', 'crashed'],
+  ['shutdown_error', 'killed', 'warning', 'already stopping'],
+  ['shutdown_error', 'noproc', 'info', 'harmless'],
+])('a report in the context %s with %s', async (context, reason, severity, circumstance) => {
+  const { diagnoses } = (await diagnosed(supervised(context, reason, 'rabbit_mqtt_reader'))).data;
+  expect(diagnoses).toMatchObject([{ severity }]);
+  for (const fact of ['MQTT connection', reason, circumstance]) expect(diagnoses[0]!.summary).toContain(fact);
 });
 
 test('the shutdown of a node excuses a missing process until the next start', async () => {

@@ -18,7 +18,7 @@ import { findZoneWeaknesses } from '../../readers/kubernetes/zones.ts';
 import { findValuesAnchor, type FoundSet } from '../../readers/kubernetes/manifests/found-set.ts';
 import { beforePageProbe, firstWithPageProbe } from '../../readers/kubernetes/manifests/operator-clusters.ts';
 import { requiresZoneSpread } from '../../readers/kubernetes/manifests/placement.ts';
-import { fitChanges } from './pod-fix.ts';
+import { fitChanges } from './pod-fix-lines.ts';
 import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 

@@ -26,7 +26,7 @@ type AccessKind = 'configure' | 'write' | 'read';
 
 const EVERYTHING = '.*';
 /** The name of the default exchange in permission patterns. Its real name is empty. */
-const NAME_OF_THE_NAMELESS = 'amq.default';
+const DEFAULT_EXCHANGE_ALIAS = 'amq.default';
 
 export class Access {
   readonly user: string;
@@ -51,7 +51,7 @@ export class Access {
   }
 
   onExchange(right: AccessKind, exchange: string): ChannelError | null {
-    const name = exchange === DEFAULT_EXCHANGE ? NAME_OF_THE_NAMELESS : exchange;
+    const name = exchange === DEFAULT_EXCHANGE ? DEFAULT_EXCHANGE_ALIAS : exchange;
     return this.may(right, name) ? null : this.refuse(formatExchange(toResourceName(this.vhost, name)));
   }
 
