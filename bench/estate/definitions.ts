@@ -28,7 +28,7 @@ export async function importEstate(queueCount: number): Promise<string> {
   try {
     writeFileSync(path.join(folder, 'definitions.json'), JSON.stringify(buildDefinitions(queueCount)));
     writeFileSync(path.join(folder, 'rabbitmq.conf'), SETTINGS);
-    return (await init(folder)).scenario.replace(/^ +survives: .*\n/m, '');
+    return (await init(folder)).scenario.replace(/^ +survives: [^]*/m, '');
   } finally {
     rmSync(folder, { recursive: true });
   }
