@@ -39,9 +39,10 @@ export function listScreenFaults(result: RunResult): readonly string[] {
   if (lines.length > 14 || lines.some((line) => measureText(line) > 80))
     faults.push('the timeline is too large');
   for (const { total, counts } of [...lanes.traffic, ...lanes.damage]) compare('bars', sum(counts), total);
+  // "At end" repeats some of the counts that have a lane.
   const counted = [
     ...lanes.damage.map(({ outcome, total }) => ({ kind: outcome, count: total })),
-    ...conditions,
+    ...conditions.filter(({ kind }) => lanes.damage.every(({ outcome }) => outcome !== kind)),
   ];
   const count = (kinds: readonly string[]): number =>
     sum(counted.map((each) => (kinds.includes(each.kind) ? each.count! : 0)));
