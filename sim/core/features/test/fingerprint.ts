@@ -52,10 +52,17 @@ const HASH_DIGITS = 16;
 /** The structure includes Watership's version, so that a rename cannot hide what a corrected model finds. */
 export function computeFingerprint(scenario: Scenario, version: string): ScenarioFingerprint {
   const facts = listFacts(scenario);
+  // Up to 2.5.0 this setting had no effect, and left no trace in the scenario.
+  const nodes = scenario.nodes.map((node) => {
+    const { classicQueueVersion: _, ...config } = node.config;
+    return { ...node, config };
+  });
+  const hasVersion = scenario.nodes.some(({ config }) => config.classicQueueVersion !== undefined);
+  const stored = hasVersion ? listFacts({ ...scenario, nodes }) : facts;
   return {
     structure: hashText(version + toCanonicalForm(facts)).slice(0, HASH_DIGITS),
     // Stored baselines have the hash of this pair.
-    written: hashText(JSON.stringify([facts, []])).slice(0, HASH_DIGITS),
+    written: hashText(JSON.stringify([stored, []])).slice(0, HASH_DIGITS),
   };
 }
 

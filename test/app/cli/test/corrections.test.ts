@@ -81,3 +81,9 @@ test.each([
   }
   expect((await check(name, 'worse', scenario.replace('for: 10s', 'for: 20s'), baseline)).code).toBe(1);
 });
+
+test('a setting that 2.5.0 ignored does not make a scenario look edited', async () => {
+  const name = 'version-2.yaml';
+  const { code, out } = await check(name, 'changed', read(name, '2.5.0'), read('baseline.json', '2.5.0'));
+  expect([code, out]).toEqual([0, expect.not.stringContaining('edited scenario')]);
+});
