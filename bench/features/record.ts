@@ -30,7 +30,7 @@ export async function recordFeatureRuns(
     await setTimeout(index * STAGGER_MS);
     for (let next = open.shift(); next !== undefined; next = open.shift()) {
       const words = [folder, next.name, next.broker].filter((word) => word !== undefined);
-      const [code] = await once(fork(WORKER, words, { env, timeout: RUN_LIMIT_MS }), 'exit');
+      const [code] = await once(fork(WORKER, words, { env, detached: true, timeout: RUN_LIMIT_MS }), 'exit');
       isComplete &&= code === 0;
       stdout.write(`${next.name}: ${code === 0 ? 'recorded' : 'the laboratory failed'}\n`);
     }

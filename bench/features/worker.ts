@@ -2,7 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { argv } from 'node:process';
+import process, { argv } from 'node:process';
+import { passOnPriority } from '../../sim/tools/conform/host-process.ts';
 import { observeOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import { readRace } from '../races/folder.ts';
 import { listCommandEndsMs } from './commands.ts';
@@ -10,6 +11,10 @@ import { countByQueue, writeFeatureRun } from './counts.ts';
 
 /** No latency is compared, and finer timers only cost processor time. */
 const TICK_MS = 10;
+
+// Ctrl-C does not reach this session. The laboratory cleans up on SIGTERM.
+process.on('disconnect', () => process.kill(process.pid));
+process.channel?.unref();
 
 const [folder = '', name = '', brokerFolder] = argv.slice(2);
 const { scenario } = readRace(folder, name);
@@ -19,6 +24,8 @@ const { broker, observed } = await observeOnRealCluster(scenario, {
   repeats: 1,
   brokerFolder,
   bootPriority: os.getPriority(),
+  // The clients and commands run in this session, and need the brokers' priority to keep their schedule.
+  onProgress: ({ phase }) => void (phase === 'runs' && passOnPriority(process.pid)),
   tickMs: TICK_MS,
   inspect: ({ nodes }) =>
     nodes.forEach((node) => writeFileSync(path.join(logs, `${node.name}.log`), node.log())),

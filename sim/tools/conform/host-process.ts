@@ -79,7 +79,7 @@ export abstract class HostProcess {
  * A detached child has a session of its own. With autogroups, Linux shares the processors between sessions first, so
  * the priority that the child inherits has no effect until its session has it too.
  */
-function passOnPriority(childId: number): void {
+export function passOnPriority(childId: number): void {
   try {
     writeFileSync(`/proc/${childId}/autogroup`, `${os.getPriority()}`);
   } catch {
