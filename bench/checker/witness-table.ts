@@ -58,7 +58,7 @@ export const WITNESSES = {
   late_by_takeover: 'scenarios/hazards/HAZ-37-wedged-mirror-repeats-a-channel.yaml',
   late_by_return: 'scenarios/hazards/HAZ-65-late-ack-removes-another-message.yaml',
   quicker_consumer: 'scenarios/hazards/HAZ-40-later-messages-are-processed-first.yaml',
-  dead_letter_replayed: 'test/recordings/clauses/q4-restart-repeats-dead-letters.yaml',
+  dead_letter_replayed: 'scenarios/hazards/HAZ4-Q-59-crash-repeats-dead-letters.yaml',
   dead_letter_sent_again: 'scenarios/hazards/HAZ4-Q-25-dead-letters-come-twice.yaml',
   refused_by_another_queue: 'scenarios/hazards/HAZ-69-one-of-several-queues-refuses.yaml',
   acked_too_late: 'scenarios/broker/acknowledgement-timeout.yaml',

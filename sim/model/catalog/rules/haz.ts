@@ -176,10 +176,10 @@ HAZ-35 duplicate: A suspected consumer's messages are redelivered
   Prevented by: {idempotent_consumer}
   Follows from: QQ-20 QQ-21
 HAZ-36 duplicate: A link fails between publishing and acknowledging
-  When: A shovel or federation link in on-confirm mode, or an at-least-once dead-letter worker, stops after the destination stored a message but before the source received the ack. Or a quorum queue's member crashes just after dead-lettering, and returns as the leader
+  When: A shovel or federation link in on-confirm mode, or an at-least-once dead-letter worker, stops after the destination stored a message but before the source received the ack
   What: The destination receives a duplicate
   Prevented by: {idempotent_consumer}
-  Follows from: BRK-53 QQ-25 QQ-47
+  Follows from: BRK-53 QQ-25
 HAZ-37 duplicate: A stuck mirror duplicates a channel's messages
   When: A mirror receives a publish from the channel but never from the leader, and is later promoted
   What: The mirror enqueues that channel's rejected and already stored messages again, flagged as redelivered

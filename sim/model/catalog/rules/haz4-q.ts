@@ -205,4 +205,9 @@ HAZ4-Q-58 loss: A quorum queue expires while it has no leader
   What: The new leader deletes the queue with its messages, although consumers were waiting to subscribe
   Prevented by: {longer_expiry: a queue TTL above the longest outage}; {lasting_queue}
   Follows from: QQ-46 QQ-44 BRK-17
+HAZ4-Q-59 duplicate: A crash repeats at-most-once dead letters
+  When: A quorum queue's only member, or a majority of its members, crashes just after dead-lettering
+  What: The restarted leader publishes those dead letters again
+  Prevented by: {idempotent_consumer}; three members that do not fail together
+  Follows from: QQ-47
 `;

@@ -10,7 +10,7 @@ const hazardFamilies = {
   HAZ: { last: 99, unused: [] },
   HAZ4: { last: 27, unused: [] },
   'HAZ4-Q': {
-    last: 58,
+    last: 59,
     unused: [11, 12, 13, 14, 15, 16, 17, 18, 19, 27, 28, 29, 33, 34, 35, 36, 37, 38, 39],
   },
   'U-HAZ': { last: 39, unused: [8, 9, 11, 17, 18, 26, 33] },

@@ -321,8 +321,13 @@ export class Conditions {
     const { kind } = impact!.asLink ?? impact!;
     const isOffline = kind === 'wait_server';
     if (queue === undefined || history.queue(queue).type !== 'quorum') return [];
-    if (!isOffline && !lacksLeader(impact!)) return [];
-    const moment = { fromUs: impact!.timeUs - 1, untilUs: impact!.timeUs };
+    const { timeUs, chain } = impact!;
+    const outage =
+      chain?.condition === 'earlier_lost_quorum'
+        ? history.queue(queue).outages.findLast(({ untilUs }) => untilUs < timeUs)
+        : undefined;
+    if (!isOffline && outage === undefined && !lacksLeader(impact!)) return [];
+    const moment = outage ?? { fromUs: timeUs - 1, untilUs: timeUs };
     const period = { ...moment, queue, workloads: [], wants: 'confirm', isLasting: false } as const;
     return new QueueObstacles(history)
       .listLostQuorum(period)

@@ -10,7 +10,7 @@ export interface PlaceInChain {
   /** What the queue's consumers did before, to which the broker's record has no link. */
   readonly follows?: 'rejections' | 'channel_loss' | 'absence';
   /** A state that it presupposes, and that `chain/conditions.ts` looks for. */
-  readonly condition?: 'lost_quorum' | 'empty_mirror' | 'lost_leader' | 'bottleneck';
+  readonly condition?: 'lost_quorum' | 'earlier_lost_quorum' | 'empty_mirror' | 'lost_leader' | 'bottleneck';
   /** A setting that no record cites. The consumers' `prefetch` only sizes a burst. */
   readonly dependsOn?: 'prefetch' | 'via' | 'confirm_timeout' | 'ha-promote-on-shutdown';
   /** True if a connection that an alarm had blocked leaves these messages unread. */

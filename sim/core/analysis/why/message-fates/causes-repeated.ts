@@ -195,7 +195,7 @@ const sentAgain: DuplicateCauses = [
     kind: 'dead_letter_replayed',
     identity: ['queue', 'source'],
     when: putBackBy('QQ-47'),
-    hazard: 'HAZ-36',
+    hazard: 'HAZ4-Q-59',
     rule: 'QQ-47',
     text: ({ source, queue }) =>
       `${capitalise(source)} replayed the last seconds of its log, and dead-lettered the same messages to ${queue} again`,

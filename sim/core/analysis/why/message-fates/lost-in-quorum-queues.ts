@@ -123,7 +123,7 @@ export const inQuorumQueues: LossCauseRows = [
   {
     kind: 'expired_at_election',
     identity: ['queue'],
-    chain: { condition: 'lost_quorum' },
+    chain: { condition: 'earlier_lost_quorum' },
     when: all(hasExpired, (message) => findExpiringElection(message) !== null),
     at: (message) => gone(findDeletion(message)!)!,
     hazard: 'HAZ4-Q-58',
