@@ -3,9 +3,11 @@ import { getHeapStatistics } from 'node:v8';
 import { formatThousands } from '../scenario/text/format-thousands.ts';
 
 /** An estimate. Readers keep each value with its place in the file, and several of them read one text. */
-const HEAP_BYTES_PER_VALUE = 2_500;
+const HEAP_BYTES_PER_VALUE = 3_000;
 /** The program itself, and the young generation, which holds nothing for long. */
-const RESERVED_BYTES = 80_000_000;
+const RESERVED_BYTES = 280_000_000;
+/** A small heap has a smaller young generation, so it still has this share free. */
+const FREE_SHARE_MIN = 1 / 8;
 
 export const MORE_HEAP = 'give Node.js more memory with NODE_OPTIONS=--max-old-space-size=MEGABYTES';
 
@@ -16,7 +18,8 @@ export function findHeapShortage(
 ): string | null {
   let values = 1;
   for (let at = text.indexOf(','); at !== -1; at = text.indexOf(',', at + 1)) values += 1;
-  const neededBytes = RESERVED_BYTES + values * HEAP_BYTES_PER_VALUE;
+  const parsedBytes = values * HEAP_BYTES_PER_VALUE;
+  const neededBytes = Math.min(RESERVED_BYTES + parsedBytes, parsedBytes / FREE_SHARE_MIN);
   if (neededBytes <= heapBytes) return null;
   const [needed, present] = [neededBytes, heapBytes].map((bytes) =>
     formatThousands(Math.ceil(bytes / 1_000_000)),
