@@ -1,11 +1,12 @@
 /** The data that the script of a report reads. Program and script share these types. */
 import type { ClusterMoment, EventRows, NodeSnapshot, RunReport } from '../sim/core/analysis/answer/index.ts';
-import type { FlowHead } from './data/flow.ts';
+import { type FlowHead, packIdRanges } from './data/flow.ts';
 
 export interface PageData {
   readonly endUs: number;
   readonly moments: PackedMoments;
   readonly events: EventRows;
+  /** See `packIdRanges`. */
   readonly flow: FlowHead;
   readonly scenario: string;
   /** The command that writes the whole table of outcomes. */
@@ -20,7 +21,7 @@ export function buildPageData(report: RunReport): PageData {
     endUs,
     moments: packMoments(nodes, clusterMoments, clusterMomentsTotal),
     events,
-    flow: head,
+    flow: packIdRanges(head),
     scenario: report.result.scenario,
     exportCommand: `${rerun.replace(' run ', ' export ')} --format messages --out messages.csv`,
   };

@@ -1,7 +1,7 @@
 /**
  * Unpacks the steps of a run's messages into columns. `MessageFlow` in the ledger's contract describes the packed form.
  */
-import { ByteReader, type MessageFlow } from '../../sim/core/analysis/answer/index.ts';
+import { ByteReader, type MessageFlow, type FlowFate } from '../../sim/core/analysis/answer/index.ts';
 
 /** The flow without its bytes, which have an element of their own in the page. */
 export type FlowHead = Omit<MessageFlow, 'bytes'>;
@@ -22,6 +22,32 @@ export interface DecodedFlow extends FlowHead {
   readonly others: ReadonlyMap<number, OtherMessageRef>;
   /** The first message of each publisher that published, and one more entry for the end. */
   readonly publisherStart: readonly number[];
+}
+
+type FlowRanges = FlowFate['ranges'];
+
+function mapRanges(head: FlowHead, change: (ranges: FlowRanges) => FlowRanges): FlowHead {
+  const { fates, lost = [], repeated = [] } = head;
+  return {
+    ...head,
+    fates: fates.map((fate) => ({ ...fate, ranges: change(fate.ranges) })),
+    lost: change(lost),
+    repeated: change(repeated),
+  };
+}
+
+/** A scattered loss has thousands of ranges. Their gaps and sizes have fewer digits than their ends. */
+export function packIdRanges(head: FlowHead): FlowHead {
+  return mapRanges(head, (ranges) =>
+    ranges.map(([publisher, from, to], nth) => [publisher, from - (ranges[nth - 1]?.[2] ?? 0), to - from]),
+  );
+}
+
+export function unpackIdRanges(head: FlowHead): FlowHead {
+  return mapRanges(head, (ranges) => {
+    let to = 0;
+    return ranges.map(([publisher, gap, size]) => [publisher, to + gap, (to += gap + size)]);
+  });
 }
 
 /** Unpacks a flow. If the bytes end early, the messages up to that point are returned. */

@@ -20,8 +20,8 @@ import { joinNeighbours } from './join-ids.ts';
 
 export type ListedTable = Pick<RunReport, 'timelines' | 'listings'>;
 
-/** A cell of redeliveries has the time of its first, and the others follow within its bin. */
-const REDELIVERY_BIN_US = 1_000_000;
+/** A row and a cell each have the time of the first redelivery in their bin, so they may differ by a bin. */
+const REDELIVERY_SLACK_US = 100_000;
 
 export function selectCells(
   timelines: MessageTimelines,
@@ -58,15 +58,18 @@ export function selectRanges(
   { timelines, listings }: ListedTable,
   selection: MessageSelection,
 ): readonly ListedRange[] | null {
-  const groups = selectGroups(timelines, selection);
+  const { kind, causes, fromUs, filter = NO_FILTER } = selection;
+  // The rows have times of their own.
+  const groups = selectGroups(timelines, { kind, filter, ...(causes && { causes }) });
   const own = listings.filter(({ group }) => groups.has(group));
   if (new Set(own.map(({ group }) => group)).size < groups.size) return null;
-  const { kind, causes, fromUs, filter = NO_FILTER } = selection;
+  const isInPeriod = matchRedeliveries(timelines, selection);
   const read = (wanted: boolean): readonly ListedRange[] =>
     own
       .filter(({ group }) => isCounted(timelines.groups[group]!, filter) === wanted)
       .flatMap((listing) => readListing(listing, timelines.groups))
-      .flatMap((range) => clipRange(range, selection));
+      .filter((range) => kind !== 'redelivered' || isInPeriod(range))
+      .flatMap((range) => (kind === 'redelivered' ? range : clipRange(range, selection)));
   const [counted, further] = [read(true), read(false)];
   // A message counts at the time and under the cause of its first subscriber. Another may have others.
   const isPart = kind !== 'redelivered' && (causes ?? fromUs) !== undefined;
@@ -76,15 +79,23 @@ export function selectRanges(
   );
 }
 
+/** A row has only the time of its last redelivery, so one with several matches whenever it may have had one. */
+function matchRedeliveries(
+  timelines: MessageTimelines,
+  { fromUs = -Infinity, toUs = Infinity, ...selection }: MessageSelection,
+): (range: ListedRange) => boolean {
+  // In a long run, a cell of the series covers many seconds, but never reaches the next one.
+  const nextUs = selectCells(timelines, selection).find(({ atUs }) => atUs > toUs)?.atUs ?? Infinity;
+  return ({ redeliveredUs, redeliveries, published_s: publishedS }) =>
+    redeliveredUs > fromUs - REDELIVERY_SLACK_US &&
+    (redeliveredUs <= Math.max(toUs, nextUs - REDELIVERY_SLACK_US) ||
+      (redeliveries > 1 && roundToUs(publishedS) <= toUs + REDELIVERY_SLACK_US));
+}
+
 /** The part of a range that came to its outcome in the selected period. */
-function clipRange(range: ListedRange, { kind, fromUs, toUs }: CountedMessages): readonly ListedRange[] {
+function clipRange(range: ListedRange, { fromUs, toUs }: CountedMessages): readonly ListedRange[] {
   if (fromUs === undefined || toUs === undefined) return [range];
-  const { messages, redeliveredUs, published_s: firstS } = range;
-  if (kind === 'redelivered') {
-    // A row has only the time of its last redelivery.
-    const earliestUs = range.redeliveries > 1 ? roundToUs(firstS) : redeliveredUs;
-    return redeliveredUs > fromUs - REDELIVERY_BIN_US && earliestUs < toUs + REDELIVERY_BIN_US ? [range] : [];
-  }
+  const { messages } = range;
   const countBefore = (us: number): number => {
     let [low, high] = [0, messages];
     while (low < high) {

@@ -2,7 +2,7 @@
  * The script of a report. If the browser lacks a feature, the page stays as it was written and says that the browser is
  * too old.
  */
-import { type DecodedFlow, unpackFlow } from '../data/flow.ts';
+import { type DecodedFlow, unpackFlow, unpackIdRanges } from '../data/flow.ts';
 import { unpackRows } from '../data/rows.ts';
 import type { PageData } from '../page-data.ts';
 import { alignRuns } from '../views/align-runs.ts';
@@ -258,7 +258,7 @@ class ReportPage {
     const text = atob(getById('flow-data').textContent);
     const bytes = new Uint8Array(text.length);
     for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
-    return (this.flow = unpackFlow(this.data.flow, bytes));
+    return (this.flow = unpackFlow(unpackIdRanges(this.data.flow), bytes));
   }
 
   private play(): void {

@@ -79,7 +79,10 @@ export class MessageLists {
       : formatBurstTitle({ kind, cells, ...spanCells(cells) });
   }
 
-  private renderRanges(ranges: readonly ListedRange[], { kind, fromUs }: MessageSelection): readonly Child[] {
+  private renderRanges(
+    ranges: readonly ListedRange[],
+    { kind, fromUs, causes }: MessageSelection,
+  ): readonly Child[] {
     const rows = ranges.reduce(
       (sum, { isFastForwarded, messages }) => sum + (isFastForwarded ? 1 : messages),
       0,
@@ -87,7 +90,9 @@ export class MessageLists {
     if (rows === 0) return [html`<p class="cut">No message matches.</p>`];
     const joined = joinIds(ranges);
     const isRough =
-      kind === 'redelivered' && fromUs !== undefined && ranges.some(({ redeliveries }) => redeliveries > 1);
+      kind === 'redelivered' &&
+      (fromUs ?? causes) !== undefined &&
+      ranges.some(({ redeliveries }) => redeliveries > 1);
     const unit = ranges.some(({ isFastForwarded }) => isFastForwarded)
       ? 'message or fast-forwarded range,'
       : 'message';
@@ -111,7 +116,7 @@ export class MessageLists {
           </table>
         </div>
         ${joined.length > SHOWN_RANGES_MAX && html`<p class="cut">These are the first ${SHOWN_RANGES_MAX} of ${formatNumber(joined.length)} ranges. The CSV has all.</p>`}
-        ${isRough && html`<p class="cut">Messages with several redeliveries may have had none in this period.</p>`}`,
+        ${isRough && html`<p class="cut">For messages with several redeliveries, the report knows only the last one, so it may list more than it counts here.</p>`}`,
     ];
   }
 

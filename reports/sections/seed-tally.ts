@@ -1,6 +1,6 @@
 /** Opens the report of one run among several seeds: what all of them showed, and which one the page draws. */
 import { type SweepReport, compareRunsByImpact } from '../../sim/core/analysis/verdict/index.ts';
-import { EACH_RUN_STYLE, renderEachRun } from '../sweep/each-run.ts';
+import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Html, html } from '../page/markup.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';

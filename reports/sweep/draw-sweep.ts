@@ -16,7 +16,7 @@ import { renderRiskMap, RISK_MAP_STYLE } from '../risk/risk-map.ts';
 import { renderSketchPicture } from '../sketch/draw-sketch.ts';
 import { selectCompared, selectShownMap } from './answer.ts';
 import { chartDowntime } from './downtime.ts';
-import { EACH_RUN_STYLE, renderEachRun } from './each-run.ts';
+import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Figure, renderFigure } from './figure.ts';
 import { chartSeedCloud } from './seed-cloud.ts';
 import { chartHeatMap } from './heat-map.ts';

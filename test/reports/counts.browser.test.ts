@@ -21,10 +21,12 @@ async function openRun(text: string, change: Partial<RunReport> = {}) {
   return { rows: [...run.outcomes], ...(await opener!.open(await renderReport(report))) };
 }
 
+const RETRIES = readFileSync('scenarios/applications/retry-after-reconnect.yaml', 'utf8');
+
 const findHome: FindHome = ({ queue }) => (queue === 'failed' ? 'jobs' : undefined);
 
 describe.skipIf(opener === null)('the counts of a report', () => {
-  test.each(Object.entries({ FAN_OUT, STREAM_READERS, DEAD_LETTERS, CALLS }))(
+  test.each(Object.entries({ FAN_OUT, STREAM_READERS, DEAD_LETTERS, CALLS, RETRIES }))(
     'are those of the export: %s',
     async (_, text) => {
       const { page, rows, complaints } = await openRun(text);

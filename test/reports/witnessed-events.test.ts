@@ -80,7 +80,7 @@ workloads:
   - { name: till, publish: { routing_key: bills, via: a, rate: 2/s, stop: 25s, confirms: true } }
   - { name: biller, consume: { queue: bills, via: b, prefetch: 5 } }
 chaos: [{ at: 3s, restart_client: biller, downtime: 2s }, { at: 15s, restart_client: biller, downtime: 5s }]`);
-  const skips = events.filter(({ sentence }) => sentence.includes('skipped'));
+  const skips = events.filter(({ sentence }) => sentence.includes('are dropped'));
   expect(skips.map(({ timeUs }) => Math.floor(timeUs / 1_000_000))).toEqual([5, 20]);
 });
 

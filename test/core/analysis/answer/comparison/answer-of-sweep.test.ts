@@ -1,6 +1,6 @@
 // Promise: the answer of a sweep states the whole price, calls noise no difference, and counts no broken run as fine.
 import { describe, expect, test } from 'vitest';
-import { renderEachRun } from '../../../../../reports/sweep/each-run.ts';
+import { renderEachRun } from '../../../../../reports/risk/each-run.ts';
 import { buildSweepAnswer } from '../../../../../sim/core/analysis/answer/comparison/answer-of-sweep.ts';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 import { recommend } from '../../../../../sim/core/analysis/verdict/sweep/recommendation.ts';

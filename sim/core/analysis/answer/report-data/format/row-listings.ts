@@ -1,19 +1,16 @@
-/**
- * Packs ranges of the table of outcomes for a page, and reads them back. A range has six numbers: the distances of its
- * first ID and publish from those of the previous range, its size, the time to its last publish, and the times of its
- * outcome and its last redelivery, or -1.
- */
+/** Packs ranges of the table of outcomes for a page, and reads them back. */
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../../model/time.ts';
 import type { OutcomeRange } from '../../../result/outcome-rows.ts';
 import type { RowGroup, RowListing } from './run-report.ts';
 
-/** They take about a megabyte. */
+/** They take less than a megabyte. */
 export const LISTED_RANGES_MAX = 40_000;
 
+/** A listing has the difference of each number from that of the previous range. A time that is absent is -1. */
 type PackedRange = [
-  ids: number,
-  sinceUs: number,
+  first: number,
+  publishedUs: number,
   messages: number,
   lengthUs: number,
   atUs: number,
@@ -27,8 +24,7 @@ export interface ListedRange extends OutcomeRange {
 
 interface OpenListing {
   readonly listing: RowListing & { readonly numbers: number[] };
-  first: number;
-  publishedUs: number;
+  previous: readonly number[];
 }
 
 /** The ranges of one outcome, which a page has either all or none of. */
@@ -65,21 +61,19 @@ export class RowListings {
     };
     const open = getOrInsert(own.listings, Object.values(shared).join('\n'), (): OpenListing => ({
       listing: { ...shared, numbers: [] },
-      first: 0,
-      publishedUs: 0,
+      previous: [],
     }));
     const publishedUs = roundToUs(range.published_s);
     const packed: PackedRange = [
-      range.first - open.first,
-      publishedUs - open.publishedUs,
+      range.first,
+      publishedUs,
       range.messages,
       roundToUs(range.last_published_s) - publishedUs,
       range.at_s === null ? -1 : roundToUs(range.at_s),
       redeliveredUs,
     ];
-    open.listing.numbers.push(...packed);
-    open.first = range.first;
-    open.publishedUs = publishedUs;
+    open.listing.numbers.push(...packed.map((value, nth) => value - (open.previous[nth] ?? 0)));
+    open.previous = packed;
   }
 
   /** Affected messages get their room first, and rare outcomes before common ones. */
@@ -100,14 +94,10 @@ export function readListing(
   groups: readonly RowGroup[],
 ): readonly ListedRange[] {
   const { publisher, confirmed, queue, consumers } = groups[group]!;
-  let [first, publishedUs] = [0, 0];
+  const values: PackedRange = [0, 0, 0, 0, 0, 0];
   return Array.from({ length: numbers.length / NUMBERS }, (_, nth) => {
-    const [ids, sinceUs, messages, lengthUs, atUs, redeliveredUs] = numbers.slice(
-      nth * NUMBERS,
-      (nth + 1) * NUMBERS,
-    ) as PackedRange;
-    first += ids;
-    publishedUs += sinceUs;
+    for (const column of values.keys()) values[column]! += numbers[nth * NUMBERS + column]!;
+    const [first, publishedUs, messages, lengthUs, atUs, redeliveredUs] = values;
     return {
       ...shared,
       publisher,
@@ -125,10 +115,11 @@ export function readListing(
 }
 
 export function hasSequence({ numbers, step }: RowListing, sequence: number): boolean {
-  for (let at = 0, first = 0; at < numbers.length; at += NUMBERS) {
+  for (let at = 0, first = 0, messages = 0; at < numbers.length; at += NUMBERS) {
     first += numbers[at]!;
+    messages += numbers[at + 2]!;
     const nth = (sequence - first) / step;
-    if (Number.isInteger(nth) && nth >= 0 && nth < numbers[at + 2]!) return true;
+    if (Number.isInteger(nth) && nth >= 0 && nth < messages) return true;
   }
   return false;
 }

@@ -18,6 +18,7 @@ import type {
   TimelineCell,
   TimelineKind,
   TimelineStep,
+  RowGroup,
 } from '../format/run-report.ts';
 import { LANE_TITLES, nameLane } from '../result-lanes.ts';
 
@@ -25,7 +26,9 @@ const FATES_MAX = 4;
 /** Lines for the later bursts of all fates together. A fate with more bursts shows its first, and sums up. */
 const LATER_BURSTS_MAX = 4;
 
-type DamageCells = Omit<MessageTimelines, 'published'>;
+export interface DamageCells extends Pick<MessageTimelines, 'cells' | 'causes'> {
+  readonly groups: readonly Pick<RowGroup, 'kind' | 'queue' | 'publisher' | 'confirmed' | 'furtherUnder'>[];
+}
 
 /** The cells of one outcome, whose causes differ at most in their queue. */
 export interface CausedCells extends CountedMessages {
@@ -133,5 +136,6 @@ function describeBurst(burst: Burst<TimelineCell>, { groups }: DamageCells, word
   const what = formatCounted(count, isConfirmed ? 'confirmed message' : 'message') + owner;
   if (VERBS[kind] !== undefined) return `${what} ${count === 1 ? 'is' : 'are'} ${VERBS[kind]}${period}`;
   const outcome = kind === 'failed calls' ? 'without a reply' : nameLane(kind, words).toLowerCase();
-  return `${what}, published${period || ' now'}, ${count === 1 ? 'ends' : 'end'} up ${outcome}`;
+  const published = kind === 'stuck' ? 'the oldest published now' : `published${period || ' now'}`;
+  return `${what}, ${published}, ${count === 1 ? 'ends' : 'end'} up ${outcome}`;
 }

@@ -87,7 +87,10 @@ function listSharedFilters(jobs: readonly TracedJob[]): ReadonlyMap<TracedJob, G
   );
 }
 
-function describeReason({ outcome, group }: RowFate, queue: string): Partial<TimelineCause> {
+export function describeReason(
+  { outcome, group }: Pick<RowFate, 'outcome' | 'group'>,
+  queue: string,
+): Partial<TimelineCause> {
   if (outcome === 'processed once' || outcome === 'queued' || outcome === 'intended') return {};
   if (outcome === 'stuck')
     return { sentence: 'The messages were still waiting at the end, with no sign of catching up' };

@@ -1,15 +1,17 @@
 /** Reads the table of outcomes once for all that a report shows of it: counts, lanes and lists. */
-import type { RowFate } from '../../../facts/jobs/outcome-table.ts';
 import { classifyGroup } from '../../../result/job-outcomes.ts';
 import type { OutcomeRange } from '../../../result/outcome-rows.ts';
 import type { LedgerMetrics } from '../../../why/ledger.ts';
 import type { ExplainedRange } from '../../../why/message-fates/explained-table.ts';
 import { roundToUs, RowListings } from '../format/row-listings.ts';
-import type { MessageTimelines, RunReport, TimelineCell, TimelineKind } from '../format/run-report.ts';
-import { CONSUMER_KINDS, hasLane } from '../result-lanes.ts';
+import type { RunReport, TimelineCell, TimelineKind } from '../format/run-report.ts';
+import { CONSUMER_KINDS, hasLane, listStuckGroups, toTimelineKind } from '../result-lanes.ts';
 import { CellBins } from './cell-bins.ts';
 import { assignRedeliveries, type RedeliveredRows } from './redeliveries.ts';
-import { RowGroups } from './row-groups.ts';
+import { RowGroups, describeReason } from './row-groups.ts';
+import type { DamageCells } from '../key-events/fate-events.ts';
+import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
+import { WITHOUT_LEDGER_CAUSE } from '../../../facts/jobs/job-sources.ts';
 
 type TabulatedMetrics = Pick<LedgerMetrics, 'outcomes' | 'seriesCells' | 'work' | 'messages'>;
 
@@ -33,7 +35,10 @@ export function tabulateOutcomes(
     const redeliveries = range.messages * range.redeliveries;
     const lastUs = fate.job?.received?.lastRedelivery?.mark.timeUs ?? -1;
     listings.add(group, range, lastUs, hasLane(kind) || redeliveries > 0);
-    if (redeliveries > 0) redelivered.push({ group, prefix: range.prefix, lastUs, redeliveries });
+    const { prefix, messages } = range;
+    if (redeliveries > 0) redelivered.push({ group, prefix, lastUs, isLast: true, redeliveries: messages });
+    if (redeliveries > messages)
+      redelivered.push({ group, prefix, lastUs, isLast: false, redeliveries: redeliveries - messages });
     if (!hasLane(kind)) continue;
     const { cells, published } = fate.isFurther ? further : first;
     for (const cell of listPublishedCells(explained, kind, group, cause)) {
@@ -62,26 +67,48 @@ export function tabulateOutcomes(
   };
 }
 
-/** Only what key events need. Every run has those, so this leaves out most of the work. */
-export function tabulateDamage(metrics: TabulatedMetrics): Omit<MessageTimelines, 'published'> {
-  const groups = new RowGroups((rule) => rule);
-  const cells = new CellBins();
-  const damaged = new Set(
-    metrics.work.groups.filter((group) => classifyGroup(group, metrics.messages) !== null),
-  );
-  const isCounted = ({ group }: RowFate): boolean => damaged.has(group!);
-  for (const explained of damaged.size === 0 ? [] : metrics.outcomes.select(isCounted)) {
-    const group = groups.add(explained);
-    if (explained.fate.isFurther) continue;
-    const { kind, cause } = groups.all[group]!;
-    for (const cell of listPublishedCells(explained, kind as TimelineKind, group, cause))
-      cells.add(dateByOutcome(cell, explained));
-  }
-  return {
-    causes: groups.causes,
-    groups: groups.all,
-    cells: [...cells.take(), ...listRedeliveries(metrics, groups)],
-  };
+/**
+ * Only what key events need. Every run has those, and reading the table again can add a fifteenth to its time. So this
+ * takes the cells of the first reading, each with the cause of its first message.
+ */
+export function tabulateDamage(
+  metrics: TabulatedMetrics & Pick<LedgerMetrics, 'workCells' | 'workSources' | 'causeIndex'>,
+): DamageCells {
+  const { workCells, workSources, causeIndex, messages } = metrics;
+  const interned = new RowGroups((rule) => rule);
+  const stuck = listStuckGroups(metrics).map((group) => {
+    const [first] = workSources.get(group)?.ranges ?? [];
+    const carrier = first && { publisher: first.publisher, sequence: first.from };
+    return {
+      group,
+      atUs: roundToUs(group.from),
+      count: group.messages,
+      example: group.first,
+      publisher: group.publishers[0] ?? '',
+      isFurther: group.messages === 0,
+      carrier,
+    };
+  });
+  const groups: DamageCells['groups'][number][] = [];
+  const indexes = new Map<string, number>();
+  const cells = [...workCells.filter(({ kind }) => kind !== 'gone_published'), ...stuck].flatMap((cell) => {
+    const { group, atUs, count, example, publisher, isFurther, carrier } = cell;
+    const outcome = classifyGroup(group, messages);
+    if (outcome === null) return [];
+    const kind = toTimelineKind(outcome);
+    const { queue, confirmed, reason } = group;
+    const index = getOrInsert(
+      indexes,
+      [kind, queue, publisher, confirmed, isFurther].join('\n'),
+      () => groups.push({ kind, queue, publisher, confirmed, furtherUnder: isFurther ? [['', '']] : [] }) - 1,
+    );
+    if (isFurther) return [];
+    const recorded =
+      carrier && !WITHOUT_LEDGER_CAUSE.has(reason) ? causeIndex.find(group, carrier) : undefined;
+    const cause = interned.internCause(recorded ?? describeReason({ outcome, group }, queue));
+    return { kind, atUs, count, queue, client: publisher, example, cause, group: index };
+  });
+  return { causes: interned.causes, groups, cells: [...cells, ...listRedeliveries(metrics, interned)] };
 }
 
 function listRedeliveries({ seriesCells }: TabulatedMetrics, groups: RowGroups): readonly TimelineCell[] {

@@ -2,7 +2,7 @@
 import type { SweepCell } from '../../sim/core/analysis/verdict/index.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
-import { renderRiskLegend, renderRunMark } from '../risk/run-marks.ts';
+import { renderRiskLegend, renderRunMark } from './run-marks.ts';
 
 /** Configurations that are shown. The tables below have all. */
 const ROWS_MAX = 6;
