@@ -29,6 +29,11 @@ const TASKS = {
     usage: 'SEED COUNT [--from N] [--results FILE]',
     purpose: 'Repeat each row of the advice for drawn incidents, and leave each step out.',
   },
+  cures: {
+    entry: 'cures/main.ts',
+    usage: 'missed|claimed|rates [FILE...] [--draw SEED [--count N]] [--with-goal] [--results FILE]',
+    purpose: 'Hold the advice for incidents against single settings, fresh seeds, or 500 messages a second.',
+  },
   random: {
     entry: 'random/main.ts',
     usage: '[--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick] [--protocols]',

@@ -16,6 +16,7 @@ import { checkSteps } from '../checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../checker/commands.ts';
 import { drawIncident } from '../laws/incidents/draw.ts';
 import { StoredScores } from '../shared/stored-scores.ts';
+import { chooseSearch } from '../shared/choose-search.ts';
 
 interface StepsScore {
   readonly name: string;
@@ -27,12 +28,14 @@ interface StepsScore {
 
 function scoreSteps(name: string, text: string): StepsScore {
   const scenario = loadText(`${name}.yaml`, text)[0]!;
-  const options = { omitsDetails: true, onlyPrevention: true };
+  const options = { omitsDetails: !values['with-goal'], onlyPrevention: true };
   const { answer } = adviseWithCommands(scenario, simulate(scenario), options).result;
   const rows = answer.do_this?.step_table?.rows ?? [];
   const problems = [
     ...checkSteps(answer, createCommandRunner(scenario)).map((each) => Object.values(each).join(': ')),
-    ...rows.flatMap((row) => (row.run && row.needed_in ? [] : `step: no run: ${row.instruction}`)),
+    ...rows.flatMap((row) =>
+      row.run && (row.needed_in || row.role === 'interim') ? [] : `step: no run: ${row.instruction}`,
+    ),
   ];
   return { name, steps: rows.length, problems, advice: renderTerminal(describeChange(answer)) };
 }
@@ -40,8 +43,13 @@ function scoreSteps(name: string, text: string): StepsScore {
 const { values, positionals } = parseArgs({
   args: argv.slice(2),
   allowPositionals: true,
-  options: { from: { type: 'string', default: '0' }, results: { type: 'string' } },
+  options: {
+    'with-goal': { type: 'boolean', default: false },
+    from: { type: 'string', default: '0' },
+    results: { type: 'string' },
+  },
 });
+chooseSearch(values['with-goal']);
 const [seed = Number.NaN, count = Number.NaN] = positionals.map(Number);
 const from = Number(values.from);
 if (![seed, count, from].every(Number.isSafeInteger) || count < 1) {

@@ -66,7 +66,9 @@ function checkMetric(claim: Claim, runCommand: CommandRunner): readonly ClaimPro
   const metric = largest(commands.map((each) => readMetric(measureScorecard(runCommand(each)), measure)));
   if (metric !== (value ?? Infinity)) return [['wrong figure', `its commands show ${measure} ${metric}`]];
   const isPresent = metric > 0;
-  if (measure !== 'outage' && isPresent === (kind === 'checked'))
+  // A stated maximum is compared with the runs below.
+  const statesMaximum = measure === 'outage' || /at most [\d,]+ duplicate/.test(text);
+  if (!statesMaximum && isPresent === (kind === 'checked'))
     return [['wrong figure', `its commands show ${measure} ${metric}`]];
   const statements = [
     [/([\d,]+) (?:of [\d,]+ )?other runs?/, () => formatNumber(commands.length)],

@@ -21,6 +21,8 @@ export function findFix(scenario: Scenario, run: ScenarioRun, options: RemedyOpt
     runScenario: true,
     representatives: true,
     proposed: true,
+    goal: true,
+    undo: true,
     effort: true,
     variationsMax: true,
     madeTrials: true,

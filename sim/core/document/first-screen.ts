@@ -43,7 +43,10 @@ export function pointToNext(
 ): Blocks {
   const files = Object.values(others);
   const options = [
-    ...(patch === undefined && advice?.diff !== undefined ? ['--patch fix.diff'] : []),
+    ...(patch === undefined && advice?.diff !== undefined
+      ? [`--patch fix.diff${advice.omits_hardening ? ' --no-harden' : ''}`]
+      : []),
+    ...(advice?.omits_hardening ? ['--harden'] : []),
     ...(others.report === undefined ? ['--report FILE'] : []),
     '--details',
   ];

@@ -17,6 +17,8 @@ import type { TableBlock, TextSpan } from './document.ts';
 /** Wider figures leave too little of 80 columns for the steps, so they follow them, with a row for each measure. */
 const FIGURE_COLUMNS_MAX = 44;
 
+const ROLE_REMARKS = { interim: ' (until the later steps; not in the patch)', optional: ' (optional)' };
+
 export function describeSteps(steps: StepTable, title = steps.title, start = 'as written'): Blocks {
   const { as_written: asWritten, rows } = steps;
   const runs = [asWritten, ...rows.map(({ run }) => (run?.is_unsettled ? undefined : run))];
@@ -32,9 +34,10 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
   const figures = runs.map((run) => (run ? listFigures(run, keys) : headings.map(() => ({ text: '-' }))));
   const names = [
     [start],
-    ...rows.map(({ instruction, other_gain: gain, run }) => [
+    ...rows.map(({ instruction, other_gain: gain, run, role }) => [
       instruction.slice(0, -1),
-      ...(gain === undefined ? [] : [tint('muted', `. With ${gain}`)]),
+      ...(role === undefined || role === 'cure' ? [] : [tint('muted', ROLE_REMARKS[role])]),
+      ...(gain === undefined || role !== undefined ? [] : [tint('muted', `. With ${gain}`)]),
       ...(run?.is_unsettled ? [tint('muted', ' (its run ended before it had settled)')] : []),
     ]),
   ];
@@ -92,7 +95,7 @@ function chooseColumns(cards: readonly Scorecard[], { rows }: StepTable): readon
       hasImpact(last, key) ||
       (key === 'refused' && first.refused === largest) ||
       cards.some((card) => readMeasure(card, key) > readMeasure(first, key)) ||
-      rows.some(({ needed_in: need }) => need?.measure === key) ||
+      rows.some(({ needed_in: need, role }) => role === undefined && need?.measure === key) ||
       changes.some(
         ({ better, worse }) =>
           worse.includes(key) ||

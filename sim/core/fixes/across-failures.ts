@@ -4,13 +4,16 @@
  */
 import type { RunResult } from '../analysis/result/result.ts';
 import { type Rounds, runTogether } from '../experiments/rounds.ts';
-import { groupBy } from '../../model/kernel/get-or-insert.ts';
+import { groupBy, getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { type Change, formatChange, tryIfValid } from './edits/change.ts';
 import { type Edits, listChanges, mergeEdits } from './edits/edit.ts';
 import { proposeFixes } from './proposals.ts';
 import { reread } from './edits/reread.ts';
 import type { TriedRun } from './trials/trials.ts';
+import type { cureFailures, JudgedFailure } from './cure-failures.ts';
+import { seriousColumns } from '../analysis/verdict/index.ts';
+import { chosenSearch } from './chosen-search.ts';
 
 export interface FailureToPrevent {
   /** Of the failures with the same kind, only the first is searched. */
@@ -61,6 +64,7 @@ export function* searchAcrossFailures(
   failureSet: FailureSet,
   measureCost: (fix: SharedFix) => number,
 ): Rounds<SharedFixes> {
+  if (chosenSearch.withGoal !== null) return yield* cureAll(failureSet, chosenSearch.withGoal.cureFailures);
   const candidates = yield* collectCandidates(failureSet);
   const tested = yield* runTogether(candidates.map((edits) => testAgainstAll(failureSet, edits)));
   const helpful = tested.filter((fix) => fix !== null).filter(({ prevents }) => prevents.length > 0);
@@ -71,6 +75,27 @@ export function* searchAcrossFailures(
     single: helpful.toSorted((a, b) => b.prevents.length - a.prevents.length),
     sets: sets.filter((fix) => fix !== null),
   };
+}
+
+function* cureAll(failureSet: FailureSet, search: typeof cureFailures): Rounds<SharedFixes> {
+  const { scenario, failures, createJudge } = failureSet;
+  const judges = new Map<Scenario, FailureJudge>();
+  const getJudge = (fixed: Scenario): FailureJudge => getOrInsert(judges, fixed, () => createJudge(fixed));
+  const failed = failures.map(({ kind }, nth): JudgedFailure => ({
+    name: kind,
+    seed: scenario.seed,
+    stage: (fixed) => tryIfValid(() => getJudge(fixed).stage(nth)),
+    judge: (fixed, run) => (getJudge(fixed).isPrevented(nth, run) ? [] : seriousColumns),
+  }));
+  const cured =
+    failed.length === 0 ? null : yield* search({ scenario, failed, passed: [], allowsChoices: false });
+  const fixes = cured === null ? [] : [cured.edits, ...(yield* cured.listParts())];
+  const tested = yield* runTogether(fixes.map((edits) => testAgainstAll(failureSet, edits)));
+  const single = tested
+    .filter((fix) => fix !== null)
+    .filter(({ prevents }) => prevents.length > 0)
+    .toSorted((a, b) => b.prevents.length - a.prevents.length);
+  return { single, sets: single.slice(0, 1) };
 }
 
 /** The scenario with the changes and its present seed; null if they are not valid. */

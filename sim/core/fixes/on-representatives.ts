@@ -1,7 +1,6 @@
 /** Searches for the fix of a large run on one queue of each class, and confirms it once on the whole scenario. */
 import { recordChecks } from '../analysis/answer/index.ts';
 import type { Advice, AnswerTable } from '../analysis/result/answer.ts';
-import type { CauseRemedies } from '../analysis/result/result.ts';
 import { formatCounted } from '../analysis/words/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tabulateFix } from './advice/advice-tables.ts';
@@ -10,7 +9,7 @@ import { listNamedQueues } from './edits/declarations.ts';
 import { describeChange } from './advice/describe-change.ts';
 import type { Edits } from './edits/edit.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
-import { needsLoad, reduceLargeRun } from './large-clusters/reduce-large-run.ts';
+import { reduceLargeRun } from './large-clusters/reduce-large-run.ts';
 import { Judge } from './acceptance/judge.ts';
 import { failsWorse, measurePenalty, type Penalty } from './acceptance/penalty.ts';
 import { searchRemedies } from './remedies.ts';
@@ -18,6 +17,8 @@ import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials
 import type { PlannedFix } from './steps/step-planner.ts';
 import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import type { FixSearchOptions, Sought } from './search-request.ts';
+import { attachToWholeRun } from './advice/alternatives.ts';
+import { needsLoad } from './large-clusters/needs-load.ts';
 
 const SEARCH = {
   /** One aimed length, another seed and a longer fault. */
@@ -157,18 +158,4 @@ function* confirm(
       { kind: 'same_fault', fault: 'the same fault', holds: true, set, command, result },
     ]),
   };
-}
-
-/** Attaches remedies to the matching cause of the whole run. Empty if it has none. */
-function attachToWholeRun(
-  remedies: CauseRemedies,
-  small: TriedRun,
-  whole: TriedRun,
-): readonly CauseRemedies[] {
-  if (remedies.place === null) return [remedies];
-  const { outcome, hazard, rule } = small.causes[remedies.place]!;
-  const place = whole.causes.findIndex(
-    (cause) => cause.outcome === outcome && cause.hazard === hazard && cause.rule === rule,
-  );
-  return place === -1 ? [] : [{ ...remedies, place, cause: whole.causes[place]!.sentence }];
 }

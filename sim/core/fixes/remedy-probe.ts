@@ -35,6 +35,7 @@ const remedyProbe = defineProbe<RemedyRequest, Answer>(
       command: (changes, own = seed) =>
         file === null ? '' : formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled }),
       variationsMax: needsFix(run.result) ? VARIATIONS_MAX : 0,
+      goal: 'damage',
       ...options,
       onProgress: context.onProgress,
     });

@@ -7,6 +7,8 @@ import type { Scenario } from '../scenario/model.ts';
 import type { AdviceOptions } from './advice/advice-options.ts';
 import type { Edit } from './edits/edit.ts';
 import type { MadeTrials, TriedRun } from './trials/trials.ts';
+import type { Change } from './edits/change.ts';
+import type { SearchGoalName } from './goal-search/goals.ts';
 
 /** `answer` and `remedies` replace those of the run's result, and so reach the terminal and the report. */
 export interface Sought {
@@ -20,6 +22,10 @@ export interface Sought {
 export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Pick<Edit, 'lines'>>;
 
 export interface FixSearchOptions extends AdviceOptions {
+  /** For Watership's own search with a goal; `hardening` if absent. */
+  readonly goal?: SearchGoalName | undefined;
+  /** For the same: the earlier values of the settings that have changed since a baseline. */
+  readonly undo?: readonly Change[] | undefined;
   /** If true, what only ends this outage, such as starting a node, is not tried. */
   readonly onlyPrevention?: boolean | undefined;
   /** Gets the way out of a bad ending, before the search for a fix begins. */

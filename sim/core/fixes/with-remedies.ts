@@ -10,6 +10,8 @@ import { searchOnRepresentatives } from './on-representatives.ts';
 import type { ScenarioRunner } from './trials/trials.ts';
 import type { Pausing } from './trials/perform-steps.ts';
 import type { FixSearchOptions } from './search-request.ts';
+import { chosenSearch } from './chosen-search.ts';
+import { keepOneOfEachClass } from './large-clusters/groups.ts';
 
 export interface RemedyOptions extends FixSearchOptions {
   /** Returns the command that repeats the run with a change, for people to copy. */
@@ -52,12 +54,16 @@ export function* addRemediesInSteps(
     representatives: options.representatives,
   });
   const runner = createRunner(scenario);
-  const { remedies, answer } = yield* searchWithRecovery(scenario, run, runner, options, function* (given) {
-    return (
-      (yield* searchOnRepresentatives(scenario, run, createRunner, given)) ??
-      (yield* searchRemedies(scenario, run, runner, given))
-    );
-  });
+  const tools = { createRunner, keepQueues: keepOneOfEachClass };
+  const { remedies, answer } = yield* (
+    chosenSearch.withGoal?.cureRun(scenario, run, tools, options) ??
+      searchWithRecovery(scenario, run, runner, options, function* (given) {
+        return (
+          (yield* searchOnRepresentatives(scenario, run, createRunner, given)) ??
+          (yield* searchRemedies(scenario, run, runner, given))
+        );
+      })
+  );
   if (remedies.length === 0 && answer === run.result.answer) return run;
   const result = { ...run.result, answer, remedies };
   const { report } = run;

@@ -14,6 +14,11 @@ export interface StepTable {
 }
 
 export interface AdviceStep {
+  /**
+   * `interim`: a later step makes it needless, so the patch lacks it. `optional`: it hardens against other faults.
+   * Only a search with a goal says this.
+   */
+  readonly role?: 'cure' | 'interim' | 'optional';
   /** A sentence. Changes that only work together are one step. */
   readonly instruction: string;
   /** A clause that can follow it. */

@@ -199,6 +199,8 @@ export interface Advice {
    * patch has them. `set` includes the change itself, and `command` repeats the run behind the figures.
    */
   readonly choice?: { readonly sentence: string; readonly set: readonly string[]; readonly command: string };
+  /** Present if the search stopped at the cure, and did not look for steps against other faults. */
+  readonly omits_hardening?: true;
   /** False if the budget ran out while the search still had changes to try. */
   readonly settled?: boolean;
   /** The seeds of the answer's `variations` that `steps` sums up. */

@@ -7,6 +7,7 @@ export {
   type StrictRun,
   toStrictRun,
 } from './expectations/accepting-line.ts';
+export { satisfies } from './expectations/expect-metrics.ts';
 export { checkColumns, isUpperLimit } from './expectations/expect-columns.ts';
 export { createFlowMatcher } from './expectations/expect-flows.ts';
 export { listWindowEdgesUs } from './expectations/expect-series.ts';

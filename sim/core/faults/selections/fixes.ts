@@ -23,6 +23,8 @@ import { isSubscriber } from '../../scenario/workload-roles.ts';
 export interface StagedFailure {
   /** A noun phrase: `a lost disk`. */
   readonly name: string;
+  /** Present if `name` cannot open a sentence: `mq1 isolated`. */
+  readonly beginsWithNode?: true;
   /** Without "short" or "long", for where the length follows. */
   readonly plainName?: string;
   readonly listSteps: (scenario: Scenario) => readonly Data[];
@@ -141,6 +143,7 @@ export function selectStepFaults(scenario: Scenario, nodes: readonly string[]): 
   const consumers = scenario.workloads.filter(isSubscriber).map(({ name }) => name);
   const stage = (name: string, fault: Pick<Fault, 'steps'>): StagedFailure => ({
     name,
+    beginsWithNode: true,
     lastsS,
     listSteps: () => writeSteps(fault),
     publishUntilS: BEGIN_S + lastsS,

@@ -16,7 +16,10 @@ export async function addFix(
   run: ScenarioRun,
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
   session: Session,
-  options: Pick<FixSearchOptions, 'effort' | 'omitsDetails' | 'madeTrials' | 'onRecovery'> & {
+  options: Pick<
+    FixSearchOptions,
+    'goal' | 'undo' | 'effort' | 'omitsDetails' | 'madeTrials' | 'onRecovery'
+  > & {
     /** Gets a trial that throws, before the error is passed on. */
     readonly onBrokenTrial?: (trial: BrokenTrial) => void;
   } = {},

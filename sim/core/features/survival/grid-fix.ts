@@ -16,6 +16,9 @@ import { SurvivalCheck } from './survival-check.ts';
 import { adviseOnHazard, unavoidableHazards } from '../../analysis/verdict/index.ts';
 import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease } from '../../scenario/series.ts';
+import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
+import { chosenSearch } from '../../fixes/chosen-search.ts';
+import type { CuredFailures } from '../../fixes/cure-failures.ts';
 
 /** The search of `run`, for one run. */
 type CellSearch = (scenario: Scenario, run: ScenarioRun) => Promise<Advice | null>;
@@ -30,13 +33,23 @@ interface JudgedFix {
 
 /** A search takes much longer than the grid. Further cells mostly show the same mistakes. */
 const SEARCHES_MAX = 3;
+const NONE_FOUND = 'No change was found with which a failed cell passes.';
 
 /** `coverage` says how the failed cells fare with the change. Null if no cell has failed. */
-export async function* findGridFix(check: SurvivalCheck, search: CellSearch): AsyncFeature<Advice | null> {
+export async function* findGridFix(
+  check: SurvivalCheck,
+  search: CellSearch,
+  options: GridSearchOptions,
+): AsyncFeature<Advice | null> {
   const avoidable = check.failedCells.filter(({ failures }) =>
     failures.some(({ hazards }) => hazards.length === 0),
   );
   if (avoidable.length === 0) return adviseOnHazards(check);
+  if (chosenSearch.withGoal !== null)
+    return yield* adviseOnCells(
+      check,
+      yield* chosenSearch.withGoal.cureFailures(listGridFailures(check, avoidable, options)),
+    );
   const searched = new Set<string>();
   let best: JudgedFix | undefined;
   while (searched.size < SEARCHES_MAX) {
@@ -49,8 +62,22 @@ export async function* findGridFix(check: SurvivalCheck, search: CellSearch): As
     const judged = advice && (yield* judgeFix(check, advice));
     if (judged && judged.remaining.length < open.length) best = judged;
   }
-  if (best === undefined) return toUntestedAdvice('No change was found with which a failed cell passes.');
+  if (best === undefined) return toUntestedAdvice(NONE_FOUND);
   return { ...best.advice, coverage: describeJudgement(check, best) };
+}
+
+/** A value that is the user's to choose is named with the change, because the cells only pass with both. */
+function* adviseOnCells(check: SurvivalCheck, cured: CuredFailures | null): Rounds<Advice> {
+  const advice = cured && (yield* cured.advise());
+  const judged = advice && (yield* judgeFix(check, { ...advice, ...advice.choice }));
+  if (advice === null || judged === null || judged.remaining.length === check.failedCells.length)
+    return toUntestedAdvice(NONE_FOUND);
+  const choice = advice.kind === 'choice' ? '' : (advice.choice?.sentence ?? '');
+  return {
+    ...advice,
+    sentence: `${advice.sentence} ${choice}`.trim(),
+    coverage: describeJudgement(check, judged),
+  };
 }
 
 /** How the failed cells fare with the fix for the scenario as it is written; empty if there is nothing to say. */

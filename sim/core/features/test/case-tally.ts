@@ -83,7 +83,7 @@ import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { buildCorrectionsField } from './corrections.ts';
 import { checkBlame } from '../run/index.ts';
-import { tryIfValid } from '../../fixes/edits/change.ts';
+import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
 import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
@@ -354,13 +354,14 @@ export class CaseTally {
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
   async *answered(
     seek: (plan: PlannedSet, run: ScenarioRun) => Promise<Answer>,
+    undo: readonly Change[],
   ): AsyncFeature<ReportedAnswer | null> {
     const ofCell = this.summariseWorstCell();
     const { survival, planned } = this;
     if (survival !== null && ofCell !== null) {
       const search = async (cell: Scenario, failed: ScenarioRun) =>
         (await seek({ ...planned.plan, scenario: cell }, failed)).do_this;
-      const advice = yield* findGridFix(survival, search);
+      const advice = yield* findGridFix(survival, search, { undo, findRisks: this.findRisks });
       return { ...ofCell.answer!, do_this: formatGridAdvice(advice), ...classifyAdvice(advice) };
     }
     if (this.failed === null) return null;

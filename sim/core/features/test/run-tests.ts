@@ -13,6 +13,8 @@ import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '.
 import { formatFaultId } from '../survival/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { failOnAllRisks, type RiskFinder } from '../../experiments/setup-risks.ts';
+import type { Change } from '../../fixes/edits/change.ts';
+import { listEarlierValues } from './settings.ts';
 
 export interface TestOptions {
   readonly load: LoadWords;
@@ -94,7 +96,10 @@ async function* testRounds(
     options.remedies !== false && tests.files.some(({ cases }) => cases.some((each) => each.story !== null));
   options.onVerdicts?.(run, { isComplete: true, searchesNext });
   if (searchesNext)
-    yield* tests.findRemedies(async (plan, failed) => (await addFix(failed, plan, session)).result.answer);
+    yield* tests.findRemedies(
+      async (plan, failed, undo) =>
+        (await addFix(failed, plan, session, { goal: 'expectations', undo })).result.answer,
+    );
   return run;
 }
 
@@ -203,7 +208,9 @@ class TestSession {
   }
 
   /** Adds remedies to the first summaries. */
-  async *findRemedies(find: (plan: PlannedSet, run: ScenarioRun) => Promise<Answer>): AsyncFeature<void> {
+  async *findRemedies(
+    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => Promise<Answer>,
+  ): AsyncFeature<void> {
     const withSummary = this.units
       .flatMap(({ file, tally }) => {
         const nth = file.cases.findIndex((report) => tally?.matchesCase(report) === true);
@@ -212,7 +219,8 @@ class TestSession {
       .slice(0, SUMMARIES_WITH_REMEDIES);
     for (const { file, tally, nth } of withSummary) {
       const report = file.cases[nth]!;
-      const answer = yield* tally.answered(find);
+      const undo = listEarlierValues(report.changed_settings ?? []);
+      const answer = yield* tally.answered((plan, run) => find(plan, run, undo), undo);
       if (answer !== null && report.story !== null)
         file.cases[nth] = { ...report, story: { ...report.story, answer } };
     }

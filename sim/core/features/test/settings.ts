@@ -7,11 +7,19 @@ import type { Scenario } from '../../scenario/model.ts';
 import { isSecretPath, maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
 import { isSecretName } from '../../scenario/redaction/secret-mask.ts';
 import { WITHHELD } from '../../scenario/redaction/values.ts';
-import { type Data, toMap, locatePath, type Path, toData } from '../../scenario/text/document.ts';
+import {
+  type Data,
+  toMap,
+  locatePath,
+  type Path,
+  toData,
+  readDocument,
+} from '../../scenario/text/document.ts';
 import { ANCHOR_HOLDER } from '../../scenario/values/spellings.ts';
 import type { ChangedSetting } from './report.ts';
 import { readScenarioDocument } from '../../scenario/spelling/normalise.ts';
-import { tryIfValid } from '../../fixes/edits/change.ts';
+import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
 
 type StoredSettings = Readonly<Record<string, string>>;
 type StoredSetting = readonly [path: string, value: string];
@@ -149,6 +157,15 @@ export function listChangedSettings(
     ...listMissing(old, current).map(([path, was]) => ({ path, was, is: null })),
     ...listMissing(current, old).map(([path, is]) => ({ path, was: null, is })),
   ];
+}
+
+/** The overrides that would undo these edits, as far as the baseline has kept their values. */
+export function listEarlierValues(edits: readonly ChangedSetting[]): readonly Change[] {
+  return edits.flatMap(({ path, was }) => {
+    if (was === PRESENT || was?.includes(WITHHELD)) return [];
+    const value = was === null ? UNSET : tryIfValid(() => toData(readDocument('', was)));
+    return value === null ? [] : { path: path.replaceAll('"', ''), value };
+  });
 }
 
 /** The settings that `other` lacks. A whole item, such as a policy, counts as one. */

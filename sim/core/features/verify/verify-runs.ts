@@ -139,6 +139,7 @@ export async function* adviseOnGrid(
     check,
     async (scenario, run) =>
       (await addFix(run, { ...check.plan, scenario }, session, { effort })).result.answer.do_this,
+    { effort, findRisks: await session.loadRules?.() },
   );
   if (advice?.coverage === undefined) return advice;
   const { coverage, caveats = [], remains = [] } = advice;

@@ -9,7 +9,7 @@ import { type Edits, formatName, listChanges } from '../edits/edit.ts';
 import { expandChanges } from '../edits/representatives.ts';
 import { listCausesToRemedy } from '../candidates/causes-to-remedy.ts';
 import { describeInstruction, findExplainedHazard } from './untested-advice.ts';
-import type { ScenarioRunner, Trial, Trials, TriedRun } from '../trials/trials.ts';
+import type { ChangeWriter, Trial, Trials, TriedRun } from '../trials/trials.ts';
 import type { RefusedFix } from '../safety/safety-gate.ts';
 
 const SHOWN = { helpful: 4, useless: 5, causes: 3, remedies: 2 };
@@ -17,7 +17,7 @@ const SHOWN = { helpful: 4, useless: 5, causes: 3, remedies: 2 };
 /** Changes as the user has to repeat them. */
 export function formatChanges(
   scenario: Scenario,
-  { representatives, whole, command }: ScenarioRunner,
+  { representatives, whole, command }: ChangeWriter,
   edits: Edits,
   variation: readonly Change[] = [],
   seed?: number,
@@ -37,7 +37,7 @@ export class Alternatives {
 
   constructor(
     private readonly trials: Trials,
-    private readonly runner: ScenarioRunner,
+    private readonly runner: ChangeWriter,
     private readonly advised: Trial | null,
     private readonly refused: readonly RefusedFix[],
     chosen: Trial | null,
@@ -117,4 +117,18 @@ export class Alternatives {
       worst_clients,
     };
   }
+}
+
+/** Attaches remedies to the matching cause of the whole run. Empty if it has none. */
+export function attachToWholeRun(
+  remedies: CauseRemedies,
+  small: TriedRun,
+  whole: TriedRun,
+): readonly CauseRemedies[] {
+  if (remedies.place === null) return [remedies];
+  const { outcome, hazard, rule } = small.causes[remedies.place]!;
+  const place = whole.causes.findIndex(
+    (cause) => cause.outcome === outcome && cause.hazard === hazard && cause.rule === rule,
+  );
+  return place === -1 ? [] : [{ ...remedies, place, cause: whole.causes[place]!.sentence }];
 }

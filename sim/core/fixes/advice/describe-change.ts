@@ -9,7 +9,7 @@ import { recordTrial } from './evidence.ts';
 import { expandInstruction, expandLines, expandQueues } from '../edits/representatives.ts';
 import type { Judge } from '../acceptance/judge.ts';
 import { findMigrationGuide, listMigrations } from './migrations.ts';
-import { listCosts } from './step-reasons.ts';
+import { listCosts, formatTradeOff } from './step-reasons.ts';
 import { createPatch } from '../patch-file/patch.ts';
 import { showPatch } from '../patch-file/show-patch.ts';
 import { describeUnconvertible } from '../candidates/to-quorum.ts';
@@ -78,9 +78,4 @@ export function* describeChange(
       })),
     }),
   };
-}
-
-function formatTradeOff(clauses: readonly string[]): string {
-  const distinct = [...new Set(clauses)].filter((text) => text !== '');
-  return distinct.length === 0 ? '' : `Trade-off: ${distinct.join('; ')}.`;
 }

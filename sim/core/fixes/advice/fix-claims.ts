@@ -92,6 +92,17 @@ export function claimShownHazard(shown: FixedRun): Claim | null {
   return { ...createClaim('remains', text, measure, [shown]), way_out: waysOut[measure] };
 }
 
+/** For a damage that the change was meant to remove. */
+export function claimStill(run: FixedRun, measure: ClaimedMeasure): Claim {
+  const outcome = describeRemainder(run.scorecard, measure, run.traffic === 'own' || measure === 'outage');
+  const wayOut = run.waysOut?.[measure];
+  const text = `${capitalise(run.subject)} can still ${outcome}. ${wayOut ?? ''}`.trim();
+  return {
+    ...createClaim('remains', text, measure, [run]),
+    ...(wayOut !== undefined && { way_out: wayOut }),
+  };
+}
+
 /** For a run as written whose ending the change cannot affect. */
 export function claimUntouched(run: FixedRun): Claim {
   const text = `The change does not affect how nodes rejoin, so ${run.subject} can still ${describeRemainder(run.scorecard, 'ends', false)}.`;

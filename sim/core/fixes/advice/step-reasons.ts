@@ -30,3 +30,8 @@ export function listCosts(edits: Edits): readonly string[] {
 export function toClause(instruction: string): string {
   return instruction[0]!.toLowerCase() + instruction.slice(1);
 }
+
+export function formatTradeOff(clauses: readonly string[]): string {
+  const distinct = [...new Set(clauses)].filter((text) => text !== '');
+  return distinct.length === 0 ? '' : `Trade-off: ${distinct.join('; ')}.`;
+}

@@ -12,6 +12,7 @@ import { listEdits } from './setting-edits.ts';
 import { classifySite, listSites, type SettingSite } from '../edits/sites.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { isBypass } from './bypasses.ts';
+import type { PreventionKind } from '../../../model/catalog/rules/preventions.ts';
 
 /** Each candidate makes the same edit wherever that applies. */
 export interface Candidates {
@@ -29,7 +30,12 @@ interface RankedEdit {
   readonly rank: number;
 }
 
-export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
+/** `further` are preventions to offer although no cause names them. */
+export function listCandidates(
+  scenario: Scenario,
+  run: TriedRun,
+  further: readonly PreventionKind[] = [],
+): Candidates {
   if (isBeyondSettings(run.result)) return { preventions: [], cited: [] };
   const affected = findAffected(scenario, run);
   const paths = listCitedPaths(run.result);
@@ -70,6 +76,7 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
     preventions: realisePreventions(
       { scenario, run, affected, edits },
       [cited, others].flatMap(groupOffers),
+      further,
     ).filter(isRemedy),
     cited: groupOffers(cited).filter(isRemedy),
   };

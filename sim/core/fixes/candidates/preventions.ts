@@ -50,7 +50,11 @@ function listLinkPreventions({ result }: TriedRun): readonly PreventionKind[] {
 }
 
 /** `offers` are the candidates of the single settings that concern the affected queues and clients. */
-export function realisePreventions(ingredients: Ingredients, offers: readonly Edits[]): readonly Edits[] {
+export function realisePreventions(
+  ingredients: Ingredients,
+  offers: readonly Edits[],
+  further: readonly PreventionKind[],
+): readonly Edits[] {
   const { scenario, run } = ingredients;
   const [ofHeadline = [], ...ofOthers] = listHazards(scenario, run).map((id) =>
     listPreventions(scenario, id).flatMap(({ kind }) => kind ?? []),
@@ -74,7 +78,7 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
     const { precedes } = preventions[kind];
     return precedes !== undefined && realise(kind, ingredients, offers).length > 0 ? precedes : [];
   });
-  return [...new Set([...main, ...ofOthers.flat()])]
+  return [...new Set([...main, ...ofOthers.flat(), ...further])]
     .filter((kind) => !postponed.includes(kind))
     .flatMap((kind) => realise(kind, ingredients, offers))
     .filter(isInProportion);

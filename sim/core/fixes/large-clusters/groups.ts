@@ -72,7 +72,7 @@ export function groupQueues(
 export function keepOneOfEachClass(
   scenario: Scenario,
   damaged: ReadonlySet<string>,
-  ratePerSecondMax: number,
+  ratePerSecondMax = Infinity,
 ): Scenario | null {
   const flows = findFlows(scenario);
   const classes = new Map(

@@ -1,11 +1,9 @@
 /** One queue of each class stands for a large scenario, so that the whole is only run as written and once as fixed. */
-import { measureScorecard } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { listShortages } from '../trials/affected.ts';
 import { keepOneOfEachClass } from './groups.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
-import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { needsLoad } from './needs-load.ts';
 
 /** Enough to show what a failover does. */
 const RATE_PER_SECOND = 0.5;
@@ -21,10 +19,4 @@ export function reduceLargeRun(scenario: Scenario, run: TriedRun): Scenario | nu
     new Set(damaged),
     needsLoad(scenario, run) ? Infinity : RATE_PER_SECOND,
   );
-}
-
-/** True if light traffic would not show the impact. */
-export function needsLoad(scenario: Scenario, { result }: TriedRun): boolean {
-  const { dropped, parked } = measureScorecard(result);
-  return !isAboutFailover(scenario) || dropped + parked + listShortages(result).length > 0;
 }

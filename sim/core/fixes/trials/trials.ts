@@ -24,6 +24,7 @@ import {
 } from '../edits/change.ts';
 import { type Edits, formatLabel, listChanges } from '../edits/edit.ts';
 import type { Representatives } from '../edits/representatives.ts';
+import type { ScenarioRun } from '../../experiments/engine-types.ts';
 
 /** The parts of a run that the search uses. */
 export interface TriedRun {
@@ -64,6 +65,9 @@ export interface ScenarioRunner {
   readonly whole?: { readonly scenario: Scenario; readonly extend: (edits: Edits) => Edits };
 }
 
+/** What it takes to state a change for the user's scenario. */
+export type ChangeWriter = Pick<ScenarioRunner, 'command' | 'representatives' | 'whole'>;
+
 /** Runs that do not depend on each other, so that they may be made at the same time. */
 export interface TrialBatch {
   /** Each has its seed. */
@@ -95,12 +99,13 @@ export function* joinSteps<Result>(parts: readonly Steps<Result>[]): Steps<reado
   }
 }
 
-/** For features, whose runner makes the runs. */
-export function* toRounds<Result>(steps: Steps<Result>): Rounds<Result> {
+/** For features, whose runner makes the runs. `onRun` gets each one whole. */
+export function* toRounds<Result>(steps: Steps<Result>, onRun?: (run: ScenarioRun) => void): Rounds<Result> {
   let step = steps.next();
   while (step.done !== true) {
-    const runs: (TriedRun | null)[] = [];
+    const runs: (ScenarioRun | null)[] = [];
     yield { scenarios: step.value.scenarios, onRun: (_, run) => void runs.push(run) };
+    for (const run of runs) if (run !== null) onRun?.(run);
     step = steps.next(runs);
   }
   return step.value;

@@ -1,0 +1,162 @@
+/** The fewest changes with which one setup gets through several failures, which the caller stages and judges. */
+import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
+import type { Advice } from '../analysis/result/answer.ts';
+import type { RunResult } from '../analysis/result/result.ts';
+import type { ScorecardColumn } from '../analysis/verdict/index.ts';
+import type { ScenarioRun } from '../experiments/engine-types.ts';
+import type { Rounds } from '../experiments/rounds.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { tryIfValid } from './edits/change.ts';
+import { type Edits, findIntent, identifyEdits, listChanges } from './edits/edit.ts';
+import { createReader, reread } from './edits/reread.ts';
+import { adviseOnCure } from './goal-advice/advise.ts';
+import { type DamageSizes, NO_DAMAGE, goalMeasures } from './goal-search/compare.ts';
+import { type FoundCure, allowCures } from './goal-search/cure.ts';
+import { type CureStep, type FixCase, createCase, listNeededMoves } from './goal-search/fix-case.ts';
+import { FixSearcher } from './goal-search/searcher.ts';
+import { measureSizes, toScorecardColumn } from './goal-search/sizes.ts';
+import { listUndoPlans } from './goal-search/undo.ts';
+import { createExtender } from './large-clusters/extend-edits.ts';
+import { SafetyGate } from './safety/safety-gate.ts';
+import type { FixSearchOptions } from './search-request.ts';
+import {
+  type ScenarioRunner,
+  type Steps,
+  type Trial,
+  Trials,
+  type TriedRun,
+  toRounds,
+} from './trials/trials.ts';
+
+export interface JudgedFailure {
+  /** A noun phrase. */
+  readonly name: string;
+  readonly seed: number;
+  /** The failure in the setup with a fix; null if it does not fit. */
+  readonly stage: (fixed: Scenario) => Scenario | null;
+  /** The columns in which its run fails. Null stands for anything else. */
+  readonly judge: (fixed: Scenario, run: ScenarioRun) => readonly (ScorecardColumn | null)[];
+}
+
+export interface FailuresToCure extends Pick<FixSearchOptions, 'undo' | 'effort' | 'listFindings'> {
+  readonly scenario: Scenario;
+  /** The worst first. */
+  readonly failed: readonly JudgedFailure[];
+  /** These have to pass with the fix too. */
+  readonly passed: readonly JudgedFailure[];
+  /** If true, values that are the user's to choose count towards passing. */
+  readonly allowsChoices: boolean;
+  readonly command?: ScenarioRunner['command'];
+}
+
+export interface CuredFailures {
+  readonly edits: Edits;
+  /** The steps that are safe by themselves. */
+  readonly listParts: () => Rounds<readonly Edits[]>;
+  readonly advise: () => Rounds<Advice | null>;
+}
+
+/** Null if no change helps. */
+export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | null> {
+  const { scenario, failed, passed, undo = [], allowsChoices, command = () => '' } = request;
+  // Trials keep less of a run than the caller judges.
+  const wholeRuns = new WeakMap<RunResult, ScenarioRun>();
+  const perform = <Result>(steps: Steps<Result>) =>
+    toRounds(steps, (run) => void wholeRuns.set(run.result, run));
+  const worst = { ...failed[0]!.stage(scenario)!, seed: failed[0]!.seed };
+  const run = yield* perform(runOnce(worst));
+  if (run === null || run.result.verdict === 'unknown') return null;
+  const trials = new Trials(worst, run, createReader(worst), null, request.effort);
+  const fix = createFixer(scenario, trials.baseline);
+  const toCase = ({ name, seed, stage, judge }: JudgedFailure): FixCase => {
+    const measure = ({ edits, run: { result } }: Trial) =>
+      measureFailed(result, judge(fix(edits)!, wholeRuns.get(result)!));
+    return createCase(trials, { subject: name, traffic: 'own', judge: measure }, (_, edits) => {
+      const fixed = fix(edits);
+      return fixed === null ? undefined : { seed, changes: [], stage: () => stage(fixed) };
+    });
+  };
+  const own: FixCase = { ...toCase(failed[0]!), check: 'same_fault' };
+  const deciding = [own, ...failed.slice(1).map(toCase)];
+  const confirming = passed.map(toCase);
+  const searcher = new FixSearcher(trials, own, new SafetyGate(trials, request.listFindings), true);
+  // One change for all is the fewest. Then each gets its turn, so that one which nothing cures blocks no other.
+  const goal = [deciding, ...[...deciding, ...confirming].map((each) => [each])].flatMap((cases) =>
+    goalMeasures.map((measure) => ({ measure, cases, isTolerated: (size: number) => size === 0 })),
+  );
+  const found = yield* perform(
+    searcher.findSafeSteps(goal, {
+      allow: (measure) => [...allowCures(measure), ...(allowsChoices ? (['choice'] as const) : [])],
+      proposed: listUndoPlans(worst, undo),
+    }),
+  );
+  const select = (isChoice: boolean): readonly CureStep[] =>
+    found
+      .map((step) => ({
+        ...step,
+        moves: step.moves.filter((move) => (findIntent(move) !== undefined) === isChoice),
+      }))
+      .filter(({ moves, isNeeded }) => isNeeded && moves.length > 0);
+  if (found.length === 0) return null;
+  const cases = { compared: deciding, deciding, confirming, races: [] };
+  const cure = {
+    searcher,
+    cases,
+    goal,
+    steps: select(false),
+    choices: select(true),
+    hardening: null,
+    otherFaults: [],
+    options: [],
+    meanwhile: [],
+  };
+  return {
+    edits: omitFaults(searcher.complete(listNeededMoves(cure.steps))),
+    listParts: () => perform(listSafeParts(cure)),
+    advise: () => perform(adviseOnCure({ cure, scenario: worst, run, runner: { command }, options: {} })),
+  };
+}
+
+function* runOnce(scenario: Scenario): Steps<TriedRun | null> {
+  const [run = null] = yield { scenarios: [scenario], change: '', events: 0 };
+  return run;
+}
+
+/** The failures are staged anew, so what an edit does to the steps of one of them is left out. */
+function omitFaults(edits: Edits): Edits {
+  return edits.map((edit) => ({
+    ...edit,
+    changes: edit.changes.filter(({ path }) => !/^chaos\b/.test(path)),
+  }));
+}
+
+/** Applies edits of the staged scenario to the setup itself, which may have more queues. */
+function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scenario | null {
+  const known = new Map<string, Scenario | null>([['', scenario]]);
+  const isGrouped = staged.scenario.source.text !== scenario.source.text;
+  const extend = isGrouped ? createExtender(staged, { scenario, run: staged.run }) : (edits: Edits) => edits;
+  return (edits) =>
+    getOrInsert(known, identifyEdits(edits), () =>
+      tryIfValid(() => reread(scenario, listChanges(omitFaults(extend(edits))))),
+    );
+}
+
+function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): DamageSizes {
+  const sizes = { ...measureSizes(result), lost: result.scorecard.lost };
+  const failed = goalMeasures.filter(
+    (measure) => sizes[measure] > 0 && columns.some((column) => column === toScorecardColumn(measure)),
+  );
+  return {
+    ...NO_DAMAGE,
+    ...Object.fromEntries(failed.map((measure) => [measure, sizes[measure]])),
+    expectations: Number(columns.length > 0 && failed.length === 0),
+  };
+}
+
+function* listSafeParts({ searcher, steps }: FoundCure): Steps<readonly Edits[]> {
+  const parts: Edits[] = [];
+  for (const { moves } of steps.length > 1 ? steps : [])
+    if ((yield* searcher.run(moves)) !== null && (yield* searcher.isSafe(moves)))
+      parts.push(omitFaults(searcher.complete(moves)));
+  return parts;
+}

@@ -1,0 +1,177 @@
+/** The recovery and the cure of one run: reduce it, search, confirm the result as written, and write the advice. */
+import { fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { hasOwnGuesses } from '../scenario/series.ts';
+import type { Plan } from './candidates/complete.ts';
+import { formatChange } from './edits/change.ts';
+import { type Edits, createEdit } from './edits/edit.ts';
+import { adviseOnCure } from './goal-advice/advise.ts';
+import { type CureContext, listPatchedMoves } from './goal-advice/context.ts';
+import { describeTriedChanges, describeVariedRuns } from './goal-advice/other-runs.ts';
+import { compareDamages, failureMeasures, goalMeasures } from './goal-search/compare.ts';
+import { type FoundCure, findRunCure } from './goal-search/cure.ts';
+import { createOwnCase } from './goal-search/fix-case.ts';
+import { type CheckedRun, type DamageLimit, listDamageLimits } from './goal-search/goals.ts';
+import { findFirst } from './goal-search/minimise.ts';
+import {
+  type ReductionTools,
+  type ScenarioReduction,
+  endsAlike,
+  reduceScenario,
+} from './goal-search/reduction.ts';
+import { FixSearcher } from './goal-search/searcher.ts';
+import { hasLostRace, measureSizes } from './goal-search/sizes.ts';
+import { listUndoPlans } from './goal-search/undo.ts';
+import { createExtender } from './large-clusters/extend-edits.ts';
+import { isLargeRun } from './measures/needs-fix.ts';
+import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
+import { RECOVERY_EFFORT, addRecovery, planRecovery, type RecoveryOutcome } from './recovery/recover.ts';
+import { SafetyGate } from './safety/safety-gate.ts';
+import { type FixSearchOptions, type Sought, fitToScenario } from './search-request.ts';
+import { type Pausing, performSteps } from './trials/perform-steps.ts';
+import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
+
+const NOT_NEEDED = 'No fix is needed, because every message was processed.';
+
+type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
+  readonly runner: ScenarioRunner;
+  readonly options: FixSearchOptions;
+};
+
+export function* cureRun(
+  scenario: Scenario,
+  run: CheckedRun,
+  tools: ReductionTools,
+  options: FixSearchOptions,
+): Pausing<Sought> {
+  if (run.result.verdict === 'unknown') return { remedies: [], answer: run.result.answer };
+  const runner = tools.createRunner(scenario);
+  const limits = listDamageLimits(scenario, run, options.goal ?? 'hardening');
+  const measures = goalMeasures.filter(
+    (each) =>
+      each !== 'expectations' && limits.some(({ measure, isPresent }) => isPresent && measure === each),
+  );
+  const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, measures, tools);
+  const recovery = yield* recover({ scenario, run, runner, options }, reduction);
+  if (recovery?.repair) options.onRecovery?.(recovery.repair.first_step);
+  const written = { scenario, run, runner, options: { ...options, hasRecovery: Boolean(recovery?.repair) } };
+  const context = reduction
+    ? yield* searchReduced(written, reduction, limits)
+    : yield* searchAsWritten(written, limits);
+  const { trials } = context.cure.searcher;
+  const sought = fitToScenario(yield* performSteps(writeAnswer(context), trials, runner), run);
+  if (recovery === null) return sought;
+  return { ...sought, answer: { ...sought.answer, do_this: addRecovery(sought.answer.do_this, recovery) } };
+}
+
+/** A plan names every queue that it rescues, so it needs them all. */
+function* recover(written: WrittenRun, reduction: ScenarioReduction | null): Pausing<RecoveryOutcome | null> {
+  const { result } = written.run;
+  const { onlyPrevention, effort = 1, madeTrials } = written.options;
+  const reduced = reduction?.changes && endsAlike(result, reduction.run.result) ? reduction : null;
+  const { scenario, run, runner } = reduced ?? written;
+  // A probe of a route repeats the run twice, without fast-forward.
+  if (onlyPrevention === true || !(needsRecovery(result) || (hasLostRoute(result) && !isLargeRun(run))))
+    return null;
+  const trials = new Trials(scenario, run, runner.read, null, RECOVERY_EFFORT * effort, madeTrials);
+  const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario));
+  const planned = fitToRelease(
+    yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined }),
+    result.release,
+  );
+  if (reduced === null || planned.repair === null) return planned;
+  const { first_step: plan } = planned.repair;
+  const outcome = `${plan.outcome} It was rehearsed ${reduced.words}.`;
+  const set = [...reduced.changes!.map(formatChange), ...plan.set];
+  return {
+    ...planned,
+    repair: { ...planned.repair, gain: outcome, set, first_step: { ...plan, outcome, set } },
+  };
+}
+
+function* searchAsWritten(
+  written: WrittenRun,
+  limits: readonly DamageLimit[],
+  known: readonly Plan[] = [],
+): Pausing<CureContext> {
+  const { scenario, run, runner, options } = written;
+  const { effort, madeTrials, listFindings, goal = 'hardening', proposed = [], undo = [] } = options;
+  const trials = new Trials(scenario, run, runner.read, null, effort, madeTrials);
+  const searcher = new FixSearcher(trials, createOwnCase(trials), new SafetyGate(trials, listFindings));
+  const steps = findRunCure(searcher, {
+    ...options,
+    limits,
+    hardens: goal === 'hardening',
+    proposed: [
+      ...known,
+      ...listUndoPlans(scenario, undo),
+      ...proposed.map((fix) => [[createEdit({ ...fix, isWritten: true, isCited: true })]]),
+    ],
+  });
+  return { ...written, cure: yield* performSteps(steps, trials, runner) };
+}
+
+/** If the result fails on the scenario as written, the search goes on there. */
+function* searchReduced(
+  written: WrittenRun,
+  reduction: ScenarioReduction,
+  limits: readonly DamageLimit[],
+): Pausing<CureContext> {
+  const { scenario, run, runner, options } = written;
+  const { cure } = yield* searchAsWritten(
+    { ...reduction, options },
+    limits.filter(({ measure }) => measure !== 'expectations'),
+  );
+  const extend = reduction.changes === null ? createExtender(reduction, written) : (edits: Edits) => edits;
+  const reduced = { ...reduction, extend };
+  const plan = listPatchedMoves(cure);
+  if (plan.length === 0 && cure.choices.length === 0 && !(yield* hasDamage(cure, runner)))
+    return yield* searchAsWritten(written, limits);
+  if (plan.length === 0) return { ...written, cure, reduced };
+  // However large the scenario, it gets this one run.
+  const trials = new Trials(scenario, run, runner.read, null, Infinity, options.madeTrials);
+  const quietly = { ...runner, onRunsLeft: () => runner.onRunsLeft?.(0) };
+  const edits = extend(cure.searcher.complete(plan));
+  const confirmed = yield* performSteps(trials.test(edits), trials, quietly);
+  const small = yield* performSteps(cure.searcher.run(plan), trials, quietly);
+  return confirmed !== null && small !== null && holdsAsWritten(run, confirmed.run, small.run, limits)
+    ? { ...written, cure, reduced: { ...reduced, confirmed } }
+    : yield* searchAsWritten(written, limits, [[edits]]);
+}
+
+/** False if the damage has shrunk with the traffic until it is tolerated. */
+function* hasDamage({ searcher, goal }: FoundCure, runner: ScenarioRunner): Pausing<boolean> {
+  const steps = findFirst(goal, (damage) => searcher.isLeft([], { damage, each: searcher.own }));
+  return (yield* performSteps(steps, searcher.trials, runner)) !== undefined;
+}
+
+/** True if the fix improves the whole run, and no messages fail there that it has saved in the small one. */
+function holdsAsWritten(
+  before: TriedRun,
+  after: TriedRun,
+  small: TriedRun,
+  limits: readonly DamageLimit[],
+): boolean {
+  const [had, promised] = [measureSizes(before.result), measureSizes(small.result)];
+  const has = { ...measureSizes(after.result, before.result), ...(hasLostRace(after) && { split: 0 }) };
+  return (
+    compareDamages(had, has)?.isBetter !== false &&
+    limits.every(
+      ({ measure, isTolerated }) =>
+        !failureMeasures.includes(measure) || isTolerated(has[measure]) || !isTolerated(promised[measure]),
+    )
+  );
+}
+
+function* writeAnswer(context: CureContext): Steps<Sought> {
+  const advice = yield* adviseOnCure(context);
+  const varied = yield* describeVariedRuns(context);
+  // The runs for details come last, so that their share of the budget cannot change the first screen.
+  const { remedies, ...tables } = yield* describeTriedChanges(context);
+  const { answer } = context.run.result;
+  if (advice !== null) return { remedies, answer: { ...answer, ...varied, ...tables, do_this: advice } };
+  return {
+    remedies: remedies.map((cause) => ({ ...cause, advice: NOT_NEEDED })),
+    answer: Object.keys(varied).length === 0 ? answer : { ...answer, ...varied },
+  };
+}

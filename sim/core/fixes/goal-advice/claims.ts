@@ -1,0 +1,177 @@
+/** `Checked` and `Remains`: runs exactly the patch in every case, and claims what those runs show. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { TriedCheck } from '../../analysis/answer/index.ts';
+import type { Claim } from '../../analysis/result/claim.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import {
+  type ScorecardColumn,
+  contrastScorecards,
+  createClaim,
+  readMeasure,
+} from '../../analysis/verdict/index.ts';
+import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
+import { formatChanges } from '../advice/alternatives.ts';
+import { type FixedRun, claimChecked, claimRemains, claimStill, listWaysOut } from '../advice/fix-claims.ts';
+import { formatChange } from '../edits/change.ts';
+import { type FixCase, createFailureCase } from '../goal-search/fix-case.ts';
+import { findFirst } from '../goal-search/minimise.ts';
+import { toScorecardColumn } from '../goal-search/sizes.ts';
+import type { Safety } from '../safety/safety-gate.ts';
+import { endsBadly } from '../trials/races.ts';
+import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
+import { type CureContext, formatEdits, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
+import { isSetback } from './tables.ts';
+
+interface PatchedRun extends FixedRun {
+  readonly each: FixCase;
+  readonly trial: Trial;
+}
+
+export interface CureEvidence {
+  readonly claims: readonly Claim[];
+  readonly caveats: readonly string[];
+  readonly checks: readonly TriedCheck[];
+  /** True if the damage of the first step is gone with every seed and length. */
+  readonly isCure: boolean;
+}
+
+export function* collectEvidence(context: CureContext, safety: Safety): Steps<CureEvidence> {
+  const { cure, reduced } = context;
+  const { searcher, cases, steps } = cure;
+  const plan = listPatchedMoves(cure);
+  const wanted = [...new Set([...cases.deciding, ...cases.confirming])];
+  const ofFailure = yield* runPatch(context, wanted);
+  const own = ofFailure[0]!;
+  const others = [...ofFailure.slice(1), ...(yield* runRaceCases(context, ofFailure))].filter(isSettled);
+  const distinct = [...new Map(others.map((run) => [run.trial.run, run])).values()].filter(
+    ({ trial }) => trial.run !== own.trial.run,
+  );
+  const ofOthers = [
+    ...(yield* runPatch(context, cure.otherFaults)),
+    ...(yield* runSetbacks(context, safety)),
+  ].filter(isSettled);
+  const main = steps[0]?.damage;
+  const failing = new Set<FixCase>();
+  for (const { each } of ofFailure)
+    if (main && (yield* searcher.isLeft(plan, { damage: main, each }))) failing.add(each);
+  const stated = [searcher.trials.baseline.run.result.scorecard];
+  const left = yield* claimLeft(context, [own, ...distinct]);
+  const ofSameFault = claimRemains(distinct, own.scorecard, stated);
+  const ofOtherFault = claimRemains(ofOthers, own.scorecard, stated);
+  const remains = [...left, ofSameFault, ofOtherFault].filter((claim) => claim !== null);
+  const column = main && toScorecardColumn(main.measure);
+  const isFew =
+    column === 'duplicates' &&
+    failing.size === 0 &&
+    [own, ...distinct].some(({ scorecard }) => scorecard.duplicates > 0);
+  const checked = isFew
+    ? claimFewDuplicates(distinct)
+    : claimChecked(distinct, own.scorecard, column ?? 'lost');
+  const unproven = wanted.length - 1 - ofFailure.slice(1).filter(isSettled).length;
+  return {
+    claims: [
+      ...(reduced?.confirmed ? [claimConfirmed(context, reduced.confirmed, column ?? 'lost')] : []),
+      ...(checked ? [checked] : []),
+      ...[...groupBy(remains, ({ measure }) => measure).values()].map(([first]) => first!),
+    ],
+    caveats: unproven === 0 ? [] : [`${formatCounted(unproven, 'variation')} could not be run to the end.`],
+    checks: ofFailure.flatMap(({ each, trial, command }) => {
+      const set = [...formatEdits(context, trial.edits).set, ...trial.variation.map(formatChange)];
+      const holds = each === searcher.own || !failing.has(each);
+      return each.check === undefined
+        ? []
+        : { kind: each.check, fault: each.subject, holds, set, command, result: trial.run.result };
+    }),
+    isCure: !cases.deciding.some(
+      (each) => failing.has(each) && (each === searcher.own || main!.measure !== 'split'),
+    ),
+  };
+}
+
+function isSettled({ trial }: PatchedRun): boolean {
+  return isQuotable(trial.run.result);
+}
+
+function* runPatch(context: CureContext, cases: readonly FixCase[]): Steps<readonly PatchedRun[]> {
+  const { cure, reduced } = context;
+  const made = yield* joinSteps(cases.map((each) => cure.searcher.run(listPatchedMoves(cure), each)));
+  return made.flatMap((trial, nth) => {
+    if (trial === null) return [];
+    const each = cases[nth]!;
+    const traffic = reduced ? 'light' : each.traffic;
+    return {
+      ...recordRun(context, trial),
+      each,
+      trial,
+      subject: each.subject,
+      traffic,
+      waysOut: listWaysOut(trial.run),
+    };
+  });
+}
+
+/** So many have the lengths at which nodes react. The others only matter to a cure of a split. */
+const REACTING_RACES = 4;
+
+/** The variations were aimed at the setup as written, and can miss the races of this one. */
+function* runRaceCases(context: CureContext, known: readonly PatchedRun[]): Steps<readonly PatchedRun[]> {
+  const { cases, steps } = context.cure;
+  if (steps.some(({ damage }) => damage.measure === 'split')) return yield* runPatch(context, cases.races);
+  const runs: PatchedRun[] = [];
+  for (const each of cases.races.slice(0, REACTING_RACES))
+    if (![...known, ...runs].some(({ trial }) => endsBadly(trial)))
+      runs.push(...(yield* runPatch(context, [each])));
+  return runs;
+}
+
+/** The gate's runs have no command, so those that the change makes worse are made again from overrides. */
+function* runSetbacks(context: CureContext, { runs = [] }: Safety): Steps<readonly PatchedRun[]> {
+  const { trials } = context.cure.searcher;
+  const made: PatchedRun[] = [];
+  for (const { failure } of runs.filter(isSetback)) {
+    // A single node loses whatever its disk holds, with or without the change.
+    if (failure.kind === 'lost_disk' && trials.scenario.nodes.length === 1) continue;
+    const each = createFailureCase(trials, failure);
+    const asWritten = (yield* each.run([]))?.run.result.scorecard;
+    if (asWritten) for (const run of yield* runPatch(context, [each])) made.push({ ...run, asWritten });
+  }
+  return made;
+}
+
+/** Each damage of the goal that is left, with the first run that has it. */
+function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<readonly Claim[]> {
+  const claims: Claim[] = [];
+  for (const damage of cure.goal) {
+    const run = yield* findFirst(
+      damage.cases.length > 1 ? runs : runs.filter(({ each }) => damage.cases.includes(each)),
+      ({ each }) => cure.searcher.isLeft(listPatchedMoves(cure), { damage, each }),
+    );
+    const measure = run && toStepMeasure(damage.measure, run.trial);
+    if (measure !== undefined && measure !== 'expectations' && measure !== 'other_metric')
+      claims.push(claimStill(run === runs[0] ? { ...run!, subject: 'this scenario' } : run!, measure));
+  }
+  return claims;
+}
+
+/** For a cure that leaves what any reconnect costs. */
+function claimFewDuplicates(runs: readonly PatchedRun[]): Claim | null {
+  if (runs.length === 0) return null;
+  const most = formatCounted(Math.max(...runs.map(({ scorecard }) => scorecard.duplicates)), 'duplicate');
+  const light = runs.filter(({ traffic }) => traffic === 'light').length;
+  const remark = light === 0 ? '' : ` (${formatNumber(light)} with light traffic)`;
+  return createClaim(
+    'checked',
+    `${formatCounted(runs.length, 'other run')} of the fix had at most ${most}${remark}.`,
+    'duplicates',
+    runs,
+  );
+}
+
+/** The one run of the whole fix on the scenario as written. */
+function claimConfirmed(context: CureContext, { edits, run }: Trial, column: ScorecardColumn): Claim {
+  const { seed, scorecard } = run.result;
+  const { command } = formatChanges(context.scenario, context.runner, edits);
+  const text = `At full size: ${contrastScorecards([context.run.result.scorecard], [scorecard])}.`;
+  const kind = column === 'outage' || readMeasure(scorecard, column) === 0 ? 'checked' : 'remains';
+  return createClaim(kind, text, column, [{ seed, scorecard, command }]);
+}

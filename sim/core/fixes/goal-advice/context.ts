@@ -1,0 +1,90 @@
+/** What the advice for a found cure is written from. */
+import type { StepMeasure } from '../../analysis/result/advice-steps.ts';
+import type { BeforeAndAfter, RunWithScorecard } from '../../analysis/result/claim.ts';
+import type { Remedy } from '../../analysis/result/result.ts';
+import { contrastScorecards } from '../../analysis/verdict/index.ts';
+import { capitalise, formatNumber } from '../../analysis/words/phrases.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { AdviceOptions } from '../advice/advice-options.ts';
+import { formatChanges } from '../advice/alternatives.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { toRereadOptions } from '../edits/change.ts';
+import type { Edits } from '../edits/edit.ts';
+import type { GoalMeasure } from '../goal-search/compare.ts';
+import type { FoundCure } from '../goal-search/cure.ts';
+import { listNeededMoves } from '../goal-search/fix-case.ts';
+import type { ScenarioReduction } from '../goal-search/reduction.ts';
+import { toScorecardColumn } from '../goal-search/sizes.ts';
+import { findOtherMetric } from '../measures/beyond-scorecard.ts';
+import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
+
+export interface CureContext {
+  readonly cure: FoundCure;
+  /** As the user wrote it. */
+  readonly scenario: Scenario;
+  readonly run: TriedRun;
+  readonly runner: ChangeWriter;
+  readonly options: AdviceOptions;
+  /** Present if the search ran on a reduced scenario. */
+  readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words'> & {
+    /** Makes edits for all queues. */
+    readonly extend: (edits: Edits) => Edits;
+    /** The run as written with the whole fix. */
+    readonly confirmed?: Trial;
+  };
+}
+
+/** The moves of the patch. */
+export function listPatchedMoves({ steps, hardening }: FoundCure): Plan {
+  return listNeededMoves([...steps, ...(hardening ?? [])]);
+}
+
+export function extendEdits({ reduced }: CureContext, edits: Edits): Edits {
+  return reduced?.extend(edits) ?? edits;
+}
+
+/** For the user's own scenario. */
+export function formatEdits(context: CureContext, edits: Edits): Pick<Remedy, 'set' | 'command'> {
+  return formatChanges(context.scenario, context.runner, extendEdits(context, edits));
+}
+
+export function recordRun(
+  { runner, reduced }: CureContext,
+  { scenario, run }: Pick<Trial, 'scenario' | 'run'>,
+): RunWithScorecard {
+  const { seed, scorecard } = run.result;
+  const { command, representatives } = reduced?.runner ?? runner;
+  // Reading a cell of a matrix turns its values into overrides, which the command has already.
+  const { overrides, matrix } = toRereadOptions(scenario, []);
+  const own = overrides.filter(([path]) => !Object.keys(matrix).some((axis) => path === `matrix.${axis}`));
+  return { seed, scorecard, command: representatives ? '' : command({ overrides: own, matrix }, seed) };
+}
+
+/** Adds what was reduced to the name of a run. */
+export function qualifyTitle({ reduced }: CureContext, title: string): string {
+  return capitalise([title, reduced?.words].filter(Boolean).join(', '));
+}
+
+/** `lost 70 → 0`. */
+export function contrastRuns({ before, after }: BeforeAndAfter<Trial>, measure: StepMeasure): string {
+  const [from, to] = [before.run.result, after.run.result];
+  if (measure === 'expectations')
+    return `failed expectations ${from.failures.length} → ${to.failures.length}`;
+  if (measure === 'at_stake')
+    return `at stake in a split-brain ${formatNumber(from.scorecard.atStake ?? 0)} → ${formatNumber(to.scorecard.atStake ?? 0)}`;
+  if (measure !== 'other_metric') return contrastScorecards([from.scorecard], [to.scorecard], [measure]);
+  const [had, has] = findOtherMetric(from, to, true).remarks;
+  return has.other_metric === undefined
+    ? `redelivered ${formatNumber(from.messages.redelivered)} → ${formatNumber(to.messages.redelivered)}`
+    : `${had.remark} → ${has.other_metric.text}`;
+}
+
+/** The name that results have for this damage of the run. */
+export function toStepMeasure(measure: GoalMeasure, { run }: Trial): StepMeasure {
+  if (measure === 'lost' && run.result.scorecard.lost === 0) return 'at_stake';
+  return measure === 'expectations' ? measure : (toScorecardColumn(measure) ?? 'other_metric');
+}
+
+export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}

@@ -1,0 +1,85 @@
+/** What an answer has beside its advice: the variations as written, and the changes that were tried. */
+import { describeStakes } from '../../analysis/answer/index.ts';
+import type { Answer, AnswerTable } from '../../analysis/result/answer.ts';
+import type { TriedVariation } from '../../analysis/result/measured-run.ts';
+import type { CauseRemedies } from '../../analysis/result/result.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import { buildRangesField, createClaim, findWorseClaim } from '../../analysis/verdict/index.ts';
+import { isResized, markMoreTraffic } from '../../experiments/fault-lengths.ts';
+import { Alternatives, attachToWholeRun } from '../advice/alternatives.ts';
+import { tryCitedSettings } from '../advice/cited-settings.ts';
+import { compareDamages } from '../goal-search/compare.ts';
+import { listNeededMoves } from '../goal-search/fix-case.ts';
+import { measureSizes } from '../goal-search/sizes.ts';
+import type { Steps } from '../trials/trials.ts';
+import { type CureContext, listPatchedMoves, qualifyTitle, recordRun } from './context.ts';
+
+export function* describeVariedRuns(
+  context: CureContext,
+): Steps<Pick<Answer, 'variations' | 'risk_ranges' | 'claims'>> {
+  const { reduced, ...whole } = context;
+  const { result } = whole.run;
+  const variations: TriedVariation[] = [];
+  for (const each of whole.cure.cases.compared) {
+    const [trial, variation] = [(yield* each.run([]))!, each.variation!];
+    const { fault, faultSeconds, delaySeconds } = variation;
+    variations.push({
+      configuration: '',
+      fault,
+      faultSeconds,
+      isResized: isResized(variation),
+      ...(delaySeconds !== undefined && { delaySeconds }),
+      ...markMoreTraffic(variation),
+      ...(!isQuotable(trial.run.result) && { isUnsettled: true }),
+      ...recordRun(context, trial),
+    });
+  }
+  const own = recordRun(whole, whole);
+  const worse = findWorseClaim([{ ...variations[0]!, ...own }, ...variations.slice(1)]);
+  const claims = [
+    ...describeStakes(result.at_stake ?? [])
+      .filter((text) => result.answer.caveats.includes(text))
+      .map((text) => createClaim('could_lose', text, 'at_stake', [own])),
+    ...(worse === null
+      ? []
+      : [reduced ? { ...worse, text: `${worse.text} That run was ${reduced.words}.` } : worse]),
+  ];
+  return {
+    ...(variations.length > 1 && !reduced && { variations, ...buildRangesField(variations) }),
+    ...(claims.length > 0 && { claims }),
+  };
+}
+
+export function* describeTriedChanges(
+  context: CureContext,
+): Steps<Pick<Answer, 'table' | 'trials'> & { readonly remedies: readonly CauseRemedies[] }> {
+  const { cure, scenario, run, runner, reduced, options } = context;
+  const { trials, refused } = cure.searcher;
+  const { result } = trials.baseline.run;
+  const plan = listPatchedMoves(cure);
+  if (!options.omitsDetails && plan.length > 0) yield* tryCitedSettings(trials);
+  const alternatives = new Alternatives(
+    trials,
+    reduced ? { ...runner, whole: { scenario, extend: reduced.extend } } : runner,
+    plan.length === 0 ? null : yield* cure.searcher.run(plan),
+    refused,
+    cure.choices.length === 0 ? null : yield* cure.searcher.run([...plan, ...listNeededMoves(cure.choices)]),
+    (trial) =>
+      compareDamages(measureSizes(result), measureSizes(trial.run.result, result))?.isBetter === true,
+  );
+  const { table, trials: tried } = alternatives.tabulate();
+  const qualify = (each: AnswerTable): AnswerTable => ({ ...each, title: qualifyTitle(context, each.title) });
+  const remedies = alternatives.listByCause(trials.baseline.run, options.hasRecovery);
+  return {
+    table: table && qualify(table),
+    ...(tried && { trials: qualify(tried) }),
+    remedies: reduced
+      ? remedies
+          .flatMap((each) => attachToWholeRun(each, trials.baseline.run, run))
+          .map((each) => ({
+            ...each,
+            remedies: each.remedies.map((own) => ({ ...own, answer: `${own.answer}, ${reduced.words}` })),
+          }))
+      : remedies,
+  };
+}

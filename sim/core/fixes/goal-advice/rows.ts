@@ -1,0 +1,153 @@
+/** Arranges the found steps as the rows of "Do this". */
+import type { AdviceStep, StepMeasure } from '../../analysis/result/advice-steps.ts';
+import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { type Edits, identifyEdit } from '../edits/edit.ts';
+import { type GoalMeasure, isSmaller } from '../goal-search/compare.ts';
+import type { FoundCure } from '../goal-search/cure.ts';
+import { type CureStep, type FixCase, listNeededMoves } from '../goal-search/fix-case.ts';
+import { findFirst } from '../goal-search/minimise.ts';
+import { rateDisruption } from '../goal-search/offers.ts';
+import { disruptions, type DamageInCase } from '../goal-search/search-terms.ts';
+import { measureSizes } from '../goal-search/sizes.ts';
+import type { Steps, Trial } from '../trials/trials.ts';
+import { listPatchedMoves, toStepMeasure, type CureContext } from './context.ts';
+
+export interface CureRow {
+  readonly role: NonNullable<AdviceStep['role']>;
+  readonly measure: GoalMeasure;
+  /** What the row adds. */
+  readonly edits: Edits;
+  /** The user's run with the rows so far; null if it was beyond the budget. */
+  readonly trial: Trial | null;
+  readonly applied: Edits;
+  /** The run for which it was added, without and with it. Null if that run no longer needs it. */
+  readonly need: (BeforeAndAfter<Trial> & { readonly each: FixCase; readonly measure: StepMeasure }) | null;
+}
+
+interface StepGroup extends Pick<CureRow, 'role'> {
+  readonly steps: readonly CureStep[];
+}
+
+export function* arrangeRows({ cure, options }: CureContext): Steps<readonly CureRow[]> {
+  const { searcher } = cure;
+  const patch = searcher.complete(listPatchedMoves(cure));
+  const groups = yield* joinLuckyGroups(cure, joinOutbox(groupSteps(cure)));
+  const rows: CureRow[] = [];
+  for (const [nth, { role, steps }] of groups.entries()) {
+    const applied = nth === groups.length - 1 ? patch : searcher.complete(listMovesUpTo(groups, nth));
+    const known = new Set(rows.at(-1)?.applied.map(identifyEdit));
+    const edits = applied.filter((edit) => !known.has(identifyEdit(edit)));
+    if (edits.length === 0) continue;
+    const { damage } = steps[0]!;
+    const trial = yield* searcher.own.run(applied);
+    const helpsOwnRun = lessens(rows.at(-1)?.trial ?? searcher.trials.baseline, trial, damage.measure);
+    const each = helpsOwnRun ? searcher.own : steps[0]!.each;
+    // The table itself shows what a step gains in the user's run.
+    const isShown = options.omitsDetails === true && each === searcher.own;
+    const need = role === 'interim' || isShown ? null : yield* findNeed(patch, edits, { each, damage });
+    rows.push({
+      role,
+      measure: damage.measure,
+      edits,
+      applied,
+      need,
+      trial,
+    });
+  }
+  return rows;
+}
+
+function rankSteps(steps: readonly CureStep[]): number {
+  return disruptions.indexOf(rateDisruption(steps.flatMap(({ moves }) => moves.flat())));
+}
+
+/** A needless step is still worth making while a more disruptive one is being prepared. */
+function groupSteps({ searcher, steps, hardening }: FoundCure): readonly StepGroup[] {
+  // A later step may bring an earlier one along, as its companion.
+  const isPatched = ({ moves }: CureStep, all: readonly CureStep[]): boolean => {
+    const patched = searcher.complete(listNeededMoves(all)).map(identifyEdit);
+    return moves.flat().some((edit) => patched.includes(identifyEdit(edit)));
+  };
+  const ofCure = steps.flatMap((step, nth): StepGroup | [] => {
+    if (step.isNeeded || isPatched(step, steps)) return { role: 'cure', steps: [step] };
+    const later = rankSteps(steps.slice(nth + 1).filter(({ isNeeded }) => isNeeded));
+    return step.each === searcher.own && later > rankSteps([step]) ? { role: 'interim', steps: [step] } : [];
+  });
+  const optional =
+    hardening?.filter((step) => step.isNeeded || isPatched(step, [...steps, ...hardening])) ?? [];
+  return [...ofCure, ...optional.map((step): StepGroup => ({ role: 'optional', steps: [step] }))];
+}
+
+/** An outbox republishes by itself, so nobody would write one after the other. */
+function joinOutbox(groups: readonly StepGroup[]): readonly StepGroup[] {
+  const find = (key: string) =>
+    groups.find(
+      ({ steps, role }) => role === 'cure' && steps[0]!.moves.flat().every((edit) => edit.key === key),
+    );
+  const [republishing, outbox] = [find('republish_unconfirmed'), find('buffer')];
+  if (republishing === undefined || outbox === undefined) return groups;
+  return groups
+    .filter((group) => group !== outbox)
+    .map((group) =>
+      group === republishing ? { ...group, steps: [...group.steps, ...outbox.steps] } : group,
+    );
+}
+
+/** Interim steps end with the most disruptive step of the cure that follows them. */
+function listMovesUpTo(groups: readonly StepGroup[], last: number): Plan {
+  const rankCure = (some: readonly StepGroup[]): number =>
+    rankSteps(some.flatMap(({ role, steps }) => (role === 'cure' ? steps : [])));
+  return groups
+    .slice(0, last + 1)
+    .filter(
+      ({ role }, nth) =>
+        role !== 'interim' || rankCure(groups.slice(nth, last + 1)) < rankCure(groups.slice(nth)),
+    )
+    .flatMap(({ steps }) => steps.flatMap(({ moves }) => moves));
+}
+
+/** A row must not show a zero that only a later step makes true of other seeds and lengths, so the two share a row. */
+function* joinLuckyGroups(
+  { searcher, goal }: FoundCure,
+  given: readonly StepGroup[],
+): Steps<readonly StepGroup[]> {
+  let groups = given;
+  for (const late of given) {
+    const { damage, each } = late.steps[0]!;
+    const inOwnRun = { damage, each: searcher.own };
+    if (
+      !goal.includes(damage) ||
+      each === searcher.own ||
+      each.check === 'other_node' ||
+      each.judge !== undefined
+    )
+      continue;
+    const earlier = groups.slice(0, groups.indexOf(late));
+    const lucky = yield* findFirst(earlier, function* (group) {
+      return !(yield* searcher.isLeft(listMovesUpTo(groups, groups.indexOf(group)), inOwnRun));
+    });
+    if (lucky === undefined) continue;
+    const joined = { ...late, steps: [...(lucky.role === 'cure' ? lucky.steps : []), ...late.steps] };
+    groups = groups.with(groups.indexOf(lucky), joined).filter((group) => group !== late);
+  }
+  return groups;
+}
+
+function* findNeed(
+  patch: Edits,
+  edits: Edits,
+  { each, damage }: DamageInCase<FixCase>,
+): Steps<CureRow['need']> {
+  const before = yield* each.run(patch.filter((edit) => !edits.some(({ target }) => target === edit.target)));
+  const after = before && (yield* each.run(patch));
+  if (before === null || after === null || !lessens(before, after, damage.measure)) return null;
+  return { before, after, each, measure: toStepMeasure(damage.measure, before) };
+}
+
+function lessens({ run: { result } }: Trial, after: Trial | null, measure: GoalMeasure): boolean {
+  return (
+    after !== null &&
+    isSmaller(measure, measureSizes(result)[measure], measureSizes(after.run.result, result)[measure])
+  );
+}

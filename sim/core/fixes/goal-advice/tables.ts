@@ -1,0 +1,159 @@
+/** The figures of a cure: after each step, in the user's run, over all variations, and in other failures. */
+import type { AdviceStep, StepRun, StepTable } from '../../analysis/result/advice-steps.ts';
+import type { Advice, AnswerTable } from '../../analysis/result/answer.ts';
+import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { countColumns } from '../../analysis/result/scorecard-columns.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import {
+  type Scorecard,
+  type ScorecardRow,
+  buildScorecardTable,
+  compareScorecards,
+  contrastScorecards,
+} from '../../analysis/verdict/index.ts';
+import { list } from '../../analysis/words/phrases.ts';
+import { findReason } from '../advice/step-reasons.ts';
+import { type Edits, formatInstruction, formatLabel, listChanges } from '../edits/edit.ts';
+import { expandInstruction } from '../edits/representatives.ts';
+import { compareDamages, failureMeasures } from '../goal-search/compare.ts';
+import { measureSizes, toScorecardColumn } from '../goal-search/sizes.ts';
+import { findOtherMetric } from '../measures/beyond-scorecard.ts';
+import type { Safety } from '../safety/safety-gate.ts';
+import type { Trial } from '../trials/trials.ts';
+import {
+  type CureContext,
+  contrastRuns,
+  extendEdits,
+  formatEdits,
+  qualifyTitle,
+  recordRun,
+} from './context.ts';
+import type { CureRow } from './rows.ts';
+
+export type ComparedTrials = readonly BeforeAndAfter<Trial>[];
+
+/** A row only has figures of the table's run. Those of the run that it is for stand below. */
+export function tabulateRows(
+  context: CureContext,
+  rows: readonly CureRow[],
+  { before, after }: BeforeAndAfter<Trial>,
+): StepTable {
+  const isAboutMetric = rows.some(({ measure }) => toScorecardColumn(measure) === undefined);
+  const { read } = findOtherMetric(before.run.result, after.run.result, isAboutMetric);
+  const record = (trial: Trial): StepRun => ({
+    ...recordRun(context, trial),
+    ...(read && { other_metric: read(trial.run.result).other_metric }),
+    ...(!isQuotable(trial.run.result) && { is_unsettled: true }),
+  });
+  const steps = rows.map(({ role, edits, applied, trial, need }): AdviceStep => ({
+    role,
+    instruction: `${instruct(context, edits)}.`,
+    reason: list([...new Set(edits.flatMap((edit) => findReason(edit)?.reason ?? []))]),
+    changes: formatEdits(context, edits).set,
+    set: formatEdits(context, applied).set,
+    ...(edits.some(({ isCode }) => isCode) && { needs_code: true }),
+    ...(trial && { run: record(trial) }),
+    ...(need && {
+      needed_in: {
+        fault: need.each.subject,
+        measure: need.measure,
+        before: record(need.before),
+        after: record(need.after),
+      },
+    }),
+    ...(need && need.each !== context.cure.searcher.own && { other_gain: describeNeed(need) }),
+  }));
+  return {
+    title: qualifyTitle(context, ''),
+    as_written: record(before),
+    rows: steps,
+    remarks: steps.flatMap(({ other_gain: gain }, nth) =>
+      gain === undefined ? [] : `Step ${nth + 1} is for ${gain}.`,
+    ),
+  };
+}
+
+export function instruct(context: CureContext, edits: Edits): string {
+  // Two changes of one client may need the same setting, which is named once.
+  const extended = extendEdits(context, edits).map((edit, nth, all) => {
+    const named = all
+      .slice(0, nth)
+      .flatMap(({ entryName, companions = [] }) => (entryName === edit.entryName ? companions : []));
+    return { ...edit, companions: (edit.companions ?? []).filter((each) => !named.includes(each)) };
+  });
+  const isExpanded = formatEdits(context, edits).set.length > listChanges(extended).length;
+  return isExpanded ? expandInstruction(formatInstruction(extended)) : formatInstruction(extended);
+}
+
+function describeNeed(need: NonNullable<CureRow['need']>): string {
+  const { each, measure } = need;
+  // A count grows with the rate.
+  const isOfOtherRate = each.traffic === 'light' && [...countColumns, 'at_stake'].includes(measure);
+  return `${each.subject}: ${contrastRuns(need, measure)}${isOfOtherRate ? ' in light traffic' : ''}`;
+}
+
+/** `pairs` begins with the user's own run. */
+export function tabulateGains(
+  context: CureContext,
+  rows: readonly CureRow[],
+  pairs: ComparedTrials,
+  { runs = [] }: Safety,
+): Pick<Advice, 'gain' | 'steps' | 'seeds' | 'comparison' | 'one_run' | 'worse_in'> {
+  const patch = rows.at(-1)!.applied;
+  const { set } = formatEdits(context, patch);
+  const [from, to] = [context.run.result, (context.reduced?.confirmed ?? pairs[0]!.after).run.result];
+  const isTie = compareScorecards([from.scorecard], [to.scorecard]).verdict === 'same';
+  const { remarks } = findOtherMetric(from, to, isTie);
+  const [before, after] = [pairs.map((pair) => score(pair.before)), pairs.map((pair) => score(pair.after))];
+  const tabulate = (all: readonly ScorecardRow[]): AnswerTable => {
+    const table = buildScorecardTable(all);
+    return { ...table, title: qualifyTitle(context, table.title) };
+  };
+  const asWritten = { name: 'as written', role: 'as_it_is' } as const;
+  const comparison = tabulate([
+    { ...asWritten, runs: before },
+    { name: `+ ${formatLabel(patch)}`, role: 'advice', runs: after, set },
+  ]);
+  const ofSteps = rows.flatMap(({ edits, applied, trial }): ScorecardRow | [] =>
+    trial === null
+      ? []
+      : {
+          name: `+ ${formatLabel(edits)}`,
+          runs: [score(trial)],
+          set: formatEdits(context, applied).set,
+          ...(applied === patch && { role: 'advice' }),
+        },
+  );
+  const oneRun = buildScorecardTable(
+    [
+      { ...asWritten, runs: [from.scorecard], ...remarks[0] },
+      { name: 'changed', role: 'advice', runs: [to.scorecard], ...remarks[1], set },
+    ],
+    'This run',
+  );
+  const setbacks = runs.filter(isSetback).flatMap(({ failure: { name }, ...results }): ScorecardRow[] => [
+    { ...asWritten, name: `${name}, as written`, runs: [results.before.scorecard] },
+    { name: `${name}, changed`, runs: [results.after.scorecard] },
+  ]);
+  const ofMetric = remarks[0].remark === '' ? '' : `; ${remarks[0].remark} → ${remarks[1].remark}`;
+  return {
+    gain: `${comparison.title}: ${contrastScorecards(before, after)}${ofMetric}.`,
+    comparison,
+    one_run: { ...oneRun, seed_title: `Seed ${from.seed}` },
+    steps: tabulate([{ ...asWritten, runs: before.slice(0, 1) }, ...ofSteps]),
+    seeds: [pairs[0]!.before.run.result.seed],
+    ...(setbacks.length > 0 && { worse_in: buildScorecardTable(setbacks, 'Other failures') }),
+  };
+}
+
+/** True if messages or the cluster fare worse with the change. */
+export function isSetback({ before, after }: BeforeAndAfter<RunResult>): boolean {
+  return (
+    compareDamages(measureSizes(before), measureSizes(after, before), failureMeasures)?.isBetter === false
+  );
+}
+
+function score({ run }: Trial): Scorecard {
+  return run.result.scorecard;
+}

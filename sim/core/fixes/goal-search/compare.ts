@@ -1,0 +1,70 @@
+/** The one comparison of two runs: by the sizes of their damages, the most serious first. */
+
+interface MeasureNoise {
+  /** Two runs that differ only in timing differ by up to this amount, or by this share of the larger size. */
+  readonly slack: number;
+  readonly share: number;
+}
+
+const EXACT = { slack: 0, share: 0.1 };
+/** Even the quickest reconnect skips a turn, or repeats a delivery. */
+const RECONNECT = { slack: 2, share: 0.25 };
+
+/**
+ * The columns of the scorecard in their order, with what has no column in between. `ends` is divided into `down` and
+ * `split`, because only the latter is a race. `outage` and `latency` are in seconds.
+ */
+const NOISE = {
+  lost: EXACT,
+  dropped: EXACT,
+  stuck: EXACT,
+  down: EXACT,
+  split: { slack: 0, share: 0.25 },
+  not_recovered: EXACT,
+  unconfirmed: EXACT,
+  parked: EXACT,
+  shortages: EXACT,
+  expectations: { slack: 0, share: 0 },
+  outage: RECONNECT,
+  refused: RECONNECT,
+  latency: { slack: 10, share: 0.25 },
+  unroutable: EXACT,
+  duplicates: RECONNECT,
+  redelivered: RECONNECT,
+} satisfies Record<string, MeasureNoise>;
+
+export type GoalMeasure = keyof typeof NOISE;
+export type DamageSizes = Readonly<Record<GoalMeasure, number>>;
+
+/** The most serious first. */
+export const goalMeasures = Object.keys(NOISE) as readonly GoalMeasure[];
+
+export const NO_DAMAGE = Object.fromEntries(goalMeasures.map((measure) => [measure, 0])) as DamageSizes;
+
+export function listGraver(measure: GoalMeasure): readonly GoalMeasure[] {
+  return goalMeasures.slice(0, goalMeasures.indexOf(measure));
+}
+
+/** Messages are not processed, or something stays broken. */
+export const failureMeasures = listGraver('expectations');
+
+/** Negative if `after` is smaller, and 0 for noise. */
+export function compareSizes(measure: GoalMeasure, before: number, after: number): number {
+  const { slack, share } = NOISE[measure];
+  return Math.abs(after - before) > Math.max(slack, share * Math.max(before, after)) ? after - before : 0;
+}
+
+/** A damage that is gone has shrunk, however small it was. */
+export function isSmaller(measure: GoalMeasure, before: number, after: number): boolean {
+  return (after === 0 && before > 0) || compareSizes(measure, before, after) < 0;
+}
+
+/** The most serious measure that differs, and whether it improves. Null if none does. */
+export function compareDamages(
+  before: DamageSizes,
+  after: DamageSizes,
+  measures = goalMeasures,
+): { readonly measure: GoalMeasure; readonly isBetter: boolean } | null {
+  const measure = measures.find((each) => compareSizes(each, before[each], after[each]) !== 0);
+  return measure === undefined ? null : { measure, isBetter: after[measure] < before[measure] };
+}

@@ -1,0 +1,109 @@
+/** The searches behind one answer. They differ only in their goals, and in the offers that they may use. */
+import { isSerious } from '../../analysis/verdict/index.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { isOfClients } from '../edits/edit.ts';
+import { needsLoad } from '../large-clusters/needs-load.ts';
+import type { Steps } from '../trials/trials.ts';
+import { type GoalMeasure, failureMeasures } from './compare.ts';
+import { type CureStep, type FixCase, type FixGoal, listNeededMoves } from './fix-case.ts';
+import { type DamageLimit, buildCureGoal, buildHardeningGoal, includeLoss } from './goals.ts';
+import { findFirst } from './minimise.ts';
+import type { OfferKind } from './offers.ts';
+import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
+import type { FixSearcher } from './searcher.ts';
+
+export interface FoundCure {
+  readonly searcher: FixSearcher;
+  readonly cases: RunCases;
+  readonly goal: FixGoal;
+  readonly steps: readonly CureStep[];
+  /** The steps against other faults; null if they were not searched for. */
+  readonly hardening: readonly CureStep[] | null;
+  readonly otherFaults: readonly FixCase[];
+  /** Values that are the user's to choose, against what the steps leave. */
+  readonly choices: readonly CureStep[];
+  /** Stopgaps and redesigns against that. */
+  readonly options: readonly CureStep[];
+  /** Smaller cures of damage that otherwise has to wait for a migration. */
+  readonly meanwhile: readonly CureStep[];
+}
+
+interface CureRequest {
+  readonly limits: readonly DamageLimit[];
+  readonly hardens: boolean;
+  readonly proposed: readonly Plan[];
+  readonly variationsMax?: number | undefined;
+  readonly omitsDetails?: boolean | undefined;
+}
+
+/** Only saved messages and a working cluster pay for a redesign. */
+export function allowCures(measure: GoalMeasure): readonly OfferKind[] {
+  return failureMeasures.includes(measure) && measure !== 'split' ? ['fix', 'redesign'] : ['fix'];
+}
+
+export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps<FoundCure> {
+  const { trials, own } = searcher;
+  const { limits, hardens, proposed, variationsMax, omitsDetails } = request;
+  const needsTraffic =
+    needsLoad(trials.scenario, trials.baseline.run) ||
+    limits.find(({ isPresent }) => isPresent)?.measure === 'duplicates';
+  const cases = yield* prepareRunCases(trials, own, needsTraffic, variationsMax);
+  const failing = yield* findFirst(cases.compared, failsAsWritten);
+  let goal = buildCureGoal(limits, cases);
+  const ofOwnRun = limits.filter(({ isPresent }) => isPresent).map((limit) => ({ ...limit, cases: [own] }));
+  let steps = yield* searcher.findSafeSteps(goal, { allow: allowCures, proposed });
+  // If nothing helps this run, it may still have been the luckiest form of its failure.
+  if (steps.length === 0 && goal.length > 0 && failing !== undefined && failing !== own) {
+    goal = buildCureGoal(includeLoss(limits), cases);
+    steps = yield* searcher.findSafeSteps(goal, { allow: allowCures });
+  }
+  if (steps.length === 0) steps = yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] });
+  const base = listNeededMoves(steps);
+  // A shorter wait is no reason to question a value of intent.
+  const ofMessages = goal.filter(({ measure }) => measure !== 'outage' && measure !== 'latency');
+  const choices = yield* searcher.findSteps(ofMessages, { base, allow: () => ['choice'] });
+  const meanwhile = yield* findSmallerCures(searcher, steps, goal);
+  const hasReason = steps.length > 0 || failing !== undefined;
+  const otherFaults = hasReason ? listOtherFaults(trials, hardens) : [];
+  const ofHardening = hasReason
+    ? [...buildHardeningGoal(trials.scenario, cases, otherFaults), ...ofOwnRun]
+    : [];
+  const hardening = hardens
+    ? yield* searcher.findSafeSteps(ofHardening, { base, allow: () => ['fix'] })
+    : null;
+  const whole = [...base, ...listNeededMoves(hardening ?? [])];
+  const options =
+    omitsDetails && whole.length > 0
+      ? []
+      : yield* searcher.findSteps(ofOwnRun, { base: whole, allow: () => ['stopgap', 'redesign'] });
+  return { searcher, cases, goal, steps, hardening, otherFaults, choices, options, meanwhile };
+}
+
+function* failsAsWritten(each: FixCase): Steps<boolean> {
+  const { scorecard } = (yield* each.run([]))!.run.result;
+  return isSerious(scorecard) || scorecard.atStake !== undefined;
+}
+
+/** For the messages that a migration saves in passing. */
+function* findSmallerCures(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  goal: FixGoal,
+): Steps<readonly CureStep[]> {
+  const first = steps.findIndex(({ moves }) => moves.flat().some(({ cost }) => cost === 'high'));
+  if (first === -1) return [];
+  const base = steps.slice(0, first).flatMap(({ moves }) => moves);
+  const found: CureStep[] = [];
+  for (const measure of ['stuck', 'unconfirmed', 'duplicates'] as const) {
+    const damage = goal.find((each) => each.measure === measure);
+    if (damage === undefined || steps.some((step) => step.damage.measure === measure)) continue;
+    const left = { damage, each: searcher.own };
+    if (!(yield* searcher.isLeft(base, left))) continue;
+    const scope = { allow: () => ['fix'] as const, disruptionMax: 'client_code' } as const;
+    const [step] = yield* searcher.findSteps([{ ...damage, cases: [searcher.own] }], scope);
+    // Unlike a change of the cluster, a change of clients needs no runs of the safety gate to be mentioned.
+    if (step?.moves.flat().every(isOfClients) && !(yield* searcher.isLeft(step.moves, left)))
+      found.push(step);
+  }
+  return found;
+}

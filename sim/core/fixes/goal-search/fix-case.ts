@@ -1,0 +1,67 @@
+/** A circumstance in which the search runs a setup. */
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import type { AdviceCheck } from '../../analysis/result/answer.ts';
+import { disablesStep } from '../../analysis/result/skipped-steps.ts';
+import { type FaultVariation, describeOwnRun } from '../../experiments/fault-lengths.ts';
+import type { StagedFailure } from '../../faults/selections/fixes.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { FixedRun } from '../advice/fix-claims.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { type Edits, listChanges } from '../edits/edit.ts';
+import { nameFailure, specifyFault } from '../trials/fault-names.ts';
+import { listFailureChanges } from '../trials/other-failures.ts';
+import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from '../trials/trials.ts';
+import type { DamageSizes } from './compare.ts';
+import type { FoundStep, GoalDamage } from './search-terms.ts';
+
+export interface FixCase extends Pick<FixedRun, 'subject' | 'traffic'> {
+  /** Null if the run cannot be made. */
+  readonly run: (edits: Edits) => Steps<Trial | null>;
+  /** For a caller that decides by itself what is damage. */
+  readonly judge?: (trial: Trial) => DamageSizes;
+  readonly variation?: FaultVariation;
+  readonly check?: AdviceCheck['kind'];
+}
+
+export type FixGoal = readonly GoalDamage<FixCase>[];
+export type CureStep = FoundStep<FixCase, Edits>;
+
+/** `place` gets the scenario with the edits, so that the fault fits its nodes and its timers. */
+export function createCase(
+  trials: Trials,
+  about: Omit<FixCase, 'run'>,
+  place: (fixed: Scenario, edits: Edits) => TrialCase | undefined,
+): FixCase {
+  const places = new Map<Scenario, TrialCase | undefined>();
+  return {
+    ...about,
+    *run(edits) {
+      const fixed = trials.apply(listChanges(edits));
+      const each = fixed && getOrInsert(places, fixed, () => place(fixed, edits));
+      const trial = each ? yield* trials.test(edits, each) : null;
+      // A variation that takes away the effect of one of the user's steps is another scenario.
+      const isVaried = trial?.variation.some(({ path }) => path.startsWith('chaos.')) === true;
+      return isVaried && disablesStep(trial.run.result, trials.baseline.run.result) ? null : trial;
+    },
+  };
+}
+
+export function createOwnCase(trials: Trials): FixCase {
+  const variation = describeOwnRun(trials.scenario, trials.own.seed);
+  const subject = specifyFault('the same fault', trials.scenario);
+  return { subject, traffic: 'own', check: 'same_fault', variation, run: (edits) => trials.test(edits) };
+}
+
+/** Another failure instead of the user's, with light traffic. */
+export function createFailureCase(trials: Trials, failure: StagedFailure): FixCase {
+  const subject = `${failure.beginsWithNode ? 'a run with ' : ''}${nameFailure(failure)}`;
+  return createCase(trials, { subject, traffic: 'light' }, (fixed) => ({
+    seed: CASE_SEED,
+    changes: listFailureChanges(fixed, failure),
+    isLight: true,
+  }));
+}
+
+export function listNeededMoves(steps: readonly CureStep[]): Plan {
+  return steps.flatMap(({ moves, isNeeded }) => (isNeeded ? moves : []));
+}

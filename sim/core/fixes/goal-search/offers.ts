@@ -1,0 +1,237 @@
+/** The candidates against one damage of one run: cited settings, the catalog's preventions, and the standard setup. */
+import type { SetupPart } from '../../../model/catalog/rules/companions.ts';
+import type { PreventionKind } from '../../../model/catalog/rules/preventions.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { measureDamage } from '../../analysis/result/ordering.ts';
+import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import { listCandidates } from '../candidates/candidates.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { listLaterFeatures } from '../candidates/later-features.ts';
+import { switchStrategy, STRATEGY_KEY } from '../candidates/recipes.ts';
+import { type MissingParts, staggerMaintenance } from '../candidates/standard-setup.ts';
+import { QUEUE_TYPE_KEYS } from '../candidates/to-quorum.ts';
+import {
+  type Edits,
+  findIntent,
+  identifyEdits,
+  isCorrection,
+  isEssential,
+  isOfClients,
+  listChanges,
+} from '../edits/edit.ts';
+import type { Trials, TriedRun } from '../trials/trials.ts';
+import { type GoalMeasure, failureMeasures } from './compare.ts';
+import type { FixCandidate, FixDisruption } from './search-terms.ts';
+import { findCauseKind, toScorecardColumn } from './sizes.ts';
+import { vetoes, type OfferedMove } from './vetoes.ts';
+
+/**
+ * Only a `fix` is always patched. A `choice` changes what the application is meant to do. A `stopgap` keeps this fault
+ * from being noticed. A `redesign` is an upgrade, or makes a cluster of a single node.
+ */
+export type OfferKind = 'fix' | 'choice' | 'stopgap' | 'redesign';
+
+export interface OfferContext extends Omit<OfferedMove, 'edit' | 'hasChoice'> {
+  readonly trials: Trials;
+  /** Null unless a node or a link fails. */
+  readonly parts: MissingParts | null;
+  readonly kinds: readonly OfferKind[];
+}
+
+const FAILOVER: readonly SetupPart[] = [
+  'every_address',
+  'publisher_timeout',
+  'heartbeat',
+  'consumer_timeout',
+  'quorum_queues',
+];
+
+/** The parts of the standard setup that can matter to each damage, the most usual first. */
+const PARTS: Readonly<Partial<Record<GoalMeasure, readonly SetupPart[]>>> = {
+  lost: ['republishing', 'manual_acks', 'stored_offset', 'quorum_queues', 'safe_dead_lettering'],
+  stuck: FAILOVER,
+  down: ['quorum_queues'],
+  not_recovered: FAILOVER,
+  unconfirmed: ['republishing', 'every_address', 'publisher_timeout', 'quorum_queues'],
+  expectations: ['republishing', 'manual_acks', ...FAILOVER],
+  outage: FAILOVER,
+  refused: ['republishing', 'every_address'],
+};
+
+/** What helps against a damage whatever its cause. */
+const LAST_RESORTS: Readonly<Partial<Record<GoalMeasure, PreventionKind>>> = {
+  duplicates: 'idempotent_consumer',
+  refused: 'keep_unsent',
+};
+
+/** Large topologies offer dozens of values for a key such as `routing_key`. */
+const VALUES_MAX = 4;
+
+export function offerCandidates(context: OfferContext): readonly FixCandidate<Edits>[] {
+  const { scenario, kinds } = context;
+  const ofCauses = listCauseMoves(context);
+  const hasChoice = ofCauses.some((move) => findIntent(move) !== undefined);
+  const admit = (moves: Plan, setup = scenario): Plan =>
+    moves
+      .map((move) =>
+        move.filter(
+          (edit) =>
+            !vetoes.some(({ ofOffer }) => ofOffer?.({ ...context, scenario: setup, edit, hasChoice })),
+        ),
+      )
+      .filter((move) => move.length > 0 && kinds.includes(classifyOffer(move, scenario)));
+  const { parts, nodes, strategies } = listStandardMoves(context);
+  const singles = limitValues(admit([...ofCauses, ...parts, ...strategies, ...nodes]));
+  const standard = admit([...parts, ...strategies.slice(0, 1)]);
+  const grown = context.trials.apply(listChanges([...context.taken, ...nodes.flat()])) ?? scenario;
+  const cited = limitValues(
+    singles.filter(
+      ([edit]) => (isCorrection(edit!) || edit!.isCited) && edit!.cost !== 'high' && !edit!.drawback,
+    ),
+    1,
+  );
+  const corrections = cited.filter(([edit]) => isCorrection(edit!) || isEssential(edit!));
+  // Two defects can each cause the same damage, so that neither change gains anything alone.
+  const bundles = [
+    corrections,
+    cited,
+    [...corrections, ...standard.filter((move) => move.every(isOfClients))],
+    [...corrections, ...standard],
+    admit(nodes).length === 0
+      ? []
+      : [...corrections, ...admit([...parts, ...nodes, ...strategies.slice(0, 1)], grown)],
+  ].filter(({ length }) => length > 1);
+  return [
+    ...singles
+      .toSorted((a, b) => Number(hasCatch(a)) - Number(hasCatch(b)))
+      .map((move) => toCandidate(move, scenario)),
+    ...bundles.map((moves) => ({
+      moves: moves.toReversed(),
+      disruption: rateDisruption(moves.flat()),
+      isCited: moves === corrections,
+    })),
+  ];
+}
+
+function listCauseMoves({ scenario, run, measure, trials, kinds }: OfferContext): Plan {
+  const lastResort = LAST_RESORTS[measure];
+  const own = listCandidates(scenario, focusOnDamage(run, measure), lastResort && [lastResort]);
+  // What fails messages often lies behind another effect, such as the outage that let them expire.
+  const others = failureMeasures.includes(measure)
+    ? Object.values({ ...listCandidates(scenario, run) }).flat()
+    : [];
+  const staggered = staggerMaintenance(scenario);
+  return [
+    ...(staggered ? [[staggered]] : []),
+    ...own.preventions.filter(([edit]) => edit!.isCited),
+    ...own.cited.filter(([edit]) => edit!.isWritten),
+    ...own.preventions,
+    ...own.cited,
+    ...others.filter(([edit]) => edit!.key !== STRATEGY_KEY),
+    ...(kinds.includes('redesign') ? listLaterFeatures(trials) : []),
+  ];
+}
+
+/** The run with only the causes of this damage. */
+function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
+  const column = toScorecardColumn(measure);
+  if (column === undefined) return run;
+  const { result } = run;
+  const { chain: _, ...unexplained } = result.answer;
+  const isExplained = findExplainedEffect(result.answer)?.column === column;
+  const impacts = run.impacts.filter((impact) => impact.column === column);
+  const main = result.answer.columns?.find((each) => each.column === column);
+  const further = (result.answer.damages ?? []).filter(({ outcome }) => outcome === measure);
+  const answer = {
+    ...(isExplained ? result.answer : { ...unexplained, hazard: '' }),
+    columns: main
+      ? [
+          main,
+          ...further.map(({ kind, settings, hazard }) => ({
+            ...main,
+            cause: main.cause && { ...main.cause, kind, settings, hazard },
+          })),
+        ]
+      : [],
+  };
+  return {
+    ...run,
+    impacts,
+    causes: impacts.flatMap(({ causes }) => causes),
+    result: { ...result, answer, standstills: impacts.flatMap(({ stall }) => stall ?? []) },
+  };
+}
+
+function listStandardMoves({
+  scenario,
+  run,
+  measure,
+  parts,
+}: OfferContext): Readonly<Record<'parts' | 'nodes' | 'strategies', Plan>> {
+  // No setup shortens the downtime that the scenario gives to a client.
+  if (parts === null || findCauseKind(run.result, measure) === 'wait_process_restart')
+    return { parts: [], nodes: [], strategies: [] };
+  const { lost } = run.result.scorecard;
+  // No publisher sends again what the broker has confirmed.
+  const wasConfirmed = measure === 'lost' && (measureDamage(run.result).confirmedLost ?? 0) >= lost;
+  const names = (PARTS[measure] ?? []).filter((name) => name !== 'republishing' || !wasConfirmed);
+  const isSplit = run.result.scorecard.ends.includes('partitioned');
+  return {
+    parts: names.map((name) => parts[name].map((edit) => ({ ...edit, milder: [] }))),
+    nodes: names.includes('quorum_queues') || isSplit ? [parts.odd_nodes] : [],
+    strategies: (isSplit ? ['pause_minority', 'autoheal'] : []).map((name) => switchStrategy(scenario, name)),
+  };
+}
+
+/** Without repeats, and with the first few values of each key. */
+function limitValues(moves: Plan, most = VALUES_MAX): Plan {
+  const distinct = [...groupBy(moves, identifyEdits).values()].map(([first]) => first!);
+  const byKey = groupBy(distinct, ([edit]) => edit!.key || edit);
+  const kept = new Set([...byKey.values()].flatMap((own) => own.slice(0, most)));
+  return distinct.filter((move) => kept.has(move));
+}
+
+/** A higher limit may only suit this run. */
+function hasCatch(move: Edits): boolean {
+  return move.some(({ drawback, direction }) => drawback !== undefined || direction === 'higher');
+}
+
+function classifyOffer(move: Edits, { nodes }: Scenario): OfferKind {
+  const { target, isStopgap } = move[0]!;
+  if (findIntent(move) !== undefined) return 'choice';
+  if (isStopgap === true) return 'stopgap';
+  return target === 'rabbitmq' || (target === 'nodes' && nodes.length === 1) ? 'redesign' : 'fix';
+}
+
+/** Hardware and upgrades rank with more nodes. */
+export function rateDisruption(edits: Edits): FixDisruption {
+  const costly = edits.filter(({ cost }) => cost === 'high');
+  if (costly.some(({ key }) => !QUEUE_TYPE_KEYS.includes(key))) return 'more_nodes';
+  if (costly.length > 0) return 'migration';
+  return edits.some(({ isCode }) => isCode) ? 'client_code' : 'setting';
+}
+
+function toCandidate(move: Edits, { chaos, workloads }: Scenario): FixCandidate<Edits> {
+  const first = move[0]!;
+  // Traffic that reaches a limit without any outage may reach a higher one after the run, so that limit stays removed.
+  const isUndisturbed =
+    chaos.length === 0 && workloads.every((each) => isPublisher(each) || each.startUs === 0);
+  const milder = (isUndisturbed && first.changes[0]?.value === UNSET ? [] : (first.milder ?? [])).map(
+    (_, nth) => move.map((edit) => ({ ...edit, ...edit.milder?.[nth], milder: [] })),
+  );
+  return {
+    moves: [move],
+    disruption: rateDisruption(move),
+    isCited:
+      first.cost !== 'high' &&
+      (isCorrection(first) || (first.isCited === true && first.prevention !== undefined && !hasCatch(move))),
+    isEssential: first.entersRange === true || isEssential(first),
+    milder: milder.map((form) => ({
+      moves: [form],
+      tight: [form.map((edit) => edit.withoutHeadroom ?? edit)],
+    })),
+  };
+}

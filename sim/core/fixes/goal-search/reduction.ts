@@ -1,0 +1,187 @@
+/**
+ * Makes a large run small enough to search: fewer queues, only the time around the faults, and lower rates. A reduced
+ * scenario stands for the whole while it shows the same kinds of damage, with the same causes.
+ */
+import { SECOND_US } from '../../../model/time.ts';
+import { isUnfinished } from '../../analysis/result/ordering.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { countColumns } from '../../analysis/result/scorecard-columns.ts';
+import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
+import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { isOriginator } from '../../scenario/workload-roles.ts';
+import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
+import { listNamedQueues } from '../edits/declarations.ts';
+import { isLargeRun } from '../measures/needs-fix.ts';
+import { needsRecovery } from '../recovery/end-state.ts';
+import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
+import type { Pausing } from '../trials/perform-steps.ts';
+import { type ScenarioRunner, type TriedRun, toTriedRun } from '../trials/trials.ts';
+import { type GoalMeasure, failureMeasures } from './compare.ts';
+import { findCauseKind, measureSizes } from './sizes.ts';
+
+export interface ScenarioReduction {
+  readonly scenario: Scenario;
+  readonly run: TriedRun;
+  readonly runner: ScenarioRunner;
+  /** The overrides that lead to it; null if it has fewer queues, which none express. */
+  readonly changes: readonly Change[] | null;
+  /** Completes "tested …": `at 4 messages/s`. */
+  readonly words: string;
+}
+
+export interface ReductionTools {
+  readonly createRunner: (scenario: Scenario) => ScenarioRunner;
+  /** Keeps one queue of each class. It reads files, so a page has none. */
+  readonly keepQueues?: (scenario: Scenario, damaged: ReadonlySet<string>) => Scenario | null;
+}
+
+/** For the fastest publisher. The second is for damage that needs messages in flight, and the last keeps the load. */
+const RATES_PER_SECOND = [4, 40, Infinity];
+/** Other traffic decides a race anew, so the lowest rate is tried with several seeds. */
+const SEEDS = 4;
+/** A reduction that needs more of the run's events saves too little. */
+const EVENTS_SHARE_MAX = 0.5;
+/** With fewer messages, most events belong to faults and timers, which fast-forward does not save. */
+const FAST_FORWARD_MESSAGES = 50_000;
+
+/** `measures` are the damages of the run, the most serious first. Null if it is small, or cannot be reduced. */
+export function* reduceScenario(
+  scenario: Scenario,
+  run: TriedRun,
+  measures: readonly GoalMeasure[],
+  tools: ReductionTools,
+): Pausing<ScenarioReduction | null> {
+  if (!isLargeRun(run) || measures.length === 0) return null;
+  for (const [nth, form] of listForms(scenario, run, tools).entries()) {
+    const { limits } = form.scenario;
+    const events = Math.min(limits.events, Math.ceil(EVENTS_SHARE_MAX * run.events));
+    let found: ScenarioReduction | null = null;
+    for (let more = 0; more < (nth === 0 ? SEEDS : 1); more += 1) {
+      const seed = run.result.seed + more;
+      const small = toTriedRun(
+        tryIfValid(() => form.runner.run({ ...form.scenario, limits: { ...limits, events } }, seed)),
+      );
+      yield;
+      // The later forms are larger still.
+      if (small?.result.verdict === 'unknown') return found;
+      if (small === null) break;
+      if (showsSameDamage(run.result, small.result, measures)) {
+        const command: ScenarioRunner['command'] = (reading, own = seed) =>
+          form.changes === null ? '' : form.runner.command(reading, own);
+        const reduction = { ...form, run: small, runner: { ...form.runner, command } };
+        if (!needsRecovery(run.result) || endsAlike(run.result, small.result)) return reduction;
+        found ??= reduction;
+      }
+      if (isLargeRun(small)) break;
+    }
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+/** The smallest first. */
+function listForms(
+  whole: Scenario,
+  run: TriedRun,
+  { createRunner, keepQueues }: ReductionTools,
+): readonly Omit<ScenarioReduction, 'run'>[] {
+  const { duration, messages, fast_forward: computed } = run.result;
+  const damaged = run.impacts.flatMap(({ level, queues }) => (level === 'contained' ? [] : queues));
+  const base =
+    (Object.keys(whole.matrix).length === 0 ? keepQueues?.(whole, new Set(damaged)) : null) ?? whole;
+  const runner = createRunner(base);
+  const window = findWindow(base, duration * SECOND_US);
+  const fastest = Math.max(
+    0,
+    ...base.workloads.filter(isOriginator).map(({ ratePerSecond }) => ratePerSecond ?? 0),
+  );
+  const mayCompute =
+    computed === undefined &&
+    messages.published >= FAST_FORWARD_MESSAGES &&
+    findScenarioObstacle(base) === null;
+  return RATES_PER_SECOND.filter((rate) => rate === Infinity || rate <= EVENTS_SHARE_MAX * fastest).flatMap(
+    (rate) => {
+      const computes = rate === Infinity && mayCompute;
+      const changes = [
+        ...(window === null ? [] : limitToWindow(base, window)),
+        ...limitRates(base, rate),
+        ...(computes ? [{ path: 'fast_forward', value: true }] : []),
+      ];
+      const scenario = tryIfValid(() => runner.read(toRereadOptions(base, changes))[0]!);
+      if (scenario === null || (base === whole && changes.length === 0)) return [];
+      const words = [
+        base !== whole &&
+          `on ${listNamedQueues(base).length} of ${formatCounted(listNamedQueues(whole).length, 'queue')}`,
+        window !== null && 'on the outage alone',
+        rate < Infinity && describeRate(scenario),
+        computes && 'with fast-forward',
+      ];
+      return {
+        scenario,
+        runner,
+        changes: base === whole ? changes : null,
+        words: words.filter(Boolean).join(', '),
+      };
+    },
+  );
+}
+
+function limitRates({ workloads }: Scenario, ratePerSecondMax: number): readonly Change[] {
+  return workloads.filter(isOriginator).flatMap(({ name, kind, ratePerSecond, messages }) => {
+    if (ratePerSecond === null || ratePerSecond <= ratePerSecondMax) return [];
+    const path = `workloads.${name}.${kind}`;
+    return [
+      { path: `${path}.rate`, value: `${ratePerSecondMax}/s` },
+      ...(messages === null
+        ? []
+        : [{ path: `${path}.messages`, value: Math.ceil((messages * ratePerSecondMax) / ratePerSecond) }]),
+    ];
+  });
+}
+
+function describeRate({ workloads }: Scenario): string {
+  const total = workloads
+    .filter(isOriginator)
+    .reduce((sum, { ratePerSecond, count }) => sum + (ratePerSecond ?? 0) * count, 0);
+  return `at ${formatNumber(Math.round(total))} messages/s`;
+}
+
+/** The few messages that are in flight at a high rate may be missing, unless they are the main damage. */
+function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly GoalMeasure[]): boolean {
+  const [all, part] = [measureSizes(whole), measureSizes(small, whole)];
+  const share = small.work.total / Math.max(1, whole.work.total);
+  return measures.every((measure, nth) => {
+    const isInFlight = countColumns.some((column) => column === measure) && all[measure] * share < 1;
+    if (nth > 0 && (isInFlight || !failureMeasures.includes(measure))) return true;
+    return part[measure] > 0 && findCauseKind(whole, measure) === findCauseKind(small, measure);
+  });
+}
+
+/** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */
+export function endsAlike(whole: RunResult, small: RunResult): boolean {
+  const describe = ({
+    nodes,
+    members,
+    running,
+    queues,
+    clients,
+    scorecard,
+    work,
+    at_stake: stakes = [],
+  }: RunResult): string =>
+    JSON.stringify(
+      [
+        nodes,
+        members,
+        running,
+        queues,
+        clients,
+        scorecard.ends,
+        stakes,
+        [...new Set(work.groups.filter(isUnfinished).map(({ queue }) => queue))].toSorted(),
+      ],
+      (_, value: unknown) => (typeof value === 'number' ? value > 0 : value),
+    );
+  return describe(whole) === describe(small);
+}

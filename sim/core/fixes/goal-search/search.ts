@@ -1,0 +1,244 @@
+/**
+ * The loop of the search. It takes each damage of the goal in turn, and adds the least disruptive candidate that
+ * removes it in all its cases, or else the one that leaves the least. It knows no setting and no scenario.
+ */
+import type { Steps } from '../trials/trials.ts';
+import {
+  type DamageSizes,
+  type GoalMeasure,
+  NO_DAMAGE,
+  compareDamages,
+  compareSizes,
+  listGraver,
+  isSmaller,
+} from './compare.ts';
+import { findFirst, minimise } from './minimise.ts';
+import {
+  disruptions,
+  type CandidateSource,
+  type DamageInCase,
+  type FixCandidate,
+  type FoundSteps,
+  type GoalDamage,
+  type SearchCases,
+} from './search-terms.ts';
+
+/** Messages that end up in these have not been saved. */
+const STRANDED: readonly GoalMeasure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
+
+export function search<Case, Move>(
+  cases: SearchCases<Case, Move>,
+  goal: readonly GoalDamage<Case>[],
+  candidates: CandidateSource<Case, Move>,
+  budget: { readonly isExhausted: boolean },
+): Steps<FoundSteps<Case, Move>> {
+  return new GoalSearch(cases, candidates, budget).reach(goal);
+}
+
+class GoalSearch<Case, Move> {
+  private readonly steps: (FixCandidate<Move> & DamageInCase<Case>)[] = [];
+  private untested: readonly Move[] = [];
+
+  constructor(
+    private readonly cases: SearchCases<Case, Move>,
+    private readonly listCandidates: CandidateSource<Case, Move>,
+    private readonly budget: { readonly isExhausted: boolean },
+  ) {}
+
+  *reach(goal: readonly GoalDamage<Case>[]): Steps<FoundSteps<Case, Move>> {
+    const open = new Set(goal);
+    // What the user's run shows comes first, so that the other cases do not meet every unfinished plan.
+    for (const damage of goal.filter(({ cases }) => cases.includes(this.cases.own))) {
+      const left = yield* this.findLeft(this.extend(), { ...damage, cases: [this.cases.own] });
+      if (left !== undefined && !(yield* this.remove(damage))) open.delete(damage);
+    }
+    // A step can bring back a lesser damage that an earlier one had removed.
+    for (let known = -1; known < this.steps.length;) {
+      known = this.steps.length;
+      for (const damage of open) if (!(yield* this.remove(damage))) open.delete(damage);
+    }
+    const needed = yield* this.listNeeded(goal);
+    const steps = this.steps.map((step) => {
+      const { moves, damage, each } = step;
+      return { moves, damage, each, isNeeded: needed.includes(step) };
+    });
+    return { steps, untested: this.untested };
+  }
+
+  private extend(moves: readonly Move[] = []): readonly Move[] {
+    return [...this.steps.flatMap((step) => step.moves), ...moves];
+  }
+
+  /** False if some of the damage is left. */
+  private *remove(damage: GoalDamage<Case>): Steps<boolean> {
+    for (;;) {
+      const left = yield* this.findLeft(this.extend(), damage);
+      if (left === undefined) return true;
+      const chosen = yield* this.choose(left);
+      if (chosen === undefined) return false;
+      this.steps.push({ ...chosen, ...left, moves: yield* this.trim(chosen, left) });
+    }
+  }
+
+  private *choose(left: DamageInCase<Case>): Steps<FixCandidate<Move> | undefined> {
+    const rank = ({ isCited, disruption }: FixCandidate<Move>): number =>
+      isCited ? -1 : disruptions.indexOf(disruption);
+    const offered = yield* this.listCandidates(this.extend(), left);
+    const helpful: FixCandidate<Move>[] = [];
+    for (const candidate of offered.toSorted((a, b) => rank(a) - rank(b))) {
+      const { moves } = candidate;
+      if (this.budget.isExhausted) {
+        if (this.untested.length === 0) this.untested = moves;
+        break;
+      }
+      if (!(yield* this.helps(moves, left)) || (yield* this.setsBack(moves, { ...left.damage, cases: [] })))
+        continue;
+      if ((yield* this.cures(moves, left)) && !(yield* this.setsBack(moves, left.damage))) return candidate;
+      helpful.push(candidate);
+    }
+    return yield* this.chooseRelief(helpful, left.damage);
+  }
+
+  /** One run decides whether a candidate is worth more. Short of a cure, a lesser damage has to halve. */
+  private *helps(moves: readonly Move[], left: DamageInCase<Case>): Steps<boolean> {
+    const { measure, isTolerated } = left.damage;
+    const [before, after] = [
+      yield* this.size(this.extend(), left),
+      yield* this.size(this.extend(moves), left),
+    ];
+    if (before === null || after === null) return false;
+    const isEnough = isTolerated(after) || listGraver('outage').includes(measure) || 2 * after <= before;
+    const gains = isEnough && isSmaller(measure, before, after);
+    return gains && !(yield* this.cases.isVetoed(this.extend(), moves, left.each, measure));
+  }
+
+  private *cures(moves: readonly Move[], left: DamageInCase<Case>): Steps<boolean> {
+    const plan = this.extend(moves);
+    const { damage, each } = left;
+    return (
+      !(yield* this.strandsMore(this.extend(), plan, left)) &&
+      (yield* this.findLeft(plan, { ...damage, cases: [each, ...damage.cases] })) === undefined
+    );
+  }
+
+  /** The candidate that leaves the least over all cases. A more disruptive one has to do clearly better. */
+  private *chooseRelief(
+    helpful: readonly FixCandidate<Move>[],
+    damage: GoalDamage<Case>,
+  ): Steps<FixCandidate<Move> | undefined> {
+    let best: FixCandidate<Move> | undefined;
+    for (const candidate of helpful) {
+      let [before, after] = [0, 0];
+      for (const each of damage.cases) {
+        const size = yield* this.size(this.extend(best?.moves), { damage, each });
+        if (size === null) continue;
+        before += size;
+        after += (yield* this.size(this.extend(candidate.moves), { damage, each })) ?? size;
+      }
+      if (compareSizes(damage.measure, before, after) < 0 && !(yield* this.setsBack(candidate.moves, damage)))
+        best = candidate;
+    }
+    return best;
+  }
+
+  /** True if something more serious gets worse in the user's run, or worse than it was in any of the cases. */
+  private *setsBack(moves: readonly Move[], { measure, cases }: GoalDamage<Case>): Steps<boolean> {
+    const { own } = this.cases;
+    for (const each of new Set([own, ...cases])) {
+      const after = yield* this.cases.measure(this.extend(moves), each, measure);
+      if (after === null && each === own) return true;
+      const guarded = [...listGraver(measure), ...(each === own ? [measure] : [])];
+      const isWorseThan = (before: DamageSizes | null): boolean =>
+        after !== null && compareDamages(before ?? NO_DAMAGE, after, guarded)?.isBetter === false;
+      let isWorse = isWorseThan(null);
+      for (const other of each === own ? [own] : [each, ...cases])
+        isWorse &&= isWorseThan(yield* this.cases.measure(this.extend(), other, measure));
+      if (isWorse) return true;
+    }
+    return false;
+  }
+
+  /** The fewest moves of a candidate, or its mildest value, that do as well as all of it. */
+  private *trim(
+    { moves, milder = [] }: FixCandidate<Move>,
+    left: DamageInCase<Case>,
+  ): Steps<readonly Move[]> {
+    const checks = [left, ...listDamageCases([left.damage])];
+    const fails = (some: readonly Move[], check: DamageInCase<Case>) =>
+      this.fallsShort(this.extend(some), this.extend(moves), check);
+    let least = moves.length > 1 ? yield* minimise(moves, checks, fails) : moves;
+    // A bisection, since a bolder value does what a milder one does.
+    for (let [low, high] = [0, milder.length]; low < high;) {
+      const middle = Math.floor((low + high) / 2);
+      const failed = yield* findFirst(checks, (check) => fails(milder[middle]!.tight, check));
+      if (failed === undefined) [least, high] = [milder[middle]!.moves, middle];
+      else low = middle + 1;
+    }
+    return least === moves ||
+      ((yield* this.helps(least, left)) && !(yield* this.setsBack(least, left.damage)))
+      ? least
+      : moves;
+  }
+
+  private *listNeeded(goal: readonly GoalDamage<Case>[]): Steps<readonly FixCandidate<Move>[]> {
+    const { steps } = this;
+    // The last step was chosen beside all others.
+    const doubtful = steps.slice(0, -1).filter(({ isEssential }) => !isEssential);
+    const keep = (kept: readonly FixCandidate<Move>[]) =>
+      steps.filter((step) => kept.includes(step) || !doubtful.includes(step));
+    return keep(
+      yield* minimise(doubtful, [...doubtful, ...listDamageCases(goal)], (kept, check) =>
+        this.fallsShort(
+          keep(kept).flatMap(({ moves }) => moves),
+          this.extend(),
+          check,
+        ),
+      ),
+    );
+  }
+
+  /** A run that cannot be made is no evidence for the smaller plan. */
+  private *fallsShort(
+    smaller: readonly Move[],
+    whole: readonly Move[],
+    check: DamageInCase<Case>,
+  ): Steps<boolean> {
+    const { measure, isTolerated } = check.damage;
+    const best = yield* this.size(whole, check);
+    if (best === null) return false;
+    const size = yield* this.size(smaller, check);
+    if (size === null || (yield* this.strandsMore(whole, smaller, check))) return true;
+    return !isTolerated(size) && (isTolerated(best) || compareSizes(measure, best, size) > 0);
+  }
+
+  private *strandsMore(
+    from: readonly Move[],
+    to: readonly Move[],
+    { damage: { measure }, each }: DamageInCase<Case>,
+  ): Steps<boolean> {
+    const before = (yield* this.cases.measure(from, each, measure))!;
+    const after = (yield* this.cases.measure(to, each, measure))!;
+    return STRANDED.some(
+      (other) => other !== measure && compareSizes(other, before[other], after[other]) > 0,
+    );
+  }
+
+  private *findLeft(plan: readonly Move[], damage: GoalDamage<Case>): Steps<DamageInCase<Case> | undefined> {
+    for (const check of listDamageCases([damage])) {
+      const size = yield* this.size(plan, check);
+      if (size !== null && !damage.isTolerated(size)) return check;
+    }
+    return undefined;
+  }
+
+  private *size(
+    plan: readonly Move[],
+    { damage: { measure }, each }: DamageInCase<Case>,
+  ): Steps<number | null> {
+    return (yield* this.cases.measure(plan, each, measure))?.[measure] ?? null;
+  }
+}
+
+function listDamageCases<Case>(goal: readonly GoalDamage<Case>[]): readonly DamageInCase<Case>[] {
+  return goal.flatMap((damage) => damage.cases.map((each) => ({ damage, each })));
+}

@@ -1,0 +1,185 @@
+/** Gives the loop real runs, candidates and vetoes, and holds its result against the safety gate. */
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import { Completer, type Plan } from '../candidates/complete.ts';
+import { omitIdleEdits } from '../candidates/idle-edits.ts';
+import { isAboutFailover, listMissingParts } from '../candidates/standard-setup.ts';
+import { type Edits, findIntent, identifyEdit, identifyEdits, listChanges } from '../edits/edit.ts';
+import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
+import type { Steps, Trial, Trials } from '../trials/trials.ts';
+import { type DamageSizes, type GoalMeasure, NO_DAMAGE } from './compare.ts';
+import { type CureStep, type FixCase, type FixGoal, createFailureCase, listNeededMoves } from './fix-case.ts';
+import { type OfferKind, offerCandidates, rateDisruption } from './offers.ts';
+import { disruptions, type DamageInCase, type FixCandidate, type FixDisruption } from './search-terms.ts';
+import { search } from './search.ts';
+import { findCauseKind, hasLostRace, measureSizes } from './sizes.ts';
+import { vetoes } from './vetoes.ts';
+
+interface SearchScope {
+  /** The moves that the steps add to. */
+  readonly base?: Plan;
+  /** The offers that may be used against a damage. */
+  readonly allow: (measure: GoalMeasure) => readonly OfferKind[];
+  readonly disruptionMax?: FixDisruption;
+  /** Tried before everything else. */
+  readonly proposed?: readonly Plan[];
+  /** If true, each step has to pass the safety gate. */
+  readonly gatesSteps?: boolean;
+}
+
+export class FixSearcher {
+  readonly refused: RefusedFix[] = [];
+  /** The first change that the budget had no run for. */
+  untested: Edits = [];
+  private readonly completer: Completer;
+  private readonly completed = new Map<string, Edits>();
+
+  constructor(
+    readonly trials: Trials,
+    readonly own: FixCase,
+    readonly gate: SafetyGate,
+    private readonly meetsFailovers = isAboutFailover(trials.scenario),
+  ) {
+    const parts = listMissingParts(trials.scenario, trials.baseline.run);
+    this.completer = new Completer(trials, parts, meetsFailovers ? 'node_failure' : 'any');
+  }
+
+  /** The edits of a plan, with their companions. */
+  complete(plan: Plan): Edits {
+    return getOrInsert(this.completed, JSON.stringify(plan.flat().map(identifyEdit)), () =>
+      omitIdleEdits(this.trials, this.completer.complete(plan)),
+    );
+  }
+
+  countTried(): number {
+    return new Set([...this.completed.values()].filter(({ length }) => length > 0).map(identifyEdits)).size;
+  }
+
+  run(plan: Plan, each = this.own): Steps<Trial | null> {
+    return each.run(this.complete(plan));
+  }
+
+  /** Unless it is the damage in question, a lost race says nothing about a change. What it loses still counts. */
+  *measure(plan: Plan, each: FixCase, measure: GoalMeasure): Steps<DamageSizes | null> {
+    const trial = yield* this.run(plan, each);
+    if (trial === null) return null;
+    if (each.judge !== undefined) return each.judge(trial);
+    const sizes = measureSizes(trial.run.result, this.trials.baseline.run.result);
+    const isLuck = measure !== 'split' && hasLostRace(trial.run);
+    if (each === this.own) return isLuck ? { ...sizes, split: 0 } : sizes;
+    if (isLuck) return { ...NO_DAMAGE, lost: trial.run.result.scorecard.lost };
+    // Expectations are written for the fault as it is.
+    return trial.variation.length === 0 ? sizes : { ...sizes, expectations: 0 };
+  }
+
+  *isLeft(plan: Plan, { damage: { measure, isTolerated }, each }: DamageInCase<FixCase>): Steps<boolean> {
+    const sizes = yield* this.measure(plan, each, measure);
+    return sizes !== null && !isTolerated(sizes[measure]);
+  }
+
+  /** A failure in which the result loses more joins the goal. If that does not help, each step meets the gate. */
+  *findSafeSteps(goal: FixGoal, scope: SearchScope): Steps<readonly CureStep[]> {
+    const extend = (steps: readonly CureStep[]): Plan => [...(scope.base ?? []), ...listNeededMoves(steps)];
+    const steps = yield* this.findSteps(goal, scope);
+    if (steps.length === 0 || (yield* this.isSafe(extend(steps)))) return steps;
+    const regressions = yield* this.listRegressions(extend(steps));
+    if (regressions.length > 0) {
+      const guarded = yield* this.findSteps([...goal, ...regressions], scope);
+      if (yield* this.isSafe(extend(guarded))) return guarded;
+    }
+    const gated = yield* this.findSteps(goal, { ...scope, gatesSteps: true });
+    return (yield* this.isSafe(extend(gated))) ? gated : gated.map((step) => ({ ...step, isNeeded: true }));
+  }
+
+  *findSteps(goal: FixGoal, scope: SearchScope): Steps<readonly CureStep[]> {
+    const { base = [] } = scope;
+    const asked = new Set<string>();
+    const { steps, untested } = yield* search<FixCase, Edits>(
+      {
+        own: this.own,
+        measure: (plan, each, measure) => this.measure([...base, ...plan], each, measure),
+        isVetoed: (plan, added, each, measure) =>
+          this.isVetoed([...base, ...plan], added, each, measure, scope),
+      },
+      goal,
+      (plan, left) => this.offer([...base, ...plan], left, scope, asked),
+      this.trials,
+    );
+    if (this.untested.length === 0) this.untested = omitChoices(untested).flat();
+    return steps;
+  }
+
+  /** `asked` keeps a plan from meeting the same cause again in every further case. */
+  private *offer(
+    plan: Plan,
+    { damage: { measure }, each }: DamageInCase<FixCase>,
+    { allow, proposed = [], disruptionMax = 'more_nodes' }: SearchScope,
+    asked: Set<string>,
+  ): Steps<readonly FixCandidate<Edits>[]> {
+    const { trials } = this;
+    const taken = this.complete(plan);
+    const { run } = (yield* each.run(taken))!;
+    const question = `${plan.length} ${measure} ${findCauseKind(run.result, measure)}`;
+    const scenario = trials.apply(listChanges(taken));
+    if (scenario === null || asked.has(question)) return [];
+    asked.add(question);
+    const parts = this.meetsFailovers ? this.completer.parts : null;
+    return [
+      ...proposed.map((moves) => ({ moves, disruption: rateDisruption(moves.flat()), isCited: true })),
+      ...offerCandidates({ trials, scenario, taken, run, measure, parts, kinds: allow(measure) }),
+    ].filter(({ disruption }) => disruptions.indexOf(disruption) <= disruptions.indexOf(disruptionMax));
+  }
+
+  private *isVetoed(
+    plan: Plan,
+    added: Plan,
+    each: FixCase,
+    measure: GoalMeasure,
+    scope: SearchScope,
+  ): Steps<boolean> {
+    const grown = [...plan, ...added];
+    for (const [test, where] of [
+      ['ofRuns', each],
+      ['ofOwnRuns', this.own],
+    ] as const) {
+      const [before, after] = [yield* this.run(plan, where), yield* this.run(grown, where)];
+      if (before === null || after === null) return true;
+      const tried = {
+        before: before.run.result,
+        after: after.run.result,
+        scenario: after.scenario,
+        edits: added.flat(),
+        measure,
+      };
+      const veto = vetoes.find((one) => one[test]?.(tried));
+      if (veto === undefined) continue;
+      this.refused.push({ edits: this.complete(grown), objection: veto.name, isSafe: true });
+      return true;
+    }
+    return scope.gatesSteps === true && !(yield* this.isSafe(grown));
+  }
+
+  *isSafe(plan: Plan): Steps<boolean> {
+    const edits = this.complete(omitChoices(plan));
+    const objection = edits.length === 0 ? null : (yield* this.gate.examine(edits)).objection;
+    if (objection !== null) this.refused.push({ edits, objection });
+    return objection === null;
+  }
+
+  private *listRegressions(plan: Plan): Steps<FixGoal> {
+    const { runs = [] } = yield* this.gate.examine(this.complete(omitChoices(plan)));
+    return runs
+      .filter(({ isLossier }) => isLossier)
+      .flatMap(({ failure, before }) => {
+        const cases = [createFailureCase(this.trials, failure)];
+        return (['lost', 'dropped', 'stuck'] as const).map((measure) => ({
+          measure,
+          cases,
+          isTolerated: (size: number) => size <= before.scorecard[measure],
+        }));
+      });
+  }
+}
+
+function omitChoices(plan: Plan): Plan {
+  return plan.filter((move) => findIntent(move) === undefined);
+}

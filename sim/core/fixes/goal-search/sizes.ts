@@ -1,0 +1,72 @@
+/** Reads the sizes of the damages from a run. */
+import type { RunResult } from '../../analysis/result/result.ts';
+import { type ScorecardColumn, findColumnHazards, impactOrder } from '../../analysis/verdict/index.ts';
+import { countJobs, measureLatency } from '../measures/run-metrics.ts';
+import { listShortages } from '../trials/affected.ts';
+import type { TriedRun } from '../trials/trials.ts';
+import type { DamageSizes, GoalMeasure } from './compare.ts';
+
+/** Stands for an outage that never ends. Unlike infinity, it can be added up. */
+const ENDLESS_S = 1e9;
+
+/** A scenario that demonstrates a loss expects it, so only the expectations that fail in `asWritten` count. */
+export function measureSizes(result: RunResult, asWritten = result): DamageSizes {
+  const { scorecard, work, failures, messages, resources = {} } = result;
+  const {
+    lost,
+    atStake = 0,
+    dropped,
+    stuck,
+    ends,
+    not_recovered,
+    unconfirmed,
+    outage,
+    refused,
+    unroutable,
+    duplicates,
+  } = scorecard;
+  const crashes = Object.values(resources).some((node) => node.oom_kills > 0 || node.disk_full === 'reached');
+  const unread = work.groups
+    .filter(({ reason, queue }) => reason === 'no_consumer' && queue in asWritten.queues)
+    .reduce((sum, { jobs }) => sum + jobs, 0);
+  return {
+    // Only luck has saved what the winning side of a split-brain had.
+    lost: lost + atStake,
+    dropped,
+    // Neither messages whose consumer the scenario stops nor parked poison messages are anything to fix.
+    stuck: Math.max(0, stuck - countJobs(result, 'unattended')),
+    down: Number(ends.includes('cluster_down') || ends.includes('queue_down')),
+    split: Number(ends.includes('partitioned') || ends.includes('node_down')),
+    not_recovered,
+    unconfirmed,
+    parked: Math.max(0, work.parked_healthy - unread),
+    shortages: listShortages(result).length + Number(crashes),
+    expectations: failures.filter(({ expected }) =>
+      asWritten.failures.some((own) => own.expected === expected),
+    ).length,
+    outage: outage.end === 'never' ? ENDLESS_S : outage.seconds,
+    refused,
+    // A message that waits out an outage is not late as well.
+    latency: Math.max(0, measureLatency(result) - outage.seconds),
+    unroutable,
+    duplicates,
+    redelivered: messages.redelivered,
+  };
+}
+
+/** Undefined for what the scorecard leaves out. */
+export function toScorecardColumn(measure: GoalMeasure): ScorecardColumn | undefined {
+  return measure === 'down' || measure === 'split'
+    ? 'ends'
+    : impactOrder.find((column) => column === measure);
+}
+
+/** True if the cluster ends partitioned in a way that no strategy rules out. Any change reshuffles that race. */
+export function hasLostRace(run: TriedRun): boolean {
+  return findColumnHazards(run, 'ends').length > 0;
+}
+
+/** The kind of the main cause of a damage; undefined if no record shows one. */
+export function findCauseKind({ answer }: RunResult, measure: GoalMeasure): string | undefined {
+  return answer.columns?.find(({ column }) => column === toScorecardColumn(measure))?.cause?.kind;
+}

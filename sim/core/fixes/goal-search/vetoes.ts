@@ -1,0 +1,179 @@
+/** The changes that may improve a figure, and are still no advice. */
+import { preventions } from '../../../model/catalog/rules/preventions.ts';
+import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { listFaults } from '../../experiments/fault-lengths.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { findPolicy } from '../../scenario/queries/queue-policy.ts';
+import { listLinkKinds } from '../candidates/causes.ts';
+import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
+import { STRATEGY_KEY } from '../candidates/recipes.ts';
+import { listNamedQueues } from '../edits/declarations.ts';
+import { type Edit, type Edits, isCorrection, sparesNodes, isOfClients } from '../edits/edit.ts';
+import { relabelsLoss } from '../measures/moved-messages.ts';
+import { countEvaded, countJobs } from '../measures/run-metrics.ts';
+import { listAffectedCluster, listShortages } from '../trials/affected.ts';
+import type { TriedRun } from '../trials/trials.ts';
+import { type GoalMeasure, compareSizes, failureMeasures } from './compare.ts';
+import { measureSizes } from './sizes.ts';
+
+export interface OfferedMove {
+  readonly edit: Edit;
+  /** With the steps so far, which are `taken`. */
+  readonly scenario: Scenario;
+  readonly taken: Edits;
+  /** The run that has the damage. */
+  readonly run: TriedRun;
+  readonly measure: GoalMeasure;
+  /** True if a value that is the user's to choose is among the candidates. */
+  readonly hasChoice: boolean;
+}
+
+interface TriedMove extends BeforeAndAfter<RunResult> {
+  readonly edits: Edits;
+  readonly scenario: Scenario;
+  readonly measure: GoalMeasure;
+}
+
+interface FixVeto {
+  /** A predicate that follows the name of the change. */
+  readonly name: string;
+  /** Decides before any run. */
+  readonly ofOffer?: (offer: OfferedMove) => boolean;
+  /** Decides on the case that the change is for. */
+  readonly ofRuns?: (tried: TriedMove) => boolean;
+  /** Decides on the user's own run. */
+  readonly ofOwnRuns?: (tried: TriedMove) => boolean;
+}
+
+export const vetoes: readonly FixVeto[] = [
+  {
+    name: 'undoes an earlier step',
+    ofOffer: ({ edit, taken }) =>
+      taken.some(
+        ({ target, changes, direction }) =>
+          (target === edit.target || changes.some(({ path }) => path === edit.target)) &&
+          !(direction === 'higher' && edit.direction === 'higher'),
+      ),
+  },
+  {
+    // A longer one also seems to save messages, because a write to a dead socket counts as sent.
+    name: 'tunes a sound timeout to this fault',
+    ofOffer: ({ edit, scenario }) =>
+      listFaults(scenario).length > 0 &&
+      sets(edit, 'watchdog', 'heartbeat') &&
+      (edit.isAdvised === true ||
+        (edit.direction === 'higher' && (edit.isSound === true || !edit.isWritten))),
+  },
+  {
+    name: 'puts a second limit on the wait for a confirm',
+    ofOffer: ({ edit, taken, measure }) =>
+      sets(edit, 'confirm_timeout') &&
+      !edit.isWritten &&
+      (measure === 'duplicates' ||
+        taken.some((each) => each.entryName === edit.entryName && sets(each, 'watchdog'))),
+  },
+  {
+    name: 'pauses both nodes of a pair',
+    ofOffer: ({ edit, scenario, run }) =>
+      switchesTo(edit, 'pause_minority') && listAffectedCluster(scenario, run).length < MAJORITY_NODES,
+  },
+  {
+    name: "discards what only one side's mirrors have",
+    ofOffer: ({ edit, scenario }) =>
+      switchesTo(edit, 'autoheal') &&
+      scenario.nodes.length >= MAJORITY_NODES &&
+      listNamedQueues(scenario).some(
+        (queue) => findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined,
+      ),
+  },
+  {
+    name: 'trades consistency for a shorter wait',
+    ofOffer: ({ edit, measure, scenario }) =>
+      edit.key === STRATEGY_KEY &&
+      !failureMeasures.includes(measure) &&
+      scenario.nodes.length >= MAJORITY_NODES,
+  },
+  {
+    name: 'only reshuffles the race of nodes that rejoin',
+    ofOffer: ({ edit, measure, run }) =>
+      measure === 'split' && run.result.scorecard.ends.includes('partitioned') && sparesNodes([edit]),
+  },
+  {
+    name: 'hides the value that makes messages fail',
+    ofOffer: ({ edit: { prevention }, hasChoice, run }) =>
+      hasChoice &&
+      prevention !== undefined &&
+      preventions[prevention].onlyContains === true &&
+      !run.result.work.groups.some(({ poison }) => poison),
+  },
+  {
+    // Skipping the second attempt would end a loop of redeliveries, and leave what interrupts every first one.
+    name: 'deduplicates against something other than duplicates',
+    ofOffer: ({ edit, measure }) =>
+      sets(edit, 'dedupe') && !isCorrection(edit) && measure !== 'duplicates' && measure !== 'expectations',
+  },
+  {
+    // Beside other damage, a backlog is mostly the scene of the incident.
+    name: 'replaces a default only to shorten a backlog',
+    ofOffer: ({ edit, measure, taken }) =>
+      measure === 'latency' && edit.prevention === 'keep_up' && !edit.isWritten && taken.length > 0,
+  },
+  {
+    name: 'only empties the queue before the fault',
+    ofOffer: ({ edit, measure, scenario }) =>
+      isOfClients(edit) &&
+      edit.purpose === 'room' &&
+      edit.direction === 'higher' &&
+      !edit.replacesZero &&
+      (measure === 'lost' || measure === 'duplicates') &&
+      listFaults(scenario).length > 0,
+  },
+  {
+    name: 'publishes less, discards messages or acknowledges them early',
+    ofRuns: ({ before, after, measure }) => {
+      const evaded = countEvaded(after, before);
+      return evaded > 0 && 2 * evaded >= measureSizes(before)[measure] - measureSizes(after, before)[measure];
+    },
+  },
+  {
+    name: 'only turns lost messages into unconfirmed ones',
+    ofRuns: ({ before, after, measure }) => measure === 'lost' && relabelsLoss(before, after),
+  },
+  {
+    name: 'only keeps up because publishing stops',
+    ofRuns: ({ before, after }) => hasGrowingOutbox(after) && !hasGrowingOutbox(before),
+  },
+  {
+    name: 'makes room for a backlog that nobody reads',
+    ofRuns: ({ before, after, edits }) =>
+      edits.some(({ purpose, cost }) =>
+        purpose === 'room' ? cost === 'high' : purpose === 'limit' && listShortages(before).length === 0,
+      ) &&
+      before.work.gone === 0 &&
+      countJobs(after, 'no_consumer', 'unattended') > countJobs(before, 'no_consumer', 'unattended'),
+  },
+  {
+    name: 'repeats a publish that always closes its channel',
+    ofRuns: ({ before, after, scenario }) =>
+      scenario.chaos.length === 0 &&
+      listLinkKinds(before).includes('found_channel_closed') &&
+      after.scorecard.unconfirmed > before.scorecard.unconfirmed,
+  },
+  {
+    name: 'loses more messages in this run',
+    ofOwnRuns: ({ before, after }) => compareSizes('lost', before.work.gone, after.work.gone) > 0,
+  },
+];
+
+function sets({ key, standsFor = [key] }: Edit, ...keys: readonly string[]): boolean {
+  return standsFor.some((each) => keys.includes(each));
+}
+
+function switchesTo({ key, changes }: Edit, strategy: string): boolean {
+  return key === STRATEGY_KEY && changes[0]?.value === strategy;
+}
+
+function hasGrowingOutbox({ outbox_waits: waits = [] }: RunResult): boolean {
+  return waits.some(({ growing }) => growing);
+}
