@@ -1,6 +1,7 @@
 /** The candidates against one damage of one run: cited settings, the catalog's preventions, and the standard setup. */
 import type { SetupPart } from '../../../model/catalog/rules/companions.ts';
 import type { PreventionKind } from '../../../model/catalog/rules/preventions.ts';
+import { isDeadline } from '../../../model/catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { measureDamage } from '../../analysis/result/ordering.ts';
 import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
@@ -225,8 +226,10 @@ function toCandidate(move: Edits, { chaos, workloads }: Scenario): FixCandidate<
   return {
     moves: [move],
     disruption: rateDisruption(move),
+    // A handler's deadline is only raised if no other setting meets it.
     isCited:
       first.cost !== 'high' &&
+      !isDeadline([first.target]) &&
       (isCorrection(first) || (first.isCited === true && first.prevention !== undefined && !hasCatch(move))),
     isEssential: first.entersRange === true || isEssential(first),
     milder: milder.map((form) => ({
