@@ -13,10 +13,10 @@ import { chooseTextColour } from '../page/palette.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { findLongestWait, formatLongestWait, rankWait } from '../views/filter.ts';
 import { formatNumber, listFew } from '../../sim/core/analysis/words/phrases.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { hasLane } from '../../sim/core/analysis/answer/index.ts';
+import { hasLane, type RowGroup } from '../../sim/core/analysis/answer/index.ts';
 import { nameKind, renderOpener } from '../outcomes/words.ts';
 import { renderTableHead } from '../page/table.ts';
+import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 
 const ROWS_MAX = 200;
 const ALWAYS: readonly CountedKind[] = ['lost', 'duplicated', 'redelivered'];
@@ -32,16 +32,15 @@ interface SubscriberRow {
 
 function listSubscribers(data: ChartData, kinds: readonly CountedKind[]): readonly SubscriberRow[] {
   const { groups } = data.timelines;
-  const arrivals = groupBy(
-    groups.filter(({ queue, home }) => queue !== home),
-    ({ queue }) => queue,
-  );
-  const homes = groupBy(
-    groups.filter(({ home }) => home !== ''),
-    ({ home }) => home,
-  );
-  const rows = [...homes].flatMap(([queue, own]) => {
-    const all = [...own, ...(arrivals.get(queue) ?? [])];
+  const byQueue = new Map<string, RowGroup[]>();
+  for (const group of groups)
+    for (const queue of new Set([group.queue, ...group.homes]))
+      getOrInsert(byQueue, queue, () => []).push(group);
+  const rows = [...byQueue].flatMap(([queue, all]) => {
+    // Messages on their way to several queues have the consumers of all of them.
+    const meant = all.filter(({ homes }) => homes.includes(queue));
+    const routed = meant.filter(({ homes }) => homes.length === 1);
+    const own = routed.length > 0 ? routed : meant;
     const teams = new Map(own.map(({ consumers }) => [consumers[0] ?? '', consumers]));
     if (teams.size > 1) teams.delete('');
     return [...teams].map(([first, consumers]): SubscriberRow => {
@@ -58,7 +57,7 @@ function listSubscribers(data: ChartData, kinds: readonly CountedKind[]): readon
 
 /** False unless the run has several subscribers. */
 export function renderSubscribers(data: ChartData, isScripted: boolean): Html | false {
-  const present = listKinds(data.timelines.groups.filter(({ home }) => home !== ''));
+  const present = listKinds(data.timelines.groups.filter(({ homes }) => homes.length > 0));
   const kinds = KINDS_WORST_FIRST.filter(
     (kind) => kind !== 'processed once' && (ALWAYS.includes(kind) || present.includes(kind)),
   );

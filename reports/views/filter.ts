@@ -17,7 +17,7 @@ function listInvolved({ timelines }: ChartData, filter: ChartFilter) {
     .filter(({ consumers }) => consumers.join() === client)
     .flatMap(({ clients }) => clients);
   return {
-    queues: new Set(queue === '' ? groups.flatMap((group) => [group.home, group.queue]) : [queue]),
+    queues: new Set(queue === '' ? groups.flatMap((group) => [...group.homes, group.queue]) : [queue]),
     clients: new Set(client === '' ? groups.flatMap(({ clients }) => clients) : [client, ...ofReader]),
     publishers: new Set(client === '' ? groups.map(({ publisher }) => publisher) : []),
   };
@@ -121,9 +121,9 @@ export function listAffectedNames(
 ): readonly string[] {
   const counts = new Map<string, number>();
   for (const name of stalls.flatMap((stall) => stall[`${facet}s`])) counts.set(name, 0);
-  for (const { kind, redeliveries, messages, queue, home, publisher, clients } of timelines.groups) {
+  for (const { kind, redeliveries, messages, queue, homes, publisher, clients } of timelines.groups) {
     if (!hasLane(kind) && redeliveries === 0) continue;
-    for (const name of new Set(facet === 'queue' ? [queue, home] : [publisher, ...clients]))
+    for (const name of new Set(facet === 'queue' ? [queue, ...homes] : [publisher, ...clients]))
       counts.set(name, (counts.get(name) ?? 0) + messages);
   }
   counts.delete('');

@@ -12,6 +12,7 @@ import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
 import { packIdRanges, unpackIdRanges } from '../../reports/data/flow.ts';
+import { countRows } from '../../reports/outcomes/select.ts';
 
 const run = simulate(parse(FAN_OUT)[0]!, { forReport: true });
 const report = run.report!('');
@@ -64,4 +65,22 @@ test('the page has the key events of the terminal', () => {
 
 test('the ranges of a flow survive their packing', () => {
   expect(unpackIdRanges(packIdRanges(report.flow))).toMatchObject(report.flow);
+});
+
+test('what is lost on its way from a delay queue counts for the queue of its consumer', () => {
+  const [scenario] = parse(`name: delayed
+rabbitmq: "3.13"
+nodes: [a, b]
+queues:
+  - { name: later, declare_on: a, arguments: { x-message-ttl: 1000, x-dead-letter-exchange: "", x-dead-letter-routing-key: mails } }
+  - { name: mails, declare_on: b }
+workloads:
+  - { name: app, publish: { routing_key: later, via: a, rate: 2/s, stop: 10s, confirms: true } }
+  - { name: mailer, consume: { queue: mails, via: a } }
+chaos: [{ at: 4200ms, kill: b, for: 3s }]`);
+  const { result, timelines } = simulate(scenario!, { forReport: true }).report!('');
+  expect(result.scorecard.lost).toBeGreaterThan(0);
+  expect(countRows(timelines.groups, 'lost', { queue: 'mails', client: 'mailer' })).toBe(
+    result.scorecard.lost,
+  );
 });

@@ -18,7 +18,7 @@ export function tabulateSample(lives: readonly MessageLife[]): Pick<RunReport, '
       publisher,
       confirmed: kind !== 'unconfirmed',
       queue,
-      home: queue,
+      homes: [queue],
       consumers: ['con3'],
       clients: ['con3'],
       furtherUnder: [],

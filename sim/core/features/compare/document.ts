@@ -36,6 +36,8 @@ import type { SeedsVerdict } from './over-seeds.ts';
 import type { TraceRecord } from './parting.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 
+/** That one side is better is neither an alarm nor an all-clear. The lanes show the damage. */
+const NEUTRAL = 'fault';
 const ROWS_MAX = 40;
 const RULES_MAX = 20;
 const VALUE_CHARACTERS_MAX = 40;
@@ -78,7 +80,11 @@ export function describeComparison(
                 paragraph(answer.what_happened),
                 flatten(describeAnswer({ ...answer, caveats })).filter(({ kind }) => kind !== 'verdict'),
               ]
-            : [describeSeedsAnswer(verdict), paragraph(scope)],
+            : [
+                describeVerdict(verdict.answer, verdict.better === null ? undefined : NEUTRAL),
+                flatten(describeSeedsAnswer(verdict)).filter(({ kind }) => kind !== 'verdict'),
+                paragraph(scope),
+              ],
         ),
         aside(figure('worse run')),
         figure('timelines'),
@@ -154,10 +160,9 @@ export function namePair({ name, seed, cell }: Comparison): string {
   return [name, `seed ${seed}`, cell].filter(Boolean).join(', ');
 }
 
-/** Which side is better is neither an alarm nor an all-clear, so the badge is neutral. The lanes show the damage. */
 export function describePairVerdict(comparison: Comparison, answer: Answer): VerdictBlock {
   return {
-    ...describeVerdict(answer, comparison.better === null ? undefined : 'fault'),
+    ...describeVerdict(answer, comparison.better === null ? undefined : NEUTRAL),
     headline: stateWinner(comparison),
   };
 }

@@ -54,6 +54,12 @@ export interface TableSource {
 export class OutcomeTable {
   constructor(private readonly source: TableSource) {}
 
+  /** The queues from which the consumers of a job would take it. A delay queue or a shovel may come before them. */
+  listHomes({ home }: TracedJob): readonly string[] {
+    const consumed = this.source.context.subscribers.listDestinations(home);
+    return consumed.length > 0 ? consumed : [home].filter((queue) => queue !== '');
+  }
+
   /** By publisher, and mostly in the order of its messages. */
   *select(isWanted: (fate: RowFate) => boolean = () => true): Generator<SettledRange, void> {
     const collector = new RangeCollector(this.source, isWanted);

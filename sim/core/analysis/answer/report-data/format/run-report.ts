@@ -242,8 +242,8 @@ export interface RowGroup extends Pick<
   'publisher' | 'confirmed' | 'queue' | 'consumers' | 'messages'
 > {
   readonly kind: TimelineKind | QuietOutcome;
-  /** The subscriber's own queue. It differs from `queue` if the messages were dead-lettered or republished. */
-  readonly home: string;
+  /** The subscriber's own queue, or several if its messages had yet to be routed on. They may have ended in another. */
+  readonly homes: readonly string[];
   /** The consumers, and the workload of a stream's reader. */
   readonly clients: readonly string[];
   /** The filters under which another subscriber's row counts for the same messages. An empty name stands for all. */

@@ -33,10 +33,10 @@ export function assignRedeliveries(
   const candidates = rows
     .toSorted((a, b) => b.lastUs - a.lastUs)
     .flatMap((own) => {
-      const { clients, home } = groups[own.group]!;
+      const { clients, homes } = groups[own.group]!;
       return (clients.length > 0 ? clients : ['']).map((client) => ({
         own,
-        names: [client, home, own.prefix] as const,
+        names: [client, homes[0] ?? '', own.prefix] as const,
       }));
     });
   let open = cells;

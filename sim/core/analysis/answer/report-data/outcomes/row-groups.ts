@@ -1,7 +1,7 @@
 /** Sorts the rows of the table of outcomes into the groups from which a page counts, and words their causes. */
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
 import type { TracedJob } from '../../../facts/jobs/job-state.ts';
-import type { RowFate } from '../../../facts/jobs/outcome-table.ts';
+import type { RowFate, OutcomeTable } from '../../../facts/jobs/outcome-table.ts';
 import type { JobReason } from '../../../result/work.ts';
 import type { ExplainedRange } from '../../../why/message-fates/explained-table.ts';
 import type { RowGroup, TimelineCause } from '../format/run-report.ts';
@@ -18,7 +18,10 @@ export class RowGroups {
   private readonly known = new WeakMap<RowFate, { readonly cause: unknown; readonly index: number }>();
   private readonly sharedFilters = new WeakMap<object, ReadonlyMap<TracedJob, GroupFilters>>();
 
-  constructor(private readonly cite: (rule: string) => string) {}
+  constructor(
+    private readonly table: OutcomeTable,
+    private readonly cite: (rule: string) => string,
+  ) {}
 
   /** Returns the index of the range's group. */
   add(explained: ExplainedRange): number {
@@ -49,7 +52,7 @@ export class RowGroups {
       confirmed,
       queue,
       consumers,
-      home: job?.home ?? '',
+      homes: job ? this.table.listHomes(job) : [],
       clients: job ? listClients(job) : [],
       furtherUnder: this.findSharedFilters(fate),
       cause: this.internCause(cause ?? describeReason(fate, queue)),
@@ -63,7 +66,8 @@ export class RowGroups {
 
   private findSharedFilters({ isFurther, peers, job }: RowFate): GroupFilters {
     if (!isFurther) return [];
-    if (!this.sharedFilters.has(peers!)) this.sharedFilters.set(peers!, listSharedFilters(peers!));
+    if (!this.sharedFilters.has(peers!))
+      this.sharedFilters.set(peers!, listSharedFilters(peers!, this.table));
     return this.sharedFilters.get(peers!)!.get(job!)!;
   }
 }
@@ -73,11 +77,14 @@ function listClients({ consumers, reader }: TracedJob): readonly string[] {
 }
 
 /** For each job, the filters that also select an earlier one. */
-function listSharedFilters(jobs: readonly TracedJob[]): ReadonlyMap<TracedJob, GroupFilters> {
+function listSharedFilters(
+  jobs: readonly TracedJob[],
+  table: OutcomeTable,
+): ReadonlyMap<TracedJob, GroupFilters> {
   const seen = new Set<string>();
   return new Map(
     jobs.map((job) => {
-      const filters = [...new Set(['', job.queue, job.home])].flatMap((queue) =>
+      const filters = [...new Set(['', job.queue, ...table.listHomes(job)])].flatMap((queue) =>
         ['', ...listClients(job)].map((client) => [queue, client] as const),
       );
       const shared = filters.filter((filter) => seen.has(filter.join('\n')));

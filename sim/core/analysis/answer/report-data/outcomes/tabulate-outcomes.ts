@@ -13,7 +13,7 @@ import type { DamageCells } from '../key-events/fate-events.ts';
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
 import { WITHOUT_LEDGER_CAUSE } from '../../../facts/jobs/job-sources.ts';
 
-type TabulatedMetrics = Pick<LedgerMetrics, 'outcomes' | 'seriesCells' | 'work' | 'messages'>;
+type TabulatedMetrics = Pick<LedgerMetrics, 'table' | 'outcomes' | 'seriesCells' | 'work' | 'messages'>;
 
 /** A range that took longer to publish is drawn in slices of a second, but in no more than these. */
 const SLICES_MAX = 600;
@@ -23,7 +23,7 @@ export function tabulateOutcomes(
   workloadOf: ReadonlyMap<string, string>,
   cite: (rule: string) => string,
 ): Pick<RunReport, 'timelines' | 'listings'> {
-  const groups = new RowGroups(cite);
+  const groups = new RowGroups(metrics.table, cite);
   const listings = new RowListings();
   const createLanes = () => ({ cells: new CellBins(), published: new CellBins() });
   const [first, further] = [createLanes(), createLanes()];
@@ -75,7 +75,7 @@ export function tabulateDamage(
   metrics: TabulatedMetrics & Pick<LedgerMetrics, 'workCells' | 'workSources' | 'causeIndex'>,
 ): DamageCells {
   const { workCells, workSources, causeIndex, messages } = metrics;
-  const interned = new RowGroups((rule) => rule);
+  const interned = new RowGroups(metrics.table, (rule) => rule);
   const stuck = listStuckGroups(metrics).map((group) => {
     const [first] = workSources.get(group)?.ranges ?? [];
     const carrier = first && { publisher: first.publisher, sequence: first.from };
