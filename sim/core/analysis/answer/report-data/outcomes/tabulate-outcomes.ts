@@ -5,7 +5,7 @@ import type { LedgerMetrics } from '../../../why/ledger.ts';
 import type { ExplainedRange } from '../../../why/message-fates/explained-table.ts';
 import { roundToUs, RowListings } from '../format/row-listings.ts';
 import type { RunReport, TimelineCell, TimelineKind } from '../format/run-report.ts';
-import { CONSUMER_KINDS, hasLane, listStuckGroups, toTimelineKind } from '../result-lanes.ts';
+import { CONSUMER_KINDS, hasLane, toTimelineKind } from '../result-lanes.ts';
 import { CellBins } from './cell-bins.ts';
 import { assignRedeliveries, type RedeliveredRows } from './redeliveries.ts';
 import { RowGroups, describeReason } from './row-groups.ts';
@@ -76,38 +76,45 @@ export function tabulateDamage(
 ): DamageCells {
   const { workCells, workSources, causeIndex, messages } = metrics;
   const interned = new RowGroups(metrics.table, (rule) => rule);
-  const stuck = listStuckGroups(metrics).map((group) => {
-    const [first] = workSources.get(group)?.ranges ?? [];
-    const carrier = first && { publisher: first.publisher, sequence: first.from };
-    return {
-      group,
-      atUs: roundToUs(group.from),
-      count: group.messages,
-      example: group.first,
-      publisher: group.publishers[0] ?? '',
-      isFurther: group.messages === 0,
-      carrier,
-    };
-  });
+  // Backlogs have no cells, because only the end of a run shows that they are damage.
+  const plotted = new Set(workCells.map(({ group }) => group));
+  const backlogs = metrics.work.groups
+    .filter((group) => !plotted.has(group))
+    .map((group) => {
+      const [first] = workSources.get(group)?.ranges ?? [];
+      const carrier = first && { publisher: first.publisher, sequence: first.from };
+      return {
+        group,
+        atUs: roundToUs(group.from),
+        count: group.messages,
+        example: group.first,
+        publisher: group.publishers[0] ?? '',
+        isFurther: group.messages === 0,
+        carrier,
+      };
+    });
   const groups: DamageCells['groups'][number][] = [];
   const indexes = new Map<string, number>();
-  const cells = [...workCells.filter(({ kind }) => kind !== 'gone_published'), ...stuck].flatMap((cell) => {
-    const { group, atUs, count, example, publisher, isFurther, carrier } = cell;
-    const outcome = classifyGroup(group, messages);
-    if (outcome === null) return [];
-    const kind = toTimelineKind(outcome);
-    const { queue, confirmed, reason } = group;
-    const index = getOrInsert(
-      indexes,
-      [kind, queue, publisher, confirmed, isFurther].join('\n'),
-      () => groups.push({ kind, queue, publisher, confirmed, furtherUnder: isFurther ? [['', '']] : [] }) - 1,
-    );
-    if (isFurther) return [];
-    const recorded =
-      carrier && !WITHOUT_LEDGER_CAUSE.has(reason) ? causeIndex.find(group, carrier) : undefined;
-    const cause = interned.internCause(recorded ?? describeReason({ outcome, group }, queue));
-    return { kind, atUs, count, queue, client: publisher, example, cause, group: index };
-  });
+  const cells = [...workCells.filter(({ kind }) => kind !== 'gone_published'), ...backlogs].flatMap(
+    (cell) => {
+      const { group, atUs, count, example, publisher, isFurther, carrier } = cell;
+      const outcome = classifyGroup(group, messages);
+      if (outcome === null) return [];
+      const kind = toTimelineKind(outcome);
+      const { queue, confirmed, reason } = group;
+      const index = getOrInsert(
+        indexes,
+        [kind, queue, publisher, confirmed, isFurther].join('\n'),
+        () =>
+          groups.push({ kind, queue, publisher, confirmed, furtherUnder: isFurther ? [['', '']] : [] }) - 1,
+      );
+      if (isFurther) return [];
+      const recorded =
+        carrier && !WITHOUT_LEDGER_CAUSE.has(reason) ? causeIndex.find(group, carrier) : undefined;
+      const cause = interned.internCause(recorded ?? describeReason({ outcome, group }, queue));
+      return { kind, atUs, count, queue, client: publisher, example, cause, group: index };
+    },
+  );
   return { causes: interned.causes, groups, cells: [...cells, ...listRedeliveries(metrics, interned)] };
 }
 
