@@ -178,7 +178,7 @@ const NARROW = `
 .stacks tr.missed{background:var(--unsureGround)}
 .stacks td{background:none!important;border:0;padding:0!important;width:auto!important;min-width:0;text-align:left;overflow-wrap:anywhere;white-space:normal}
 .stacks td[data-head]::before{content:attr(data-head) " ";color:var(--muted);font-weight:400}
-.stacks td:empty{display:none}.stacks .values{display:inline}
+.stacks td:is(:empty,:has(>span:only-child:not([class]):empty)){display:none}.stacks .values{display:inline}
 }
 @media(max-width:640px){
 main,footer{padding:0 14px}

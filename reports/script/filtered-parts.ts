@@ -80,7 +80,7 @@ export class FilteredParts {
     fill(
       this.note,
       html`${markUpNames(`Filtered by ${nameFilter(filter)}.`)}
-      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>The headline and "Why" cover the whole run.</small>`}`,
+      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>The headline, "Why", the replay and the rates cover the whole run.</small>`}`,
       button(() => this.choose(NO_FILTER), {}, 'Show all'),
     );
   }

@@ -49,8 +49,8 @@ export class MessageLists {
       html`<p class="lead">
         ${MEANINGS[kind]} ${isFiltering(filter) && markUpNames(`Filtered by ${nameFilter(filter)}.`)}
       </p>`,
-      renderCauses(cells, { ...data, selection, opensMessages, renderRule: renderRuleLink }),
       this.render(selection),
+      renderCauses(cells, { ...data, selection, opensMessages, renderRule: renderRuleLink }),
     );
   }
 

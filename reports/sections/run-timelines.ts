@@ -15,7 +15,7 @@ import { renderSubscribers } from './subscribers.ts';
 export const RUN_TIMELINES_STYLE = `
 .run-timelines{margin-bottom:22px}.run-timelines>.halves{margin-top:14px}@media print{.zoom-hint{display:none}}
 ${RUN_CARD_STYLE}
-.subscribers{margin:6px 0 16px}.subscribers table{width:100%}.subscribers :is(th,td){padding:2px 8px;vertical-align:baseline}
+.subscribers{margin:6px 0 16px}.subscribers table{width:100%}.subscribers tr{align-items:baseline}.subscribers :is(th,td){padding:2px 8px;vertical-align:baseline}
 .subscribers tbody th{font-weight:600;overflow-wrap:anywhere}.subscribers th small{font-weight:400}.subscribers .is-zero{color:var(--muted)}
 .subscribers [data-filter]{cursor:pointer}.subscribers [data-filter]:is(:hover,:has([aria-pressed=true])){background:var(--sunken)}
 .subscribers tr:has([aria-pressed=true]){box-shadow:inset 3px 0 var(--accent)}

@@ -28,7 +28,9 @@ export function findIncident(runs: readonly ChartData[], endUs: number): TimeRan
 function listIncidentTimes({ timelines, stalls, faults, why }: ChartData): readonly number[] {
   // Consumers that requeue cause redeliveries all the time.
   const damageUs = [
-    ...timelines.cells.filter(({ kind }) => kind !== 'redelivered').map(({ atUs }) => atUs),
+    ...[...timelines.cells, ...(timelines.further?.cells ?? [])]
+      .filter(({ kind }) => kind !== 'redelivered')
+      .map(({ atUs }) => atUs),
     ...stalls.flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
   ];
   // "Why" tells the faults that matter from the steps that set the scene.

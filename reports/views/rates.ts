@@ -11,6 +11,8 @@ import { drawArea, drawLine, drawTexts } from './draw.ts';
 import { countScale, findUsualPeak } from './scale.ts';
 import type { ChartScene } from './scene.ts';
 import { type ChartView, toPixel, renderTimeRow } from './time-row.ts';
+import { SECOND_US } from '../../sim/model/time.ts';
+import { levelBars } from './steady-rates.ts';
 
 const HEIGHT = 92;
 
@@ -28,8 +30,15 @@ export function buildRatesView(scene: ChartScene): ChartView | null {
   const leansLeft = burstX > scene.plotPx / 2;
   // The last value lasts until the end of the run.
   const steps = [...points, { ...points.at(-1)!, timeUs: scene.endUs }];
-  const plotCurve = (series: RateName) =>
-    steps.map((point) => ({ x: toPixel(scene, point.timeUs), y: Math.max(0, scale.at(point[series])) }));
+  const plotCurve = (series: RateName) => {
+    const rates = steps.map((point) => point[series]);
+    // Only the rates of single seconds are whole messages.
+    const levelled = scene.perSecond.bucketUs === SECOND_US ? levelBars(rates) : rates;
+    return steps.map(({ timeUs }, nth) => ({
+      x: toPixel(scene, timeUs),
+      y: Math.max(0, scale.at(levelled[nth]!)),
+    }));
+  };
   const look = (series: 'confirmed' | 'delivered') => ({ stroke: colour(series), 'stroke-width': 1.8 });
   return {
     name: 'rates',

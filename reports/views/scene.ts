@@ -21,13 +21,18 @@ export interface ChartScene extends ChartData, Omit<TimeAxis, 'fastForwarded'> {
   readonly pinsWhy?: boolean;
 }
 
+/** A filter keeps the axis, so it must reach the damage of every subscriber. */
+function listDamageTimes({ cells, further }: ChartData['timelines']): readonly number[] {
+  return [...cells, ...(further?.cells ?? [])].map(({ atUs }) => atUs);
+}
+
 /** The run without most of a long drain: hundreds of queues take minutes to empty. */
 export function frameWholeRun(data: ChartData): ChartScene {
   const { drainFromUs, endUs, story: keyEvents, timelines } = data;
-  const lastUs = [
-    ...keyEvents.map(({ timeUs }) => timeUs),
-    ...timelines.cells.map(({ atUs }) => atUs),
-  ].reduce((last, us) => Math.max(last, us), 0);
+  const lastUs = [...keyEvents.map(({ timeUs }) => timeUs), ...listDamageTimes(timelines)].reduce(
+    (last, us) => Math.max(last, us),
+    0,
+  );
   if (drainFromUs === null) return buildScene(data, 0, Math.max(endUs, lastUs));
   const enoughUs = Math.round(
     Math.max(drainFromUs * (1 + DRAIN_SHARE_MAX), lastUs * (1 + DRAIN_SHARE_MAX / 3)),
@@ -49,11 +54,10 @@ export function frameEventfulPart(data: ChartData): ChartScene {
   const edges = [...faults, ...stalls, ...nodeLanes.flatMap(({ spans }) => spans)]
     .flatMap(({ fromUs, toUs }) => [fromUs, toUs])
     .filter((us) => us < (drainFromUs ?? data.endUs));
-  const lastUs = [
-    ...edges,
-    ...timelines.cells.map(({ atUs }) => atUs),
-    ...data.why.map(({ timeUs }) => timeUs),
-  ].reduce((last, us) => Math.max(last, us), settleFromUs ?? Infinity);
+  const lastUs = [...edges, ...listDamageTimes(timelines), ...data.why.map(({ timeUs }) => timeUs)].reduce(
+    (last, us) => Math.max(last, us),
+    settleFromUs ?? Infinity,
+  );
   const endUs = Math.round(lastUs * (1 + DRAIN_SHARE_MAX));
   return endUs > 0 && endUs <= whole.endUs * (1 - QUIET_SHARE_MIN) ? buildScene(data, 0, endUs) : whole;
 }

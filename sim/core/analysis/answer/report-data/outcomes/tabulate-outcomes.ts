@@ -43,7 +43,9 @@ export function tabulateOutcomes(
     const { cells, published } = fate.isFurther ? further : first;
     for (const cell of listPublishedCells(explained, kind, group, cause)) {
       cells.add(dateByOutcome(cell, explained));
-      if (kind === 'lost' || kind === 'dropped') published.add(cell);
+      // These cells are most of a page's chart data, and their group has their names.
+      if (kind === 'lost' || kind === 'dropped')
+        published.add({ ...cell, queue: '', client: '', example: '' });
     }
   }
   const again = new CellBins();
