@@ -16,6 +16,7 @@ import { formatChange } from '../edits/change.ts';
 import { type FixCase, createFailureCase } from '../goal-search/fix-case.ts';
 import { findFirst } from '../goal-search/minimise.ts';
 import { toScorecardColumn } from '../goal-search/sizes.ts';
+import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { Safety } from '../safety/safety-gate.ts';
 import { endsBadly } from '../trials/races.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
@@ -146,6 +147,14 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
       damage.cases.length > 1 ? runs : runs.filter(({ each }) => damage.cases.includes(each)),
       ({ each }) => cure.searcher.isLeft(listPatchedMoves(cure), { damage, each }),
     );
+    // A quick failover in another run is no news.
+    if (
+      run &&
+      damage.measure === 'outage' &&
+      readMeasure(run.scorecard, 'outage') < LONG_OUTAGE_S &&
+      run !== runs[0]
+    )
+      continue;
     const measure = run && toStepMeasure(damage.measure, run.trial);
     if (measure !== undefined && measure !== 'expectations' && measure !== 'other_metric')
       claims.push(claimStill(run === runs[0] ? { ...run!, subject: 'this scenario' } : run!, measure));

@@ -1,8 +1,9 @@
 /** Arranges the found steps as the rows of "Do this". */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { AdviceStep, StepMeasure } from '../../analysis/result/advice-steps.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { Plan } from '../candidates/complete.ts';
-import { type Edits, identifyEdit } from '../edits/edit.ts';
+import { type Edits, identifyEdit, formatLabel } from '../edits/edit.ts';
 import { type GoalMeasure, isSmaller } from '../goal-search/compare.ts';
 import type { FoundCure } from '../goal-search/cure.ts';
 import { type CureStep, type FixCase, listNeededMoves } from '../goal-search/fix-case.ts';
@@ -76,7 +77,9 @@ function groupSteps({ searcher, steps, hardening }: FoundCure): readonly StepGro
   });
   const optional =
     hardening?.filter((step) => step.isNeeded || isPatched(step, [...steps, ...hardening])) ?? [];
-  return [...ofCure, ...optional.map((step): StepGroup => ({ role: 'optional', steps: [step] }))];
+  // The same change for another client is no further step.
+  const alike = groupBy(optional, ({ moves }) => formatLabel(moves.flat()));
+  return [...ofCure, ...[...alike.values()].map((same): StepGroup => ({ role: 'optional', steps: same }))];
 }
 
 /** An outbox republishes by itself, so nobody would write one after the other. */

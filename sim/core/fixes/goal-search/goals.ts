@@ -26,9 +26,12 @@ export type CheckedRun = TriedRun & {
   readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
 };
 
-/** Duplicates come before waits, because the migration that ends a wait would hide their smaller cure. */
+/**
+ * A split comes before the messages that it strands. Duplicates come before waits, because the migration that ends a
+ * wait would hide their smaller cure.
+ */
 const ORDER: readonly GoalMeasure[] = [
-  ...failureMeasures,
+  ...new Set<GoalMeasure>(['lost', 'dropped', 'split', ...failureMeasures]),
   'duplicates',
   'outage',
   'refused',

@@ -35,7 +35,7 @@ import { vetoes, type OfferedMove } from './vetoes.ts';
  */
 export type OfferKind = 'fix' | 'choice' | 'stopgap' | 'redesign';
 
-export interface OfferContext extends Omit<OfferedMove, 'edit' | 'hasChoice'> {
+export interface OfferContext extends Omit<OfferedMove, 'edit' | 'hasChoice' | 'isAlone'> {
   readonly trials: Trials;
   /** Null unless a node or a link fails. */
   readonly parts: MissingParts | null;
@@ -55,6 +55,8 @@ const PARTS: Readonly<Partial<Record<GoalMeasure, readonly SetupPart[]>>> = {
   lost: ['republishing', 'manual_acks', 'stored_offset', 'quorum_queues', 'safe_dead_lettering'],
   stuck: FAILOVER,
   down: ['quorum_queues'],
+  // A paused or restarted node takes its clients and its mirrors with it.
+  split: ['every_address', 'quorum_queues'],
   not_recovered: FAILOVER,
   unconfirmed: ['republishing', 'every_address', 'publisher_timeout', 'quorum_queues'],
   expectations: ['republishing', 'manual_acks', ...FAILOVER],
@@ -75,17 +77,19 @@ export function offerCandidates(context: OfferContext): readonly FixCandidate<Ed
   const { scenario, kinds } = context;
   const ofCauses = listCauseMoves(context);
   const hasChoice = ofCauses.some((move) => findIntent(move) !== undefined);
-  const admit = (moves: Plan, setup = scenario): Plan =>
+  const admit = (moves: Plan, isAlone = false, setup = scenario): Plan =>
     moves
       .map((move) =>
         move.filter(
           (edit) =>
-            !vetoes.some(({ ofOffer }) => ofOffer?.({ ...context, scenario: setup, edit, hasChoice })),
+            !vetoes.some(({ ofOffer }) =>
+              ofOffer?.({ ...context, scenario: setup, edit, hasChoice, isAlone }),
+            ),
         ),
       )
       .filter((move) => move.length > 0 && kinds.includes(classifyOffer(move, scenario)));
   const { parts, nodes, strategies } = listStandardMoves(context);
-  const singles = limitValues(admit([...ofCauses, ...parts, ...strategies, ...nodes]));
+  const singles = limitValues(admit([...ofCauses, ...parts, ...strategies, ...nodes], true));
   const standard = admit([...parts, ...strategies.slice(0, 1)]);
   const grown = context.trials.apply(listChanges([...context.taken, ...nodes.flat()])) ?? scenario;
   const cited = limitValues(
@@ -103,7 +107,7 @@ export function offerCandidates(context: OfferContext): readonly FixCandidate<Ed
     [...corrections, ...standard],
     admit(nodes).length === 0
       ? []
-      : [...corrections, ...admit([...parts, ...nodes, ...strategies.slice(0, 1)], grown)],
+      : [...corrections, ...admit([...parts, ...nodes, ...strategies.slice(0, 1)], false, grown)],
   ].filter(({ length }) => length > 1);
   return [
     ...singles

@@ -11,6 +11,7 @@ import {
   compareSizes,
   listGraver,
   isSmaller,
+  failureMeasures,
 } from './compare.ts';
 import { findFirst, minimise } from './minimise.ts';
 import {
@@ -50,7 +51,9 @@ class GoalSearch<Case, Move> {
     // What the user's run shows comes first, so that the other cases do not meet every unfinished plan.
     for (const damage of goal.filter(({ cases }) => cases.includes(this.cases.own))) {
       const left = yield* this.findLeft(this.extend(), { ...damage, cases: [this.cases.own] });
-      if (left !== undefined && !(yield* this.remove(damage))) open.delete(damage);
+      // Serious damage gets a second turn, because later steps may make its cure safe.
+      if (left !== undefined && !(yield* this.remove(damage)) && !failureMeasures.includes(damage.measure))
+        open.delete(damage);
     }
     // A step can bring back a lesser damage that an earlier one had removed.
     for (let known = -1; known < this.steps.length;) {

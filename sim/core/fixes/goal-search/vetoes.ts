@@ -2,6 +2,7 @@
 import { preventions } from '../../../model/catalog/rules/preventions.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { readMeasure } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
@@ -11,7 +12,7 @@ import { STRATEGY_KEY } from '../candidates/recipes.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import { type Edit, type Edits, isCorrection, sparesNodes, isOfClients } from '../edits/edit.ts';
 import { relabelsLoss } from '../measures/moved-messages.ts';
-import { countEvaded, countJobs } from '../measures/run-metrics.ts';
+import { countEvaded, countJobs, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import { listAffectedCluster, listShortages } from '../trials/affected.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, compareSizes, failureMeasures } from './compare.ts';
@@ -27,6 +28,8 @@ export interface OfferedMove {
   readonly measure: GoalMeasure;
   /** True if a value that is the user's to choose is among the candidates. */
   readonly hasChoice: boolean;
+  /** False for a part of the standard setup that is tried with the others. */
+  readonly isAlone: boolean;
 }
 
 interface TriedMove extends BeforeAndAfter<RunResult> {
@@ -96,8 +99,13 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'only reshuffles the race of nodes that rejoin',
-    ofOffer: ({ edit, measure, run }) =>
-      measure === 'split' && run.result.scorecard.ends.includes('partitioned') && sparesNodes([edit]),
+    ofOffer: ({ edit, measure, run, isAlone }) =>
+      isAlone &&
+      measure === 'split' &&
+      run.result.scorecard.ends.includes('partitioned') &&
+      sparesNodes([edit]),
+    ofRuns: ({ edits, measure, before }) =>
+      measure === 'split' && before.scorecard.ends.includes('partitioned') && sparesNodes(edits),
   },
   {
     name: 'hides the value that makes messages fail',
@@ -159,6 +167,21 @@ export const vetoes: readonly FixVeto[] = [
       scenario.chaos.length === 0 &&
       listLinkKinds(before).includes('found_channel_closed') &&
       after.scorecard.unconfirmed > before.scorecard.unconfirmed,
+  },
+  {
+    name: 'rebuilds a cluster that fails over quickly',
+    ofOffer: ({ edit, measure, run }) =>
+      measure === 'outage' &&
+      edit.cost === 'high' &&
+      run.result.failures.length === 0 &&
+      readMeasure(run.result.scorecard, 'outage') < LONG_OUTAGE_S,
+  },
+  {
+    name: 'makes this run wait much longer, to win a race in another',
+    ofOwnRuns: ({ before: { scorecard: before }, after: { scorecard: after }, measure }) =>
+      measure === 'split' &&
+      before.ends.length === 0 &&
+      readMeasure(after, 'outage') > Math.max(LONG_OUTAGE_S, 2 * readMeasure(before, 'outage')),
   },
   {
     name: 'loses more messages in this run',
