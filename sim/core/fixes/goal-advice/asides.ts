@@ -6,7 +6,7 @@ import { toClause } from '../advice/step-reasons.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
 import { type CureStep, listNeededMoves } from '../goal-search/fix-case.ts';
-import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
+import type { Steps, Trial } from '../trials/trials.ts';
 import {
   type CureContext,
   contrastRuns,
@@ -76,8 +76,12 @@ export function* describeOptions(
 }
 
 export function* describeMeanwhile(context: CureContext): Steps<readonly string[]> {
-  const tested = yield* joinSteps(context.cure.meanwhile.map((step) => testAside(context, [], [step])));
-  return tested.flatMap((each) =>
-    each === null ? [] : `Until you migrate, ${toClause(each.instruction)} (${each.outcome}).`,
-  );
+  const sentences: string[] = [];
+  for (const step of context.cure.meanwhile) {
+    const tested = yield* testAside(context, [], [step]);
+    if (tested === null) continue;
+    const limit = step.failsIn === undefined ? '' : ` That is not enough for ${step.failsIn.subject}.`;
+    sentences.push(`Until you migrate, ${toClause(tested.instruction)} (${tested.outcome}).${limit}`);
+  }
+  return sentences;
 }

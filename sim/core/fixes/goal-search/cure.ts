@@ -1,12 +1,12 @@
 /** The searches behind one answer. They differ only in their goals, and in the offers that they may use. */
 import { isSerious } from '../../analysis/verdict/index.ts';
 import type { Plan } from '../candidates/complete.ts';
-import { isOfClients } from '../edits/edit.ts';
 import { needsLoad } from '../large-clusters/needs-load.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { type CureStep, type FixCase, type FixGoal, listNeededMoves } from './fix-case.ts';
 import { type DamageLimit, buildCureGoal, buildHardeningGoal, includeLoss } from './goals.ts';
+import { type SmallerCure, dropUnprovenSteps, findSmallerCures } from './meanwhile.ts';
 import { findFirst } from './minimise.ts';
 import type { OfferKind } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
@@ -25,7 +25,7 @@ export interface FoundCure {
   /** Stopgaps and redesigns against that. */
   readonly options: readonly CureStep[];
   /** Smaller cures of damage that otherwise has to wait for a migration. */
-  readonly meanwhile: readonly CureStep[];
+  readonly meanwhile: readonly SmallerCure[];
 }
 
 interface CureRequest {
@@ -58,6 +58,7 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
     steps = yield* searcher.findSafeSteps(goal, { allow: allowCures });
   }
   if (steps.length === 0) steps = yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] });
+  steps = yield* dropUnprovenSteps(searcher, steps, goal);
   const base = listNeededMoves(steps);
   // A shorter wait is no reason to question a value of intent.
   const ofMessages = goal.filter(({ measure }) => measure !== 'outage' && measure !== 'latency');
@@ -82,28 +83,4 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
 function* failsAsWritten(each: FixCase): Steps<boolean> {
   const { scorecard } = (yield* each.run([]))!.run.result;
   return isSerious(scorecard) || scorecard.atStake !== undefined;
-}
-
-/** For the messages that a migration saves in passing. */
-function* findSmallerCures(
-  searcher: FixSearcher,
-  steps: readonly CureStep[],
-  goal: FixGoal,
-): Steps<readonly CureStep[]> {
-  const first = steps.findIndex(({ moves }) => moves.flat().some(({ cost }) => cost === 'high'));
-  if (first === -1) return [];
-  const base = steps.slice(0, first).flatMap(({ moves }) => moves);
-  const found: CureStep[] = [];
-  for (const measure of ['stuck', 'unconfirmed', 'duplicates'] as const) {
-    const damage = goal.find((each) => each.measure === measure);
-    if (damage === undefined || steps.some((step) => step.damage.measure === measure)) continue;
-    const left = { damage, each: searcher.own };
-    if (!(yield* searcher.isLeft(base, left))) continue;
-    const scope = { allow: () => ['fix'] as const, disruptionMax: 'client_code' } as const;
-    const [step] = yield* searcher.findSteps([{ ...damage, cases: [searcher.own] }], scope);
-    // Unlike a change of the cluster, a change of clients needs no runs of the safety gate to be mentioned.
-    if (step?.moves.flat().every(isOfClients) && !(yield* searcher.isLeft(step.moves, left)))
-      found.push(step);
-  }
-  return found;
 }

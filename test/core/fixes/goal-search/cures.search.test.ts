@@ -115,3 +115,19 @@ expect: { survives: any_node, accept: too_few_nodes }`);
       round.value.onRun(nth, simulate(each, { seed: round.value.getSeed?.(nth) ?? each.seed }));
   expect(round.value!.set).toEqual([`workloads.oven.publish.${change}`]);
 });
+
+test('many alike queues are searched on a few, and the fix is confirmed on all', () => {
+  const scenario = load(`nodes: [a]
+queues: [${Array.from({ length: 8 }, (_, nth) => `{ name: shelf-${nth + 1} }`).join(', ')}]
+workloads:
+  - { name: oven, count: 8, publish: { routing_key: "shelf-{n}", rate: 1/s, stop: 5s, confirms: true, persistent: false } }
+  - { name: van, count: 8, consume: { queue: "shelf-{n}", start: 15s } }
+chaos: [{ at: 6s, restart: a, downtime: 1s }]`);
+  const large = { ...simulate(scenario), events: 1_000_000 };
+  const advice = adviseWithCommands(scenario, large, { goal: 'damage' }).result.answer.do_this!;
+  const { before, after } = advice.compared_runs![0]!;
+  expect(listRows(advice)).toEqual(['cure persistent']);
+  expect([advice.step_table!.as_written, before, after].map(({ scorecard }) => scorecard.lost)).toEqual([
+    10, 40, 0,
+  ]);
+});

@@ -1,0 +1,86 @@
+/** What can be done while a migration is being prepared. No patch has it, so the checks of the patch miss it. */
+import type { Plan } from '../candidates/complete.ts';
+import { isOfClients } from '../edits/edit.ts';
+import type { Steps } from '../trials/trials.ts';
+import { type GoalMeasure, compareSizes, failureMeasures } from './compare.ts';
+import type { CureStep, FixCase, FixGoal } from './fix-case.ts';
+import { findFirst } from './minimise.ts';
+import type { FixSearcher } from './searcher.ts';
+
+export interface SmallerCure extends CureStep {
+  /** A case in which it leaves the damage; undefined if there is none. */
+  readonly failsIn: FixCase | undefined;
+}
+
+/** A step that is not needed in the end only keeps its row if it holds and is safe without the later ones. */
+export function* dropUnprovenSteps(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  goal: FixGoal,
+): Steps<readonly CureStep[]> {
+  const kept: CureStep[] = [];
+  for (const step of steps) {
+    const plan = [...kept, step].flatMap(({ moves }) => moves);
+    const isProven =
+      step.isNeeded ||
+      ((yield* findFailingCase(searcher, plan, goal, step.damage.measure)) === undefined &&
+        (yield* isHarmless(searcher, plan, step)));
+    if (isProven) kept.push(step);
+  }
+  return kept;
+}
+
+/** For the messages that only a migration saves: one smaller change that saves them in the user's run. */
+export function* findSmallerCures(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  goal: FixGoal,
+): Steps<readonly SmallerCure[]> {
+  const { own } = searcher;
+  const isCostly = ({ moves }: CureStep): boolean => moves.flat().some(({ cost }) => cost === 'high');
+  const first = steps.findIndex(isCostly);
+  if (first === -1) return [];
+  const earlier = steps.slice(0, first).flatMap(({ moves }) => moves);
+  const found: SmallerCure[] = [];
+  for (const measure of ['lost', 'stuck', 'unconfirmed', 'duplicates'] as const) {
+    const damage = goal.find((each) => each.measure === measure);
+    if (damage === undefined || steps.some((step) => step.damage.measure === measure && !isCostly(step)))
+      continue;
+    const left = { damage, each: own };
+    if (!(yield* searcher.isLeft(earlier, left))) continue;
+    const scope = { allow: () => ['fix'] as const, disruptionMax: 'client_code' } as const;
+    const [step] = yield* searcher.findSteps([{ ...damage, cases: [own] }], scope);
+    if (step === undefined || (yield* searcher.isLeft(step.moves, left))) continue;
+    if ((yield* failsOtherwise(searcher, step)) || !(yield* isHarmless(searcher, step.moves, step))) continue;
+    const failsIn = yield* findFailingCase(searcher, step.moves, goal, measure);
+    found.push({ ...step, isNeeded: true, failsIn });
+  }
+  return found;
+}
+
+function* findFailingCase(
+  searcher: FixSearcher,
+  plan: Plan,
+  goal: FixGoal,
+  measure: GoalMeasure,
+): Steps<FixCase | undefined> {
+  const damage = goal.findLast((each) => each.measure === measure);
+  return (
+    damage &&
+    (yield* findFirst(
+      damage.cases.filter(({ check }) => check !== 'other_node'),
+      (each) => searcher.isLeft(plan, { damage, each }),
+    ))
+  );
+}
+
+function* failsOtherwise(searcher: FixSearcher, { moves, each, damage }: CureStep): Steps<boolean> {
+  const before = (yield* searcher.measure([], each, damage.measure))!;
+  const after = (yield* searcher.measure(moves, each, damage.measure))!;
+  return failureMeasures.some((measure) => compareSizes(measure, before[measure], after[measure]) > 0);
+}
+
+/** Only a change of the cluster is worth the further runs of the safety gate. */
+function* isHarmless(searcher: FixSearcher, plan: Plan, { moves }: CureStep): Steps<boolean> {
+  return moves.flat().every(isOfClients) || (yield* searcher.isSafe(plan));
+}
