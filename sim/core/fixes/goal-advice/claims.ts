@@ -8,6 +8,7 @@ import {
   contrastScorecards,
   createClaim,
   readMeasure,
+  findTier,
 } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { formatChanges } from '../advice/alternatives.ts';
@@ -59,7 +60,10 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
   const left = yield* claimLeft(context, [own, ...distinct]);
   const ofSameFault = claimRemains(distinct, own.scorecard, stated);
   const ofOtherFault = claimRemains(ofOthers, own.scorecard, stated);
-  const remains = [...left, ofSameFault, ofOtherFault].filter((claim) => claim !== null);
+  const rank = ({ measure }: Claim): number => findTier(measure === 'at_stake' ? 'lost' : measure);
+  const remains = [...left, ofSameFault, ofOtherFault]
+    .filter((claim) => claim !== null)
+    .toSorted((a, b) => rank(a) - rank(b));
   const column = main && toScorecardColumn(main.measure);
   const isFew =
     column === 'duplicates' &&
@@ -144,7 +148,9 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
   const claims: Claim[] = [];
   for (const damage of cure.goal) {
     const run = yield* findFirst(
-      damage.cases.length > 1 ? runs : runs.filter(({ each }) => damage.cases.includes(each)),
+      runs.filter(
+        ({ each }) => damage.cases.includes(each) || (damage.cases.length > 1 && each.check !== 'other_node'),
+      ),
       ({ each }) => cure.searcher.isLeft(listPatchedMoves(cure), { damage, each }),
     );
     // A quick failover in another run is no news.

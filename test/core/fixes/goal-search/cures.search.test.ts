@@ -126,8 +126,11 @@ chaos: [{ at: 6s, restart: a, downtime: 1s }]`);
   const large = { ...simulate(scenario), events: 1_000_000 };
   const advice = adviseWithCommands(scenario, large, { goal: 'damage' }).result.answer.do_this!;
   const { before, after } = advice.compared_runs![0]!;
+  const { published } = large.result.messages;
   expect(listRows(advice)).toEqual(['cure persistent']);
   expect([advice.step_table!.as_written, before, after].map(({ scorecard }) => scorecard.lost)).toEqual([
-    10, 40, 0,
+    published / 4,
+    published,
+    0,
   ]);
 });
