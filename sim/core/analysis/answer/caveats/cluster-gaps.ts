@@ -12,6 +12,8 @@ import type { GapFacts } from './known-gaps.ts';
 
 /** About one full WAL. */
 const LARGE_BACKLOG_BYTES = 500_000_000;
+/** At this rate, recorded crashes caused up to 26 duplicates where no seed has any. */
+const BUSY_RATE_PER_SECOND = 200;
 /** About what keeps one core busy with a single channel. */
 const HEAVY_RATE_PER_SECOND = 10_000;
 
@@ -141,11 +143,29 @@ export function describeRecoveryTime({
   ];
 }
 
-export function describeProcessorLoad({ scenario: { workloads }, metrics }: GapFacts): readonly string[] {
-  const rate = workloads.reduce(
+function sumPublishingRates({ workloads }: GapFacts['scenario']): number {
+  return workloads.reduce(
     (sum, each) => sum + (each.kind === 'publish' ? (each.ratePerSecond ?? 0) * each.count : 0),
     0,
   );
+}
+
+export function describeLostAcknowledgements({
+  scenario,
+  explainer: { history },
+  metrics: { messages },
+}: GapFacts): readonly string[] {
+  if (messages.acked === 0 || messages.duplicated > 0 || sumPublishingRates(scenario) < BUSY_RATE_PER_SECOND)
+    return [];
+  const outages = [...history.nodes.all].flatMap((node) => node.outages.all);
+  if (!outages.some(({ how }) => how === 'killed' || how === 'powered_off')) return [];
+  return [
+    'At this rate, a real node that crashes often loses a few acknowledgements, which causes duplicates.',
+  ];
+}
+
+export function describeProcessorLoad({ scenario, metrics }: GapFacts): readonly string[] {
+  const rate = sumPublishingRates(scenario);
   // A burst that is over within a second delays no heartbeat.
   if (rate <= HEAVY_RATE_PER_SECOND || metrics.messages.published <= rate) return [];
   return [

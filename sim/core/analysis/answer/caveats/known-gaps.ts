@@ -64,6 +64,10 @@ export const KNOWN_GAPS = {
   },
   hanging_autoheal: { describe: cluster.describeHangingAutoheal, topic: 'whether autoheal hangs' },
   recovery_time: { describe: cluster.describeRecoveryTime, topic: 'the time to recover a backlog' },
+  lost_acknowledgements: {
+    describe: cluster.describeLostAcknowledgements,
+    topic: 'duplicates after a crash',
+  },
   processor_load: { describe: cluster.describeProcessorLoad, topic: "the brokers' CPU" },
 } as const satisfies Record<string, KnownGap>;
 

@@ -144,6 +144,16 @@ workloads: [{ name: shop, publish: { routing_key: jobs, messages: 60, body: 10MB
 chaos: [{ at: 20s, restart: a }]`,
     miss: ['10MB', '1MB'],
   },
+  lost_acknowledgements: {
+    scenario: `
+nodes: [a]
+queues: [{ name: jobs }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, rate: 200/s, stop: 2s, confirms: true } }
+  - { name: worker, consume: { queue: jobs } }
+chaos: [{ at: 3s, kill: a, for: 1s }]`,
+    miss: ['200/s', '10/s'],
+  },
   processor_load: {
     scenario: `
 nodes: [a]
