@@ -188,7 +188,7 @@ class ReportPage {
     if (view === 'rules') getById('rules').querySelector('details')!.open = true;
     if (view === null && anchor !== null) reveal(anchor);
     else if (section !== undefined && !isSameView) getById(section).scrollIntoView();
-    else if (this.tab === 'overview' && place.more.size > 0)
+    else if (this.tab === 'overview' && this.range !== null)
       document.querySelector('.run-timelines')!.scrollIntoView();
     else if (place.message !== null) getById('life').scrollIntoView();
     else if (section === undefined && place.view === null) scrollTo(0, 0);

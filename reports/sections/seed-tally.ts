@@ -1,5 +1,9 @@
 /** Opens the report of one run among several seeds: what all of them showed, and which one the page draws. */
-import { type SweepReport, compareRunsByImpact } from '../../sim/core/analysis/verdict/index.ts';
+import {
+  type SweepReport,
+  compareRunsByImpact,
+  measureScorecard,
+} from '../../sim/core/analysis/verdict/index.ts';
 import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Html, html } from '../page/markup.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
@@ -12,7 +16,9 @@ export const SEED_TALLY_STYLE = `${EACH_RUN_STYLE}
 .seed-tally .severity{margin:0 8px 0 0;vertical-align:2px}.seed-tally .each-run h2{display:none}
 `.replaceAll('\n', '');
 
-export function renderSeedTally({ answer, cells }: SweepReport, { seed, scorecard }: RunResult): Html {
+export function renderSeedTally({ answer, cells }: SweepReport, result: RunResult): Html {
+  const { seed } = result;
+  const scorecard = measureScorecard(result);
   const { runs, scorecards } = cells[0]!;
   const isWorst = scorecards.every((other) => compareRunsByImpact(other, scorecard) <= 0);
   return html`<div class="seed-tally">
