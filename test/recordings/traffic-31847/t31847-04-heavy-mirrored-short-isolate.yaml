@@ -1,0 +1,59 @@
+name: t31847-04-heavy-mirrored-short-isolate
+description: "A mirrored queue on 3.13.7 with heavy traffic; fault: short-isolate for 5 s."
+rabbitmq: 3.13.7
+nodes:
+  - rabbit1
+  - rabbit2
+  - rabbit3
+net_ticktime: 10s
+cluster_partition_handling: ignore
+policies:
+  - name: ha
+    pattern: ^orders$
+    definition:
+      ha-mode: all
+      ha-sync-mode: automatic
+queues:
+  - name: orders
+    declare_on: rabbit1
+workloads:
+  - name: shop
+    publish:
+      routing_key: orders
+      via:
+        - rabbit1
+        - rabbit3
+        - rabbit2
+      rate: 200/s
+      body: 1kB
+      stop: 23s
+      confirms: true
+      republish_unconfirmed: true
+      watchdog: 3s
+      heartbeat: 10s
+  - name: warehouse
+    consume:
+      queue: orders
+      via:
+        - rabbit1
+        - rabbit3
+        - rabbit2
+      prefetch: 50
+      heartbeat: 10s
+  - name: depot
+    consume:
+      queue: orders
+      via:
+        - rabbit3
+        - rabbit2
+        - rabbit1
+      prefetch: 20
+      heartbeat: 60s
+chaos:
+  - at: 5094ms
+    partition:
+      - - rabbit1
+      - - rabbit3
+        - rabbit2
+    for: 5s
+settle: 20s
