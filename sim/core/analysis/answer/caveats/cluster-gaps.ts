@@ -123,7 +123,7 @@ export function describeExpiredSegments({
 export function describeHangingAutoheal({ explainer: { history } }: GapFacts): readonly string[] {
   if (history.partitions.rounds.length === 0 || ![...history.nodes.all].every(({ runs }) => runs)) return [];
   return [
-    'Autoheal leaves a node stopped, or a consumer without messages, more often on real clusters than in the model.',
+    'Real autoheal more often leaves a node or queue stopped, or a consumer stuck, than the model does.',
   ];
 }
 
