@@ -33,7 +33,7 @@ export interface CureEvidence {
   readonly claims: readonly Claim[];
   readonly caveats: readonly string[];
   readonly checks: readonly TriedCheck[];
-  /** True if the damage of the first step is gone with every seed and length. */
+  /** True if the main damage is gone with every seed and length. */
   readonly isCure: boolean;
 }
 
@@ -52,7 +52,10 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
     ...(yield* runPatch(context, cure.otherFaults)),
     ...(yield* runSetbacks(context, safety)),
   ].filter(isSettled);
-  const main = steps[0]?.damage;
+  // A step against serious damage can come late, if others had to make it safe.
+  const main =
+    cure.goal.find((damage) => damage.cases.length > 1 && steps.some((step) => step.damage === damage)) ??
+    steps[0]?.damage;
   const failing = new Set<FixCase>();
   for (const { each } of ofFailure)
     if (main && (yield* searcher.isLeft(plan, { damage: main, each }))) failing.add(each);
