@@ -106,7 +106,10 @@ function* checkDuplicateLane({ result, timelines, endUs, clusters }: RunReport):
   if (clusters !== undefined || endUs >= COARSE.lengthUs || result.messages.redelivered >= EVENTS_MAX) return;
   for (const { example, queue, atUs } of timelines.cells.filter(({ kind }) => kind === 'duplicated')) {
     const own = events.filter((event) => event['id'] === example && event['queue'] === queue);
-    if (own.length > 0) yield* compare('lane: duplicated', [at(atUs, 1)], [at(toUs(own[0]!.time), 1)]);
+    if (own.length === 0) continue;
+    // If a delivery went unprocessed, a later redelivery makes the duplicate.
+    const later = result.series.redelivered.filter((point) => point.at > own[0]!.time);
+    yield* compare('lane: duplicated', [at(atUs, 1)], [at(toUs(own[0]!.time), 1), ...toSpans(later)]);
   }
 }
 

@@ -97,8 +97,13 @@ class JobReplay {
     for (const [{ client }, jobs] of routed)
       this.mostSubscribers.set(client, Math.max(this.mostSubscribers.get(client) ?? 1, jobs.length));
     return originals.flatMap((message) =>
-      [...routed.get(message)!, ...this.traceUnrouted(message, routed.get(message)!.length)].map((job) =>
-        this.addPublisherView(job),
+      [...routed.get(message)!, ...this.traceUnrouted(message, routed.get(message)!.length)].flatMap(
+        (job) => {
+          const seen = this.addPublisherView(job);
+          // A server has repeated its work, whatever became of the call.
+          const isBoth = job.states[0] === 'processed_repeatedly' && seen.states[0] !== job.states[0];
+          return isBoth ? [job, seen] : seen;
+        },
       ),
     );
   }
@@ -139,19 +144,14 @@ class JobReplay {
   private servesOthers({ queue, isDeadLetter, message }: TrackedCopy, home: TrackedCopy): boolean {
     if (!isDeadLetter && !this.carriers.has(message)) return false;
     if (queue === home.queue || !this.consumed.has(queue) || !this.consumed.has(home.queue)) return false;
-    const { clients, messages, scenario } = this.recording;
+    const { clients, messages } = this.recording;
     const consumesBoth = (spec: Workload): boolean =>
       [queue, home.queue].every((each) => listQueues(spec).some((name) => isNamed(each, name)));
-    const isAlternate = (entry: string): boolean =>
-      scenario.topology.bindings.some(
-        ({ source, destination }) =>
-          isNamed(entry, destination) && scenario.source.text.includes(`alternate-exchange: ${source}`),
-      );
     this.workQueues ??= new Set(
       messages
         .filter((each) => !this.carriers.has(each) && !each.client.startsWith(DEAD_LETTER_PROBE))
         .flatMap((each) => this.listRoots(each))
-        .flatMap((root) => (isAlternate(root.queue) ? [] : this.listDestinations(root.queue))),
+        .flatMap((root) => (this.isCatchAll(root.queue) ? [] : this.listDestinations(root.queue))),
     );
     return this.workQueues.has(queue) && ![...clients.values()].some(consumesBoth);
   }
@@ -198,6 +198,14 @@ class JobReplay {
     reached: readonly TrackedCopy[],
     all: readonly { readonly home: TrackedCopy; readonly copies: ReadonlySet<TrackedCopy> }[],
   ): CheckedJob {
+    if (this.streams.has(home.queue) && this.linked.has(home.queue) && this.locate(home).length > 0)
+      return {
+        message: home.message,
+        min: 1,
+        max: 1,
+        processors: [],
+        states: [this.wasPassedByLink(home) ? 'gone' : 'waiting'],
+      };
     const isForeign = (copy: TrackedCopy): boolean =>
       copy.queue !== home.queue && all.some((job) => job.home.queue === copy.queue);
     const byQueue = new Map(
@@ -245,6 +253,24 @@ class JobReplay {
       ({ queue }) => this.deleted.has(queue) || queue.startsWith('amq.rabbitmq.reply-to'),
     );
     return { ...job, states: ['gone'], min: isOptional ? 0 : 1 };
+  }
+
+  /** True if a link has forwarded a later message of the same stream and publisher. */
+  private wasPassedByLink({ queue, message }: TrackedCopy): boolean {
+    return [...this.recording.attempts.moves.keys()].some(
+      (each) =>
+        each.queue === queue &&
+        each.message.client === message.client &&
+        each.message.sequence > message.sequence,
+    );
+  }
+
+  private isCatchAll(queue: string): boolean {
+    const { topology, source: file } = this.recording.scenario;
+    return topology.bindings.some(
+      ({ source, destination }) =>
+        isNamed(queue, destination) && file.text.includes(`alternate-exchange: ${source}`),
+    );
   }
 
   private isServed(copy: TrackedCopy): boolean {
@@ -396,7 +422,8 @@ class JobReplay {
   }
 
   /** The jobs of subscribers whose queues the message did not reach. */
-  private traceUnrouted(message: TrackedMessage, known: number): readonly CheckedJob[] {
+  private traceUnrouted(message: TrackedMessage, routed: number): readonly CheckedJob[] {
+    const known = message.copies.some(({ queue }) => this.isCatchAll(queue)) ? 0 : routed;
     const most = this.mostSubscribers.get(message.client)!;
     const job = { message, processors: [] };
     if (message.copies.length > 0)

@@ -21,7 +21,7 @@ const SUMMARY_LABEL = 'Faults and their impact over time';
 const USAGE_HEIGHT = 140;
 
 /** Without a script, a page carries one drawing for each size of screen, and the style sheet shows one. */
-export const SIZES = [
+const SIZES = [
   ['when-desktop', PLOT_WIDTH],
   ['when-tablet', 470],
   ['when-phone', 240],

@@ -18,7 +18,6 @@ export type {
   QueueAtEnd,
   RunResult,
   SeriesKind,
-  SeriesPoint,
   TimelineEvent,
 } from '../analysis/result/result.ts';
 export type { CountLane, RunLanes } from '../analysis/result/lanes.ts';

@@ -37,6 +37,10 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
   const isOwned = (stop: Stop): boolean => [...homes.values()].some((stops) => stops.has(stop));
   const received = shareDeliveries(homes);
   for (const [home, stops] of homes) {
+    if (home.copies.queue.isStream && context.subscribers.get(home.queue).isConsumed) {
+      traced.push(traceLinkBesideReaders(context, home));
+      continue;
+    }
     const own = [...stops].filter((stop) => stop === home || !homes.has(stop));
     const elsewhere = [...stops]
       .filter((stop) => stop !== home)
@@ -57,6 +61,13 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
     traced.push({ ...final, received: received.get(home) });
   }
   return omitReplaced(context, traced);
+}
+
+/** What the readers of a stream process does nothing for the consumers behind its link. */
+function traceLinkBesideReaders(context: TraceContext, stream: Stop): TracedJob {
+  const behind = [...(context.jobs.routes.get(stream.queue) ?? [])];
+  const consumers = [...new Set(behind.flatMap((queue) => context.subscribers.get(queue).workloads))];
+  return { ...decideState(context, stream, [stream], 0), consumers };
 }
 
 /** Gives each delivery to one job: that of its queue, or else the first whose copies led there. */

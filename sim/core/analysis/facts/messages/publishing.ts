@@ -99,7 +99,7 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
       copies.some((word) => (word & CopyFlag.stored) !== 0);
     // The nack causes such a duplicate, even if the publisher lost its channel before it could publish again.
     const cited = isPartlyRefused ? (lastNacks.get(name) ?? 0) : because;
-    const refusal = isPartlyRefused && cited === 0 ? findRefusal(accounts, publisher, sequence) : undefined;
+    const refusal = isPartlyRefused ? findRefusal(accounts, publisher, sequence) : undefined;
     const behind = refusal ? 0 : cited || history.peers.since(node, times.of(sequence)) || apart;
     // Without a new cause, the cause of the previous repetition stays.
     if (behind !== 0 || refusal || repeats.get(sequence) === 0) {
@@ -120,7 +120,7 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
   });
 }
 
-/** The decision by which a full queue refused the message. A nack does not name it. */
+/** The decision by which a full queue refused the message. The log keeps such records only as a series. */
 function findRefusal(
   { decisions }: Accounts,
   { copyAccounts }: PublisherAccount,

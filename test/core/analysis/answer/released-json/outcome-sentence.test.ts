@@ -140,7 +140,9 @@ test('an unconfirmed loss is a worse outcome than duplicates, and its causes are
   });
   const first = (what: RegExp): number => causeSentences.findIndex((sentence) => what.test(sentence));
   expect(first(/unconfirmed messages never delivered/)).toBeGreaterThanOrEqual(0);
-  expect(first(/unconfirmed messages never delivered/)).toBeLessThan(first(/messages duplicated/));
+  expect(first(/unconfirmed messages never delivered/)).toBeLessThan(
+    first(/messages delivered more than once/),
+  );
 });
 
 describe('a run that reached a limit', () => {

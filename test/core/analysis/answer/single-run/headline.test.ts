@@ -94,7 +94,11 @@ chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
   });
 
   test('nacks for a dead queue, and duplicates in a healthy one', () => {
-    const { answer, messages } = simulateResult(`${cluster('3.13')}
+    const {
+      answer,
+      messages,
+      standstills: stalls,
+    } = simulateResult(`${cluster('3.13')}
 exchanges: [{ name: all, type: fanout }]
 queues: [{ name: north, declare_on: oak }, { name: south, declare_on: elm }]
 bindings: [{ source: all, destination: north }, { source: all, destination: south }]
@@ -106,7 +110,12 @@ chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
     expect(answer.what_happened).toContain(
       `${messages.duplicated} of 39 messages were processed more than once`,
     );
-    expect(answer.why).toContain('"north" is an unreplicated classic queue');
+    // Many duplicates come before a wait that ended.
+    expect(answer.damages!.at(-1)).toMatchObject({
+      kind: 'found_refused_by_another_queue',
+      in_chain: 'messages',
+    });
+    expect(stalls[0]!.cause).toContain('"north" is an unreplicated classic queue');
   });
 });
 

@@ -62,7 +62,10 @@ describe('a window', () => {
 });
 
 test.each([
-  ['{ after: 5s }', 'this entry asserts nothing: add one of lost, duplicated, redelivered, unconfirmed'],
+  [
+    '{ after: 5s }',
+    'this entry asserts nothing: add one of lost, duplicates, duplicated, redelivered, unconfirmed',
+  ],
   ['{ after: 5s, before: 5s, lost: 0 }', '"before" must be later than 5s'],
   ['{ after: 1h, lost: 0 }', 'so this window is empty'],
   ['{ after: 5s, redeliverd: 0 }', 'did you mean "redelivered"'],

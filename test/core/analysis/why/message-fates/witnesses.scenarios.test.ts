@@ -19,10 +19,10 @@ interface Citation {
 
 const citationsByRun = new Map<string, readonly Citation[]>();
 
-/** The causes of unroutable messages only appear in "Why". */
+/** The causes of unroutable and merely flagged messages only appear in "Why". */
 function listCitations(scenario: Scenario, seed: number): readonly Citation[] {
   const { causes, result } = simulate(scenario, { seed });
-  const links = result.answer.chain?.links ?? [];
+  const links = [...(result.answer.chain?.links ?? []), ...(result.answer.damages ?? [])];
   const version = result.rabbitmq;
   return [
     ...causes.map(({ kind, rule, hazard }) => ({ kind, rule, hazard, version })),
