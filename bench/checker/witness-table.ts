@@ -70,6 +70,7 @@ export const WITNESSES = {
   acked_on_new_channel: 'scenarios/applications/retry-after-reconnect.yaml',
   flagged_after_promotion: 'test/core/analysis/why/message-fates/witnesses/flagged-after-promotion.yaml',
   flagged_after_recovery: 'test/core/analysis/why/message-fates/witnesses/flagged-after-recovery.yaml',
+  consumer_unreachable: 'test/core/analysis/why/message-fates/witnesses/consumer-unreachable.yaml',
   channel_lost: 'scenarios/hazards/HAZ-30-two-consumers-work-on-one-message.yaml',
   recovered: 'scenarios/kubernetes/KB-HAZ-23-killed-before-any-alarm.yaml',
   consumer_suspected: 'scenarios/hazards/HAZ4-Q-20-cut-off-consumer-works-on.yaml',

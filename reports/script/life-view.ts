@@ -158,7 +158,10 @@ export class LifeView {
     const typed = this.input.value.trim();
     const kind = KINDS_WORST_FIRST.find((each) => each === this.outcome.value);
     const { range, filter } = this;
-    if (kind !== undefined) return fill(this.list, this.lists.render({ kind, filter }));
+    if (kind !== undefined) {
+      const scope = html`${range !== null && html`<p class="cut">This list covers the whole run.</p>`}`;
+      return fill(this.list, scope, this.lists.render({ kind, filter }));
+    }
     if (typed === '' && range === null) return fill(this.list);
     const within =
       range !== null && html` with a step from ${formatSpan(range)}. <a href="#life">Show the whole run</a>`;

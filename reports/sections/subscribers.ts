@@ -42,9 +42,13 @@ function listSubscribers(data: ChartData, kinds: readonly CountedKind[]): readon
     const routed = meant.filter(({ homes }) => homes.length === 1);
     const own = routed.length > 0 ? routed : meant;
     const teams = new Map(own.map(({ consumers }) => [consumers[0] ?? '', consumers]));
-    if (teams.size > 1) teams.delete('');
+    // A failed call whose server repeated it has a further row, without consumers.
+    const hasCallers = teams.size > 1 && teams.delete('');
     return [...teams].map(([first, consumers]): SubscriberRow => {
-      const filter = { queue, client: teams.size > 1 || consumers.length === 1 ? first : '' };
+      const filter = {
+        queue,
+        client: teams.size > 1 || (consumers.length === 1 && !hasCallers) ? first : '',
+      };
       const counts = kinds.map((kind) => countRows(all, kind, filter));
       const wait = findLongestWait({ ...data, timelines: { ...data.timelines, groups: all } }, filter);
       return { consumers, filter, processed: countRows(all, 'processed', filter), counts, wait };

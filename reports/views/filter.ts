@@ -96,7 +96,10 @@ export function findLongestWait(data: ChartData, filter: ChartFilter): LaneWait 
   const waits = lanes.flatMap(({ workload, measure, wait }): readonly (LaneWait | null)[] => {
     if (filter.queue === '' || measure !== 'received' || data.subscriberWaits === undefined) return [wait];
     const own = data.subscriberWaits.filter(
-      ({ queue, consumers }) => queue === filter.queue && consumers.includes(workload),
+      ({ queue, consumers, reader = filter.client }) =>
+        queue === filter.queue &&
+        consumers.includes(workload) &&
+        ['', workload, reader].includes(filter.client),
     );
     return [
       null,

@@ -62,14 +62,21 @@ function listLaneMetrics({ lanes }: RunResult, rows: readonly OutcomeRow[]): rea
  * Rows lack the reasons by which further sentences differ, so there they only give an upper bound.
  */
 function listHeadlineMetrics(
-  { answer, work, messages }: RunResult,
+  { answer, work, messages, standstills: stalls }: RunResult,
   rows: readonly OutcomeRow[],
 ): readonly RecountedMetric[] {
+  // The sentence of a publisher's stall counts its messages, and a further sentence those of the other publishers.
+  const stalled = stalls.flatMap(({ kind, clients }) => (kind === 'not_published' ? clients : []));
+  const ofOthers = rows.filter(({ publisher }) => !stalled.includes(publisher));
   return (answer.effects ?? []).flatMap(({ state, reasons = [], count }): readonly RecountedMetric[] => {
     const groups = work.groups.filter((group) => group.state === state && reasons.includes(group.reason));
     const outcomes = new Set(groups.flatMap((group) => classifyGroup(group, messages) ?? []));
     if (count === undefined || outcomes.size === 0) return [];
-    const parts = [rows, ...groupBy(rows, ({ confirmed }) => confirmed).values()];
+    const parts = [
+      rows,
+      ...(reasons.includes('unsent') ? [ofOthers] : []),
+      ...groupBy(rows, ({ confirmed }) => confirmed).values(),
+    ];
     const counts = parts.map((part) => countMessages(part, [...outcomes].map(toRowOutcome)));
     const isDivided =
       work.groups.some((group) => outcomes.has(classifyGroup(group, messages)!) && !groups.includes(group)) ||

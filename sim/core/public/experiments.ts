@@ -24,6 +24,7 @@ export { defineProbe, type ProbeContext } from '../experiments/probe.ts';
 export { type AsyncFeature, measureAll, type Rounds, runAll } from '../experiments/rounds.ts';
 
 // The map of a matrix
+export { planFault } from '../features/run/plan-fault.ts';
 export { exportMap } from '../features/run/map/export-map.ts';
 
 // The search for failures

@@ -96,6 +96,7 @@ export interface FakeOutcome {
   readonly messages?: Partial<MessageMetrics>;
   /** By default, all affected messages are at 10 s. */
   readonly series?: Partial<RunResult['series']>;
+  readonly damages?: RunResult['answer']['damages'];
   readonly run?: Partial<Omit<ScenarioRun, 'result'>>;
 }
 
@@ -163,7 +164,7 @@ function fakeRun(
       matrix: scenario.matrix as RunResult['matrix'],
       verdict,
       failures,
-      answer,
+      answer: { ...answer, ...(planned.damages && { damages: planned.damages }) },
       work,
       headline,
       outcome,

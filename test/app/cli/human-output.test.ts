@@ -11,6 +11,21 @@ const lossy = engine((_, { seed }) => ({
   verdict: 'failed',
   failures: [{ line: 2, expected: 'confirmed_lost = 0', observed: seed }],
   messages: { published: 1_000, confirmed: 900 + seed, confirmed_lost: seed },
+  damages: [
+    {
+      outcome: 'lost',
+      count: seed,
+      kind: 'found_autoheal',
+      actor: '',
+      text: 'Autoheal threw them away.',
+      settings: [],
+      hazard: 'HAZ-8',
+      rule: '',
+      queues: [],
+      substantial: true,
+      in_chain: 'messages',
+    },
+  ],
   run: {
     verdictSentence: 'Confirmed messages are gone.',
     causeSentences: ['Autoheal threw them away (HAZ-8).', 'A second cause.'],
@@ -61,8 +76,7 @@ describe('the output for a single run', () => {
       End-to-end latency: median 21 ms, max 5.7 s
 
       Causes
-        - Autoheal threw them away (HAZ-8).
-        - A second cause.
+        - 6 lost: Autoheal threw them away. See HAZ-8.
 
       Events
        0.000 s  event 0

@@ -101,7 +101,7 @@ export const toolCommands = {
     scenario: 'value',
     format: 'value',
     ...SET_FIELDS,
-    ...allowFields('seed', 'message', 'intervalMs', 'startMs', 'open'),
+    ...allowFields('seed', 'fault', 'message', 'intervalMs', 'startMs', 'open'),
   }),
   find: requireFields('find', findInCluster, { cluster: 'value', ...SET_FIELDS, ...SEARCH_FIELDS }),
   incident: requireFields('incident', incident, {

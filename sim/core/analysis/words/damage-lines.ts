@@ -11,10 +11,7 @@ import { appendSettings } from './why-lines.ts';
 const ENTRIES_MAX = 3;
 
 /** The substantial damage that the chain leaves unexplained. */
-export function listDamageEntries(
-  { damages = [], damages_omitted: omitted = 0 }: Answer,
-  words: Vocabulary,
-): readonly string[] {
+export function listDamageEntries({ damages = [] }: Answer, words: Vocabulary): readonly string[] {
   const open = damages.flatMap(findUnexplained).filter(({ substantial, text }) => substantial && text !== '');
   const byOutcome = [...groupBy(open, ({ outcome }) => outcome).values()];
   // Each outcome gets its main cause before any gets a second.
@@ -22,7 +19,7 @@ export function listDamageEntries(
     byOutcome.flatMap((own) => own[turn] ?? []),
   ).flat();
   const chosen = turns.slice(0, ENTRIES_MAX);
-  const rest = open.length - chosen.length + omitted;
+  const rest = open.length - chosen.length;
   return [
     ...open
       .filter((each) => chosen.includes(each))

@@ -42,8 +42,15 @@ export const FAN_OUT_REMARK = 'With fan-out, a message counts once for each subs
 /** True if jobs outnumber messages, which is the only time that people need to know the difference. */
 export function hasFanOut({ work, messages }: Pick<RunResult, 'work' | 'messages'>): boolean {
   const unsent = work.groups.reduce((sum, { reason, jobs }) => sum + (reason === 'unsent' ? jobs : 0), 0);
+  // A call that its server repeated counts once more for its caller.
+  const ofCallers = work.groups
+    .filter(
+      ({ reason, consumers }) =>
+        consumers.length === 0 && ['timed_out', 'call_failed', 'no_reply'].includes(reason),
+    )
+    .reduce((sum, { jobs }) => sum + jobs, 0);
   return (
-    work.total + work.intended - unsent > messages.published ||
+    work.total + work.intended - unsent - ofCallers > messages.published ||
     work.groups.some((group) => group.jobs > group.messages)
   );
 }

@@ -2,16 +2,14 @@
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AsyncFeature } from '../../experiments/rounds.ts';
 import type { FeatureOptions, Session } from '../../experiments/runner.ts';
-import { reread } from '../../fixes/edits/reread.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { assessCoverage, formatFaultId, planCell, runGrids, SurvivalCheck } from '../survival/index.ts';
+import { assessCoverage, formatFaultId, runGrids, SurvivalCheck } from '../survival/index.ts';
 import type { RunPlan } from './plan.ts';
 import { repeatForReport } from './repeat-for-report.ts';
 import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
 import { type PlannedSet, planRuns } from '../../experiments/plan.ts';
-import { findFaultScope } from '../../scenario/results.ts';
-import { listSurvivalScopes } from '../../faults/selections/survives.ts';
+import { planFault } from './plan-fault.ts';
 
 /** `--fault`. Throws UsageError if a scenario has no such fault. */
 export function planAddedFault(
@@ -19,12 +17,9 @@ export function planAddedFault(
   id: string,
   seeds: Parameters<typeof planRuns>[1],
 ): { readonly files: readonly LoadedFile[]; readonly plans: readonly PlannedSet[] } {
-  const cells = new Map<Scenario, ReturnType<typeof planCell>>();
+  const cells = new Map<Scenario, ReturnType<typeof planFault>>();
   const stage = (scenario: Scenario): Scenario => {
-    const scope = findFaultScope(id.split(':')[0]!);
-    const isExpected = listSurvivalScopes(scenario).includes(scope);
-    const value = [...listSurvivalScopes(scenario), scope];
-    const cell = planCell(isExpected ? scenario : reread(scenario, [{ path: 'expect.survives', value }]), id);
+    const cell = planFault(scenario, id);
     cells.set(cell.scenario, cell);
     return cell.scenario;
   };

@@ -17,6 +17,7 @@ import { computeFingerprintOnModel } from './former-defaults.ts';
 import { formatGridMove, hasSameFaults, hasSameSeeds, listGridMoves, storeCells } from './grid-moves.ts';
 import { listKnownColumns, readScorecard } from './stored-scorecard.ts';
 import { listFlowShortfalls } from './flow-changes.ts';
+import { listChangedSettings } from './settings.ts';
 
 /** Entries without it were written before 2.3.0, which wrote 2. 2.4.0 wrote 3, and 2.5.0 wrote 4. */
 export const METRICS_REVISION = 5;
@@ -81,13 +82,22 @@ interface CorrectedEntry {
   readonly isOutdated: boolean;
 }
 
+/** The fingerprint leaves this setting out, because releases before 2.6.0 ignored it. */
+function hasEditedQueueVersion({ settings: stored }: BaselineEntry, { settings }: CaseReport): boolean {
+  const edits = stored && settings ? listChangedSettings(stored, settings) : [];
+  return edits.some(({ path }) => path.includes('default_version'));
+}
+
 export function correctEntry(entry: BaselineEntry, report: CaseReport): CorrectedEntry {
   if ((entry.revision ?? 0) >= METRICS_REVISION) return { entry, corrected: [], isOutdated: false };
   const { former_fingerprint: former, fingerprint_on_model: onModel } = report.runs[0]?.corrections ?? {};
   // Fingerprints have not changed since 2.4.0, so there an earlier one means an edit.
   const fingerprints = [report.fingerprint?.written, ...((entry.revision ?? 0) < 3 ? [former, onModel] : [])];
   // Only in a scenario that nobody has edited can a difference be put down to the release.
-  const isUnedited = entry.fingerprint !== undefined && fingerprints.includes(entry.fingerprint.written);
+  const isUnedited =
+    entry.fingerprint !== undefined &&
+    !hasEditedQueueVersion(entry, report) &&
+    fingerprints.includes(entry.fingerprint.written);
   if (!isUnedited && entry.revision !== undefined) return { entry, corrected: [], isOutdated: true };
   const current = new Map(report.runs.map((run) => [run.seed, run]));
   const runsAlike = entry.runs.some(({ seed, trace_hash: hash }) => current.get(seed)?.trace_hash === hash);

@@ -5,6 +5,7 @@ import {
   exportMap,
   type FeatureOptions,
   measureAll,
+  planFault,
   type ProbeContext,
   runFeature,
 } from '../../../core/public/experiments.ts';
@@ -45,6 +46,8 @@ export interface ExportRequest extends SetOptions {
   readonly scenario: string | Scenario;
   readonly format: ExportFormat;
   readonly seed?: number | undefined;
+  /** One fault that `survives` adds, such as `kill:rabbit1`. It replaces the steps. */
+  readonly fault?: string | undefined;
   /** `mermaid`: draws only this message, such as `shop-17`. */
   readonly message?: string | undefined;
   /** `openmetrics`: the time between two scrapes; 15 s by default. */
@@ -79,7 +82,7 @@ export function parseExportFormat(written: string): ExportFormat {
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
 export async function exportRun(request: ExportRequest, options?: FeatureOptions): Promise<ExportResult> {
-  const { intervalMs = 15_000, message } = request;
+  const { intervalMs = 15_000, message, fault } = request;
   const format = parseExportFormat(request.format);
   if (message !== undefined && format !== 'mermaid') throw new UsageError('--message needs --format mermaid');
   if (!(intervalMs >= INTERVALS_MS.least && intervalMs <= INTERVALS_MS.most))
@@ -93,17 +96,18 @@ export async function exportRun(request: ExportRequest, options?: FeatureOptions
     return (text) => void (entry.text += text);
   };
   const { scenario: file, seed, set, allowUnmodelled, open = collect } = request;
-  const isChart = format === 'vega-lite' && typeof file === 'string';
+  const isChart = format === 'vega-lite' && typeof file === 'string' && fault === undefined;
   const map = isChart ? await exportMap(file, { seed, set, allowUnmodelled }, options) : null;
   if (map !== null) {
     open(ONLY_FILE)(map);
     return { files, startMs: null };
   }
-  const scenario = readScenario(
+  const written = readScenario(
     request.scenario,
     request,
     'pick one matrix cell with --set, such as --set "matrix.KEY=[VALUE]"',
   );
+  const scenario = fault === undefined ? written : planFault(written, fault).scenario;
   const input = {
     ...request,
     intervalMs,

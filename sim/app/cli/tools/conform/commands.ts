@@ -26,6 +26,7 @@ const exportRun: Command = {
   options: {
     format: text('One of the formats listed below'),
     seed,
+    fault: text('Export one fault of "survives", such as kill:rabbit1'),
     message: text('mermaid: draw only this message, such as shop-17'),
     interval: text('openmetrics: scrape interval (default: 15s)'),
     start: text('openmetrics: start time of the run, such as 2026-01-31T12:00:00Z (default: it ends now)'),

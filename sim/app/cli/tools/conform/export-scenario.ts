@@ -31,6 +31,7 @@ export async function exportScenario(
   const request = {
     scenario: file,
     format,
+    fault: readTextOption(options, 'fault') ?? undefined,
     message: readTextOption(options, 'message') ?? undefined,
     ...readScrapeOptions(format, options),
     ...readSetOptions(options),

@@ -10,7 +10,7 @@ import { buildGraph, listReachable, type Stop, type TraceContext } from './linea
 import type { ServiceInput } from './open-outputs.ts';
 import { traceReaders } from './reader-jobs.ts';
 import { type JobDeliveries, joinDeliveries, NO_DELIVERIES } from './repetitions.ts';
-import { traceMissedLetters } from './missed-letters.ts';
+import { traceMissedTargets } from './missed-targets.ts';
 
 export function traceMessage(context: TraceContext, message: MessageKey): readonly TracedJob[] {
   const roots = buildGraph(context, message);
@@ -21,7 +21,7 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
     const { found, before } = findHomes(context, root);
     for (const stream of before.filter((stop) => stop.copies.queue.isStream))
       traced.push(...traceReaders(context, stream).map((job) => findUpstream(context, job, stream, before)));
-    for (const stop of before) traced.push(...traceMissedLetters(context, stop));
+    for (const stop of before) traced.push(...traceMissedTargets(context, stop));
     for (const home of found) {
       const equivalent = isRepublished
         ? [...homes.keys()].find((each) => serveAlike(context, each, home))

@@ -349,6 +349,7 @@ const ofClassic: DuplicateCauses = [
   ...ackedOnNewChannel,
   {
     ...words.channel_lost,
+    kind: 'consumer_unreachable',
     identity: ['node', 'other', 'queue'],
     when: (message) => findUnreachableHost(message) !== undefined,
     text: ({ node, other, queue }) =>

@@ -10,6 +10,8 @@ export interface SubscriberWait extends Pick<LaneWait, 'from' | 'until' | 'end'>
   readonly queue: string;
   /** The workloads that waited. The wait of several is their queue's: each alone may have got nothing for longer. */
   readonly consumers: readonly string[];
+  /** The client, if it is one of several readers of a stream in its workload. */
+  readonly reader?: string;
 }
 
 /** The longest comes first. A subscriber that never waited for a second is absent. */
@@ -32,12 +34,13 @@ export function listSubscriberWaits(
     consumers.every((name) => endless.get(queue)?.some((wait) => wait.consumers.includes(name)));
   const stalled = stalls.flatMap((stall) => listStalled(stall, duration)).filter((wait) => !isMeasured(wait));
   const waits = [...overdue, ...backlogWaits, ...stalled]
-    .flatMap(({ queue, consumers, from, until, ongoing }) => {
+    .flatMap(({ queue, consumers, from, until, ongoing, reader }) => {
       const end = until >= duration ? 'cut_short' : 'recovered';
       const subscribers = isStream(queue) ? consumers.map((name) => [name]) : [consumers];
       return subscribers.map((own): SubscriberWait => ({
         queue,
         consumers: own,
+        ...(reader !== undefined && !own.includes(reader) && { reader }),
         from,
         until,
         end: ongoing ? 'never' : end,
@@ -46,7 +49,7 @@ export function listSubscriberWaits(
     .toSorted(compareWaits);
   const bySubscriber = groupBy(
     waits,
-    ({ queue, consumers }) => `${queue}\n${isStream(queue) ? consumers[0] : ''}`,
+    ({ queue, consumers, reader }) => `${queue}\n${isStream(queue) ? (reader ?? consumers[0]) : ''}`,
   );
   return [...bySubscriber.values()].map(([longest]) => longest!);
 }

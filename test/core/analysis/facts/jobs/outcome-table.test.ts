@@ -36,7 +36,7 @@ chaos: [{ at: 10500ms, kill: c, for: 5s }]
 expect: { series: [{ before: 10s, lost: 0 }, { after: 10s, lost: 0 }] }`,
       release,
     );
-    const missed = result.messages.confirmed - result.by_workload['mailer']!.delivered_unique;
+    const missed = result.messages.confirmed - result.by_workload['mailer']!.delivered_unique!;
     expect(missed).toBeGreaterThan(4);
     expect([result.scorecard.lost, count('mailer', 'lost')]).toEqual([missed, missed]);
     expect(result.failures).toMatchObject([{ observed: missed }]);
@@ -67,7 +67,7 @@ workloads:
   - ${publish('routing_key: feed')}
   - { name: mailer, consume: { queue: mail, via: b } }
 ${reader}`);
-    const missed = result.messages.confirmed - result.by_workload['mailer']!.delivered_unique;
+    const missed = result.messages.confirmed - result.by_workload['mailer']!.delivered_unique!;
     expect(missed).toBeGreaterThan(4);
     expect([result.scorecard.dropped, count('mailer', 'dropped')]).toEqual([missed, missed]);
   },

@@ -53,7 +53,7 @@ describe('a window', () => {
 
   test('fails if the run ends before it starts', () => {
     const row = parse(`name: window\n${crashLoop('{ after: 15s, lost: 0 }')}`)[0]!.expect!.series![0]!;
-    const nothing = { lost: [], duplicated: [], redelivered: [], unconfirmed: [] };
+    const nothing = { lost: [], duplicates: [], duplicated: [], redelivered: [], unconfirmed: [] };
     expect(checkSeries(row, nothing, 16_000_000)).toMatchObject([{ held: true, observed: 0 }]);
     expect(checkSeries(row, nothing, 12_000_000)).toMatchObject([
       { held: false, observed: 'the run ended at 12 s' },
