@@ -181,6 +181,7 @@ function fakeRun(
     verdictSentence: 'A sentence about the verdict.',
     impacts,
     causeSentences: [],
+    outcomes: Object.assign([], { series: {}, waits: [] }),
     causes: [],
     events: 0,
     story: [],

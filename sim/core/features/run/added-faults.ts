@@ -4,7 +4,7 @@ import type { AsyncFeature } from '../../experiments/rounds.ts';
 import type { FeatureOptions, Session } from '../../experiments/runner.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { assessCoverage, formatFaultId, runGrids, SurvivalCheck } from '../survival/index.ts';
+import { assessCoverage, formatFaultId, planCell, runGrids, SurvivalCheck } from '../survival/index.ts';
 import type { RunPlan } from './plan.ts';
 import { repeatForReport } from './repeat-for-report.ts';
 import { listSurvivalFailures, type SeedSet } from './seed-set.ts';

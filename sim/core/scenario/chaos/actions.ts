@@ -23,7 +23,7 @@ interface QueueOnNode {
   readonly on: string;
 }
 
-interface Clients {
+export interface Clients {
   readonly workloads: readonly string[];
 }
 
