@@ -26,7 +26,7 @@ export function checkBursts(
   return [
     ...checkPublishes(result, recording),
     ...checkResult(result),
-    ...(report ? checkViews(report) : []),
+    ...(report ? checkViews(report, recording) : []),
   ];
 }
 
@@ -69,7 +69,7 @@ function* checkResult(result: RunResult): Generator<Violation> {
   yield* compare('why', ofWhy, toSpans([...work.series.gone, ...work.series.repeated]));
 }
 
-export function* checkViews(report: RunReport): Generator<Violation> {
+export function* checkViews(report: RunReport, recording?: RunRecording): Generator<Violation> {
   const { result, timelines } = report;
   for (const outcome of ['lost', 'duplicated'] as const) {
     // What only one of its queues lost is in the series of jobs alone.
@@ -87,7 +87,7 @@ export function* checkViews(report: RunReport): Generator<Violation> {
   const selectLane = (wanted: string, cells = timelines.cells): readonly BurstSpan[] =>
     cells.filter(({ kind }) => kind === wanted).map(({ atUs, count }) => at(atUs, count));
   yield* compare('lane: redelivered', selectLane('redelivered'), toSpans(result.series.redelivered), true);
-  yield* checkDuplicateLane(report);
+  yield* checkDuplicateLane(report, recording);
   // The lane counts jobs, so it also has messages that were lost after a delivery.
   const lost = selectLane('lost');
   const undelivered = report.flow.fates
@@ -101,15 +101,21 @@ export function* checkViews(report: RunReport): Generator<Violation> {
 }
 
 /** The lane counts jobs and the series messages, so only their times compare. Two clusters can deliver once each. */
-function* checkDuplicateLane({ result, timelines, endUs, clusters }: RunReport): Generator<Violation> {
+function* checkDuplicateLane(
+  { result, timelines, endUs, clusters }: RunReport,
+  recording?: RunRecording,
+): Generator<Violation> {
   const events = result.timeline.filter(({ event }) => event === 'message_duplicated');
   if (clusters !== undefined || endUs >= COARSE.lengthUs || result.messages.redelivered >= EVENTS_MAX) return;
   for (const { example, queue, atUs } of timelines.cells.filter(({ kind }) => kind === 'duplicated')) {
     const own = events.filter((event) => event['id'] === example && event['queue'] === queue);
     if (own.length === 0) continue;
-    // If a delivery went unprocessed, a later redelivery makes the duplicate.
-    const later = result.series.redelivered.filter((point) => point.at > own[0]!.time);
-    yield* compare('lane: duplicated', [at(atUs, 1)], [at(toUs(own[0]!.time), 1), ...toSpans(later)]);
+    // If a delivery went unprocessed, a later one makes the duplicate.
+    const copy = recording?.copies.find(
+      (each) => each.queue === queue && `${each.message.client}-${each.message.sequence}` === example,
+    );
+    const later = (copy?.deliveries ?? []).slice(2).map(({ timeUs }) => at(timeUs, 1));
+    yield* compare('lane: duplicated', [at(atUs, 1)], [at(toUs(own[0]!.time), 1), ...later]);
   }
 }
 

@@ -100,7 +100,7 @@ export function renderSubscribers(data: ChartData, isScripted: boolean): Html | 
     <small>
       ${rows.length > ROWS_MAX ? `The worst ${ROWS_MAX} of ${formatNumber(rows.length)}` : `All ${rows.length}`}
       subscribers. ${isScripted && 'Select one to filter the page.'}
-      ${isShared && 'A message counts here for each of its subscribers, but only once in the totals above.'}
+      ${isShared && 'A message counts here for each of its subscribers, but only once in the totals above. Redeliveries add up.'}
     </small>
   </div>`;
 }

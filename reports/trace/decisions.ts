@@ -21,6 +21,8 @@ export interface CountedAs {
   /** The queues of the subscribers that lost it, if the report lists them. */
   readonly lostIn: readonly string[];
   readonly isRepeated: boolean;
+  /** The queues whose subscribers have another outcome than a duplicate, if the report lists them. */
+  readonly unrepeatedIn: readonly string[];
   /** The fates of all lost messages. */
   readonly losses: readonly FlowFate[];
 }
@@ -134,8 +136,8 @@ export function findDecisions(
 }
 
 /** Only what the headline counts as lost or as a duplicate is called so. */
-function nameOutcome(fate: FlowFate, { isLost, isRepeated }: CountedAs): string {
-  if (fate.outcome === 'duplicated' && isRepeated) return 'duplicate';
+function nameOutcome(fate: FlowFate, { isLost, isRepeated, unrepeatedIn }: CountedAs): string {
+  if (fate.outcome === 'duplicated' && isRepeated && !unrepeatedIn.includes(fate.queue)) return 'duplicate';
   return nameCountedFate(fate, fate.outcome === 'lost' && isLost);
 }
 

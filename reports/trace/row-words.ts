@@ -231,7 +231,7 @@ class ActWriter {
       };
     const via = peer === undefined || peer.node === from ? '' : ` via ${peer.node}`;
     const flag = redelivered ? ', marked as redelivered' : '';
-    const removal = this.steps.some((step) => step.record === 'copy_finished')
+    const removal = this.steps.some((step) => step.record === 'copy_finished' && step.queue === receipt.queue)
       ? '. The queue does not wait for an acknowledgement'
       : '';
     return {

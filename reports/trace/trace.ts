@@ -31,6 +31,7 @@ export function buildTrace(flow: DecodedFlow, message: number, setting: TraceSet
   const fates = findFates(flow, message).map(align);
   const rows = findRows(setting, formatMessageId(flow, message));
   const lostRows = rows.filter(({ outcome }) => outcome === 'lost');
+  const repeatedIn = rows.flatMap(({ outcome, group }) => (outcome === 'duplicate' ? group.queue : []));
   // The retries and outputs of a consumer have traces of their own.
   const missed = lostRows
     .filter(
@@ -42,6 +43,7 @@ export function buildTrace(flow: DecodedFlow, message: number, setting: TraceSet
   const decisions = findDecisions(steps, fates, {
     isLost: isAmong(flow, message, flow.lost ?? []),
     lostIn: lostRows.map(({ group }) => group.queue),
+    unrepeatedIn: rows.map(({ group }) => group.queue).filter((queue) => !repeatedIn.includes(queue)),
     isRepeated: isAmong(flow, message, flow.repeated ?? []),
     losses: flow.fates.filter(({ outcome }) => outcome === 'lost').map(align),
   });

@@ -41,7 +41,7 @@ test('a message that is retried does not end in a plain acknowledgement', () => 
 test('the page shows the stages, and lists the parked messages', async () => {
   const page = await renderReport(report, 'static');
   expect(page).toContain('2 → 2');
-  expect(page).toMatch(/class="count">2<\/span>\s*<span class="what"><b>parked/);
+  expect(page).toMatch(/class="cause"[^>]*>\s*<b\s*>2 parked</);
 });
 
 test('a sample keeps whole traces', () => {

@@ -54,18 +54,16 @@ export function listSafeguards(scenario: Scenario): Safeguards {
       ({ name, mandatory, buffer }) =>
         [name, select({ mandatory, buffer: buffer !== undefined, outbox: buffer === 'outbox' })] as const,
     );
-  const consumers = scenario.workloads
-    .filter(isSubscriber)
-    .map(
-      ({ name, ack, acksEarly, sharesDedupeStore }) =>
-        [
-          name,
-          select({
-            late_ack: ack === 'manual' && acksEarly !== true,
-            shared_dedupe: sharesDedupeStore === true,
-          }),
-        ] as const,
-    );
+  const consumers = scenario.workloads.filter(isSubscriber).map(
+    ({ name, ack, acksEarly, sharesDedupeStore }) =>
+      [
+        name,
+        select({
+          late_ack: ack === 'manual' && acksEarly !== true,
+          shared_dedupe: sharesDedupeStore === true,
+        }),
+      ] as const,
+  );
   return {
     queues: Object.fromEntries(queues),
     publishers: Object.fromEntries(publishers),

@@ -24,7 +24,7 @@ export interface TracedJob {
   readonly hadRoute?: boolean;
   /** What put the job into its state; null if no record did. */
   readonly mark: JobMark | null;
-  /** The time of the delivery that made it a duplicate. Absent if no copy was processed twice. */
+  /** The time of the delivery that made it a duplicate. Absent if no copy came twice. */
   readonly repeatedUs?: number | undefined;
   /** For a waiting job: who has to take it from its queue. Null if it moves on by itself. */
   readonly subscription: Subscription | null;

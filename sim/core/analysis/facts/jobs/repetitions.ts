@@ -83,14 +83,13 @@ export function countSuccesses(book: JobBook | undefined, sequence: number): num
   return book !== undefined && isFinished(book.flags.get(sequence)) ? countCompletions(book, sequence) : 0;
 }
 
-/** The time of the delivery that made the job a duplicate; undefined if it is none. */
+/** The time of the delivery that made the job a duplicate, if it is one; undefined if this copy came only once. */
 export function findDuplicateUs(
   jobs: JobAccounts,
   book: JobBook | undefined,
   sequence: number,
 ): number | undefined {
-  if (book === undefined || (book.flags.get(sequence) & JobFlag.repeated) === 0) return undefined;
-  return jobs.getMark(book.repetitions!.duplicateMarks.get(sequence))?.timeUs;
+  return jobs.getMark(book?.repetitions?.duplicateMarks.get(sequence) ?? 0)?.timeUs;
 }
 
 export function readDeliveries(

@@ -128,6 +128,26 @@ interface Decided {
   readonly state?: number;
 }
 
+/** Stands in for the record that would drop a connection's unread publishes, if it outlives the run. */
+export function assumeDropped(node: string, timeUs: number): Decision {
+  const details = {
+    why: '',
+    link: '',
+    ackMode: '',
+    exchange: '',
+    deletedExchange: '',
+    consumer: '',
+    offset: '',
+    source: '',
+    target: '',
+    earlierNode: '',
+    consumerHost: '',
+    consumerNode: '',
+  };
+  const links = { index: 0, record: 0, rule: null, because: 0, recordedBecause: 0, basis: null, state: 0 };
+  return { kind: 'publish_dropped', timeUs, node, queue: '', ...details, ...links };
+}
+
 export class Decisions {
   private readonly list: Decision[] = [];
   private readonly indexes = new Map<string, number>();

@@ -22,7 +22,7 @@ import { deadLetterUnrouted } from '../../../../model/world/records/messages.ts'
 import type { IdRange } from './cause-index.ts';
 import { findUnsentCause } from './causes-stuck.ts';
 import { type Cause, lookUpCause, indexByKind, UNEXPLAINED } from './cause.ts';
-import type { Decisions } from '../../facts/messages/decisions.ts';
+import { assumeDropped, type Decisions } from '../../facts/messages/decisions.ts';
 import { inAnyQueue } from './lost-in-any-queue.ts';
 import { inClassicQueues } from './lost-in-classic-queues.ts';
 import { inMqtt } from './lost-in-mqtt.ts';
@@ -195,11 +195,26 @@ export class LossCauses {
     const isUnsent = decision === null && (flags & (IdFlag.routed | IdFlag.confirmed)) === 0;
     const key = isUnsent ? `unsent ${publisher.name}` : `publish ${publisher.name} ${flags} ${publishEnd}`;
     const cause = getOrInsert(this.causes, key, () => {
+      if (isUnsent) return this.judgeUnread(range);
       const { awaited, isAwaitedQueueUp } = this.awaitedBy(range, decision?.node ?? '');
-      if (isUnsent) return findUnsentCause(publisher.name, awaited, this.history, this.endUs);
       return findLossCause({ awaited, isAwaitedQueueUp, ...this.plainCase(range, publishEnd) });
     });
     return { cause, queue: decision?.queue ?? '' };
+  }
+
+  /** A connection whose channel waits for a queue reads nothing, and does not notice that the run closes its client. */
+  private judgeUnread(range: MessageRange): Cause {
+    const { history, endUs } = this;
+    const { name } = range.publisher;
+    const node = history.findServer(history.workloadOf(name).nodeAt(endUs - 1) ?? '', name, endUs - 1);
+    const waiting = this.awaitedBy(range, node);
+    const isServed = node !== '' && !history.node(node).outage && history.blockedSince(name) === null;
+    if (!isServed || waiting.awaited === null) return findUnsentCause(name, waiting.awaited, history, endUs);
+    return findLossCause({
+      ...waiting,
+      ...this.plainCase(range, 0),
+      decision: assumeDropped(node, endUs + 1),
+    });
   }
 
   /** The queue for which the publisher's channel on `node` still waits at the end of the run. */
