@@ -14,6 +14,7 @@ test('every field has a row', () => {
   type SharedByRows = 'wal' | 'mqtt' | 'deniedFeatures' | 'permits';
   type WithOwnReader =
     | 'discovery'
+    | 'classicQueueVersion'
     | 'membershipReconciliation'
     | 'nodeTags'
     | 'memberPlacementTag'

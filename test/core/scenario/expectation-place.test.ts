@@ -37,7 +37,7 @@ const [scenario] = loadText('places.yaml', text);
 const judgement = judge(scenario!.expect, {
   work: NO_WORK,
   scorecard: createRuns({})[0]!,
-  series: { lost: [], duplicated: [], redelivered: [], unconfirmed: [] },
+  listSeries: () => ({ duplicates: [], lost: [], duplicated: [], redelivered: [], unconfirmed: [] }),
   durationUs: 60_000_000,
   messages: {},
   availability: {},

@@ -37,6 +37,7 @@ function parts(more: Partial<ResultParts> = {}): ResultParts {
   script.at(1).wholeLife('shop-1', 'q');
   return {
     scenario: {
+      netTicktimeUs: 8_000_000,
       name: 'tour',
       matrix: { net_ticktime: '8s' },
       expect: null,
