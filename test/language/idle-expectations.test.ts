@@ -16,7 +16,7 @@ test.each([
     'messages: { confirmed_lost: 0 }',
     'cannot fail: confirmed_lost is always 0, because no publisher uses confirms',
   ],
-  ['any_of: [{ series: [{ lost: "< 5" }] }]', 'cannot fail: lost'],
+  ['any_of: [{ messages: { confirmed_lost: "< 5" } }]', 'cannot fail: confirmed_lost'],
   ['workloads: { shop: { duplicated: 0 } }', 'move it to expect.workloads.packer or expect.messages'],
   ['workloads: { packer.2: { rejected: 0 } }', 'move it to expect.workloads.shop'],
   ['workloads: { packer: { longest_without_delivery: "< 5s" } }', 'such as packer.1'],
@@ -33,6 +33,7 @@ test.each([
 });
 
 test.each([
+  'expect: { series: [{ lost: 0, duplicates: 0 }] }',
   'expect: { lost: 0, duplicates: ">= 0", messages: { expired: 0 } }',
   'expect: { at: [{ time: end, queues: { log: { messages_ready: 0 } } }] }',
   'expect: { at: [{ time: end, queues: { q: { messages_ready: 0 } } }] }\ndrain: false',

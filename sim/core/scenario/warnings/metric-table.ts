@@ -159,7 +159,7 @@ export const SECTION_PRECONDITIONS: Readonly<
 > = {
   scorecard: { duplicates: needsConsumer },
   work: { processed_repeatedly: needsConsumer },
-  series: { lost: needsConfirms, duplicated: needsConsumer, redelivered: needsConsumer },
+  series: { duplicates: needsConsumer, duplicated: needsConsumer, redelivered: needsConsumer },
   resources: { oom_kills: needsOomKill },
 };
 
