@@ -1,5 +1,5 @@
 /** The script of the pages about several runs. They share it, because most of it draws lanes. */
-import type { ComparisonPageData } from '../sketch/compared-runs.ts';
+import type { ComparisonPageData } from '../sketch/compared-data.ts';
 import { addPictureButton } from './copying.ts';
 import { drawRunPicture } from '../picture/run-picture.ts';
 import { fitTimelines } from './fit-timelines.ts';

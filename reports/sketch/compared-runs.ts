@@ -1,18 +1,12 @@
 /** The two runs of a comparison, on one time axis. */
 import type { Drawings } from '../page/render-page.ts';
 import { RUN_CARD_STYLE, type RunCard, renderRunCard } from '../sections/run-card.ts';
-import type { RunPictureWords } from '../picture/run-picture.ts';
 import type { SheetWords } from '../picture/sheet.ts';
 import { alignRuns } from '../views/align-runs.ts';
 import { loadPageScript, renderJsonBlock } from '../page/script.ts';
 import { packRows } from '../data/rows.ts';
 import { renderSummaryLegend } from '../sections/timelines.ts';
-import type { ChartData } from '../views/chart-data.ts';
-
-export interface ComparisonPageData {
-  readonly runs: readonly ChartData[];
-  readonly picture: RunPictureWords;
-}
+import type { ComparisonPageData } from './compared-data.ts';
 
 export interface ComparedCard extends RunCard {
   readonly note: string;
