@@ -1,4 +1,7 @@
-/** Groups the traced examples by outcome and cause, for one queue or many similar ones, and within a group by their steps. */
+/**
+ * Groups the traced examples by outcome and cause, for one queue or many similar ones, and within a group by their
+ * steps.
+ */
 import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
 import { QUEUES_NAMED_MAX } from '../../sim/core/analysis/words/phrases.ts';
 import type { LifeCause, LifeStep, MessageLife, RunReport } from '../../sim/core/analysis/answer/index.ts';

@@ -23,7 +23,10 @@ export function isFiltering({ queue, client }: ChartFilter): boolean {
   return queue !== '' || client !== '';
 }
 
-/** A queue also answers for what it dead-lettered or never got, and a client for what it published or should have processed. */
+/**
+ * A queue also answers for what it dead-lettered or never got, and a client for what it published or should have
+ * processed.
+ */
 export function passesFilter(group: RowGroup, { queue, client }: ChartFilter): boolean {
   return (
     ['', group.queue, ...group.homes].includes(queue) &&

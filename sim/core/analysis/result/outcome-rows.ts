@@ -30,7 +30,9 @@ export function toRowOutcome(outcome: JobOutcome | RowOutcome): RowOutcome {
 export interface OutcomeRow {
   /** Such as `shop-17`, or `shop-unsent-1` if it was never sent. A range reads `shop-17..shop-900`. */
   readonly message: string;
-  /** More than 1 for a range of a fast-forwarded period. Its IDs are evenly spaced, and its times those of the first. */
+  /**
+   * More than 1 for a range of a fast-forwarded period. Its IDs are evenly spaced, and its times those of the first.
+   */
   readonly messages: number;
   /** The publishing workload. */
   readonly publisher: string;

@@ -51,8 +51,8 @@ export interface RunCases {
 }
 
 /**
- * `needsTraffic` is true if light traffic would hide the damage. `most` limits the variations. With 0, the caller varies
- * the fault itself.
+ * `needsTraffic` is true if light traffic would hide the damage. `most` limits the variations. With 0, the caller
+ * varies the fault itself.
  */
 export function* prepareRunCases(
   trials: Trials,
@@ -181,7 +181,9 @@ function listRaceCases(trials: Trials): readonly FixCase[] {
   return [...reacting, ...written].map((race) => createLightCase(trials, race.fault, race));
 }
 
-/** The usual faults of the affected node. For hardening also those of the clients' nodes, and some that meet a backlog. */
+/**
+ * The usual faults of the affected node. For hardening also those of the clients' nodes, and some that meet a backlog.
+ */
 export function listOtherFaults(trials: Trials, isForHardening: boolean): readonly FixCase[] {
   const { scenario, baseline } = trials;
   if (!isAboutFailover(scenario)) return [];

@@ -90,7 +90,10 @@ export function describePartitionedLinks({
   ];
 }
 
-/** Only a whole fragment shows that a peer is alive (NET-2), and a real link needs longer for it than its bandwidth says. */
+/**
+ * Only a whole fragment shows that a peer is alive (NET-2), and a real link needs longer for it than its bandwidth
+ * says.
+ */
 export function describeSlowFragments({ scenario, explainer: { history } }: GapFacts): readonly string[] {
   const isNode = (host: string): boolean => scenario.nodes.some(({ name }) => name === host);
   const link = history.saturations.find(({ from, to, bandwidthBps, loss }) => {

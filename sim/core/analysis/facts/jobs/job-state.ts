@@ -24,7 +24,7 @@ export interface TracedJob {
   readonly hadRoute?: boolean;
   /** What put the job into its state; null if no record did. */
   readonly mark: JobMark | null;
-  /** The time of the delivery that made it a duplicate. Absent if no copy came twice. */
+  /** The time of the delivery that made it a duplicate. Absent if no copy was delivered twice. */
   readonly repeatedUs?: number | undefined;
   /** For a waiting job: who has to take it from its queue. Null if it moves on by itself. */
   readonly subscription: Subscription | null;
@@ -123,7 +123,7 @@ export function decideState(
   };
 }
 
-/** A stream keeps a message that its link has passed over, but will never offer it again. */
+/** A stream keeps a message that its link has skipped, but will never offer it again. */
 function findJumpOfLink({ jobs }: TraceContext, { copies, sequence, targets }: Stop): JobMark | undefined {
   if (targets.size > 0) return undefined;
   return jobs.getCopyJobs(copies).resumptions.find(({ highestPassed }) => sequence <= highestPassed)?.mark;

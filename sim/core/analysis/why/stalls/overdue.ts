@@ -29,8 +29,8 @@ function isOngoing(
 }
 
 /**
- * Adds the longest wait of each subscriber, in place of a shorter one of its consumers. A wait that only follows from that
- * of a publisher or service, or from an outage that never ends, is no stall of its own.
+ * Adds the longest wait of each subscriber, in place of a shorter one of its consumers. A wait that only follows from
+ * that of a publisher or service, or from an outage that never ends, is no stall of its own.
  */
 export function addQueueWaits(
   waits: readonly ClientWait[],

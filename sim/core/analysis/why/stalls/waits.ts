@@ -220,7 +220,9 @@ export class Consumers {
     });
   }
 
-  /** For each subscriber, the longest long period in which it was idle, and its queue handed out none of its messages. */
+  /**
+   * For each subscriber, the longest long period in which it was idle, and its queue handed out none of its messages.
+   */
   waits(queues: readonly Pick<ServedQueue, 'name' | 'isStream' | 'waits'>[]): readonly ClientWait[] {
     return queues.flatMap((queue) => {
       const waits = this.toClientWaits(queue, queue.waits, LONG_WAIT_US)
