@@ -31,7 +31,7 @@ const TASKS = {
   },
   cures: {
     entry: 'cures/main.ts',
-    usage: 'missed|claimed|rates [FILE...] [--draw SEED [--count N]] [--with-goal] [--results FILE]',
+    usage: 'missed|claimed|rates [FILE...] [--draw SEED [--count N]] [--results FILE]',
     purpose: 'Hold the advice for incidents against single settings, fresh seeds, or 500 messages a second.',
   },
   random: {

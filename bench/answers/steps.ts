@@ -16,7 +16,6 @@ import { checkSteps } from '../checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../checker/commands.ts';
 import { drawIncident } from '../laws/incidents/draw.ts';
 import { StoredScores } from '../shared/stored-scores.ts';
-import { chooseSearch } from '../shared/choose-search.ts';
 
 interface StepsScore {
   readonly name: string;
@@ -28,7 +27,7 @@ interface StepsScore {
 
 function scoreSteps(name: string, text: string): StepsScore {
   const scenario = loadText(`${name}.yaml`, text)[0]!;
-  const options = { omitsDetails: !values['with-goal'], onlyPrevention: true };
+  const options = { onlyPrevention: true };
   const { answer } = adviseWithCommands(scenario, simulate(scenario), options).result;
   const rows = answer.do_this?.step_table?.rows ?? [];
   const problems = [
@@ -44,12 +43,10 @@ const { values, positionals } = parseArgs({
   args: argv.slice(2),
   allowPositionals: true,
   options: {
-    'with-goal': { type: 'boolean', default: false },
     from: { type: 'string', default: '0' },
     results: { type: 'string' },
   },
 });
-chooseSearch(values['with-goal']);
 const [seed = Number.NaN, count = Number.NaN] = positionals.map(Number);
 const from = Number(values.from);
 if (![seed, count, from].every(Number.isSafeInteger) || count < 1) {

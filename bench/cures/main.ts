@@ -3,7 +3,6 @@
  * says. It exits with 1 if too many have a problem, or if the measure applies to none.
  *
  *     --draw SEED     add incidents in which messages fail: 24, or `--count N`
- *     --with-goal     use the search with a goal
  *     --results FILE  add each score and answer to this file, skip the incidents that it has, and sum up all of them
  */
 import { readFileSync } from 'node:fs';
@@ -11,7 +10,6 @@ import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { chooseSearch } from '../shared/choose-search.ts';
 import { StoredScores } from '../shared/stored-scores.ts';
 import type { CureScore } from './ask.ts';
 import { scoreClaimedCures } from './claimed.ts';
@@ -29,7 +27,6 @@ const { values, positionals } = parseArgs({
   args: argv.slice(2),
   allowPositionals: true,
   options: {
-    'with-goal': { type: 'boolean', default: false },
     results: { type: 'string' },
     draw: { type: 'string' },
     count: { type: 'string', default: '24' },
@@ -46,13 +43,12 @@ const incidents = [
 ];
 if (measure === undefined || incidents.length === 0) {
   process.stderr.write(
-    'usage: npm run bench -- cures missed|claimed|rates [FILE...] [--draw SEED [--count N]] [--with-goal] [--results FILE]\n',
+    'usage: npm run bench -- cures missed|claimed|rates [FILE...] [--draw SEED [--count N]] [--results FILE]\n',
   );
   process.exit(2);
 }
 
 prepareForManyRuns();
-chooseSearch(values['with-goal']);
 const stored = new StoredScores<CureScore & { readonly name: string }>(values.results);
 for (const { name, text } of incidents) {
   if (stored.has(name)) continue;

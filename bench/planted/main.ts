@@ -24,7 +24,6 @@ import { printAdviceBoard } from './advice-board.ts';
 import { drawCase, type PlantedCase } from './cases.ts';
 import { FAMILIES } from './setups.ts';
 import { type PlantedScore, scoreAnswer } from './score.ts';
-import { chooseSearch } from '../shared/choose-search.ts';
 
 const RIGHT_SHARE_MIN = 0.9;
 
@@ -32,7 +31,6 @@ const { values, positionals } = parseArgs({
   args: argv.slice(2),
   allowPositionals: true,
   options: {
-    'with-goal': { type: 'boolean', default: false },
     from: { type: 'string', default: '0' },
     keep: { type: 'string' },
     program: { type: 'string' },
@@ -40,7 +38,6 @@ const { values, positionals } = parseArgs({
     results: { type: 'string' },
   },
 });
-chooseSearch(values['with-goal']);
 const [seed = Number.NaN, count = Number.NaN] = positionals.map(Number);
 const from = Number(values.from);
 const cases = (['textbook', 'hazards'] as const).find((kind) => kind === values.cases);

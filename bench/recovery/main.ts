@@ -95,7 +95,7 @@ function hasRival(rehearsals: Rehearsals, state: PlanRun, lostMax: number, offer
 function judgePlanted(index: number, scenario: Scenario): string | null {
   const run = simulate(scenario);
   if (!needsRecovery(run.result)) return null;
-  const trials = new Trials(scenario, run, createReader(scenario), null, RECOVERY_EFFORT);
+  const trials = new Trials(scenario, run, createReader(scenario), RECOVERY_EFFORT);
   const plan = performTrials(planRecovery(trials, () => '', false)).repair?.first_step;
   const audit = plan && auditPlan(scenario, run.result, plan);
   let verdict = 'no plan';

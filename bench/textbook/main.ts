@@ -14,13 +14,11 @@ import { scoreTextbookAdvice, type TextbookAdviceScore } from './score-advice.ts
 import { judgePatches } from './patches.ts';
 import { AdviceAsker, scoreSettling, type SettlingScore, addRealCommands } from './score-settling.ts';
 import { type MeasuredScreen, measureScreen } from './screen.ts';
-import { chooseSearch } from '../shared/choose-search.ts';
 
 const { values, positionals } = parseArgs({
   args: argv.slice(2),
   allowPositionals: true,
   options: {
-    'with-goal': { type: 'boolean', default: false },
     from: { type: 'string', default: '0' },
     settling: { type: 'boolean', default: false },
     patches: { type: 'boolean', default: false },
@@ -28,7 +26,6 @@ const { values, positionals } = parseArgs({
     results: { type: 'string' },
   },
 });
-chooseSearch(values['with-goal']);
 const [seed = 1, count = 100] = positionals.map(Number);
 const first = Number(values.from);
 

@@ -7,7 +7,10 @@ import { test } from '../../core/features/test/test.ts';
 import { allowFields, requireFields, SEARCH_FIELDS, SET_FIELDS } from './require-fields.ts';
 import { toolCommands } from './tools/commands.ts';
 
-const SWEEP_FIELDS = { ...SET_FIELDS, ...allowFields('seed', 'seeds', 'remedies', 'cache', 'onResult') };
+const SWEEP_FIELDS = {
+  ...SET_FIELDS,
+  ...allowFields('seed', 'seeds', 'remedies', 'harden', 'cache', 'onResult'),
+};
 
 const simulatorCommands = {
   compare: requireFields('compare', compare, {

@@ -9,13 +9,13 @@ import type { Scenario } from '../scenario/model.ts';
 import { tryIfValid } from './edits/change.ts';
 import { type Edits, findIntent, identifyEdits, listChanges } from './edits/edit.ts';
 import { createReader, reread } from './edits/reread.ts';
-import { adviseOnCure } from './goal-advice/advise.ts';
-import { type DamageSizes, NO_DAMAGE, goalMeasures } from './goal-search/compare.ts';
-import { type FoundCure, allowCures } from './goal-search/cure.ts';
-import { type CureStep, type FixCase, createCase, listNeededMoves } from './goal-search/fix-case.ts';
-import { FixSearcher } from './goal-search/searcher.ts';
-import { measureSizes, toScorecardColumn } from './goal-search/sizes.ts';
-import { listUndoPlans } from './goal-search/undo.ts';
+import { adviseOnCure } from './advice/advise.ts';
+import { type DamageSizes, NO_DAMAGE, goalMeasures } from './search/compare.ts';
+import { type FoundCure, allowCures } from './search/cure.ts';
+import { type CureStep, type FixCase, createCase, listNeededMoves } from './search/fix-case.ts';
+import { FixSearcher } from './search/searcher.ts';
+import { measureSizes, toScorecardColumn } from './search/sizes.ts';
+import { listUndoPlans } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
 import type { FixSearchOptions } from './search-request.ts';
@@ -66,7 +66,7 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
   const worst = { ...failed[0]!.stage(scenario)!, seed: failed[0]!.seed };
   const run = yield* perform(runOnce(worst));
   if (run === null || run.result.verdict === 'unknown') return null;
-  const trials = new Trials(worst, run, createReader(worst), null, request.effort);
+  const trials = new Trials(worst, run, createReader(worst), request.effort);
   const fix = createFixer(scenario, trials.baseline);
   const toCase = ({ name, seed, stage, judge }: JudgedFailure): FixCase => {
     const measure = ({ edits, run: { result } }: Trial) =>

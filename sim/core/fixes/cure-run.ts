@@ -5,23 +5,23 @@ import { hasOwnGuesses } from '../scenario/series.ts';
 import type { Plan } from './candidates/complete.ts';
 import { formatChange } from './edits/change.ts';
 import { type Edits, createEdit } from './edits/edit.ts';
-import { adviseOnCure } from './goal-advice/advise.ts';
-import { type CureContext, listPatchedMoves } from './goal-advice/context.ts';
-import { describeTriedChanges, describeVariedRuns } from './goal-advice/other-runs.ts';
-import { compareDamages, failureMeasures, goalMeasures } from './goal-search/compare.ts';
-import { type FoundCure, findRunCure } from './goal-search/cure.ts';
-import { createOwnCase } from './goal-search/fix-case.ts';
-import { type CheckedRun, type DamageLimit, listDamageLimits } from './goal-search/goals.ts';
-import { findFirst } from './goal-search/minimise.ts';
+import { adviseOnCure } from './advice/advise.ts';
+import { type CureContext, listPatchedMoves } from './advice/context.ts';
+import { describeTriedChanges, describeVariedRuns } from './advice/other-runs.ts';
+import { compareDamages, failureMeasures, goalMeasures } from './search/compare.ts';
+import { type FoundCure, findRunCure } from './search/cure.ts';
+import { createOwnCase } from './search/fix-case.ts';
+import { type CheckedRun, type DamageLimit, listDamageLimits } from './search/goals.ts';
+import { findFirst } from './search/minimise.ts';
 import {
   type ReductionTools,
   type ScenarioReduction,
   endsAlike,
   reduceScenario,
-} from './goal-search/reduction.ts';
-import { FixSearcher } from './goal-search/searcher.ts';
-import { hasLostRace, measureSizes } from './goal-search/sizes.ts';
-import { listUndoPlans } from './goal-search/undo.ts';
+} from './search/reduction.ts';
+import { FixSearcher } from './search/searcher.ts';
+import { hasLostRace, measureSizes } from './search/sizes.ts';
+import { listUndoPlans } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
 import { isLargeRun } from './measures/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
@@ -73,7 +73,7 @@ function* recover(written: WrittenRun, reduction: ScenarioReduction | null): Pau
   // A probe of a route repeats the run twice, without fast-forward.
   if (onlyPrevention === true || !(needsRecovery(result) || (hasLostRoute(result) && !isLargeRun(run))))
     return null;
-  const trials = new Trials(scenario, run, runner.read, null, RECOVERY_EFFORT * effort, madeTrials);
+  const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
   const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario));
   const planned = fitToRelease(
     yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined }),
@@ -96,7 +96,7 @@ function* searchAsWritten(
 ): Pausing<CureContext> {
   const { scenario, run, runner, options } = written;
   const { effort, madeTrials, listFindings, goal = 'hardening', proposed = [], undo = [] } = options;
-  const trials = new Trials(scenario, run, runner.read, null, effort, madeTrials);
+  const trials = new Trials(scenario, run, runner.read, effort, madeTrials);
   const searcher = new FixSearcher(trials, createOwnCase(trials), new SafetyGate(trials, listFindings));
   const steps = findRunCure(searcher, {
     ...options,
@@ -129,7 +129,7 @@ function* searchReduced(
     return yield* searchAsWritten(written, limits);
   if (plan.length === 0) return { ...written, cure, reduced };
   // However large the scenario, it gets this one run.
-  const trials = new Trials(scenario, run, runner.read, null, Infinity, options.madeTrials);
+  const trials = new Trials(scenario, run, runner.read, Infinity, options.madeTrials);
   const quietly = { ...runner, onRunsLeft: () => runner.onRunsLeft?.(0) };
   const edits = extend(cure.searcher.complete(plan));
   const confirmed = yield* performSteps(trials.test(edits), trials, quietly);

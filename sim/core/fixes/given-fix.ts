@@ -1,15 +1,15 @@
 /** Tests a fix that a feature already knows, with the trials of the search. */
-import { measureScorecard } from '../analysis/verdict/index.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { acceptFix } from './acceptance/acceptance.ts';
 import type { Change } from './edits/change.ts';
 import { createEdit } from './edits/edit.ts';
 import { createReader } from './edits/reread.ts';
 import { type TriedRun, Trials } from './trials/trials.ts';
+import { compareDamages } from './search/compare.ts';
+import { measureSizes } from './search/sizes.ts';
 
 interface FixOutcome {
   readonly run: TriedRun;
-  /** True if the fix does more damage than it prevents, by the one ordering of runs. */
+  /** True if the fix does more damage than it prevents, by the search's comparison. */
   readonly isWorse: boolean;
 }
 
@@ -26,7 +26,6 @@ export async function testGivenFix(
   while (step.done !== true) step = steps.next([await simulate(step.value.scenarios[0]!)]);
   const trial = step.value;
   if (trial === null || trial.run === run) return null;
-  const pair = { before: measureScorecard(run.result), after: measureScorecard(trial.run.result) };
-  const { objection, decisive, tradeOffs } = acceptFix([pair], true);
-  return { run: trial.run, isWorse: objection !== null && tradeOffs.some((column) => column === decisive) };
+  const change = compareDamages(measureSizes(run.result), measureSizes(trial.run.result, run.result));
+  return { run: trial.run, isWorse: change?.isBetter === false };
 }

@@ -8,7 +8,7 @@ import type { AdviceOptions } from './advice/advice-options.ts';
 import type { Edit } from './edits/edit.ts';
 import type { MadeTrials, TriedRun } from './trials/trials.ts';
 import type { Change } from './edits/change.ts';
-import type { SearchGoalName } from './goal-search/goals.ts';
+import type { SearchGoalName } from './search/goals.ts';
 
 /** `answer` and `remedies` replace those of the run's result, and so reach the terminal and the report. */
 export interface Sought {
@@ -22,9 +22,9 @@ export interface Sought {
 export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Pick<Edit, 'lines'>>;
 
 export interface FixSearchOptions extends AdviceOptions {
-  /** For Watership's own search with a goal; `hardening` if absent. */
+  /** `damage` stops at the cure, like `--no-harden`. The default is `hardening`. */
   readonly goal?: SearchGoalName | undefined;
-  /** For the same: the earlier values of the settings that have changed since a baseline. */
+  /** For Watership's own `test`: the earlier values of the settings that have changed since a baseline. */
   readonly undo?: readonly Change[] | undefined;
   /** If true, what only ends this outage, such as starting a node, is not tried. */
   readonly onlyPrevention?: boolean | undefined;

@@ -5,12 +5,10 @@ import type { Scenario } from '../scenario/model.ts';
 import type { ScenarioRun, SimulateOptions } from '../engine/scenario-run.ts';
 import { simulate } from '../engine/simulate.ts';
 import type { Representatives } from './edits/representatives.ts';
-import { searchRemedies, searchWithRecovery } from './remedies.ts';
-import { searchOnRepresentatives } from './on-representatives.ts';
+import { cureRun } from './cure-run.ts';
 import type { ScenarioRunner } from './trials/trials.ts';
 import type { Pausing } from './trials/perform-steps.ts';
 import type { FixSearchOptions } from './search-request.ts';
-import { chosenSearch } from './chosen-search.ts';
 import { keepOneOfEachClass } from './large-clusters/groups.ts';
 
 export interface RemedyOptions extends FixSearchOptions {
@@ -53,17 +51,8 @@ export function* addRemediesInSteps(
     onRunsLeft: options.onRunsLeft,
     representatives: options.representatives,
   });
-  const runner = createRunner(scenario);
   const tools = { createRunner, keepQueues: keepOneOfEachClass };
-  const { remedies, answer } = yield* (
-    chosenSearch.withGoal?.cureRun(scenario, run, tools, options) ??
-      searchWithRecovery(scenario, run, runner, options, function* (given) {
-        return (
-          (yield* searchOnRepresentatives(scenario, run, createRunner, given)) ??
-          (yield* searchRemedies(scenario, run, runner, given))
-        );
-      })
-  );
+  const { remedies, answer } = yield* cureRun(scenario, run, tools, options);
   if (remedies.length === 0 && answer === run.result.answer) return run;
   const result = { ...run.result, answer, remedies };
   const { report } = run;

@@ -34,6 +34,8 @@ const runOptions = {
   fault: text('Run one fault that "survives" adds, instead of the written steps: --fault kill:rabbit1'),
   'fast-forward': flag('Compute steady traffic in bulk, and simulate single messages only around faults'),
   'no-remedies': flag('Skip the search for a fix, and the variations'),
+  harden: flag('Add optional steps against other faults to the fix (default with --patch and JSON)'),
+  'no-harden': flag('Stop at the cure, also with --patch and JSON'),
   'no-cache': flag('Neither reuse an earlier answer nor keep this one'),
   watch: flag('Watch the files, and answer again after each change'),
   patch: text('Write the fix to this file as a patch of the scenario, for git apply'),

@@ -2,7 +2,7 @@
 import { addRemedies } from '../../fixes/with-remedies.ts';
 import { simulate } from '../../engine/simulate.ts';
 import { reread } from '../../fixes/edits/reread.ts';
-import { suggestUntested } from '../../fixes/remedies.ts';
+import { suggestUntested } from '../../fixes/advice/suggest-untested.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../../model/catalog/versions/versions.ts';
 import type { RunReport } from '../../analysis/answer/index.ts';
 import { toOverrides } from '../../fixes/edits/change.ts';
-import { searchWithRecovery } from '../../fixes/remedies.ts';
+import { cureRun } from '../../fixes/cure-run.ts';
 import type { ScenarioRunner, TriedRun } from '../../fixes/trials/trials.ts';
 import { findEndings } from '../../scenario/chaos/endings.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
@@ -108,11 +108,17 @@ export class PlayedRun {
    */
   startFixSearch(): () => string | null {
     const { experiment, run, report, runVariant } = this.kept;
-    const search = searchWithRecovery(this.scenario, run, {
+    const runner: ScenarioRunner = {
       read: (reading) => loadAllCells(experiment, toOverrides(reading)),
       run: runVariant,
       command: () => '',
-    });
+    };
+    const search = cureRun(
+      this.scenario,
+      run,
+      { createRunner: () => runner },
+      { goal: 'damage', omitsDetails: true },
+    );
     return () => {
       const step = search.next();
       if (step.done !== true) return null;

@@ -31,30 +31,22 @@ export interface ClusterRemedy {
   readonly duplicated: { readonly before: number; readonly after: number };
 }
 
-export interface ClusterRemedies {
-  /** Single changes that prevent at least one weakness, the most effective first. */
-  readonly single: readonly ClusterRemedy[];
-  /**
-   * The smallest sets of changes that prevent all preventable weaknesses. The shortest outage comes first.
-   * Empty if nothing helps.
-   */
-  readonly sets: readonly ClusterRemedy[];
-}
-
-/** Tests candidates on the user's whole scenario. `shares` has the share of seeds that reproduce each weakness. */
+/**
+ * The changes that prevent a weakness in the user's whole scenario, the most effective first. `shares` has the share of
+ * seeds that reproduce each weakness.
+ */
 export function* testRemedies(
   scenario: Scenario,
   findings: readonly Weakness[],
   shares: readonly number[],
   options: ImpactOptions,
-): Rounds<ClusterRemedies> {
+): Rounds<readonly ClusterRemedy[]> {
   const seeds = shares.map(countRunsToRuleOutChance);
   const faults = [...new Set(findings.flatMap(({ placed }) => placed.map(({ fault }) => fault)))];
   const unchanged = new Stage(scenario, faults);
   const { beside, before } = yield* runWithoutChange(unchanged, findings, seeds, options);
-  const failures = findings.map(({ impact, placed }, nth) => ({
+  const failures = findings.map(({ impact }, nth) => ({
     kind: `${impact.kind} ${impact.hazard}`,
-    changes: unchanged.changesFor(placed),
     seeds: seeds[nth]!,
   }));
   const createJudge = (fixed: Scenario): FailureJudge => {
@@ -65,11 +57,8 @@ export function* testRemedies(
       isPrevented: (nth, run) => isPrevented(findings[nth]!, beside[nth]!, judge, run),
     };
   };
-  const { single, sets } = yield* searchAcrossFailures({ scenario, failures, createJudge }, ({ results }) =>
-    Math.round(findLongestOutage(results)),
-  );
-  const describe = (fix: SharedFix): ClusterRemedy => describeRemedy(fix, before);
-  return { single: single.map(describe), sets: sets.map(describe) };
+  const fixes = yield* searchAcrossFailures({ scenario, failures, createJudge });
+  return fixes.map((fix) => describeRemedy(fix, before));
 }
 
 /** The results of each weakness's faults, and their impacts with other seeds, which must not be blamed on a change. */
@@ -160,38 +149,28 @@ export interface BestRemedy extends ClusterRemedy {
   readonly left: readonly Weakness[];
 }
 
-/**
- * Chooses among remedies that prevent the same weaknesses, by retesting each against every single fault. The one that
- * leaves the fewest weaknesses wins. `known` has the weaknesses of the unchanged cluster.
- */
-export function* chooseBestRemedy(
+/** Runs every single fault with the remedy. Null if it then prevents none of the `known` weaknesses. */
+export function* retestRemedy(
   scenario: Scenario,
-  remedies: readonly ClusterRemedy[],
+  remedy: ClusterRemedy,
   known: readonly Weakness[],
   options: ImpactOptions & { readonly racks?: Racks | null },
 ): Rounds<BestRemedy | null> {
-  let best: BestRemedy | null = null;
-  for (const remedy of remedies) {
-    const changed = applyChanges(scenario, remedy.changes);
-    if (changed === null) continue;
-    const faults = selectSearchFaults(changed, options.racks);
-    const stage = new Stage(changed, faults);
-    const findings = new Weaknesses(new ImpactJudge(changed, options));
-    const experiments = planSingleFaults(faults, computeSettledUs(changed));
-    yield {
-      scenarios: experiments.map((placed) => stage.with(placed)),
-      onRun: (nth, run) => {
-        if (run !== null) findings.add(experiments[nth]!, findings.see(experiments[nth]!, run));
-      },
-    };
-    const left = findings.ranked();
-    const prevented = remedy.prevents.filter((nth) => !left.some((each) => existedBefore(known[nth]!, each)));
-    const seen = { ...remedy, prevents: prevented, tried: experiments.length, left };
-    if (prevented.length === 0) continue;
-    if (best === null || left.length < best.left.length) best = seen;
-    if (best.left.length === 0) return best;
-  }
-  return best;
+  const changed = applyChanges(scenario, remedy.changes);
+  if (changed === null) return null;
+  const faults = selectSearchFaults(changed, options.racks);
+  const stage = new Stage(changed, faults);
+  const findings = new Weaknesses(new ImpactJudge(changed, options));
+  const experiments = planSingleFaults(faults, computeSettledUs(changed));
+  yield {
+    scenarios: experiments.map((placed) => stage.with(placed)),
+    onRun: (nth, run) => {
+      if (run !== null) findings.add(experiments[nth]!, findings.see(experiments[nth]!, run));
+    },
+  };
+  const left = findings.ranked();
+  const prevented = remedy.prevents.filter((nth) => !left.some((each) => existedBefore(known[nth]!, each)));
+  return prevented.length === 0 ? null : { ...remedy, prevents: prevented, tried: experiments.length, left };
 }
 
 /** True if the same faults had this impact before the change. */

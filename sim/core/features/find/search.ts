@@ -9,7 +9,7 @@ import type { DataMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import {
   type BestRemedy,
-  chooseBestRemedy,
+  retestRemedy,
   type ClusterRemedy,
   testRemedies,
   dropDisproved,
@@ -130,9 +130,9 @@ function* findRemedies(
   shares: readonly number[],
   options: SearchOptions,
 ): Rounds<Pick<SearchResult, 'remedies' | 'best'>> {
-  const { single, sets } = yield* testRemedies(scenario, findings, shares, options);
-  const best = yield* chooseBestRemedy(scenario, sets, findings, options);
-  return { remedies: dropDisproved(single, best), best };
+  const remedies = yield* testRemedies(scenario, findings, shares, options);
+  const best = remedies[0] ? yield* retestRemedy(scenario, remedies[0], findings, options) : null;
+  return { remedies: dropDisproved(remedies, best), best };
 }
 
 export function* explore(scenario: Scenario, options: SearchOptions): Rounds<Exploration> {

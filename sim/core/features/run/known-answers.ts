@@ -7,6 +7,7 @@ import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Session } from '../../experiments/runner.ts';
 import type { MadeTrials } from '../../fixes/trials/trials.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
+import type { SearchGoalName } from '../../fixes/search/goals.ts';
 
 /**
  * How far a run has been worked out: as simulated, with its blame confirmed, with the first screen of its fix, or with
@@ -21,11 +22,13 @@ export class KnownAnswers {
   constructor(
     private readonly cache: AnswerCache | null,
     private readonly session: Session,
+    /** That of every fix that is recalled or kept. */
+    readonly goal: SearchGoalName,
   ) {}
 
   /** The run has no `report`. Null if it is not known. */
   recall(stage: AnswerStage, subject: AnsweredSet, seed: number): ScenarioRun | null {
-    const known = this.selectCache(subject)?.read(createKey(stage, subject, seed));
+    const known = this.selectCache(subject)?.read(this.createKey(stage, subject, seed));
     if (known === undefined && stage === 'advised') return this.recall('fixed', subject, seed);
     return (known as ScenarioRun | undefined) ?? null;
   }
@@ -43,19 +46,19 @@ export class KnownAnswers {
       history: undefined,
       resourceSeries: undefined,
     };
-    this.selectCache(subject)?.write(createKey(stage, subject, seed), data);
+    this.selectCache(subject)?.write(this.createKey(stage, subject, seed), data);
     return run;
   }
 
-  /** The runs behind a first screen, so that a later command only has to add those for its details. */
+  /** The runs behind a first screen, so that a later command only has to add those for details or hardening. */
   recallTrials(subject: AnsweredSet, seed: number): MadeTrials {
-    const known = this.selectCache(subject)?.read(createKey('trials', subject, seed));
+    const known = this.selectCache(subject)?.read(this.createKey('trials', subject, seed));
     return (known as MadeTrials | undefined) ?? new Map();
   }
 
   keepTrials(subject: AnsweredSet, seed: number, trials: MadeTrials): void {
     if (trials.size > 0 && !this.isDisturbed)
-      this.selectCache(subject)?.write(createKey('trials', subject, seed), trials);
+      this.selectCache(subject)?.write(this.createKey('trials', subject, seed), trials);
   }
 
   private get isDisturbed(): boolean {
@@ -78,6 +81,12 @@ export class KnownAnswers {
     );
   }
 
+  /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
+  private createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
+    const hasFix = stage === 'advised' || stage === 'fixed';
+    return [stage, file, scenario, seed, hasFix && this.goal];
+  }
+
   /** The user's own code can depend on anything. */
   private selectCache({ scenario }: AnsweredSet): AnswerCache | null {
     return Object.keys(listHandlerModules(scenario)).length === 0 ? this.cache : null;
@@ -87,9 +96,4 @@ export class KnownAnswers {
 export function replaceResult(run: ScenarioRun, result: RunResult): ScenarioRun {
   const { report } = run;
   return { ...run, result, report: report && ((...given) => ({ ...report(...given), result })) };
-}
-
-/** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
-function createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
-  return [stage, file, scenario, seed];
 }

@@ -33,6 +33,8 @@ export interface SweepRequest extends SetOptions {
   readonly seeds?: number | undefined;
   /** False skips the search for a fix. `matrix` never searches, because it compares the given configurations. */
   readonly remedies?: boolean | undefined;
+  /** False stops at the cure, without optional steps against other faults. */
+  readonly harden?: boolean | undefined;
   /** True reuses answers from the user's cache, and keeps new ones there. */
   readonly cache?: boolean | undefined;
   /** Gets each result as soon as it and all earlier ones are known. Results are not kept. */

@@ -7,11 +7,17 @@ import { type FeatureOptions, runFeature } from '../../experiments/runner.ts';
 import { invariant } from '../../../model/kernel/invariant.ts';
 import { addFix } from './with-fix.ts';
 import { checkBlame } from './check-blame.ts';
+import type { FixSearchOptions } from '../../fixes/search-request.ts';
 
 export function repeatForReport(
   plan: PlannedSet,
   { seed, trace_hash: hash }: Pick<RunResult, 'seed' | 'trace_hash'>,
-  { remedies, effort, ...options }: FeatureOptions & { readonly remedies: boolean; readonly effort?: number },
+  {
+    remedies,
+    effort,
+    goal,
+    ...options
+  }: FeatureOptions & Pick<FixSearchOptions, 'effort' | 'goal'> & { readonly remedies: boolean },
 ): Promise<ScenarioRun> {
   return runFeature(async function* (session): AsyncFeature<ScenarioRun> {
     const runs: ScenarioRun[] = [];
@@ -24,6 +30,6 @@ export function repeatForReport(
     };
     const run = plan.rejudge?.(runs[0]!) ?? runs[0]!;
     invariant(run.result.trace_hash === hash, 'a second run of the same seed diverged from the first');
-    return remedies ? addFix(yield* checkBlame(plan.scenario, run), plan, session, { effort }) : run;
+    return remedies ? addFix(yield* checkBlame(plan.scenario, run), plan, session, { effort, goal }) : run;
   }, options);
 }

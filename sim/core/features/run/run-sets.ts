@@ -166,14 +166,16 @@ export class SetRunner {
 
   private async searchFix(run: ScenarioRun, plan: SeedSet['plan']): Promise<ScenarioRun> {
     const { omitsDetails } = this.listener;
+    const { goal } = this.answers;
     const madeTrials = this.answers.recallTrials(plan, run.result.seed);
     const fixed = await addFix(run, plan, this.session, {
+      goal,
       omitsDetails,
       madeTrials,
       onRecovery: (recovery) => this.listener.onRecovery?.(recovery, run),
       onBrokenTrial: (trial) => void (this.brokenTrial = trial),
     });
-    if (omitsDetails) this.answers.keepTrials(plan, run.result.seed, madeTrials);
+    if (omitsDetails || goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
     return this.answers.keep(this.fixStage, plan, fixed);
   }
 

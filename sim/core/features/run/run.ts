@@ -100,7 +100,7 @@ export function runScenarios(
     if (kind === 'matrix') requireMatrix(plan);
     const cache =
       request.cache === true ? (await import('../../experiments/answer-cache.ts')).openAnswerCache() : null;
-    const answers = new KnownAnswers(cache, session);
+    const answers = new KnownAnswers(cache, session, request.harden === false ? 'damage' : 'hardening');
     const runner = new SetRunner(plan, request, listener, session, answers);
     yield* runner.rounds();
     // The statistics are loaded on demand, because a single run does not need them.
@@ -274,6 +274,7 @@ function getShownRun(
     const run = await repeatForReport(set.plan, result, {
       loadRules,
       ...options,
+      goal: answers.goal,
       remedies: remedies && !isKnown,
     });
     return (isKnown ? await answers.recallFix(set.plan, run) : null) ?? run;

@@ -1,4 +1,4 @@
-/** Searches for a fix from the worst cell, and judges it on every cell that failed. */
+/** Searches for the fewest changes with which the failed cells pass, and says which of them do. */
 import { parse } from 'yaml';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { formatCounted, list, listFew } from '../../analysis/words/phrases.ts';
@@ -6,7 +6,6 @@ import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AsyncFeature, Rounds } from '../../experiments/rounds.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { createReader } from '../../fixes/edits/reread.ts';
-import type { Scenario } from '../../scenario/model.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import { parseOverride } from '../../scenario/settings/overrides.ts';
 import { formatFaultId } from '../../faults/selections/survives.ts';
@@ -17,53 +16,29 @@ import { adviseOnHazard, unavoidableHazards } from '../../analysis/verdict/index
 import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
-import { chosenSearch } from '../../fixes/chosen-search.ts';
 import type { CuredFailures } from '../../fixes/cure-failures.ts';
 
-/** The search of `run`, for one run. */
-type CellSearch = (scenario: Scenario, run: ScenarioRun) => Promise<Advice | null>;
-
 interface JudgedFix {
-  readonly advice: Advice;
   /** The cells that still fail for a reason that the setup could avoid, the worst first. */
   readonly remaining: readonly GridCell[];
   /** What fails besides. */
   readonly hazards: readonly UnavoidableHazardName[];
 }
 
-/** A search takes much longer than the grid. Further cells mostly show the same mistakes. */
-const SEARCHES_MAX = 3;
 const NONE_FOUND = 'No change was found with which a failed cell passes.';
 
 /** `coverage` says how the failed cells fare with the change. Null if no cell has failed. */
 export async function* findGridFix(
   check: SurvivalCheck,
-  search: CellSearch,
   options: GridSearchOptions,
 ): AsyncFeature<Advice | null> {
   const avoidable = check.failedCells.filter(({ failures }) =>
     failures.some(({ hazards }) => hazards.length === 0),
   );
   if (avoidable.length === 0) return adviseOnHazards(check);
-  if (chosenSearch.withGoal !== null)
-    return yield* adviseOnCells(
-      check,
-      yield* chosenSearch.withGoal.cureFailures(listGridFailures(check, avoidable, options)),
-    );
-  const searched = new Set<string>();
-  let best: JudgedFix | undefined;
-  while (searched.size < SEARCHES_MAX) {
-    const open = best?.remaining ?? avoidable;
-    const cell = open.find(({ added }) => !searched.has(added.kind));
-    if (cell === undefined) break;
-    searched.add(cell.added.kind);
-    const [run] = yield* runFailedSeeds([cell], [cell]);
-    const advice = run && (await search(cell.scenario, run));
-    const judged = advice && (yield* judgeFix(check, advice));
-    if (judged && judged.remaining.length < open.length) best = judged;
-  }
-  if (best === undefined) return toUntestedAdvice(NONE_FOUND);
-  return { ...best.advice, coverage: describeJudgement(check, best) };
+  // Loaded on demand, because passing tests do not need it.
+  const { cureFailures } = await import('../../fixes/cure-failures.ts');
+  return yield* adviseOnCells(check, yield* cureFailures(listGridFailures(check, avoidable, options)));
 }
 
 /** A value that is the user's to choose is named with the change, because the cells only pass with both. */
@@ -127,7 +102,6 @@ function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | nul
   const runs = yield* runFailedSeeds(fixedCells, failedCells);
   const failures = runs.map((run, nth) => run && fixed.judge(fixedCells[nth]!, run).failures);
   return {
-    advice,
     remaining: failedCells.filter(
       (_, nth) => failures[nth]?.some(({ hazards }) => hazards.length === 0) ?? true,
     ),

@@ -359,9 +359,7 @@ export class CaseTally {
     const ofCell = this.summariseWorstCell();
     const { survival, planned } = this;
     if (survival !== null && ofCell !== null) {
-      const search = async (cell: Scenario, failed: ScenarioRun) =>
-        (await seek({ ...planned.plan, scenario: cell }, failed)).do_this;
-      const advice = yield* findGridFix(survival, search, { undo, findRisks: this.findRisks });
+      const advice = yield* findGridFix(survival, { undo, findRisks: this.findRisks });
       return { ...ofCell.answer!, do_this: formatGridAdvice(advice), ...classifyAdvice(advice) };
     }
     if (this.failed === null) return null;

@@ -10,7 +10,7 @@ import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { Session } from '../../experiments/runner.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { expectedCounts } from '../../scenario/results.ts';
-import { addFix, checkSurvival, SeedSet } from '../run/index.ts';
+import { checkSurvival, SeedSet } from '../run/index.ts';
 import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import { describeUnguardedLoss } from '../test/index.ts';
 import type { VerifiedScenario } from './subject.ts';
@@ -135,12 +135,7 @@ export async function* adviseOnGrid(
   session: Session,
   effort: number,
 ): AsyncFeature<Advice | null> {
-  const advice = yield* findGridFix(
-    check,
-    async (scenario, run) =>
-      (await addFix(run, { ...check.plan, scenario }, session, { effort })).result.answer.do_this,
-    { effort, findRisks: await session.loadRules?.() },
-  );
+  const advice = yield* findGridFix(check, { effort, findRisks: await session.loadRules?.() });
   if (advice?.coverage === undefined) return advice;
   const { coverage, caveats = [], remains = [] } = advice;
   return { ...advice, caveats: [coverage, ...caveats], remains: [coverage, ...remains] };

@@ -9,6 +9,6 @@ import { planRecovery, RECOVERY_EFFORT } from './recover.ts';
 /** For a scenario whose traffic is a guess, and whose run ends badly. Null if no plan recovers. */
 export function* planAssumedRecovery(scenario: Scenario): Rounds<RecoveryPlan | null> {
   const [run] = yield* runAll([scenario]);
-  const trials = new Trials(scenario, run!, createReader(scenario), null, RECOVERY_EFFORT);
+  const trials = new Trials(scenario, run!, createReader(scenario), RECOVERY_EFFORT);
   return (yield* toRounds(planRecovery(trials, () => '', true))).repair?.first_step ?? null;
 }

@@ -1,72 +1,244 @@
-/** The order in which the search meets its offers, and the run on which it screens each. */
-import type { Judge, JudgedRun } from '../acceptance/judge.ts';
-import { failsWorse, isBehind } from '../acceptance/penalty.ts';
+/** The candidates against one damage of one run: cited settings, the catalog's preventions, and the standard setup. */
+import type { SetupPart } from '../../../model/catalog/rules/companions.ts';
+import type { PreventionKind } from '../../../model/catalog/rules/preventions.ts';
+import { isDeadline } from '../../../model/catalog/rules/setting-purposes.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { measureDamage } from '../../analysis/result/ordering.ts';
+import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import { listCandidates } from '../candidates/candidates.ts';
 import type { Plan } from '../candidates/complete.ts';
-import { failsOnlyUnconvertible } from '../candidates/to-quorum.ts';
-import { isCorrection, mergeEdits } from '../edits/edit.ts';
-import type { ScreenedOffer } from './appraiser.ts';
-import type { Moves, Tier } from './moves.ts';
+import { listLaterFeatures } from '../candidates/later-features.ts';
+import { switchStrategy, STRATEGY_KEY } from '../candidates/recipes.ts';
+import { type MissingParts, staggerMaintenance } from '../candidates/standard-setup.ts';
+import { QUEUE_TYPE_KEYS } from '../candidates/to-quorum.ts';
+import {
+  type Edits,
+  findIntent,
+  identifyEdits,
+  isCorrection,
+  isEssential,
+  isOfClients,
+  listChanges,
+} from '../edits/edit.ts';
+import type { Trials, TriedRun } from '../trials/trials.ts';
+import { type GoalMeasure, failureMeasures } from './compare.ts';
+import type { FixCandidate, FixDisruption } from './search-terms.ts';
+import { findCauseKind, toScorecardColumn } from './sizes.ts';
+import { vetoes, type OfferedMove } from './vetoes.ts';
 
-interface OfferSources {
-  readonly judge: Judge;
-  readonly moves: Moves;
-  /** True if runs are few, and the standard setup applies. */
-  readonly isSparing: boolean;
+/**
+ * Only a `fix` is always patched. A `choice` changes what the application is meant to do. A `stopgap` keeps this fault
+ * from being noticed. A `redesign` is an upgrade, or makes a cluster of a single node.
+ */
+export type OfferKind = 'fix' | 'choice' | 'stopgap' | 'redesign';
+
+export interface OfferContext extends Omit<OfferedMove, 'edit' | 'hasChoice' | 'isAlone'> {
+  readonly trials: Trials;
+  /** Null unless a node or a link fails. */
+  readonly parts: MissingParts | null;
+  readonly kinds: readonly OfferKind[];
 }
 
-/** An offer is screened on one run: the worst, or else the user's own. */
-export function* listOffers(
-  tier: Tier,
-  runs: readonly JudgedRun[],
-  { judge, moves, isSparing }: OfferSources,
-): Generator<[JudgedRun, readonly Plan[]]> {
-  const own = runs.find(({ each }) => each === judge.trials.own)!;
-  const others = runs.filter((run) => run !== own);
-  if (tier === 'deduplication') {
-    const [most] = runs.toSorted((a, b) => b.penalty.duplicates - a.penalty.duplicates);
-    return yield [most!, moves.list(tier, most!)];
-  }
-  // Where runs are few, they go to corrections and timeouts, and then only to messages that can be saved.
-  if (isSparing) {
-    const { edits, scenario, run } = own.trial;
-    const corrections = moves
-      .list(tier, own)
-      .filter(([move]) => moves.classify(move!) === 'correction' && move![0]!.isCited);
-    if (tier === 'causes') yield [own, [...corrections, ...moves.listTimeouts(own)]];
-    if (edits.length > 0 && (own.penalty.failed === 0 || failsOnlyUnconvertible(scenario, run.result)))
-      return;
-  }
-  const [worst] = others;
-  // A run that fails in the same way is a cheaper test, and gives the alternatives that the answer shows.
-  const isTypical =
-    worst === undefined ||
-    isBehind(own.penalty) ||
-    (own.penalty.failed > 0 && !failsWorse(own.penalty, worst.penalty));
-  if (isTypical || tier !== 'causes') yield [own, moves.list(tier, own)];
-  // Where only a variation fails, so does a value of intent.
-  if (worst === undefined || (tier !== 'causes' && (isTypical || tier !== 'intents'))) return;
-  yield [worst, moves.list(tier, worst)];
-  if (tier !== 'causes') return;
-  const longest = others.find(({ each }) => each === judge.longest);
-  if (longest !== undefined) yield [longest, moves.listTimeouts(longest)];
-  if (!isTypical) yield [own, moves.list(tier, own)];
+const FAILOVER: readonly SetupPart[] = [
+  'every_address',
+  'publisher_timeout',
+  'heartbeat',
+  'consumer_timeout',
+  'quorum_queues',
+];
+
+/** The parts of the standard setup that can matter to each damage, the most usual first. */
+const PARTS: Readonly<Partial<Record<GoalMeasure, readonly SetupPart[]>>> = {
+  lost: ['republishing', 'manual_acks', 'stored_offset', 'quorum_queues', 'safe_dead_lettering'],
+  stuck: FAILOVER,
+  down: ['quorum_queues'],
+  // A paused or restarted node takes its clients and its mirrors with it.
+  split: ['every_address', 'quorum_queues'],
+  not_recovered: FAILOVER,
+  unconfirmed: ['republishing', 'every_address', 'publisher_timeout', 'quorum_queues'],
+  expectations: ['republishing', 'manual_acks', ...FAILOVER],
+  outage: FAILOVER,
+  refused: ['republishing', 'every_address'],
+};
+
+/** What helps against a damage whatever its cause. */
+const LAST_RESORTS: Readonly<Partial<Record<GoalMeasure, PreventionKind>>> = {
+  duplicates: 'idempotent_consumer',
+  refused: 'keep_unsent',
+};
+
+/** Large topologies offer dozens of values for a key such as `routing_key`. */
+const VALUES_MAX = 4;
+
+export function offerCandidates(context: OfferContext): readonly FixCandidate<Edits>[] {
+  const { scenario, kinds } = context;
+  const ofCauses = listCauseMoves(context);
+  const hasChoice = ofCauses.some((move) => findIntent(move) !== undefined);
+  const admit = (moves: Plan, isAlone = false, setup = scenario): Plan =>
+    moves
+      .map((move) =>
+        move.filter(
+          (edit) =>
+            !vetoes.some(({ ofOffer }) =>
+              ofOffer?.({ ...context, scenario: setup, edit, hasChoice, isAlone }),
+            ),
+        ),
+      )
+      .filter((move) => move.length > 0 && kinds.includes(classifyOffer(move, scenario)));
+  const { parts, nodes, strategies } = listStandardMoves(context);
+  const singles = limitValues(admit([...ofCauses, ...parts, ...strategies, ...nodes], true));
+  const standard = admit([...parts, ...strategies.slice(0, 1)]);
+  const grown = context.trials.apply(listChanges([...context.taken, ...nodes.flat()])) ?? scenario;
+  const cited = limitValues(
+    singles.filter(
+      ([edit]) => (isCorrection(edit!) || edit!.isCited) && edit!.cost !== 'high' && !edit!.drawback,
+    ),
+    1,
+  );
+  const corrections = cited.filter(([edit]) => isCorrection(edit!) || isEssential(edit!));
+  // Two defects can each cause the same damage, so that neither change gains anything alone.
+  const bundles = [
+    corrections,
+    cited,
+    [...corrections, ...standard.filter((move) => move.every(isOfClients))],
+    [...corrections, ...standard],
+    admit(nodes).length === 0
+      ? []
+      : [...corrections, ...admit([...parts, ...nodes, ...strategies.slice(0, 1)], false, grown)],
+  ].filter(({ length }) => length > 1);
+  return [
+    ...singles
+      .toSorted((a, b) => Number(hasCatch(a)) - Number(hasCatch(b)))
+      .map((move) => toCandidate(move, scenario)),
+    ...bundles.map((moves) => ({
+      moves: moves.toReversed(),
+      disruption: rateDisruption(moves.flat()),
+      isCited: moves === corrections,
+    })),
+  ];
 }
 
-/** Two mistakes can each cause the same damage, so that neither correction gains anything alone. */
-export function* addCombinations(
-  offers: readonly Plan[],
-  screened: readonly ScreenedOffer[],
-): Generator<Plan> {
-  yield* offers;
-  const cheap = screened
-    .toSorted((a, b) => b.gain - a.gain)
-    .filter(({ offer, gain }) => gain > -Infinity && offer.length === 1 && offer[0]![0]!.cost !== 'high');
-  const corrections = cheap.filter(({ offer }) => isCorrection(offer[0]![0]!));
-  for (const some of [corrections, cheap.filter(({ offer, gain }) => gain >= 0 && offer[0]![0]!.isCited)]) {
-    const together = some.reduce<Plan>((plan, { offer: [move] }) => {
-      const isNew = mergeEdits(...plan, move!).length === plan.flat().length + move!.length;
-      return isNew ? [...plan, move!] : plan;
-    }, []);
-    if (together.length > 1) yield together;
-  }
+function listCauseMoves({ scenario, run, measure, trials, kinds }: OfferContext): Plan {
+  const lastResort = LAST_RESORTS[measure];
+  const own = listCandidates(scenario, focusOnDamage(run, measure), lastResort && [lastResort]);
+  // What fails messages often lies behind another effect, such as the outage that let them expire.
+  const others = failureMeasures.includes(measure)
+    ? Object.values({ ...listCandidates(scenario, run) }).flat()
+    : [];
+  const staggered = staggerMaintenance(scenario);
+  return [
+    ...(staggered ? [[staggered]] : []),
+    ...own.preventions.filter(([edit]) => edit!.isCited),
+    ...own.cited.filter(([edit]) => edit!.isWritten),
+    ...own.preventions,
+    ...own.cited,
+    ...others.filter(([edit]) => edit!.key !== STRATEGY_KEY),
+    ...(kinds.includes('redesign') ? listLaterFeatures(trials) : []),
+  ];
+}
+
+/** The run with only the causes of this damage. */
+function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
+  const column = toScorecardColumn(measure);
+  if (column === undefined) return run;
+  const { result } = run;
+  const { chain: _, ...unexplained } = result.answer;
+  const isExplained = findExplainedEffect(result.answer)?.column === column;
+  const impacts = run.impacts.filter((impact) => impact.column === column);
+  const main = result.answer.columns?.find((each) => each.column === column);
+  const further = (result.answer.damages ?? []).filter(({ outcome }) => outcome === measure);
+  const answer = {
+    ...(isExplained ? result.answer : { ...unexplained, hazard: '' }),
+    columns: main
+      ? [
+          main,
+          ...further.map(({ kind, settings, hazard }) => ({
+            ...main,
+            cause: main.cause && { ...main.cause, kind, settings, hazard },
+          })),
+        ]
+      : [],
+  };
+  return {
+    ...run,
+    impacts,
+    causes: impacts.flatMap(({ causes }) => causes),
+    result: { ...result, answer, standstills: impacts.flatMap(({ stall }) => stall ?? []) },
+  };
+}
+
+function listStandardMoves({
+  scenario,
+  run,
+  measure,
+  parts,
+}: OfferContext): Readonly<Record<'parts' | 'nodes' | 'strategies', Plan>> {
+  // No setup shortens the downtime that the scenario gives to a client.
+  if (parts === null || findCauseKind(run.result, measure) === 'wait_process_restart')
+    return { parts: [], nodes: [], strategies: [] };
+  const { lost } = run.result.scorecard;
+  // No publisher sends again what the broker has confirmed.
+  const wasConfirmed = measure === 'lost' && (measureDamage(run.result).confirmedLost ?? 0) >= lost;
+  const names = (PARTS[measure] ?? []).filter((name) => name !== 'republishing' || !wasConfirmed);
+  const isSplit = run.result.scorecard.ends.includes('partitioned');
+  return {
+    parts: names.map((name) => parts[name].map((edit) => ({ ...edit, milder: [] }))),
+    nodes: names.includes('quorum_queues') || isSplit ? [parts.odd_nodes] : [],
+    strategies: (isSplit ? ['pause_minority', 'autoheal'] : []).map((name) => switchStrategy(scenario, name)),
+  };
+}
+
+/** Without repeats, and with the first few values of each key. */
+function limitValues(moves: Plan, most = VALUES_MAX): Plan {
+  const distinct = [...groupBy(moves, identifyEdits).values()].map(([first]) => first!);
+  const byKey = groupBy(distinct, ([edit]) => edit!.key || edit);
+  const kept = new Set([...byKey.values()].flatMap((own) => own.slice(0, most)));
+  return distinct.filter((move) => kept.has(move));
+}
+
+/** A higher limit may only suit this run. */
+function hasCatch(move: Edits): boolean {
+  return move.some(({ drawback, direction }) => drawback !== undefined || direction === 'higher');
+}
+
+function classifyOffer(move: Edits, { nodes }: Scenario): OfferKind {
+  const { target, isStopgap } = move[0]!;
+  if (findIntent(move) !== undefined) return 'choice';
+  if (isStopgap === true) return 'stopgap';
+  return target === 'rabbitmq' || (target === 'nodes' && nodes.length === 1) ? 'redesign' : 'fix';
+}
+
+/** Hardware and upgrades rank with more nodes. */
+export function rateDisruption(edits: Edits): FixDisruption {
+  const costly = edits.filter(({ cost }) => cost === 'high');
+  if (costly.some(({ key }) => !QUEUE_TYPE_KEYS.includes(key))) return 'more_nodes';
+  if (costly.length > 0) return 'migration';
+  return edits.some(({ isCode }) => isCode) ? 'client_code' : 'setting';
+}
+
+function toCandidate(move: Edits, { chaos, workloads }: Scenario): FixCandidate<Edits> {
+  const first = move[0]!;
+  // Traffic that reaches a limit without any outage may reach a higher one after the run, so that limit stays removed.
+  const isUndisturbed =
+    chaos.length === 0 && workloads.every((each) => isPublisher(each) || each.startUs === 0);
+  const milder = (isUndisturbed && first.changes[0]?.value === UNSET ? [] : (first.milder ?? [])).map(
+    (_, nth) => move.map((edit) => ({ ...edit, ...edit.milder?.[nth], milder: [] })),
+  );
+  return {
+    moves: [move],
+    disruption: rateDisruption(move),
+    // A handler's deadline is only raised if no other setting meets it.
+    isCited:
+      first.cost !== 'high' &&
+      !isDeadline([first.target]) &&
+      (isCorrection(first) || (first.isCited === true && first.prevention !== undefined && !hasCatch(move))),
+    isEssential: first.entersRange === true || isEssential(first),
+    milder: milder.map((form) => ({
+      moves: [form],
+      tight: [form.map((edit) => edit.withoutHeadroom ?? edit)],
+    })),
+  };
 }

@@ -124,20 +124,11 @@ export interface TrialCase {
 
 export interface Trial {
   readonly edits: Edits;
-  /** The changes that shorten a long run or vary the fault. */
+  /** The changes that vary the fault. */
   readonly variation: readonly Change[];
   /** The scenario as it was run. */
   readonly scenario: Scenario;
   readonly run: TriedRun;
-}
-
-/** A cheaper form of a long run with the same impact, which trials repeat instead. */
-export interface Shortcut {
-  readonly run: TriedRun;
-  /** The overrides that bring the scenario, with or without a fix, into this form. */
-  readonly changesFor: (fixed: Scenario) => readonly Change[];
-  /** Completes "Fixes were tested …". */
-  readonly words: string;
 }
 
 /** In events. */
@@ -165,7 +156,7 @@ export type MadeTrials = Map<string, TriedRun | null>;
 export class Trials {
   /** The fault as written, with the user's seed. */
   readonly own: TrialCase;
-  /** Its run without edits: the whole run, or its shortcut. */
+  /** Its run without edits. */
   readonly baseline: Trial;
   /** True once a run was beyond the budget. */
   hasSkippedRuns = false;
@@ -174,8 +165,6 @@ export class Trials {
   private readonly runs = new Map<string, TriedRun | null>();
   /** The runs that stopped waiting for quiet because the search's own limit was near. */
   private readonly hurried = new Set<TriedRun | null>();
-  /** The changes of which a run was beyond the budget, or did not end. */
-  private readonly unfinished = new Set<string>();
   private readonly budget: number;
   private readonly overhead: number;
   private spent = 0;
@@ -185,19 +174,12 @@ export class Trials {
     readonly scenario: Scenario,
     run: TriedRun,
     private readonly read: ScenarioRunner['read'],
-    readonly shortcut: Shortcut | null = null,
     effort = 1,
     private readonly made: MadeTrials = new Map(),
   ) {
     const { seed } = run.result;
-    const variation = shortcut?.changesFor(scenario) ?? [];
     this.own = { seed, changes: [] };
-    this.baseline = {
-      edits: [],
-      variation,
-      scenario: this.apply(variation) ?? scenario,
-      run: shortcut?.run ?? run,
-    };
+    this.baseline = { edits: [], variation: [], scenario: this.apply([]) ?? scenario, run };
     this.trials.set(this.own, new Map([['', this.baseline]]));
     this.runs.set(fingerprint({ ...this.baseline.scenario, seed }), this.baseline.run);
     const { text, files = {} } = scenario.source;
@@ -227,10 +209,6 @@ export class Trials {
   countTried(): number {
     const made = [...this.trials.keys()].flatMap((each) => (isCheap(each) ? [] : this.listMade(each)));
     return new Set(made.map(({ edits }) => identify(listChanges(edits)))).size;
-  }
-
-  isUnfinished(edits: Edits): boolean {
-    return this.unfinished.has(identify(listChanges(edits)));
   }
 
   /** The scenario with these changes; null if it is not valid. */
@@ -266,8 +244,7 @@ export class Trials {
     const key = identify(changes);
     if (known.has(key)) return known.get(key)!;
     if (!fitsCase(edits, each)) return null;
-    const fixed = this.shortcut && !isCheap(each) ? this.apply(changes) : null;
-    const variation = [...(fixed === null ? [] : this.shortcut!.changesFor(fixed)), ...each.changes];
+    const { changes: variation } = each;
     const varied = this.apply([...changes, ...variation]);
     const scenario = varied && each.stage ? each.stage(varied) : varied;
     const isAffordable = isCheap(each)
@@ -283,8 +260,6 @@ export class Trials {
       run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
     // Users repeat a trial without the search's limit, and have to get the same figures.
     const isRepeatable = each.stage !== undefined || !this.hurried.has(run);
-    if (scenario !== null && (!isAffordable || !isRepeatable || run?.result.verdict === 'unknown'))
-      this.unfinished.add(key);
     known.set(key, isDecided && isRepeatable ? { edits, variation, scenario: scenario!, run } : null);
     return known.get(key)!;
   }

@@ -33,6 +33,6 @@ test('the search proposes quorum queues for a queue that a cut makes unavailable
   findings.add(placed, findings.see(placed, simulate(new Stage(scenario!, [fault!]).with(placed))));
   const down = findings.ranked().filter(({ impact }) => impact.kind === 'queue_down');
   expect(down.map(({ impact }) => impact.queues)).toEqual([['invoices']]);
-  const { single } = runAll(testRemedies(scenario!, down, [0.2], options));
+  const single = runAll(testRemedies(scenario!, down, [0.2], options));
   expect(single.map(({ change }) => change).join()).toContain('a quorum queue');
 });

@@ -11,12 +11,12 @@ import {
   findTier,
 } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
-import { formatChanges } from '../advice/alternatives.ts';
-import { type FixedRun, claimChecked, claimRemains, claimStill, listWaysOut } from '../advice/fix-claims.ts';
+import { formatChanges } from './alternatives.ts';
+import { type FixedRun, claimChecked, claimRemains, claimStill, listWaysOut } from './fix-claims.ts';
 import { formatChange } from '../edits/change.ts';
-import { type FixCase, createFailureCase } from '../goal-search/fix-case.ts';
-import { findFirst } from '../goal-search/minimise.ts';
-import { toScorecardColumn } from '../goal-search/sizes.ts';
+import { type FixCase, createFailureCase } from '../search/fix-case.ts';
+import { findFirst } from '../search/minimise.ts';
+import { toScorecardColumn } from '../search/sizes.ts';
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { Safety } from '../safety/safety-gate.ts';
 import { endsBadly } from '../trials/races.ts';

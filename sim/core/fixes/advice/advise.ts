@@ -6,11 +6,11 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import { compareScorecards, contrastScorecards, isSerious } from '../../analysis/verdict/index.ts';
 import { formatCounted, list } from '../../analysis/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { listAssumedLines } from '../advice/assumed-settings.ts';
-import { findMigrationGuide, listMigrations } from '../advice/migrations.ts';
-import { listRealised } from '../advice/standard-remedies.ts';
-import { formatTradeOff, listCosts, toClause } from '../advice/step-reasons.ts';
-import { describeInstruction, findExplainedHazard, prefersProcedure } from '../advice/untested-advice.ts';
+import { listAssumedLines } from './assumed-settings.ts';
+import { findMigrationGuide, listMigrations } from './migrations.ts';
+import { listRealised } from './standard-remedies.ts';
+import { formatTradeOff, listCosts, toClause } from './step-reasons.ts';
+import { describeInstruction, findExplainedHazard, prefersProcedure } from './untested-advice.ts';
 import { hasLeak } from '../candidates/causes.ts';
 import { describeUnconvertible } from '../candidates/to-quorum.ts';
 import {
@@ -23,8 +23,8 @@ import {
   listLines,
 } from '../edits/edit.ts';
 import { expandLines, expandQueues } from '../edits/representatives.ts';
-import type { FoundCure } from '../goal-search/cure.ts';
-import type { FixSearcher } from '../goal-search/searcher.ts';
+import type { FoundCure } from '../search/cure.ts';
+import type { FixSearcher } from '../search/searcher.ts';
 import { movesMessages } from '../measures/moved-messages.ts';
 import { needsFix } from '../measures/needs-fix.ts';
 import { createPatch } from '../patch-file/patch.ts';

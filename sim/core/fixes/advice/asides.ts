@@ -2,10 +2,10 @@
 import type { Advice } from '../../analysis/result/answer.ts';
 import { compareScorecards } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
-import { toClause } from '../advice/step-reasons.ts';
+import { toClause } from './step-reasons.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
-import { type CureStep, listNeededMoves } from '../goal-search/fix-case.ts';
+import { type CureStep, listNeededMoves } from '../search/fix-case.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import {
   type CureContext,

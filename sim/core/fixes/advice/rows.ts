@@ -4,13 +4,13 @@ import type { AdviceStep, StepMeasure } from '../../analysis/result/advice-steps
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edits, identifyEdit, formatLabel } from '../edits/edit.ts';
-import { type GoalMeasure, isSmaller } from '../goal-search/compare.ts';
-import type { FoundCure } from '../goal-search/cure.ts';
-import { type CureStep, type FixCase, listNeededMoves } from '../goal-search/fix-case.ts';
-import { findFirst } from '../goal-search/minimise.ts';
-import { rateDisruption } from '../goal-search/offers.ts';
-import { disruptions, type DamageInCase } from '../goal-search/search-terms.ts';
-import { measureSizes } from '../goal-search/sizes.ts';
+import { type GoalMeasure, isSmaller } from '../search/compare.ts';
+import type { FoundCure } from '../search/cure.ts';
+import { type CureStep, type FixCase, listNeededMoves } from '../search/fix-case.ts';
+import { findFirst } from '../search/minimise.ts';
+import { rateDisruption } from '../search/offers.ts';
+import { disruptions, type DamageInCase } from '../search/search-terms.ts';
+import { measureSizes } from '../search/sizes.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { listPatchedMoves, toStepMeasure, type CureContext } from './context.ts';
 

@@ -6,11 +6,11 @@ import type { CauseRemedies } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { buildRangesField, createClaim, findWorseClaim } from '../../analysis/verdict/index.ts';
 import { isResized, markMoreTraffic } from '../../experiments/fault-lengths.ts';
-import { Alternatives, attachToWholeRun } from '../advice/alternatives.ts';
-import { tryCitedSettings } from '../advice/cited-settings.ts';
-import { compareDamages } from '../goal-search/compare.ts';
-import { listNeededMoves } from '../goal-search/fix-case.ts';
-import { measureSizes } from '../goal-search/sizes.ts';
+import { Alternatives, attachToWholeRun } from './alternatives.ts';
+import { tryCitedSettings } from './cited-settings.ts';
+import { compareDamages } from '../search/compare.ts';
+import { listNeededMoves } from '../search/fix-case.ts';
+import { measureSizes } from '../search/sizes.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type CureContext, listPatchedMoves, qualifyTitle, recordRun } from './context.ts';
 

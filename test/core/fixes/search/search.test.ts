@@ -1,12 +1,8 @@
 // The loop, on tables of invented results.
 import { expect, test } from 'vitest';
-import {
-  type DamageSizes,
-  type GoalMeasure,
-  NO_DAMAGE,
-} from '../../../../sim/core/fixes/goal-search/compare.ts';
-import type { FixCandidate } from '../../../../sim/core/fixes/goal-search/search-terms.ts';
-import { search } from '../../../../sim/core/fixes/goal-search/search.ts';
+import { type DamageSizes, type GoalMeasure, NO_DAMAGE } from '../../../../sim/core/fixes/search/compare.ts';
+import type { FixCandidate } from '../../../../sim/core/fixes/search/search-terms.ts';
+import { search } from '../../../../sim/core/fixes/search/search.ts';
 import type { Steps } from '../../../../sim/core/fixes/trials/trials.ts';
 
 /** By the letters of a plan: its damage in the user's run, and in another if that differs. Null cannot be run. */

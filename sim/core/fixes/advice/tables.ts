@@ -13,11 +13,11 @@ import {
   contrastScorecards,
 } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
-import { findReason } from '../advice/step-reasons.ts';
+import { findReason } from './step-reasons.ts';
 import { type Edits, formatInstruction, formatLabel, listChanges } from '../edits/edit.ts';
 import { expandInstruction } from '../edits/representatives.ts';
-import { compareDamages, failureMeasures } from '../goal-search/compare.ts';
-import { measureSizes, toScorecardColumn } from '../goal-search/sizes.ts';
+import { compareDamages, failureMeasures } from '../search/compare.ts';
+import { measureSizes, toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { Safety } from '../safety/safety-gate.ts';
 import type { Trial } from '../trials/trials.ts';

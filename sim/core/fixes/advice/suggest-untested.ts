@@ -1,0 +1,27 @@
+/** Advice for a run that cannot be repeated. */
+import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
+import type { Advice } from '../../analysis/result/answer.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { listCandidates } from '../candidates/candidates.ts';
+import { tryIfValid } from '../edits/change.ts';
+import { findIntent, formatInstruction, listLines } from '../edits/edit.ts';
+import type { TriedRun } from '../trials/trials.ts';
+
+/** The first change on its causal chain, or else the first prevention. */
+export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | null {
+  const candidates = tryIfValid(() => listCandidates(scenario, run));
+  const moves = candidates === null ? [] : [...candidates.cited, ...candidates.preventions];
+  const edits = moves.find((move) => findIntent(move) === undefined) ?? [];
+  if (edits.length === 0) return null;
+  const coverage = 'This fix was not tested, because the run cannot be repeated with different settings.';
+  const advice = {
+    sentence: `${formatInstruction(edits)}.`,
+    gain: '',
+    price: '',
+    coverage,
+    lines: listLines(edits),
+    command: '',
+    checks: [],
+  };
+  return fitToRelease(advice, run.result.release);
+}
