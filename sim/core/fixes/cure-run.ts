@@ -2,22 +2,22 @@
 import { fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
-import type { Plan } from './candidates/complete.ts';
 import { formatChange } from './edits/change.ts';
 import { type Edits, createEdit } from './edits/edit.ts';
 import { adviseOnCure } from './advice/advise.ts';
 import { type CureContext, listPatchedMoves } from './advice/context.ts';
 import { describeTriedChanges, describeVariedRuns } from './advice/other-runs.ts';
 import { compareDamages, failureMeasures, goalMeasures } from './search/compare.ts';
-import { type FoundCure, findRunCure } from './search/cure.ts';
+import { findRunCure } from './search/cure.ts';
 import { createOwnCase } from './search/fix-case.ts';
 import { type CheckedRun, type DamageLimit, listDamageLimits } from './search/goals.ts';
-import { findFirst } from './search/minimise.ts';
+import { type FullSize, createFullSizeCase } from './search/full-size.ts';
 import {
   type ReductionTools,
   type ScenarioReduction,
   endsAlike,
   reduceScenario,
+  scaleLimits,
 } from './search/reduction.ts';
 import { FixSearcher } from './search/searcher.ts';
 import { hasLostRace, measureSizes } from './search/sizes.ts';
@@ -52,7 +52,7 @@ export function* cureRun(
       each !== 'expectations' && limits.some(({ measure, isPresent }) => isPresent && measure === each),
   );
   const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, measures, tools);
-  const recovery = yield* recover({ scenario, run, runner, options }, reduction);
+  const recovery = yield* recoverRun({ scenario, run, runner, options }, reduction);
   if (recovery?.repair) options.onRecovery?.(recovery.repair.first_step);
   const written = { scenario, run, runner, options: { ...options, hasRecovery: Boolean(recovery?.repair) } };
   const context = reduction
@@ -65,7 +65,7 @@ export function* cureRun(
 }
 
 /** A plan names every queue that it rescues, so it needs them all. */
-function* recover(written: WrittenRun, reduction: ScenarioReduction | null): Pausing<RecoveryOutcome | null> {
+export function* recoverRun(written: WrittenRun, reduction: ScenarioReduction | null): Pausing<RecoveryOutcome | null> {
   const { result } = written.run;
   const { onlyPrevention, effort = 1, madeTrials } = written.options;
   const reduced = reduction?.changes && endsAlike(result, reduction.run.result) ? reduction : null;
@@ -92,7 +92,7 @@ function* recover(written: WrittenRun, reduction: ScenarioReduction | null): Pau
 function* searchAsWritten(
   written: WrittenRun,
   limits: readonly DamageLimit[],
-  known: readonly Plan[] = [],
+  toFullSize?: (reduced: Trials) => FullSize,
 ): Pausing<CureContext> {
   const { scenario, run, runner, options } = written;
   const { effort, madeTrials, listFindings, goal = 'hardening', proposed = [], undo = [] } = options;
@@ -101,9 +101,9 @@ function* searchAsWritten(
   const steps = findRunCure(searcher, {
     ...options,
     limits,
+    fullSize: toFullSize?.(trials),
     hardens: goal === 'hardening',
     proposed: [
-      ...known,
       ...listUndoPlans(scenario, undo),
       ...proposed.map((fix) => [[createEdit({ ...fix, isWritten: true, isCited: true })]]),
     ],
@@ -111,56 +111,37 @@ function* searchAsWritten(
   return { ...written, cure: yield* performSteps(steps, trials, runner) };
 }
 
-/** If the result fails on the scenario as written, the search goes on there. */
+/** What is left in the scenario as written gets further steps. If that run gets worse, the search starts again there. */
 function* searchReduced(
   written: WrittenRun,
   reduction: ScenarioReduction,
   limits: readonly DamageLimit[],
 ): Pausing<CureContext> {
   const { scenario, run, runner, options } = written;
+  const extend = reduction.changes === null ? createExtender(reduction, written) : (edits: Edits) => edits;
+  const trials = new Trials(scenario, run, runner.read, Infinity, options.madeTrials);
   const { cure } = yield* searchAsWritten(
     { ...reduction, options },
-    limits.filter(({ measure }) => measure !== 'expectations'),
+    scaleLimits(limits, run.result, reduction.run.result),
+    (small) => ({
+      limits,
+      each: createFullSizeCase(trials, extend, () => void (small.hasSkippedRuns = true)),
+    }),
   );
-  const extend = reduction.changes === null ? createExtender(reduction, written) : (edits: Edits) => edits;
   const reduced = { ...reduction, extend };
   const plan = listPatchedMoves(cure);
-  if (plan.length === 0 && cure.choices.length === 0 && !(yield* hasDamage(cure, runner)))
-    return yield* searchAsWritten(written, limits);
   if (plan.length === 0) return { ...written, cure, reduced };
-  // However large the scenario, it gets this one run.
-  const trials = new Trials(scenario, run, runner.read, Infinity, options.madeTrials);
   const quietly = { ...runner, onRunsLeft: () => runner.onRunsLeft?.(0) };
-  const edits = extend(cure.searcher.complete(plan));
-  const confirmed = yield* performSteps(trials.test(edits), trials, quietly);
-  const small = yield* performSteps(cure.searcher.run(plan), trials, quietly);
-  return confirmed !== null && small !== null && holdsAsWritten(run, confirmed.run, small.run, limits)
-    ? { ...written, cure, reduced: { ...reduced, confirmed } }
-    : yield* searchAsWritten(written, limits, [[edits]]);
+  const confirmed = yield* performSteps(trials.test(extend(cure.searcher.complete(plan))), trials, quietly);
+  return confirmed === null || isWorse(run, confirmed.run)
+    ? yield* searchAsWritten(written, limits)
+    : { ...written, cure, reduced: { ...reduced, confirmed } };
 }
 
-/** False if the damage has shrunk with the traffic until it is tolerated. */
-function* hasDamage({ searcher, goal }: FoundCure, runner: ScenarioRunner): Pausing<boolean> {
-  const steps = findFirst(goal, (damage) => searcher.isLeft([], { damage, each: searcher.own }));
-  return (yield* performSteps(steps, searcher.trials, runner)) !== undefined;
-}
-
-/** True if the fix improves the whole run, and no messages fail there that it has saved in the small one. */
-function holdsAsWritten(
-  before: TriedRun,
-  after: TriedRun,
-  small: TriedRun,
-  limits: readonly DamageLimit[],
-): boolean {
-  const [had, promised] = [measureSizes(before.result), measureSizes(small.result)];
-  const has = { ...measureSizes(after.result, before.result), ...(hasLostRace(after) && { split: 0 }) };
-  return (
-    compareDamages(had, has)?.isBetter !== false &&
-    limits.every(
-      ({ measure, isTolerated }) =>
-        !failureMeasures.includes(measure) || isTolerated(has[measure]) || !isTolerated(promised[measure]),
-    )
-  );
+/** Waits and refusals are the price of some cures, and a lost race says nothing about a change. */
+function isWorse(before: TriedRun, after: TriedRun): boolean {
+  const sizes = { ...measureSizes(after.result, before.result), ...(hasLostRace(after) && { split: 0 }) };
+  return compareDamages(measureSizes(before.result), sizes, failureMeasures)?.isBetter === false;
 }
 
 function* writeAnswer(context: CureContext): Steps<Sought> {

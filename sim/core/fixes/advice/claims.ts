@@ -10,9 +10,16 @@ import {
   readMeasure,
   findTier,
 } from '../../analysis/verdict/index.ts';
-import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
+import { formatCounted } from '../../analysis/words/phrases.ts';
 import { formatChanges } from './alternatives.ts';
-import { type FixedRun, claimChecked, claimRemains, claimStill, listWaysOut } from './fix-claims.ts';
+import {
+  type FixedRun,
+  claimChecked,
+  claimRemains,
+  claimStill,
+  listWaysOut,
+  remarkOnTraffic,
+} from './fix-claims.ts';
 import { formatChange } from '../edits/change.ts';
 import { type FixCase, createFailureCase } from '../search/fix-case.ts';
 import { findFirst } from '../search/minimise.ts';
@@ -175,11 +182,9 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
 function claimFewDuplicates(runs: readonly PatchedRun[]): Claim | null {
   if (runs.length === 0) return null;
   const most = formatCounted(Math.max(...runs.map(({ scorecard }) => scorecard.duplicates)), 'duplicate');
-  const light = runs.filter(({ traffic }) => traffic === 'light').length;
-  const remark = light === 0 ? '' : ` (${formatNumber(light)} with light traffic)`;
   return createClaim(
     'checked',
-    `${formatCounted(runs.length, 'other run')} of the fix had at most ${most}${remark}.`,
+    `${formatCounted(runs.length, 'other run')} of the fix had at most ${most}${remarkOnTraffic(runs)}.`,
     'duplicates',
     runs,
   );

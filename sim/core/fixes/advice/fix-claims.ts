@@ -48,11 +48,15 @@ export function claimChecked(
   if (held.length === 0 || (measure !== 'outage' && measure !== 'ends' && readMeasure(shown, measure) > 0))
     return null;
   const share = held.length < runs.length ? `${formatNumber(held.length)} of ` : '';
-  const light = held.filter(({ traffic }) => traffic === 'light').length;
-  const remark = light === 0 ? '' : ` (${formatNumber(light)} with light traffic)`;
   const outcome = describeAbsence(mergeScorecards(held.map(({ scorecard }) => scorecard)), measure);
-  const text = `${share}${formatCounted(runs.length, 'other run')} of the fix ${outcome}${remark}.`;
+  const text = `${share}${formatCounted(runs.length, 'other run')} of the fix ${outcome}${remarkOnTraffic(held)}.`;
   return createClaim('checked', text, measure, held);
+}
+
+export function remarkOnTraffic(runs: readonly FixedRun[]): string {
+  const light = runs.filter(({ traffic }) => traffic === 'light').length;
+  if (light === runs.length) return ' in light traffic';
+  return light === 0 ? '' : ` (${formatNumber(light)} with light traffic)`;
 }
 
 const ABSENCES: Readonly<Record<Exclude<ClaimedMeasure, 'outage'>, string>> = {

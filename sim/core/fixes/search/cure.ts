@@ -11,6 +11,7 @@ import { findFirst } from './minimise.ts';
 import type { OfferKind } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
 import type { FixSearcher } from './searcher.ts';
+import { type FullSize, buildFullSizeGoal, isWorthFullSize } from './full-size.ts';
 
 export interface FoundCure {
   readonly searcher: FixSearcher;
@@ -31,6 +32,8 @@ export interface FoundCure {
 interface CureRequest {
   readonly limits: readonly DamageLimit[];
   readonly hardens: boolean;
+  /** Present if the scenario is a reduced one. */
+  readonly fullSize?: FullSize | undefined;
   readonly proposed: readonly Plan[];
   readonly variationsMax?: number | undefined;
   readonly omitsDetails?: boolean | undefined;
@@ -43,7 +46,7 @@ export function allowCures(measure: GoalMeasure): readonly OfferKind[] {
 
 export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps<FoundCure> {
   const { trials, own } = searcher;
-  const { limits, hardens, proposed, variationsMax, omitsDetails } = request;
+  const { limits, hardens, proposed, variationsMax, omitsDetails, fullSize } = request;
   const needsTraffic =
     needsLoad(trials.scenario, trials.baseline.run) ||
     limits.find(({ isPresent }) => isPresent)?.measure === 'duplicates';
@@ -59,9 +62,14 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
   }
   if (steps.length === 0) steps = yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] });
   steps = yield* dropUnprovenSteps(searcher, steps, goal);
+  const ofFullSize = fullSize ? yield* buildFullSizeGoal(searcher, listNeededMoves(steps), fullSize) : [];
+  const scope = { base: listNeededMoves(steps), allow: allowCures, isWorthTrying: isWorthFullSize };
+  steps = [...steps, ...(yield* searcher.findSafeSteps(ofFullSize, scope))];
   const base = listNeededMoves(steps);
   // A shorter wait is no reason to question a value of intent.
-  const ofMessages = goal.filter(({ measure }) => measure !== 'outage' && measure !== 'latency');
+  const ofMessages = [...goal, ...ofFullSize].filter(
+    ({ measure }) => measure !== 'outage' && measure !== 'latency',
+  );
   const choices = yield* searcher.findSteps(ofMessages, { base, allow: () => ['choice'] });
   const meanwhile = yield* findSmallerCures(searcher, steps, goal);
   const hasReason = steps.length > 0 || failing !== undefined;

@@ -2,7 +2,7 @@
 import type { Plan } from '../candidates/complete.ts';
 import { isOfClients } from '../edits/edit.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type GoalMeasure, compareSizes, failureMeasures } from './compare.ts';
+import { type GoalMeasure, compareSizes, listGraver } from './compare.ts';
 import type { CureStep, FixCase, FixGoal } from './fix-case.ts';
 import { findFirst } from './minimise.ts';
 import type { FixSearcher } from './searcher.ts';
@@ -12,7 +12,10 @@ export interface SmallerCure extends CureStep {
   readonly failsIn: FixCase | undefined;
 }
 
-/** A step that is not needed in the end only keeps its row if it holds and is safe without the later ones. */
+/**
+ * A step that is not needed in the end only keeps its row if it cures the run as written, and holds and is safe without
+ * the later ones.
+ */
 export function* dropUnprovenSteps(
   searcher: FixSearcher,
   steps: readonly CureStep[],
@@ -23,7 +26,8 @@ export function* dropUnprovenSteps(
     const plan = [...kept, step].flatMap(({ moves }) => moves);
     const isProven =
       step.isNeeded ||
-      ((yield* findFailingCase(searcher, plan, goal, step.damage.measure)) === undefined &&
+      ((yield* searcher.isLeft([], { ...step, each: searcher.own })) &&
+        (yield* findFailingCase(searcher, plan, goal, step.damage.measure)) === undefined &&
         (yield* isHarmless(searcher, plan, step)));
     if (isProven) kept.push(step);
   }
@@ -74,10 +78,13 @@ function* findFailingCase(
   );
 }
 
+/** Republishing always risks duplicates. Any other price is too high for a change that is soon undone. */
 function* failsOtherwise(searcher: FixSearcher, { moves, each, damage }: CureStep): Steps<boolean> {
   const before = (yield* searcher.measure([], each, damage.measure))!;
   const after = (yield* searcher.measure(moves, each, damage.measure))!;
-  return failureMeasures.some((measure) => compareSizes(measure, before[measure], after[measure]) > 0);
+  return listGraver('duplicates').some(
+    (measure) => compareSizes(measure, before[measure], after[measure]) > 0,
+  );
 }
 
 /** Only a change of the cluster is worth the further runs of the safety gate. */

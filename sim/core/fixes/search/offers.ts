@@ -65,7 +65,7 @@ const PARTS: Readonly<Partial<Record<GoalMeasure, readonly SetupPart[]>>> = {
 };
 
 /** What helps against a damage whatever its cause. */
-const LAST_RESORTS: Readonly<Partial<Record<GoalMeasure, PreventionKind>>> = {
+export const LAST_RESORTS: Readonly<Partial<Record<GoalMeasure, PreventionKind>>> = {
   duplicates: 'idempotent_consumer',
   refused: 'keep_unsent',
 };

@@ -9,7 +9,6 @@ import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { isOriginator } from '../../scenario/workload-roles.ts';
 import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
@@ -19,6 +18,8 @@ import type { Pausing } from '../trials/perform-steps.ts';
 import { type ScenarioRunner, type TriedRun, toTriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { findCauseKind, measureSizes } from './sizes.ts';
+import type { DamageLimit } from './goals.ts';
+import { limitRates, listRates, slowDown } from './lower-rates.ts';
 
 export interface ScenarioReduction {
   readonly scenario: Scenario;
@@ -37,7 +38,13 @@ export interface ReductionTools {
 }
 
 /** For the fastest publisher. The second is for damage that needs messages in flight, and the last keeps the load. */
-const RATES_PER_SECOND = [4, 40, Infinity];
+const LOADS = [
+  { ratePerSecond: 4, lower: limitRates },
+  { ratePerSecond: 25, lower: slowDown },
+  { ratePerSecond: Infinity, lower: limitRates },
+];
+/** The budget has too few runs for a larger scenario, so a form that shows some of its damage has to do. */
+const SEARCHABLE_EVENTS_MAX = 600_000;
 /** Other traffic decides a race anew, so the lowest rate is tried with several seeds. */
 const SEEDS = 4;
 /** A reduction that needs more of the run's events saves too little. */
@@ -53,6 +60,7 @@ export function* reduceScenario(
   tools: ReductionTools,
 ): Pausing<ScenarioReduction | null> {
   if (!isLargeRun(run) || measures.length === 0) return null;
+  let partial: ScenarioReduction | null = null;
   for (const [nth, form] of listForms(scenario, run, tools).entries()) {
     const { limits } = form.scenario;
     const events = Math.min(limits.events, Math.ceil(EVENTS_SHARE_MAX * run.events));
@@ -64,12 +72,15 @@ export function* reduceScenario(
       );
       yield;
       // The later forms are larger still.
-      if (small?.result.verdict === 'unknown') return found;
+      if (small?.result.verdict === 'unknown') return found ?? partial;
       if (small === null) break;
-      if (showsSameDamage(run.result, small.result, measures)) {
-        const command: ScenarioRunner['command'] = (reading, own = seed) =>
-          form.changes === null ? '' : form.runner.command(reading, own);
-        const reduction = { ...form, run: small, runner: { ...form.runner, command } };
+      const command: ScenarioRunner['command'] = (reading, own = seed) =>
+        form.changes === null ? '' : form.runner.command(reading, own);
+      const reduction = { ...form, run: small, runner: { ...form.runner, command } };
+      const shows = (some: readonly GoalMeasure[]) => showsSameDamage(run.result, small.result, some);
+      if (run.events > SEARCHABLE_EVENTS_MAX && measures.some((measure) => shows([measure])))
+        partial ??= reduction;
+      if (shows(measures)) {
         if (!needsRecovery(run.result) || endsAlike(run.result, small.result)) return reduction;
         found ??= reduction;
       }
@@ -77,7 +88,7 @@ export function* reduceScenario(
     }
     if (found !== null) return found;
   }
-  return null;
+  return partial;
 }
 
 /** The smallest first. */
@@ -92,58 +103,41 @@ function listForms(
     (Object.keys(whole.matrix).length === 0 ? keepQueues?.(whole, new Set(damaged)) : null) ?? whole;
   const runner = createRunner(base);
   const window = findWindow(base, duration * SECOND_US);
-  const fastest = Math.max(
-    0,
-    ...base.workloads.filter(isOriginator).map(({ ratePerSecond }) => ratePerSecond ?? 0),
-  );
+  const fastest = Math.max(0, ...listRates(base));
   const mayCompute =
     computed === undefined &&
     messages.published >= FAST_FORWARD_MESSAGES &&
     findScenarioObstacle(base) === null;
-  return RATES_PER_SECOND.filter((rate) => rate === Infinity || rate <= EVENTS_SHARE_MAX * fastest).flatMap(
-    (rate) => {
-      const computes = rate === Infinity && mayCompute;
-      const changes = [
-        ...(window === null ? [] : limitToWindow(base, window)),
-        ...limitRates(base, rate),
-        ...(computes ? [{ path: 'fast_forward', value: true }] : []),
-      ];
-      const scenario = tryIfValid(() => runner.read(toRereadOptions(base, changes))[0]!);
-      if (scenario === null || (base === whole && changes.length === 0)) return [];
-      const words = [
-        base !== whole &&
-          `on ${listNamedQueues(base).length} of ${formatCounted(listNamedQueues(whole).length, 'queue')}`,
-        window !== null && 'on the outage alone',
-        rate < Infinity && describeRate(scenario),
-        computes && 'with fast-forward',
-      ];
-      return {
-        scenario,
-        runner,
-        changes: base === whole ? changes : null,
-        words: words.filter(Boolean).join(', '),
-      };
-    },
-  );
-}
-
-function limitRates({ workloads }: Scenario, ratePerSecondMax: number): readonly Change[] {
-  return workloads.filter(isOriginator).flatMap(({ name, kind, ratePerSecond, messages }) => {
-    if (ratePerSecond === null || ratePerSecond <= ratePerSecondMax) return [];
-    const path = `workloads.${name}.${kind}`;
-    return [
-      { path: `${path}.rate`, value: `${ratePerSecondMax}/s` },
-      ...(messages === null
-        ? []
-        : [{ path: `${path}.messages`, value: Math.ceil((messages * ratePerSecondMax) / ratePerSecond) }]),
+  return LOADS.filter(
+    ({ ratePerSecond: rate }) => rate === Infinity || rate <= EVENTS_SHARE_MAX * fastest,
+  ).flatMap(({ ratePerSecond: rate, lower }) => {
+    const computes = rate === Infinity && mayCompute;
+    const changes = [
+      ...(window === null ? [] : limitToWindow(base, window)),
+      ...lower(base, rate),
+      ...(computes ? [{ path: 'fast_forward', value: true }] : []),
     ];
+    const scenario = tryIfValid(() => runner.read(toRereadOptions(base, changes))[0]!);
+    if (scenario === null || (base === whole && changes.length === 0)) return [];
+    const words = [
+      base !== whole &&
+        `on ${listNamedQueues(base).length} of ${formatCounted(listNamedQueues(whole).length, 'queue')}`,
+      window !== null && 'on the outage alone',
+      rate < Infinity && describeRate(scenario),
+      changes.some(({ path }) => path.endsWith('.processing_time')) && 'with slower handlers',
+      computes && 'with fast-forward',
+    ];
+    return {
+      scenario,
+      runner,
+      changes: base === whole ? changes : null,
+      words: words.filter(Boolean).join(', '),
+    };
   });
 }
 
-function describeRate({ workloads }: Scenario): string {
-  const total = workloads
-    .filter(isOriginator)
-    .reduce((sum, { ratePerSecond, count }) => sum + (ratePerSecond ?? 0) * count, 0);
+function describeRate(scenario: Scenario): string {
+  const total = listRates(scenario).reduce((sum, rate) => sum + rate, 0);
   return `at ${formatNumber(Math.round(total))} messages/s`;
 }
 
@@ -152,10 +146,30 @@ function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly 
   const [all, part] = [measureSizes(whole), measureSizes(small, whole)];
   const share = small.work.total / Math.max(1, whole.work.total);
   return measures.every((measure, nth) => {
-    const isInFlight = countColumns.some((column) => column === measure) && all[measure] * share < 1;
+    const isInFlight = isCount(measure) && all[measure] * share < 1;
     if (nth > 0 && (isInFlight || !failureMeasures.includes(measure))) return true;
     return part[measure] > 0 && findCauseKind(whole, measure) === findCauseKind(small, measure);
   });
+}
+
+/** A few messages in the reduced run stand for many in the whole one. Expectations only fit the latter. */
+export function scaleLimits(
+  limits: readonly DamageLimit[],
+  whole: RunResult,
+  small: RunResult,
+): readonly DamageLimit[] {
+  const [all, part] = [measureSizes(whole), measureSizes(small, whole)];
+  return limits
+    .filter(({ measure }) => measure !== 'expectations')
+    .map((limit) => {
+      const { measure, isPresent, isTolerated } = limit;
+      if (!isPresent || !isCount(measure) || part[measure] === 0) return limit;
+      return { ...limit, isTolerated: (size) => isTolerated((size * all[measure]) / part[measure]) };
+    });
+}
+
+function isCount(measure: GoalMeasure): boolean {
+  return countColumns.some((column) => column === measure);
 }
 
 /** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */

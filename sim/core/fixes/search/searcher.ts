@@ -20,6 +20,7 @@ interface SearchScope {
   /** The offers that may be used against a damage. */
   readonly allow: (measure: GoalMeasure) => readonly OfferKind[];
   readonly disruptionMax?: FixDisruption;
+  readonly isWorthTrying?: (edits: Edits, measure: GoalMeasure) => boolean;
   /** Tried before everything else. */
   readonly proposed?: readonly Plan[];
   /** If true, each step has to pass the safety gate. */
@@ -112,7 +113,7 @@ export class FixSearcher {
   private *offer(
     plan: Plan,
     { damage: { measure }, each }: DamageInCase<FixCase>,
-    { allow, proposed = [], disruptionMax = 'more_nodes' }: SearchScope,
+    { allow, proposed = [], disruptionMax = 'more_nodes', isWorthTrying = () => true }: SearchScope,
     asked: Set<string>,
   ): Steps<readonly FixCandidate<Edits>[]> {
     const { trials } = this;
@@ -126,7 +127,11 @@ export class FixSearcher {
     return [
       ...proposed.map((moves) => ({ moves, disruption: rateDisruption(moves.flat()), isCited: true })),
       ...offerCandidates({ trials, scenario, taken, run, measure, parts, kinds: allow(measure) }),
-    ].filter(({ disruption }) => disruptions.indexOf(disruption) <= disruptions.indexOf(disruptionMax));
+    ].filter(
+      ({ moves, disruption }) =>
+        isWorthTrying(moves.flat(), measure) &&
+        disruptions.indexOf(disruption) <= disruptions.indexOf(disruptionMax),
+    );
   }
 
   private *isVetoed(

@@ -5,7 +5,7 @@ import { parse, simulate } from '../../../../sim/app/api/index.ts';
 import { groupQueues } from '../../../../sim/core/fixes/large-clusters/groups.ts';
 import { expandChanges, expandQueues } from '../../../../sim/core/fixes/edits/representatives.ts';
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';
-import { searchOnRepresentatives } from '../../../../sim/core/fixes/on-representatives.ts';
+import { addRemedies } from '../../../../sim/core/fixes/with-remedies.ts';
 import { toOverrides } from '../../../../sim/core/fixes/edits/change.ts';
 import { changePolicy } from '../../../../sim/core/fixes/edits/policies.ts';
 import type { ScenarioRunner } from '../../../../sim/core/fixes/trials/trials.ts';
@@ -192,16 +192,12 @@ test('a fix that was tested on representatives prevents the loss in the whole ru
     }),
   );
   const sizes: number[] = [];
-  const createRunner = ({ source: { file, text } }: Scenario): ScenarioRunner => ({
-    read: (reading) => loadText(file, text, { overrides: toOverrides(reading) }),
-    run: (changed) => (sizes.push(changed.workloads.length), simulate(changed)),
-    command: () => '',
-  });
   const run = { ...simulate(whole), events: 1_000_000 };
-  const search = searchOnRepresentatives(whole, run, createRunner, { onlyPrevention: true });
-  let step = search.next();
-  while (step.done !== true) step = search.next();
-  const { do_this: advice, what_happened: whatHappened } = step.value!.answer;
+  const { do_this: advice, what_happened: whatHappened } = addRemedies(whole, run, {
+    goal: 'damage',
+    onlyPrevention: true,
+    runScenario: (changed, options) => (sizes.push(changed.workloads.length), simulate(changed, options)),
+  }).result.answer;
   expect(sizes.filter((size) => size !== 2)).toEqual([whole.workloads.length]);
   expect(whatHappened).toBe(run.result.answer.what_happened);
   expect(advice?.steps?.title).toContain('1 of 18 queues');

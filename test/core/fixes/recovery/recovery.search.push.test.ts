@@ -16,11 +16,11 @@ import { listRescues } from '../../../../sim/core/fixes/recovery/moves/rescues.t
 import { identifyMoves, type RecoveryMove } from '../../../../sim/core/fixes/recovery/move.ts';
 import type { PlanRun } from '../../../../sim/core/fixes/recovery/rehearsal.ts';
 import { shortenTexts } from '../../../../reports/data/short-names.ts';
-import { searchWithRecovery } from '../../../../sim/core/fixes/remedies.ts';
+import { recoverRun } from '../../../../sim/core/fixes/cure-run.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
 import { auditPlan, plantDefinitions } from '../../../../bench/recovery/oracle.ts';
-import { listSacrifices, planRecovery } from '../../../../sim/core/fixes/recovery/recover.ts';
+import { addRecovery, listSacrifices, planRecovery } from '../../../../sim/core/fixes/recovery/recover.ts';
 import { Trials } from '../../../../sim/core/fixes/trials/trials.ts';
 import { openRehearsals, performTrials } from '../../../../bench/recovery/rehearse.ts';
 
@@ -40,13 +40,11 @@ function recover(text: string, version?: string) {
       return simulate(changed);
     },
   };
-  const steps = searchWithRecovery(scenario, run, runner, {}, function* () {
-    yield;
-    return { answer: run.result.answer, remedies: [] };
-  });
+  const steps = recoverRun({ scenario, run, runner, options: {} }, null);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
-  const { answer } = step.value;
+  const { do_this: ofRun } = run.result.answer;
+  const answer = { ...run.result.answer, do_this: step.value ? addRecovery(ofRun, step.value) : ofRun };
   const plan = answer.do_this?.first_step as RecoveryPlan;
   return { scenario, run: replaceResult(run, { ...run.result, answer }), plan, runs };
 }
