@@ -20,9 +20,6 @@ import { joinNeighbours } from './join-ids.ts';
 
 export type ListedTable = Pick<RunReport, 'timelines' | 'listings'>;
 
-/** A row and a cell each have the time of the first redelivery in their bin, so they may differ by a bin. */
-const REDELIVERY_SLACK_US = 100_000;
-
 export function selectCells(
   timelines: MessageTimelines,
   selection: MessageSelection,
@@ -63,12 +60,11 @@ export function selectRanges(
   const groups = selectGroups(timelines, { kind, filter, ...(causes && { causes }) });
   const own = listings.filter(({ group }) => groups.has(group));
   if (new Set(own.map(({ group }) => group)).size < groups.size) return null;
-  const isInPeriod = matchRedeliveries(timelines, selection);
   const read = (wanted: boolean): readonly ListedRange[] =>
     own
       .filter(({ group }) => isCounted(timelines.groups[group]!, filter) === wanted)
       .flatMap((listing) => readListing(listing, timelines.groups))
-      .filter((range) => kind !== 'redelivered' || isInPeriod(range))
+      .filter((range) => kind !== 'redelivered' || countRedeliveries(range, selection) !== 0)
       .flatMap((range) => (kind === 'redelivered' ? range : clipRange(range, selection)));
   const [counted, further] = [read(true), read(false)];
   // A message counts at the time and under the cause of its first subscriber. Another may have others.
@@ -79,17 +75,15 @@ export function selectRanges(
   );
 }
 
-/** A row has only the time of its last redelivery, so one with several matches whenever it may have had one. */
-function matchRedeliveries(
-  timelines: MessageTimelines,
-  { fromUs = -Infinity, toUs = Infinity, ...selection }: MessageSelection,
-): (range: ListedRange) => boolean {
-  // In a long run, a cell of the series covers many seconds, but never reaches the next one.
-  const nextUs = selectCells(timelines, selection).find(({ atUs }) => atUs > toUs)?.atUs ?? Infinity;
-  return ({ redeliveredUs, redeliveries, published_s: publishedS }) =>
-    redeliveredUs > fromUs - REDELIVERY_SLACK_US &&
-    (redeliveredUs <= Math.max(toUs, nextUs - REDELIVERY_SLACK_US) ||
-      (redeliveries > 1 && roundToUs(publishedS) <= toUs + REDELIVERY_SLACK_US));
+/** Those of the selected period and causes. Null if the report has no room for their times. */
+export function countRedeliveries(
+  { messages, redelivered }: ListedRange,
+  { causes, fromUs = -Infinity, toUs = Infinity }: CountedMessages,
+): number | null {
+  if (redelivered === undefined) return null;
+  return redelivered
+    .filter(([atUs, cause]) => atUs >= fromUs && atUs <= toUs && (causes?.includes(cause) ?? true))
+    .reduce((sum, [, , count]) => sum + messages * count, 0);
 }
 
 /** The part of a range that came to its outcome in the selected period. */

@@ -31,13 +31,18 @@ const WORST_FIRST: readonly TimelineKind[] = [
   'duplicated',
 ];
 
+type ClientImpact = Pick<TimelineCell, 'kind' | 'atUs' | 'count' | 'client'>;
+
 export function buildClients(report: RunReport, boxes: readonly NodeBox[]): readonly ReplayClient[] {
   const { clientLanes, timelines, endUs } = report;
   const further = timelines.further?.cells.filter(({ kind }) => CONSUMER_KINDS.includes(kind)) ?? [];
-  const cellsOf = groupBy(
-    [...timelines.cells, ...further].filter(({ kind }) => WORST_FIRST.includes(kind)),
-    ({ client }) => client,
+  const outcomes = [...timelines.cells, ...further].filter(
+    ({ kind }) => kind !== 'redelivered' && WORST_FIRST.includes(kind),
   );
+  const redelivered = clientLanes.flatMap(({ name, redeliveries = [] }) =>
+    redeliveries.map((each): ClientImpact => ({ ...each, kind: 'redelivered', client: name })),
+  );
+  const cellsOf = groupBy([...outcomes, ...redelivered], ({ client }) => client);
   const isAffected = ({ name, waits }: ClientLane): boolean => waits.length > 0 || cellsOf.has(name);
   const rankLane = ({ kind }: ClientLane): number =>
     ['publisher', 'shovel', 'federation link', 'client', 'consumer'].indexOf(kind);
@@ -108,7 +113,7 @@ function findCuts(
 }
 
 /** The running count of the worst kind so far. */
-function accumulateImpacts(cells: readonly TimelineCell[], stepUs: number): ReplayClient['impacts'] {
+function accumulateImpacts(cells: readonly ClientImpact[], stepUs: number): ReplayClient['impacts'] {
   const totals = new Map<TimelineKind, number>();
   const impacts: [number, number, TimelineKind][] = [];
   let stepFromUs = -Infinity;

@@ -8,7 +8,7 @@ import { renderTableHead } from '../page/table.ts';
 import { findMessageById, formatMessageId, hasStepWithin, pickFirstMessage } from '../trace/find-messages.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
 import { getById, element, fill } from './dom.ts';
-import { formatMessageFragment } from '../trace/place.ts';
+import { formatChartsFragment, formatMessageFragment } from '../trace/place.ts';
 import { renderLegs } from './legs-view.ts';
 import {
   KINDS_WORST_FIRST,
@@ -158,13 +158,15 @@ export class LifeView {
     const typed = this.input.value.trim();
     const kind = KINDS_WORST_FIRST.find((each) => each === this.outcome.value);
     const { range, filter } = this;
+    const wholeRun = html`<a href="${formatChartsFragment({ pinnedUs: null, zoom: null, filter }, 'life')}"
+      >Show the whole run</a
+    >`;
     if (kind !== undefined) {
-      const scope = html`${range !== null && html`<p class="cut">This list covers the whole run.</p>`}`;
-      return fill(this.list, scope, this.lists.render({ kind, filter }));
+      const scope = range && html`<p class="cut">Only those from ${formatSpan(range)}. ${wholeRun}</p>`;
+      return fill(this.list, scope, this.lists.render({ kind, filter, ...range }));
     }
     if (typed === '' && range === null) return fill(this.list);
-    const within =
-      range !== null && html` with a step from ${formatSpan(range)}. <a href="#life">Show the whole run</a>`;
+    const within = range !== null && html` with a step from ${formatSpan(range)}. ${wholeRun}`;
     const { messages, total } = this.matching(typed);
     if (total === 0) return fill(this.list, html`<p class="cut">No message${within || ' matches.'}</p>`);
     fill(

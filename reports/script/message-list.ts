@@ -5,7 +5,7 @@ import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { formatTime } from '../page/format.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { type Html, html } from '../page/markup.ts';
-import { type ListedTable, selectCells, selectRanges } from '../outcomes/ranges.ts';
+import { type ListedTable, countRedeliveries, selectCells, selectRanges } from '../outcomes/ranges.ts';
 import {
   LISTED_RANGES_MAX,
   type ListedRange,
@@ -79,20 +79,14 @@ export class MessageLists {
       : formatBurstTitle({ kind, cells, ...spanCells(cells) });
   }
 
-  private renderRanges(
-    ranges: readonly ListedRange[],
-    { kind, fromUs, causes }: MessageSelection,
-  ): readonly Child[] {
+  private renderRanges(ranges: readonly ListedRange[], selection: MessageSelection): readonly Child[] {
+    const { kind } = selection;
     const rows = ranges.reduce(
       (sum, { isFastForwarded, messages }) => sum + (isFastForwarded ? 1 : messages),
       0,
     );
     if (rows === 0) return [html`<p class="cut">No message matches.</p>`];
     const joined = joinIds(ranges);
-    const isRough =
-      kind === 'redelivered' &&
-      (fromUs ?? causes) !== undefined &&
-      ranges.some(({ redeliveries }) => redeliveries > 1);
     const unit = ranges.some(({ isFastForwarded }) => isFastForwarded)
       ? 'message or fast-forwarded range,'
       : 'message';
@@ -116,7 +110,7 @@ export class MessageLists {
           </table>
         </div>
         ${joined.length > SHOWN_RANGES_MAX && html`<p class="cut">These are the first ${SHOWN_RANGES_MAX} of ${formatNumber(joined.length)} ranges. The CSV has all.</p>`}
-        ${isRough && html`<p class="cut">For messages with several redeliveries, the report knows only the last one, so it may list more than it counts here.</p>`}`,
+        ${kind === 'redelivered' && renderOtherRedeliveries(ranges, selection)}`,
     ];
   }
 
@@ -126,6 +120,28 @@ export class MessageLists {
       <code class="command">${this.page.exportCommand}</code>
     </p>`;
   }
+}
+
+/** A row counts all redeliveries of its message, so the rows of a burst or a cause can add up to more than it has. */
+function renderOtherRedeliveries(ranges: readonly ListedRange[], selection: MessageSelection): Html | false {
+  if ((selection.fromUs ?? selection.causes) === undefined) return false;
+  let others = 0;
+  for (const range of ranges) {
+    const own = countRedeliveries(range, selection);
+    if (own === null)
+      return html`<p class="cut">
+        The report has no room for the time of each redelivery, so this list may include messages of other
+        times and causes.
+      </p>`;
+    others += range.messages * range.redeliveries - own;
+  }
+  return (
+    others > 0 &&
+    html`<p class="cut other-redeliveries">
+      These messages also had ${countText('redelivered', others)} at other times or for other causes. The CSV
+      counts all.
+    </p>`
+  );
 }
 
 function renderRange(range: JoinedRange): Html {

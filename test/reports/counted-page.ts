@@ -14,6 +14,8 @@ interface ShownCount {
   readonly count: number;
   /** The lines of the CSV that the count leads to. Absent if it opens nothing. */
   readonly lines?: readonly string[];
+  /** The redeliveries of these rows that the card says it does not count. */
+  readonly others: number;
 }
 
 const OUTCOMES_OF_LABEL: Readonly<Record<string, readonly string[]>> = {
@@ -30,13 +32,15 @@ const READ_COUNTS = `(async () => {
   URL.createObjectURL = (saved) => ((blob = saved), 'blob:');
   HTMLAnchorElement.prototype.click = () => {};
   const counts = [];
+  const readNumber = (text) => Number(/\\d[\\d,]*/.exec(text)[0].replaceAll(',', ''));
   const read = async (place, label, text, opener) => {
     blob = undefined;
     opener?.click();
     document.querySelector('.spot-card[open] .message-list button')?.click();
+    const others = readNumber(document.querySelector('.spot-card[open] .other-redeliveries')?.textContent ?? '0');
     document.querySelector('.spot-card[open]')?.close();
-    const count = Number(/[\\d,]+/.exec(text)[0].replaceAll(',', ''));
-    counts.push({ place, label: label.trim().toLowerCase(), count, lines: (await blob?.text())?.split('\\n').slice(1, -1) });
+    const count = readNumber(text);
+    counts.push({ place, label: label.trim().toLowerCase(), count, others, lines: (await blob?.text())?.split('\\n').slice(1, -1) });
   };
   const all = (selector) => document.querySelectorAll(selector);
   const readBox = (place, label, box) => read(place, label, box.textContent, box.querySelector('button'));
@@ -82,7 +86,13 @@ function countExported(rows: readonly OutcomeRow[], label: string): number {
 
 function* compareCounts(shown: readonly ShownCount[], rows: readonly OutcomeRow[]): Generator<string> {
   const byLine = new Map(rows.map((row) => [formatOutcomeLine(row).trimEnd(), row]));
-  for (const { place, label, count, lines } of shown) {
+  const redeliveries = countExported(rows, 'redelivered');
+  for (const part of ['burst', 'cause']) {
+    const own = shown.filter(({ place, label }) => place === part && label === 'redelivered');
+    const total = own.reduce((sum, { count }) => sum + count, 0);
+    if (total !== redeliveries) yield `${redeliveries} redeliveries add up to ${total} by ${part}`;
+  }
+  for (const { place, label, count, others, lines } of shown) {
     const name = `${place} ${label} ${count}`;
     const saved = (lines ?? []).flatMap((line) => byLine.get(line) ?? []);
     if (count > 0 && place !== 'menu' && lines === undefined) yield `${name} saves nothing`;
@@ -90,8 +100,7 @@ function* compareCounts(shown: readonly ShownCount[], rows: readonly OutcomeRow[
       yield `${name} saves a row that is not exported: ${lines.find((line) => !byLine.has(line))}`;
     else if (PARTS.has(place)) {
       const exported = countExported(saved, label);
-      // A row has all redeliveries of its message, also those of other times and causes.
-      if (label === 'redelivered' ? exported < count : exported !== count) yield `${name} saves ${exported}`;
+      if (exported !== count + others) yield `${name} saves ${exported}`;
     } else {
       const own = selectByLabel(rows, label);
       if (count !== countExported(own, label)) yield `${name} is exported as ${countExported(own, label)}`;

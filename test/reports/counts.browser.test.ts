@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { launchChromium } from '../../bench/shared/chromium.ts';
-import { answered, Opener, waitForLife } from '../../bench/shared/opened.ts';
+import { answered, follow, Opener, waitForLife } from '../../bench/shared/opened.ts';
 import { parse, simulate } from '../../sim/app/api/index.ts';
 import { barriers } from './accessible.ts';
 import { checkCounts, type FindHome } from './counted-page.ts';
-import { CALLS, DEAD_LETTERS, FAN_OUT, STREAM_READERS } from './services.ts';
+import { CALLS, DEAD_LETTERS, FAN_OUT, REDELIVERIES, STREAM_READERS } from './services.ts';
 import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/analysis/words/outcome-csv.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { renderReport } from '../../reports/write-report.ts';
@@ -26,7 +26,7 @@ const RETRIES = readFileSync('scenarios/applications/retry-after-reconnect.yaml'
 const findHome: FindHome = ({ queue }) => (queue === 'failed' ? 'jobs' : undefined);
 
 describe.skipIf(opener === null)('the counts of a report', () => {
-  test.each(Object.entries({ FAN_OUT, STREAM_READERS, DEAD_LETTERS, CALLS, RETRIES }))(
+  test.each(Object.entries({ FAN_OUT, STREAM_READERS, DEAD_LETTERS, CALLS, RETRIES, REDELIVERIES }))(
     'are those of the export: %s',
     async (_, text) => {
       const { page, rows, complaints } = await openRun(text);
@@ -65,6 +65,20 @@ describe.skipIf(opener === null)('the counts of a report', () => {
     await answered(page, async () => page.locator('nav a', { hasText: 'Timeline' }).click());
     expect(await page.locator('#timeline').getByLabel('Filter by client').inputValue()).toBe('indexer');
     expect(complaints).toEqual([]);
+  });
+
+  test('keep to the zoom in a list by outcome, and to the filter when they leave it', async () => {
+    const { page, rows } = await openRun(REDELIVERIES);
+    const own = rows.filter(({ outcome, queue }) => outcome === 'duplicate' && queue === 'mails');
+    const early = own.filter((row) => row.at_s! < 12);
+    const countListed = async () =>
+      Number.parseInt(await page.locator('#life .message-list small').innerText());
+    await follow(page, 'view=life&from=0&to=12&queue=mails');
+    await page.getByLabel('Outcome', { exact: true }).selectOption('duplicated');
+    expect(early.length).toBeLessThan(own.length);
+    expect(await countListed()).toBe(early.length);
+    await answered(page, async () => page.locator('#life').getByText('Show the whole run').click());
+    expect(await countListed()).toBe(own.length);
   });
 
   test('give the command of the export if the report has no room for their rows', async () => {

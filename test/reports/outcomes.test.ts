@@ -43,8 +43,8 @@ test.each(['till', 'app', 'biller', 'indexer', 'counter'])(
 
 test('an outcome is listed in full or not at all, and damage comes first', () => {
   const listings = new RowListings();
-  for (const first of [1, 2]) listings.add(0, { ...range, first, outcome: 'processed once' }, -1, false);
-  for (let first = 1; first < LISTED_RANGES_MAX; first += 1) listings.add(1, { ...range, first }, -1, true);
+  for (const first of [1, 2]) listings.add(0, { ...range, first, outcome: 'processed once' }, [], false);
+  for (let first = 1; first < LISTED_RANGES_MAX; first += 1) listings.add(1, { ...range, first }, [], true);
   expect(listings.take().map(({ outcome }) => outcome)).toEqual(['lost']);
 });
 

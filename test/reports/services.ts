@@ -43,3 +43,21 @@ workloads:
   - { name: pricer, rpc: { role: server, queue: quotes, via: b, processing_time: 400ms } }
 chaos: [{ at: 5200ms, kill: b, for: 8s }]
 `;
+
+/** Most messages are redelivered several times and for several causes, in two queues. */
+export const REDELIVERIES = `name: redeliveries
+rabbitmq: "3.13"
+nodes: [mq1]
+exchanges: [{ name: events, type: fanout }]
+queues: [{ name: bills }, { name: mails }]
+bindings: [{ source: events, destination: bills }, { source: events, destination: mails }]
+workloads:
+  - { name: till, publish: { exchange: events, rate: 10/s, stop: 3s, confirms: true } }
+  - { name: biller, consume: { queue: bills, prefetch: 12, processing_time: 1s, fail: 10%, requeue: true } }
+  - { name: mailer, count: 2, consume: { queue: mails, prefetch: 6, processing_time: 2s, fail: 10%, requeue: true } }
+chaos:
+  - { at: 4s, crash: biller, for: 1s }
+  - { at: 5s, reset: mailer }
+  - { at: 14s, crash: biller, for: 1s }
+  - { at: 22s, kill: mq1, for: 2s }
+`;

@@ -10,6 +10,7 @@ import { listWorkloadWaits, type WorkloadWait } from '../../why/stalls/workload-
 import { boundSpans, selectSpans } from './lanes/spans.ts';
 import type { ClientLane, ClientWaitSpan, ReportSpan } from './format/run-report.ts';
 import { listClientStates, listLinkStates } from '../../facts/cluster/states.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 
 /** Shorter waits are ordinary reconnects. */
 const WAIT_MIN_US = 500_000;
@@ -21,7 +22,7 @@ interface OpenSpan {
 
 export class ClientLanes {
   /** The name of each client's workload. */
-  readonly workloadOf: ReadonlyMap<string, string>;
+  private readonly workloadOf: ReadonlyMap<string, string>;
 
   constructor(
     private readonly history: History,
@@ -35,6 +36,10 @@ export class ClientLanes {
   /** `endUs` is the time at which the workloads ended. */
   take(metrics: LedgerMetrics, result: RunResult, endUs: number): readonly ClientLane[] {
     const measured = listWorkloadWaits(this.workloads, this.history, metrics, result);
+    const redelivered = groupBy(
+      metrics.seriesCells.filter(({ kind }) => kind === 'redelivered'),
+      ({ client }) => this.workloadOf.get(client) ?? client,
+    );
     const ofWorkloads = this.workloads.map((workload): ClientLane => {
       const { name, startUs, stopUs } = workload;
       const clients = listClientNames(workload).map((client) => listClientStates(this.history, client));
@@ -76,7 +81,10 @@ export class ClientLanes {
         endUs,
       );
     });
-    return [...ofWorkloads, ...ofLinks];
+    return [...ofWorkloads, ...ofLinks].map((lane) => {
+      const redeliveries = redelivered.get(lane.name)?.map(({ atUs, count }) => ({ atUs, count }));
+      return { ...lane, ...(redeliveries && { redeliveries }) };
+    });
   }
 }
 

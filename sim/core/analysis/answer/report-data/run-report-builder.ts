@@ -105,9 +105,7 @@ export class RunReportBuilder {
     const source = redactSource(scenario.source);
     const faults = buildFaultSpans(history, endUs, parts.chaos);
     const clientLanes = this.clients.take(metrics, result, drainFromUs ?? endUs);
-    const { timelines, listings } = tabulateOutcomes(metrics, this.clients.workloadOf, (rule) =>
-      resolveRuleId(version, rule),
-    );
+    const { timelines, listings } = tabulateOutcomes(metrics, (rule) => resolveRuleId(version, rule));
     const eventful = [...faults, ...cutBursts(timelines.cells), ...clientLanes.flatMap(({ waits }) => waits)];
     const clusters = listClusters(scenario.nodes).map((each) => each.nodes.map(({ name }) => name));
     return {

@@ -11,6 +11,7 @@ import { OpenOutputs, type ServiceInput } from './open-outputs.ts';
 import { findBinEndUs, PublishClock } from './publish-clock.ts';
 import type { JobReason, JobReasons } from '../../result/work.ts';
 import { RepeatedOutputs } from './repeated-outputs.ts';
+import { RedeliveryLog } from './redelivery-log.ts';
 
 /** Bits of a copy, or of a stream message for one reader. */
 export const JobFlag = {
@@ -113,27 +114,25 @@ export class Subscription {
 export class Repetitions {
   /** The deliveries after the first, those with the `redelivered` flag, and the successes after the second. */
   readonly furtherDeliveries: StateTable;
-  readonly redeliveries: StateTable;
+  readonly redeliveries: RedeliveryLog;
   readonly furtherSuccesses: StateTable;
-  /** Numbers of marks: of the delivery that made the job a duplicate, or would have, and of the last redelivery. */
+  /** The number of the mark of the delivery that made the job a duplicate, or would have. */
   readonly duplicateMarks: StateTable;
-  readonly redeliveryMarks: StateTable;
 
   constructor(pool: PagePool) {
     this.furtherDeliveries = new StateTable(pool);
-    this.redeliveries = new StateTable(pool);
+    this.redeliveries = new RedeliveryLog(pool);
     this.furtherSuccesses = new StateTable(pool);
     this.duplicateMarks = new StateTable(pool);
-    this.redeliveryMarks = new StateTable(pool);
   }
 
   get tables(): readonly StateTable[] {
     return [
       this.furtherDeliveries,
-      this.redeliveries,
+      this.redeliveries.counts,
+      this.redeliveries.lastEntries,
       this.furtherSuccesses,
       this.duplicateMarks,
-      this.redeliveryMarks,
     ];
   }
 }

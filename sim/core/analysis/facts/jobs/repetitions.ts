@@ -13,9 +13,14 @@ import {
 export interface JobDeliveries {
   readonly deliveries: number;
   readonly redeliveries: number;
-  readonly lastRedelivery?:
-    | { readonly copies: CopyAccount; readonly sequence: number; readonly mark: JobMark }
-    | undefined;
+  /** The copies that were redelivered, in the order of their last redeliveries. */
+  readonly lastRedeliveries?: readonly Redelivery[] | undefined;
+}
+
+export interface Redelivery {
+  readonly copies: CopyAccount;
+  readonly sequence: number;
+  readonly mark: JobMark;
 }
 
 export const NO_DELIVERIES: JobDeliveries = { deliveries: 0, redeliveries: 0 };
@@ -41,10 +46,7 @@ export function noteDelivery(
   const repetitions = (book.repetitions ??= new Repetitions(jobs.accounts.pool));
   const decision = isStream ? 0 : copies.handOutDecisions.get(sequence);
   const mark = jobs.addMark('repeated', nameId, timeUs, null, decision);
-  if (redelivered && !isStream) {
-    repetitions.redeliveries.add(sequence, 1);
-    repetitions.redeliveryMarks.set(sequence, mark);
-  }
+  if (redelivered && !isStream) repetitions.redeliveries.add(sequence, mark);
   if (isFirst) return;
 
   repetitions.furtherDeliveries.add(sequence, 1);
@@ -100,21 +102,23 @@ export function readDeliveries(
 ): JobDeliveries {
   if (book === undefined || (book.flags.get(sequence) & JobFlag.received) === 0) return NO_DELIVERIES;
   if (book.repetitions === undefined) return ONE_DELIVERY;
-  const { furtherDeliveries, redeliveries, redeliveryMarks } = book.repetitions;
-  const mark = jobs.getMark(redeliveryMarks.get(sequence));
+  const { furtherDeliveries, redeliveries } = book.repetitions;
+  const mark = jobs.getMark(redeliveries.getLastMark(sequence));
   return {
     deliveries: 1 + furtherDeliveries.get(sequence),
-    redeliveries: redeliveries.get(sequence),
-    lastRedelivery: mark === null ? undefined : { copies, sequence, mark },
+    redeliveries: redeliveries.counts.get(sequence),
+    lastRedeliveries: mark === null ? undefined : [{ copies, sequence, mark }],
   };
 }
 
 export function joinDeliveries(a: JobDeliveries, b: JobDeliveries): JobDeliveries {
   if (a.deliveries === 0) return b;
-  const isLater = (b.lastRedelivery?.mark.timeUs ?? -1) > (a.lastRedelivery?.mark.timeUs ?? -1);
   return {
     deliveries: a.deliveries + b.deliveries,
     redeliveries: a.redeliveries + b.redeliveries,
-    lastRedelivery: (isLater ? b : a).lastRedelivery,
+    lastRedeliveries:
+      b.lastRedeliveries
+        ?.concat(a.lastRedeliveries ?? [])
+        .toSorted((x, y) => x.mark.timeUs - y.mark.timeUs) ?? a.lastRedeliveries,
   };
 }

@@ -6,7 +6,7 @@ import type { JobLedger } from '../../facts/jobs/job-ledger.ts';
 import { WITHOUT_LEDGER_CAUSE } from '../../facts/jobs/job-sources.ts';
 import { findLossPlace, type LossPlace } from '../../facts/jobs/loss-place.ts';
 import type { OutcomeTable, RowFate, SettledRange, TableOutcome } from '../../facts/jobs/outcome-table.ts';
-import { type JobDeliveries, NO_DELIVERIES } from '../../facts/jobs/repetitions.ts';
+import { NO_DELIVERIES, type Redelivery } from '../../facts/jobs/repetitions.ts';
 import { isRedelivered } from '../../result/job-outcomes.ts';
 import { listRows, type OutcomeRange, type OutcomeRow, toRowOutcome } from '../../result/outcome-rows.ts';
 import { joinFastForwarded } from './join-ranges.ts';
@@ -24,6 +24,14 @@ export interface ExplainedRange {
   readonly place: LossPlace | undefined;
   /** After so many messages, the routing keys of their publisher repeat. */
   readonly routes: number;
+}
+
+/** Each message of a range was redelivered `count` times within a bin of time from `atUs`. */
+interface ExplainedRedelivery {
+  readonly queue: string;
+  readonly atUs: number;
+  readonly count: number;
+  readonly cause: Cause | undefined;
 }
 
 const HARMLESS: ReadonlySet<TableOutcome> = new Set(['processed once', 'queued']);
@@ -46,6 +54,16 @@ export class ExplainedTable {
     return joinFastForwarded(this.explainAll(this.table.select(isWanted)));
   }
 
+  *listRedeliveries({ job }: RowFate): Generator<ExplainedRedelivery, void> {
+    const { jobs } = this.ledger;
+    for (const { copies, sequence } of job?.received?.lastRedeliveries ?? [])
+      for (const entry of jobs.getCopyJobs(copies).repetitions!.redeliveries.list(sequence)) {
+        const mark = jobs.getMark(entry.mark)!;
+        const cause = this.explainRedelivery({ copies, sequence, mark });
+        yield { queue: copies.queue.name, atUs: mark.timeUs, count: entry.count, cause };
+      }
+  }
+
   private *explainAll(ranges: Iterable<SettledRange>): Generator<ExplainedRange, void> {
     for (const range of ranges)
       for (let { from } = range; from < range.to;) {
@@ -62,16 +80,20 @@ export class ExplainedTable {
   ): { cause: Cause | undefined; to: number } {
     const { outcome, job, group } = fate;
     if (publisher === undefined || job === undefined || group === undefined) return { cause: undefined, to };
-    if (HARMLESS.has(outcome)) return { cause: this.explainRedelivery(job.received ?? NO_DELIVERIES), to };
+    if (HARMLESS.has(outcome)) {
+      const { received = NO_DELIVERIES } = job;
+      const cause = isRedelivered(received)
+        ? this.explainRedelivery(received.lastRedeliveries!.at(-1)!)
+        : undefined;
+      return { cause, to };
+    }
     if (WITHOUT_LEDGER_CAUSE.has(job.reason)) return { cause: undefined, to };
     if (job.carrier !== undefined) return { cause: this.causes.find(group, job.carrier), to };
     const run = this.causes.findRun(group, { publisher, sequence });
     return { cause: run.cause, to: Math.min(to, run.to) };
   }
 
-  private explainRedelivery(received: JobDeliveries): Cause | undefined {
-    if (!isRedelivered(received)) return undefined;
-    const { copies, sequence, mark } = received.lastRedelivery!;
+  private explainRedelivery({ copies, sequence, mark }: Redelivery): Cause | undefined {
     const copy = copies.flags.get(sequence);
     const again = this.ledger.jobs.accounts.decisions.at(mark.decision ?? 0);
     const find = () =>
@@ -85,10 +107,10 @@ export class ExplainedTable {
   ): ExplainedRange {
     const { jobs, roles } = this.ledger;
     const { outcome, job, group, origin } = fate;
-    const { deliveries, redeliveries, lastRedelivery } = job?.received ?? NO_DELIVERIES;
+    const { deliveries, redeliveries, lastRedeliveries } = job?.received ?? NO_DELIVERIES;
     const clock = publisher && jobs.getPublisherJobs(publisher).clock;
     const isHarmless = HARMLESS.has(outcome);
-    const shownUs = isHarmless ? lastRedelivery?.mark.timeUs : atUs;
+    const shownUs = isHarmless ? lastRedeliveries?.at(-1)?.mark.timeUs : atUs;
     const reason = (group ?? job)?.reason ?? 'unroutable';
     const range: OutcomeRange = {
       prefix: publisher ? `${client}-` : `${client}-unsent-`,

@@ -2,28 +2,24 @@
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../../model/time.ts';
 import type { OutcomeRange } from '../../../result/outcome-rows.ts';
-import type { RowGroup, RowListing } from './run-report.ts';
+import type { PackedRedelivery, RowGroup, RowListing, TimelineCell } from './run-report.ts';
 
 /** They take less than a megabyte. */
 export const LISTED_RANGES_MAX = 40_000;
+/** A requeue loop has millions. Beyond this number, a report dates only those of messages that had a single one. */
+export const REPEATED_REDELIVERIES_MAX = 10_000;
 
 /** A listing has the difference of each number from that of the previous range. A time that is absent is -1. */
-type PackedRange = [
-  first: number,
-  publishedUs: number,
-  messages: number,
-  lengthUs: number,
-  atUs: number,
-  redeliveredUs: number,
-];
-const NUMBERS = 6;
+type PackedRange = [first: number, publishedUs: number, messages: number, lengthUs: number, atUs: number];
+const NUMBERS = 5;
 
 export interface ListedRange extends OutcomeRange {
-  readonly redeliveredUs: number;
+  readonly redelivered: readonly PackedRedelivery[] | undefined;
 }
 
 interface OpenListing {
   readonly listing: RowListing & { readonly numbers: number[] };
+  readonly redelivered: (readonly PackedRedelivery[])[];
   previous: readonly number[];
 }
 
@@ -38,8 +34,14 @@ export const roundToUs = (seconds: number): number => Math.round(seconds * SECON
 
 export class RowListings {
   private readonly outcomes = new Map<string, ListedOutcome>();
+  private repeatedRedeliveries = 0;
 
-  add(group: number, range: OutcomeRange, redeliveredUs: number, isAffected: boolean): void {
+  add(
+    group: number,
+    range: OutcomeRange,
+    redelivered: readonly Pick<TimelineCell, 'atUs' | 'cause' | 'count'>[],
+    isAffected: boolean,
+  ): void {
     const { prefix, step, outcome, deliveries, redeliveries, processed, cause, isFastForwarded } = range;
     const own = getOrInsert(this.outcomes, `${outcome} ${isAffected}`, () => ({
       isAffected,
@@ -61,6 +63,7 @@ export class RowListings {
     };
     const open = getOrInsert(own.listings, Object.values(shared).join('\n'), (): OpenListing => ({
       listing: { ...shared, numbers: [] },
+      redelivered: [],
       previous: [],
     }));
     const publishedUs = roundToUs(range.published_s);
@@ -70,10 +73,16 @@ export class RowListings {
       range.messages,
       roundToUs(range.last_published_s) - publishedUs,
       range.at_s === null ? -1 : roundToUs(range.at_s),
-      redeliveredUs,
     ];
     open.listing.numbers.push(...packed.map((value, nth) => value - (open.previous[nth] ?? 0)));
     open.previous = packed;
+    if (redeliveries > 1) this.repeatedRedeliveries += redelivered.length;
+    if (this.datesRedeliveries(open.listing))
+      open.redelivered.push(redelivered.map((each) => [each.atUs, each.cause, each.count]));
+  }
+
+  private datesRedeliveries({ redeliveries }: RowListing): boolean {
+    return redeliveries > 1 ? this.repeatedRedeliveries <= REPEATED_REDELIVERIES_MAX : redeliveries === 1;
   }
 
   /** Affected messages get their room first, and rare outcomes before common ones. */
@@ -84,20 +93,22 @@ export class RowListings {
       .flatMap(({ ranges, listings }) => {
         if (ranges > room) return [];
         room -= ranges;
-        return [...listings.values()].map(({ listing }) => listing);
+        return [...listings.values()].map(({ listing, redelivered }) =>
+          this.datesRedeliveries(listing) ? { ...listing, redelivered } : listing,
+        );
       });
   }
 }
 
 export function readListing(
-  { numbers, group, ...shared }: RowListing,
+  { numbers, redelivered, group, ...shared }: RowListing,
   groups: readonly RowGroup[],
 ): readonly ListedRange[] {
   const { publisher, confirmed, queue, consumers } = groups[group]!;
-  const values: PackedRange = [0, 0, 0, 0, 0, 0];
+  const values: PackedRange = [0, 0, 0, 0, 0];
   return Array.from({ length: numbers.length / NUMBERS }, (_, nth) => {
     for (const column of values.keys()) values[column]! += numbers[nth * NUMBERS + column]!;
-    const [first, publishedUs, messages, lengthUs, atUs, redeliveredUs] = values;
+    const [first, publishedUs, messages, lengthUs, atUs] = values;
     return {
       ...shared,
       publisher,
@@ -109,7 +120,7 @@ export function readListing(
       published_s: publishedUs / SECOND_US,
       last_published_s: (publishedUs + lengthUs) / SECOND_US,
       at_s: atUs === -1 ? null : atUs / SECOND_US,
-      redeliveredUs,
+      redelivered: redelivered?.[nth],
     };
   });
 }

@@ -47,6 +47,7 @@ export interface ReportSpan {
 
 export interface NodeLaneSpan extends ReportSpan {
   readonly state: NodeState;
+  readonly by?: 'autoheal';
   /** The version of RabbitMQ that the node has. Absent if all nodes have the scenario's version all the time. */
   readonly version?: string;
 }
@@ -196,6 +197,8 @@ export interface ClientLane {
   /** A connection lasts until the client notices its end. Behind a proxy, `node` is the node that served it. */
   readonly connections: readonly (NodeSpan & { readonly proxy?: string })[];
   readonly waits: readonly ClientWaitSpan[];
+  /** Those that it received itself. In the table of outcomes, competing consumers share theirs. */
+  readonly redeliveries?: readonly Pick<TimelineCell, 'atUs' | 'count'>[];
 }
 
 export interface TimelineCause {
@@ -254,6 +257,9 @@ export interface RowGroup extends Pick<
   readonly redeliveries: number;
 }
 
+/** How often each message of a range was redelivered at a time. `cause` is an index into `causes`. */
+export type PackedRedelivery = readonly [atUs: number, cause: number, count: number];
+
 /** Ranges of one group that differ only in their IDs and times. */
 export interface RowListing extends Pick<
   OutcomeRange,
@@ -263,6 +269,8 @@ export interface RowListing extends Pick<
   readonly group: number;
   /** See `row-listings.ts`. */
   readonly numbers: readonly number[];
+  /** For each range. Absent without redeliveries, and if the report has no room for them. */
+  readonly redelivered?: readonly (readonly PackedRedelivery[])[];
 }
 
 /** The table of outcomes over time. The cells of each kind are in order of time. */

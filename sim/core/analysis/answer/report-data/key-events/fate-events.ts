@@ -4,6 +4,7 @@ import { type Burst, cutBursts, isInstant } from '../../../result/bursts.ts';
 import {
   formatCounted,
   formatMoment,
+  formatNounWithNames,
   formatNumber,
   quote,
   quoteFew,
@@ -34,7 +35,6 @@ export interface DamageCells extends Pick<MessageTimelines, 'cells' | 'causes'> 
 export interface CausedCells extends CountedMessages {
   readonly kind: TimelineKind;
   readonly causes: readonly number[];
-  /** That of the first cell. */
   readonly cause: TimelineCause;
   readonly cells: readonly TimelineCell[];
   readonly count: number;
@@ -54,12 +54,28 @@ export function groupByCause({
   return [...groupBy(cells, ({ kind, cause }) => `${kind} ${keys[cause]}`).values()]
     .map((own) => ({
       kind: own[0]!.kind,
-      cause: causes[own[0]!.cause]!,
+      cause: joinCauses(own, causes),
       causes: [...keys.keys()].filter((nth) => keys[nth] === keys[own[0]!.cause]),
       cells: own,
       count: own.reduce((sum, { count }) => sum + count, 0),
     }))
     .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind) || b.count - a.count);
+}
+
+/** The cause of the first cell names only its own queue. */
+function joinCauses(cells: readonly TimelineCell[], causes: readonly TimelineCause[]): TimelineCause {
+  const first = cells[0]!;
+  const own = causes[first.cause]!;
+  const others = cells.filter(
+    ({ cause, queue }) => cause !== first.cause && ![first.queue, ''].includes(queue),
+  );
+  if (others.length === 0) return own;
+  const queues = [...new Set(others.map(({ queue }) => queue))];
+  const place =
+    queues.length > QUEUES_NAMED_MAX
+      ? formatCounted(queues.length, 'other queue')
+      : formatNounWithNames('queue', queues);
+  return { ...own, sentence: `${own.sentence}. The same happened in ${place}` };
 }
 
 /** From the first message of the cells to the last. */
@@ -83,8 +99,8 @@ export function describeFates(table: DamageCells, words: Vocabulary): readonly F
       linesLeft -= shown.length - 1;
       const total = `${formatNumber(count)} in total${shown === bursts ? '' : ` by ${formatEnd(bursts.at(-1)!)}`}`;
       return shown.map((burst, nth) => {
-        const { cause, example } = burst.cells[0]!;
-        const { hazard, rule, sentence } = table.causes[cause]!;
+        const { example } = burst.cells[0]!;
+        const { hazard, rule, sentence } = joinCauses(burst.cells, table.causes);
         const name = hazard || rule;
         const place = bursts.length === 1 ? '' : `: burst ${nth + 1} of ${bursts.length}, ${total}`;
         return {

@@ -7,7 +7,6 @@ import { roundToUs, RowListings } from '../format/row-listings.ts';
 import type { RunReport, TimelineCell, TimelineKind } from '../format/run-report.ts';
 import { CONSUMER_KINDS, hasLane, toTimelineKind } from '../result-lanes.ts';
 import { CellBins } from './cell-bins.ts';
-import { assignRedeliveries, type RedeliveredRows } from './redeliveries.ts';
 import { RowGroups, describeReason } from './row-groups.ts';
 import type { DamageCells } from '../key-events/fate-events.ts';
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
@@ -20,25 +19,23 @@ const SLICES_MAX = 600;
 
 export function tabulateOutcomes(
   metrics: TabulatedMetrics,
-  workloadOf: ReadonlyMap<string, string>,
   cite: (rule: string) => string,
 ): Pick<RunReport, 'timelines' | 'listings'> {
   const groups = new RowGroups(metrics.table, cite);
   const listings = new RowListings();
   const createLanes = () => ({ cells: new CellBins(), published: new CellBins() });
   const [first, further] = [createLanes(), createLanes()];
-  const redelivered: RedeliveredRows[] = [];
+  const again = new CellBins();
   for (const explained of metrics.outcomes.select()) {
     const { range, fate } = explained;
     const group = groups.add(explained);
     const { kind, cause } = groups.all[group]!;
-    const redeliveries = range.messages * range.redeliveries;
-    const lastUs = fate.job?.received?.lastRedelivery?.mark.timeUs ?? -1;
-    listings.add(group, range, lastUs, hasLane(kind) || redeliveries > 0);
-    const { prefix, messages } = range;
-    if (redeliveries > 0) redelivered.push({ group, prefix, lastUs, isLast: true, redeliveries: messages });
-    if (redeliveries > messages)
-      redelivered.push({ group, prefix, lastUs, isLast: false, redeliveries: redeliveries - messages });
+    const redelivered = Array.from(metrics.outcomes.listRedeliveries(fate), (each) => ({
+      ...each,
+      cause: groups.internCause(each.cause ?? {}),
+    }));
+    listings.add(group, range, redelivered, hasLane(kind) || range.redeliveries > 0);
+    for (const each of redelivered) again.add(toRedeliveredCell(each, range, group));
     if (!hasLane(kind)) continue;
     const { cells, published } = fate.isFurther ? further : first;
     for (const cell of listPublishedCells(explained, kind, group, cause)) {
@@ -48,12 +45,6 @@ export function tabulateOutcomes(
         published.add({ ...cell, queue: '', client: '', example: '' });
     }
   }
-  const again = new CellBins();
-  const deliveries = listRedeliveries(metrics, groups).map((cell) => ({
-    ...cell,
-    client: workloadOf.get(cell.client) ?? cell.client,
-  }));
-  for (const cell of assignRedeliveries(deliveries, redelivered, groups.all)) again.add(cell);
   const furtherCells = further.cells.take();
   return {
     listings: listings.take(),
@@ -133,6 +124,24 @@ function listRedeliveries({ seriesCells }: TabulatedMetrics, groups: RowGroups):
       example,
       cause: groups.internCause(cause ?? {}),
     }));
+}
+
+function toRedeliveredCell(
+  { atUs, count, queue, cause }: Pick<TimelineCell, 'atUs' | 'count' | 'queue' | 'cause'>,
+  { prefix, first, messages, consumers }: OutcomeRange,
+  group: number,
+): TimelineCell {
+  return {
+    kind: 'redelivered',
+    atUs,
+    lastUs: atUs,
+    count: count * messages,
+    queue,
+    client: consumers.length === 1 ? consumers[0]! : '',
+    example: `${prefix}${first}`,
+    cause,
+    group,
+  };
 }
 
 function listPublishedCells(
