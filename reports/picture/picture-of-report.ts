@@ -53,7 +53,10 @@ function listRemarks({ result }: RunReport): readonly string[] {
   return selectBlocks(blocks, 'brief').flatMap((block) => {
     if (block.kind !== 'field') return [];
     const events = block.blocks.flatMap((each) => (each.kind === 'timeline' ? each.events : []));
-    const entries = block.blocks.flatMap((each) => (each.kind === 'paragraph' ? stripStyles(each.text) : []));
+    const entries = selectBlocks(block.blocks, 'page').flatMap((each) => {
+      if (each.kind === 'details') return `The report has ${each.title}.`;
+      return each.kind === 'paragraph' ? stripStyles(each.text) : [];
+    });
     if (events.length === 0) return [`${block.label}: ${stripStyles(block.text)}`, ...entries];
     return [...events.filter(({ time }) => time === '').map(({ text }) => stripStyles(text)), ...entries];
   });

@@ -32,7 +32,7 @@ export function renderState(trace: MessageTrace, step: FollowedStep, setting: Tr
         html`<p>In queue <code>${queue}</code>:</p>
           <ul>
             ${nodes.map((node) => {
-              const { word, isUnreachable, isUnsynchronised } = findRole(setting, queue, node, us);
+              const { word, isRunning, isUnreachable, isUnsynchronised } = findRole(setting, queue, node, us);
               const traits = [
                 word,
                 isUnsynchronised && 'unsynchronised',
@@ -41,7 +41,7 @@ export function renderState(trace: MessageTrace, step: FollowedStep, setting: Tr
               const held = step.held.filter((copy) => copy.queue === queue && copy.node === node);
               return html`<li>
                 <b>${node}</b> <small>${word !== '' && `(${traits.filter(Boolean).join(', ')})`}</small>
-                ${describeHeld(held, trace.copies > 1)}
+                ${describeHeld(held, trace.copies > 1, isRunning || word === 'frozen')}
               </li>`;
             })}
           </ul>`,
@@ -49,10 +49,12 @@ export function renderState(trace: MessageTrace, step: FollowedStep, setting: Tr
     ${faults.map(({ label }) => html`<p><small>Fault in effect: ${markUpNames(label)}.</small></p>`)}`;
 }
 
-function describeHeld(held: readonly HeldCopy[], isNumbered: boolean): Html | string {
+function describeHeld(held: readonly HeldCopy[], isNumbered: boolean, isAlive: boolean): Html | string {
   if (held.length === 0) return 'does not have it.';
   const name = (copies: readonly HeldCopy[]): string =>
     isNumbered ? formatCopies(copies.map(({ copy }) => copy)) : 'it';
+  // Only a later step shows whether the copy has survived on disk.
+  if (!isAlive) return `had ${name(held)} when it stopped.`;
   const out = held.filter(({ isOut }) => isOut);
   return html`<span class="holding">holds ${name(held)}</span
     >${out.length > 0 && `, and has delivered ${name(out)}`}.`;

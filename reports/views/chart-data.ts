@@ -205,10 +205,11 @@ function buildNodeLanes(report: RunReport): readonly ChartedNodeLane[] {
     const periods = findPeriods([...spans, ...own], report.endUs, (us) => {
       const span = spans.find((each) => covers(each, us));
       if (span === undefined) return null;
-      const { state, version } = span;
+      const { state, by, version } = span;
       const kinds = state === 'running' ? own.filter((each) => covers(each, us)).map(({ kind }) => kind) : [];
       return {
         state,
+        ...(by && { by }),
         ...(version !== undefined && { version }),
         ...(kinds.length > 0 && { troubles: kinds }),
       };

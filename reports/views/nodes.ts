@@ -5,6 +5,7 @@ import { NODE_FILLS, IMPAIRED_FILL } from '../page/patterns.ts';
 import { renderDataTable } from '../page/table.ts';
 import type { ChartData, ChartedNodeLane } from './chart-data.ts';
 import { chooseLabel, drawLaneMarks, type TimeAxis, renderTimeRow, type ChartView } from './time-row.ts';
+import { listStateLabels } from '../../sim/core/analysis/words/lane-names.ts';
 
 const LANE_HEIGHT = 20;
 const BAR_HEIGHT = 17;
@@ -14,10 +15,12 @@ const DESCRIBED_MAX = 12;
 /** The words for a span, the longest first: `running 4.2` in a cluster with several versions. */
 export function listLabels({
   state,
+  by,
   version,
   troubles: conditions,
 }: ChartedNodeLane['spans'][number]): readonly [string, ...string[]] {
   if (conditions !== undefined) return [conditions.join(', '), conditions[0]!];
+  if (by !== undefined) return listStateLabels({ state, by });
   return version === undefined || state !== 'running' ? [state] : [`${state} ${version}`, version];
 }
 

@@ -7,7 +7,6 @@ import type { RunReport } from '../../sim/core/analysis/answer/report-data/forma
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { selectRanges } from '../../reports/outcomes/ranges.ts';
 
 function simulateReport(text: string): RunReport {
   const [scenario] = loadText('shop.yaml', `name: shop\n${text}`);
@@ -50,13 +49,13 @@ describe.each(Object.entries(LOSSES))('the page of %s', (_, text) => {
 
   test('has the loss of its headline in its figure, lane and table', async () => {
     expect(lost).toBeGreaterThan(messages.confirmed_lost);
+    const page = await renderReport(report, 'static');
+    const causes = [...page.matchAll(/class="cause"[^>]*>\s*<b\s*>(\d+) lost</g)];
     expect({
       headline: await read(/class="opening[^]*?<h1[^>]*>\s*([\d,]+) of/),
       metric: await read(/class="figure-lost"[^]*?class="value">([\d,]+)</),
       lane: await read(/class="row row-lost"[^]*?<b>([\d,]+)</),
-      table: formatNumber(
-        selectRanges(report, { kind: 'lost' })!.reduce((sum, range) => sum + range.messages, 0),
-      ),
+      table: formatNumber(causes.reduce((sum, [, count]) => sum + Number(count), 0)),
     }).toEqual({ headline: shown, metric: shown, lane: shown, table: shown });
   });
 

@@ -1,7 +1,7 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
 import type { Answer } from '../analysis/result/answer.ts';
 import { listWhyLines } from '../analysis/words/why-lines.ts';
-import { type Blocks, caveat, field, prose } from './blocks.ts';
+import { type Blocks, caveat, field } from './blocks.ts';
 import type { Block, Tone, VerdictBlock } from './document.ts';
 import { describeAdvice } from './advice.ts';
 import { describeAssumed } from './assumed.ts';
@@ -42,11 +42,10 @@ export function chooseTone({
 /** `entries` explain further damage, below the chain. */
 export function describeWhy(
   answer: Pick<Answer, 'why' | 'chain' | 'is_uneventful'>,
-  entries: readonly string[] = [],
+  further: readonly Block[] = [],
 ): Blocks {
   const { why, chain } = answer;
-  const further = entries.map(prose);
-  if (answer.is_uneventful) return entries.length > 0 && field('Why', '', further);
+  if (answer.is_uneventful) return further.length > 0 && field('Why', '', further);
   if (chain === undefined) return field('Why', why, further);
   const events = listWhyLines(chain).map(({ moment, text }) => ({ time: moment, text }));
   return field('Why', '', { kind: 'timeline', events }, further);

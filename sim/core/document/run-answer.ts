@@ -13,8 +13,8 @@ import {
 } from '../analysis/verdict/index.ts';
 import { capitalise, formatCounted } from '../analysis/words/phrases.ts';
 import { describeVerdict, describeWhy } from './answer.ts';
-import { type Blocks, command, details, field, IN_FULL, only, paragraph } from './blocks.ts';
-import type { Inline, VerdictBlock } from './document.ts';
+import { type Blocks, command, details, field, flatten, IN_FULL, only, paragraph, prose } from './blocks.ts';
+import type { Block, Inline, VerdictBlock } from './document.ts';
 import { chooseTone } from './tone.ts';
 import { describeRunNotes, listLimits } from './run-notes.ts';
 import { listDamageEntries } from '../analysis/words/damage-lines.ts';
@@ -28,10 +28,22 @@ export function describeOutcome(result: RunResult): Blocks {
   return [
     describeHeadline(result),
     lanes && { kind: 'lanes', lanes },
-    describeWhy(answer, listDamageEntries(answer, findPublisherWords(result))),
+    describeWhy(answer, describeOtherDamage(result)),
     describeFinalState(answer),
     describeRunNotes(result),
   ];
+}
+
+function describeOtherDamage(result: RunResult): readonly Block[] {
+  const { main, rest } = listDamageEntries(result.answer, findPublisherWords(result));
+  const title = formatCounted(rest.length, 'more cause');
+  return flatten(
+    main.map(prose),
+    rest.length > 0 && [
+      only(['brief', 'full', 'markdown'], prose(`--details has ${title}.`)),
+      only('page', details({ title }, rest.map(prose))),
+    ],
+  );
 }
 
 export function describeHeadline({ answer, headline }: Pick<RunResult, 'answer' | 'headline'>): VerdictBlock {

@@ -10,8 +10,11 @@ import { appendSettings } from './why-lines.ts';
 
 const ENTRIES_MAX = 3;
 
-/** The substantial damage that the chain leaves unexplained. */
-export function listDamageEntries({ damages = [] }: Answer, words: Vocabulary): readonly string[] {
+/** The substantial damage that the chain leaves unexplained. A first screen has no room for the `rest`. */
+export function listDamageEntries(
+  { damages = [] }: Answer,
+  words: Vocabulary,
+): { readonly main: readonly string[]; readonly rest: readonly string[] } {
   const open = damages.flatMap(findUnexplained).filter(({ substantial, text }) => substantial && text !== '');
   const byOutcome = [...groupBy(open, ({ outcome }) => outcome).values()];
   // Each outcome gets its main cause before any gets a second.
@@ -19,16 +22,16 @@ export function listDamageEntries({ damages = [] }: Answer, words: Vocabulary): 
     byOutcome.flatMap((own) => own[turn] ?? []),
   ).flat();
   const chosen = turns.slice(0, ENTRIES_MAX);
-  const rest = open.length - chosen.length;
-  return [
-    ...open
-      .filter((each) => chosen.includes(each))
-      .toSorted((a, b) => Number(b.in_chain !== undefined) - Number(a.in_chain !== undefined))
-      .map((each) =>
-        each.in_chain ? `${formatDamage(each, words)}, for the reason above.` : describeDamage(each, words),
-      ),
-    ...(rest > 0 ? [`--details has ${formatCounted(rest, 'more cause')}.`] : []),
-  ];
+  const main = open
+    .filter((each) => chosen.includes(each))
+    .toSorted((a, b) => Number(b.in_chain !== undefined) - Number(a.in_chain !== undefined))
+    .map((each) =>
+      each.in_chain ? `${formatDamage(each, words)}, for the reason above.` : describeDamage(each, words),
+    );
+  return {
+    main,
+    rest: open.filter((each) => !chosen.includes(each)).map((each) => describeDamage(each, words)),
+  };
 }
 
 /** A chain about duplicates does not count the further redeliveries that came with them. */

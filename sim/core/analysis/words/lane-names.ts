@@ -17,7 +17,10 @@ export function describeLaneWait(wait: LaneWait): string {
 }
 
 /** The labels of a state, the longest first. */
-export function listStateLabels({ state, by }: StatePeriod): readonly string[] {
+export function listStateLabels({
+  state,
+  by,
+}: Pick<StatePeriod, 'state' | 'by'>): readonly [string, ...string[]] {
   if (by === undefined) return [state];
   return [
     state === 'stopping' ? `stopping for ${by}` : `${state === 'booting' ? 'restarted' : state} by ${by}`,

@@ -1,7 +1,7 @@
 /** The lanes of the nodes and the queue leaders that changed, the most affected first. */
 import { SECOND_US } from '../../../../model/time.ts';
-import { findSpanAt, type Span } from '../../facts/cluster/spans.ts';
-import { listLeadership, listNodeStates, type NodePeriod } from '../../facts/cluster/states.ts';
+import type { Span } from '../../facts/cluster/spans.ts';
+import { findInitiator, listLeadership, listNodeStates } from '../../facts/cluster/states.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
 import type { StateLane, StatePeriod } from '../../result/lanes.ts';
 import type { RunResult } from '../../result/result.ts';
@@ -14,13 +14,10 @@ type LaneState = Pick<StatePeriod, 'state' | 'is_healthy' | 'by'>;
 export function listNodeLanes({ scenario, history, durationUs }: RunFacts): readonly StateLane[] {
   const alarmsOf = groupBy(history.alarms.all, ({ node }) => node);
   const lanes = scenario.nodes.map(({ name }) => {
-    const healings = history.node(name).listOutages('autoheal');
-    const isHealing = ({ state, fromUs }: NodePeriod): boolean =>
-      ['stopping', 'stopped', 'booting'].includes(state) && findSpanAt(healings, fromUs) !== undefined;
     const spans = listNodeStates(history, name).flatMap((span) =>
       span.state === 'running'
         ? splitAtAlarms(span, alarmsOf.get(name) ?? [])
-        : { ...span, is_healthy: false, ...(isHealing(span) && { by: 'autoheal' as const }) },
+        : { ...span, is_healthy: false, ...findInitiator(history, name, span) },
     );
     return { subject: name, periods: toPeriods(spans, durationUs) };
   });

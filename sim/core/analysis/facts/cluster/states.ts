@@ -7,7 +7,7 @@ import type { ClientPeriod } from './client-history.ts';
 import type { History } from './history.ts';
 import type { QueueHistory } from './queue-history.ts';
 import { separates } from './separations.ts';
-import { deriveSpans, type Span } from './spans.ts';
+import { deriveSpans, type Span, findSpanAt } from './spans.ts';
 import type { QueueStateSpan } from './replicas.ts';
 
 export interface NodePeriod extends Span {
@@ -268,4 +268,16 @@ function listStatesOfNodes(
   return [...new Set(nodes)].flatMap((node) =>
     history.node(node).states.all.map(({ fromUs, untilUs, state }) => ({ fromUs, untilUs, state, node })),
   );
+}
+
+/** Marks the states of a restart that autoheal ordered. */
+export function findInitiator(
+  history: History,
+  node: string,
+  { state, fromUs }: NodePeriod,
+): { readonly by?: 'autoheal' } {
+  const isRestarting = ['stopping', 'stopped', 'booting'].includes(state);
+  return isRestarting && findSpanAt(history.node(node).listOutages('autoheal'), fromUs)
+    ? { by: 'autoheal' }
+    : {};
 }

@@ -8,6 +8,7 @@ import type {
   AlarmSpan,
   FaultSpan,
   NodeLane,
+  NodeLaneSpan,
   LeaderLaneSpan,
   LinkCut,
   QueueLane,
@@ -27,6 +28,7 @@ import {
   listQuorumStates,
   listReplicaStates,
   type ReplicaState,
+  findInitiator,
   findSide,
 } from '../../../facts/cluster/states.ts';
 
@@ -34,9 +36,14 @@ import {
 export function buildNodeLanes(history: History, nodes: readonly string[], endUs: number): NodeLane[] {
   return nodes.map((node) => {
     // `buildStopSpans` has the shutdowns.
-    const spans = selectSpans(listNodeStates(history, node), endUs, ({ state }) => ({
-      state: state === 'stopping' || state === 'pausing' ? 'running' : state,
-    }));
+    const spans = selectSpans(
+      listNodeStates(history, node),
+      endUs,
+      (period): Omit<NodeLaneSpan, keyof ReportSpan> =>
+        period.state === 'stopping' || period.state === 'pausing'
+          ? { state: 'running' }
+          : { state: period.state, ...findInitiator(history, node, period) },
+    );
     return { node, spans: boundStates(spans, endUs) };
   });
 }
