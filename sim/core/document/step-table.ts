@@ -97,8 +97,9 @@ function chooseColumns(cards: readonly Scorecard[], { rows }: StepTable): readon
       cards.some((card) => readMeasure(card, key) > readMeasure(first, key)) ||
       rows.some(({ needed_in: need, role }) => role === undefined && need?.measure === key) ||
       changes.some(
-        ({ better, worse }) =>
+        ({ better, worse }, nth) =>
           worse.includes(key) ||
+ (better.length === 0 && cards[nth]![key] > 0 && cards[nth + 1]![key] === 0) ||
           (better.includes(key) && better.every((other) => other === key || findTier(other) > findTier(key))),
       ),
   );

@@ -1,4 +1,4 @@
-// Promise: the search for fixes after a large run takes shortcuts, and says what it left out.
+// Promise: the search for fixes after a large run reduces the scenario, and says what it left out.
 import { expect, test } from 'vitest';
 import { parse, simulate } from '../../../sim/app/api/index.ts';
 import { addRemedies } from '../../../sim/core/fixes/with-remedies.ts';
@@ -16,6 +16,7 @@ function searched(text: string, size: { events: number; published?: number; tria
   };
   const trials: Scenario[] = [];
   const { result } = addRemedies(scenario, large, {
+    goal: 'damage',
     runScenario: (changed, options) => {
       trials.push(changed);
       const trial = simulate(changed, options);
@@ -40,9 +41,41 @@ test('the trials of a run with many messages are fast-forwarded', () => {
     ({ chaos, workloads: [shop] }) =>
       chaos[0]!.action.verb === 'kill' && shop!.kind === 'publish' && shop!.ratePerSecond === 5,
   );
-  expect(new Set(ofOwnFault.map(({ fastForward }) => fastForward))).toEqual(new Set([true]));
-  expect(advice?.coverage).toContain('tested with fast-forward.');
-  expect(advice?.checks?.[0]?.set).toContain('fast_forward=true');
+  expect(ofOwnFault.filter(({ fastForward }) => fastForward).length).toBeGreaterThan(5);
+  // The whole fix is confirmed as written.
+  expect(ofOwnFault.filter(({ fastForward }) => !fastForward)).toHaveLength(1);
+  expect(advice?.step_table?.title).toBe('With fast-forward');
+});
+
+test('duplicates that need busy handlers are searched at a lower rate with slower handlers', () => {
+  const text = `nodes: [rabbit1]
+queues: [{ name: orders }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, rate: 200/s, stop: 10s, confirms: true } }
+  - { name: till, consume: { queue: orders, concurrency: 20, prefetch: 20, processing_time: 50ms } }
+chaos: [{ at: 5.2s, reset: till }]
+`;
+  const { title, as_written: before, rows } = searched(text, { events: 300_000 }).advice!.step_table!;
+  expect(title).toBe('At 25 messages/s, with slower handlers');
+  expect(before.scorecard.duplicates).toBeGreaterThanOrEqual(9);
+  expect(rows.at(-1)!.run!.scorecard.duplicates).toBe(0);
+});
+
+test('damage that only the full rate has gets a step of its own', () => {
+  const text = `nodes: [rabbit1]
+queues: [{ name: orders }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, rate: 200/s, stop: 12s, confirms: true, persistent: false } }
+  - { name: till, consume: { queue: orders, start: 7s, concurrency: 20, prefetch: 20, processing_time: 50ms } }
+chaos: [{ at: 1s, kill: rabbit1, for: 1s }, { at: 11.2s, reset: till }]
+`;
+  const { step_table: table, compared_runs: compared } = searched(text, { events: 300_000 }).advice!;
+  expect(table!.as_written.scorecard.duplicates).toBe(0);
+  expect(table!.rows.at(-1)).toMatchObject({
+    changes: ['workloads.till.consume.dedupe=shared'],
+    needed_in: { fault: 'the run at full size', measure: 'duplicates' },
+  });
+  expect(compared![0]!.after.scorecard).toMatchObject({ lost: 0, duplicates: 0 });
 });
 
 test('a run that is larger than the budget gets no trial, but the standard remedy', () => {

@@ -71,9 +71,11 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
   const ofSameFault = claimRemains(distinct, own.scorecard, stated);
   const ofOtherFault = claimRemains(ofOthers, own.scorecard, stated);
   const rank = ({ measure }: Claim): number => findTier(measure === 'at_stake' ? 'lost' : measure);
-  const remains = [...left, ofSameFault, ofOtherFault]
-    .filter((claim) => claim !== null)
-    .toSorted((a, b) => rank(a) - rank(b));
+  // What is left of the user's own failure comes before any other fault.
+  const remains = [
+    ...[...left, ofSameFault].filter((claim) => claim !== null).toSorted((a, b) => rank(a) - rank(b)),
+    ...(ofOtherFault === null ? [] : [ofOtherFault]),
+  ];
   const column = main && toScorecardColumn(main.measure);
   const isFew =
     column === 'duplicates' &&
