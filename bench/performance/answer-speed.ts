@@ -14,6 +14,7 @@ const SINGLE_ROUNDS = 7;
 
 /** The most that the answer may take of the earlier release's time. */
 const CPU_SHARE_MAX = 0.6;
+const BUSY_SHARE_MAX = 0.5;
 const WALL_SHARE_MAX = 0.5;
 const SINGLE_SPEED_MIN = 0.95;
 /** In single runs. */
@@ -23,6 +24,20 @@ const LARGE_MIB_MAX = 1_000;
 
 const ANSWER = ['run', 'input'];
 const SINGLE_RUN = [...ANSWER, '--no-remedies'];
+
+/** The README's kind of incident, at a production rate. */
+const BUSY = `name: busy
+rabbitmq: "3.13"
+nodes: [rabbit1, rabbit2, rabbit3]
+cluster_partition_handling: autoheal
+net_ticktime: 20s
+queues: [{ name: orders, declare_on: rabbit1 }]
+policies: [{ name: ha, pattern: ^orders$, definition: { ha-mode: all, ha-sync-mode: automatic } }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: [rabbit1, rabbit2, rabbit3], rate: 500/s, stop: 90s, confirms: true } }
+  - { name: warehouse, consume: { queue: orders, via: [rabbit2, rabbit3, rabbit1], prefetch: 20, concurrency: 10, processing_time: 10ms } }
+chaos: [{ at: 15s, partition: [rabbit1], for: 50s }]
+`;
 
 type Commands = (words: readonly string[], jobs?: number) => CommandUsage;
 
@@ -49,10 +64,16 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
   const earlier = previous === undefined ? null : programIn(previous);
   const tour = readFileSync(path.join(findPackageRoot(), 'scenarios/tour/tour.yaml'), 'utf8');
   /** The ratio is the speed of this build, as in the other parts: 0.5 of the time is 2. */
-  const compare = (name: string, rounds: number, speedMin: number, time: (run: Commands) => number) => {
+  const compare = (
+    name: string,
+    rounds: number,
+    speedMin: number,
+    time: (run: Commands) => number,
+    input = tour,
+  ) => {
     const pairs = Array.from({ length: rounds }, () => ({
-      own: useEmptyCache(program, tour, time),
-      other: earlier === null ? Number.NaN : useEmptyCache(earlier, tour, time),
+      own: useEmptyCache(program, input, time),
+      other: earlier === null ? Number.NaN : useEmptyCache(earlier, input, time),
     }));
     const measured = median(pairs.map(({ own }) => own)).toFixed(1);
     if (earlier === null) return [{ name, measured, required: '', held: true }];
@@ -64,7 +85,7 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
   const measurePatch = (run: Commands): number => {
     run(ANSWER);
     const ratios = Array.from({ length: ROUNDS }, () => {
-      const { cpuSeconds, files } = run([...ANSWER, '--patch', 'fix.patch']);
+      const { cpuSeconds, files } = run([...ANSWER, '--patch', 'fix.patch', '--no-harden']);
       if (!files.includes('fix.patch')) throw new Error('the tour got no patch');
       return cpuSeconds / useEmptyCache(program, tour, (alone) => alone(SINGLE_RUN)).cpuSeconds;
     });
@@ -80,7 +101,7 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
       ),
     () => [
       createLimitRow(
-        'tour, --patch after a run: single runs',
+        'tour, --patch --no-harden after a run: single runs',
         useEmptyCache(program, tour, measurePatch),
         PATCH_COST_MAX,
       ),
@@ -98,6 +119,14 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
         ROUNDS,
         1 / WALL_SHARE_MAX,
         (run) => run(ANSWER, 2).wallSeconds,
+      ),
+    () =>
+      compare(
+        '500 messages/s, the answer: CPU time, s',
+        ROUNDS,
+        1 / BUSY_SHARE_MAX,
+        (run) => run(ANSWER).cpuSeconds,
+        BUSY,
       ),
   ];
 }

@@ -99,7 +99,7 @@ function chooseColumns(cards: readonly Scorecard[], { rows }: StepTable): readon
       changes.some(
         ({ better, worse }, nth) =>
           worse.includes(key) ||
- (better.length === 0 && cards[nth]![key] > 0 && cards[nth + 1]![key] === 0) ||
+          (better.length === 0 && cards[nth]![key] > 0 && cards[nth + 1]![key] === 0) ||
           (better.includes(key) && better.every((other) => other === key || findTier(other) > findTier(key))),
       ),
   );

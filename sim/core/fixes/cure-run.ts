@@ -65,7 +65,10 @@ export function* cureRun(
 }
 
 /** A plan names every queue that it rescues, so it needs them all. */
-export function* recoverRun(written: WrittenRun, reduction: ScenarioReduction | null): Pausing<RecoveryOutcome | null> {
+export function* recoverRun(
+  written: WrittenRun,
+  reduction: ScenarioReduction | null,
+): Pausing<RecoveryOutcome | null> {
   const { result } = written.run;
   const { onlyPrevention, effort = 1, madeTrials } = written.options;
   const reduced = reduction?.changes && endsAlike(result, reduction.run.result) ? reduction : null;

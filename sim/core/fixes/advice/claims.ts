@@ -69,7 +69,9 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
   const stated = [searcher.trials.baseline.run.result.scorecard];
   const left = yield* claimLeft(context, [own, ...distinct]);
   const ofSameFault = claimRemains(distinct, own.scorecard, stated);
-  const ofOtherFault = claimRemains(ofOthers, own.scorecard, stated);
+  // The way out of another fault's hazard is part of hardening.
+  const named = cure.hardening === null ? ofOthers.map((run) => ({ ...run, waysOut: {} })) : ofOthers;
+  const ofOtherFault = claimRemains(named, own.scorecard, stated);
   const rank = ({ measure }: Claim): number => findTier(measure === 'at_stake' ? 'lost' : measure);
   // What is left of the user's own failure comes before any other fault.
   const remains = [
