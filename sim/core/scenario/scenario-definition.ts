@@ -744,7 +744,7 @@ interface DefinedWorkloadsConsume {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
+  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction, which a service commits once its output is confirmed. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
   /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;
@@ -925,7 +925,7 @@ interface DefinedWorkloadsService {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
+  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction, which a service commits once its output is confirmed. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
   /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;

@@ -203,7 +203,10 @@ export class HandlerAttempts implements HandlingContext {
         settings: { handler: this.spec.handlerModule?.file },
       });
     }
-    if (!this.commit(job)) this.settler.dismiss(job);
+    if (this.spec.sharesDedupeStore === true && publish.length > 0) {
+      if (this.deduplicator.isRepeat(job)) this.settler.dismiss(job);
+      else this.settler.end(job, { settle, reason: 'done', publish, onAnswer: this.deduplicator.lock(job) });
+    } else if (!this.commit(job)) this.settler.dismiss(job);
     else if (settle === 'ack' && publish.length === 0) this.settler.succeed(job);
     else this.settler.end(job, { settle, reason: 'done', publish });
   }

@@ -296,8 +296,12 @@ export class Consumer extends Subscriber {
   /** The mistake of CLI-20: acknowledges a redelivered message unhandled, although the flag proves nothing. */
   private skip(job: Job): void {
     this.markRule(CLI_20);
-    if (this.spec.ack === 'manual') this.settler.acknowledge(job);
-    this.journal.record(skipped, this.settler.identify(job));
+    const drop = (): void => {
+      if (this.spec.ack === 'manual') this.settler.acknowledge(job);
+      this.journal.record(skipped, this.settler.identify(job));
+    };
+    if (this.owner.mode === 'transactions') this.settler.transact(job, drop);
+    else drop();
   }
 
   // --- working -----------------------------------------------------------------------------------------------

@@ -1,7 +1,7 @@
 /**
  * The memory of an idempotent consumer (CLI-20). In any other consumer it recognises nothing. A shared store has a
  * unique key, which is committed together with the handler's effect: of two copies that run at once, the later one is
- * rolled back.
+ * rolled back. A handler that publishes commits only when the broker has taken its output.
  */
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
@@ -10,7 +10,7 @@ import { deduplicated } from '../records/messages.ts';
 import type { QueueId } from '../records/names.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import { HandledMessages } from './handled-messages.ts';
-import { findOrigin } from './job-headers.ts';
+import { findOrigin, formatId } from './job-headers.ts';
 import type { Job } from './lane.ts';
 import type { Settler } from './settler.ts';
 import type { ConsumeOptions } from './workload-options.ts';
@@ -37,6 +37,27 @@ export class Deduplicator {
     this.findStore(queueId)?.add(id);
   }
 
+  /** Writes the job's key in a transaction that ends with its channel. Returns the function to commit or roll back. */
+  lock({ message, queueId, lane, generation }: Job): (commits: boolean) => void {
+    const { locks } = this.findStore(queueId) ?? this.handled!;
+    const key = formatId(findOrigin(message));
+    locks.set(key, () => lane.generation === generation);
+    return (commits) => {
+      locks.delete(key);
+      if (commits) this.add(message, queueId);
+    };
+  }
+
+  /**
+   * A real copy waits for the lock. Here it is dropped at once, because the holder's delivery comes again after a
+   * rollback. A redelivery can be that very delivery, so it runs.
+   */
+  private isLocked({ message, queueId, redelivered }: Job): boolean {
+    if (this.handled === undefined || redelivered) return false;
+    const { locks } = this.findStore(queueId) ?? this.handled;
+    return locks.size > 0 && locks.get(formatId(findOrigin(message)))?.() === true;
+  }
+
   addRun(run: MessageRun, queueId: QueueId): void {
     if (this.handled === undefined) return;
     for (let nth = 0; nth < run.count; nth += 1) this.add(getNthMessage(run, nth), queueId);
@@ -61,7 +82,7 @@ export class Deduplicator {
   }
 
   isRepeat(job: Job): boolean {
-    if (!this.hasHandled(job.message, job.queueId)) return false;
+    if (!this.hasHandled(job.message, job.queueId) && !this.isLocked(job)) return false;
     this.owner.markRule(CLI_20);
     // The record precedes an acknowledgement, unless the broker needs none.
     if (job.isAcked || this.settler.canAnswer(job))

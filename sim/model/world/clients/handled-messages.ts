@@ -6,6 +6,8 @@ export type DedupeStores = Map<QueueId, HandledMessages>;
 
 /** The messages that an idempotent consumer has handled (CLI-20), with one byte for each message of a publisher. */
 export class HandledMessages {
+  /** By message ID: whether the transaction that has written this key is still open. */
+  readonly locks = new Map<string, () => boolean>();
   private readonly byPublisher = new Map<number, Uint8Array>();
 
   has({ publisher, sequence }: MessageId): boolean {

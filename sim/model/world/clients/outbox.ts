@@ -52,6 +52,8 @@ interface Parcel {
   readonly cause: BasicMessage;
   readonly publications: readonly Publication[];
   readonly done: (outcome: PublishOutcome) => void;
+  /** Called when the client knows whether the broker has taken them. Without confirms, it assumes so at once. */
+  readonly onAnswer: ((isTaken: boolean) => void) | undefined;
   written: number;
   unconfirmed: number;
   isRefused: boolean;
@@ -62,6 +64,7 @@ export class Outbox {
   /** Parcels that are not written yet. The first one waits for the answer to a declaration or a commit. */
   private waiting: Parcel[] = [];
   private awaited: 'declaration' | 'commit' | null = null;
+  private committing: Parcel | undefined;
   /** Unconfirmed messages by their sequence numbers. */
   private readonly open = new Map<
     number,
@@ -102,8 +105,13 @@ export class Outbox {
   }
 
   /** Publishes the messages, and calls `done` when their cause can be settled. */
-  send(cause: BasicMessage, publications: readonly Publication[], done: Parcel['done']): void {
-    this.waiting.push({ cause, publications, done, written: 0, unconfirmed: 0, isRefused: false });
+  send(
+    cause: BasicMessage,
+    publications: readonly Publication[],
+    done: Parcel['done'],
+    onAnswer?: Parcel['onAnswer'],
+  ): void {
+    this.waiting.push({ cause, publications, done, onAnswer, written: 0, unconfirmed: 0, isRefused: false });
     this.flush();
   }
 
@@ -117,6 +125,7 @@ export class Outbox {
         return true;
       case 'tx.commit-ok':
         this.window.settle(0, true, this.onConfirmed);
+        this.committing?.onAnswer?.(true);
         this.resume();
         return true;
       case 'basic.ack':
@@ -158,14 +167,15 @@ export class Outbox {
       else {
         this.waiting.shift();
         if (mode === 'transactions') this.commit(parcel);
-        else if (parcel.unconfirmed === 0) parcel.done(parcel.isRefused ? 'refused' : 'sent');
+        else if (parcel.unconfirmed === 0) conclude(parcel);
       }
     }
   }
 
-  private commit({ done }: Parcel): void {
+  private commit(parcel: Parcel): void {
     this.awaited = 'commit';
-    done('sent');
+    this.committing = parcel;
+    parcel.done('sent');
     this.sender.send({ type: 'tx.commit', channel: this.channel.number });
   }
 
@@ -252,9 +262,13 @@ export class Outbox {
       this.sender.refused.set(formatKey(parcel, place), { sequence, attempt });
     }
     parcel.unconfirmed -= 1;
-    if (parcel.unconfirmed === 0 && parcel !== this.waiting[0])
-      parcel.done(parcel.isRefused ? 'refused' : 'sent');
+    if (parcel.unconfirmed === 0 && parcel !== this.waiting[0]) conclude(parcel);
   }
+}
+
+function conclude({ done, onAnswer, isRefused }: Parcel): void {
+  onAnswer?.(!isRefused);
+  done(isRefused ? 'refused' : 'sent');
 }
 
 /** The next attempt may end otherwise, and a retry copy is not the output that was refused. */

@@ -23,7 +23,7 @@ import { recordAcked, recordWorked } from '../records/message-path.ts';
 import type { RecordedMessage } from '../../kernel/record-values.ts';
 import type { Publication, Settlement } from './handler.ts';
 import type { Job, Lane } from './lane.ts';
-import type { OutboxContext } from './outbox.ts';
+import type { OutboxContext, PublishOutcome } from './outbox.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 
 const { MIR_42 } = rulesByName;
@@ -48,6 +48,8 @@ export interface JobEnding {
   readonly outcome?: FailureOutcome;
   /** The settings that have decided the end of a job that was not done. */
   readonly settings?: CitedSettings;
+  /** Called when the broker has taken or refused the publications. */
+  readonly onAnswer?: (isTaken: boolean) => void;
 }
 
 export class Settler {
@@ -78,7 +80,19 @@ export class Settler {
   dismiss(job: Job): void {
     if (!this.canAnswer(job)) return;
     if (this.spec.ack === 'never') this.hold(job, { ack: 'never' });
-    else this.acknowledge(job);
+    else if (this.owner.mode !== 'transactions') this.acknowledge(job);
+    else this.transact(job, () => this.acknowledge(job, 'done'));
+  }
+
+  /** Answers a delivery in a transaction of its own, after the commits that are under way. */
+  transact({ lane, message }: Job, answer: () => void): void {
+    let isLate = false;
+    lane.outbox.send(message, [], (outcome) => {
+      if (outcome !== 'sent') return;
+      answer();
+      if (isLate) this.owner.settledLater(lane);
+    });
+    isLate = true;
   }
 
   end(job: Job, ending: JobEnding): void {
@@ -95,7 +109,7 @@ export class Settler {
     if (!this.canPublish(lane, publish)) return this.abandon(job, ending);
     const readyUs = this.owner.simulation.nowUs;
     let isLate = false;
-    lane.outbox.send(message, publish, (outcome) => {
+    const done = (outcome: PublishOutcome): void => {
       const durationUs = this.owner.simulation.nowUs - readyUs;
       if (isLate && outcome === 'sent' && reason === 'done' && this.owner.mode === 'transactions')
         this.journal.announce(outputDelayed, { workload: this.owner.nameId, queue: job.queueId, durationUs });
@@ -104,7 +118,8 @@ export class Settler {
       else if (job.isAcked) this.drop(job, ending);
       else this.reject(job, true, {});
       if (isLate && outcome !== 'unsent') this.owner.settledLater(lane);
-    });
+    };
+    lane.outbox.send(message, publish, done, ending.onAnswer);
     isLate = true;
   }
 

@@ -169,7 +169,7 @@ export const consumer = {
       .union([z.boolean(), z.enum(['shared', 'by_flag'])])
       .default(false)
       .describe(
-        "`shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not",
+        "`shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction, which a service commits once its output is confirmed. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not",
       ),
     {
       ...IN_CLIENT_CODE,

@@ -49,3 +49,51 @@ workloads:
     expect(messages.published).toBe(30);
   });
 });
+
+describe('a service with dedupe: shared', () => {
+  function runService(settings: string, chaos: string, outputArguments = '') {
+    const { by_workload: workloads } = run(`nodes: [mq1, mq2]
+queues: [{ name: orders, declare_on: mq1 }, { name: out, declare_on: mq1, arguments: { ${outputArguments} } }]
+workloads:
+  - name: shop
+    publish: { routing_key: orders, via: mq1, start: 1s, rate: 10/s, messages: 10, confirms: true, confirm_timeout: 1s, republish_unconfirmed: true }
+  - name: billing
+    service: { queue: orders, via: mq2, concurrency: 50, processing_time: 2s, dedupe: shared, publish: { routing_key: out, ${settings} } }
+  - { name: sink, consume: { queue: out, via: mq1, start: 10s } }
+chaos: [${chaos}]
+settle: 30s`);
+    return workloads['sink']!.delivered;
+  }
+
+  test.each(['confirms', 'transaction'])(
+    'with %s: true repeats an output that the broker never took',
+    (mode) => {
+      expect(runService(`${mode}: true`, '{ at: 2500ms, freeze: mq2 }, { at: 5s, kill: mq2, for: 1s }')).toBe(
+        10,
+      );
+    },
+  );
+
+  test('repeats a nacked output', () => {
+    expect(runService('confirms: true', '', 'x-max-length: 5, x-overflow: reject-publish')).toBe(10);
+  });
+
+  test.each(['confirms', 'transaction'])(
+    'with %s: true publishes once for copies that run at once',
+    (mode) => {
+      expect(runService(`${mode}: true`, '{ at: 1050ms, freeze: mq1, for: 3s }')).toBe(10);
+    },
+  );
+});
+
+test('a service in transactions commits the acknowledgements of the redeliveries that it skips', () => {
+  const { messages } = run(`nodes: [mq1]
+queues: [{ name: orders }, { name: out }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, messages: 5, confirms: true } }
+  - name: billing
+    service: { queue: orders, processing_time: 5s, dedupe: by_flag, publish: { routing_key: out, transaction: true } }
+chaos: [{ at: 2s, crash: billing, for: 1s }]
+settle: 10s`);
+  expect(messages).toMatchObject({ acked: 5, drained: 0 });
+});
