@@ -178,7 +178,7 @@ BRK-59 Each dead-lettering reverses the order of "x-death"
   Up to RabbitMQ 3.12, "x-death" lists the latest entry first, and every dead-lettering reverses the order of the others. Cycle detection depends on that order. A retry loop through two consecutive delay queues can therefore end after two rounds: the broker drops the message as a cycle, even though a consumer rejected it.
   rabbit_dead_letter:group_by_queue_and_reason/1, rabbit_dead_letter:is_cycle/2 | observed
 BRK-60 Alarms do not block direct connections
-  Shovels whose URI has no host, and the downstream side of federation, use direct connections inside their node. These have no socket that an alarm could block, so such a link keeps publishing, and can fill the disk completely. From RabbitMQ 4.2 they are notified of alarms. A shovel then pauses, but federation ignores the notification.
+  Shovels whose URI has no host, and the downstream side of federation, use direct connections inside their node. These have no socket that an alarm could block, so such a link keeps publishing, and can fill the disk completely. From RabbitMQ 4.2 they are notified of alarms, except those that another node had raised before they connected. A shovel then pauses, but federation ignores the notification.
   rabbit_direct:connect/5, rabbit_alarm:register/2
 BRK-61 Relaxed checks let a quorum queue pass as classic
   Since RabbitMQ 3.11.16, "quorum_queue.property_equivalence.relaxed_checks_on_redeclaration" accepts a declaration of type classic for an existing quorum queue. Only the dead-letter exchange and key, expiry, message TTL, both length limits and single active consumer must still match. A declaration without a type counts as classic only if a default queue type says so, as it does from 4.0 on.

@@ -31,6 +31,7 @@ const ROOM_PER_BURST_BYTE = 4;
 export class ReceiveBuffer<Segment extends { readonly bytes: number }> {
   capacityBytes: number = RECEIVE_BUFFER_BYTES.initial;
   isRead = true;
+  acceptedBytes = 0;
   /** What the owner was given since it stopped reading. Beyond the capacity, that is really still with the sender. */
   unreadBytes = 0;
   /** What the owner was not given for lack of room. */
@@ -49,6 +50,7 @@ export class ReceiveBuffer<Segment extends { readonly bytes: number }> {
   }
 
   accept(bytes: number, nowUs: number): void {
+    this.acceptedBytes += bytes;
     if (!this.isRead) {
       this.unreadBytes += bytes;
       return;

@@ -114,10 +114,8 @@ export class TcpEnd implements StreamEnd {
   isHalfClosed = false;
   /** False with a linger time of zero. */
   lingers = true;
-  private bytesAtEnd = 0;
+  private onLeave: (() => void) | undefined;
   private ending: CloseReason | undefined;
-  /** Bytes that this end dropped when it was reset or its machine lost power. */
-  private lostBytes = 0;
   /** The end of the connection, with the cause that the closing side gave. */
   private readonly closing = { because: 0 };
   /** The end of a relay's other connection. The relay writes data from each of the two ends into the other. */
@@ -276,19 +274,25 @@ export class TcpEnd implements StreamEnd {
     return this.peer.host;
   }
 
-  /** Bytes written here that have not arrived at the other end, or had not when the connection ended. */
+  /** Bytes written here that have not arrived at the other end. */
   get bytesWaiting(): number {
-    return this.state === 'open' ? this.bytesUnderWay : this.bytesAtEnd;
+    return this.outgoing.bytesWaiting + this.outgoing.receiveBuffer.withheldBytes;
   }
 
-  private get bytesUnderWay(): number {
-    const { bytesWaiting, receiveBuffer } = this.outgoing;
-    // What a relay has read before it stopped no longer depends on this connection.
-    if (receiveBuffer.withheldBytes > 0) return bytesWaiting + receiveBuffer.withheldBytes;
-    const { relayed } = this.peer;
-    if (relayed === undefined) return bytesWaiting;
-    const inRelay = this.peer.isMuted ? receiveBuffer.unreadBytes : 0;
-    return bytesWaiting + inRelay + (relayed.isOpen ? relayed.outgoing.bytesWaiting : relayed.lostBytes);
+  /** All bytes that have arrived at this end. */
+  get receivedBytes(): number {
+    return this.peer.outgoing.receiveBuffer.acceptedBytes;
+  }
+
+  /** All bytes that have arrived at the other end, which can be that of a relay. */
+  get deliveredBytes(): number {
+    return this.peer.receivedBytes;
+  }
+
+  /** Calls `then` as soon as nothing can arrive here any more. Only for journal records. */
+  whenEnded(then: () => void): void {
+    if (this.isOpen) this.onLeave = then;
+    else then();
   }
 
   /** The bytes that a client sees waiting for the link. Its send buffer hides some that get no answer. */
@@ -387,7 +391,7 @@ export class TcpEnd implements StreamEnd {
   close(reason: 'fin' | 'reset', because: number = this.because): void {
     if (this.state !== 'open') return;
     this.closing.because = because;
-    if (reason === 'reset') this.giveUp();
+    if (reason === 'reset') this.outgoing.abort();
     this.outgoing.send(ENDING, 40, reason);
     this.leave('closed');
   }
@@ -405,8 +409,8 @@ export class TcpEnd implements StreamEnd {
   resetOnTheWay(because: number): void {
     this.peer.closing.because ||= because;
     this.closing.because ||= because;
-    this.giveUp();
-    this.peer.giveUp();
+    this.outgoing.abort();
+    this.peer.outgoing.abort();
     this.peer.peerClosed('reset');
     this.peerClosed('reset');
   }
@@ -415,7 +419,7 @@ export class TcpEnd implements StreamEnd {
   vanish(): void {
     if (this.state !== 'open') return;
     this.closing.because = this.host.circumstances.outage;
-    this.giveUp();
+    this.outgoing.abort();
     this.outgoing.mute(true);
     this.leave('vanished');
     if (this.peer.isOpen && !this.peer.tellsHeartbeats) this.peer.outgoing.targetVanished();
@@ -425,11 +429,6 @@ export class TcpEnd implements StreamEnd {
   heartbeat(): void {
     if (!this.outgoing.isHeldUp) this.peer.toldHeartbeatUs = this.stack.simulation.nowUs;
     if (this.state === 'open' && this.peer.state === 'vanished') this.outgoing.sendToVanishedPeer(0);
-  }
-
-  private giveUp(): void {
-    this.lostBytes = this.outgoing.bytesWaiting + this.outgoing.receiveBuffer.withheldBytes;
-    this.outgoing.abort();
   }
 
   peerClosed(reason: CloseReason): void {
@@ -446,9 +445,9 @@ export class TcpEnd implements StreamEnd {
   }
 
   private leave(state: 'closed' | 'vanished'): void {
-    this.bytesAtEnd = this.bytesUnderWay;
     this.state = state;
     this.host.ends.delete(this);
+    this.onLeave?.();
     this.recordSilence();
     if (!this.peer.isOpen && !this.released) {
       this.released = true;

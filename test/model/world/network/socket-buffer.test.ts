@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parseScenario } from '../../../../sim/core/inputs/load.ts';
+import { deliveryLost } from '../../../../sim/model/world/records/messages.ts';
 
 function run(publisher: string, consumer: string, chaos: string) {
   const scenario = parseScenario(`
@@ -15,7 +16,12 @@ workloads:
   - { name: archive, consume: { queue: scans, ${consumer} } }
 chaos: [${chaos}]
 `);
-  return simulate(scenario, { seed: 1 }).result;
+  let recordedLosses = 0;
+  const { result } = simulate(scenario, {
+    seed: 1,
+    onJournal: (journal) => journal.on(deliveryLost, () => void (recordedLosses += 1)),
+  });
+  return { ...result, recordedLosses };
 }
 
 describe('NET-31: a socket that nobody reads fills up', () => {
@@ -80,6 +86,28 @@ describe('NET-33: the broker discards unsent data when it closes a socket', () =
       expect(causes.some(({ hazard }) => hazard === 'HAZ-20')).toBe(lost > 0);
     },
   );
+});
+
+describe('MIR-42: each auto-acked delivery that a proxy loses has a record', () => {
+  const FROZEN = '{ at: 2s, freeze_client: archive, for: 25s }';
+
+  test.each([
+    ['the client dies', '60s', `${FROZEN}, { at: 20s, kill_client: archive }`],
+    ['the proxy loses power', '60s', `${FROZEN}, { at: 20s, power_off: gate, for: 1s }`],
+    ['the frozen proxy dies', '60s', '{ at: 2s, freeze: gate }, { at: 20s, kill: gate, for: 1s }'],
+    ['the broker gives up first', '2s', '{ at: 2s, freeze: gate }, { at: 20s, kill: gate, for: 1s }'],
+    ['the proxy outlives the node', '60s', `${FROZEN}, { at: 20s, kill: oak, for: 1s }`],
+  ])('%s', (name, heartbeat, chaos) => {
+    const { messages, recordedLosses } = run(
+      'via: oak, body: 50kB, stop: 15s',
+      `via: gate, ack: auto, heartbeat: ${heartbeat}`,
+      chaos,
+    );
+    // These had reached the client's own receive buffer.
+    const arrived = name === 'the client dies' ? 4 : 0;
+    expect(recordedLosses).toBeGreaterThan(0);
+    expect(recordedLosses + arrived).toBe(messages.confirmed_lost);
+  });
 });
 
 test('CLI-12: a publisher that connects on demand also does so to republish', () => {

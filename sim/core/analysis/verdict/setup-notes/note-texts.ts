@@ -157,7 +157,7 @@ const sentences: NoteFormatters = {
     `publish from "${workload}" has been returned (312 NO_ROUTE), ${formatCounted(returned, 'time')} in all. Each time, the service requeues its input in "${queue}" and retries immediately`,
   link_passes_alarm: ({ link, resource, messages }) =>
     `${capitalise(nameLink(link))} moved ${formatCounted(messages, 'message')} despite the ${resource} alarm, because it publishes over a direct connection within its node. ` +
-    `${isFederationLink(link) ? 'Federation ignores alarms' : 'Up to RabbitMQ 4.1, alarms block only network connections'}, so it can ${resource === 'disk' ? 'fill the disk' : 'exhaust memory'}`,
+    `${isFederationLink(link) ? 'Federation ignores alarms' : "Such a connection misses every alarm up to RabbitMQ 4.1, and another node's earlier alarm from 4.2"}, so it can ${resource === 'disk' ? 'fill the disk' : 'exhaust memory'}`,
   retained_not_sent: ({ workload, publisher, why }) =>
     `The broker retained the last message of "${publisher}", but did not send it when "${workload}" subscribed: ` +
     (why === 'wildcard'

@@ -180,12 +180,8 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
     const { clientSocket, autoAcked } = this;
     const isOpen = clientSocket.isOpen && !this.isEnding;
     if (!this.isEnding) this.write(packet);
-    if (isOpen) autoAcked.written(message, queue, this.writtenBytes, this.arrivedBytes);
+    if (isOpen) autoAcked.written(message, queue, this.writtenBytes, clientSocket);
     else autoAcked.loseOne(this.node, message, queue, this.vm.why.ended(this) || clientSocket.because);
-  }
-
-  private get arrivedBytes(): number {
-    return this.writtenBytes - this.clientSocket.bytesWaiting;
   }
 
   /** Closes the connection when two checks, `intervalUs` apart, have found nothing new from the client. */
@@ -376,17 +372,15 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   protected publishLast(): void {}
 
   private closeSocket(): void {
-    const { clientSocket, arrivedBytes } = this;
+    const { clientSocket } = this;
     const because = this.vm.why.ended(this);
     this.heartbeat?.pause();
     this.alarmWait.end();
     // Closing also causes a reset if received data is unread.
-    if (clientSocket.isOpen && this.unread.length === 0 && !clientSocket.discardsOnClose())
-      clientSocket.close('fin', because || undefined);
-    else {
-      clientSocket.close('reset', because || undefined);
-      this.autoAcked.lose(this.node, arrivedBytes, because);
-    }
+    const isOrderly = clientSocket.isOpen && this.unread.length === 0 && !clientSocket.discardsOnClose();
+    const how = isOrderly ? 'fin' : 'reset';
+    clientSocket.close(how, because || undefined);
+    this.autoAcked.socketEnded(this.node, clientSocket, how, because);
     this.loseAllUnread();
   }
 
@@ -405,7 +399,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
     this.alarmWait.end();
     for (const payload of this.socket.abandonWaiting()) this.unread.push(payload as Received);
     this.loseAllUnread();
-    this.autoAcked.lose(this.node, this.arrivedBytes, why.now.outage);
+    this.autoAcked.socketEnded(this.node, this.clientSocket, 'reset', why.now.outage);
     this.abandonMailbox();
   }
 

@@ -5,6 +5,7 @@
  */
 import type { BasicMessage } from '../amqp/basic-message.ts';
 import { RingQueue } from '../../../../kernel/ring-queue.ts';
+import type { TcpEnd } from '../../../network/tcp.ts';
 import { deliveryLost } from '../../../records/messages.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import type { BrokerNode } from '../broker-node.ts';
@@ -21,9 +22,9 @@ interface WrittenMessage {
 export class AutoAcked {
   private readonly underWay = new RingQueue<WrittenMessage>();
 
-  /** Adds a message that ends at `endByte` of the stream. The first `arrivedBytes` of the stream have arrived. */
-  written(message: BasicMessage, queue: string, endByte: number, arrivedBytes: number): void {
-    this.forget(arrivedBytes);
+  /** Adds a message that ends at `endByte` of the stream from `socket`. */
+  written(message: BasicMessage, queue: string, endByte: number, socket: TcpEnd): void {
+    this.forget(socket.farEnd.receivedBytes);
     this.underWay.push({ message, queue, endByte });
   }
 
@@ -35,11 +36,23 @@ export class AutoAcked {
     }
   }
 
-  /** Records the messages that were lost on the way when the connection ended after `arrivedBytes`. */
-  lose(node: BrokerNode, arrivedBytes: number, because: number): void {
-    this.forget(arrivedBytes);
-    for (const { message, queue } of this.underWay) this.loseOne(node, message, queue, because);
+  /**
+   * Records the messages that never arrive once the broker's socket has ended. A reset loses those in that socket. What
+   * a proxy holds can still arrive, until the client's own connection ends.
+   */
+  socketEnded(node: BrokerNode, socket: TcpEnd, how: 'fin' | 'reset', because: number): void {
+    const { farEnd } = socket;
+    this.forget(farEnd.receivedBytes);
+    const messages = [...this.underWay];
     this.underWay.clear();
+    if (messages.length === 0) return;
+    const loseBetween = (fromByte: number, untilByte: number, cause: number): void => {
+      for (const { message, queue, endByte } of messages)
+        if (fromByte < endByte && endByte <= untilByte) this.loseOne(node, message, queue, cause);
+    };
+    const sentBytes = how === 'reset' ? socket.deliveredBytes : Infinity;
+    farEnd.whenEnded(() => loseBetween(farEnd.receivedBytes, sentBytes, because || farEnd.because));
+    loseBetween(sentBytes, Infinity, because);
   }
 
   /** Records a message as lost that was never sent, because the connection was already gone. */

@@ -191,7 +191,7 @@ export class Connection
   }
 
   protected noteAutoAcked(message: BasicMessage, queue: string): void {
-    this.autoAcked.written(message, queue, this.writtenBytes, this.writtenBytes - this.end.bytesWaiting);
+    this.autoAcked.written(message, queue, this.writtenBytes, this.end);
   }
 
   // --- methods ------------------------------------------------------------------------------------------------
@@ -258,8 +258,10 @@ export class Connection
       this.isAdmitted = true;
       this.node.context.counters?.connectionOpened();
       this.say({ type: 'connection.open-ok' });
-      if (!this.isDirect || node.context.config.blocksDirectConnections)
-        this.gate.begin(node.alarms.register(this.pid));
+      const { alarms } = node;
+      if (!this.isDirect) this.gate.begin(alarms.register(this.pid));
+      else if (node.context.config.blocksDirectConnections)
+        this.gate.begin(alarms.register(this.pid).filter((resource) => alarms.isSet(resource)));
       else this.vm.markRule(BRK_60);
     });
   }
@@ -463,7 +465,6 @@ export class Connection
   /** Ends the connection now. Its channels end, too, before they process their mailboxes (BRK-37). */
   protected stop(reason: ExitReason, closeNotice: 'farewell' | null = null): void {
     if (!this.alive) return;
-    const arrivedBytes = this.writtenBytes - this.end.bytesWaiting;
     const { why } = this.vm;
     why.noteEndUnlessKnown(this, why.now.outage);
     for (const channel of this.channels) {
@@ -474,12 +475,11 @@ export class Connection
     // even if an alarm has kept the connection from reading.
     const isRead = this.gate.unread.length === 0;
     const because = reason === 'heartbeat_timeout' || reason === 'dismissed' ? why.ended(this) : undefined;
-    if (this.end.isOpen && (isRead || closeNotice === 'farewell') && !this.end.discardsOnClose())
-      this.end.close('fin', because);
-    else {
-      this.end.close('reset', because);
-      this.autoAcked.lose(this.node, arrivedBytes, why.ended(this));
-    }
+    const isOrderly =
+      this.end.isOpen && (isRead || closeNotice === 'farewell') && !this.end.discardsOnClose();
+    const how = isOrderly ? 'fin' : 'reset';
+    this.end.close(how, because);
+    this.autoAcked.socketEnded(this.node, this.end, how, why.ended(this));
     this.exit(reason);
   }
 
@@ -519,7 +519,7 @@ export class Connection
     why.noteEnd(this, outage);
     this.gate.endWait();
     this.loseUnread();
-    this.autoAcked.lose(this.node, this.writtenBytes - this.end.bytesWaiting, outage);
+    this.autoAcked.socketEnded(this.node, this.end, 'reset', outage);
     for (const channel of this.channels) {
       why.noteEnd(channel, outage);
       channel.abandonMailbox();

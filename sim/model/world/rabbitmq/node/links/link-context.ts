@@ -6,7 +6,7 @@ export interface LinkContext {
   readonly context: NodeContext;
   readonly statuses: LinkStatuses;
   /** The alarms that the node knows. */
-  readonly alarms: Pick<Alarms, 'list'>;
+  readonly alarms: Pick<Alarms, 'list' | 'oldest'>;
   /** The setting `cluster_name`. Links write it into headers and names. */
   readonly clusterName: string;
   /**

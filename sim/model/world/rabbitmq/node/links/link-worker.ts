@@ -86,6 +86,8 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   private sourceQueueId = 0 as QueueId;
   private readonly connections: Partial<Record<LinkSide, LinkConnection>> = {};
   private readonly uris: Partial<Record<LinkSide, AmqpUri>> = {};
+  /** The record of the oldest alarm when the link connected to its destination, or 0. */
+  private earlierAlarm = 0;
   /** The connection that is being opened: the actions after its success and after its failure. */
   private opening: { readonly done: () => void; readonly failed: (reason: string) => void } | undefined;
   /** The answer that the link waits for. */
@@ -142,6 +144,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   protected connect(side: LinkSide, uris: readonly AmqpUri[], then: () => void): void {
     const uri = this.pickUri(uris);
     this.uris[side] = uri;
+    if (side === 'destination') this.earlierAlarm = this.home.alarms.oldest;
     const flowControl = side === 'destination' ? this.options.flowControl : undefined;
     this.connections[side] = new LinkConnection(this.vm, this, uri, `${this.name} ${side}`, flowControl);
     this.opening = {
@@ -392,7 +395,8 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   private noteAlarm(): void {
     const { context, alarms } = this.home;
     const pauses = context.config.blocksDirectConnections && this.options.flowControl?.heedsAlarms;
-    if (this.uris.destination?.isDirect !== true || pauses) return;
+    if (this.uris.destination?.isDirect !== true) return;
+    if (pauses && (this.earlierAlarm === 0 || this.earlierAlarm !== alarms.oldest)) return;
     const [alarm] = alarms.list();
     if (alarm === undefined) return;
     this.vm.markRule(BRK_60);
