@@ -3,7 +3,6 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import process, { argv } from 'node:process';
-import { passOnPriority } from '../../sim/tools/conform/host-process.ts';
 import { observeOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import { readRace } from '../races/folder.ts';
 import { listCommandEndsMs } from './commands.ts';
@@ -24,8 +23,6 @@ const { broker, observed } = await observeOnRealCluster(scenario, {
   repeats: 1,
   brokerFolder,
   bootPriority: os.getPriority(),
-  // The clients and commands run in this session, and need the brokers' priority to keep their schedule.
-  onProgress: ({ phase }) => void (phase === 'runs' && passOnPriority(process.pid)),
   tickMs: TICK_MS,
   inspect: ({ nodes }) =>
     nodes.forEach((node) => writeFileSync(path.join(logs, `${node.name}.log`), node.log())),

@@ -60,7 +60,11 @@ export async function recordRaces(
       mkdirSync(logs, { recursive: true });
       const logFolder = mkdtempSync(path.join(logs, 'unfinished-'));
       const beganMs = Date.now();
-      const reply = await laboratory.run({ folder, name, brokerFolder, logFolder }, limitMs, endBoot);
+      const reply = await laboratory.run(
+        { folder, name, brokerFolder, logFolder, isAlone: jobs === 1 },
+        limitMs,
+        endBoot,
+      );
       endBoot();
       if ('failure' in reply) {
         race.begun -= 1;
@@ -135,7 +139,9 @@ class LaboratoryProcess {
 
   private start(): ChildProcess {
     const worker = path.join(import.meta.dirname, `worker${path.extname(import.meta.filename)}`);
-    this.child = fork(worker, { env: { ...process.env, [LABORATORY_VARIABLE]: `${this.number}` } });
+    const env = { ...process.env, [LABORATORY_VARIABLE]: `${this.number}` };
+    // Only in a session of its own can the laboratory give its clients and CLI tools priority.
+    this.child = fork(worker, { env, detached: true });
     return this.child;
   }
 }

@@ -16,6 +16,8 @@ export interface RaceOrder {
   readonly name: string;
   readonly brokerFolder: string | undefined;
   readonly logFolder: string;
+  /** True if no other laboratory runs, so that the boot need not yield. */
+  readonly isAlone: boolean;
 }
 
 export type RaceReply = { readonly run: RealRaceRun } | { readonly failure: string };
@@ -27,6 +29,8 @@ export type RaceMessage = RaceReply | 'booted';
 const TICK_MS = 10;
 const BOOT_NICENESS = 10;
 
+// Ctrl-C does not reach this session. The laboratory cleans up on SIGTERM.
+process.on('disconnect', () => process.kill(process.pid));
 process.on('message', (order: RaceOrder) => {
   void makeRun(order)
     .then(
@@ -36,7 +40,7 @@ process.on('message', (order: RaceOrder) => {
     .then((reply) => process.connected && process.send!(reply));
 });
 
-async function makeRun({ folder, name, brokerFolder, logFolder }: RaceOrder): Promise<RealRaceRun> {
+async function makeRun({ folder, name, brokerFolder, logFolder, isAlone }: RaceOrder): Promise<RealRaceRun> {
   const alive: string[] = [];
   const clientLines: string[] = [];
   const inspect = ({ nodes }: RealCluster): void => {
@@ -51,7 +55,10 @@ async function makeRun({ folder, name, brokerFolder, logFolder }: RaceOrder): Pr
     repeats: 1,
     brokerFolder,
     priority: os.getPriority(),
-    bootPriority: Math.min(os.getPriority() + BOOT_NICENESS, os.constants.priority.PRIORITY_LOW),
+    bootPriority: Math.min(
+      os.getPriority() + (isAlone ? 0 : BOOT_NICENESS),
+      os.constants.priority.PRIORITY_LOW,
+    ),
     tickMs: TICK_MS,
     inspect,
     onProgress: ({ phase }) => void (phase === 'runs' && process.send!('booted' satisfies RaceMessage)),

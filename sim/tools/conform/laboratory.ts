@@ -21,6 +21,7 @@ import {
   thisComputer,
   type ComputerFacts,
 } from './this-computer.ts';
+import { passOnPriority } from './host-process.ts';
 import { formatIdleRules } from './idle-timeouts.ts';
 import { buildNetwork, loadFilterRules, removeNetwork } from './network.ts';
 import { removeDisks } from './node-disk.ts';
@@ -54,6 +55,9 @@ export interface LaboratoryOptions extends RealClientOptions {
   readonly inspect?: (cluster: RealCluster) => void;
 }
 
+const SESSION_FIELD = 3;
+const START_TIME_FIELD = 19;
+
 const ownerFile = `${stateFolder}.pid`;
 const interrupts: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
@@ -82,7 +86,7 @@ export async function observeOnRealCluster(
   if (substitute !== null) options.onWarning?.(substitute);
   takeOwnership();
   const priorityBefore = os.getPriority();
-  os.setPriority(priority);
+  setPriority(priority);
   const interrupted = (signal: NodeJS.Signals): void => {
     void cleanUp().finally(() => process.exit(signal === 'SIGINT' ? 130 : 143));
   };
@@ -101,9 +105,9 @@ export async function observeOnRealCluster(
       if (idleRules !== null) await loadFilterRules(idleRules);
       await removeDisks(stateFolder);
       try {
-        os.setPriority(options.bootPriority ?? priority);
+        setPriority(options.bootPriority ?? priority);
         await cluster.boot();
-        os.setPriority(priority);
+        setPriority(priority);
         for (const name of cluster.addresses.keys()) cluster.host(name).inheritPriority();
         notify('runs');
         observed.push(await observeOnce(scenario, cluster, metrics?.(repeat), options));
@@ -115,9 +119,15 @@ export async function observeOnRealCluster(
     return { broker: able.broker, observed };
   } finally {
     await cleanUp();
-    os.setPriority(priorityBefore);
+    setPriority(priorityBefore);
     for (const signal of interrupts) process.off(signal, interrupted);
   }
+}
+
+/** The clients and CLI tools run in this session, so it gets the priority too, unless it is that of a shell. */
+function setPriority(priority: number): void {
+  os.setPriority(priority);
+  if (readStatus('self')[SESSION_FIELD] === `${process.pid}`) passOnPriority(process.pid);
 }
 
 /** Makes this process the only laboratory. Throws LaboratoryError while another one runs; dead ones do not count. */
@@ -135,8 +145,13 @@ function takeOwnership(): void {
  * Start time of a process in kernel ticks, which distinguishes it from a later one with the same id. Empty: no process.
  */
 function readStartTime(processId: string): string {
+  return readStatus(processId)[START_TIME_FIELD] ?? '';
+}
+
+/** The fields of `/proc/PID/stat` after the command's name. */
+function readStatus(processId: string): readonly string[] {
   const stat = readOr(path.join('/proc', processId, 'stat'), '');
-  return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? '';
+  return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
 }
 
 async function cleanUp(): Promise<void> {
