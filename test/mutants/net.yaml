@@ -37,21 +37,21 @@
 
 - rule: NET-6
   breaks: 'goes on talking in the direction that still works'
-  file: sim/model/world/network/tcp-stream.ts
-  original: 'if (this.ackLink.isCut) this.stall(this.timeoutUs);'
+  file: sim/model/world/network/tcp-stall.ts
+  original: 'if (this.stream.ackLink.isCut) this.begin();'
   replacement: ''
   noticed_by: { file: test/model/world/network/tcp.test.ts, test: 'NET-6: a cut of one direction silences both ends of a busy' }
 
 - rule: NET-7
   breaks: 'forgets what waited through a cut'
   file: sim/model/world/network/tcp-stream.ts
-  original: 'this.stalled = false; this.sendAnew();'
-  replacement: 'this.stalled = false; this.segments.clear(); this.sendAnew();'
+  original: 'this.lastArrivalUs = simulation.nowUs;'
+  replacement: 'this.lastArrivalUs = simulation.nowUs; this.segments.queue.clear();'
   noticed_by: { file: test/model/world/network/tcp.test.ts, test: 'NET-7, NET-8: a connection delivers everything once' }
 
 - rule: NET-8
   breaks: 'repeats its packets every 200 ms however long a cut lasts'
-  file: sim/model/world/network/tcp-stream.ts
+  file: sim/model/world/network/tcp-stall.ts
   original: 'this.backoffUs = Math.min(2 * this.backoffUs, RETRANSMISSION_MAX_US);'
   replacement: 'this.backoffUs = Math.min(this.backoffUs, RETRANSMISSION_MAX_US);'
   noticed_by: { file: test/model/world/network/tcp.test.ts, test: 'NET-8: after a cut of' }
@@ -116,8 +116,8 @@
 - rule: NET-14
   breaks: 'lets the suspended go as soon as anything has drained'
   file: sim/model/world/network/tcp-stream.ts
-  original: 'if (this.bytesWaiting >= this.lowWatermarkBytes) return;'
-  replacement: ''
+  original: 'this.isFull && this.outstandingBytes < this.lowWatermarkBytes'
+  replacement: 'this.isFull'
   noticed_by: { file: test/model/world/erlang/busy-port.test.ts, test: 'a sender on a busy connection stays suspended' }
 
 - rule: NET-14

@@ -88,7 +88,7 @@ export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
   ['NET-4', at('the TCP model accounts for how often brokers write', 'sim/model/world/erlang/net-kernel.ts')],
   [
     'NET-6',
-    at('a sender whose acknowledgements are lost stalls too', 'sim/model/world/network/tcp-stream.ts'),
+    at('a sender whose acknowledgements are lost stalls too', 'sim/model/world/network/tcp-stall.ts'),
   ],
   [
     'NET-7',
@@ -99,7 +99,7 @@ export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
   ],
   [
     'NET-8',
-    at('a stalled connection retransmits with exponential backoff', 'sim/model/world/network/tcp-stream.ts'),
+    at('a stalled connection retransmits with exponential backoff', 'sim/model/world/network/tcp-stall.ts'),
   ],
   ['NET-26', at('chatter is sent and lost like data', 'sim/model/world/network/packet-flow.ts')],
   ['NET-29', at('writes wait for room in the buffer', 'sim/model/world/network/send-buffer.ts')],

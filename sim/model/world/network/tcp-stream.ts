@@ -1,91 +1,16 @@
 /**
- * One direction of a TCP connection: segments that have not arrived, their retransmissions, and the time at which the
- * other end last heard something. While its links lose packets, a `PacketFlow` decides when segments arrive. `tcp.ts`
- * describes connections and what is left out.
+ * One direction of a TCP connection: when its segments arrive, and when the other end last heard something. While its
+ * links lose packets, a `PacketFlow` decides that. `tcp.ts` describes connections and what is left out.
  */
-import { appendTo } from '../../kernel/append-to.ts';
-import { RingQueue } from '../../kernel/ring-queue.ts';
 import { Priority, type EventHandle } from '../../kernel/simulation.ts';
-import type { HeartbeatRhythm } from './heartbeat-rhythm.ts';
 import type { LinkListener, PacketPath } from './network.ts';
 import { PacketFlow, type FlowOwner } from './packet-flow.ts';
-import { computeTimeoutUs, GIVE_UP_AFTER_US, losesPacket, RETRANSMISSION_MAX_US } from './retransmission.ts';
 import { SEND_BUFFER_BYTES, WaitingWrites, WRITE_PART_BYTES } from './send-buffer.ts';
 import { APPLICATION_BUFFER_BYTES, CLIENT_SEND_BUFFER_BYTES, ReceiveBuffer } from './socket-buffer.ts';
+import type { CloseReason, StreamEnd, TcpOptions } from './tcp-owner.ts';
+import { NOTHING, type TcpSegment, TcpSegments } from './tcp-segments.ts';
 import type { TcpStack } from './tcp-stack.ts';
-
-/** Reason for the end of a connection, as the other end sees it. */
-export type CloseReason = 'fin' | 'reset' | 'timeout';
-
-export interface TcpOwner {
-  receive(payload: object): void;
-  closed(reason: CloseReason): void;
-  /** Called when an end that was full has fewer than `lowWatermarkBytes` waiting. */
-  drained?(): void;
-  /** Called when an end whose owner `awaitsRoom` takes data again. */
-  roomMade?(): void;
-  /**
-   * True: while the owner does not read, it only gets what fits its receive buffer. Absent: it gets everything, as a
-   * broker must, which records each publish that it never reads.
-   */
-  readonly hasReceiveWindow?: boolean;
-  /** Called when a fault silences the connection, with the record of the wait. Only for citing settings. */
-  silenced?(wait: number): void;
-  /** Time until the owner's next heartbeat. Undefined: any time within `chatterIntervalUs`. */
-  untilChatterUs?(): number | undefined;
-  /** Absent: `erlang`. */
-  readonly heartbeatRhythm?: HeartbeatRhythm;
-}
-
-interface TcpSegment {
-  payload: object;
-  /** More payloads that were written at the same instant. */
-  more: object[] | undefined;
-  bytes: number;
-  ending: CloseReason | undefined;
-  /** Planned time of arrival; Infinity while the connection is stalled or loses packets, or has no room for it. */
-  arrivesUs: number;
-}
-
-export interface TcpOptions {
-  /**
-   * Longest silence of an end whose owner works (heartbeats, ticks); 0 if it may be silent for ever. Such chatter is
-   * only sent over links that lose packets. Elsewhere it just makes both ends notice a stall without other traffic.
-   */
-  readonly chatterIntervalUs: number;
-  /** Size of the pieces in which the owner reads: only complete pieces are noticed. Absent: every byte is noticed. */
-  readonly pieceBytes?: number;
-  /**
-   * Number of bytes at which an end is full. Counts bytes that have not arrived and bytes that a blocked owner has not
-   * read. The end stays full until fewer than `lowWatermarkBytes` are left. Absent: the end is never full.
-   */
-  readonly highWatermarkBytes?: number;
-  readonly lowWatermarkBytes?: number;
-  /** Payloads of one instant share a segment up to this size, so that a reader can stop in a burst. */
-  readonly segmentMaxBytes?: number;
-  /**
-   * True: packets that have left a host still arrive after its end is reset or loses power (NET-9). Absent: they are
-   * dropped, for owners that count all of `bytesWaiting` as lost at that moment.
-   */
-  readonly keepsPacketsInFlight?: boolean;
-}
-
-/** Payload of a segment object that waits to be used again, and of each part of a large write but the last. */
-const NOTHING = {};
-
-/** One end of the connection, as its two directions see it. */
-export interface StreamEnd {
-  readonly host: { readonly powered: boolean };
-  readonly isOpen: boolean;
-  readonly owner: TcpOwner;
-  /** Called when the stream from this end stalls or goes on. */
-  recordSilence(): void;
-  /**
-   * Ends the connection. `reset`: also if a packet was answered by a reset, because the other end does not know the
-   * connection. `timeout`: the kernel has stopped retransmitting.
-   */
-  peerClosed(reason: CloseReason): void;
-}
+import { TcpStall } from './tcp-stall.ts';
 
 export class TcpStream implements LinkListener {
   private readonly id: number;
@@ -95,16 +20,12 @@ export class TcpStream implements LinkListener {
   private readonly pieceBytes: number;
   private readonly highWatermarkBytes: number;
   private readonly lowWatermarkBytes: number;
-  private readonly segmentMaxBytes: number;
   private readonly keepsPacketsInFlight: boolean;
   /** Arrival of the last packet that left before the source ended abruptly. */
   private inFlightUntilUs = 0;
-  private readonly segments = new RingQueue<TcpSegment>();
-  private tail: TcpSegment | undefined;
+  private readonly segments: TcpSegments;
   /** The last of `segments`, as far as the send buffer has had no room for them. */
   private readonly waiting = new WaitingWrites<TcpSegment>();
-  /** The object of the last arrived segment, which is used again: most connections have one segment on its way. */
-  private spare: TcpSegment | undefined;
   /** Planned arrival of the last segment. */
   private lastArrivalUs = 0;
   /** Carries the segments from the time that a link loses packets until the sender has recovered from the last loss. */
@@ -115,20 +36,8 @@ export class TcpStream implements LinkListener {
    * earlier epoch are ignored.
    */
   private epoch: number;
-  private stalled = false;
-  /** The beginning of the latest stall, and the step of `chaos` that had cut a link at that time. */
-  private readonly latestStall = { sinceUs: 0, because: 0 };
+  private readonly stall: TcpStall;
   private mutedSinceUs = Infinity;
-  private backoffUs = 0;
-  /**
-   * True if the link is cut and no packet has been sent since. If the cut ends before a packet is sent, the connection
-   * goes on as if there had been no cut.
-   */
-  private untried = false;
-  private lossSuspicion: EventHandle = 0;
-  /** True if the suspected loss concerns a packet that was really sent, not the next heartbeat or tick. */
-  private suspicionIsFirm = false;
-  private retransmission: EventHandle = 0;
   bytesWaiting = 0;
   readonly receiveBuffer = new ReceiveBuffer<TcpSegment>();
   private isRoomAwaited = false;
@@ -136,18 +45,19 @@ export class TcpStream implements LinkListener {
 
   constructor(
     private readonly stack: TcpStack,
-    private readonly source: StreamEnd,
-    private readonly target: StreamEnd,
-    private readonly dataLink: PacketPath,
-    private readonly ackLink: PacketPath,
+    readonly source: StreamEnd,
+    readonly target: StreamEnd,
+    readonly dataLink: PacketPath,
+    readonly ackLink: PacketPath,
     options: TcpOptions,
   ) {
     this.chatterIntervalUs = options.chatterIntervalUs;
     this.pieceBytes = options.pieceBytes ?? 0;
     this.highWatermarkBytes = options.highWatermarkBytes ?? Infinity;
     this.lowWatermarkBytes = options.lowWatermarkBytes ?? 0;
-    this.segmentMaxBytes = options.segmentMaxBytes ?? Infinity;
+    this.segments = new TcpSegments(options.segmentMaxBytes ?? Infinity);
     this.keepsPacketsInFlight = options.keepsPacketsInFlight ?? false;
+    this.stall = new TcpStall(stack, this);
     this.id = stack.add(this);
     this.epoch = stack.nextEpoch();
     dataLink.subscribe(this);
@@ -163,10 +73,6 @@ export class TcpStream implements LinkListener {
     return this.dataLink.latencyUs + this.ackLink.latencyUs;
   }
 
-  private get timeoutUs(): number {
-    return computeTimeoutUs(this.roundTripUs);
-  }
-
   /** The latest gaps between arrivals of chatter. Empty unless packets are lost: then chatter is regular. */
   get chatterGapsUs(): readonly number[] {
     return this.flow?.chatterGapsUs ?? [];
@@ -178,12 +84,12 @@ export class TcpStream implements LinkListener {
   }
 
   get isStalled(): boolean {
-    return this.stalled;
+    return this.stall.isActive;
   }
 
   /** True if a link is cut, or was cut and the next retransmission is still to come. */
   get isHeldUp(): boolean {
-    return this.stalled || this.dataLink.isCut || this.ackLink.isCut;
+    return this.isStalled || this.dataLink.isCut || this.ackLink.isCut;
   }
 
   /** The step of `chaos` that has cut one of its links; 0: none. */
@@ -194,20 +100,20 @@ export class TcpStream implements LinkListener {
 
   /** The step of `chaos` behind the present fault of this stream; 0: none. */
   get because(): number {
-    return (this.stalled && this.latestStall.because) || this.dataLink.because || this.ackLink.because;
+    return (this.isStalled && this.stall.because) || this.dataLink.because || this.ackLink.because;
   }
 
   /** Time at which the target last heard from this direction, if its owner looked now. */
   lastHeardUs(): number {
     if (this.flow !== undefined) return Math.min(this.flow.lastHeardUs(), this.mutedSinceUs);
     const nowUs = this.stack.simulation.nowUs;
-    const heardUs = this.stalled ? this.latestStall.sinceUs : nowUs - this.unfinishedUs(nowUs);
+    const heardUs = this.isStalled ? this.stall.sinceUs : nowUs - this.unfinishedUs(nowUs);
     return Math.min(heardUs, this.mutedSinceUs);
   }
 
   /** Time for which the present piece has been arriving over a narrow link. Chatter waits behind the piece. */
   private unfinishedUs(nowUs: number): number {
-    const coming = this.pieceBytes > 0 ? this.segments.peek() : undefined;
+    const coming = this.pieceBytes > 0 ? this.segments.queue.peek() : undefined;
     if (coming === undefined) return 0;
     const sinceUs = nowUs - (coming.arrivesUs - this.dataLink.serialisationUs(coming.bytes));
     return sinceUs > 0 ? sinceUs % this.dataLink.serialisationUs(this.pieceBytes) : 0;
@@ -249,7 +155,7 @@ export class TcpStream implements LinkListener {
 
   private get isBackedUp(): boolean {
     const { initial, grown } = CLIENT_SEND_BUFFER_BYTES;
-    if (this.stalled && this.bytesWaiting > initial + APPLICATION_BUFFER_BYTES) return true;
+    if (this.isStalled && this.bytesWaiting > initial + APPLICATION_BUFFER_BYTES) return true;
     return this.bytesWaiting + this.receiveBuffer.excessBytes > grown + APPLICATION_BUFFER_BYTES;
   }
 
@@ -271,33 +177,23 @@ export class TcpStream implements LinkListener {
     if (this.outstandingBytes >= this.highWatermarkBytes) this.isFull = true;
     const { simulation } = this.stack;
     if (this.flow !== undefined) {
-      this.append(this.segment(payload, bytes, ending, Infinity));
+      this.segments.add(payload, bytes, ending, Infinity);
       return this.flow.write(bytes);
     }
-    if (this.stalled) {
-      if (this.untried) this.loseFirstPacket();
-      return this.append(this.segment(payload, bytes, ending, Infinity));
+    if (this.isStalled) {
+      if (this.stall.isUntried) this.stall.loseFirstPacket();
+      return void this.segments.add(payload, bytes, ending, Infinity);
     }
     if (this.bytesWaiting > SEND_BUFFER_BYTES && (this.dataLink.isNarrow || !this.waiting.isEmpty))
-      return this.awaitRoom(this.segment(payload, bytes, ending, Infinity));
+      return this.awaitRoom(this.segments.add(payload, bytes, ending, Infinity));
     let arrivalUs = simulation.nowUs + this.dataLink.transmitUs(bytes);
     if (arrivalUs < this.lastArrivalUs) arrivalUs = this.lastArrivalUs;
-    const tail = this.tail;
-    if (
-      tail !== undefined &&
-      this.lastArrivalUs === arrivalUs &&
-      tail.bytes < this.segmentMaxBytes &&
-      ending === undefined &&
-      tail.ending === undefined
-    ) {
-      tail.more = appendTo(tail.more, payload);
-      tail.bytes += bytes;
-      return;
-    }
+    const joinsLast = this.lastArrivalUs === arrivalUs && ending === undefined;
+    if (joinsLast && this.segments.extendLast(payload, bytes)) return;
     this.lastArrivalUs = arrivalUs;
-    this.append(this.segment(payload, bytes, ending, arrivalUs));
+    this.segments.add(payload, bytes, ending, arrivalUs);
     this.stack.scheduleArrival(this.id, this.epoch, arrivalUs);
-    if (this.ackLink.isCut) this.awaitAnswer();
+    if (this.ackLink.isCut) this.stall.awaitAnswer();
   }
 
   private sendInParts(payload: object, bytes: number): void {
@@ -308,10 +204,9 @@ export class TcpStream implements LinkListener {
   }
 
   private awaitRoom(segment: TcpSegment): void {
-    this.append(segment);
     this.waiting.add(segment, this.stack.simulation.nowUs);
     this.fillBuffer();
-    if (this.ackLink.isCut) this.awaitAnswer();
+    if (this.ackLink.isCut) this.stall.awaitAnswer();
   }
 
   /** Plans the arrivals of waiting segments. Without a bandwidth limit they hold up nobody, so all leave at once. */
@@ -329,37 +224,15 @@ export class TcpStream implements LinkListener {
     }
   }
 
-  private segment(
-    payload: object,
-    bytes: number,
-    ending: CloseReason | undefined,
-    arrivesUs: number,
-  ): TcpSegment {
-    const { spare } = this;
-    if (spare === undefined) return { payload, more: undefined, bytes, ending, arrivesUs };
-    this.spare = undefined;
-    spare.payload = payload;
-    spare.bytes = bytes;
-    spare.ending = ending;
-    spare.arrivesUs = arrivesUs;
-    return spare;
-  }
-
-  private append(segment: TcpSegment): void {
-    this.segments.push(segment);
-    this.tail = segment;
-  }
-
   arrive(epoch: number): void {
     if (epoch !== this.epoch) return;
-    if (this.dataLink.isCut || !this.target.host.powered) return this.stall(this.timeoutUs);
+    if (this.dataLink.isCut || !this.target.host.powered) return this.stall.begin();
     this.deliver();
   }
 
   private deliver(): void {
-    const segment = this.segments.shift();
+    const segment = this.segments.queue.shift();
     if (segment === undefined) return;
-    if (this.segments.length === 0) this.tail = undefined;
     if (!this.target.isOpen) return this.answerWithReset();
     this.bytesWaiting -= segment.bytes;
     if (!this.waiting.isEmpty) this.fillBuffer();
@@ -383,9 +256,7 @@ export class TcpStream implements LinkListener {
     this.receiveBuffer.accept(segment.bytes, this.stack.simulation.nowUs);
     if (this.isFull || this.isRoomAwaited) this.reportRoom();
     const { payload, more, ending } = segment;
-    segment.payload = NOTHING;
-    segment.more = undefined;
-    this.spare = segment;
+    this.segments.recycle(segment);
     if (ending !== undefined) return this.target.peerClosed(ending);
     this.handOver(payload, more);
   }
@@ -410,15 +281,15 @@ export class TcpStream implements LinkListener {
    */
   linkCut(): void {
     if (this.flow !== undefined) return this.followFlow();
-    if (this.stalled) return;
-    const isSpeaking = this.segments.length > 0;
+    if (this.isStalled) return;
+    const isSpeaking = !this.segments.isEmpty;
     if (this.dataLink.isCut) {
       if (this.chatterIntervalUs === 0) return;
-      this.stall(this.timeoutUs + (isSpeaking ? 0 : this.firstSilenceUs()));
-      this.untried = !isSpeaking;
-    } else if (isSpeaking) this.awaitAnswer();
-    else if (this.lossSuspicion === 0 && this.chatterIntervalUs > 0)
-      this.suspectLossAfter(this.timeoutUs + this.firstSilenceUs());
+      this.stall.begin(isSpeaking ? 0 : this.firstSilenceUs());
+      this.stall.isUntried = !isSpeaking;
+    } else if (isSpeaking) this.stall.awaitAnswer();
+    else if (!this.stall.suspectsLoss && this.chatterIntervalUs > 0)
+      this.stall.suspectLoss(this.firstSilenceUs());
   }
 
   /**
@@ -433,44 +304,17 @@ export class TcpStream implements LinkListener {
   /** The owner says something after `delayUs` that a machine without memory of the connection will hear. */
   sendToVanishedPeer(delayUs: number): void {
     if (this.flow !== undefined) return delayUs === 0 ? this.flow.writeChatter() : undefined;
-    if (this.stalled || this.segments.length > 0) return;
-    this.stall(this.timeoutUs + delayUs);
-    this.untried = delayUs > 0;
+    if (this.isStalled || !this.segments.isEmpty) return;
+    this.stall.begin(delayUs);
+    this.stall.isUntried = delayUs > 0;
   }
 
   linkHealed(): void {
     if (this.flow !== undefined) return this.followFlow();
-    if (!this.untried || this.dataLink.isCut || this.ackLink.isCut || !this.target.isOpen) return;
-    this.stack.simulation.cancel(this.retransmission);
-    this.retransmission = 0;
-    this.untried = false;
-    this.stalled = false;
+    if (!this.stall.isUntried || this.dataLink.isCut || this.ackLink.isCut || !this.target.isOpen) return;
+    this.stall.revoke();
     if (this.isLossy) this.sendAnew();
     this.source.recordSilence();
-  }
-
-  /** Handles the first packet sent into a cut. Without it, the next heartbeat or tick would have been lost first. */
-  private loseFirstPacket(): void {
-    const { simulation } = this.stack;
-    this.untried = false;
-    simulation.cancel(this.retransmission);
-    this.retransmission = simulation.after(this.timeoutUs, Priority.network, () => this.retransmit());
-  }
-
-  /** Waits for an acknowledgement that will not come. The sender notices after a retransmission timeout. */
-  private awaitAnswer(): void {
-    if (this.suspicionIsFirm) return;
-    if (this.lossSuspicion !== 0) this.stack.simulation.cancel(this.lossSuspicion);
-    this.suspicionIsFirm = true;
-    this.suspectLossAfter(this.timeoutUs);
-  }
-
-  private suspectLossAfter(delayUs: number): void {
-    this.lossSuspicion = this.stack.simulation.after(delayUs, Priority.network, () => {
-      this.lossSuspicion = 0;
-      this.suspicionIsFirm = false;
-      if (this.ackLink.isCut) this.stall(this.timeoutUs);
-    });
   }
 
   private firstSilenceUs(): number {
@@ -480,60 +324,24 @@ export class TcpStream implements LinkListener {
     return this.source.owner.untilChatterUs?.() ?? drawnUs;
   }
 
-  private stall(firstRetransmissionUs: number): void {
-    if (this.stalled) return;
-    this.noteStall();
-    this.epoch = this.stack.nextEpoch();
-    this.backoffUs = this.timeoutUs + this.stack.timeoutExcessUs;
-    this.retransmission = this.stack.simulation.after(firstRetransmissionUs, Priority.network, () =>
-      this.retransmit(),
-    );
-  }
-
-  private noteStall(): void {
-    this.stalled = true;
-    this.latestStall.sinceUs = this.stack.simulation.nowUs;
-    this.latestStall.because = this.dataLink.because || this.ackLink.because;
-    this.source.recordSilence();
-  }
-
-  private retransmit(): void {
-    this.retransmission = 0;
-    this.untried = false;
-    const { simulation } = this.stack;
-    if (losesPacket(this.dataLink) || losesPacket(this.ackLink) || !this.target.host.powered) {
-      if (simulation.nowUs - this.latestStall.sinceUs >= GIVE_UP_AFTER_US)
-        return this.source.peerClosed('timeout');
-      this.backoffUs = Math.min(2 * this.backoffUs, RETRANSMISSION_MAX_US);
-      this.retransmission = simulation.after(this.backoffUs, Priority.network, () => this.retransmit());
-      return;
-    }
-    if (!this.target.isOpen) return this.source.peerClosed('reset');
-    this.stalled = false;
-    this.sendAnew();
-    this.source.recordSilence();
-  }
-
   /** Plans the arrivals of waiting segments again, because the link has improved. */
   linkWidened(): void {
-    if (this.stalled || this.segments.length === 0) return;
-    this.epoch = this.stack.nextEpoch();
+    if (this.isStalled || this.segments.isEmpty) return;
+    this.cancelArrivals();
     this.sendAnew();
   }
 
   linkLossChanged(): void {
     if (this.flow !== undefined) return this.followFlow();
-    if (this.stalled || !this.isLossy) return;
+    if (this.isStalled || !this.isLossy) return;
     this.dataLink.giveBack(this.bytesWaiting - this.waiting.bytes);
-    this.epoch = this.stack.nextEpoch();
+    this.cancelArrivals();
     this.sendAnew();
   }
 
   private startFlow(): void {
     const { target, stack } = this;
-    stack.simulation.cancel(this.lossSuspicion);
-    this.lossSuspicion = 0;
-    this.suspicionIsFirm = false;
+    this.stall.cancelSuspicion();
     const owner: FlowOwner = {
       findReverse: () => this.reverse?.flow,
       findTargetState: () => {
@@ -571,23 +379,27 @@ export class TcpStream implements LinkListener {
     const { isBackingOff, isRecovering } = this.flow!;
     const isCut = this.dataLink.isCut || this.ackLink.isCut;
     if (isBackingOff || (isCut && this.chatterIntervalUs > 0)) {
-      if (!this.stalled) this.noteStall();
+      if (!this.isStalled) this.stall.note();
       return;
     }
-    if (this.stalled) {
-      this.stalled = false;
+    if (this.isStalled) {
+      this.stall.isActive = false;
       this.source.recordSilence();
     }
     if (!this.isLossy && !isCut && !isRecovering && this.target.isOpen) this.sendAnew();
   }
 
-  private sendAnew(): void {
+  cancelArrivals(): void {
+    this.epoch = this.stack.nextEpoch();
+  }
+
+  sendAnew(): void {
     const { simulation } = this.stack;
     this.stopFlow();
     if (this.isLossy) this.startFlow();
     this.lastArrivalUs = simulation.nowUs;
     this.waiting.clear();
-    for (const segment of this.segments) {
+    for (const segment of this.segments.queue) {
       if (this.flow !== undefined) {
         this.flow.write(segment.bytes);
         continue;
@@ -601,8 +413,8 @@ export class TcpStream implements LinkListener {
   /** Ends the stream abruptly. Packets in flight get their one chance to arrive, since nobody repeats them. */
   abort(): void {
     const { simulation } = this.stack;
-    if (this.keepsPacketsInFlight && !this.stalled && this.flow === undefined)
-      for (const { payload, more, arrivesUs } of this.segments) {
+    if (this.keepsPacketsInFlight && !this.isStalled && this.flow === undefined)
+      for (const { payload, more, arrivesUs } of this.segments.queue) {
         const delayUs = arrivesUs - simulation.nowUs;
         if (delayUs >= this.dataLink.latencyUs) break;
         this.inFlightUntilUs = arrivesUs;
@@ -620,22 +432,20 @@ export class TcpStream implements LinkListener {
     if (this.flow !== undefined) {
       this.stopFlow();
       this.startFlow();
-    } else if (!this.stalled && this.bytesWaiting > 0)
+    } else if (!this.isStalled && this.bytesWaiting > 0)
       this.dataLink.giveBack(this.bytesWaiting - this.waiting.bytes);
     this.waiting.clear();
-    this.segments.clear();
+    this.segments.queue.clear();
     this.receiveBuffer.dropWithheld();
-    this.tail = undefined;
     this.bytesWaiting = 0;
-    this.epoch = this.stack.nextEpoch();
+    this.cancelArrivals();
   }
 
   release(): void {
     this.discard();
     this.stopFlow();
-    const { simulation } = this.stack;
-    if (this.lossSuspicion !== 0) simulation.cancel(this.lossSuspicion);
-    if (this.retransmission !== 0) simulation.cancel(this.retransmission);
+    this.stall.cancelSuspicion();
+    this.stall.cancelRetransmission();
     this.dataLink.unsubscribe(this);
     this.ackLink.unsubscribe(this);
     this.stack.remove(this.id);

@@ -21,11 +21,12 @@ import {
 import type { IdleLimit } from './idle-limit.ts';
 import type { Link } from './network.ts';
 import { CLIENT_SEND_BUFFER_BYTES } from './socket-buffer.ts';
-import { TcpStream, type CloseReason, type StreamEnd, type TcpOptions, type TcpOwner } from './tcp-stream.ts';
+import type { CloseReason, StreamEnd, TcpOptions, TcpOwner } from './tcp-owner.ts';
+import { TcpStream } from './tcp-stream.ts';
 import type { TcpStack } from './tcp-stack.ts';
 import { addCause, Wait } from '../records/reasons.ts';
 
-export type { CloseReason, TcpOptions, TcpOwner } from './tcp-stream.ts';
+export type { CloseReason, TcpOptions, TcpOwner } from './tcp-owner.ts';
 
 const { NET_30, NET_31, NET_33 } = rulesByName;
 

@@ -1,0 +1,117 @@
+/** Builds a publisher, and checks the rules between its fields. */
+import { planDelayQueue } from '../../../model/world/clients/retries.ts';
+import type { ClientTopology, PublishOptions } from '../../../model/world/clients/workload-options.ts';
+import type { Workload } from '../workload-model.ts';
+import type { PublisherParts } from '../frameworks/framework.ts';
+import { configureFramework } from '../frameworks/frameworks.ts';
+import type { WrittenWorkload } from '../schema/scenario.ts';
+import { checkSettings } from './frameworks.ts';
+import type { WrittenPublisher } from '../protocols/translation.ts';
+import { type WorkloadPlace, knownIn } from './workload-place.ts';
+import { buildClient, buildTargetDeclaration } from './client.ts';
+
+export function buildPublisher(
+  place: WorkloadPlace,
+  given: WrittenPublisher,
+): Extract<Workload, { kind: 'publish' }> {
+  const { at, identity } = place;
+  const { headers, transaction, watchdog, buffer } = given;
+  checkSettings(at, given);
+  const configured = configureFramework(given);
+  const parts: PublisherParts =
+    configured?.framework.planPublisher(
+      configured.values,
+      place.queues.createContext(given.routing_key[0]!, given.vhost),
+    ) ?? {};
+  const confirms = given.confirms ?? (parts.confirms === true && transaction === undefined);
+  const ofConfirming: PublisherParts = confirms ? parts : {};
+  const exchange = given.exchange || (parts.exchange ?? '');
+  const topology = declareTargets(place, given, parts);
+  knownIn(place, given.vhost, ['exchange'], exchange, 'exchange');
+  if (given.rate === undefined && given.messages === undefined)
+    at.key.problem('a publisher needs rate, messages or both');
+  if (confirms && transaction !== undefined)
+    at.in('transaction').key.problem('a channel cannot use both publisher confirms and transactions');
+  const ofConfirms = {
+    republish_unconfirmed: given.republish_unconfirmed === true && transaction === undefined,
+    confirm_timeout: given.confirm_timeout !== null,
+    max_in_flight: given.max_in_flight !== undefined,
+    watchdog: watchdog !== undefined,
+  };
+  for (const [key, isGiven] of Object.entries(ofConfirms))
+    if (isGiven && !confirms) at.in(key).key.problem('this requires confirms: true');
+  if (buffer === 'outbox' && !confirms && transaction === undefined)
+    at.in('buffer').problem('an outbox requires confirms: true');
+  if (typeof buffer === 'number' && given.rate === undefined)
+    at.in('buffer').problem(
+      'a buffer in memory requires rate',
+      'without it, messages wait until they can be sent',
+    );
+  const queueDeclaration = buildTargetDeclaration(at, given);
+  return {
+    kind: 'publish',
+    ...identity,
+    ...buildClient(place, given, parts),
+    exchange,
+    routingKeys: given.routing_key,
+    ratePerSecond: given.rate ?? null,
+    messages: given.messages ?? null,
+    confirms,
+    persistent: given.persistent ?? parts.persistent ?? true,
+    mandatory: given.mandatory ?? parts.mandatory ?? false,
+    bodyBytes: given.body,
+    headers,
+    expirationUs: given.expiration ?? null,
+    priorities: given.priority,
+    confirmTimeoutUs: given.confirm_timeout ?? ofConfirming.confirmTimeoutUs ?? null,
+    republishUnconfirmed:
+      buffer === 'outbox' || (given.republish_unconfirmed ?? ofConfirming.republishUnconfirmed ?? false),
+    maxInFlight: given.max_in_flight ?? ofConfirming.maxInFlight ?? null,
+    ...(watchdog !== undefined && { watchdogUs: watchdog }),
+    ...(given.trace && { trace: true as const }),
+    ...(transaction !== undefined && { transaction }),
+    ...(queueDeclaration && { queueDeclaration }),
+    ...(topology && { topology }),
+    ...(buffer !== undefined && { buffer }),
+    ...(parts.buffersWhileDisconnected && { buffersWhileDisconnected: true }),
+    ...(parts.sendRetry && { sendRetry: parts.sendRetry }),
+    ...planCountdown(given, parts, exchange, topology),
+  };
+}
+
+/** With a countdown, a framework that has delay queues publishes to those instead. */
+function planCountdown(
+  { countdown, routing_key: routingKeys, declare }: NonNullable<WrittenWorkload['publish']>,
+  { delayQueueType }: PublisherParts,
+  exchange: string,
+  topology: ClientTopology = { exchanges: [], queues: [], bindings: [] },
+): Partial<PublishOptions> {
+  if (countdown === undefined) return {};
+  if (delayQueueType === undefined || declare !== undefined) return { countdownUs: countdown };
+  // These are apart from the queues of a consumer's retries, whose arguments may differ.
+  const queues = routingKeys.map((key) =>
+    planDelayQueue({ delayQueueType }, countdown, exchange, key, 'countdown'),
+  );
+  return {
+    exchange: '',
+    routingKeys: queues.map(({ queue }) => queue),
+    topology: { ...topology, queues: [...topology.queues, ...queues] },
+  };
+}
+
+/** What a framework's publisher declares on each channel. Behind the default exchange, routing keys name queues. */
+function declareTargets(
+  { queues }: WorkloadPlace,
+  { exchange, routing_key: routingKeys, vhost }: NonNullable<WrittenWorkload['publish']>,
+  { declares, topology }: PublisherParts,
+): ClientTopology | undefined {
+  const declare = (queue: string) => ({ queue, ...queues.declare(queue, declares ?? {}, vhost) });
+  if (topology !== undefined)
+    return { ...topology, queues: topology.queues.map(({ queue }) => declare(queue)) };
+  if (declares === undefined || exchange !== '') return undefined;
+  return {
+    exchanges: [],
+    queues: [...new Set(routingKeys)].filter((key) => key !== '').map(declare),
+    bindings: [],
+  };
+}
