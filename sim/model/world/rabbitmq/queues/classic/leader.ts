@@ -53,6 +53,8 @@ export class Leader implements QueueBehaviour, LeaderProcess {
   readonly consumerLoss = { because: 0 };
   /** True after a recovery until the queue applies its limits. */
   awaitsLimits = false;
+  /** Publishes wait for that, as they do behind `recovery_barrier`. */
+  private readonly earlyPublishes: Extract<QueueMailbox, Message<'deliver'>>[] = [];
 
   /** `backingQueue` is empty until the process is told to recover or declare. */
   constructor(
@@ -106,6 +108,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     const version = readStorageVersion(config, record);
     if (version !== this.backingQueue.storage.version)
       this.backingQueue.convert(chooseStorage(config, version));
+    for (const publish of this.earlyPublishes.splice(0)) if (this.life.isRunning) this.work.publish(publish);
   }
 
   // --- order and cost of messages ----------------------------------------------------------------------------
@@ -165,7 +168,8 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     }
     switch (message.type) {
       case 'deliver':
-        this.work.publish(message);
+        if (this.awaitsLimits) this.earlyPublishes.push(message);
+        else this.work.publish(message);
         break;
       case 'ack':
         this.work.ack(message);
