@@ -38,6 +38,6 @@
 - rule: CLI-20
   breaks: 'processes what it has handled before'
   file: sim/model/world/clients/deduplicator.ts
-  original: 'if (!this.hasHandled(job.message, job.queueId)) return false;'
+  original: 'if (!this.hasHandled(job.message, job.queueId) && !this.isLocked(job)) return false;'
   replacement: 'if (!this.hasHandled(job.message, job.queueId) || job.number > 0) return false;'
   noticed_by: { file: test/model/world/clients/consumer.test.ts, test: 'a consumer with dedupe drops messages that it has handled' }

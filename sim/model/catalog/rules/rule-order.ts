@@ -9,7 +9,7 @@ const RELEASED = `
   V40-5 QQ-30 KB-1..4 KB-8..9 KB-20 KB-22..23 KB-25 KB-28 KB-30 KB-44 KB-64 KB-66 CLI-22 BRK-61..62 V40-6 B4-18 QQ-31
   CLI-23..26 MEM-1..17 DSK-1..8 BRK-63..81 CLU-30 QQ-32..43 S4-22..25 NET-26..27 MIR-54 PAR-34..41 NET-28 V40-7
   MQ-1..20 MJ-1..5 S4-26..33 CLI-27 SP-1..9 A1-1..6 A1-8 A1-10 A1-13..17 V44-1..2 CLI-28 MQ-21..25 MJ-6..8 SP-10 A1-18
-  BRK-85..87 KB-29 V44-3 NET-29..30`;
+  BRK-85..87 KB-29 V44-3 NET-29..31 CLU-31 NET-32..34 PAR-42 QQ-44..54 MIR-55..61 BRK-88`;
 
 function expandRange(range: string): readonly string[] {
   const [chapter, first, last = first] = range.split(/-|\.\./);
