@@ -327,3 +327,13 @@ describe('files that a scenario may import', () => {
     expect(first).toBe(`hostile.json:${message}`);
   });
 });
+
+test.each([
+  ['rabbit2', ['write "rabbit@rabbit2"']],
+  ['rabbit@rabbit2', []],
+])('an imported policy that mirrors to %s gets the warnings %j', (node, hints) => {
+  const policies = [{ ...small.policies[0], definition: { 'ha-mode': 'nodes', 'ha-params': [node] } }];
+  write('hosts.json', JSON.stringify({ ...small, policies }));
+  const { warnings = [] } = only(scenario('', 'hosts.json'));
+  expect(warnings.map(({ hint }) => hint)).toEqual(hints);
+});

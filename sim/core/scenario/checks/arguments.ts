@@ -403,6 +403,11 @@ function checkMirroringParams(at: Checker, definition: FieldTable): FieldValue |
       return name;
     }
     place.in(index).known(toShortNodeName(name), 'node');
+    // Short names belong to the scenario language. An imported file is what the real broker gets.
+    if (place.isImported && !name.includes('@'))
+      place
+        .in(index)
+        .warn(`RabbitMQ places no mirror on "${name}", but the simulation does`, `write "rabbit@${name}"`);
     return toShortNodeName(name);
   });
 }

@@ -170,3 +170,6 @@ export interface BrokerDefaults {
  * 0.45 Mbit/s there is a nodedown with a `net_ticktime` of 1 s, and none with 2 s.)
  */
 export const FRAGMENT_BYTES = 65_536;
+
+/** The default of `quorum_tick_interval`. */
+export const QUORUM_TICK_US = 5_000_000;

@@ -439,3 +439,5 @@ export const KNOWN_BUGS: readonly KnownBug[] = [...ofOldReleases, ...losses, ...
 
 /** The oldest and the newest release whose notes were read. */
 export const NOTES_READ = { from: '3.10.0', to: '4.4.1' } as const;
+
+export const FALSE_CYCLE_BUG: KnownBug = KNOWN_BUGS.find(({ reference }) => reference === '#11159')!;

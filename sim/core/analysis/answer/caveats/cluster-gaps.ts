@@ -16,6 +16,8 @@ const LARGE_BACKLOG_BYTES = 500_000_000;
 const BUSY_RATE_PER_SECOND = 200;
 /** About what keeps one core busy with a single channel. */
 const HEAVY_RATE_PER_SECOND = 10_000;
+/** What credit flow lets a connection send ahead to its channel, and that to a queue. */
+const MAILBOX_MESSAGES = 800;
 
 function hasShown({ rabbitmq }: GapFacts['scenario'], behaviour: keyof typeof UNEXPLAINED): boolean {
   return UNEXPLAINED[behaviour].includes(getVersion(rabbitmq).name);
@@ -124,7 +126,8 @@ export function describeExpiredSegments({
 }
 
 export function describeHangingAutoheal({ explainer: { history } }: GapFacts): readonly string[] {
-  if (history.partitions.rounds.length === 0 || ![...history.nodes.all].every(({ runs }) => runs)) return [];
+  const hangs = [...history.nodes.all].some(({ outage }) => outage?.how === 'autoheal');
+  if (history.partitions.rounds.length === 0 || hangs) return [];
   return [
     'Real autoheal more often leaves a node or queue stopped, or a consumer stuck, than the model does.',
   ];
@@ -143,6 +146,37 @@ export function describeRecoveryTime({
   const [node, { peak_disk_bytes: bytes }] = found;
   return [
     `Not modelled: the time that ${node} needs to recover up to ${formatBytes(bytes)} when it boots. Set "timings" to that of a real boot.`,
+  ];
+}
+
+export function describeFlagPause({ scenario, rules }: GapFacts): readonly string[] {
+  if (!rules.includes('U-21') || sumPublishingRates(scenario) === 0) return [];
+  return ['While feature flags are enabled, real publishers can wait up to 5 s for confirms.'];
+}
+
+/** Publishes wait in mailboxes while another node is silent or its link is saturated. */
+export function describeMailboxMemory({
+  scenario,
+  explainer: { history },
+  metrics,
+  resources = {},
+}: GapFacts): readonly string[] {
+  const isNode = (host: string): boolean => scenario.nodes.some(({ name }) => name === host);
+  const isHeldUp = (node: string): boolean =>
+    history.waits.list('host', node).some(({ kind, on }) => kind === 'silence' && isNode(on)) ||
+    history.saturations.some(({ from, to }) => from === node && isNode(to));
+  const waitingBytes = scenario.workloads.reduce((sum, each) => {
+    if (each.kind !== 'publish') return sum;
+    const window = Math.min(MAILBOX_MESSAGES, each.maxInFlight ?? Infinity) * each.count;
+    return sum + Math.min(window, metrics.byWorkload.get(each.name)?.published ?? 0) * each.bodyBytes;
+  }, 0);
+  const found = Object.entries(resources).find(
+    ([node, { peak_memory_bytes: peakBytes, memory_alarm: alarm, limits }]) =>
+      alarm === 'unlikely' && peakBytes + waitingBytes > limits.memory_watermark_bytes && isHeldUp(node),
+  );
+  if (found === undefined) return [];
+  return [
+    `Not modelled: the memory of publishes that wait on ${found[0]} for another node. Up to ${formatBytes(waitingBytes)} could raise an alarm.`,
   ];
 }
 

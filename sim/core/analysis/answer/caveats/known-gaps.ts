@@ -8,12 +8,17 @@ import type { RunResult } from '../../result/result.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
 import * as clients from './unmodelled-defaults.ts';
 import * as cluster from './cluster-gaps.ts';
+import * as connections from './connection-gaps.ts';
+import * as deadLetters from './dead-letter-gaps.ts';
 import * as replication from './replication-gaps.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
 
 export interface GapFacts {
-  readonly scenario: Pick<Scenario, 'workloads' | 'nodes' | 'rabbitmq' | 'topology' | 'netTicktimeUs'>;
+  readonly scenario: Pick<
+    Scenario,
+    'workloads' | 'nodes' | 'rabbitmq' | 'statedRelease' | 'topology' | 'netTicktimeUs'
+  >;
   readonly explainer: Explainer;
   readonly metrics: LedgerMetrics;
   readonly resources: RunResult['resources'];
@@ -29,6 +34,7 @@ interface KnownGap {
 }
 
 const DEFAULTS = 'defaults that are not modelled';
+const CATCH_UP = 'how fast a replica catches up';
 
 export const KNOWN_GAPS = {
   prefetch_reduction: {
@@ -57,7 +63,9 @@ export const KNOWN_GAPS = {
   partitioned_exchange_link: { describe: cluster.describePartitionedLinks },
   slow_fragments: { describe: cluster.describeSlowFragments },
   expired_segments: { describe: cluster.describeExpiredSegments },
-  slow_catch_up: { describe: replication.describeSlowCatchUp, topic: 'how fast a replica catches up' },
+  false_cycle: { describe: deadLetters.describeFalseCycles },
+  slow_catch_up: { describe: replication.describeSlowCatchUp, topic: CATCH_UP },
+  raft_resends: { describe: replication.describeRaftResends, topic: CATCH_UP },
   stalled_stream_reader: {
     describe: replication.describeStalledStreamReaders,
     topic: 'whether stream consumers stall',
@@ -69,6 +77,28 @@ export const KNOWN_GAPS = {
     topic: 'duplicates after a crash',
   },
   processor_load: { describe: cluster.describeProcessorLoad, topic: "the brokers' CPU" },
+  autoheal_dead_letters: {
+    describe: deadLetters.describeAutohealDeadLetters,
+    topic: 'dead letters during autoheal',
+  },
+  lingering_member: {
+    describe: replication.describeLingeringMembers,
+    topic: 'whether a dropped mirror lingers',
+  },
+  crashed_leader: {
+    describe: replication.describeCrashedLeaders,
+    topic: 'whether a crashed leader fails over',
+  },
+  flag_pause: { describe: cluster.describeFlagPause, topic: 'the pause for feature flags' },
+  mailbox_memory: { describe: cluster.describeMailboxMemory, topic: 'the memory of waiting publishes' },
+  library_buffer: { describe: connections.describeLibraryBuffers, topic: "a killed publisher's buffer" },
+  reads_after_close: { describe: connections.describeReadsAfterClose, topic: 'duplicates after an alarm' },
+  qos0_at_crash: { describe: connections.describeQos0AtCrash, topic: 'QoS 0 during a crash' },
+  address_resolution: { describe: connections.describeAddressResolution, topic: 'how soon retries run out' },
+  redeclaration_race: {
+    describe: connections.describeRedeclarationRace,
+    topic: 'consumers of a redeclared queue',
+  },
 } as const satisfies Record<string, KnownGap>;
 
 export function listGapCaveats(facts: GapFacts): readonly RunCaveat[] {

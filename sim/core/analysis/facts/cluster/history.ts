@@ -13,6 +13,7 @@ import * as records from '../../../../model/world/records/cluster.ts';
 import type { LinkSaturation } from '../../../../model/world/records/link-saturation.ts';
 import { AlarmHistory } from './alarms.ts';
 import { type ClientHistory, ClientHistories } from './client-history.ts';
+import { DeadLetterRoutes } from './dead-letter-routes.ts';
 import { FactLog, type DecisionMoment, type OtherFact, type StepFact } from './fact.ts';
 import { linkFirstCauses } from './first-causes.ts';
 import { LinkHistories } from './link-history.ts';
@@ -78,6 +79,7 @@ export class History extends FactLog {
   readonly partitions: PartitionHistory;
   readonly protocols: ProtocolHistory;
   readonly recipients: Recipients;
+  readonly deadLetterRoutes: DeadLetterRoutes;
   readonly removals: Removals;
   readonly missingRoutes: MissingRoutes;
   readonly stoppedMembers: StoppedMembers;
@@ -104,6 +106,7 @@ export class History extends FactLog {
     this.pods = new PodHistories(journal);
     this.protocols = new ProtocolHistory(journal);
     this.recipients = new Recipients(journal, this.waits);
+    this.deadLetterRoutes = new DeadLetterRoutes(journal);
     this.removals = new Removals(journal, this.records);
     this.missingRoutes = new MissingRoutes(journal, this.records, this.queues, this.removals);
     this.stoppedMembers = new StoppedMembers(journal, this);

@@ -289,6 +289,8 @@ export class QueueHistories implements QueueLookup {
       history.endedInTeardown ||= this.isTearingDown && (NOT_WANTED.has(end.how) || end.how === 'deleted');
       if (history.endedInTeardown) return;
       const { ends, runningOn, droppedMirrors } = history;
+      history.hasLeaderCrashed ||=
+        end.how === 'crash' && history.leaderships.get(end.node)?.number === leadership;
       droppedMirrors.delete(end.node);
       ends.set(end.node, end);
       runningOn.delete(end.node);

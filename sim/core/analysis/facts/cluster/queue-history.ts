@@ -50,6 +50,7 @@ export class QueueHistory {
   exists = true;
   leader: string | null = null;
   mirrored = false;
+  hasLeaderCrashed = false;
   prioritised = false;
   /** The time at which a member of an earlier queue with the same name joined this queue; null if none did. */
   formerBackUs: number | null = null;

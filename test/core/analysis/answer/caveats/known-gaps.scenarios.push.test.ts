@@ -26,6 +26,13 @@ bindings: [{ source: sales, destination: jobs, cluster: west }]
 policies: [{ name: fed, pattern: ^sales$, definition: { federation-upstream: origin }, cluster: west }]
 parameters: [{ component: federation-upstream, name: origin, cluster: west, value: { uri: "amqp://a" } }]
 workloads: [{ name: shop, publish: { exchange: sales, via: a, rate: 1/s, start: 2s, stop: 6s, confirms: true } }]`;
+const MIRRORED = `rabbitmq: "3.13"
+nodes: [a, b, c]
+net_ticktime: 4s
+policies: [{ name: ha, pattern: jobs, definition: { ha-mode: all } }]
+queues: [{ name: jobs }]
+workloads: [${SHOP}]
+settle: 20s`;
 
 /** `miss` replaces a part of the scenario, so that it no longer meets the condition. */
 const TRIGGERS: Record<GapName, { readonly scenario: string; readonly miss: readonly [string, string] }> = {
@@ -132,8 +139,8 @@ rabbitmq: "3.13"
 nodes: [a, b]
 net_ticktime: 4s
 cluster_partition_handling: autoheal
-chaos: [{ at: 1s, partition: [a], for: 10s }]
-settle: 40s`,
+chaos: [{ at: 1s, partition: [a], for: 10s }, { at: 40s, kill: b }]
+settle: 10s`,
     miss: ['10s', '1s'],
   },
   recovery_time: {
@@ -159,6 +166,116 @@ chaos: [{ at: 3s, kill: a, for: 1s }]`,
 nodes: [a]
 workloads: [{ name: shop, publish: { exchange: amq.fanout, rate: 11000/s, messages: 12000 } }]`,
     miss: ['12000', '100'],
+  },
+  false_cycle: {
+    scenario: `
+rabbitmq: "3.13.2"
+nodes: [a]
+queues:
+  - { name: jobs, arguments: { x-message-ttl: 500, x-dead-letter-exchange: "", x-dead-letter-routing-key: late } }
+  - { name: late, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: wait } }
+  - { name: wait, arguments: { x-message-ttl: 500, x-dead-letter-exchange: "", x-dead-letter-routing-key: jobs } }
+workloads: [${SHOP}, { name: worker, consume: { queue: late, fail: 30% } }]`,
+    miss: ['3.13.2', '3.13.3'],
+  },
+  raft_resends: {
+    scenario: `
+nodes: [a, b, c]
+links: [{ between: [a, b], bandwidth: 700kbit }]
+queues: [{ name: jobs, type: quorum, declare_on: a }]
+workloads: [{ name: shop, publish: { routing_key: jobs, via: a, messages: 10, body: 100kB, confirms: true } }]
+settle: 20s`,
+    miss: ['messages: 10', 'messages: 3'],
+  },
+  autoheal_dead_letters: {
+    scenario: `
+rabbitmq: "3.13"
+nodes: [a, b, c]
+net_ticktime: 4s
+cluster_partition_handling: autoheal
+queues:
+  - { name: jobs, type: quorum, arguments: { x-message-ttl: 500, x-dead-letter-exchange: "", x-dead-letter-routing-key: late } }
+  - { name: late }
+workloads: [${SHOP}]
+chaos: [{ at: 1s, partition: [c], for: 10s }]
+settle: 30s`,
+    miss: ['quorum', 'classic'],
+  },
+  lingering_member: {
+    scenario: `
+${MIRRORED}
+cluster_partition_handling: autoheal
+chaos: [{ at: 2s, partition: [a], for: 10s }]`,
+    miss: ['autoheal', 'ignore'],
+  },
+  crashed_leader: {
+    scenario: `
+${MIRRORED}
+chaos: [{ at: 2s, crash_queue: { queue: jobs, on: a } }]`,
+    miss: ['on: a', 'on: b'],
+  },
+  flag_pause: {
+    scenario: `
+nodes: [a]
+queues: [{ name: jobs }]
+workloads: [${SHOP}]
+chaos: [{ at: 2s, rabbitmqctl: enable_feature_flag all }]`,
+    miss: ['enable_feature_flag all', 'list_feature_flags'],
+  },
+  mailbox_memory: {
+    scenario: `
+nodes: [a, b]
+memory: 2GB
+queues: [{ name: jobs, declare_on: b }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, via: a, rate: 10/s, stop: 20s, body: 10MB, confirms: true, max_in_flight: 500 } }
+  - { name: worker, consume: { queue: jobs, via: b } }
+chaos: [{ at: 2s, freeze: b, for: 2s }]`,
+    miss: ['500', '5'],
+  },
+  library_buffer: {
+    scenario: `
+nodes: [a]
+queues: [{ name: jobs }]
+workloads: [{ name: shop, publish: { routing_key: jobs, rate: 5/s, stop: 10s, body: 100kB } }]
+chaos: [{ at: 1s, fill_memory: a, for: 8s }, { at: 7s, kill_client: shop }]`,
+    miss: ['100kB', '1kB'],
+  },
+  reads_after_close: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a]
+workloads: [{ name: sensor, publish: { protocol: mqtt, topic: t, qos: 1, keepalive: 5s, rate: 2/s, stop: 20s } }]
+chaos: [{ at: 2s, fill_memory: a, for: 15s }]`,
+    miss: ['keepalive: 5s', 'keepalive: 60s'],
+  },
+  qos0_at_crash: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a, b, c]
+workloads:
+  - { name: sensor, publish: { protocol: mqtt, topic: t, via: a, start: 1s, rate: 2/s, stop: 5s } }
+  - { name: chart, consume: { protocol: mqtt, topic: t, via: b, qos: 0 } }
+chaos: [{ at: 2s, kill: c }]`,
+    miss: ['qos: 0', 'qos: 1'],
+  },
+  address_resolution: {
+    scenario: `
+nodes: [a]
+queues: [{ name: jobs }]
+workloads: [{ name: worker, consume: { queue: jobs, client: celery, start: 2s } }]
+chaos: [{ at: 1s, power_off: a, for: 40s }]`,
+    miss: ['power_off', 'kill'],
+  },
+  redeclaration_race: {
+    scenario: `
+nodes: [a]
+queues: [{ name: jobs }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, rate: 5/s, stop: 12s, declare: { durable: true } } }
+  - { name: worker, consume: { queue: jobs } }
+chaos: [{ at: 2s, rabbitmqctl: delete_queue jobs }]`,
+    miss: ['5/s', '0.1/s'],
   },
 };
 

@@ -1,5 +1,5 @@
 /** Quorum queues as a queue type: how a node declares, deletes, recovers and stops them. */
-import { QUORUM_SIZE } from '../../../../catalog/versions/defaults.ts';
+import { QUORUM_SIZE, QUORUM_TICK_US } from '../../../../catalog/versions/defaults.ts';
 import type { Message } from '../../../erlang/message.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { CHANNEL_CRASHED, QUEUE_DELETION_TIMED_OUT, formatQueue } from '../../broker/errors.ts';
@@ -74,8 +74,6 @@ declare module '../../../raft/state-machine.ts' {
 const VERSIONS_TIMEOUT_US = 1_000_000;
 const STAT_TIMEOUT_US = 250_000;
 const COMMAND_TIMEOUT_US = 30_000_000;
-/** Interval of the leader's ticks (`quorum_tick_interval`). */
-const TICK_INTERVAL_US = 5_000_000;
 
 /** Creates the queue type `quorum` from the parts of a version. All nodes of an experiment share `safety`. */
 export function createQuorumQueueType(safety: RaftSafety, parts: QuorumParts): QueueType {
@@ -107,7 +105,7 @@ class QuorumQueueType implements QueueType {
         vm,
         safety,
         rules: parts.raft,
-        tickIntervalUs: TICK_INTERVAL_US,
+        tickIntervalUs: QUORUM_TICK_US,
         batchSize: parts.batchSize,
         appliedIndexes: new AppliedIndexes(vm),
         createMachine: (member) => new QuorumMachine(context, member, parts),
