@@ -374,6 +374,10 @@ function lastGap(
   );
   const sinceUs = isOpen ? Math.max(lastUs, arrivedUs, dueUs) : endUs;
   const workUs = Math.min(...present.map((client) => busyUs(clients.get(client)!)));
+  // Behind a delay queue, the last message is due that much later.
+  const delayUs = largest(
+    deliveries.flatMap(({ copy }) => (copy.isDeadLetter ? copy.routedUs - copy.message.publishedUs : [])),
+  );
   const untilUs = isOpen ? endUs : Math.max(lastUs, Math.min(findPublishingEndUs(recording), endUs));
   return {
     kind: 'delivery',
@@ -382,7 +386,7 @@ function lastGap(
       min: lastUs,
       max: isOpen ? Math.max(sinceUs, waiting.length > 0 ? earliest(waiting) : 0) : lastUs,
     },
-    until: { min: untilUs, max: untilUs },
+    until: { min: untilUs, max: Math.min(endUs, untilUs + delayUs) },
     certainUs: isOpen ? Math.max(0, endUs - sinceUs - workUs) : 0,
     isOpen,
     isUnrouted: isOpen && waiting.length === 0,

@@ -28,7 +28,7 @@ import type { RunVerdict } from '../verdict/reach-verdict.ts';
 import type { Impact } from '../verdict/impacts/impact.ts';
 import type { ChainLink } from '../result/chain.ts';
 import { findUnstatedFailure } from './single-run/failed-check.ts';
-import { listDamages } from './single-run/list-damages.ts';
+import { explainRedeliveries, listDamages } from './single-run/list-damages.ts';
 import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
 import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';
@@ -151,24 +151,16 @@ function buildExplainedResult(
     isChanged,
   });
 
-  const explained = explainColumns(
+  const damageFacts = { ...metrics, causes, explainer };
+  const withColumns = explainColumns(
     result,
     impacts,
-    {
-      ...metrics,
-      causes,
-      explainer,
-      describeUnboundKey: () => describeUnboundKey(scenario),
-    },
+    { ...damageFacts, describeUnboundKey: () => describeUnboundKey(scenario) },
     findUnstatedFailure(verdict.judgement.checked, impacts, causes),
   );
+  const explained = explainRedeliveries(withColumns, damageFacts);
   const atEnd = listFinalConditions(result, facts);
-  const damages = listDamages(
-    explained,
-    impacts,
-    { ...metrics, causes, explainer },
-    verdict.judgement.checked,
-  );
+  const damages = listDamages(explained, impacts, damageFacts, verdict.judgement.checked);
   const drawn = {
     ...explained,
     answer: { ...explained.answer, ...damages, ...(atEnd.length > 0 && { at_end: atEnd }) },

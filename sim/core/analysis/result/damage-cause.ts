@@ -27,6 +27,6 @@ export interface DamageCause {
   readonly queues: readonly string[];
   /** True if the outcome is substantial in this run. */
   readonly substantial: boolean;
-  /** Present if the chain of "Why" explains these very `messages`, or states the same `cause` for others. */
-  readonly in_chain?: 'messages' | 'cause';
+  /** Present if the chain of "Why" explains these very `messages` or `some` of them, or states the same `cause` for others. */
+  readonly in_chain?: 'messages' | 'some' | 'cause';
 }

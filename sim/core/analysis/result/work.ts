@@ -86,7 +86,7 @@ export interface JobGroup {
   readonly queue: string;
   /** The workloads that were meant to process the jobs; empty if there is none, or if the run does not show which. */
   readonly consumers: readonly string[];
-  /** Those of the consumers that rejected, discarded or failed the jobs. Absent if that is all of them, or none. */
+  /** The workloads that rejected, discarded, failed or repeated the jobs. Absent if that is `consumers`, or none. */
   readonly by?: readonly string[];
   readonly publishers: readonly string[];
   /** The id of the first message; empty for messages that were never sent. */
@@ -127,6 +127,8 @@ export interface WorkStage {
   readonly confirmed: number;
   /** Those that it processed. For a service, this includes publishing the output. */
   readonly processed: number;
+  /** Those that it processed again under another ID, because a service before it had. Absent if there are none. */
+  readonly repeated?: number;
 }
 
 /** The counts of a run with services, which add no stages together. */

@@ -16,7 +16,9 @@ export function listDamageEntries(
   words: Vocabulary,
 ): { readonly main: readonly string[]; readonly rest: readonly string[] } {
   const open = damages.flatMap(findUnexplained).filter(({ substantial, text }) => substantial && text !== '');
-  const byOutcome = [...groupBy(open, ({ outcome }) => outcome).values()];
+  const byOutcome = [...groupBy(open, (each) => weigh(each).outcome).values()].map((own) =>
+    own.toSorted((a, b) => weigh(b).count - weigh(a).count),
+  );
   // Each outcome gets its main cause before any gets a second.
   const turns = Array.from({ length: ENTRIES_MAX }, (_, turn) =>
     byOutcome.flatMap((own) => own[turn] ?? []),
@@ -25,13 +27,24 @@ export function listDamageEntries(
   const main = open
     .filter((each) => chosen.includes(each))
     .toSorted((a, b) => Number(b.in_chain !== undefined) - Number(a.in_chain !== undefined))
-    .map((each) =>
-      each.in_chain ? `${formatDamage(each, words)}, for the reason above.` : describeDamage(each, words),
-    );
+    .map((each) => formatEntry(each, words));
   return {
     main,
     rest: open.filter((each) => !chosen.includes(each)).map((each) => describeDamage(each, words)),
   };
+}
+
+/** A cause of a few duplicates can still be the main one of the redeliveries. */
+function weigh({ outcome, count, redeliveries = 0 }: DamageCause): Pick<DamageCause, 'outcome' | 'count'> {
+  return !isSubstantial('duplicates', count) && isSubstantial('redelivered', redeliveries)
+    ? { outcome: 'redelivered', count: redeliveries }
+    : { outcome, count };
+}
+
+function formatEntry(damage: DamageCause, words: Vocabulary): string {
+  if (damage.in_chain === undefined) return describeDamage(damage, words);
+  if (damage.in_chain === 'some') return `In all, ${describeDamage(damage, words)}`;
+  return `${formatDamage(damage, words)}, for the reason above.`;
 }
 
 /** A chain about duplicates does not count the further redeliveries that came with them. */

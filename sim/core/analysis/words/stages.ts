@@ -1,7 +1,8 @@
 /** A chain of services in words: `449 → 448 → 442 → 323`. */
 import { listStagePaths } from '../result/stages.ts';
 import type { Work, WorkStage } from '../result/work.ts';
-import { formatNumber, list, quote } from './phrases.ts';
+import { formatNumber, list, quote, formatCounted, formatNounWithNames } from './phrases.ts';
+import { isSubstantial } from '../result/substantial.ts';
 
 export interface DescribedChain {
   readonly text: string;
@@ -29,4 +30,17 @@ function describePath(path: readonly WorkStage[]): DescribedChain {
     ? `End to end, ${formatNumber(unfinished)} of ${formatNumber(path[0]!.messages)} did not finish.`
     : `They processed ${list(path.map(({ processed }) => formatNumber(processed)))}.`;
   return { text: `${sent} ${ending}`, unfinished };
+}
+
+/** Each output of a service has an ID of its own, so these are no duplicates of the later stages. Empty if few. */
+export function describeRepeatedOutputs({ end_to_end: chain }: Work): string {
+  const stages = chain?.stages.filter(({ repeated = 0 }) => isSubstantial('duplicates', repeated)) ?? [];
+  if (stages.length === 0) return '';
+  const counts = new Set(stages.map(({ repeated }) => repeated!));
+  const messages = `${counts.size > 1 ? 'up to ' : ''}${formatCounted(Math.max(...counts), 'message')}`;
+  const consumers = formatNounWithNames(
+    'consumer',
+    stages.flatMap((stage) => stage.consumers),
+  );
+  return `Services passed duplicates on under new IDs, so ${consumers} also repeated the work for ${messages}.`;
 }

@@ -34,8 +34,10 @@ function isWrittenDowntime({ stall }: FoundImpact): boolean {
 
 /** The messages that a wait cost before it ended. Infinity for any other damage. */
 function countUnsentInWait(impact: FoundImpact): number {
-  const { stall, count = 0 } = impact;
-  if (stall === undefined) return isUnsent(impact) ? count : Infinity;
+  const { stall, count = 0, share = 1 } = impact;
+  // At a high rate, even a quick reconnect costs hundreds.
+  if (stall === undefined && isUnsent(impact)) return share <= FEW_SHARE ? 0 : count;
+  if (stall === undefined) return Infinity;
   if (stall.until === null) return Infinity;
   if (stall.kind === 'long_wait') return 0;
   return stall.kind === 'not_published' ? count : Infinity;

@@ -1,6 +1,7 @@
 /** The entries of `answer.damages`: each outcome by cause, and what the chain has said of it. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Answer } from '../../result/answer.ts';
+import type { Chain } from '../../result/chain.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { DamageCause, DamageOutcome } from '../../result/damage-cause.ts';
 import { countJobOutcomes, refusalOutcomes } from '../../result/job-outcomes.ts';
@@ -8,7 +9,16 @@ import type { RunResult } from '../../result/result.ts';
 import { type DamageMeasure, isSubstantial } from '../../result/substantial.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import { getColumn } from '../../verdict/scorecard/scorecard.ts';
-import { type DamageFacts, type DamagePart, listDamageParts } from '../../why/chain/damage-parts.ts';
+import {
+  type DamageFacts,
+  type DamagePart,
+  listDamageParts,
+  sumCounts,
+  traceRedeliveries,
+} from '../../why/chain/damage-parts.ts';
+import { loopsInQueue } from '../../why/chain/impact-tracer.ts';
+import { FEW_SHARE } from '../../words/brief.ts';
+import { formatWhy } from '../../words/why-lines.ts';
 import { failsOn } from './failed-check.ts';
 
 /** Worst first. */
@@ -29,6 +39,19 @@ const OUTCOMES: ReadonlySet<DamageOutcome> = new Set([
 /** A cluster with thousands of queues can have a cause in each. The export of messages has them all. */
 const CAUSES_PER_OUTCOME_MAX = 10;
 
+/** Redeliveries are no impact. If they are all that happened, "Why" has room for the events behind them. */
+export function explainRedeliveries(result: RunResult, { seriesCells, explainer }: DamageFacts): RunResult {
+  const { is_uneventful: isUneventful, ...answer } = result.answer;
+  if (!isUneventful || !isSubstantial('redelivered', result.messages.redelivered)) return result;
+  const { chain } = traceRedeliveries(
+    seriesCells.filter(({ kind }) => kind === 'redelivered'),
+    explainer,
+  );
+  return chain?.complete
+    ? { ...result, answer: { ...answer, explains: null, chain, why: formatWhy(chain) } }
+    : result;
+}
+
 export function listDamages(
   result: RunResult,
   impacts: readonly FoundImpact[],
@@ -46,7 +69,7 @@ export function listDamages(
   const isSubstantialOutcome = (outcome: DamageOutcome): boolean => {
     const own = byOutcome.get(outcome) ?? [];
     const measure = toMeasure(outcome);
-    const total = totals[outcome] ?? own.reduce((sum, { count }) => sum + count, 0);
+    const total = totals[outcome] ?? sumCounts(own);
     return isSubstantial(
       measure,
       total,
@@ -63,7 +86,7 @@ export function listDamages(
       .toSorted((a, b) => b.count - a.count)
       .slice(0, CAUSES_PER_OUTCOME_MAX)
       .map((part): DamageCause => {
-        const { groups: _groups, causeKeys: _keys, state, ...counts } = part;
+        const { groups: _groups, causeKeys: _keys, origins: _origins, state, ...counts } = part;
         const cause = state();
         const inChain = compareWithChain(part, cause, answer, lead);
         return {
@@ -103,21 +126,37 @@ function listUnroutable({ columns = [] }: Answer, impacts: readonly FoundImpact[
 }
 
 function compareWithChain(
-  { outcome, count, groups, queues }: DamagePart,
+  part: DamagePart,
   { kind, actor, text }: Pick<DamageCause, 'kind' | 'actor' | 'text'>,
   { chain }: Answer,
   lead: FoundImpact | undefined,
 ): DamageCause['in_chain'] {
+  const { outcome, count, groups, queues } = part;
   const links = chain?.links.filter((link) => link.key && link.kind === kind && link.actor === actor) ?? [];
   const measure = toMeasure(outcome);
   const isOfLead = chain?.column === measure || groups.some((group) => lead?.groups?.includes(group));
   const explainsAll = chain?.share ? chain.share.messages === chain.share.of : count === lead?.count;
+  if (links.length > 0 && hasOtherOrigins(part, chain!))
+    return isOfLead || links.some((link) => link.text === text) ? 'some' : undefined;
   if (isOfLead && (links.length > 0 || explainsAll)) return 'messages';
+  if (isOfLead && count === chain?.share?.of) return 'some';
   if (outcome === 'unroutable' && lead?.column === outcome) return 'messages';
   // The headline of a stall counts the messages that it holds up.
   const stall = lead?.stall;
   if (stall?.kind === 'not_published' && outcome === 'never sent' && count === stall.messages)
     return 'messages';
+  if (stall && outcome === 'circling' && queues.every((queue) => loopsInQueue(stall, queue)))
+    return 'messages';
   if (!links.some((link) => link.text === text)) return undefined;
   return measure === 'stuck' && queues.every((queue) => stall?.queues.includes(queue)) ? 'messages' : 'cause';
+}
+
+/** True if more than a few of them go back to another step than those of the chain, or to none. */
+function hasOtherOrigins({ origins = [] }: DamagePart, { links }: Chain): boolean {
+  if (origins.every(({ cause }) => !cause?.fault)) return false;
+  const lines = links.flatMap(({ fault, repeated_at: repeated }) => repeated ?? fault?.line ?? []);
+  const others = origins.filter(({ cause }) =>
+    cause?.fault ? !lines.includes(cause.fault.line) : lines.length > 0,
+  );
+  return sumCounts(others) > FEW_SHARE * sumCounts(origins);
 }

@@ -328,6 +328,7 @@ export function stripInternals({
   statesCrash: _statesCrash,
   withoutCount: _withoutCount,
   isAfterStop: _isAfterStop,
+  isLoop: _isLoop,
   withoutBroker: _withoutBroker,
   ...stall
 }: FoundStall): Stall {

@@ -101,6 +101,8 @@ export class QueueHistory {
   /** When the cause of failed attempts changed, and that of answers on the wrong channel. The broker knows neither. */
   readonly failedAttempts: DecisionMoment[] = [];
   readonly staleAnswers: DecisionMoment[] = [];
+  /** If workloads compete for the queue: those that had held the messages, by the record of their requeue. */
+  readonly requeuedFrom = new Map<number, Set<string>>();
   /** The record since which the queue was forced to go on with a single member; null if there is none. */
   forcedToOne: OtherFact | null = null;
   /** The record since which the stream cannot choose a writer; null if there is none. */

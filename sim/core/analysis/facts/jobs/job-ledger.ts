@@ -286,7 +286,10 @@ function closeGroup(
   accounts: JobAccounts,
 ): JobGroup {
   const { state, reason, jobs, confirmed, poison, queue, consumers, first } = group;
-  const by = consumers.filter((name) => accounts.hasActed(reason, queue, name));
+  const by =
+    state === 'processed_repeatedly'
+      ? [...group.repeatedBy]
+      : consumers.filter((name) => accounts.hasActed(reason, queue, name));
   return {
     state,
     reason: reason === 'no_consumer' && !hasConsumers ? 'stored' : reason,
@@ -303,7 +306,7 @@ function closeGroup(
     ...(group.hadRoute && { had_route: true as const }),
     queue,
     consumers,
-    ...(by.length > 0 && by.length < consumers.length && { by }),
+    ...(by.length > 0 && by.join() !== consumers.join() && { by }),
     publishers: [...group.publishers],
     first,
     from: group.fromUs / 1_000_000,

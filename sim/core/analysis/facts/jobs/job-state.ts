@@ -15,6 +15,8 @@ export interface TracedJob {
   readonly consumers: readonly string[];
   /** The client, if it is a subscriber of its own because it reads a stream. */
   readonly reader?: string | undefined;
+  /** For a duplicate that only the consumers of other queues have processed, as a dead letter: those workloads. */
+  readonly repeatedBy?: readonly string[] | undefined;
   /** How often it was processed. */
   readonly successes: number;
   /** Absent if it was never delivered. */
@@ -62,7 +64,11 @@ export function decideState(
     repeatedUs: stops.find(({ repeatedUs }) => repeatedUs !== undefined)?.repeatedUs,
     subscription: null,
   };
-  if (successes > 1) return { ...job, state: 'processed_repeatedly', reason: 'processed' };
+  if (successes > 1) {
+    const others = stops.flatMap((stop) => (stop.successes > 0 ? subscribers.get(stop.queue).workloads : []));
+    const repeatedBy = home.successes === 0 && others.length > 0 ? others : undefined;
+    return { ...job, state: 'processed_repeatedly', reason: 'processed', repeatedBy };
+  }
   if (successes === 1 || stops.some(({ isRecognised, owesOutput }) => isRecognised && !owesOutput))
     return { ...job, state: 'processed_once', reason: 'processed' };
 

@@ -17,6 +17,7 @@ import { findLossPlace, type LossPlace } from './loss-place.ts';
 export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poison' | 'queue' | 'consumers'> {
   reason: JobGroup['reason'];
   readonly publishers: Set<string>;
+  readonly repeatedBy: Set<string>;
   readonly subscription: Subscription | null;
   /** The scenario says that this is how these jobs may end. */
   readonly isIntended: boolean;
@@ -157,6 +158,8 @@ export class JobTally implements JobSink {
     const { state, reason, successes } = job;
     const group = this.groups.get(key)!;
     group.publishers.add(origin.publisher);
+    if (state === 'processed_repeatedly')
+      for (const name of job.repeatedBy ?? job.consumers) group.repeatedBy.add(name);
     const cellKey = `${key}\n${origin.publisher}\n${isFurther}`;
     const count = (jobs: number): void => {
       this.counted += jobs;
@@ -247,6 +250,7 @@ export class JobTally implements JobSink {
       confirmed: isConfirmed,
       poison: isPoison,
       publishers: new Set(),
+      repeatedBy: new Set(),
       isIntended: this.isIntended(job),
       hadRoute: job.hadRoute === true,
       isCutOff: false,

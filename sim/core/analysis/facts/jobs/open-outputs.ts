@@ -5,6 +5,7 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { CopyAccount, PublisherAccount } from '../messages/accounts.ts';
 import { IdFlag } from '../messages/message-flags.ts';
+import { findLackingQueue } from '../messages/publishing.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
 
 interface PendingOutput {
@@ -77,5 +78,8 @@ export class OpenOutputs<Book> {
 export function hasArrived({ publisher, sequence }: PendingOutput): boolean {
   const id = publisher.ids.get(sequence);
   const isAccepted = (id & (IdFlag.confirmed | IdFlag.returned)) === IdFlag.confirmed;
-  return isAccepted || (id & (IdFlag.delivered | IdFlag.drained)) !== 0;
+  if (isAccepted) return true;
+  // What the other queues of a fan-out deliver does nothing for the one that refused it.
+  const isPartlyRefused = (id & IdFlag.nacked) !== 0 && findLackingQueue(publisher, sequence) !== undefined;
+  return !isPartlyRefused && (id & (IdFlag.delivered | IdFlag.drained)) !== 0;
 }

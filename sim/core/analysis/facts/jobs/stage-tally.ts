@@ -9,6 +9,8 @@ import type { TracedJob } from './job-state.ts';
 class DistinctMessages {
   private unrepeated = 0;
   private readonly repeated = new Set<object>();
+  /** Those of which more than one output was added. */
+  readonly addedAgain = new Set<object>();
 
   get count(): number {
     return this.unrepeated + this.repeated.size;
@@ -16,7 +18,8 @@ class DistinctMessages {
 
   add(messages: number, identities: readonly object[]): void {
     this.unrepeated += messages - identities.length;
-    for (const identity of identities) this.repeated.add(identity);
+    for (const identity of identities)
+      (this.repeated.has(identity) ? this.addedAgain : this.repeated).add(identity);
   }
 }
 
@@ -70,6 +73,7 @@ export class StageTally {
       messages: stage.messages.count,
       confirmed: stage.confirmed.count,
       processed: stage.processed.count,
+      ...(stage.processed.addedAgain.size > 0 && { repeated: stage.processed.addedAgain.size }),
     }));
     return { entered: this.entered, stages: orderStages(stages.filter(({ messages }) => messages > 0)) };
   }

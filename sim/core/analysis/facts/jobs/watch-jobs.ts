@@ -27,6 +27,7 @@ import type { JobReason } from '../../result/work.ts';
 import type { Roles } from './roles.ts';
 import { proxySession } from '../../../../model/world/records/proxies.ts';
 import { noteDelivery, noteRepeatedSuccess } from './repetitions.ts';
+import { watchHolders } from './watch-holders.ts';
 
 interface CopyRecord {
   readonly timeUs: number;
@@ -41,6 +42,7 @@ export function watchJobs(journal: Journal, jobs: JobAccounts, roles: Roles, his
   watchConsumers(journal, jobs, roles);
   watchUnsentOutputs(journal, jobs, roles, history);
   watchActors(journal, jobs, roles);
+  watchHolders(journal, jobs, roles, history);
   watchEnds(journal, jobs, history);
   watchContinuations(journal, jobs, roles, history);
 }

@@ -31,7 +31,7 @@ import { CopyFlag, IdFlag } from './message-flags.ts';
 import { confirmTimedOut } from '../../../../model/world/records/reasons.ts';
 import type { Decision } from './decisions.ts';
 
-const { K_6, K_32, B4_18, BRK_8, BRK_37 } = rulesByName;
+const { K_6, K_32, B4_18, BRK_8, BRK_37, QQ_15 } = rulesByName;
 
 /** Receives each confirm. `latencyUs` counts from the latest attempt; -1 if its time is no longer kept. */
 export type ConfirmListener = (
@@ -108,9 +108,10 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
         because: behind,
         state,
         basis: refusal?.index,
+        details: { target: isPartlyRefused ? findLackingQueue(publisher, sequence) : undefined },
       });
       repeats.set(sequence, decision);
-      if (refusal) linkToRefusal(history, decisions.at(decision)!, refusal);
+      if (refusal) linkToRefusal(history, decisions.at(decision)!);
     }
     if (isPartlyRefused || (id & IdFlag.delivered) !== 0) ids.set(sequence, id | IdFlag.repeatedNeedlessly);
   });
@@ -120,22 +121,31 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
   });
 }
 
-/** The decision by which a full queue refused the message. The log keeps such records only as a series. */
+/** The decision by which a full queue refused the message. For a quorum queue, the channel does that (QQ-15). */
 function findRefusal(
   { decisions }: Accounts,
-  { copyAccounts }: PublisherAccount,
+  { copyAccounts, ends }: PublisherAccount,
   sequence: number,
 ): Decision | undefined {
-  return copyAccounts
-    .flatMap(({ endDecisions }) => decisions.at(endDecisions.get(sequence)) ?? [])
-    .find(({ kind }) => kind === 'refused');
+  return [...copyAccounts.map(({ endDecisions }) => endDecisions), ends]
+    .flatMap((numbers) => decisions.at(numbers.get(sequence)) ?? [])
+    .find(({ kind, rule }) => kind === 'refused' || rule === QQ_15.id);
 }
 
-function linkToRefusal({ records }: History, repetition: Decision, { queue }: Decision): void {
-  const refusals = records
-    .listSeries(publishRefused)
-    .findLast((each) => records.read(each, publishRefused).queue === queue);
-  records.get(repetition.record)?.addInferred(refusals ?? null);
+/** The first of the queues to which the message was routed, and that have not stored it. */
+export function findLackingQueue({ copyAccounts }: PublisherAccount, sequence: number): number | undefined {
+  const bits = CopyFlag.routed | CopyFlag.stored | CopyFlag.deadLetter;
+  return copyAccounts.find(({ flags }) => (flags.get(sequence) & bits) === CopyFlag.routed)?.queue.nameId;
+}
+
+/** The log keeps refusals only as a series. */
+function linkToRefusal({ records }: History, { record, target }: Decision): void {
+  const refusals =
+    records
+      .listSeries(publishRefused)
+      .findLast((each) => records.read(each, publishRefused).queue === target) ??
+    records.listSeries(publishDropped).findLast(({ settings }) => settings[0]?.subject === target);
+  records.get(record)?.addInferred(refusals ?? null);
 }
 
 /** The answers that a publisher gets. */

@@ -10,6 +10,7 @@ import {
   formatNumber,
   formatSeconds,
   formatSubject,
+  listFew,
 } from '../../words/phrases.ts';
 import { MINOR_SHARE, rateGroup } from '../../result/ordering.ts';
 import { isLost } from '../../result/job-outcomes.ts';
@@ -100,8 +101,10 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} from ${publishers} ${were} neither confirmed nor processed.`,
   timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
   call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
-  processed: ({ share, were, consumers, queues, isShared, size }) =>
-    `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
+  processed: ({ share, some, were, consumers, queues, isShared, size, stages }) =>
+    stages.length > 1
+      ? `${some} were processed more than once${size && `, ${size}`}, counting each stage: ${listFew(stages, 'stages')}.`
+      : `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
 };
 
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
@@ -157,7 +160,7 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDra
   const text =
     level === 'contained' && first.poison
       ? { sentence: `${formatCounted(count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.` }
-      : { sentence: describe(phrases), detail: describePoison(groups, level, facts) };
+      : addPoison(describe(phrases), groups, level, facts);
   const column = findGroupColumn(first, facts.messages);
   return { kind, level, column, ...text, count, of, share: count / Math.max(1, total), groups };
 }
@@ -255,25 +258,46 @@ function createPhrases(
         queue === '' && publishers.every((name) => facts.publisher_protocols?.[name]?.startsWith('mqtt')),
     ),
     // The accounts do not say which of the competing consumers of a queue repeated a job.
-    isShared: groups.some((group) => group.consumers.length > 1),
+    isShared: groups.some((group) => group.consumers.length > 1 && group.by === undefined),
     hasLink: groups.some(({ queue }) => facts.explainer?.history.queue(queue).link),
     size: formatDuplicateSize(findMostProcessed(groups), count),
+    stages: groups[0]!.reason === 'processed' ? describeStages(groups, facts) : [],
     isCutOff: groups.every((group) => group.cut_off),
     words: findPublisherWords(facts, listNames(groups, 'publishers')),
   };
 }
 
+/** The output of a service is a new message, so one order can be repeated at several stages. */
+function describeStages(groups: readonly JobGroup[], { work, countMessages }: JobFacts): readonly string[] {
+  if (work.end_to_end === undefined) return [];
+  const listServices = ({ publishers }: JobGroup) =>
+    publishers.filter((name) => Object.hasOwn(work.by_consumer, name));
+  return [...groupBy(groups, (group) => listServices(group).toSorted().join()).values()].map(
+    (own) =>
+      `${formatNumber(countMessages(own))} by ${formatNounWithNames('consumer', listNames(own, 'consumers'))}`,
+  );
+}
+
 /** Poison messages often take healthy ones with them. */
-function describePoison(
+function addPoison(
+  sentence: string,
   groups: readonly JobGroup[],
   level: ImpactDraft['level'],
-  { countMessages }: JobFacts,
-): string {
+  { countMessages, work }: JobFacts,
+): Pick<ImpactDraft, 'sentence' | 'detail'> {
+  const extend = (clause: string) => ({ sentence: `${sentence.slice(0, -1)}, ${clause}.`, detail: '' });
+  // Parked poison is an impact of its own, but it is in the same queue and the same lane.
+  const isBeside = ({ poison, reason, queue }: JobGroup): boolean =>
+    poison &&
+    reason === 'set_aside' &&
+    groups.some((group) => group.reason === reason && group.queue === queue);
+  const beside = countMessages(work.groups.filter(isBeside));
+  if (beside > 0) return extend(`besides ${formatCounted(beside, 'poison message')}`);
   const poison = countMessages(groups.filter((group) => group.poison));
-  if (poison === 0 || level === 'repeated') return '';
+  if (poison === 0 || level === 'repeated') return { sentence, detail: '' };
   if (poison < countMessages(groups))
-    return `Only ${formatNumber(poison)} of them ${poison === 1 ? 'is' : 'are'} poison.`;
-  return poison === 1 ? 'It is a poison message.' : 'They are poison messages.';
+    return extend(`although only ${formatNumber(poison)} of them ${poison === 1 ? 'is' : 'are'} poison`);
+  return { sentence, detail: poison === 1 ? 'It is a poison message.' : 'They are poison messages.' };
 }
 
 /** A backlog that needs longer to drain than the whole scenario was planned to take is a long delay. */

@@ -62,6 +62,8 @@ function chooseMeasures(
   const reasons = findExplainedEffect(original.answer)?.reasons ?? [];
   const column = original.answer.chain?.column;
   if (entry === null && column !== undefined) return measureColumn(column);
+  if (entry === null && original.answer.explains === null)
+    return { measure: countRedeliveries, measureAlike: countRedeliveries };
   if (entry === null) return measureJobs(({ reason }) => reasons.includes(reason));
   if ('outcome' in entry)
     return {
@@ -106,6 +108,9 @@ function findStop({ clients, from }: Stall, workloads: readonly Workload[]): num
 function isAsBad(a: CauseSummary['outcome'], b: CauseSummary['outcome']): boolean {
   return a === b || [a, b].every((outcome) => outcome === 'stuck' || outcome === 'lost');
 }
+
+/** A chain that is about no effect, column or cause explains redeliveries. */
+const countRedeliveries: ImpactMeasure = ({ messages }) => messages.redelivered;
 
 function measureColumn(column: ExplainedColumn['column']): Pick<BlameClaim, 'measure' | 'measureAlike'> {
   const measure = ({ scorecard }: RunResult): number => {

@@ -56,6 +56,7 @@ export class Conditions {
       ...(isLasting ? this.findEndlessWait(ends[0]!, clients) : []),
       ...this.findStaleLeader(queues[0] ?? '', clients, known, untilUs),
       ...this.findSharedQueue(known),
+      ...this.findFailedBatch(known),
       ...(hasAlarm ? this.findSharedConnection(clients) : []),
     ];
   }
@@ -63,11 +64,13 @@ export class Conditions {
   /** The prefetch decides the size of a burst of duplicates. */
   addPrefetch(end: Explanation, queues: readonly string[]): Explanation {
     if (end.chain?.dependsOn !== 'prefetch') return end;
-    const consumers = this.scenario.workloads
-      .filter(isSubscriber)
-      .filter(
-        (each) => each.ack !== 'auto' && getWorkloadQueues(each).some((queue) => queues.includes(queue)),
-      );
+    const subscribers = this.scenario.workloads.filter(isSubscriber).filter(({ ack }) => ack !== 'auto');
+    const listHolders = (queue: string) => {
+      const own = subscribers.filter((each) => getWorkloadQueues(each).includes(queue));
+      const holders = this.history.queue(queue).requeuedFrom.get(end.record?.number ?? 0);
+      return own.length === 1 ? own : own.filter(({ name }) => holders?.has(name));
+    };
+    const consumers = [...new Set(queues.flatMap(listHolders))];
     const unlimited = consumers.flatMap((each) =>
       each.prefetch === 0 && !('globalPrefetch' in each && each.globalPrefetch) ? each.name : [],
     );
@@ -78,6 +81,47 @@ export class Conditions {
     if (unlimited.length === 0) return { ...end, sizedBy };
     const lack = `${formatSubject('consumer', unlimited)} ${chooseVerb(unlimited, 'has', 'have')} no prefetch limit`;
     return { ...end, sentence: `${end.sentence}. ${lack}` };
+  }
+
+  private findFailedBatch(known: readonly LoggedRecord[]): readonly Explanation[] {
+    const failure = known.find(({ type, causes }) => type === handlerFailed && causes.length === 0);
+    if (failure === undefined) return [];
+    const { workload: client } = this.history.records.read(failure, handlerFailed);
+    return this.scenario.workloads
+      .filter(isSubscriber)
+      .filter((each) => each.batch && getWorkloadClients(each).some(({ name }) => name === client))
+      .map(({ name }) => ({
+        kind: 'failed_batch',
+        role: 'condition',
+        timeUs: failure.timeUs,
+        sentence: `One failed message fails a whole batch of consumer "${name}"`,
+        actor: name,
+        rule: '',
+        record: null,
+        causes: [],
+        written: listKeys([name], ['batch.size', 'poison']),
+      }));
+  }
+
+  /** The watchdog that made a publisher drop its connection in this period, with confirms outstanding. */
+  findWatchdog(publishers: readonly string[], fromUs: number, untilUs: number): readonly Explanation[] {
+    return publishers.flatMap((name) => {
+      const loss = this.history
+        .client(name)
+        .troubles.all.find((each) => each.kind === 'disconnected' && each.fromUs >= fromUs);
+      if (loss === undefined || loss.fromUs > untilUs || !watchdogLosses.has(loss)) return [];
+      return {
+        kind: 'watchdog',
+        role: 'condition',
+        timeUs: loss.fromUs,
+        sentence: `Client "${name}" gave up waiting and dropped its connection`,
+        actor: name,
+        rule: '',
+        record: null,
+        causes: findRecords(this.history, loss.because),
+        written: listKeys([name], ['watchdog']),
+      };
+    });
   }
 
   /** The watchdog that ended a stall, and so decided its length. */

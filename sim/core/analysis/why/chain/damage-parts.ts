@@ -18,10 +18,17 @@ import { findStatedLink } from './shorten.ts';
 export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
 type StatedCause = Pick<DamageCause, 'kind' | 'actor' | 'text' | 'settings' | 'hazard' | 'rule' | 'is_mixed'>;
 
+interface DamageOrigin {
+  readonly cause: Cause | null;
+  readonly count: number;
+}
+
 export interface DamagePart extends Omit<DamageCause, keyof StatedCause | 'substantial' | 'in_chain'> {
   readonly groups: readonly JobGroup[];
   /** The keys of the ledger's causes, if it has any for these messages. */
   readonly causeKeys?: readonly string[];
+  /** One cause can follow from several steps of the scenario, of which a chain shows one. */
+  readonly origins?: readonly DamageOrigin[];
   /** Builds a chain, which is too slow to do for thousands of parts. */
   readonly state: () => StatedCause;
 }
@@ -81,7 +88,11 @@ function splitJobs(
     const messages = countShares(alike);
     const trace = () => traceJobs(facts, { group, alike, messages, cause: describeShares(alike, group) });
     const own = [...new Set(alike.map((share) => share.group))];
-    return { ...create(own, messages, trace), causeKeys: alike.map(({ cause }) => cause.key) };
+    return {
+      ...create(own, messages, trace),
+      causeKeys: alike.map(({ cause }) => cause.key),
+      origins: alike.map(({ cause, messages: count }) => ({ cause, count })),
+    };
   });
   // For the others, the record that ended the job is the cause.
   const byEnding = groupBy(
@@ -148,24 +159,42 @@ function addRedeliveries(
   );
   const byPart = groupBy(cells, ({ cause }) => duplicates.get(cause?.key ?? ''));
   const alone = byPart.get(undefined) ?? [];
-  const sum = (some: typeof cells): number => some.reduce((total, { count }) => total + count, 0);
-  const create = (own: typeof cells): DamagePart => {
-    const { cause } = own[0]!;
-    const queues = listQueues(own);
-    const messages = sum(own);
-    const state = (): StatedCause => {
-      if (cause === null) return NO_CAUSE;
-      const explanation = { ...cause, sentence: cause.sentence + formatOtherQueues(queues) };
-      return stateCause({ cause, chain: explainer.explainCause({ explanation, queues, messages }) });
-    };
-    return { outcome: 'redelivered', count: messages, groups: [], queues, state };
-  };
+  const create = (own: typeof cells): DamagePart => ({
+    outcome: 'redelivered',
+    count: sumCounts(own),
+    groups: [],
+    queues: listQueues(own),
+    origins: own,
+    state: () => stateCause(traceRedeliveries(own, explainer)),
+  });
+  const extend = (part: DamagePart, own = byPart.get(part)): DamagePart =>
+    own ? { ...part, redeliveries: sumCounts(own), origins: [...part.origins!, ...own] } : part;
   const unexplained = alone.filter(({ cause }) => cause === null);
   return [
-    ...parts.map((part) => (byPart.has(part) ? { ...part, redeliveries: sum(byPart.get(part)!) } : part)),
+    ...parts.map((part) => extend(part)),
     ...groupByCause(alone.flatMap(({ cause, ...cell }) => (cause ? { ...cell, cause } : []))).map(create),
     ...(unexplained.length > 0 ? [create(unexplained)] : []),
   ];
+}
+
+/** The chain behind the most frequent cause of these redeliveries, and the most frequent step behind that. */
+export function traceRedeliveries(
+  cells: LedgerMetrics['seriesCells'],
+  explainer: Explainer,
+): Parameters<typeof stateCause>[0] {
+  const byOrigin = groupBy(cells, ({ cause }) => `${cause?.key} ${cause?.fault?.line}`);
+  const [largest] = [...byOrigin.values()].toSorted((a, b) => sumCounts(b) - sumCounts(a));
+  const cause = largest?.[0]!.cause;
+  if (!cause) return { chain: undefined };
+  const alike = cells.filter((cell) => cell.cause?.ofAnyQueue === cause.ofAnyQueue);
+  const all = listQueues([largest[0]!, ...alike]);
+  const queues = all.length > QUEUES_NAMED_MAX ? all : all.slice(0, 1);
+  const explanation = { ...cause, sentence: cause.sentence + formatOtherQueues(queues) };
+  return { cause, chain: explainer.explainCause({ explanation, queues, messages: sumCounts(alike) }) };
+}
+
+export function sumCounts(items: readonly { readonly count: number }[]): number {
+  return items.reduce((sum, { count }) => sum + count, 0);
 }
 
 function listInterruptions({ interruptions, explainer }: DamageFacts): readonly DamagePart[] {

@@ -147,6 +147,26 @@ export class Explainer {
     );
   }
 
+  /** Nor does the record of a repeated publish. `holdUp` is the reason for the publishers' wait, which began at `fromUs`. */
+  explainResends(
+    end: Explanation,
+    holdUp: Explanation | null,
+    { publishers, queue }: JobGroup,
+    fromUs: number,
+  ): Chain {
+    const causes = [...getCauses(end), ...listEntryRecords(holdUp)];
+    // The timer that a wait cites need not have run out.
+    const despite = holdUp?.record?.type === waitBegan ? holdUp.record.settings[0]?.key : undefined;
+    return this.build(
+      [
+        { ...citeDependency(end, publishers), causes },
+        ...(holdUp ? [{ ...holdUp, despite, role: 'condition' as const }] : []),
+        ...this.conditions.findWatchdog(publishers, fromUs, end.timeUs),
+      ],
+      { queues: [queue], untilUs: end.timeUs },
+    );
+  }
+
   /** The chain behind jobs that were not simply processed. `cause` is the ledger's for the same messages. */
   explainJobs(group: JobGroup, leads: JobLeads, cause?: TracedCause): Chain {
     const isDecided =

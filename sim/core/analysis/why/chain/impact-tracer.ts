@@ -204,7 +204,11 @@ export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   const messages = isCounted ? part.messages : leads.episode?.messages;
   if (publisherStall?.kind === 'not_published' && group.reason === 'unsent')
     return { cause, chain: explainer?.explainStall(publisherStall), messages };
-  const chain = explainer?.explainJobs(group, leads, publisherStall ? undefined : cause);
+  const loop =
+    group.reason === 'stalled' ? facts.stalls.find((stall) => loopsInQueue(stall, group.queue)) : undefined;
+  if (loop !== undefined) return { ...traceStall(facts, loop), messages };
+  const chain =
+    traceResends(facts, part) ?? explainer?.explainJobs(group, leads, publisherStall ? undefined : cause);
   if (explainer === undefined || chain === undefined) return { cause, chain, messages };
   const confirmStall = findConfirmStall(facts, group);
   const holdUp = confirmStall?.reason;
@@ -227,6 +231,30 @@ export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   );
   const isRepeating = repetition !== undefined && chain.links.length === 0;
   return { cause, chain: isRepeating ? explainer.explainCause(repetition) : chain, messages };
+}
+
+/** True if the queue keeps delivering the same messages, which holds up all others. */
+export function loopsInQueue({ isLoop, queues }: FoundStall, queue: string): boolean {
+  return isLoop === true && queues.includes(queue);
+}
+
+/** For duplicates that a publisher made: the chain that also says why it had no confirms. */
+function traceResends({ stalls, explainer }: TracingFacts, { cause, group }: ImpactPart): Chain | undefined {
+  if (cause?.kind !== 'published_again' || cause.explanation === undefined) return undefined;
+  const { explanation, fault } = cause;
+  const stall = stalls.findLast(
+    (each) =>
+      each.clients.some((name) => group.publishers.includes(name)) &&
+      each.reason !== null &&
+      each.reason.timeUs <= explanation.timeUs &&
+      (fault ? each.fault?.line === fault.line : isPublishedDuring(group, each)),
+  );
+  const fromUs = fault?.timeUs ?? group.from * SECOND_US;
+  return explainer?.explainResends(explanation, stall?.reason ?? null, group, fromUs);
+}
+
+function isPublishedDuring(group: JobGroup, { from, until }: FoundStall): boolean {
+  return Math.floor(from) <= Math.ceil(group.from) && group.from <= (until ?? Infinity);
 }
 
 function hasOneOrigin(facts: TracingFacts, group: JobGroup): boolean {
@@ -329,10 +357,8 @@ function findStuckHomes({ stalls, explainer }: TracingFacts, stall: FoundStall):
 function findConfirmStall({ stalls }: TracingFacts, group: JobGroup): FoundStall | undefined {
   if (group.reason !== 'unconfirmed') return undefined;
   return stalls.find(
-    ({ clients, from, until }) =>
-      clients.some((name) => group.publishers.includes(name)) &&
-      Math.floor(from) <= Math.ceil(group.from) &&
-      group.from <= (until ?? Infinity),
+    (stall) =>
+      stall.clients.some((name) => group.publishers.includes(name)) && isPublishedDuring(group, stall),
   );
 }
 

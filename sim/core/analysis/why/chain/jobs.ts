@@ -79,10 +79,11 @@ export class JobTracer {
     switch (reason) {
       case 'expired':
       case 'dropped_by_limit':
-      case 'dropped_by_delivery_limit':
         return this.endWith(this.findDiscard(group));
+      case 'dropped_by_delivery_limit':
+        return this.dateBy(group, this.endWith(this.findDiscard(group)));
       case 'rejected':
-        return this.traceRejection(group);
+        return this.dateBy(group, this.traceRejection(group));
       case 'purged':
         return this.tracePurge(group, cause);
       case 'dead_letter_unroutable':
@@ -92,8 +93,11 @@ export class JobTracer {
       case 'dead_letter_cycle':
         return this.traceCycle(group);
       case 'set_aside':
-        return this.endWith(
-          this.findDeadLettering(queue) ?? this.findFailure(consumers, ['set_aside', 'republished']),
+        return this.dateBy(
+          group,
+          this.endWith(
+            this.findDeadLettering(queue) ?? this.findFailure(consumers, ['set_aside', 'republished']),
+          ),
         );
       case 'misrouted':
         return this.endWith(this.findFailure(consumers, ['retried', 'set_aside']));
@@ -328,6 +332,14 @@ export class JobTracer {
 
   private findWorkloads(names: readonly string[]): readonly Workload[] {
     return this.workloads.filter(({ name }) => names.includes(name));
+  }
+
+  /** A series of records that began before a fault also counts other messages, such as poison ones. */
+  private dateBy({ from }: JobGroup, end: Explanation | null): Explanation | null {
+    if (end === null) return null;
+    const fromUs = Math.round(from * SECOND_US);
+    const followsStep = this.history.steps.all.some(({ timeUs }) => end.timeUs < timeUs && timeUs <= fromUs);
+    return followsStep ? { ...end, timeUs: fromUs } : end;
   }
 
   private endWith(record: LoggedRecord | undefined): Explanation | null {

@@ -28,7 +28,7 @@ import { describeDismissal } from './protocol-clauses.ts';
 import { SILENCES } from '../../words/silences.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 
-type ClauseFormatter<Fields> = (fields: RecordTexts<Fields>, context: ClauseContext) => Clause;
+type ClauseFormatter<Fields> = (fields: RecordTexts<Fields>, context: ClauseContext) => Clause | undefined;
 
 function row<Fields extends Heard>(type: RecordType<Fields>, wording: ClauseFormatter<Fields>) {
   return [type as RecordType, wording as ClauseFormatter<Record<string, unknown>>] as const;
@@ -329,13 +329,12 @@ const RECORD_CLAUSES = new Map([
     text: `${describeUnroutedLetters(history, [record])}, so messages dead-lettered from queue "${from}" were dropped`,
     isOrigin: record.causes.length === 0,
   })),
-  row(messages.publishRefused, ({ queue }) => ({
-    actor: queue,
-    text: `Queue "${queue}" reached its length limit and rejected new messages`,
-    identity: statements.lengthLimit(nameQueue(queue)),
-    hazard: 'HAZ-66',
-    isOrigin: true,
-  })),
+  row(messages.publishRefused, ({ queue }) => describeFullQueue(queue)),
+  // Only the limit that it cites shows that a channel has dropped a publish for a full quorum queue.
+  row(messages.publishDropped, (_, { record }) => {
+    const limit = record.settings.find(({ scope }) => scope === 'queue');
+    return limit && describeFullQueue(limit.subject);
+  }),
   row(messages.rejectSent, ({ workload, requeue }) => ({
     actor: workload,
     text: `Consumer "${workload}" rejected messages ${requeue === '1' ? 'with' : 'without'} requeue`,
@@ -578,4 +577,14 @@ export function describeRecord(record: LoggedRecord, history: History): Clause |
   const actor = fields['client'] ?? fields['workload'] ?? fields['queue'] ?? fields['node'];
   if (actor === undefined || settings.length === 0) return null;
   return { actor, text: `${capitalise(type.name.replaceAll('_', ' '))} at "${actor}"`, isDetail: true };
+}
+
+function describeFullQueue(queue: string): Clause {
+  return {
+    actor: queue,
+    text: `Queue "${queue}" reached its length limit and rejected new messages`,
+    identity: statements.lengthLimit(nameQueue(queue)),
+    hazard: 'HAZ-66',
+    isOrigin: true,
+  };
 }

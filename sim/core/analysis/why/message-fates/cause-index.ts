@@ -88,9 +88,8 @@ export class CauseIndex {
       if (ids.from <= sequence) own.push(entry);
       to = Math.min(to, ids.from <= sequence ? ids.to : ids.from);
     }
-    // A job may be lost on its way to the next queue. One that missed its queue owes nothing to the others.
-    const hasMissed = group.reason === 'unroutable' && group.queue !== '';
-    const entry = own.find(({ queue }) => queue === group.queue) ?? (hasMissed ? undefined : own[0]);
+    const entry =
+      own.find(({ queue }) => queue === group.queue) ?? (hasMissedQueue(group) ? undefined : own[0]);
     return { cause: entry?.cause, to };
   }
 
@@ -100,6 +99,18 @@ export class CauseIndex {
   }
 
   private countShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
+    const shares = this.matchCauses(group, ranges);
+    const ofQueue = shares.filter(({ queue }) => queue === group.queue);
+    if (ofQueue.length === 0 || ofQueue.length === shares.length) return shares;
+    if (hasMissedQueue(group)) return ofQueue;
+    const rest = subtractRanges(
+      ranges,
+      ofQueue.flatMap((share) => share.ranges),
+    );
+    return [...ofQueue, ...this.matchCauses(group, rest)];
+  }
+
+  private matchCauses(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
     const outcomes = listOutcomes(group);
     const found = new Map<IndexedCause, (IdRange & Ids[number])[]>();
     for (const [publisher, own] of groupBy(ranges, (range) => range.publisher))
@@ -108,16 +119,19 @@ export class CauseIndex {
         for (const ids of intersect(own, entry.ids.get(publisher)!))
           getOrInsert(found, entry, () => []).push({ publisher, ...ids });
       }
-    const shares = [...found].map(([{ cause, queue }, common]) => ({
+    return [...found].map(([{ cause, queue }, common]) => ({
       cause,
       queue,
       timesUs: common.map(({ timeUs }) => timeUs),
       ranges: common,
       messages: countDistinct(common),
     }));
-    const ofQueue = shares.filter(({ queue }) => queue === group.queue);
-    return ofQueue.length > 0 ? ofQueue : shares;
   }
+}
+
+/** A job may be lost on its way to the next queue. One that missed its queue owes nothing to the others. */
+function hasMissedQueue({ reason, queue }: JobGroup): boolean {
+  return reason === 'unroutable' && queue !== '';
 }
 
 export function listOutcomes({ state, reason }: JobGroup): readonly MessageOutcome[] {
@@ -136,6 +150,25 @@ export function countDistinct(ranges: readonly IdRange[]): number {
     }
   }
   return count;
+}
+
+function subtractRanges(ranges: readonly IdRange[], taken: readonly IdRange[]): readonly IdRange[] {
+  const takenByPublisher = groupBy(
+    taken.toSorted((a, b) => a.from - b.from),
+    ({ publisher }) => publisher,
+  );
+  return [...groupBy(ranges, ({ publisher }) => publisher)].flatMap(([publisher, own]) => {
+    const gaps: Ids = [];
+    let end = 0;
+    for (const { from, to } of [
+      ...(takenByPublisher.get(publisher) ?? []),
+      { from: Infinity, to: Infinity },
+    ]) {
+      if (from > end) gaps.push({ from: end, to: from, timeUs: 0 });
+      end = Math.max(end, to);
+    }
+    return intersect(own, gaps).map(({ from, to }) => ({ publisher, from, to }));
+  });
 }
 
 function intersect(one: readonly IdRange[], other: Readonly<Ids>): Ids {

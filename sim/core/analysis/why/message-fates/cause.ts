@@ -65,7 +65,7 @@ export interface CauseNames {
   readonly client: string;
   /** The `x-stream-offset` with which a consumer has subscribed. */
   readonly offset: string;
-  /** The queue that a dead letter missed. */
+  /** The queue that a dead letter missed, or that did not accept a publish. */
   readonly target: string;
   /** Why it missed that queue, or found none, as a clause. */
   readonly missingRoute: string;

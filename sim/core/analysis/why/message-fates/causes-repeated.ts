@@ -17,7 +17,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { Followed } from '../../facts/messages/stays.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise, list } from '../../words/phrases.ts';
 import type { ProtocolName } from '../../../../model/world/records/protocols.ts';
 import { chooseVocabulary } from '../../words/vocabulary.ts';
 import { statements } from '../clauses/statements.ts';
@@ -126,7 +126,9 @@ const otherLeader = ({ again }: RepeatedCase): boolean =>
 const hadState = ({ again }: RepeatedCase, state: number): boolean =>
   again !== null && (again.state & state) !== 0;
 const timedOut = (message: RepeatedCase): boolean => message.republished?.state === 1;
-const isDeadLetter = ({ copy }: RepeatedCase): boolean => (copy & CopyFlag.deadLetter) !== 0;
+/** Both copies of a republished message pass through a delay queue, which is not its doing. */
+const cameBack = (message: RepeatedCase): boolean =>
+  (message.copy & CopyFlag.deadLetter) !== 0 && !republished(message);
 const republished = ({ id }: RepeatedCase): boolean => (id & IdFlag.republished) !== 0;
 /** True if the copy came to the queue a second time: the same leader handed the copy out, and nothing was put back. */
 const arrivedAgain = (message: RepeatedCase): boolean => !otherLeader(message) && getBasis(message) === null;
@@ -229,13 +231,13 @@ const forwardedAgain: DuplicateCauses = [
 const refusedElsewhere: DuplicateCauses = [
   {
     kind: 'refused_by_another_queue',
-    identity: ['queue'],
+    identity: ['queue', 'target'],
     when: (message) => republished(message) && (message.id & IdFlag.nacked) !== 0 && message.queues > 1,
     at: dateRepublish,
     hazard: 'HAZ-69',
     rule: 'MIR-30',
-    text: ({ queue }) =>
-      `${capitalise(queue)} delivered further copies of messages that had gone to several queues, and were republished after a nack`,
+    text: ({ queue, target }) =>
+      `Messages ${target === '' ? 'for several queues' : `that queue "${target}" had not accepted`} were nacked and republished, so ${queue} delivered further copies`,
   },
 ];
 /** Rows for consumers whose channel or connection the broker ended, because it timed out. */
@@ -294,7 +296,7 @@ const ofClassic: DuplicateCauses = [
   ...refusedElsewhere,
   {
     ...words.dead_letter_returned,
-    when: (message) => isDeadLetter(message) && arrivedAgain(message),
+    when: (message) => cameBack(message) && arrivedAgain(message),
     at: dateRedelivery,
   },
   {
@@ -323,13 +325,12 @@ const ofClassic: DuplicateCauses = [
   },
   {
     kind: 'both_led',
-    identity: ['node', 'other', 'queue'],
+    identity: ['holders', 'queue'],
     when: (message) => otherLeader(message) && hadState(message, Again.bothLead),
     at: dateSplitLeadership,
     hazard: 'HAZ-12',
     rule: 'MIR-48',
-    text: ({ other, node, queue }) =>
-      `${other} and ${node} both led ${queue}, and each delivered these messages`,
+    text: ({ holders, queue }) => `${list(holders)} both led ${queue}, and each delivered these messages`,
   },
   {
     kind: 'acked_on_paused',
@@ -415,7 +416,7 @@ const ofQuorum: DuplicateCauses = [
   },
   {
     ...words.dead_letter_returned,
-    when: isDeadLetter,
+    when: cameBack,
   },
   ...refusedElsewhere,
   ...publishedAgain,
@@ -448,7 +449,7 @@ const ofStream: DuplicateCauses = [
   ...forwardedAgain,
   {
     ...words.dead_letter_returned,
-    when: isDeadLetter,
+    when: cameBack,
   },
   ...refusedElsewhere,
   ...publishedAgain,
@@ -483,6 +484,8 @@ export function findRepeatCause(message: RepeatedCase): Cause {
       link: forwarded?.link ?? '',
       source: back?.kind === 'sent_again' ? back.source : (forwarded?.queue ?? ''),
       other: findGivenUp(message)?.node ?? findUnreachableHost(message) ?? again?.earlierNode ?? '',
+      holders: again === null ? [] : [again.earlierNode, again.node].toSorted(),
+      target: message.republished?.target ?? '',
       client: again?.consumer ?? '',
       offset: again?.offset ?? '',
       words: chooseVocabulary([message.publisherProtocol]),

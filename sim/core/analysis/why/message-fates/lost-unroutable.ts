@@ -16,20 +16,25 @@ import { findRecords, listMainLine } from '../clauses/trace.ts';
 import { linkCleanedUp } from '../../../../model/world/records/links.ts';
 
 /** The reason why the queue for a publish was not there; undefined if no record mentions such a queue. */
-const deletionBehind = ({ history, decision }: LostCase): string | undefined =>
-  history.behind(decision?.because ?? 0, 'queue_gone')?.why;
+function findDeletionReason({ history, decision }: LostCase): string | undefined {
+  const because = decision?.because ?? 0;
+  const gone = history.behind(because, 'queue_gone');
+  // A binding can go as a late effect of an outage that is over.
+  const outage = history.queue(decision?.queue ?? '').outages.find((each) => each.gone === gone);
+  return outage && outage.untilUs < (history.records.get(because)?.timeUs ?? 0) ? undefined : gone?.why;
+}
 /**
  * True if the queue was a stream that had stopped with its nodes. With Mnesia a node knows it again when its
  * coordinator has started a writer.
  */
 const isStreamWithoutRecord: Test = (message) => {
   const { history, decision } = message;
-  const why = deletionBehind(message);
+  const why = findDeletionReason(message);
   return history.queue(decision?.queue ?? '').type === 'stream' && (why === 'shutdown' || why === 'vm_died');
 };
 /** True if the missing queue went away with its node. */
 const wentWithNode: Test = (message) =>
-  ['shutdown', 'vm_died', 'node_down'].includes(deletionBehind(message) ?? '');
+  ['shutdown', 'vm_died', 'node_down'].includes(findDeletionReason(message) ?? '');
 const missedDurable: Test = ({ history, decision }) => history.queue(decision!.queue).durable;
 /** True if a shovel had declared the missing queue for itself, because it reads from an exchange. */
 const wasOfShovel = ({ history, decision }: LostCase): boolean =>
@@ -71,7 +76,7 @@ export const asUnroutable: LossCauseRows = [
   {
     kind: 'deleted_in_partition',
     identity: ['queue'],
-    when: all(wasMissed, (message) => deletionBehind(message) === 'node_unreachable'),
+    when: all(wasMissed, (message) => findDeletionReason(message) === 'node_unreachable'),
     hazard: 'HAZ4-26',
     rule: 'V40-6',
     text: ({ queue }) =>
@@ -80,7 +85,7 @@ export const asUnroutable: LossCauseRows = [
   {
     kind: 'namesake_deleted',
     identity: ['queue'],
-    when: all(wasMissed, (message) => deletionBehind(message) === 'namesake_died'),
+    when: all(wasMissed, (message) => findDeletionReason(message) === 'namesake_died'),
     hazard: 'HAZ-71',
     rule: 'BRK-57',
     text: ({ queue }) =>
@@ -119,7 +124,7 @@ export const asUnroutable: LossCauseRows = [
   {
     kind: 'queue_expired',
     identity: ['node', 'queue'],
-    when: all(wasMissed, (message) => deletionBehind(message) === 'expired'),
+    when: all(wasMissed, (message) => findDeletionReason(message) === 'expired'),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
@@ -138,7 +143,12 @@ export const asUnroutable: LossCauseRows = [
   {
     kind: 'queue_down_unroutable',
     identity: ['node', 'queue'],
-    when: all(wasMissed, wentWithNode, missedDurable, (message) => deletionBehind(message) !== 'node_down'),
+    when: all(
+      wasMissed,
+      wentWithNode,
+      missedDurable,
+      (message) => findDeletionReason(message) !== 'node_down',
+    ),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
@@ -156,7 +166,7 @@ export const asUnroutable: LossCauseRows = [
   {
     kind: 'unbound',
     identity: ['exchange', 'node', 'queue'],
-    when: all(wasMissed, (message) => deletionBehind(message) !== undefined, wasDeclaredAgain),
+    when: all(wasMissed, (message) => findDeletionReason(message) !== undefined, wasDeclaredAgain),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue, exchange }) =>
@@ -175,7 +185,7 @@ export const asUnroutable: LossCauseRows = [
   {
     kind: 'queue_gone',
     identity: ['node', 'queue'],
-    when: all(wasMissed, (message) => deletionBehind(message) !== undefined),
+    when: all(wasMissed, (message) => findDeletionReason(message) !== undefined),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>

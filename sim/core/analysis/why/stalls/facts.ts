@@ -43,6 +43,7 @@ export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
   readonly statesCrash?: boolean;
   readonly withoutCount?: string;
   readonly isAfterStop?: boolean;
+  readonly isLoop?: boolean;
   readonly withoutBroker?: readonly string[];
   /** Such as `149 of 199 messages`, if publishers could not send some. */
   readonly unsent?: string | undefined;

@@ -219,6 +219,7 @@ export function findSpinningQueues({ spinning }: StallFacts): readonly StallDraf
     return {
       kind: 'not_consumed',
       ...texts.spinning(clients, queue, messages, behind),
+      isLoop: true,
       reason: cause,
       fromUs: timeUs,
       queues: [queue],

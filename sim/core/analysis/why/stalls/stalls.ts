@@ -43,6 +43,8 @@ export interface FoundStall extends Stall {
   readonly withoutCount?: string;
   /** True if its publishers had finished, and only wait for confirms that never come. */
   readonly isAfterStop?: boolean;
+  /** True for a redelivery loop. */
+  readonly isLoop?: boolean;
   /** The clients of which the sentence says that they had no broker. */
   readonly withoutBroker?: readonly string[];
 }

@@ -76,6 +76,12 @@ test('repeated outputs count once at every later stage', () => {
     chaos: '{ at: 10.5s, freeze: ash }, { at: 13s, kill: ash, for: 2s }',
   });
   expect(result.work.by_consumer['post']!.total).toBeGreaterThan(10);
+  const further = result.work.by_consumer['post']!.total - 10;
+  expect(result.work.end_to_end!.stages.map(({ repeated }) => repeated)).toEqual([
+    undefined,
+    further,
+    further,
+  ]);
   expect(listCounts(result)).toEqual(['clerk 10/10', 'books 10/10', 'post 10/10']);
 });
 

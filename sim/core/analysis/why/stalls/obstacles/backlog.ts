@@ -61,7 +61,27 @@ export class BacklogExplainer {
 
   /** The rejections by the consumers of a queue, for messages that came back to it. */
   findRejections(queue: string): readonly LoggedRecord[] {
-    return this.findLargest([messages.rejectSent], queue, Infinity);
+    const own = this.findLargest([messages.rejectSent], queue, Infinity);
+    return own.length > 0 ? own : this.findRejectedLetters(queue);
+  }
+
+  /** An exchange can also bring a queue the dead letters that the consumers of another have rejected. */
+  private findRejectedLetters(target: string): readonly LoggedRecord[] {
+    const { records } = this.history;
+    const routes = records
+      .listSeries(messages.deadLetterRouted)
+      .toSorted((a, b) => b.count - a.count)
+      .map((record) => records.read(record, messages.deadLetterRouted));
+    // The set grows while it is read.
+    const queues = new Set([target]);
+    for (const queue of queues) {
+      const route = routes.find((each) => each.queue === queue);
+      if (route === undefined) break;
+      if (route.reason === 'rejected')
+        return this.findLargest([messages.deadLetterKept, messages.copyEnded], route.from, Infinity);
+      queues.add(route.from);
+    }
+    return [];
   }
 
   /** The error that a consumer got, if the broker's refusal of one of its requests is the cause of this end. */
@@ -108,7 +128,7 @@ export class BacklogExplainer {
       return this.findLargest([messages.publishRefused], queue, timeUs);
     if (type === linkRequeued) return this.findRefusals(queue, untilUs);
     if (type === redeliveryIgnored) return this.findRedelivery(queue, timeUs);
-    if (type === messages.rejectSent) return this.findLargest([handlerFailed], queue, untilUs);
+    if (type === messages.rejectSent) return this.findFailures(record);
     if (DISCARDS.has(type) && reason === 'rejected')
       return this.findLargest([messages.rejectSent], queue, untilUs);
     if (DISCARDS.has(type) && reason === 'delivery_limit') {
@@ -126,6 +146,26 @@ export class BacklogExplainer {
       return reason === 'purged' ? [] : this.findHoldUp(queue, period);
     const full = type === messages.publishDropped ? record.settings[0]?.subject : undefined;
     return full === undefined ? [] : this.findHoldUp(full, period);
+  }
+
+  /** A consumer rejects a message if its handler fails, and a service also if the broker nacks its output. */
+  private findFailures(rejections: LoggedRecord): readonly LoggedRecord[] {
+    const { records } = this.history;
+    const { queue, workload } = records.read(rejections, messages.rejectSent);
+    const failures = this.findLargest([handlerFailed], queue, rejections.untilUs);
+    if (failures.length > 0) return failures;
+    const nacks = records
+      .listSeries(messages.nacked)
+      .find(
+        (each) =>
+          each.timeUs === rejections.timeUs && records.read(each, messages.nacked).workload === workload,
+      );
+    if (nacks === undefined) return [];
+    const [full, another] = [messages.publishRefused, messages.publishDropped]
+      .flatMap((type) => records.listSeries(type))
+      .filter(({ timeUs, settings }) => timeUs <= nacks.timeUs && settings[0]?.scope === 'queue');
+    if (nacks.causes.length === 0 && another === undefined) nacks.addInferred(full ?? null);
+    return [nacks];
   }
 
   /** The refusals of the full queues to which a link forwards from this one. */
