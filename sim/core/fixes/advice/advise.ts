@@ -31,7 +31,7 @@ import { createPatch } from '../patch-file/patch.ts';
 import { showPatch } from '../patch-file/show-patch.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { describeChoice, describeMeanwhile, describeOptions } from './asides.ts';
-import { collectEvidence } from './claims.ts';
+import { claimUncured, collectEvidence } from './claims.ts';
 import { type CureContext, extendEdits, formatEdits, joinSentences, recordRun } from './context.ts';
 import { type CureRow, arrangeRows } from './rows.ts';
 import { type ComparedTrials, tabulateGains, tabulateRows } from './tables.ts';
@@ -224,7 +224,8 @@ function describeUntested({ untested, trials }: FixSearcher): string {
   return trials.hasSkippedRuns ? 'The search ran out of its budget, so further changes may help.' : '';
 }
 
-function describeNoFix({ cure, scenario, run, options }: CureContext, choice: Advice['choice']): Advice {
+function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
+  const { cure, scenario, run, options } = context;
   const { searcher, goal } = cure;
   if (choice !== undefined) return { ...BLANK, sentence: choice.sentence, coverage: '', kind: 'choice' };
   const count = searcher.countTried();
@@ -245,5 +246,11 @@ function describeNoFix({ cure, scenario, run, options }: CureContext, choice: Ad
   const isMinor = goal.length === 0 && sentence === '' && !isSerious(run.result.scorecard);
   return isMinor
     ? { ...BLANK, sentence: 'No change is needed for this run.', coverage: '', kind: 'no_change' }
-    : { ...BLANK, sentence, coverage, caveats };
+    : {
+        ...BLANK,
+        sentence,
+        coverage,
+        caveats,
+        claims: count > 0 && !options.hasRecovery ? claimUncured(context) : [],
+      };
 }

@@ -182,6 +182,16 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
   return claims;
 }
 
+/** For a search that found nothing, not even an option. */
+export function claimUncured({ reduced: _, ...whole }: CureContext): readonly Claim[] {
+  const own = recordRun(whole, whole);
+  const column = whole.cure.goal
+    .flatMap(({ measure }) => toScorecardColumn(measure) ?? [])
+    .find((each) => readMeasure(own.scorecard, each) > 0);
+  if (column === undefined || whole.cure.options.length > 0) return [];
+  return [{ ...createClaim('remains', 'No tested change prevents this.', column, [own]), as_written: true }];
+}
+
 /** For a cure that leaves what any reconnect costs. */
 function claimFewDuplicates(runs: readonly PatchedRun[]): Claim | null {
   if (runs.length === 0) return null;

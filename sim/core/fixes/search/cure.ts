@@ -72,7 +72,8 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
   );
   const choices = yield* searcher.findSteps(ofMessages, { base, allow: () => ['choice'] });
   const meanwhile = yield* findSmallerCures(searcher, steps, goal);
-  const hasReason = steps.length > 0 || failing !== undefined;
+  // Steps against other faults would read as the cure of a failure that has none.
+  const hasReason = steps.length > 0 || (failing !== undefined && failing !== own);
   const otherFaults = hasReason ? listOtherFaults(trials, hardens) : [];
   const ofHardening = hasReason
     ? [...buildHardeningGoal(trials.scenario, cases, otherFaults), ...ofOwnRun]

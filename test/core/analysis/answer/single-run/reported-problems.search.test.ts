@@ -12,7 +12,6 @@ interface DescribedRun {
   readonly findFix: () => string;
   /** Searches for the fix. Returns the damage that it leaves. */
   readonly findDamageLeft: () => unknown;
-  readonly findSecondChoice: () => readonly string[] | undefined;
   readonly notes: readonly string[];
 }
 
@@ -32,7 +31,6 @@ function describedRun(text: string): DescribedRun {
       return (choice?.set ?? set)?.join(' ') ?? `${sentence} ${coverage}`;
     },
     findDamageLeft: () => withRemedies(scenario!, run).result.answer.do_this!.damage?.after,
-    findSecondChoice: () => withRemedies(scenario!, run).result.answer.do_this!.second_choice?.set,
     notes: result.notes.map(({ sentence }) => sentence),
   };
 }
@@ -207,7 +205,7 @@ chaos: [{ at: 10s, power_off: rabbit2 }]\n`);
   expect(headline).toMatch(/^Client "app" got no reply to a declaration for \d+ s\./);
   expect(causes[0]).toMatch(/^rabbit1 got no response from rabbit2 .*HAZ-46/);
   // A lower net_ticktime would shorten this wait, and cause spurious partitions.
-  expect(findFix()).toMatch(/^No change is needed/);
+  expect(findFix()).toMatch(/^ None of \d+ tested changes helped/);
 });
 
 test('a client without heartbeats never learns that its node has lost its power', () => {
@@ -376,7 +374,7 @@ workloads:
 });
 
 test('a publisher repeats messages because of a full queue beside other queues, and more room is no fix', () => {
-  const { kind, settings, findFix, findSecondChoice } = describedRun(`nodes: [rabbit1]
+  const { kind, settings, findFix } = describedRun(`nodes: [rabbit1]
 exchanges: [{ name: orders, type: fanout }]
 queues: [{ name: bills }, { name: audit, arguments: { x-max-length: 10, x-overflow: reject-publish } }]
 bindings: [{ source: orders, destination: bills }, { source: orders, destination: audit }]
@@ -386,11 +384,7 @@ workloads:
   expect(kind).toBe('refused');
   expect(settings).toContain('queues.audit.arguments.x-max-length');
   // Nobody reads the queue, so a higher limit would only park more messages.
-  expect(findFix()).toBe(
-    ' A change that helps (deduplication for "biller") leaves the main impact as it is.',
-  );
-  // Deduplication ends no nack, so it is only a second choice.
-  expect(findSecondChoice()).toEqual(['workloads.biller.consume.dedupe=shared']);
+  expect(findFix()).toBe('workloads.biller.consume.dedupe=shared');
 });
 
 const retries = (failing: string): string => `rabbitmq: "4.2"
