@@ -1,4 +1,4 @@
-/** Collects the results of one case, in the order of its seeds. A failure is kept once for all its seeds. */
+/** Collects the results of one case, in the order of its seeds. */
 import { isDetectionUntried } from '../../experiments/aim-variations.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import {
@@ -19,20 +19,16 @@ import {
   type StrictRun,
   toStrictRun,
 } from '../../analysis/verdict/index.ts';
-import type { Failure, RunResult } from '../../analysis/result/result.ts';
-import type { Path } from '../../scenario/text/document.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { Expectations, Scenario } from '../../scenario/model.ts';
-import { availabilityMetrics, messageMetrics } from '../../scenario/results.ts';
 import { formatReplayCommand, type Replayable } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { formatCellValues, type PlannedSet } from '../../experiments/plan.ts';
 import type { AsyncFeature, Rounds } from '../../experiments/rounds.ts';
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import {
-  addFinding,
   type CaseReport,
-  type TestFinding,
   type RunMetrics,
   type CaseStatus,
   statusesWorstFirst,
@@ -42,22 +38,15 @@ import {
   type VariedRunReport,
 } from './report.ts';
 import { formatGridAdvice, classifyAdvice } from './advice-text.ts';
-import { buildBurstsField } from './bursts.ts';
+import { CaseFindings } from './case-findings.ts';
+import { toRunMetrics } from './run-metrics.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { computeFingerprint } from './fingerprint.ts';
-import { countFaults } from './shortfalls.ts';
 import { ColumnCauses } from './column-causes.ts';
 import { storeScorecard } from './stored-scorecard.ts';
 import type { PlannedCase } from './test-plan.ts';
-import { trackedWorkMetrics } from './tolerance.ts';
 import { describeUnguardedLoss } from './unguarded-loss.ts';
-import {
-  describeOneSample,
-  describeVariation,
-  planVariedRuns,
-  type VariedPlan,
-  type VariedRun,
-} from './varied-faults.ts';
+import { describeOneSample, planVariedRuns, type VariedPlan, type VariedRun } from './varied-faults.ts';
 import { waiveAcceptedHazards } from './varied-expectations.ts';
 import {
   assessCoverage,
@@ -81,7 +70,6 @@ import { summariseRun, toHeadline, toReportedAnswer } from './run-summary.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
-import { buildCorrectionsField } from './corrections.ts';
 import { checkBlame } from '../run/index.ts';
 import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
@@ -89,9 +77,6 @@ import { listLeadingGuesses } from './guessed-failure.ts';
 import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
-
-/** A seed of the scenario as it is written, a variation, an added fault, or null for the whole set of seeds. */
-type FindingRun = number | VariedRun | { readonly seed: number; readonly fault: string } | null;
 
 export interface TestJob extends RunJob {
   readonly tally: CaseTally;
@@ -111,7 +96,7 @@ export class CaseTally {
   private readonly judgements: Judgement[] = [];
   private readonly runs: RunMetrics[] = [];
   private readonly variedRuns: VariedRunReport[] = [];
-  private readonly findings = new Map<string, TestFinding>();
+  private readonly findings: CaseFindings;
   private readonly causes = new ColumnCauses();
   private readonly overlooked: Overlooked;
   private summary: RunSummary | null = null;
@@ -141,12 +126,13 @@ export class CaseTally {
 
   constructor(
     private readonly planned: PlannedCase,
-    private readonly getPlaces: () => ExpectationPlaces,
+    getPlaces: () => ExpectationPlaces,
     private readonly load: LoadWords,
     private readonly ofFile: FileTally = { strictRuns: [], checks: [] },
     private readonly findRisks?: RiskFinder,
   ) {
     const { expect } = planned.plan.scenario;
+    this.findings = new CaseFindings(getPlaces, (seed, fault) => this.replay(seed, undefined, fault));
     this.overlooked = new Overlooked(expect);
     if (expect?.survival === undefined) return;
     this.survival = new SurvivalCheck(planned.plan);
@@ -197,7 +183,7 @@ export class CaseTally {
       case 'refused':
         this.worsen('refused');
         for (const { line, column, message, hint } of outcome.error.problems)
-          this.find(
+          this.findings.add(
             'error',
             { line, column, message: hint === undefined ? message : `${message}: ${hint}` },
             seed,
@@ -205,7 +191,7 @@ export class CaseTally {
         return;
       case 'broken':
         this.worsen('defect');
-        this.find('defect', { line: 1, column: 1, message: formatDefectMessage(outcome.error) }, where);
+        this.findings.addDefect(outcome.error, where);
     }
   }
 
@@ -213,7 +199,7 @@ export class CaseTally {
     const { expect } = this.planned.plan.scenario;
     const ofTheSet = judgeSeeds(expect, this.judgements);
     for (const check of ofTheSet.filter(({ judged, held }) => judged && !held)) {
-      this.fail(check, check.path, null);
+      this.findings.addFailure(check, check.path, null);
       this.worsen('failed');
     }
     if (this.survival !== null) this.worsen(this.survival.verdict);
@@ -263,20 +249,6 @@ export class CaseTally {
     const { survival, failed, coverage, planned } = this;
     const ofCell = this.summariseWorstCell();
     const summary = ofCell ?? this.summary;
-    const ofGrid = (survival?.listFailures(summary?.answer?.why) ?? []).map(
-      ({ run, sentence, subject, ...failure }): TestFinding => ({
-        kind: 'expectation',
-        line: failure.line,
-        column: this.getPlaces().findColumn(failure.line, []),
-        excerpt: this.getPlaces().getText(failure.line),
-        message: sentence?.replace(/\.$/, '') ?? formatFailureMessage(failure),
-        ...(subject !== undefined && { subject }),
-        ...(run && { fault: run.fault }),
-        seed: null,
-        seeds: 1,
-        replay: run && this.replay(run.seed, undefined, run.fault),
-      }),
-    );
     const risks =
       ofCell === null && failed !== null
         ? listLeadingRisks(planned.plan.scenario, coverage, {
@@ -292,7 +264,7 @@ export class CaseTally {
     );
     return {
       ...(survival && { survival: this.reportGrid(survival) }),
-      findings: [...this.findings.values(), ...ofGrid].toSorted(compareByPlace),
+      findings: this.findings.list(survival?.listFailures(summary?.answer?.why)),
       story: summary,
       ...(this.worst === 'failed' && risks.length > 0 && { leading_risks: risks }),
       ...(guesses.length > 0 && { leading_guesses: guesses }),
@@ -395,21 +367,10 @@ export class CaseTally {
     this.overlooked.add(result, judgement.checked);
     if (this.planned.plan.scenario.expect?.strictness)
       this.ofFile.strictRuns.push(toStrictRun(result, judgement));
-    const { seed, verdict, trace_hash } = result;
+    const { seed, verdict } = result;
     const scorecard = measureScorecard(result);
     this.causes.add(result, scorecard);
-    this.runs.push({
-      seed,
-      verdict,
-      outcome: result.outcome.kind,
-      headline: result.headline.kind,
-      trace_hash,
-      figures: pickMetrics(result),
-      ...buildBurstsField(result.series),
-      scorecard: storeScorecard(scorecard, result.messages.unroutable > 0),
-      faults: countFaults(this.planned.plan.scenario, result),
-      ...buildCorrectionsField(this.planned.plan.scenario, result),
-    });
+    this.runs.push(toRunMetrics(this.planned.plan.scenario, result, scorecard));
     if (this.runs.length === 1) this.assessSetup(run);
     this.stepRemarks.add(result);
     const { headline, answer } = result;
@@ -427,7 +388,7 @@ export class CaseTally {
     for (const failure of failures) {
       const { line, expected } = failure;
       const check = judgement.checked.find((each) => each.line === line && each.expected === expected);
-      this.fail(failure, check?.path ?? [], seed);
+      this.findings.addFailure(failure, check?.path ?? [], seed);
     }
   }
 
@@ -464,7 +425,7 @@ export class CaseTally {
     if (broken.length === 0) return;
     this.keepFirstFailure(run, varied.scenario);
     this.worsen('failed');
-    for (const check of broken) this.fail(check, check.path, varied);
+    for (const check of broken) this.findings.addFailure(check, check.path, varied);
   }
 
   private keepFirstFailure(run: ScenarioRun, scenario: Scenario): void {
@@ -519,67 +480,10 @@ export class CaseTally {
     ];
   }
 
-  private fail(failure: Failure, path: Path, run: FindingRun): void {
-    const { line, expected } = failure;
-    const message = formatFailureMessage(failure);
-    const column = this.getPlaces().findColumn(line, path);
-    this.find('expectation', { line, column, message }, run, expected);
-  }
-
-  /** Adds a finding. `key` is the same in all seeds that show this finding, even if they observed different values. */
-  private find(
-    kind: TestFinding['kind'],
-    { line, column, message }: Pick<TestFinding, 'line' | 'column' | 'message'>,
-    run: FindingRun,
-    key = message,
-  ): void {
-    const excerpt = this.getPlaces().getText(line);
-    const finding = { kind, line, column, excerpt, message, seed: null, seeds: 1, replay: null };
-    const id = `${kind} ${line} ${key}`;
-    if (run === null) addFinding(this.findings, id, finding);
-    else if (typeof run === 'number')
-      addFinding(this.findings, id, { ...finding, seed: run, replay: this.replay(run) });
-    else if ('fault' in run)
-      addFinding(this.findings, id, { ...finding, replay: this.replay(run.seed, undefined, run.fault) });
-    // A variation adds nothing to what an earlier run has shown.
-    else if (!this.findings.has(id))
-      this.findings.set(id, {
-        ...finding,
-        message: `${message} ${describeVariation(run.variation)}`,
-        replay: run.replay,
-      });
-  }
-
   private worsen(status: CaseStatus): void {
     const rank = (each: CaseStatus): number => statusesWorstFirst.indexOf(each);
     if (rank(status) < rank(this.worst)) this.worst = status;
   }
-}
-
-function formatFailureMessage({ expected, observed, limit, cause }: Failure): string {
-  const saw = observed === null ? 'nothing' : String(observed);
-  return limit === undefined
-    ? `${expected}, observed ${saw}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
-    : `expected that ${expected}, but the limit was ${saw}`;
-}
-
-function compareByPlace(a: TestFinding, b: TestFinding): number {
-  return a.line - b.line || a.column - b.column;
-}
-
-function formatDefectMessage(error: unknown): string {
-  return `internal error: ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`;
-}
-
-function pickMetrics({ messages, availability, work }: RunResult): RunMetrics['figures'] {
-  const counts = messageMetrics.filter((metric) => messages[metric] !== 0);
-  return Object.fromEntries([
-    ...trackedWorkMetrics
-      .filter((metric) => metric === 'total' || work[metric] !== 0)
-      .map((metric) => [`work.${metric}`, work[metric]]),
-    ...counts.map((metric) => [metric, messages[metric]]),
-    ...availabilityMetrics.map((metric) => [metric, availability[metric]]),
-  ]);
 }
 
 /** True without an `expect`, and for one that has no entries. */

@@ -1,0 +1,86 @@
+/** The findings of one case, each at its place in the file. A failure is kept once for all its seeds. */
+import type { Failure } from '../../analysis/result/result.ts';
+import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
+import type { Path } from '../../scenario/text/document.ts';
+import type { SurvivalCheck } from '../survival/index.ts';
+import { addFinding, type TestFinding } from './report.ts';
+import { describeVariation, type VariedRun } from './varied-faults.ts';
+
+/** A seed of the scenario as it is written, a variation, an added fault, or null for the whole set of seeds. */
+type FindingRun = number | VariedRun | { readonly seed: number; readonly fault: string } | null;
+
+export class CaseFindings {
+  private readonly findings = new Map<string, TestFinding>();
+
+  constructor(
+    private readonly getPlaces: () => ExpectationPlaces,
+    private readonly replay: (seed: number, fault?: string) => string,
+  ) {}
+
+  /** In the order of the file, together with the failures of `survives`. */
+  list(gridFailures: ReturnType<SurvivalCheck['listFailures']> = []): TestFinding[] {
+    const ofGrid = gridFailures.map(({ run, sentence, subject, ...failure }): TestFinding => ({
+      kind: 'expectation',
+      line: failure.line,
+      column: this.getPlaces().findColumn(failure.line, []),
+      excerpt: this.getPlaces().getText(failure.line),
+      message: sentence?.replace(/\.$/, '') ?? formatFailureMessage(failure),
+      ...(subject !== undefined && { subject }),
+      ...(run && { fault: run.fault }),
+      seed: null,
+      seeds: 1,
+      replay: run && this.replay(run.seed, run.fault),
+    }));
+    return [...this.findings.values(), ...ofGrid].toSorted(compareByPlace);
+  }
+
+  addDefect(error: unknown, run: FindingRun): void {
+    this.add('defect', { line: 1, column: 1, message: formatDefectMessage(error) }, run);
+  }
+
+  addFailure(failure: Failure, path: Path, run: FindingRun): void {
+    const { line, expected } = failure;
+    const message = formatFailureMessage(failure);
+    const column = this.getPlaces().findColumn(line, path);
+    this.add('expectation', { line, column, message }, run, expected);
+  }
+
+  /** `key` is the same in all seeds that show this finding, even if they observed different values. */
+  add(
+    kind: TestFinding['kind'],
+    { line, column, message }: Pick<TestFinding, 'line' | 'column' | 'message'>,
+    run: FindingRun,
+    key = message,
+  ): void {
+    const excerpt = this.getPlaces().getText(line);
+    const finding = { kind, line, column, excerpt, message, seed: null, seeds: 1, replay: null };
+    const id = `${kind} ${line} ${key}`;
+    if (run === null) addFinding(this.findings, id, finding);
+    else if (typeof run === 'number')
+      addFinding(this.findings, id, { ...finding, seed: run, replay: this.replay(run) });
+    else if ('fault' in run)
+      addFinding(this.findings, id, { ...finding, replay: this.replay(run.seed, run.fault) });
+    // A variation adds nothing to what an earlier run has shown.
+    else if (!this.findings.has(id))
+      this.findings.set(id, {
+        ...finding,
+        message: `${message} ${describeVariation(run.variation)}`,
+        replay: run.replay,
+      });
+  }
+}
+
+function formatFailureMessage({ expected, observed, limit, cause }: Failure): string {
+  const saw = observed === null ? 'nothing' : String(observed);
+  return limit === undefined
+    ? `${expected}, observed ${saw}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
+    : `expected that ${expected}, but the limit was ${saw}`;
+}
+
+function compareByPlace(a: TestFinding, b: TestFinding): number {
+  return a.line - b.line || a.column - b.column;
+}
+
+function formatDefectMessage(error: unknown): string {
+  return `internal error: ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`;
+}
