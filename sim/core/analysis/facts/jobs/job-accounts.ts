@@ -164,6 +164,8 @@ export class JobBook {
 export class CopyJobs extends JobBook {
   /** The queues to which each copy has moved, as the number of a set. */
   readonly targets: StateTable;
+  /** The names of all those queues, by the place of a message in its publisher's rotation of keys and headers. */
+  readonly targetsByRoute = new Map<number, Set<string>>();
   /** For a stream, by the interned name of each reader. */
   readonly readers = new Map<number, JobBook>();
 

@@ -86,7 +86,7 @@ export class JobLedger {
     this.jobs = new JobAccounts(accounts, edgesUs);
     this.roles = new Roles(journal, scenario.workloads);
     this.unsent = new Unsent(journal, accounts, this.roles);
-    watchMoves(journal, this.jobs, history);
+    watchMoves(journal, this.jobs, this.roles, history);
   }
 
   watch(): void {

@@ -7,13 +7,11 @@ import type { Stop, TraceContext } from './lineage.ts';
 
 /** No record names a queue that an exchange left out, as long as the message reached another. */
 export function traceMissedTargets(context: TraceContext, stop: Stop): readonly TracedJob[] {
-  const { jobs, roles, subscribers } = context;
-  const { copies, queue, targets, mark } = stop;
-  const { workload, copyAccounts } = copies.publisher;
-  const usual = jobs.routes.get(queue);
+  const { subscribers } = context;
+  const { copies, targets, mark } = stop;
+  const { copyAccounts } = copies.publisher;
+  const usual = findUsualTargets(context, copies, stop.sequence);
   if (usual === undefined || targets.size === 0 || targets.size >= usual.size) return [];
-  // With several routing keys, a message need not be meant for every queue that others reached.
-  if (roles.get(workload.nameId).routes !== 1) return [];
   const served = new Set([...targets].flatMap((target) => subscribers.get(target.queue).workloads));
   return copyAccounts.flatMap((target): readonly TracedJob[] => {
     const { name } = target.queue;
@@ -34,6 +32,30 @@ export function traceMissedTargets(context: TraceContext, stop: Stop): readonly 
   });
 }
 
+type RouteContext = Pick<TraceContext, 'jobs' | 'roles'>;
+
+/** The queues to which messages with the same routing key and headers have moved on from this one. */
+function findUsualTargets(
+  { jobs, roles }: RouteContext,
+  copies: CopyAccount,
+  sequence: number,
+): ReadonlySet<string> | undefined {
+  const { routes } = roles.get(copies.publisher.workload.nameId);
+  return routes === null ? undefined : jobs.getCopyJobs(copies).targetsByRoute.get(sequence % routes);
+}
+
+/** The messages that missed a queue. With several routing keys, they look like those that were not meant for it. */
+export function listShortMoves(context: RouteContext, copies: CopyAccount): readonly number[] {
+  const byRoute = [...context.jobs.getCopyJobs(copies).targetsByRoute.values()];
+  if (byRoute.length < 2 || byRoute.every(({ size }) => size < 2)) return [];
+  const sequences: number[] = [];
+  for (let sequence = 0; sequence <= copies.publisher.highestPublished; sequence += 1) {
+    const { length } = context.jobs.listTargets(copies, sequence);
+    if (length > 0 && length < findUsualTargets(context, copies, sequence)!.size) sequences.push(sequence);
+  }
+  return sequences;
+}
+
 function hasFailed(
   { jobs, history, subscribers }: TraceContext,
   { queue, sequence, mark, targets }: Stop,
@@ -41,10 +63,9 @@ function hasFailed(
 ): boolean {
   const own = history.queue(target.queue.name);
   if (mark?.reason === 'dead_lettered') {
-    const deletion = own.findDeletionAt(mark.timeUs);
-    return deletion
-      ? !history.queues.wasLeft(deletion)
-      : own.findAbsence(mark.timeUs, SECOND_US) !== undefined;
+    const deletion = own.findDeletion(mark.timeUs + SECOND_US);
+    if (deletion && !history.queues.wasLeft(deletion)) return true;
+    return !own.findDeletionAt(mark.timeUs) && own.findAbsence(mark.timeUs, SECOND_US) !== undefined;
   }
   // Links to different clusters compete for the messages of a queue.
   const isBeside = [...targets].some((each) => getClusterSuffix(each.queue) === getClusterSuffix(own.name));

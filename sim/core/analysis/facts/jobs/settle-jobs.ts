@@ -14,6 +14,7 @@ import { CallFlag, type Continuation } from './job-accounts.ts';
 import type { TracedJob } from './job-state.ts';
 import type { JobCounter, JobSink } from './job-sink.ts';
 import { listRoots, type TraceContext } from './lineage.ts';
+import { listShortMoves } from './missed-targets.ts';
 import { hasArrived, type ServiceInput } from './open-outputs.ts';
 import type { PublishClock } from './publish-clock.ts';
 import type { ClientRole } from './roles.ts';
@@ -224,6 +225,7 @@ class PublisherSettlement {
         resumptions.map(({ highestPassed }) => highestPassed),
       ),
       this.blockedFrom,
+      ...publisher.copyAccounts.flatMap((account) => listShortMoves(this.context, account)),
       ...publisher.copyAccounts
         .flatMap(({ queue }) => demand.listDeparturesUs(queue.name))
         .map((timeUs) => this.clock.findFirstSince(timeUs)),

@@ -260,11 +260,15 @@ function watchActors(journal: Journal, jobs: JobAccounts, roles: Roles): void {
 }
 
 /** Subscribe before the other watchers of the ledger: a move must be seen before its new copy exists. */
-export function watchMoves(journal: Journal, jobs: JobAccounts, history: History): void {
+export function watchMoves(journal: Journal, jobs: JobAccounts, roles: Roles, history: History): void {
   const move = (record: CopyRecord & { readonly from: number }): CopyAccount => {
     const { publisher, sequence, queue, from } = record;
     const source = jobs.accounts.copies(publisher, sequence, from, 'a move');
     jobs.addMove(source, jobs.accounts.routedTo(source.publisher, queue), sequence);
+    const { routes } = roles.get(source.publisher.workload.nameId);
+    const { targetsByRoute } = jobs.getCopyJobs(source);
+    if (routes !== null)
+      getOrInsert(targetsByRoute, sequence % routes, () => new Set<string>()).add(journal.text(queue));
     return source;
   };
   journal.on(linkRouted, (record) => {

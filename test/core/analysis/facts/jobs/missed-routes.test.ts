@@ -64,6 +64,35 @@ chaos: [{ at: 11500ms, kill_client: fan }]`;
   },
 );
 
+const RELAYS = {
+  'delay queue': 'arguments: { x-message-ttl: 100, x-dead-letter-exchange: news } }]',
+  shovel: `}]
+parameters: [{ component: shovel, name: out, value: { src-uri: amqp://, src-queue: relay, dest-uri: amqp://, dest-exchange: news } }]`,
+};
+
+test.each([
+  ['delay queue', 'sport', 24],
+  ['delay queue', '[sport, arts, money]', 8],
+  ['shovel', 'sport', 24],
+  ['shovel', '[sport, arts, money]', 8],
+] as const)('behind a %s, with keys %s, a subscriber loses only its own share', (relay, keys, lost) => {
+  const text = `name: desks
+rabbitmq: "3.13"
+nodes: [oak]
+exchanges: [{ name: news, type: topic }]
+queues: [{ name: all }, { name: sport, auto_delete: true }, { name: relay, ${RELAYS[relay]}
+bindings:
+  - { source: amq.fanout, destination: relay }
+  - { source: news, destination: all, routing_key: "#" }
+  - { source: news, destination: sport, routing_key: sport }
+workloads:
+  - { name: editor, publish: { exchange: amq.fanout, routing_key: ${keys}, rate: 1/s, messages: 36 } }
+  - { name: archive, consume: { queue: all } }
+  - { name: fan, consume: { queue: sport } }
+chaos: [{ at: 11500ms, kill_client: fan }]`;
+  expect(new RunRecording(loadText('desks.yaml', text)[0]!).run.result.scorecard.lost).toBe(lost);
+});
+
 test('a reader has skipped what it jumped over, before it finishes any later message', () => {
   const text = `name: ticker
 rabbitmq: "3.13"
