@@ -1,7 +1,8 @@
 /** The entries of `answer.damages`: each outcome by cause, and what the chain has said of it. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../../model/time.ts';
 import type { Answer } from '../../result/answer.ts';
-import type { Chain } from '../../result/chain.ts';
+import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { DamageCause, DamageOutcome } from '../../result/damage-cause.ts';
 import { countJobOutcomes, refusalOutcomes } from '../../result/job-outcomes.ts';
@@ -81,6 +82,7 @@ export function listDamages(
     );
   };
   const substantial = new Set([...OUTCOMES].filter(isSubstantialOutcome));
+  const faults = facts.explainer.listFaults();
   const damages = [...OUTCOMES].flatMap((outcome) =>
     (byOutcome.get(outcome) ?? [])
       .toSorted((a, b) => b.count - a.count)
@@ -88,7 +90,7 @@ export function listDamages(
       .map((part): DamageCause => {
         const { groups: _groups, causeKeys: _keys, origins: _origins, state, ...counts } = part;
         const cause = state();
-        const inChain = compareWithChain(part, cause, answer, lead);
+        const inChain = compareWithChain(part, cause, answer, lead, faults);
         return {
           ...counts,
           ...cause,
@@ -130,13 +132,14 @@ function compareWithChain(
   { kind, actor, text }: Pick<DamageCause, 'kind' | 'actor' | 'text'>,
   { chain }: Answer,
   lead: FoundImpact | undefined,
+  faults: readonly ChainLink[],
 ): DamageCause['in_chain'] {
   const { outcome, count, groups, queues } = part;
   const links = chain?.links.filter((link) => link.key && link.kind === kind && link.actor === actor) ?? [];
   const measure = toMeasure(outcome);
   const isOfLead = chain?.column === measure || groups.some((group) => lead?.groups?.includes(group));
   const explainsAll = chain?.share ? chain.share.messages === chain.share.of : count === lead?.count;
-  if (links.length > 0 && hasOtherOrigins(part, chain!))
+  if (links.length > 0 && hasOtherOrigins(part, chain!, faults))
     return isOfLead || links.some((link) => link.text === text) ? 'some' : undefined;
   if (isOfLead && (links.length > 0 || explainsAll)) return 'messages';
   if (isOfLead && count === chain?.share?.of) return 'some';
@@ -151,12 +154,20 @@ function compareWithChain(
   return measure === 'stuck' && queues.every((queue) => stall?.queues.includes(queue)) ? 'messages' : 'cause';
 }
 
-/** True if more than a few of them go back to another step than those of the chain, or to none. */
-function hasOtherOrigins({ origins = [] }: DamagePart, { links }: Chain): boolean {
-  if (origins.every(({ cause }) => !cause?.fault)) return false;
+/**
+ * True if more than a few of them may go back to another step than those of the chain. A broker's record does not say
+ * why a client left, so there the latest step is a suspect.
+ */
+function hasOtherOrigins(
+  { origins = [] }: DamagePart,
+  { links }: Chain,
+  faults: readonly ChainLink[],
+): boolean {
   const lines = links.flatMap(({ fault, repeated_at: repeated }) => repeated ?? fault?.line ?? []);
-  const others = origins.filter(({ cause }) =>
-    cause?.fault ? !lines.includes(cause.fault.line) : lines.length > 0,
-  );
+  const others = origins.filter(({ cause }) => {
+    if (cause === null || (cause.fault === null && lines.length === 0)) return false;
+    const step = cause.fault ?? faults.findLast(({ time }) => time <= cause.timeUs / SECOND_US)?.fault;
+    return step === undefined || !lines.includes(step.line);
+  });
   return sumCounts(others) > FEW_SHARE * sumCounts(origins);
 }
