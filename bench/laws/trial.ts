@@ -1,5 +1,6 @@
 /** A scenario, its answer, and the changed runs that laws compare it with. Each run is made once. */
 import { parse } from 'yaml';
+import { readExportedRows } from './outcomes/read-export.ts';
 import { SetupDice } from '../../bench/planted/dice.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
 import type { OutcomeRow } from '../../sim/core/analysis/result/outcome-rows.ts';
@@ -38,7 +39,7 @@ export class AnswerTrial {
 
   /** What `export --format messages` writes. */
   get rows(): readonly OutcomeRow[] {
-    return (this.madeRows ??= [...this.recording.run.outcomes]);
+    return (this.madeRows ??= readExportedRows(this.recording.run.outcomes));
   }
 
   /** What the page draws. */

@@ -64,8 +64,8 @@ expect: ${JSON.stringify(WINDOWED_LIMITS)}`;
   });
 
   test.each([
-    ['short', -3],
-    ['long', 3],
+    ['short', -0.7],
+    ['long', 0.7],
   ])('a wait that is too %s', (kind, seconds) => {
     const waits = outcomes.waits.map((wait) => ({ ...wait, until: wait.until + seconds }));
     expect(listKinds(checkOwnWaits(recording, waits))).toEqual([`wait too ${kind}`]);

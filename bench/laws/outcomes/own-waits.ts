@@ -1,6 +1,6 @@
 /**
- * Part of Subscribed: a subscriber's longest wait is the one that its own clients saw. Their histories bound it from
- * both sides. With steady traffic and quick handlers, the bounds lie one message apart.
+ * Part of Subscribed: a subscriber's longest wait equals the one in its own clients' histories. It must also lie within
+ * two bounds that need no definition of when a message is due.
  */
 import type { SubscriberWait } from '../../../sim/core/analysis/why/index.ts';
 import type { Workload } from '../../../sim/core/scenario/model.ts';
@@ -16,29 +16,31 @@ import type { RunRecording } from '../../checker/recording.ts';
 import { type AllowedRange, largest, type Violation } from '../../checker/violation.ts';
 import { listHistories, type SubscriberHistory } from './histories.ts';
 import { findLastTurnUs } from '../../../sim/core/scenario/queries/planned-size.ts';
+import { findTurnUs, LATENCY_US, listExactWaits, listGaps, PAUSE_US } from './exact-waits.ts';
 
-/** The manual counts a shorter delay as latency. */
-const LATENCY_US = SECOND_US;
-/** A longer pause between two missing messages divides a wait. */
-const PAUSE_US = 10 * SECOND_US;
+const TRANSIT_US = 100_000;
 
 export function checkOwnWaits(
   recording: RunRecording,
   waits: readonly SubscriberWait[],
 ): readonly Violation[] {
-  return listSeenWaits(recording).flatMap(({ queue, reader, min, max }) => {
+  return listSeenWaits(recording).flatMap(({ queue, reader, min, max, longestUs, lastUs }) => {
     const wait = waits.find(
       (each) => each.queue === queue && (reader === null || each.consumers.includes(reader)),
     );
     const statedUs = wait === undefined ? 0 : (wait.until - wait.from) * SECOND_US;
     // A wait without an end outranks any that ended, however recent it is.
-    const isShort = statedUs < min - LATENCY_US && wait?.end !== 'never';
-    if (!isShort && statedUs <= max + LATENCY_US) return [];
-    const [stated, least, most] = [statedUs, min, max].map((us) => (us / SECOND_US).toFixed(1));
+    const isEndless = wait?.end === 'never';
+    const seenUs = isEndless ? lastUs : longestUs;
+    const excessUs = Math.max(statedUs, LATENCY_US) - Math.max(seenUs, LATENCY_US);
+    const isShort = excessUs < -findResolutionUs(recording) || (statedUs < min - LATENCY_US && !isEndless);
+    const isLong = excessUs > findResolutionUs(recording) || statedUs > max + LATENCY_US;
+    if (!isShort && !isLong) return [];
+    const [stated, seen, least, most] = [statedUs, seenUs, min, max].map((us) => (us / SECOND_US).toFixed(2));
     return {
       kind: `wait too ${isShort ? 'short' : 'long'}`,
       claim: `${reader ?? 'the consumers'} of ${queue}: ${stated} s`,
-      problem: `the clients saw ${least} to ${most} s`,
+      problem: `the clients saw ${seen} s, within bounds of ${least} and ${most} s`,
     };
   });
 }
@@ -47,6 +49,8 @@ interface SeenWait extends AllowedRange {
   readonly queue: string;
   /** The workload that reads a stream, with the longest wait of its instances. */
   readonly reader: string | null;
+  readonly longestUs: number;
+  readonly lastUs: number;
 }
 
 export function listSeenWaits(recording: RunRecording): readonly SeenWait[] {
@@ -59,15 +63,26 @@ export function listSeenWaits(recording: RunRecording): readonly SeenWait[] {
     return {
       queue: own[0]!.queue,
       reader: reader?.name ?? null,
+      longestUs: largest(
+        own.flatMap((each) => listExactWaits(each, recording)).map(([fromUs, untilUs]) => untilUs - fromUs),
+      ),
+      lastUs: largest(own.map((each) => measureLastWaitUs(each, recording))),
       min: largest(own.map((each) => measureCertainWaitUs(each, recording))),
       max: hasIdleInstance ? recording.endUs : largest(own.map((each) => measureSilenceUs(each, recording))),
     };
   });
 }
 
-function listGaps(timesUs: readonly number[], endUs: number): readonly (readonly [number, number])[] {
-  const edgesUs = [0, ...timesUs.filter((timeUs) => timeUs < endUs), endUs];
-  return edgesUs.slice(1).map((untilUs, nth) => [edgesUs[nth]!, untilUs]);
+/** A wait without an end begins with the first message that is due after the last new one, or else with that one. */
+function measureLastWaitUs(history: SubscriberHistory, recording: RunRecording): number {
+  const lastUs = largest([...history.received.values()].map(({ timeUs }) => timeUs));
+  const first = listExactWaits(history, recording).find(([fromUs]) => fromUs >= lastUs);
+  return recording.endUs - (first?.[0] ?? lastUs);
+}
+
+/** The ledger dates missing messages by ranges, so equal waits can be one turn of a publisher apart. */
+function findResolutionUs({ clients }: RunRecording): number {
+  return Math.min(LATENCY_US, TRANSIT_US + largest([...clients.values()].map(findTurnUs)));
 }
 
 /** The longest time without a new message. A subscriber that has got everything is idle after its last one. */

@@ -1,0 +1,223 @@
+/**
+ * Computes a subscriber's waits as the manual defines them, message by message. It uses only what clients sent, skipped,
+ * got and worked on, and shares nothing with `facts/waits/`.
+ */
+import type { Workload } from '../../../sim/core/scenario/model.ts';
+import {
+  computeLongestWorkUs,
+  isOriginator,
+  isPublisher,
+} from '../../../sim/core/scenario/workload-roles.ts';
+import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../sim/model/time.ts';
+import { findOriginal } from '../../checker/control/pair.ts';
+import type { RunRecording, TrackedCopy, TrackedMessage } from '../../checker/recording.ts';
+import { listHistories, type SubscriberHistory } from './histories.ts';
+import { listFlows } from '../missed-messages.ts';
+
+/** The manual counts a shorter delay as latency. */
+export const LATENCY_US = SECOND_US;
+/** A longer pause between two missing messages divides a wait, and so does longer work on duplicates. */
+export const PAUSE_US = 10 * SECOND_US;
+const ROUND_TRIP_US = 10_000;
+
+export type TimeSlice = readonly [fromUs: number, untilUs: number];
+
+export function listGaps(timesUs: readonly number[], endUs: number): readonly TimeSlice[] {
+  const edgesUs = [0, ...timesUs.filter((timeUs) => timeUs < endUs), endUs];
+  return edgesUs.slice(1).map((untilUs, nth) => [edgesUs[nth]!, untilUs]);
+}
+
+/** In order of time. `upstreamOf` ends the search in a circle of services. */
+export function listExactWaits(
+  history: SubscriberHistory,
+  recording: RunRecording,
+  upstreamOf: readonly SubscriberHistory[] = [],
+): readonly TimeSlice[] {
+  const firsts = [
+    ...groupBy(history.received.values(), ({ copy }) => findOriginal(recording, copy.message)).values(),
+  ].map(([first]) => first!);
+  const findDueUs = createDueClock(history, recording);
+  const arrivals = firsts.map(({ copy, timeUs }): TimeSlice => [findDueUs(copy), timeUs]);
+  const missing = listMissing(history, recording, upstreamOf);
+  const bridgeUs = PAUSE_US + Math.max(0, ...[...recording.clients.values()].map(findTurnUs));
+  const presence = listPresence(history, recording);
+  const busy = listBusy(history, recording);
+  return listGaps(
+    firsts.map(({ timeUs }) => timeUs),
+    recording.endUs,
+  )
+    .filter(isLong)
+    .flatMap((gap) => {
+      const late = arrivals.filter(
+        ([dueUs, cameUs]) => cameUs >= gap[1] && cameUs - dueUs >= LATENCY_US / 10,
+      );
+      return join(clip([...late, ...missing], gap), bridgeUs);
+    })
+    .flatMap((wait) => clip(presence, wait))
+    .flatMap((wait) => omitWork(wait, busy))
+    .filter(([fromUs, untilUs]) => untilUs > fromUs);
+}
+
+const isLong = ([fromUs, untilUs]: TimeSlice): boolean => untilUs - fromUs >= LATENCY_US;
+
+export function findTurnUs(spec: Workload | undefined): number {
+  return spec !== undefined && 'ratePerSecond' in spec && spec.ratePerSecond
+    ? SECOND_US / spec.ratePerSecond
+    : 0;
+}
+
+/** From the start of each client to its stop, without its stays in clusters where it got nothing from this queue. */
+function listPresence(
+  { clients, received }: SubscriberHistory,
+  recording: RunRecording,
+): readonly TimeSlice[] {
+  const timesUs = [...received.values()].map(({ timeUs }) => timeUs);
+  const stays = [...clients].flatMap(([client, { startUs, stopUs }]) => {
+    const movesUs = recording
+      .events('client_moved')
+      .flatMap(({ fields, timeUs }) => (fields['client'] === client ? timeUs : []));
+    const here = listGaps(movesUs, recording.endUs).filter(([fromUs, untilUs]) =>
+      timesUs.some((us) => (fromUs === 0 || fromUs + LATENCY_US / 10 < us) && us <= untilUs),
+    );
+    return clip(here, [startUs, stopUs ?? recording.endUs]);
+  });
+  return join(stays, 0);
+}
+
+/** Nobody expects a dead letter from a queue that has consumers before it has arrived. */
+function createDueClock(history: SubscriberHistory, recording: RunRecording): (copy: TrackedCopy) => number {
+  const delaysUs = measureDelaysUs(history, recording);
+  return ({ message, routedUs }) =>
+    Math.min(routedUs, message.publishedUs + (delaysUs.get(message.client) ?? Infinity));
+}
+
+/** For each client whose messages are meant to come: the planned time from a publish to the queue. */
+function measureDelaysUs(
+  { received, queue }: SubscriberHistory,
+  recording: RunRecording,
+): ReadonlyMap<string, number> {
+  const { attempts, clients } = recording;
+  const consumed = new Set(listHistories(recording).map((each) => each.queue));
+  const isLetter = (copy: TrackedCopy): boolean => copy.isDeadLetter && attempts.movedIn.has(copy);
+  const isPlanned = (copy: TrackedCopy): boolean =>
+    !attempts.causes.get(copy.message)?.isRetry &&
+    !(
+      isLetter(copy) &&
+      copy.message.copies.some(
+        (each) => each.queue !== queue && consumed.has(each.queue) && attempts.moves.has(each),
+      )
+    );
+  const planned = [...received.values()].map(({ copy }) => copy).filter(isPlanned);
+  return new Map(
+    [...groupBy(planned, ({ message }) => message.client)].map(([client, copies]) => {
+      const spec = clients.get(client);
+      const commitUs =
+        spec && isPublisher(spec) ? ((spec.transaction?.messages ?? 1) - 1) * findTurnUs(spec) : 0;
+      const transitUs = copies.reduce(
+        (leastUs, copy) => Math.min(leastUs, isLetter(copy) ? copy.routedUs - copy.message.publishedUs : 0),
+        Infinity,
+      );
+      return [client, Math.max(commitUs, transitUs)];
+    }),
+  );
+}
+
+/** When messages were due that never came, or that their publisher or service did not send. */
+function listMissing(
+  history: SubscriberHistory,
+  recording: RunRecording,
+  upstreamOf: readonly SubscriberHistory[],
+): readonly TimeSlice[] {
+  const { received, queue } = history;
+  const flows = listFlows(recording).filter((flow) => flow.some((message) => received.has(message)));
+  const wentElsewhere = ({ copies }: TrackedMessage): boolean =>
+    copies.some((copy) => copy.isForwarded && copy.queue === queue && !history.isReader);
+  return [...measureDelaysUs(history, recording)].flatMap(([client, delayUs]) => {
+    const spec = recording.clients.get(client);
+    if (spec === undefined) return [];
+    const own = recording.messages.filter((message) => message.client === client);
+    const meant = isPublisher(spec) ? flows.filter(([first]) => first!.client === client).flat() : own;
+    const lost = meant.filter((message) => !received.has(message) && !wentElsewhere(message));
+    const inputs = listHistories(recording).filter(
+      (each) => each.clients.has(client) && each !== history && !upstreamOf.includes(each),
+    );
+    return shift(
+      [
+        ...lost.map(({ publishedUs }): TimeSlice => [publishedUs, publishedUs]),
+        ...listUnsent(client, spec, own, recording),
+        ...shift(
+          inputs.flatMap((each) => listExactWaits(each, recording, [...upstreamOf, history])),
+          computeLongestWorkUs(spec),
+        ),
+      ],
+      delayUs,
+    );
+  });
+}
+
+/** A publisher with a rate either skips its turns, or makes up for them when it can send again. */
+function listUnsent(
+  client: string,
+  spec: Workload,
+  sent: readonly TrackedMessage[],
+  { attempts, endUs }: RunRecording,
+): readonly TimeSlice[] {
+  const turnUs = findTurnUs(spec);
+  if (!isPublisher(spec) || turnUs === 0) return [];
+  const skippedUs = attempts.skippedUs.get(client) ?? [];
+  const stopUs = Math.min(endUs, spec.stopUs ?? endUs, spec.startUs + (spec.messages ?? Infinity) * turnUs);
+  const timesUs = sent.map(({ publishedUs }) => publishedUs);
+  return timesUs.flatMap((lastUs, nth): readonly TimeSlice[] => {
+    const nextUs = timesUs[nth + 1] ?? stopUs - turnUs;
+    if (nextUs - lastUs < 1.5 * turnUs) return [];
+    const lastSkippedUs =
+      nth + 1 < timesUs.length ? skippedUs.findLast((us) => lastUs < us && us < nextUs) : undefined;
+    return [[lastUs + turnUs, lastSkippedUs ?? nextUs]];
+  });
+}
+
+/** When no client had a free handler. */
+function listBusy({ clients }: SubscriberHistory, { attempts, endUs }: RunRecording): readonly TimeSlice[] {
+  return [...clients].reduce<readonly TimeSlice[]>(
+    (common, [client, { startUs, stopUs }]) => {
+      const away: TimeSlice[] = [
+        [0, startUs],
+        [stopUs ?? endUs, endUs],
+      ];
+      const own = join([...away, ...(attempts.occupied.get(client) ?? [])], ROUND_TRIP_US);
+      return common.flatMap((each) => clip(own, each));
+    },
+    [[0, endUs]],
+  );
+}
+
+function omitWork(wait: TimeSlice, busy: readonly TimeSlice[]): readonly TimeSlice[] {
+  const isInside = ([fromUs, untilUs]: TimeSlice): boolean =>
+    fromUs > wait[0] && untilUs + ROUND_TRIP_US < wait[1];
+  const work = clip(busy, wait).filter((each) => !isInside(each) || each[1] - each[0] >= PAUSE_US);
+  return [wait[0], ...work.map(([, untilUs]) => untilUs)].map((fromUs, nth) => [
+    fromUs,
+    work[nth]?.[0] ?? wait[1],
+  ]);
+}
+
+function shift(slices: readonly TimeSlice[], byUs: number): readonly TimeSlice[] {
+  return slices.map(([fromUs, untilUs]) => [fromUs + byUs, untilUs + byUs]);
+}
+
+function clip(slices: readonly TimeSlice[], [startUs, endUs]: TimeSlice): readonly TimeSlice[] {
+  return slices
+    .filter(([fromUs, untilUs]) => fromUs <= endUs && untilUs >= startUs)
+    .map(([fromUs, untilUs]) => [Math.max(fromUs, startUs), Math.min(untilUs, endUs)]);
+}
+
+function join(slices: readonly TimeSlice[], acrossUs: number): readonly TimeSlice[] {
+  const joined: [number, number][] = [];
+  for (const [fromUs, untilUs] of slices.toSorted((a, b) => a[0] - b[0])) {
+    const last = joined.at(-1);
+    if (last !== undefined && fromUs - last[1] <= acrossUs) last[1] = Math.max(last[1], untilUs);
+    else joined.push([fromUs, untilUs]);
+  }
+  return joined;
+}
