@@ -87,3 +87,15 @@ test('a setting that 2.5.0 ignored does not make a scenario look edited', async 
   const { code, out } = await check(name, 'changed', read(name, '2.5.0'), read('baseline.json', '2.5.0'));
   expect([code, out]).toEqual([0, expect.not.stringContaining('edited scenario')]);
 });
+
+test.each([
+  [2, 0],
+  [1, 1],
+])(
+  'the fingerprint lacks the queue version, but with version %i, a moved figure exits with %i',
+  async (version, code) => {
+    const scenario = read('version-2.yaml', '2.5.0').replace('version: 2', `version: ${version}`);
+    const baseline = read('baseline.json', '2.5.0').replace('"delivered":3,', '"delivered":300,');
+    expect((await check('version-2.yaml', 'changed', scenario, baseline)).code).toBe(code);
+  },
+);
