@@ -9,6 +9,8 @@ export type WaitedResult = Pick<RunResult, 'worst_clients' | 'standstills' | 'qu
 
 export interface LongestWait extends ClientOutage {
   readonly awaited: 'confirm' | 'delivery';
+  /** Present if competing consumers share the wait, which is then their queue's. */
+  readonly shared?: Pick<QueueWait, 'queue' | 'consumers'> | undefined;
 }
 
 /** Both sides of a split-brain serve their clients. */
@@ -63,7 +65,9 @@ export function listLongestWaits(result: WaitedResult): readonly LongestWait[] {
   const delivery = findDeliveryWait(result);
   return [
     ...(confirm ? [{ ...confirm, awaited: 'confirm' as const }] : []),
-    ...(delivery ? [{ ...delivery, awaited: 'delivery' as const }] : []),
+    ...(delivery
+      ? [{ ...delivery, awaited: 'delivery' as const, shared: findSharedWait(result, delivery) }]
+      : []),
   ];
 }
 
@@ -90,15 +94,14 @@ export function findDeliveryWait({
   return toClientOutage(longest);
 }
 
-/** The queue whose competing consumers share this wait for a delivery; undefined if it is the client's own. */
-export function findSharingQueue(
+function findSharedWait(
   { queue_waits: waits }: WaitedResult,
   { client, from, until }: ClientOutage,
-): string | undefined {
+): QueueWait | undefined {
   return waits?.find(
     (wait) =>
       wait.consumers.length > 1 && wait.consumers.includes(client) && wait.from < until && from < wait.until,
-  )?.queue;
+  );
 }
 
 /** Names the consumer that was idle for longest. */

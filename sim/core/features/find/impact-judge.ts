@@ -23,7 +23,7 @@ import type { Draft } from '../../fixes/edits/draft.ts';
 import { createQueueClassifier } from './queue-classes.ts';
 import type { TimedFault } from './stage.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
-import { listLongestWaits, measureWait, findSharingQueue } from '../../analysis/result/waits.ts';
+import { listLongestWaits, measureWait } from '../../analysis/result/waits.ts';
 import {
   findTier,
   findUnawarePublishers,
@@ -385,7 +385,7 @@ function describeOutages(result: RunResult, maxOutage: number): readonly JudgedI
   if (waits.length === 0 && end !== 'never' && seconds > maxOutage)
     return [describe('broker', `A client waited ${formatSeconds(seconds)} for the broker`)];
   return waits.map((wait) => {
-    const queue = wait.awaited === 'delivery' ? findSharingQueue(result, wait) : undefined;
+    const queue = wait.shared?.queue;
     const subject = queue === undefined ? `Client "${wait.client}"` : `The consumers of queue "${queue}"`;
     return describe(
       wait.awaited,

@@ -162,13 +162,15 @@ function collectLines(needs: readonly Prerequisite[]): Advice['lines'] {
 
 /** The cost for clients: duplicates and the longest wait. Empty if there is none. */
 function describeCost({ duplicated, longest_wait: wait }: Rehearsal): string {
+  const subject =
+    wait?.queue === undefined
+      ? `client "${wait?.name}" waits`
+      : `the consumers of queue "${wait.queue}" wait`;
   const parts = [
     ...(duplicated === 0
       ? []
       : [`${formatCounted(duplicated, 'message')} ${duplicated === 1 ? 'is' : 'are'} duplicated`]),
-    ...(wait === null || wait.seconds < 1
-      ? []
-      : [`client "${wait.name}" waits up to ${formatSeconds(wait.seconds)}`]),
+    ...(wait === null || wait.seconds < 1 ? [] : [`${subject} up to ${formatSeconds(wait.seconds)}`]),
   ];
   return parts.length === 0 ? '' : `During the upgrade, ${list(parts)}.`;
 }

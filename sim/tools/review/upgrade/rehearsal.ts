@@ -30,6 +30,8 @@ import { redactScenarioText } from '../../../core/public/parsing.ts';
 
 export interface RehearsedWait {
   readonly name: string;
+  /** Present if the client shares the wait with the other consumers of this queue. */
+  readonly queue?: string;
   /** Seconds without a confirm, or without a message. */
   readonly seconds: number;
 }
@@ -240,8 +242,9 @@ function findUnfinishedUs(affected: readonly JobGroup[], beginsUs: number): numb
 }
 
 function findLongestClientWait(result: RunResult): RehearsedWait | null {
-  const waits = listLongestWaits(result).map(({ client: name, from, until }) => ({
+  const waits = listLongestWaits(result).map(({ client: name, from, until, shared }) => ({
     name,
+    ...(shared && { queue: shared.queue }),
     seconds: roundToThousandths(until - from),
   }));
   return waits.toSorted((a, b) => b.seconds - a.seconds)[0] ?? null;

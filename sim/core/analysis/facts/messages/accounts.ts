@@ -141,7 +141,10 @@ export class QueueAccount {
   deliver(timeUs: number, isNew: boolean, isPrompt = false): void {
     const fromUs = this.waitingSinceUs;
     const waits = timeUs - fromUs >= LONG_WAIT_US ? this.waits : this.shortWaits;
-    if (timeUs - fromUs >= SHORT_WAIT_US && this.unseen > 0 && !isPrompt && waits.length < WAITS_MAX)
+    // A lost message stays unseen too, so rereading a quiet stream shows no wait. A reader's own gaps do.
+    const isReread = this.isStream && !isNew && this.firstCameUs === Infinity;
+    const hasWaited = timeUs - fromUs >= SHORT_WAIT_US && this.unseen > 0 && !isPrompt && !isReread;
+    if (hasWaited && waits.length < WAITS_MAX)
       waits.push({
         fromUs,
         untilUs: timeUs,

@@ -1,5 +1,6 @@
 /** Promise: a wait lasts as long as a client waited, and has no cause that the records do not tie to it. */
 import { expect, test } from 'vitest';
+import { listLongestWaits } from '../../../../../sim/core/analysis/result/waits.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 
 test.each([1, 2])(
@@ -142,4 +143,30 @@ workloads: [{ name: packer, count: 3, consume: { queue: orders, via: "mq{n}" } }
 chaos: [{ at: 2s, partition: [mq3] }, { at: 3s, kill_handler: packer.3 }]
 settle: 20s`);
   expect(clients).toEqual({ 'packer.1': 'working', 'packer.2': 'working', 'packer.3': 'not_recovered' });
+});
+
+test('the longest wait of competing consumers names their queue', () => {
+  const result = simulateResult(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - { name: site, publish: { routing_key: jobs, rate: 2/s, stop: 10s } }
+  - { name: north, consume: { queue: jobs } }
+  - { name: south, consume: { queue: jobs } }
+chaos: [{ at: 2s, freeze: oak, for: 5s }]`);
+  expect(listLongestWaits(result).at(-1)!.shared).toMatchObject({
+    queue: 'jobs',
+    consumers: ['north', 'south'],
+  });
+});
+
+test('a reader that starts over on a quiet stream has not waited for what the stream lost long before', () => {
+  const { scorecard } = simulateResult(`rabbitmq: "4.2"
+nodes: [oak, elm, ash]
+queues: [{ name: feed, type: stream, declare_on: oak }]
+workloads:
+  - { name: site, publish: { routing_key: feed, via: elm, rate: 2/s, stop: 12s } }
+  - { name: index, consume: { queue: feed, via: ash, prefetch: 50, arguments: { x-stream-offset: first } } }
+chaos: [{ at: 2s, kill: oak }, { at: 40s, restart_client: index }]`);
+  expect(scorecard.lost).toBeGreaterThan(0);
+  expect(scorecard.outage.seconds).toBeLessThan(10);
 });
