@@ -193,6 +193,9 @@ test.each<[object, string]>([
   ]),
   [policy({ definition: { 'consumer-timeout': 600_000 } }), '3.12'],
   [{ queues: [queue('tiles', { 'x-queue-type': 'qourum' })] }, '3.10'],
+  [{ queues: [queue('tiles', { 'x-queue-type': 'quorum', 'x-delivery-limit': 0 })] }, '3.10'],
+  [{ queues: [queue('tiles', { 'x-queue-type': 'quorum', 'x-delivery-limit': -1 })] }, '4.0'],
+  [policy({ definition: { 'delivery-limit': -1 } }), '4.0'],
 ])('the assumed version is the oldest that accepts %j', async (definitions, version) => {
   const { written } = await generate(definitions);
   expect(written.rabbitmq).toBe(version);

@@ -3,22 +3,28 @@ import {
   compareVersions,
   DEFAULT_VERSION,
   findApplyToRelease,
+  getVersion,
   knownVersions,
 } from '../../../../core/public/versions.ts';
 import { type DefinitionLists, readTextField } from './definitions.ts';
 import type { FirstScenario } from './write-scenario.ts';
+import { toMap } from '../../../../core/public/parsing.ts';
 
 /** The scenario for the oldest version, from the default on, that refuses the fewest of the files' rows. */
 export function writeForOldestFit<Written extends FirstScenario>(
-  { policies, operatorPolicies }: DefinitionLists,
+  { queues, policies, operatorPolicies }: DefinitionLists,
   write: (series: string) => Written,
 ): Written {
   // A scenario may use any `apply-to` with any version, so writing it does not show this need.
   const needed = [...policies, ...operatorPolicies].flatMap(
     (policy) => findApplyToRelease(readTextField(policy, 'apply-to')) ?? [],
   );
-  const [oldest, ...later] = knownVersions.filter((series) =>
-    [DEFAULT_VERSION, ...needed].every((since) => compareVersions(series, since) >= 0),
+  // Older brokers accept a negative limit too, but drop a message at its first return.
+  const wantsNoLimit = queues.some((queue) => Number(toMap(queue['arguments'])['x-delivery-limit']) < 0);
+  const [oldest, ...later] = knownVersions.filter(
+    (series) =>
+      [DEFAULT_VERSION, ...needed].every((since) => compareVersions(series, since) >= 0) &&
+      (!wantsNoLimit || getVersion(series).hasUnlimitedDeliveries),
   );
   return later.reduce((best, series) => {
     if (best.invalidRows.length === 0) return best;
