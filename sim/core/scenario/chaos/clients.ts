@@ -26,11 +26,15 @@ function check(workloads: readonly string[], { at }: VerbPlace) {
 }
 
 /** The subject of a sentence: `Client "shop"`, `Clients "shop" and "till"` or `5 clients`. */
+/** A step's sentence is truncated, and longer lists would push out its verb. */
+const NAMES_CHARACTERS_MAX = 60;
+
 function nameClients(workloads: readonly string[]): string {
   const subject = joinNames(
     workloads.map((workload) => `"${workload}"`),
     'clients',
   );
+  if (workloads.length > 1 && subject.length > NAMES_CHARACTERS_MAX) return `${workloads.length} clients`;
   return workloads.length > NAMES_SHOWN_MAX
     ? subject
     : `${chooseVerbForm(workloads, 'Client', 'Clients')} ${subject}`;

@@ -60,6 +60,11 @@ describe('words for a step', () => {
     );
   });
 
+  test('long names of clients give way to the verb', () => {
+    const workloads = ['a', 'b', 'c'].map((letter) => letter.repeat(35));
+    expect(describeStep({ verb: 'freeze_client', workloads }, null).past).toBe('3 clients were frozen');
+  });
+
   test('the text of a step shortens long names, keeps the length of the fault, and has no line breaks', () => {
     const long = began({ verb: 'freeze', nodes: ['x'.repeat(500)] }, 2_000_000);
     expect([...long]).toHaveLength(120);
