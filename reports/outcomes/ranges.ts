@@ -7,13 +7,19 @@ import {
   type RunReport,
   type TimelineCell,
   type TimelineKind,
-  hasLane,
   hasSequence,
   readListing,
   roundToUs,
 } from '../../sim/core/analysis/answer/index.ts';
 import type { MessageSelection } from './words.ts';
-import { NO_FILTER, filterTimelines, isOfKind, passesFilter, isCounted } from './select.ts';
+import {
+  KINDS_WORST_FIRST,
+  NO_FILTER,
+  filterTimelines,
+  isOfKind,
+  passesFilter,
+  isCounted,
+} from './select.ts';
 import type { OutcomeRange } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { joinNeighbours } from './join-ids.ts';
@@ -140,7 +146,7 @@ export interface MessageRow extends Pick<OutcomeRange, 'outcome' | 'deliveries' 
   readonly group: RowGroup;
 }
 
-/** The listed rows of one message, the damaged ones first. */
+/** The listed rows of one message, the worst first. */
 export function findRows(
   { timelines: { groups }, listings }: ListedTable,
   id: string,
@@ -149,5 +155,5 @@ export function findRows(
   return listings
     .filter((listing) => listing.prefix === prefix && hasSequence(listing, Number(digits)))
     .map((listing) => ({ ...listing, group: groups[listing.group]! }))
-    .toSorted((a, b) => Number(hasLane(b.group.kind)) - Number(hasLane(a.group.kind)));
+    .toSorted((a, b) => KINDS_WORST_FIRST.indexOf(a.group.kind) - KINDS_WORST_FIRST.indexOf(b.group.kind));
 }

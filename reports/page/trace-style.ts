@@ -1,7 +1,7 @@
 /** The style of a message's trace. Each row draws its own piece of the lifelines, so rows may have any height. */
 export const TRACE_STYLE = `
-.trace{display:grid;grid-template-columns:minmax(0,1fr) 16rem;gap:0 1rem;align-items:start;margin-bottom:1rem;--lifeline:4.7rem}
-.trace>.controls,.earlier-faults{grid-column:1/-1}.earlier-faults{margin:0 0 .5rem;font-size:.86rem;max-width:none}.trace [aria-pressed=true]{background:var(--ink);color:var(--page)}
+.trace-body{display:grid;grid-template-columns:minmax(0,1fr) 16rem;gap:0 1rem;align-items:start}.trace{margin-bottom:1rem;--lifeline:4.7rem}
+.earlier-faults{margin:0 0 .5rem;font-size:.86rem;max-width:none}.trace [aria-pressed=true]{background:var(--ink);color:var(--page)}
 .leg{margin:0;border-top:1px solid var(--hairline)}.leg>summary{padding:.4rem 0;cursor:pointer;overflow-wrap:anywhere}.leg>summary b{margin-left:.5rem}
 .steps{width:100%;min-width:0;table-layout:fixed}.steps caption{caption-side:bottom;font-size:.8rem;font-weight:400;color:var(--muted)}
 .steps td{padding:.2rem .4rem;border:0;overflow-wrap:anywhere}.steps tbody tr{cursor:pointer}
@@ -27,7 +27,7 @@ export const TRACE_STYLE = `
 .steps th.lifelines small{display:block;font-weight:400;color:var(--muted);font-size:.72rem}
 .trace-state{position:sticky;top:3.5rem;padding:.5rem .7rem;border:1px solid var(--hairline);border-radius:6px;background:var(--surface);font-size:.86rem;overflow-wrap:anywhere}
 .trace-state h4,.trace-state p{margin:0 0 .3rem}.trace-state ul{margin:0 0 .4rem;padding:0;list-style:none}.trace-state li{padding:.1rem 0}.trace-state small{color:var(--muted)}
-@media(max-width:1000px){.trace{display:block}.trace-state{top:auto;bottom:0;z-index:2;max-height:36vh;overflow:auto;box-shadow:0 -2px 8px #0003}.trace-state li{padding:0}.steps button{scroll-margin-bottom:38vh}}
+@media(max-width:1000px){.trace-body{display:block}.trace-state{top:auto;bottom:0;z-index:2;max-height:36vh;overflow:auto;box-shadow:0 -2px 8px #0003}.trace-state li{padding:0}.steps button{scroll-margin-bottom:38vh}}
 @media(max-width:729px){
 .trace{--lifeline:1.15rem}.steps th:first-child{width:4rem}.steps td{padding:.2rem}.steps .lifelines{width:min(calc(var(--count)*var(--lifeline)),7rem)}
 .steps th.lifelines span{writing-mode:vertical-rl;rotate:180deg;max-height:11rem;white-space:nowrap;overflow:hidden;text-align:left;padding:.2rem 0 0;line-height:1.15rem}

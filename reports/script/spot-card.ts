@@ -21,6 +21,7 @@ export function openSpotCard({ title, subject }: Spot, data: ChartData, filter: 
           renderRule: renderRuleLink,
         })
       : subject.cause !== '' && html`<p>${markUpNames(subject.cause)}</p>`,
+    'cells' in subject && html`<p class="cut">The run's own report lists these messages.</p>`,
   );
 }
 

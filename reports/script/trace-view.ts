@@ -58,8 +58,7 @@ export class TraceView {
       renderSubscriberRows(trace.rows, setting.timelines),
       this.renderEarlierFaults(),
       trace.copies > 1 && this.renderCopyButtons(),
-      table,
-      this.state,
+      element('div', { class: 'trace-body' }, table, this.state),
     );
     whenClicked(this.element, 'copy-number', (copy) => this.follow(Number(copy)));
     whenClicked(this.body, 'row', (nth) => this.select(Number(nth)));

@@ -28,7 +28,7 @@ export function countFigure(
   const count = countRows(run.timelines.groups, kind, filter);
   const notes: Partial<Record<CountedKind, string>> = {
     duplicated: 'processed twice or more',
-    redelivered: 'flagged deliveries',
+    redelivered: count === 1 ? 'flagged delivery' : 'flagged deliveries',
     unroutable: 'reached no queue',
   };
   return {
@@ -59,7 +59,7 @@ function describeLoss(run: CountedRun, lost: number, filter: ChartFilter): strin
     'lost',
     filter,
   );
-  if (confirmed === lost) return 'confirmed messages';
+  if (confirmed === lost) return lost === 1 ? 'confirmed message' : 'confirmed messages';
   return confirmed === 0
     ? 'sent without confirms'
     : `${formatNumber(confirmed)} confirmed, ${formatNumber(lost - confirmed)} sent without confirms`;

@@ -10,6 +10,7 @@ import type { ChartScene } from '../views/scene.ts';
 import { listPhases, type TimeAxis } from '../views/time-row.ts';
 import { findDrawnState } from '../views/nodes.ts';
 import { DISRUPTED_FILL } from '../views/run-lanes.ts';
+import { listStateLabels } from '../../sim/core/analysis/words/lane-names.ts';
 
 /** A fill with its meaning, or false for an entry that does not apply. */
 export type LegendEntry = readonly [fill: string, label: string] | false;
@@ -45,10 +46,12 @@ export function listClusterEntries({
   );
   return [
     faults.some(({ fromUs, toUs }) => toUs > fromUs) && [colour('faultGround'), 'fault in effect'],
-    ...states.map(
-      (state): LegendEntry =>
-        spans.some((span) => findDrawnState(span) === state) && [fills.NODE_FILLS[state].fill, state],
-    ),
+    ...states.map((state): LegendEntry => {
+      const own = spans.filter((span) => findDrawnState(span) === state);
+      // A node that is still stopping has the fill of a stopped one, but no initiator yet.
+      const names = own.filter((span) => span.state === state).map((span) => listStateLabels(span)[0]);
+      return own.length > 0 && [fills.NODE_FILLS[state].fill, [...new Set(names)].join(' / ') || state];
+    }),
     conditions.size > 0 && [fills.IMPAIRED_FILL.fill, [...conditions].join(' / ')],
     fastForwarded.length > 0 && [fills.FAST_FORWARDED_FILL, 'fast-forwarded'],
   ];
@@ -58,7 +61,8 @@ export function listClusterEntries({
 function toDisruptionEntry(scenes: readonly ChartScene[]): LegendEntry {
   const periods = scenes.flatMap(({ lanes }) => lanes?.leaders ?? []).flatMap((lane) => lane.periods);
   const states = new Set(periods.filter((period) => !period.is_healthy).map(({ state }) => state));
-  return states.size > 0 && [DISRUPTED_FILL.fill, `leader: ${[...states].join(' / ')}`];
+  const names = [...states].map((state) => (state === 'none' ? 'no leader' : state));
+  return names.length > 0 && [DISRUPTED_FILL.fill, names.join(' / ')];
 }
 
 /** The entries for the faults, the nodes and the leaders of all these runs. */

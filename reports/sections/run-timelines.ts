@@ -21,7 +21,7 @@ ${RUN_CARD_STYLE}
 .subscribers tr:has([aria-pressed=true]){box-shadow:inset 3px 0 var(--accent)}
 .filter-note{position:sticky;top:0;z-index:6;margin:0 0 8px;padding:5px 12px;border-left:3px solid var(--accent);background:var(--sunken);font-size:15px}
 .filter-note:empty{display:none}.filter-note button{margin-left:8px;padding-block:0}html:has(.filter-note button){scroll-padding-top:5.5rem}
-.message-list{grid-column:1/-1;margin:8px 0}.message-list td>:is(a,code){display:inline-block}.message-list td>a{min-height:24px}.message-list table{width:100%}.message-list .command{display:block}
+.message-list{margin:8px 0}.message-list td>:is(a,code){display:inline-block}.message-list td>a{min-height:24px}.message-list table{width:100%}.message-list .command{display:block}
 .value .opener{text-decoration-thickness:1px}
 `.replaceAll('\n', '');
 

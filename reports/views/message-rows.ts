@@ -96,7 +96,7 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
       ),
   };
   const hasUnconfirmed = kind === 'lost' && selectCells(scene, scene.timelines, 'unconfirmed').length > 0;
-  const inRun = hasUnconfirmed ? 'no confirmed message' : 'none';
+  const inRun = hasUnconfirmed ? 'none that were confirmed' : 'none';
   const none = scene.timelines.cells.some((cell) => cell.kind === kind) ? 'none in this range' : inRun;
   if (cells.length === 0)
     return {

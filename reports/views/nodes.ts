@@ -7,6 +7,8 @@ import type { ChartData, ChartedNodeLane } from './chart-data.ts';
 import { chooseLabel, drawLaneMarks, type TimeAxis, renderTimeRow, type ChartView } from './time-row.ts';
 import { listStateLabels } from '../../sim/core/analysis/words/lane-names.ts';
 
+type ChartedNodeSpan = ChartedNodeLane['spans'][number];
+
 const LANE_HEIGHT = 20;
 const BAR_HEIGHT = 17;
 const PADDING = 3;
@@ -18,17 +20,20 @@ export function listLabels({
   by,
   version,
   troubles: conditions,
-}: ChartedNodeLane['spans'][number]): readonly [string, ...string[]] {
+}: ChartedNodeSpan): readonly [string, ...string[]] {
   if (conditions !== undefined) return [conditions.join(', '), conditions[0]!];
   if (by !== undefined) return listStateLabels({ state, by });
   return version === undefined || state !== 'running' ? [state] : [`${state} ${version}`, version];
 }
 
+/** A restart is mostly too short for a label of its own, so the next span tells of it. */
+function recallRestart(span: ChartedNodeSpan, previous: ChartedNodeSpan | undefined): readonly string[] {
+  if (previous?.by === undefined || span.by !== undefined) return [];
+  return listLabels(previous).map((label) => `← ${label}; ${listLabels(span)[0]}`);
+}
+
 /** The state whose fill a span has; undefined if the node runs impaired. One that is stopping already serves nobody. */
-export function findDrawnState({
-  state,
-  troubles: conditions,
-}: ChartedNodeLane['spans'][number]): typeof state | undefined {
+export function findDrawnState({ state, troubles: conditions }: ChartedNodeSpan): typeof state | undefined {
   if (conditions === undefined) return state;
   if (conditions.includes('pausing')) return 'paused';
   return conditions.includes('stopping') ? 'stopped' : undefined;
@@ -43,12 +48,12 @@ export function buildNodesView(scene: TimeAxis & Pick<ChartData, 'nodeLanes'>): 
   const spans = lanes.flatMap((lane, index) =>
     lane.spans
       .filter(({ fromUs, toUs }) => toUs > fromUs)
-      .map((span) => {
+      .map((span, nth, own) => {
         const state = findDrawnState(span);
         return {
           ...span,
           fill: state === undefined ? IMPAIRED_FILL : NODE_FILLS[state],
-          label: chooseLabel(scene, span, listLabels(span)),
+          label: chooseLabel(scene, span, [...recallRestart(span, own[nth - 1]), ...listLabels(span)]),
           topPx: findBarTop(index),
           heightPx: BAR_HEIGHT,
         };

@@ -7,6 +7,9 @@ import type { RunReport } from '../../sim/core/analysis/answer/report-data/forma
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
+import { renderHtml } from '../../reports/page/render-html.ts';
+import { flatten } from '../../sim/core/document/blocks.ts';
+import { describeReasons } from '../../reports/sections/answer.ts';
 
 function simulateReport(text: string): RunReport {
   const [scenario] = loadText('shop.yaml', `name: shop\n${text}`);
@@ -75,6 +78,23 @@ describe.each(Object.entries(LOSSES))('the page of %s', (_, text) => {
       String(messages.confirmed_lost),
     );
   });
+});
+
+test('a page says which node autoheal restarted', async () => {
+  const report = simulateReport(LOSSES['a split-brain with a slow consumer']);
+  const restarted = report.nodeLanes.filter(({ spans }) => spans.some(({ by }) => by === 'autoheal'));
+  expect(restarted.map(({ node }) => node)).toContain('mq1');
+  expect(await renderReport(report, 'static')).toMatch(/>← [^<]*autoheal/);
+});
+
+test('a page has the causes for which the terminal needs --details', () => {
+  const { result } = simulateReport(LOSSES['a split-brain with a slow consumer']);
+  const { in_chain: _, ...damage } = result.answer.damages![0]!;
+  const damages = [1, 2, 3, 4, 5].map((nth) => ({ ...damage, text: `Cause ${nth}.` }));
+  const page = renderHtml(
+    flatten(describeReasons({ ...result, answer: { ...result.answer, damages } })),
+  ).text;
+  expect(page.match(/Cause \d|--details/g)).toEqual(damages.map(({ text }) => text.slice(0, -1)));
 });
 
 describe('the page of a partition with pause_minority', () => {

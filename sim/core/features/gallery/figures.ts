@@ -21,7 +21,7 @@ const GALLERY_STYLE = `${RUN_CARD_STYLE}
 .runs,.demo .id{white-space:nowrap}
 .controls{position:sticky;top:0;z-index:2;background:var(--page);padding:.6rem 0}.controls input{flex:1 1 14rem;padding:.4rem .7rem}.controls select{max-width:18rem;padding:.4rem}.controls[hidden]{display:none}
 .mark{font-weight:700}
-.missed .mark{color:var(--unsure)}
+.missed .mark{color:var(--unsure)}.held .mark::before{content:"+";color:var(--muted)}.held[open] .mark::before{content:"–"}
 .demo{background:var(--surface);border:1px solid var(--hairline);border-left:4px solid var(--hairline);border-radius:4px;padding:0 1rem;margin:0 0 .45rem}.demo[hidden]{display:none}
 p.demo{padding:.5rem 1rem}.demo[open]{padding-bottom:.7rem}
 .demo summary{display:grid;grid-template-columns:1rem 5.4rem minmax(0,1fr) auto;gap:0 .7rem;align-items:baseline;padding:.5rem 0;list-style:none}.demo summary::-webkit-details-marker{display:none}

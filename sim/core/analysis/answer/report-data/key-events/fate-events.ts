@@ -75,7 +75,7 @@ function joinCauses(cells: readonly TimelineCell[], causes: readonly TimelineCau
     queues.length > QUEUES_NAMED_MAX
       ? formatCounted(queues.length, 'other queue')
       : formatNounWithNames('queue', queues);
-  return { ...own, sentence: `${own.sentence}. The same happened in ${place}` };
+  return { ...own, sentence: `${own.sentence} (likewise in ${place})` };
 }
 
 /** From the first message of the cells to the last. */
