@@ -3,11 +3,7 @@
  * got and worked on, and shares nothing with `facts/waits/`.
  */
 import type { Workload } from '../../../sim/core/scenario/model.ts';
-import {
-  computeLongestWorkUs,
-  isOriginator,
-  isPublisher,
-} from '../../../sim/core/scenario/workload-roles.ts';
+import { computeLongestWorkUs, isPublisher } from '../../../sim/core/scenario/workload-roles.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../sim/model/time.ts';
 import { findOriginal } from '../../checker/control/pair.ts';
