@@ -1,10 +1,10 @@
 # Mutants of the search for fixes, which has no rule of RabbitMQ's; bench/mutants/table.ts says what the fields mean.
 
-- breaks: 'recommends what does not help'
-  file: sim/core/fixes/acceptance/penalty.ts
-  original: '> 0 ? gain : 0;'
-  replacement: '> 0 ? gain : 5;'
-  noticed_by: { file: test/core/fixes/advice/advice.search.test.ts, test: 'an outage that no setting shortens gets the standard remedy' }
+- breaks: 'recommends what hardly helps'
+  file: sim/core/fixes/search/compare.ts
+  original: '|| 2 * after <= before;'
+  replacement: '|| true;'
+  noticed_by: { file: test/core/fixes/search/search.test.ts, test: 'a wait that stays has to halve' }
 
 - breaks: 'tries changes for as long as there are any'
   file: sim/core/fixes/trials/trials.ts
@@ -19,7 +19,7 @@
   noticed_by: { file: test/core/fixes/advice/advice.search.test.ts, test: 'a quorum queue is tested as a fix in a matrix cell' }
 
 - breaks: 'advises a larger step than needed'
-  file: sim/core/fixes/search/shrink.ts
-  original: '[...listMilderForms(scenario, move), move]'
-  replacement: '[move]'
-  noticed_by: { file: test/core/fixes/advice/advice.search.test.ts, test: 'a short TTL is left to the user' }
+  file: sim/core/fixes/search/search.ts
+  original: '[0, milder.length]'
+  replacement: '[0, 0]'
+  noticed_by: { file: test/core/fixes/search/search.test.ts, test: 'a value is the mildest that holds in every case' }

@@ -9,6 +9,7 @@ import { isSecretName } from '../../scenario/redaction/secret-mask.ts';
 import { WITHHELD } from '../../scenario/redaction/values.ts';
 import {
   type Data,
+  type DataMap,
   toMap,
   locatePath,
   type Path,
@@ -28,6 +29,8 @@ type StoredSetting = readonly [path: string, value: string];
 const PRESENT = '';
 /** A cell's values are among its settings, so the matrix adds nothing. */
 const NO_SETTINGS = ['name', 'description', 'assumed', 'matrix'];
+/** A whole entry, by its name in the default virtual host, or else by its content. */
+const DEFINITION = /^(policies|queues|exchanges|bindings)(?:\.([^./"]+|"[^/"]+")|: (.+))$/;
 const AUTHORIZATION = /(?:^|[-_])(?:auth|authorization|jwt)$/i;
 const SECTION_SETTINGS_MAX = 1_000;
 const VALUE_CHARACTERS_MAX = 300;
@@ -161,11 +164,28 @@ export function listChangedSettings(
 
 /** The overrides that would undo these edits, as far as the baseline has kept their values. */
 export function listEarlierValues(edits: readonly ChangedSetting[]): readonly Change[] {
-  return edits.flatMap(({ path, was }) => {
-    if (was === PRESENT || was?.includes(WITHHELD)) return [];
-    const value = was === null ? UNSET : tryIfValid(() => toData(readDocument('', was)));
-    return value === null ? [] : { path: path.replaceAll('"', ''), value };
+  return edits.flatMap(({ path, was, is }) => {
+    if (`${path}${was}`.includes(WITHHELD)) return [];
+    const [, section, name, row] = (is === null && DEFINITION.exec(path)) || [];
+    if (section === undefined && was === PRESENT) return [];
+    const value = was === null ? UNSET : tryIfValid(() => toData(readDocument('', row ?? (was || '{}'))));
+    if (value === null) return [];
+    if (section === undefined) return { path: path.replaceAll('"', ''), value };
+    return {
+      path: `${section}.+`,
+      value: name === undefined ? value : { name: name.replaceAll('"', ''), ...nestFields(value) },
+    };
   });
+}
+
+/** A definition has only one level of maps, such as `arguments`. */
+function nestFields(flat: Data): DataMap {
+  const fields = new Map<string, Data>();
+  for (const [path, value] of Object.entries(toMap(flat))) {
+    const [key = '', ...inner] = path.split('.');
+    fields.set(key, inner.length === 0 ? value : { ...toMap(fields.get(key)), [inner.join('.')]: value });
+  }
+  return Object.fromEntries(fields);
 }
 
 /** The settings that `other` lacks. A whole item, such as a policy, counts as one. */

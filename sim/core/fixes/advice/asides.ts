@@ -2,7 +2,7 @@
 import type { Advice } from '../../analysis/result/answer.ts';
 import { compareScorecards } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
-import { toClause } from './step-reasons.ts';
+import { formatTradeOff, listCosts, toClause } from './step-reasons.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
 import { type CureStep, listNeededMoves } from '../search/fix-case.ts';
@@ -11,6 +11,7 @@ import {
   type CureContext,
   contrastRuns,
   formatEdits,
+  joinSentences,
   listPatchedMoves,
   recordRun,
   toStepMeasure,
@@ -66,7 +67,12 @@ export function* describeOptions(
   if (tested === null) return { options: [] };
   const { instruction, outcome, trial } = tested;
   return {
-    options: [`${instruction} (${outcome}).`],
+    options: [
+      joinSentences(
+        `${instruction} (${outcome}).`,
+        formatTradeOff(listCosts(listNeededMoves(context.cure.options).flat())),
+      ),
+    ],
     second_choice: {
       sentence: `${instruction}.`,
       set: formatEdits(context, trial.edits).set,

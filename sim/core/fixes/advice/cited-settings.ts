@@ -1,9 +1,12 @@
-/** Runs every setting that "Why" cites, so that the details say what it would change even if it is not advised. */
+/** Runs what "Why" cites and the catalog names, so that the details also have the changes that are not advised. */
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import { listStepPolicyEdits } from '../candidates/step-policy-edits.ts';
 import type { Edits } from '../edits/edit.ts';
 import type { Steps, Trials, TriedRun } from '../trials/trials.ts';
+
+/** Those of the headline's hazard come first. */
+const PREVENTIONS_MAX = 4;
 
 /** Without the settings that only the causes of lesser impacts cite. */
 export function listCitedMoves(scenario: Scenario, run: TriedRun): readonly Edits[] {
@@ -15,9 +18,14 @@ export function listCitedMoves(scenario: Scenario, run: TriedRun): readonly Edit
 export function* tryCitedSettings(trials: Trials): Steps<void> {
   const { scenario, baseline, own } = trials;
   const tried = new Set(trials.listMade(own).flatMap(({ edits }) => edits.map(({ target }) => target)));
-  for (const move of [...listCitedMoves(scenario, baseline.run), ...listStepPolicyEdits(trials)]) {
+  const ofCatalog = listCandidates(scenario, baseline.run).preventions.slice(0, PREVENTIONS_MAX);
+  for (const move of [
+    ...listCitedMoves(scenario, baseline.run),
+    ...ofCatalog,
+    ...listStepPolicyEdits(trials),
+  ]) {
     if (trials.countRunsLeft() === 0) return;
-    if (move.some(({ target }) => tried.has(target))) continue;
+    if (move.every(({ target }) => tried.has(target))) continue;
     for (const { target } of move) tried.add(target);
     yield* trials.test(move);
   }

@@ -87,15 +87,6 @@ export function listWaysOut(run: TriedRun): NonNullable<FixedRun['waysOut']> {
   );
 }
 
-/** The table shows that a hazard is left, but not the way out of it. Null if its run has none. */
-export function claimShownHazard(shown: FixedRun): Claim | null {
-  const { scorecard, waysOut = {} } = shown;
-  const measure = impactOrder.find((column) => waysOut[column] !== undefined);
-  if (measure === undefined) return null;
-  const text = `${capitalise(shown.subject)} can still ${describeRemainder(scorecard, measure, false)}. ${waysOut[measure]}`;
-  return { ...createClaim('remains', text, measure, [shown]), way_out: waysOut[measure] };
-}
-
 /** For a damage that the change was meant to remove. */
 export function claimStill(run: FixedRun, measure: ClaimedMeasure): Claim {
   const outcome = describeRemainder(run.scorecard, measure, run.traffic === 'own' || measure === 'outage');

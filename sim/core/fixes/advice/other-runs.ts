@@ -57,7 +57,7 @@ export function* describeTriedChanges(
   const { trials, refused } = cure.searcher;
   const { result } = trials.baseline.run;
   const plan = listPatchedMoves(cure);
-  if (!options.omitsDetails && plan.length > 0) yield* tryCitedSettings(trials);
+  if (!options.omitsDetails && plan.length + cure.choices.length > 0) yield* tryCitedSettings(trials);
   const alternatives = new Alternatives(
     trials,
     reduced ? { ...runner, whole: { scenario, extend: reduced.extend } } : runner,

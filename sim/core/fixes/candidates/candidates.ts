@@ -21,7 +21,7 @@ export interface Candidates {
   readonly cited: readonly Edits[];
 }
 
-export const COSTS = ['low', 'medium', 'high'] as const;
+const COSTS = ['low', 'medium', 'high'] as const;
 
 interface RankedEdit {
   readonly edit: Edit;

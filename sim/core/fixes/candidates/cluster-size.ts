@@ -1,7 +1,6 @@
 /** More nodes, and more replicas of quorum queues. */
 import { buildAdviceLines } from '../../analysis/answer/index.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
-import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { writeFrameworkAddresses } from '../../scenario/frameworks/frameworks.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listZones } from '../../scenario/zones.ts';
@@ -21,14 +20,18 @@ const NEW_ZONE = 'tiebreaker';
 
 /** True if a step takes away exactly half of the nodes, so that one more would leave a majority. */
 export function splitsEvenly(scenario: Scenario): boolean {
-  const countHit = (action: ChaosAction): number => {
+  return countHitNodes(scenario).some((count) => 2 * count === scenario.nodes.length);
+}
+
+/** For each step: the nodes that it takes away, or the larger side of its partition. */
+export function countHitNodes(scenario: Scenario): readonly number[] {
+  return scenario.chaos.map(({ action }) => {
     const zone = listZones(scenario).find(({ name }) => name === findActionZone(action));
     if (zone !== undefined) return zone.nodes.length;
     if (action.verb === 'partition') return Math.max(...action.groups.map(({ length }) => length));
     const { actsOn, takesFor } = getVerb(action);
     return actsOn === 'hosts' && takesFor && 'nodes' in action ? action.nodes.length : 0;
-  };
-  return scenario.chaos.some(({ action }) => 2 * countHit(action) === scenario.nodes.length);
+  });
 }
 
 /** Null unless it is a quorum queue that can have more replicas. */

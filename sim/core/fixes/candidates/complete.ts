@@ -1,11 +1,8 @@
 /** Completes changes with what they need, before they are measured. The catalog says what that is. */
 import {
-  clusterParts,
   companions,
   type SetupPart,
   setupParts,
-  standardParts,
-  type Threat,
   transitionalCompanions,
 } from '../../../model/catalog/rules/companions.ts';
 import { assessMemoryLimit } from '../../scenario/predictions/container-limit.ts';
@@ -31,8 +28,6 @@ import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
 export type Plan = readonly Edits[];
 
 export class Completer {
-  /** What the scenario lacks of the standard setup, as one move. Empty unless a node or a link fails. */
-  readonly standard: Edits;
   private readonly partsByTarget: ReadonlyMap<string, SetupPart>;
   /** The edits that the catalog names against the hazards of the user's run. */
   private readonly preventions: Edits;
@@ -40,37 +35,15 @@ export class Completer {
   constructor(
     private readonly trials: Trials,
     readonly parts: MissingParts,
-    readonly threat: Threat,
+    private readonly meetsFailovers: boolean,
   ) {
     this.preventions = listCandidates(trials.baseline.scenario, trials.baseline.run).preventions.flat();
     this.partsByTarget = new Map(
       setupParts.flatMap((part) => parts[part].map(({ target }) => [target, part] as const)),
     );
-    // Making a cluster of a single node is a decision of its own.
-    const lacking = standardParts.filter(
-      (part) => threat !== 'any' && !(this.isSingleNode && isOfCluster(part)),
-    );
-    this.standard = this.addValid(
-      [],
-      lacking.map((part) => parts[part].map((edit) => ({ ...edit, milder: [] }))),
-    );
   }
 
-  get isSingleNode(): boolean {
-    return this.trials.scenario.nodes.length === 1;
-  }
-
-  /** True for the standard setup, also with what the safety gate has added to it. */
-  isStandard([first]: Edits): boolean {
-    return first === this.standard[0];
-  }
-
-  /** True for a change of the cluster that is only advised with the whole standard setup. */
-  needsStandard(edit: Edit): boolean {
-    return this.threat !== 'any' && !this.isSingleNode && isOfCluster(this.findPart(edit));
-  }
-
-  findPart({ target }: Edit): SetupPart | undefined {
+  private findPart({ target }: Edit): SetupPart | undefined {
     return this.partsByTarget.get(target);
   }
 
@@ -79,12 +52,12 @@ export class Completer {
     const own = mergeEdits(plan.flat().toReversed()).toReversed();
     const parts = this.listNeeded(own);
     // Replicas spare a client this failure, but not the next cancellation or lost connection.
-    const converts = this.threat !== 'any' && parts.includes('quorum_queues');
+    const converts = this.meetsFailovers && parts.includes('quorum_queues');
     const edits = this.arrange(
       this.addValid(own, [
-        ...parts.map((part) => this.parts[part]),
+        ...parts.map((part) => this.parts[part].filter((edit) => !isLeftToOutbox(edit, own))),
         this.listTransitional(own),
-        converts ? this.preventions.filter(isEssential) : [],
+        converts || own.some(isEssential) ? this.listOtherEssentials(own) : [],
       ]),
     );
     // A quorum queue has no mirrors.
@@ -131,6 +104,13 @@ export class Completer {
     );
   }
 
+  /** The repair of one essential defect would hide the others. */
+  private listOtherEssentials(edits: Edits): Edits {
+    return this.preventions.filter(
+      (each) => isEssential(each) && !edits.some(({ prevention }) => prevention === each.prevention),
+    );
+  }
+
   private listTransitional(edits: Edits): Edits {
     const needed = this.preventions
       .filter(({ target }) => edits.some((edit) => edit.target === target))
@@ -141,8 +121,11 @@ export class Completer {
   private listNeeded(edits: Edits): readonly SetupPart[] {
     const own = new Set(edits.flatMap((edit) => this.findPart(edit) ?? []));
     const needed = new Set(own);
+    // A quorum queue on two nodes stops whichever of them fails.
+    const isPair = this.meetsFailovers && this.trials.scenario.nodes.length === 2;
+    if (isPair && edits.some(({ key }) => QUEUE_TYPE_KEYS.includes(key))) needed.add('odd_nodes');
     for (const part of needed) for (const other of companions[part] ?? []) needed.add(other);
-    return [...needed].filter((part) => !own.has(part) || (this.threat !== 'any' && part !== 'heartbeat'));
+    return [...needed].filter((part) => !own.has(part) || (this.meetsFailovers && part !== 'heartbeat'));
   }
 
   /** In the order of the steps, and without the edits that others make pointless. */
@@ -188,6 +171,10 @@ export class Completer {
   }
 }
 
-function isOfCluster(part: SetupPart | undefined): boolean {
-  return clusterParts.some((each) => each === part);
+/** An outbox republishes by itself. */
+function isLeftToOutbox({ key, entryName }: Edit, edits: Edits): boolean {
+  return (
+    key === 'republish_unconfirmed' &&
+    edits.some((each) => each.key === 'buffer' && each.entryName === entryName)
+  );
 }

@@ -187,7 +187,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     frameworkKey: setting.frameworkKey,
     changes: [{ path, value }, ...needed.map(([key, each]) => ({ path: parent + key, value: each }))],
     entryName,
-    instruction,
+    instruction: instruction + formatReplacedDefault(site, value, instruction),
     companions: needed.flatMap(([key, each]) =>
       each === UNSET ? [] : formatSetting(key.replace(SETTINGS_PREFIX, ''), each),
     ),
@@ -212,6 +212,23 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
   return QUEUE_TYPE_KEYS.includes(context.key)
     ? completeConversion(site, edit)
     : completeArgument(site, edit);
+}
+
+/** Nobody can look up a number in their file that they never wrote. Zero mostly means that something is off. */
+function formatReplacedDefault(
+  { context, setting: { unit }, table, defaultValue }: SettingSite,
+  value: Data,
+  instruction: string,
+): string {
+  // Outside the tables of brokers and frameworks, a default depends on the client library.
+  const present = context.value === undefined && table !== undefined ? defaultValue : undefined;
+  if (present === undefined || !(measure(present) > 0) || !instruction.endsWith(formatProse(value, unit)))
+    return '';
+  return ` instead of the default ${typeof present === 'number' && unit ? formatInUnit(present, unit) : formatProse(present, unit)}`;
+}
+
+function formatInUnit(value: number, unit: NonNullable<Setting['unit']>): string {
+  return unit === 'ms' ? formatSeconds(value / 1_000) : formatConfiguredBytes(value);
 }
 
 /** Null if the setting declares no such value, or is as low already. */
@@ -263,8 +280,7 @@ function formatPlain(value: Data): string {
 }
 
 function formatProse(value: Data, unit: Setting['unit']): string {
-  if (typeof value === 'number' && unit !== undefined)
-    return `${value} (${unit === 'ms' ? formatSeconds(value / 1_000) : formatConfiguredBytes(value)})`;
+  if (typeof value === 'number' && unit !== undefined) return `${value} (${formatInUnit(value, unit)})`;
   if (typeof value === 'number') return Number.isInteger(value) ? formatNumber(value) : String(value);
   const us = typeof value === 'string' ? parseQuantity(time, value) : undefined;
   if (us !== undefined) return formatSeconds(us / 1_000_000);

@@ -86,8 +86,6 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
     heartbeat: [...tighten('heartbeat'), ...tighten('connection_timeout')],
     publisher_timeout: tighten('watchdog').filter(isOfPublisher),
     consumer_timeout: tighten('watchdog').filter((edit) => !isOfPublisher(edit)),
-    // Runs choose it.
-    partition_strategy: [],
   };
 }
 

@@ -9,12 +9,9 @@ import { findQuorumObstacle, listRefusedArguments } from '../../scenario/predict
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 import { toMap } from '../../scenario/text/document.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
-import { listFailingQueues } from '../trials/affected.ts';
 import type { Change } from '../edits/change.ts';
 import {
   groupDeclarations,
-  listNamedQueues,
   type NamedQueue,
   findDeclarations,
   type WrittenDeclaration,
@@ -46,15 +43,6 @@ function findObstacle({ fields }: WrittenDeclaration): string | null {
 
 export function mustStayClassic(scenario: Scenario, queue: NamedQueue): boolean {
   return findDeclarations(scenario, queue).some((each) => isClassic(each) && findObstacle(each) !== null);
-}
-
-/** True if messages fail, but only in queues that cannot be converted. */
-export function failsOnlyUnconvertible(scenario: Scenario, result: RunResult): boolean {
-  const failing = new Set(listFailingQueues(result));
-  const queues = listNamedQueues(scenario).filter(({ vhost, name }) =>
-    failing.has(formatDisplayName(vhost, name)),
-  );
-  return queues.length > 0 && queues.every((queue) => mustStayClassic(scenario, queue));
 }
 
 function isClassic({ fields }: WrittenDeclaration): boolean {

@@ -94,11 +94,19 @@ export function isEssential({ prevention, isCited }: Edit): boolean {
   return isCited === true && prevention !== undefined && preventions[prevention].isEssential === true;
 }
 
+/** True if the messages still fail with the edit, but no longer unnoticed. */
+export function onlyContains({ prevention }: Edit): boolean {
+  return prevention !== undefined && preventions[prevention].onlyContains === true;
+}
+
 /** Defined if the move changes what the application is meant to do, which only its owner can decide. */
 export function findIntent([first]: Edits): Intent | undefined {
-  // A queue without a limit has none that the user chose.
-  const isNewLimit = first?.prevention === 'byte_limit' && first.isWritten !== true;
-  return first?.purpose === 'room' || isNewLimit ? undefined : first?.purpose;
+  return first === undefined || first.purpose === 'room' || isNewLimit(first) ? undefined : first.purpose;
+}
+
+/** A queue without a limit has none that the user chose. */
+export function isNewLimit({ prevention, isWritten }: Edit): boolean {
+  return prevention === 'byte_limit' && isWritten !== true;
 }
 
 /** Two changes of one path replace each other. Entries that are added to a list do not. */
@@ -236,4 +244,9 @@ export function sparesNodes(edits: Edits): boolean {
   return listChanges(edits).every(({ path }) =>
     /^(?:queues|policies|exchanges|bindings|workloads)\b/.test(path),
   );
+}
+
+/** True for one of these keys, or a framework's key that stands for it. */
+export function sets({ key, standsFor = [key] }: Edit, ...keys: readonly string[]): boolean {
+  return standsFor.some((each) => keys.includes(each));
 }

@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { ObservedQueue } from '../../../model/world/records/observation.ts';
 import { chooseNode } from '../trials/affected.ts';
+import { listNeighbours } from '../candidates/candidates.ts';
 import { listUnconvertible } from '../candidates/to-quorum.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { type Edits, listChanges, mergeEdits } from '../edits/edit.ts';
@@ -25,7 +26,7 @@ import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 export interface RefusedFix {
   readonly edits: Edits;
   readonly objection: string;
-  /** True if it is safe in other failures, and only loses over the variations. */
+  /** True if a veto has refused it, and not the gate. */
   readonly isSafe?: true;
 }
 
@@ -33,14 +34,11 @@ export interface RefusedFix {
 interface SafetyRuns extends BeforeAndAfter<RunResult> {
   readonly failure: OtherFailure;
   readonly isLossier: boolean;
-  readonly endsWorse: boolean;
 }
 
 export interface Safety {
   /** Why the fix must not be advised, as a predicate: `loses 12 more messages in a partition`. Null if it is safe. */
   readonly objection: string | null;
-  /** The run of the fix in which it lost more messages, if that is the objection. */
-  readonly losingRun?: TriedRun;
   readonly checks: readonly AdviceSafetyCheck[];
   readonly runs?: readonly SafetyRuns[];
   /** A sentence about the usual faults that are not among the checks. */
@@ -53,6 +51,7 @@ export interface Safety {
 const SAFE_REPLICAS = 3;
 /** Runs that differ only in timing differ by about this share of their losses. */
 const NOISE = 0.1;
+
 export class SafetyGate {
   private readonly cases = new Map<string, TrialCase>();
   private ownFindings: ReadonlyMap<string, string> | undefined;
@@ -70,7 +69,7 @@ export class SafetyGate {
   }
 
   /** The part of `examine` that takes no run. */
-  inspect(edits: Edits): Safety {
+  private inspect(edits: Edits): Safety {
     const fixed = this.trials.apply(listChanges(edits))!;
     const findings = this.listNewFindings(fixed);
     const ofAudit = findings?.[0] === undefined ? null : `brings a critical audit finding (${findings[0]})`;
@@ -78,13 +77,14 @@ export class SafetyGate {
     return { objection, checks: [], isAudited: findings !== null };
   }
 
-  /** The fewest of these settings with which a fix brings no new finding, as `Parallel` pods need a preStop hook. */
-  clearFindings(edits: Edits, neighbours: Edits): Edits {
+  /** The fewest further settings with which a fix brings no new finding, as `Parallel` pods need a preStop hook. */
+  clearFindings(edits: Edits): Edits {
     const count = (added: Edits): number => {
       const completed = this.trials.apply(listChanges([...edits, ...added]));
       return (completed && this.listNewFindings(completed))?.length ?? Infinity;
     };
-    if (count([]) === 0) return [];
+    if ([0, Infinity].includes(count([]))) return [];
+    const neighbours = listNeighbours(this.trials.apply(listChanges(edits))!, edits);
     const single = neighbours.find((edit) => count([edit]) === 0);
     if (single !== undefined) return [single];
     let added: Edits = [];
@@ -113,7 +113,7 @@ export class SafetyGate {
     const checks: AdviceSafetyCheck[] = [];
     const runs: SafetyRuns[] = [];
     let endsWorseInFreeze = false;
-    let loss: Pick<Safety, 'objection' | 'losingRun'> | undefined;
+    let loss: Pick<Safety, 'objection'> | undefined;
     const failures = selectFixFaults(scenario, fixed, chooseNode(scenario, baseline.run));
     for (const failure of failures) {
       if (failure.isRace && endsWorseInFreeze) continue;
@@ -125,12 +125,12 @@ export class SafetyGate {
       const isLossier = losesMore(scenario, before.result, after.result);
       if (isLossier) {
         const more = formatCounted(lost!.after - lost!.before, 'more message');
-        loss ??= { objection: `lost ${more} in a test with ${failure.name}`, losingRun: after };
+        loss ??= { objection: `lost ${more} in a test with ${failure.name}` };
       }
       const [own, changed] = [measureScorecard(before.result), measureScorecard(after.result)];
       const endsWorse = changed.ends.length > 0 && own.ends.length === 0;
       endsWorseInFreeze ||= endsWorse && failure.isRace === true;
-      runs.push({ failure, before: before.result, after: after.result, isLossier, endsWorse });
+      runs.push({ failure, before: before.result, after: after.result, isLossier });
       const thinned =
         failure.kind === 'rolling_restart' ? findThinnedQueue(before.result, after.result) : null;
       if (thinned !== null) return { objection: `leaves "${thinned}" with fewer replicas`, ...loss, checks };

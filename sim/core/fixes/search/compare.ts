@@ -1,4 +1,5 @@
 /** The one comparison of two runs: by the sizes of their damages, the most serious first. */
+import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 
 interface MeasureNoise {
   /** Two runs that differ only in timing differ by up to this amount, or by this share of the larger size. */
@@ -57,6 +58,12 @@ export function compareSizes(measure: GoalMeasure, before: number, after: number
 /** A damage that is gone has shrunk, however small it was. */
 export function isSmaller(measure: GoalMeasure, before: number, after: number): boolean {
   return (after === 0 && before > 0) || compareSizes(measure, before, after) < 0;
+}
+
+/** Whether a gain that is no cure is worth a step. A lesser damage has to halve, unless a long wait is saved. */
+export function isRelief(measure: GoalMeasure, before: number, after: number): boolean {
+  if (measure === 'outage' && before - after >= LONG_OUTAGE_S) return true;
+  return listGraver('outage').includes(measure) || 2 * after <= before;
 }
 
 /** The most serious measure that differs, and whether it improves. Null if none does. */

@@ -85,7 +85,7 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
   const options =
     omitsDetails && whole.length > 0
       ? []
-      : yield* searcher.findSteps(ofOwnRun, { base: whole, allow: () => ['stopgap', 'redesign'] });
+      : yield* searcher.findSteps(ofOwnRun, { base: whole, allow: () => ['stopgap', 'redesign', 'option'] });
   return { searcher, cases, goal, steps, hardening, otherFaults, choices, options, meanwhile };
 }
 

@@ -57,8 +57,9 @@ export function listDamageLimits(
     const size = sizes[measure];
     const expected = findExpectedLimit(scenario, measure);
     if (expected !== undefined) return { measure, isTolerated: expected, isPresent: !expected(size) };
-    // Without a fault, nothing is the ordinary price of a reconnect.
-    const isDamage = (each: number): boolean => isSubstantialSize(measure, each, hasFailed || !hasFault);
+    // No reconnect makes a queue drop messages, and without a fault nothing is its ordinary price.
+    const countsAny = hasFailed || !hasFault || (measure === 'dropped' && size > 0);
+    const isDamage = (each: number): boolean => isSubstantialSize(measure, each, countsAny);
     const isUnwanted =
       (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||
       (measure === 'redelivered' && (hasFault || sizes.duplicates === 0)) ||

@@ -1,6 +1,6 @@
 /** What can be done while a migration is being prepared. No patch has it, so the checks of the patch miss it. */
 import type { Plan } from '../candidates/complete.ts';
-import { isOfClients } from '../edits/edit.ts';
+import { isOfClients, onlyContains } from '../edits/edit.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type GoalMeasure, compareSizes, listGraver } from './compare.ts';
 import type { CureStep, FixCase, FixGoal } from './fix-case.ts';
@@ -26,7 +26,8 @@ export function* dropUnprovenSteps(
     const plan = [...kept, step].flatMap(({ moves }) => moves);
     const isProven =
       step.isNeeded ||
-      ((yield* searcher.isLeft([], { ...step, each: searcher.own })) &&
+      (!step.moves.flat().some(onlyContains) &&
+        (yield* searcher.isLeft([], { ...step, each: searcher.own })) &&
         (yield* findFailingCase(searcher, plan, goal, step.damage.measure)) === undefined &&
         (yield* isHarmless(searcher, plan, step)));
     if (isProven) kept.push(step);
@@ -54,7 +55,12 @@ export function* findSmallerCures(
     if (!(yield* searcher.isLeft(earlier, left))) continue;
     const scope = { allow: () => ['fix'] as const, disruptionMax: 'client_code' } as const;
     const [step] = yield* searcher.findSteps([{ ...damage, cases: [own] }], scope);
-    if (step === undefined || (yield* searcher.isLeft(step.moves, left))) continue;
+    if (
+      step === undefined ||
+      step.moves.flat().some(onlyContains) ||
+      (yield* searcher.isLeft(step.moves, left))
+    )
+      continue;
     if ((yield* failsOtherwise(searcher, step)) || !(yield* isHarmless(searcher, step.moves, step))) continue;
     const failsIn = yield* findFailingCase(searcher, step.moves, goal, measure);
     found.push({ ...step, isNeeded: true, failsIn });

@@ -5,24 +5,30 @@ import { isDeadline } from '../../../model/catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { measureDamage } from '../../analysis/result/ordering.ts';
 import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
+import { readMeasure } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { listLaterFeatures } from '../candidates/later-features.ts';
+import { listKhepriUpgrades, listLargerClusters, listShorterTimeouts } from '../candidates/options.ts';
 import { switchStrategy, STRATEGY_KEY } from '../candidates/recipes.ts';
 import { type MissingParts, staggerMaintenance } from '../candidates/standard-setup.ts';
 import { QUEUE_TYPE_KEYS } from '../candidates/to-quorum.ts';
 import {
+  type Edit,
   type Edits,
   findIntent,
   identifyEdits,
   isCorrection,
   isEssential,
+  isNewLimit,
   isOfClients,
   listChanges,
+  sets,
 } from '../edits/edit.ts';
+import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { Trials, TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import type { FixCandidate, FixDisruption } from './search-terms.ts';
@@ -31,9 +37,9 @@ import { vetoes, type OfferedMove } from './vetoes.ts';
 
 /**
  * Only a `fix` is always patched. A `choice` changes what the application is meant to do. A `stopgap` keeps this fault
- * from being noticed. A `redesign` is an upgrade, or makes a cluster of a single node.
+ * from being noticed. A `redesign` is an upgrade, or makes a cluster of a single node. An `option` is never patched.
  */
-export type OfferKind = 'fix' | 'choice' | 'stopgap' | 'redesign';
+export type OfferKind = 'fix' | 'choice' | 'stopgap' | 'redesign' | 'option';
 
 export interface OfferContext extends Omit<OfferedMove, 'edit' | 'hasChoice' | 'isAlone'> {
   readonly trials: Trials;
@@ -111,14 +117,25 @@ export function offerCandidates(context: OfferContext): readonly FixCandidate<Ed
   ].filter(({ length }) => length > 1);
   return [
     ...singles
-      .toSorted((a, b) => Number(hasCatch(a)) - Number(hasCatch(b)))
+      .toSorted((a, b) => rankCatch(a, scenario) - rankCatch(b, scenario))
       .map((move) => toCandidate(move, scenario)),
     ...bundles.map((moves) => ({
       moves: moves.toReversed(),
       disruption: rateDisruption(moves.flat()),
       isCited: moves === corrections,
     })),
+    ...(kinds.includes('option') ? listOptions(context) : []).map((edit) => toCandidate([edit], scenario)),
   ];
+}
+
+function listOptions({ trials, scenario, taken, run, measure, parts }: OfferContext): Edits {
+  if (parts === null) return [];
+  const isLong = measure === 'outage' && readMeasure(run.result.scorecard, measure) >= LONG_OUTAGE_S;
+  return [
+    ...(measure === 'split' ? listKhepriUpgrades(trials, scenario, taken) : []),
+    ...(isLong ? listShorterTimeouts(scenario, run) : []),
+    ...(isLong || measure === 'down' ? listLargerClusters(scenario) : []),
+  ].filter((edit) => !taken.some(({ target }) => target === edit.target));
 }
 
 function listCauseMoves({ scenario, run, measure, trials, kinds }: OfferContext): Plan {
@@ -199,9 +216,35 @@ function limitValues(moves: Plan, most = VALUES_MAX): Plan {
   return distinct.filter((move) => kept.has(move));
 }
 
+/** Orders the candidates that are equally disruptive. */
+function rankCatch(move: Edits, scenario: Scenario): number {
+  return [
+    hasCatch(move),
+    move.some(addsCapacity),
+    move.some(isNewLimit),
+    onlyRecovers(move, scenario),
+  ].lastIndexOf(true);
+}
+
+/** More hardware or handlers absorb any backlog, whatever has caused it. */
+function addsCapacity(edit: Edit): boolean {
+  const { purpose, cost, prevention, isWritten } = edit;
+  return (
+    (purpose === 'room' && cost === 'high') ||
+    (prevention === 'keep_up' && !isWritten && !sets(edit, 'prefetch'))
+  );
+}
+
 /** A higher limit may only suit this run. */
 function hasCatch(move: Edits): boolean {
   return move.some(({ drawback, direction }) => drawback !== undefined || direction === 'higher');
+}
+
+/** Without a fault, whatever has stopped a client will do so again. */
+function onlyRecovers(move: Edits, { chaos }: Scenario): boolean {
+  return (
+    chaos.length === 0 && move.every((edit) => sets(edit, 'reconnect', 'supervisor', 'exit_on_channel_error'))
+  );
 }
 
 function classifyOffer(move: Edits, { nodes }: Scenario): OfferKind {
@@ -211,15 +254,29 @@ function classifyOffer(move: Edits, { nodes }: Scenario): OfferKind {
   return target === 'rabbitmq' || (target === 'nodes' && nodes.length === 1) ? 'redesign' : 'fix';
 }
 
-/** Hardware and upgrades rank with more nodes. */
+/** Upgrades, capacity and a new limit, which refuses messages, rank with more nodes. */
 export function rateDisruption(edits: Edits): FixDisruption {
+  if (edits.some((edit) => addsCapacity(edit) || isNewLimit(edit))) return 'more_nodes';
   const costly = edits.filter(({ cost }) => cost === 'high');
   if (costly.some(({ key }) => !QUEUE_TYPE_KEYS.includes(key))) return 'more_nodes';
   if (costly.length > 0) return 'migration';
   return edits.some(({ isCode }) => isCode) ? 'client_code' : 'setting';
 }
 
-function toCandidate(move: Edits, { chaos, workloads }: Scenario): FixCandidate<Edits> {
+function addressesCause(move: Edits, scenario: Scenario): boolean {
+  const first = move[0]!;
+  // Clients that fail over would only work around a bug or a saturated link.
+  if (first.prevention === 'patch_release' || first.prevention === 'faster_links') return true;
+  // A handler's deadline is only raised if no other setting meets it.
+  if (first.cost === 'high' || isDeadline([first.target]) || onlyRecovers(move, scenario)) return false;
+  return (
+    isCorrection(first) ||
+    (first.isCited === true && first.prevention !== undefined && rankCatch(move, scenario) < 0)
+  );
+}
+
+function toCandidate(move: Edits, scenario: Scenario): FixCandidate<Edits> {
+  const { chaos, workloads } = scenario;
   const first = move[0]!;
   // Traffic that reaches a limit without any outage may reach a higher one after the run, so that limit stays removed.
   const isUndisturbed =
@@ -230,11 +287,7 @@ function toCandidate(move: Edits, { chaos, workloads }: Scenario): FixCandidate<
   return {
     moves: [move],
     disruption: rateDisruption(move),
-    // A handler's deadline is only raised if no other setting meets it.
-    isCited:
-      first.cost !== 'high' &&
-      !isDeadline([first.target]) &&
-      (isCorrection(first) || (first.isCited === true && first.prevention !== undefined && !hasCatch(move))),
+    isCited: addressesCause(move, scenario),
     isEssential: first.entersRange === true || isEssential(first),
     milder: milder.map((form) => ({
       moves: [form],

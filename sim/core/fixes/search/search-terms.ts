@@ -38,6 +38,8 @@ export interface FixCandidate<Move> {
   readonly isEssential?: boolean;
   /** Smaller values, the smallest first. `tight` has no headroom, and has to suffice too. */
   readonly milder?: readonly Readonly<Record<'moves' | 'tight', readonly Move[]>>[];
+  /** The same with each candidate that only its own run points to. They are tried if nothing else helps. */
+  readonly listSequels?: () => Steps<readonly FixCandidate<Move>[]>;
 }
 
 export type CandidateSource<Case, Move> = (

@@ -10,6 +10,7 @@ import {
   compareDamages,
   compareSizes,
   listGraver,
+  isRelief,
   isSmaller,
   failureMeasures,
 } from './compare.ts';
@@ -77,17 +78,24 @@ class GoalSearch<Case, Move> {
     for (;;) {
       const left = yield* this.findLeft(this.extend(), damage);
       if (left === undefined) return true;
-      const chosen = yield* this.choose(left);
+      const offered = yield* this.listCandidates(this.extend(), left);
+      let chosen = yield* this.choose(offered, left);
+      for (const { listSequels } of offered)
+        if (listSequels && !this.budget.isExhausted)
+          chosen ??= yield* this.choose(yield* listSequels(), left);
       if (chosen === undefined) return false;
       this.steps.push({ ...chosen, ...left, moves: yield* this.trim(chosen, left) });
     }
   }
 
-  private *choose(left: DamageInCase<Case>): Steps<FixCandidate<Move> | undefined> {
+  private *choose(
+    offered: readonly FixCandidate<Move>[],
+    left: DamageInCase<Case>,
+  ): Steps<FixCandidate<Move> | undefined> {
     const rank = ({ isCited, disruption }: FixCandidate<Move>): number =>
       isCited ? -1 : disruptions.indexOf(disruption);
-    const offered = yield* this.listCandidates(this.extend(), left);
     const helpful: FixCandidate<Move>[] = [];
+    const stranding: FixCandidate<Move>[] = [];
     for (const candidate of offered.toSorted((a, b) => rank(a) - rank(b))) {
       const { moves } = candidate;
       if (this.budget.isExhausted) {
@@ -96,13 +104,16 @@ class GoalSearch<Case, Move> {
       }
       if (!(yield* this.helps(moves, left)) || (yield* this.setsBack(moves, { ...left.damage, cases: [] })))
         continue;
-      if ((yield* this.cures(moves, left)) && !(yield* this.setsBack(moves, left.damage))) return candidate;
-      helpful.push(candidate);
+      if (yield* this.strandsMore(this.extend(), this.extend(moves), left)) stranding.push(candidate);
+      else if (yield* this.cures(moves, left)) return candidate;
+      else helpful.push(candidate);
     }
-    return yield* this.chooseRelief(helpful, left.damage);
+    return (
+      (yield* this.chooseRelief(helpful, left.damage)) ?? (yield* this.chooseRelief(stranding, left.damage))
+    );
   }
 
-  /** One run decides whether a candidate is worth more. Short of a cure, a lesser damage has to halve. */
+  /** One run decides whether a candidate is worth more. */
   private *helps(moves: readonly Move[], left: DamageInCase<Case>): Steps<boolean> {
     const { measure, isTolerated } = left.damage;
     const [before, after] = [
@@ -110,18 +121,14 @@ class GoalSearch<Case, Move> {
       yield* this.size(this.extend(moves), left),
     ];
     if (before === null || after === null) return false;
-    const isEnough = isTolerated(after) || listGraver('outage').includes(measure) || 2 * after <= before;
+    const isEnough = isTolerated(after) || isRelief(measure, before, after);
     const gains = isEnough && isSmaller(measure, before, after);
     return gains && !(yield* this.cases.isVetoed(this.extend(), moves, left.each, measure));
   }
 
-  private *cures(moves: readonly Move[], left: DamageInCase<Case>): Steps<boolean> {
-    const plan = this.extend(moves);
-    const { damage, each } = left;
-    return (
-      !(yield* this.strandsMore(this.extend(), plan, left)) &&
-      (yield* this.findLeft(plan, { ...damage, cases: [each, ...damage.cases] })) === undefined
-    );
+  private *cures(moves: readonly Move[], { damage, each }: DamageInCase<Case>): Steps<boolean> {
+    const left = yield* this.findLeft(this.extend(moves), { ...damage, cases: [each, ...damage.cases] });
+    return left === undefined && !(yield* this.setsBack(moves, damage));
   }
 
   /** The candidate that leaves the least over all cases. A more disruptive one has to do clearly better. */
@@ -174,13 +181,25 @@ class GoalSearch<Case, Move> {
     for (let [low, high] = [0, milder.length]; low < high;) {
       const middle = Math.floor((low + high) / 2);
       const failed = yield* findFirst(checks, (check) => fails(milder[middle]!.tight, check));
-      if (failed === undefined) [least, high] = [milder[middle]!.moves, middle];
+      if (failed === undefined && !(yield* this.repeatsWork(milder[middle]!.tight, moves, left)))
+        [least, high] = [milder[middle]!.moves, middle];
       else low = middle + 1;
     }
     return least === moves ||
       ((yield* this.helps(least, left)) && !(yield* this.setsBack(least, left.damage)))
       ? least
       : moves;
+  }
+
+  /** True if the messages that the bolder value saves at once only get through at a later attempt. */
+  private *repeatsWork(
+    mild: readonly Move[],
+    bold: readonly Move[],
+    { damage: { measure }, each }: DamageInCase<Case>,
+  ): Steps<boolean> {
+    const best = yield* this.cases.measure(this.extend(bold), each, measure);
+    const sizes = yield* this.cases.measure(this.extend(mild), each, measure);
+    return failureMeasures.includes(measure) && best?.redelivered === 0 && sizes?.redelivered !== 0;
   }
 
   private *listNeeded(goal: readonly GoalDamage<Case>[]): Steps<readonly FixCandidate<Move>[]> {

@@ -3,7 +3,14 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { Completer, type Plan } from '../candidates/complete.ts';
 import { omitIdleEdits } from '../candidates/idle-edits.ts';
 import { isAboutFailover, listMissingParts } from '../candidates/standard-setup.ts';
-import { type Edits, findIntent, identifyEdit, identifyEdits, listChanges } from '../edits/edit.ts';
+import {
+  type Edits,
+  findIntent,
+  identifyEdit,
+  identifyEdits,
+  isCorrection,
+  listChanges,
+} from '../edits/edit.ts';
 import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
 import { type DamageSizes, type GoalMeasure, NO_DAMAGE } from './compare.ts';
@@ -41,7 +48,7 @@ export class FixSearcher {
     private readonly meetsFailovers = isAboutFailover(trials.scenario),
   ) {
     const parts = listMissingParts(trials.scenario, trials.baseline.run);
-    this.completer = new Completer(trials, parts, meetsFailovers ? 'node_failure' : 'any');
+    this.completer = new Completer(trials, parts, meetsFailovers);
   }
 
   /** The edits of a plan, with their companions. */
@@ -80,15 +87,31 @@ export class FixSearcher {
   /** A failure in which the result loses more joins the goal. If that does not help, each step meets the gate. */
   *findSafeSteps(goal: FixGoal, scope: SearchScope): Steps<readonly CureStep[]> {
     const extend = (steps: readonly CureStep[]): Plan => [...(scope.base ?? []), ...listNeededMoves(steps)];
-    const steps = yield* this.findSteps(goal, scope);
+    const steps = yield* this.addSafeguards(yield* this.findSteps(goal, scope), scope);
     if (steps.length === 0 || (yield* this.isSafe(extend(steps)))) return steps;
     const regressions = yield* this.listRegressions(extend(steps));
     if (regressions.length > 0) {
-      const guarded = yield* this.findSteps([...goal, ...regressions], scope);
+      const guarded = yield* this.addSafeguards(
+        yield* this.findSteps([...goal, ...regressions], scope),
+        scope,
+      );
       if (yield* this.isSafe(extend(guarded))) return guarded;
     }
     const gated = yield* this.findSteps(goal, { ...scope, gatesSteps: true });
     return (yield* this.isSafe(extend(gated))) ? gated : gated.map((step) => ({ ...step, isNeeded: true }));
+  }
+
+  /** Gives the step that brings a critical finding of `audit` the settings that avoid it. */
+  private *addSafeguards(steps: readonly CureStep[], { base = [] }: SearchScope): Steps<readonly CureStep[]> {
+    const extend = (some: readonly CureStep[]): Plan => [...base, ...listNeededMoves(some)];
+    const list = (some: readonly CureStep[]): Edits => this.gate.clearFindings(this.complete(extend(some)));
+    const safeguards = steps.length === 0 ? [] : list(steps);
+    if (safeguards.length === 0) return steps;
+    const risky = steps.find((_, nth) => list(steps.slice(0, nth + 1)).length > 0);
+    const guarded = steps.map((step) =>
+      step === risky ? { ...step, moves: [...step.moves, safeguards] } : step,
+    );
+    return (yield* this.run(extend(guarded))) === null ? steps : guarded;
   }
 
   *findSteps(goal: FixGoal, scope: SearchScope): Steps<readonly CureStep[]> {
@@ -112,17 +135,57 @@ export class FixSearcher {
   /** `asked` keeps a plan from meeting the same cause again in every further case. */
   private *offer(
     plan: Plan,
+    left: DamageInCase<FixCase>,
+    scope: SearchScope,
+    asked: Set<string>,
+  ): Steps<readonly FixCandidate<Edits>[]> {
+    const { measure } = left.damage;
+    const { run } = (yield* this.run(plan, left.each))!;
+    const question = `${plan.length} ${measure} ${findCauseKind(run.result, measure)}`;
+    if (asked.has(question)) return [];
+    asked.add(question);
+    const offered = yield* this.listOffers(plan, left, scope);
+    const known = new Set(offered.flatMap(({ moves }) => moves.flat().map(({ target }) => target)));
+    return offered.map((first) =>
+      left.each === this.own && first.moves.every(([edit]) => isCorrection(edit!))
+        ? { ...first, listSequels: () => this.listSequels(plan, first, known, left, scope) }
+        : first,
+    );
+  }
+
+  /** A correction can uncover a second mistake, or a setting that had no effect before. */
+  private *listSequels(
+    plan: Plan,
+    first: FixCandidate<Edits>,
+    known: ReadonlySet<string>,
+    left: DamageInCase<FixCase>,
+    scope: SearchScope,
+  ): Steps<readonly FixCandidate<Edits>[]> {
+    const offered = yield* this.listOffers([...plan, ...first.moves], left, {
+      ...scope,
+      allow: (measure) => [...scope.allow(measure), 'fix'],
+      disruptionMax: 'client_code',
+    });
+    const prepend = (moves: Plan): Plan => [...first.moves, ...moves];
+    return offered
+      .filter(({ moves }) => moves.flat().some(({ target }) => !known.has(target)))
+      .map(({ moves, milder = [] }) => ({
+        moves: prepend(moves),
+        disruption: rateDisruption(prepend(moves).flat()),
+        milder: milder.map((form) => ({ moves: prepend(form.moves), tight: prepend(form.tight) })),
+      }));
+  }
+
+  private *listOffers(
+    plan: Plan,
     { damage: { measure }, each }: DamageInCase<FixCase>,
     { allow, proposed = [], disruptionMax = 'more_nodes', isWorthTrying = () => true }: SearchScope,
-    asked: Set<string>,
   ): Steps<readonly FixCandidate<Edits>[]> {
     const { trials } = this;
     const taken = this.complete(plan);
-    const { run } = (yield* each.run(taken))!;
-    const question = `${plan.length} ${measure} ${findCauseKind(run.result, measure)}`;
+    const run = (yield* each.run(taken))?.run;
     const scenario = trials.apply(listChanges(taken));
-    if (scenario === null || asked.has(question)) return [];
-    asked.add(question);
+    if (scenario === null || run === undefined) return [];
     const parts = this.meetsFailovers ? this.completer.parts : null;
     return [
       ...proposed.map((moves) => ({ moves, disruption: rateDisruption(moves.flat()), isCited: true })),

@@ -1,17 +1,42 @@
-/** Turns the settings that have changed since a baseline into candidates. */
+/** Turns what has been changed or removed since a baseline into candidates. */
+import { buildAdviceLines } from '../../analysis/answer/index.ts';
+import { toMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { createSettingEdit } from '../candidates/setting-edits.ts';
 import type { Change } from '../edits/change.ts';
+import { type Edit, createEdit } from '../edits/edit.ts';
 import { listSites } from '../edits/sites.ts';
+
+const ENTRY_NOUNS: Readonly<Record<string, string>> = {
+  'policies.+': 'policy',
+  'queues.+': 'queue',
+  'exchanges.+': 'exchange',
+  'bindings.+': 'binding',
+};
 
 /** `undo` has their earlier values. Each is tried alone, and then all together. Traffic and faults are no settings. */
 export function listUndoPlans(scenario: Scenario, undo: readonly Change[]): readonly Plan[] {
-  const moves = (undo.length === 0 ? [] : listSites(scenario, [])).flatMap((site) =>
+  const ofSettings = (undo.length === 0 ? [] : listSites(scenario, [])).flatMap((site) =>
     undo
       .filter(({ path }) => path === site.path)
       // The user has chosen the earlier value too.
       .map(({ value }) => [{ ...createSettingEdit(site, value), purpose: undefined }]),
   );
+  const ofEntries = undo
+    .filter(({ path }) => path.endsWith('.+'))
+    .map((change) => [restoreEntry(scenario, change)]);
+  const moves = [...ofSettings, ...ofEntries];
   return [...moves.map((move) => [move]), ...(moves.length > 1 ? [moves] : [])];
+}
+
+function restoreEntry({ rabbitmq }: Scenario, change: Change): Edit {
+  const { name, destination } = toMap(change.value);
+  const label = `the ${ENTRY_NOUNS[change.path]} ${name === undefined ? 'to ' : ''}${JSON.stringify(name ?? destination)}`;
+  return createEdit({
+    label,
+    instruction: `restore ${label}`,
+    changes: [change],
+    lines: buildAdviceLines([change], rabbitmq),
+  });
 }

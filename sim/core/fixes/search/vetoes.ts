@@ -1,5 +1,4 @@
 /** The changes that may improve a figure, and are still no advice. */
-import { preventions } from '../../../model/catalog/rules/preventions.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/verdict/index.ts';
@@ -10,7 +9,15 @@ import { listLinkKinds } from '../candidates/causes.ts';
 import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
 import { STRATEGY_KEY } from '../candidates/recipes.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
-import { type Edit, type Edits, isCorrection, sparesNodes, isOfClients } from '../edits/edit.ts';
+import {
+  type Edit,
+  type Edits,
+  isCorrection,
+  sparesNodes,
+  isOfClients,
+  onlyContains,
+  sets,
+} from '../edits/edit.ts';
 import { relabelsLoss } from '../measures/moved-messages.ts';
 import { countEvaded, countJobs, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import { listAffectedCluster, listShortages } from '../trials/affected.ts';
@@ -109,11 +116,8 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'hides the value that makes messages fail',
-    ofOffer: ({ edit: { prevention }, hasChoice, run }) =>
-      hasChoice &&
-      prevention !== undefined &&
-      preventions[prevention].onlyContains === true &&
-      !run.result.work.groups.some(({ poison }) => poison),
+    ofOffer: ({ edit, hasChoice, run }) =>
+      hasChoice && onlyContains(edit) && !run.result.work.groups.some(({ poison }) => poison),
   },
   {
     // Skipping the second attempt would end a loop of redeliveries, and leave what interrupts every first one.
@@ -139,7 +143,12 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'publishes less, discards messages or acknowledges them early',
-    ofRuns: ({ before, after, measure }) => {
+    ofRuns: ({ before, after, measure, edits }) => {
+      // A second mistake may discard the messages that the correction of the first has saved.
+      const corrects = edits.every(
+        (edit) => isCorrection(edit) && edit.prevention !== undefined && edit.purpose === undefined,
+      );
+      if (measure === 'lost' && corrects && after.work.total >= before.work.total) return false;
       const evaded = countEvaded(after, before);
       return evaded > 0 && 2 * evaded >= measureSizes(before)[measure] - measureSizes(after, before)[measure];
     },
@@ -173,6 +182,7 @@ export const vetoes: readonly FixVeto[] = [
     ofOffer: ({ edit, measure, run }) =>
       measure === 'outage' &&
       edit.cost === 'high' &&
+      edit.purpose !== 'room' &&
       run.result.failures.length === 0 &&
       readMeasure(run.result.scorecard, 'outage') < LONG_OUTAGE_S,
   },
@@ -188,10 +198,6 @@ export const vetoes: readonly FixVeto[] = [
     ofOwnRuns: ({ before, after }) => compareSizes('lost', before.work.gone, after.work.gone) > 0,
   },
 ];
-
-function sets({ key, standsFor = [key] }: Edit, ...keys: readonly string[]): boolean {
-  return standsFor.some((each) => keys.includes(each));
-}
 
 function switchesTo({ key, changes }: Edit, strategy: string): boolean {
   return key === STRATEGY_KEY && changes[0]?.value === strategy;

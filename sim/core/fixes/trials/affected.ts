@@ -1,5 +1,4 @@
 /** Which parts of a scenario had a share in the damage of a run. */
-import { isUnfinished } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { compilePattern } from '../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
@@ -110,12 +109,6 @@ export function listIdleQueues(scenario: Scenario, { result }: TriedRun): Readon
   );
   // A scenario without any traffic is about its queues themselves.
   return new Set(idle.length === queues.length && workloads.length === 0 ? [] : idle.map(({ name }) => name));
-}
-
-/** The queues whose messages are lost, dropped or stuck. */
-export function listFailingQueues({ work }: RunResult): readonly string[] {
-  const failed = work.groups.filter((group) => group.state === 'gone' || isUnfinished(group));
-  return [...new Set(failed.flatMap(({ queue }) => queue || []))];
 }
 
 /** What the workload used up on some node. */

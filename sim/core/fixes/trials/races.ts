@@ -1,6 +1,6 @@
 /**
  * Under `pause_minority` and `autoheal`, a cluster can lose a race and stay split. These cases look for that with
- * little or no traffic, and with fixed seeds.
+ * little traffic, and with fixed seeds.
  */
 import { measureScorecard, describeFaultLengths } from '../../analysis/verdict/index.ts';
 import { thinTraffic } from '../../experiments/aim-variations.ts';
@@ -8,10 +8,9 @@ import { findMainFault, resizeFault, describeOwnRun } from '../../experiments/fa
 import type { Scenario } from '../../scenario/model.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { setKeys } from '../edits/draft.ts';
-import type { Edits } from '../edits/edit.ts';
 import { loadDraft } from './other-failures.ts';
 import { toWrittenForm } from '../edits/sites.ts';
-import { CASE_SEED, joinSteps, type Steps, type Trial, type TrialCase, type Trials } from './trials.ts';
+import { CASE_SEED, type Trial, type TrialCase, type Trials } from './trials.ts';
 
 type RaceLength = readonly [ticktimes: number, plusSeconds: number];
 
@@ -25,7 +24,6 @@ const RACES = {
     [1.25, 0],
     [1.25, 8],
   ],
-  long: [40, 50, 60, 70, 80].map((seconds): RaceLength => [1.25, seconds]),
 } as const;
 
 const OPEN_END = { settle: undefined, limits: undefined };
@@ -35,31 +33,24 @@ export interface RaceCase extends TrialCase {
   readonly fault: string;
 }
 
-/**
- * `long` depends neither on the clients nor on the written length, so it ends exactly alike before and after a patch.
- */
-export interface Races extends Readonly<Record<'written' | 'reacting' | 'long', readonly RaceCase[]>> {
-  /** True if the fault as written is no longer than those of `reacting`. */
-  readonly endsInReaction: boolean;
-}
-
-export function listRaces({ scenario }: Trials): Races {
+export function listRaces({
+  scenario,
+}: Trials): Readonly<Record<'written' | 'reacting', readonly RaceCase[]>> {
   const main = findMainFault(scenario);
   const { fault: noun } = describeOwnRun(scenario);
   const toUs = ([ticktimes, plusSeconds]: RaceLength): number =>
     Math.round(ticktimes * scenario.netTicktimeUs) + plusSeconds * SECOND_US;
   let seed = CASE_SEED;
   const name = (us: number): string => describeFaultLengths(noun, [us / SECOND_US]);
-  const resize = (lengths: readonly RaceLength[], stage: typeof stageRace): readonly RaceCase[] =>
-    lengths.map(toUs).flatMap((us) => {
-      if (main?.isSilent !== true) return [];
-      const resized = us === main.lastsUs ? { changes: [] } : resizeFault(scenario, main, us);
-      return resized === null ? [] : { fault: name(us), changes: resized.changes, seed: seed++, stage };
-    });
+  const reacting = RACES.reacting.map(toUs).flatMap((us) => {
+    if (main?.isSilent !== true) return [];
+    const resized = us === main.lastsUs ? { changes: [] } : resizeFault(scenario, main, us);
+    return resized === null
+      ? []
+      : { fault: name(us), changes: resized.changes, seed: seed++, stage: stageRace };
+  });
   return {
-    endsInReaction: main !== null && main.lastsUs <= toUs(RACES.reacting.at(-1)!),
-    reacting: resize(RACES.reacting, stageRace),
-    long: resize(RACES.long, dropClients),
+    reacting,
     written: Array.from({ length: RACES.asWritten }, () => ({
       fault: `${main === null ? 'the same fault' : name(main.lastsUs)} (another seed)`,
       changes: [],
@@ -70,7 +61,7 @@ export function listRaces({ scenario }: Trials): Races {
 }
 
 /** The run goes on until the cluster is quiet, so that a slow recovery does not pass for none. */
-export function openEnd(scenario: Scenario): Scenario {
+function openEnd(scenario: Scenario): Scenario {
   const written = toWrittenForm(scenario);
   const isCutOff = Object.keys(OPEN_END).some((key) => key in written);
   return (isCutOff ? loadDraft(scenario, setKeys(written, OPEN_END)) : null) ?? scenario;
@@ -80,21 +71,6 @@ function stageRace(scenario: Scenario): Scenario {
   return thinTraffic(openEnd(scenario));
 }
 
-/** The clients stay if a step needs one. */
-function dropClients(scenario: Scenario): Scenario {
-  const draft = setKeys(toWrittenForm(scenario), { ...OPEN_END, workloads: undefined });
-  return loadDraft(scenario, draft) ?? stageRace(scenario);
-}
-
 export function endsBadly({ run }: Trial): boolean {
   return measureScorecard(run.result).ends.length > 0;
-}
-
-/** The runs of these cases that could be made. */
-export function* runRaces(
-  trials: Trials,
-  edits: Edits,
-  cases: readonly TrialCase[],
-): Steps<readonly Trial[]> {
-  return (yield* joinSteps(cases.map((each) => trials.test(edits, each)))).filter((trial) => trial !== null);
 }

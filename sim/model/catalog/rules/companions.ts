@@ -1,37 +1,21 @@
 /** The standard setup, and the changes that are only safe together with others, whether or not a run shows it. */
 import type { PreventionKind } from './preventions.ts';
 
-/**
- * They change the cluster, and need each other and all parts for clients. Replicas protect no message that is published
- * without confirms or acknowledged early, and serve no client that knows only the failed node. A paused or restarted
- * node takes its clients and its only replicas with it, and mirrors lose confirmed messages under every strategy.
- */
-export const clusterParts = [
+/** What is tried against the failure of a node or a link, in the order in which a patch has it. */
+export const setupParts = [
+  'consumer_prefetch',
   'odd_nodes',
   'quorum_queues',
   'safe_dead_lettering',
-  'partition_strategy',
-] as const;
-
-/** What is advised as a whole against the failure of a node or a link, in the order of its steps. */
-export const standardParts = [
-  'consumer_prefetch',
-  ...clusterParts,
   'republishing',
   'publisher_timeout',
   'manual_acks',
   'stored_offset',
   'every_address',
+  'heartbeat',
+  'consumer_timeout',
 ] as const;
-
-/** They also fire without a failure, so they are only advised where the standard setup leaves a long wait. */
-export const furtherTimeouts = ['heartbeat', 'consumer_timeout'] as const;
-
-export const setupParts = [...standardParts, ...furtherTimeouts] as const;
 export type SetupPart = (typeof setupParts)[number];
-
-/** What a scenario puts its setup through. A partition also needs a partition handling strategy. */
-export type Threat = 'any' | 'node_failure' | 'partition';
 
 export const companions: Readonly<Partial<Record<SetupPart, readonly SetupPart[]>>> = {
   // Quorum queues refuse a global prefetch.

@@ -10,7 +10,7 @@ import { restart } from './advised-runs.ts';
 
 function simulateAnswer(text: string): Answer {
   const [scenario] = parse(`name: advice\n${text}`);
-  return withRemedies(scenario!, simulate(scenario!)).result.answer;
+  return withRemedies(scenario!, simulate(scenario!), { goal: 'damage' }).result.answer;
 }
 
 function findAdvice(text: string): Advice {
@@ -38,6 +38,8 @@ describe('a split-brain that a longer net_ticktime would outlast', () => {
     expect(advice.set?.join()).toMatch(/pause_minority|type=quorum/);
     expect(advice.checks!.map(({ kind, holds, confirmed_lost: lost }) => [kind, holds, lost])).toEqual([
       ['same_fault', true, 0],
+      ['longer_fault', true, 0],
+      ['other_node', true, 0],
       ['other_node', true, 0],
     ]);
     // Other lengths and seeds are among the variations, which the comparison covers.
@@ -62,7 +64,9 @@ describe('a split-brain that a longer net_ticktime would outlast', () => {
     });
     expect(faults).toEqual([
       [['n1'], 5e6, 25e6, 40e6],
+      [['n1'], 5e6, 50e6, 65e6],
       [['n2'], 5e6, 25e6, 40e6],
+      [['n3'], 5e6, 25e6, 40e6],
     ]);
   });
 });
@@ -185,9 +189,7 @@ workloads:
 chaos: [{ at: 20s, cut_off: { zone: north }, for: 2m }]
 `);
   expect(sentence).toMatch(/^Spread the worker nodes over three zones/);
-  expect(checks!.find(({ kind }) => kind === 'other_node')!.fault).toMatch(
-    /^the same fault in zone (?!north)/,
-  );
+  expect(checks!.find(({ kind }) => kind === 'other_node')!.fault).toMatch(/ in zone (?!north)/);
 });
 
 test('a green run with a redelivery keeps its causes in `remedies`, and costs no trial', () => {
@@ -288,7 +290,7 @@ workloads:
   - { name: desk, publish: { routing_key: q, rate: 1/s, body: 20MB, stop: 70s, confirms: true } }
   - { name: depot, consume: { queue: q, processing_time: 5s } }
 `);
-  expect(set).toContain('config.total_memory_available_override_value=1048576000');
+  expect(set).toContain('config.total_memory_available_override_value="838MB"');
 });
 
 test('a publisher that is made to fail over gets confirms, although this run would lose nothing without', () => {
@@ -299,23 +301,22 @@ workloads: [{ name: desk, publish: { routing_key: q, via: n1, rate: 1/s, stop: 4
 chaos: [{ at: 5s, rolling_restart: [n1], downtime: 25s }]
 `);
   expect(set).toEqual([
-    'nodes=[n1, n2, n3]',
-    'workloads.desk.publish.via=[n1, n2, n3]',
-    'queues.q.type=quorum',
     'workloads.desk.publish.republish_unconfirmed=true',
     'workloads.desk.publish.confirms=true',
-    'workloads.desk.publish.watchdog=10s',
+    'workloads.desk.publish.via=[n1, n2]',
   ]);
 });
 
 test('a publisher that would sit out a longer outage also gets a timeout', () => {
-  const { do_this: advice, variations } = simulateAnswer(`rabbitmq: "4.3"
+  const { do_this: advice, variations } = simulateAnswer(
+    `rabbitmq: "4.3"
 nodes: [n1, n2]
 queues: [{ name: q, declare_on: n2 }]
 workloads: [{ name: desk, publish: { routing_key: q, via: n1, rate: 2/s, body: 50kB, stop: 20s, confirms: true } }]
 chaos: [{ at: 15s, power_off: n1 }, { at: 30s, start: n1 }]
-`);
-  expect(advice!.set?.join()).toMatch(/via.*republish_unconfirmed.*watchdog/);
+`,
+  );
+  expect(advice!.set?.join()).toMatch(/watchdog.*via.*outbox/);
   expect(Math.max(...variations!.map(({ faultSeconds }) => faultSeconds!))).toBeGreaterThanOrEqual(30);
   expect(advice!.comparison!.columns).not.toContain('lost');
 });
@@ -386,14 +387,12 @@ chaos: [${chaos}]
 const mirrored = `cluster_partition_handling: pause_minority
 policies: [{ name: ha, pattern: "^q$", definition: { ha-mode: all, ha-sync-mode: automatic } }]`;
 
-test('a stall that is only the failover needs no change, and net_ticktime stays in its range', () => {
+test('a stall that is only the failover gets no change, and net_ticktime stays in its range', () => {
   const { do_this: advice, table } = simulateAnswer(
     threeNodes('net_ticktime: 12s', '{ at: 5s, power_off: n1 }', ', type: stream'),
   );
-  expect(advice).toMatchObject({
-    kind: 'no_change',
-    sentence: expect.stringMatching(/^No change is needed/) as string,
-  });
+  expect(advice!.set).toBeUndefined();
+  expect(advice).toMatchObject({ options: [], claims: [{ kind: 'remains', measure: 'outage' }] });
   expect(table?.rows.flatMap(({ set }) => set) ?? []).not.toContain('net_ticktime=5s');
 });
 
@@ -416,12 +415,7 @@ expect: { guarantee: exactly_once }
 `);
   expect([verdict, advice?.set?.toSorted()]).toEqual([
     'Refused',
-    [
-      'workloads.depot.consume.dedupe=shared',
-      'workloads.desk.publish.buffer=outbox',
-      'workloads.desk.publish.republish_unconfirmed=true',
-      'workloads.desk.publish.watchdog=10s',
-    ],
+    ['workloads.depot.consume.dedupe=shared', 'workloads.desk.publish.buffer=outbox'],
   ]);
 });
 
@@ -433,12 +427,7 @@ workloads: [{ name: desk, publish: { routing_key: q, rate: 1/s, stop: 10s, confi
 chaos: [{ at: 30s, kubectl: "delete pod --all" }]
 settle: 4m
 `);
-  expect(set).toEqual([
-    'nodes.podManagementPolicy=Parallel',
-    'nodes.terminationGracePeriodSeconds=600',
-    'workloads.desk.publish.republish_unconfirmed=true',
-    'workloads.desk.publish.watchdog=10s',
-  ]);
+  expect(set).toEqual(['nodes.podManagementPolicy=Parallel', 'nodes.terminationGracePeriodSeconds=600']);
 });
 
 test('a consumer that trusts the redelivered flag is named and corrected, rather than spared its redeliveries', () => {
@@ -460,18 +449,18 @@ workloads:
   - { name: depot, consume: { queue: q, via: core } }
 chaos: [{ at: 14s, kill: core }, { at: 20s, start: core }]
 `);
-  expect(set).toEqual([
-    expect.stringMatching(/^policies\.fed\.pattern=/),
-    'workloads.desk.publish.republish_unconfirmed=true',
-  ]);
+  expect(set).toEqual([expect.stringMatching(/^policies\.fed\.pattern=/)]);
 });
 
-test('a backlog gets its advice if the fault needs none', () => {
+test('a backlog gets its advice beside that for the fault', () => {
   const text = restart('concurrency: 1, processing_time: 2500ms').replace(
     '{ at: 5s, kill_client: depot }',
     '{ at: 10s, rolling_restart: [n1], downtime: 2s }',
   );
-  expect(findAdvice(text).set).toContain('workloads.depot.consume.concurrency=3');
+  expect(findAdvice(text).set).toEqual([
+    'workloads.depot.consume.concurrency=5',
+    'workloads.desk.publish.buffer=outbox',
+  ]);
 });
 
 test('a wrong binding is named, although a second mistake then drops a few messages', () => {

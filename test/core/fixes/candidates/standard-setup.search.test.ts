@@ -109,8 +109,10 @@ cluster_partition_handling: pause_minority
 queues: [{ name: q, type: quorum }]
 workloads: [{ name: desk, publish: { routing_key: q, rate: 1/s, stop: 60s, confirms: true } }]
 chaos: [{ at: 30s, kubectl: delete pod rabbitmq-1 }]
+seed: 2
+expect: { outage: "< 5s" }
 `);
-  const { set = [] } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
+  const { set = [] } = findFix(scenario!, simulate(scenario!), { goal: 'damage' }).result.answer.do_this!;
   expect(set).toContain('nodes.replicas=3');
   expect(set.join()).toMatch(/preStop.*podDisruptionBudget/s);
 });

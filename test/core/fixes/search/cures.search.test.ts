@@ -1,9 +1,8 @@
 // The search with a goal, from a scenario to its advice. Fresh runs repeat each row and each claim.
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { checkClaims } from '../../../../bench/checker/check-claims.ts';
 import { checkSteps } from '../../../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../../../bench/checker/commands.ts';
-import { chooseSearch } from '../../../../bench/shared/choose-search.ts';
 import type { Advice } from '../../../../sim/core/analysis/result/answer.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { planRuns } from '../../../../sim/core/experiments/plan.ts';
@@ -11,9 +10,6 @@ import { findGridFix, SurvivalCheck } from '../../../../sim/core/features/surviv
 import { listEarlierValues } from '../../../../sim/core/features/test/settings.ts';
 import type { RemedyOptions } from '../../../../sim/core/fixes/with-remedies.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
-
-beforeAll(() => chooseSearch(true));
-afterAll(() => chooseSearch(false));
 
 function load(text: string) {
   return loadText('cure.yaml', `name: cure\n${text}`)[0]!;
@@ -105,7 +101,7 @@ expect: { survives: any_node, accept: too_few_nodes }`);
     planRuns([{ file: 'cure.yaml', scenarios: [scenario] }], { seed: null, seeds: null })[0]!,
   );
   for (const { cell, seed } of check.jobs()) check.add(cell, simulate(cell.scenario, { seed }));
-  const rounds = findGridFix(check, () => Promise.resolve(null), {
+  const rounds = findGridFix(check, {
     undo: listEarlierValues(edits),
     findRisks: undefined,
   });

@@ -91,10 +91,12 @@ test('two causes get two steps, the larger first', () => {
 });
 
 test.each([
-  [31, []],
-  [30, ['a']],
-])('a wait that stays has to halve: %d of 60 s', (outage, steps) => {
-  expect(solve({ '': [{ outage: 60 }], a: [{ outage }] }, ['outage'], [offer('a')]).steps).toEqual(steps);
+  [30, 16, []],
+  [30, 15, ['a']],
+  [60, 41, []],
+  [60, 40, ['a']],
+])('a wait that stays has to halve, or to shrink by 20 s: from %d to %d s', (before, outage, steps) => {
+  expect(solve({ '': [{ outage: before }], a: [{ outage }] }, ['outage'], [offer('a')]).steps).toEqual(steps);
 });
 
 test('what a step brings about is cured too', () => {
@@ -127,4 +129,22 @@ test('a value is the mildest that holds in every case, even without its headroom
 test('the first candidate beyond the budget is named', () => {
   const found = solve({ ...LOSS, m: [{}] }, ['lost'], [offer('a'), MIGRATION], { runsMax: 2 });
   expect(found).toMatchObject({ steps: [], untested: ['m'] });
+});
+
+test.each([
+  [{}, 'ab'],
+  [{ m: [{}] }, 'm'],
+])('a correction is paired with what it uncovers, unless something else helps: %j', (more, step) => {
+  const correction = offer('a', { listSequels: () => give([offer('ab')]) });
+  expect(solve({ ...LOSS, ab: [{}], ...more }, ['lost'], [correction, MIGRATION]).steps).toEqual([step]);
+});
+
+test('a gain in another damage is no answer', () => {
+  const results = { '': [{ outage: 60, duplicates: 40 }], a: [{ outage: 60 }] };
+  expect(solve(results, ['outage'], [offer('a')]).steps).toEqual([]);
+});
+
+test('saving most messages comes before setting all of them aside', () => {
+  const results = { ...LOSS, a: [{ parked: 70 }], b: [{ lost: 4 }] };
+  expect(solve(results, ['lost'], [offer('a'), offer('b')]).steps).toEqual(['b']);
 });

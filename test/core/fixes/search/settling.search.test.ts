@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../../bench/textbook/draw.ts';
 import { AdviceAsker, scoreSettling } from '../../../../bench/textbook/score-settling.ts';
 import { parse, simulate } from '../../../../sim/app/api/index.ts';
-import { measureGain, measurePenalty } from '../../../../sim/core/fixes/acceptance/penalty.ts';
+import { countEvaded } from '../../../../sim/core/fixes/measures/run-metrics.ts';
 
 const advise = (text: string) => new AdviceAsker().ask(`name: settling\n${text}`).result.answer.do_this!;
 
@@ -89,9 +89,7 @@ test.each([
   const [before, after] = [backlog(', prefetch: 1'), text].map(
     (each) => simulate(parse(`name: less\n${each}`)[0]!).result,
   );
-  expect(measureGain(measurePenalty(before!, before!), measurePenalty(after!, before!))).toBeLessThanOrEqual(
-    0,
-  );
+  expect(countEvaded(after!, before!)).toBeGreaterThanOrEqual(90);
 });
 
 test('a run that recovers sooner is not charged for the messages of the time that it saves', () => {
@@ -100,7 +98,7 @@ test('a run that recovers sooner is not charged for the messages of the time tha
       simulate(parse(`name: open\n${cluster(setup, 'kill: n1').replace('stop: 100s, ', '')}`)[0]!).result,
   );
   expect(after!.work.total).toBeLessThan(before!.work.total / 2);
-  expect(measurePenalty(after!, before!).outage).toBeLessThan(1);
+  expect(countEvaded(after!, before!)).toBe(0);
 });
 
 test('autoheal gives way where it leaves long partitions unhealed, and the patch keeps the new strategy', () => {

@@ -21,7 +21,8 @@ import { compareWithBaseline } from '../../../../../sim/core/features/test/basel
 import { storeScorecard } from '../../../../../sim/core/features/test/stored-scorecard.ts';
 import { parse, simulate } from '../../../../../sim/app/api/index.ts';
 import { ImpactJudge, rankWeakness } from '../../../../../sim/core/features/find/impact-judge.ts';
-import { measureGain, measurePenalty } from '../../../../../sim/core/fixes/acceptance/penalty.ts';
+import { compareDamages } from '../../../../../sim/core/fixes/search/compare.ts';
+import { measureSizes } from '../../../../../sim/core/fixes/search/sizes.ts';
 import { findLeastDamaging } from '../../../../../sim/tools/review/upgrade/answer.ts';
 
 const QUEUES = ['type: classic', 'type: quorum'];
@@ -116,9 +117,7 @@ test('whoever allows for noise may see a draw, but never calls the clearly worse
       if (!isClear(a, b)) return;
       expect(verdict).not.toBe('better');
       expect(compareWithBaseline([[store(better), store(worse)]]).verdict).not.toBe('better');
-      expect(measureGain(measurePenalty(better, better), measurePenalty(worse, better))).toBeLessThanOrEqual(
-        0,
-      );
+      expect(compareDamages(measureSizes(better), measureSizes(worse, better))?.isBetter).not.toBe(true);
       decided += Number(verdict === 'worse');
     }),
     { seed: 2, numRuns: 300 },

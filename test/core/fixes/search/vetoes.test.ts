@@ -1,0 +1,171 @@
+// Each veto refuses its change, and lets the nearest sound one pass.
+import { expect, test } from 'vitest';
+import type { Scorecard } from '../../../../sim/core/analysis/result/measured-run.ts';
+import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { type Edit, createEdit } from '../../../../sim/core/fixes/edits/edit.ts';
+import { type OfferedMove, vetoes } from '../../../../sim/core/fixes/search/vetoes.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';
+
+type Situation = Partial<Omit<OfferedMove, 'run'> & Record<'before' | 'after', RunResult>>;
+
+const load = (text = '', nodes = 'a, b, c') =>
+  loadText(
+    'veto.yaml',
+    `name: veto\nrabbitmq: "3.13"\nnodes: [${nodes}]\nqueues: [{ name: q }]\n${text}`,
+  )[0]!;
+const oversized = simulate(
+  load('workloads: [{ name: desk, publish: { routing_key: q, messages: 3, confirms: true, body: 200MB } }]'),
+).result;
+const healthy = load();
+const failing = load('chaos: [{ at: 1s, kill: a }]');
+const mirrored = load('policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]');
+const run = simulate(healthy);
+
+function score(metrics: Partial<Scorecard>, work: Partial<RunResult['work']> = {}): RunResult {
+  return { ...run.result, scorecard: createRuns(metrics)[0]!, work: { ...run.result.work, ...work } };
+}
+
+function set(key: string, traits: Partial<Edit> = {}): Edit {
+  const path = `workloads.desk.publish.${key}`;
+  return createEdit({
+    label: '',
+    instruction: '',
+    key,
+    target: path,
+    changes: [{ path, value: 1 }],
+    ...traits,
+  });
+}
+
+function switchTo(value: string): Edit {
+  const path = 'cluster_partition_handling';
+  return set(path, { target: path, changes: [{ path, value }] });
+}
+
+const wait = (seconds: number) => score({ outage: { seconds, end: 'recovered' } });
+const unread = score({}, { groups: [{ ...oversized.work.groups[0]!, reason: 'no_consumer' }] });
+const growing = { ...run.result, outbox_waits: [{ growing: true }] } as unknown as RunResult;
+
+function listVetoes(situation: Situation): readonly string[] {
+  const { edit = set('via'), before = run.result, after = before, measure = 'lost' } = situation;
+  const usual = { scenario: healthy, taken: [], hasChoice: false, isAlone: true };
+  const move = {
+    ...usual,
+    ...situation,
+    edit,
+    edits: [edit],
+    before,
+    after,
+    measure,
+    run: { ...run, result: before },
+  };
+  return vetoes
+    .filter(({ ofOffer, ofRuns, ofOwnRuns }) =>
+      [ofOffer, ofRuns, ofOwnRuns].some((applies) => applies?.(move)),
+    )
+    .map(({ name }) => name);
+}
+
+const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference: Situation])[] = [
+  [
+    'undoes an earlier step',
+    { taken: [set('prefetch', { direction: 'higher' })], edit: set('prefetch', { direction: 'lower' }) },
+    { edit: set('prefetch', { direction: 'higher' }) },
+  ],
+  [
+    'tunes a sound timeout to this fault',
+    { scenario: failing, edit: set('heartbeat', { direction: 'higher' }) },
+    { scenario: healthy },
+  ],
+  [
+    'puts a second limit on the wait for a confirm',
+    { edit: set('confirm_timeout'), taken: [set('watchdog')] },
+    { taken: [] },
+  ],
+  [
+    'pauses both nodes of a pair',
+    { edit: switchTo('pause_minority'), scenario: load('', 'a, b') },
+    { scenario: healthy },
+  ],
+  [
+    "discards what only one side's mirrors have",
+    { edit: switchTo('autoheal'), scenario: mirrored },
+    { scenario: healthy },
+  ],
+  [
+    'trades consistency for a shorter wait',
+    { edit: switchTo('autoheal'), measure: 'outage' },
+    { measure: 'split' },
+  ],
+  [
+    'only reshuffles the race of nodes that rejoin',
+    { measure: 'split', before: score({ ends: ['partitioned'] }) },
+    { edit: switchTo('autoheal') },
+  ],
+  [
+    'hides the value that makes messages fail',
+    { edit: set('mandatory', { prevention: 'mandatory' }), hasChoice: true },
+    { hasChoice: false },
+  ],
+  [
+    'deduplicates against something other than duplicates',
+    { edit: set('dedupe'), measure: 'stuck' },
+    { measure: 'duplicates' },
+  ],
+  [
+    'replaces a default only to shorten a backlog',
+    { edit: set('count', { prevention: 'keep_up' }), measure: 'latency', taken: [set('via')] },
+    { taken: [] },
+  ],
+  [
+    'only empties the queue before the fault',
+    { edit: set('concurrency', { purpose: 'room', direction: 'higher' }), scenario: failing },
+    { measure: 'latency' },
+  ],
+  [
+    'publishes less, discards messages or acknowledges them early',
+    { before: score({ lost: 40 }, { total: 100 }), after: score({}, { total: 60 }) },
+    { after: score({}, { total: 100 }) },
+  ],
+  [
+    'only turns lost messages into unconfirmed ones',
+    { before: score({ lost: 40 }), after: score({ unconfirmed: 40 }) },
+    { after: score({ unconfirmed: 4 }) },
+  ],
+  ['only keeps up because publishing stops', { after: growing }, { before: growing }],
+  [
+    'makes room for a backlog that nobody reads',
+    { edit: set('disk', { purpose: 'room', cost: 'high' }), after: unread },
+    { after: run.result },
+  ],
+  [
+    'repeats a publish that always closes its channel',
+    { before: oversized, after: score({ unconfirmed: 9 }, { total: 3 }) },
+    { scenario: failing },
+  ],
+  [
+    'rebuilds a cluster that fails over quickly',
+    { edit: set('type', { cost: 'high' }), measure: 'outage', before: wait(19) },
+    { before: wait(20) },
+  ],
+  [
+    'makes this run wait much longer, to win a race in another',
+    { measure: 'split', before: wait(15), after: wait(31) },
+    { after: wait(30) },
+  ],
+  [
+    'loses more messages in this run',
+    { measure: 'stuck', before: score({ stuck: 90 }), after: score({}, { gone: 1 }) },
+    { after: score({}) },
+  ],
+];
+
+test('every veto has an example', () => {
+  expect(EXAMPLES.map(([name]) => name).toSorted()).toEqual(vetoes.map(({ name }) => name).toSorted());
+});
+
+test.each(EXAMPLES)('a change that %s is refused', (name, refused, difference) => {
+  expect([refused, { ...refused, ...difference }].map(listVetoes)).toEqual([[name], []]);
+});
