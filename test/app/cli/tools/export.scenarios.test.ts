@@ -27,7 +27,7 @@ test('`export --format csv` writes the series of the result in time order', asyn
     ],
   };
   const { out } = await perform(['export', quick, '--format', 'csv'], { runner: engine(() => ({ series })) });
-  expect(out).toBe('series,at,count\nredelivered,2,7\nlost,12.5,3\nredelivered,30,1\n');
+  expect(out).toBe('series,at,count\nredelivered,2,7\nconfirmed_lost,12.5,3\nredelivered,30,1\n');
 });
 
 describe('the exported journal', () => {
