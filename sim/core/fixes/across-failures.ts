@@ -12,6 +12,8 @@ import { seriousColumns } from '../analysis/verdict/index.ts';
 
 export interface FailureToPrevent {
   readonly kind: string;
+  /** The overrides that add the failure to the scenario. */
+  readonly changes: readonly Change[];
   /** The number of seeds with which a fix has to prevent it. */
   readonly seeds: number;
 }
@@ -42,14 +44,15 @@ export function* searchAcrossFailures(failureSet: FailureSet): Rounds<readonly S
   const { scenario, failures, createJudge } = failureSet;
   const judges = new Map<Scenario, FailureJudge>();
   const getJudge = (fixed: Scenario): FailureJudge => getOrInsert(judges, fixed, () => createJudge(fixed));
-  const failed = failures.map(({ kind }, nth): JudgedFailure => ({
+  const failed = failures.flatMap(({ kind, seeds }, nth) => Array.from({ length: seeds }, (_, more): JudgedFailure => ({
     name: kind,
-    seed: scenario.seed,
+    seed: scenario.seed + more,
     stage: (fixed) => tryIfValid(() => getJudge(fixed).stage(nth)),
     judge: (fixed, run) => (getJudge(fixed).isPrevented(nth, run) ? [] : seriousColumns),
-  }));
-  const cured =
-    failed.length === 0 ? null : yield* cureFailures({ scenario, failed, passed: [], allowsChoices: false });
+  })));
+  const withWorst = failures[0] && applyChanges(scenario, failures[0].changes);
+  if (!withWorst) return [];
+  const cured = yield* cureFailures({ scenario, withWorst, failed, passed: [], allowsChoices: false });
   const fixes = cured === null ? [] : [cured.edits, ...(yield* cured.listParts())];
   const tested = yield* runTogether(fixes.map((edits) => testAgainstAll(failureSet, edits)));
   return tested

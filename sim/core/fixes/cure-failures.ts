@@ -7,10 +7,10 @@ import type { ScenarioRun } from '../experiments/engine-types.ts';
 import type { Rounds } from '../experiments/rounds.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tryIfValid } from './edits/change.ts';
-import { type Edits, findIntent, identifyEdits, listChanges } from './edits/edit.ts';
+import { type Edits, findIntent, identifyEdits, listChanges, onlyContains } from './edits/edit.ts';
 import { createReader, reread } from './edits/reread.ts';
 import { adviseOnCure } from './advice/advise.ts';
-import { type DamageSizes, NO_DAMAGE, goalMeasures } from './search/compare.ts';
+import { type DamageSizes, type GoalMeasure, NO_DAMAGE, goalMeasures } from './search/compare.ts';
 import { type FoundCure, allowCures } from './search/cure.ts';
 import { type CureStep, type FixCase, createCase, listNeededMoves } from './search/fix-case.ts';
 import { FixSearcher } from './search/searcher.ts';
@@ -42,6 +42,8 @@ export interface FailuresToCure extends Pick<FixSearchOptions, 'undo' | 'effort'
   readonly scenario: Scenario;
   /** The worst first. */
   readonly failed: readonly JudgedFailure[];
+  /** The scenario with the worst failure as overrides. Needed if reading its staged form again loses the failure. */
+  readonly withWorst?: Scenario;
   /** These have to pass with the fix too. */
   readonly passed: readonly JudgedFailure[];
   /** If true, values that are the user's to choose count towards passing. */
@@ -63,7 +65,7 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
   const wholeRuns = new WeakMap<RunResult, ScenarioRun>();
   const perform = <Result>(steps: Steps<Result>) =>
     toRounds(steps, (run) => void wholeRuns.set(run.result, run));
-  const worst = { ...failed[0]!.stage(scenario)!, seed: failed[0]!.seed };
+  const worst = { ...(request.withWorst ?? failed[0]!.stage(scenario)!), seed: failed[0]!.seed };
   const run = yield* perform(runOnce(worst));
   if (run === null || run.result.verdict === 'unknown') return null;
   const trials = new Trials(worst, run, createReader(worst), request.effort);
@@ -84,12 +86,13 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
   const goal = [deciding, ...[...deciding, ...confirming].map((each) => [each])].flatMap((cases) =>
     goalMeasures.map((measure) => ({ measure, cases, isTolerated: (size: number) => size === 0 })),
   );
-  const found = yield* perform(
-    searcher.findSafeSteps(goal, {
-      allow: (measure) => [...allowCures(measure), ...(allowsChoices ? (['choice'] as const) : [])],
-      proposed: listUndoPlans(worst, undo),
-    }),
-  );
+  const scope = {
+    allow: (measure: GoalMeasure) => [...allowCures(measure), ...(allowsChoices ? (['choice'] as const) : [])],
+    proposed: listUndoPlans(worst, undo),
+  };
+  // Returning or parking the messages often passes too, but saves none of them.
+  const saving = yield* perform(searcher.findSafeSteps(goal, { ...scope, isWorthTrying: (edits) => !edits.some(onlyContains) }));
+  const found = [...saving, ...(yield* perform(searcher.findSafeSteps(goal, { ...scope, base: listNeededMoves(saving) })))];
   const select = (isChoice: boolean): readonly CureStep[] =>
     found
       .map((step) => ({

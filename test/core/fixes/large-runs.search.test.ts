@@ -78,10 +78,10 @@ chaos: [{ at: 1s, kill: rabbit1, for: 1s }, { at: 11.2s, reset: till }]
   expect(compared![0]!.after.scorecard).toMatchObject({ lost: 0, duplicates: 0 });
 });
 
-test('a run that is larger than the budget gets no trial, but the standard remedy', () => {
+test('a run that is larger than the budget gets no trial, but the least disruptive remedy', () => {
   const { trials, advice } = searched(restart('stop: 70s'), { events: 9_000_000, trialEvents: 9_000_000 });
   expect(trials).toHaveLength(0);
-  expect(advice?.sentence).toMatch(/^Not tested, because the search ran out of its budget: .*a quorum queue/);
+  expect(advice?.sentence).toMatch(/^Not tested, because the search ran out of its budget: .*republish/);
 });
 
 test('a search ends when its budget is used up', () => {
@@ -103,6 +103,6 @@ chaos: [{ at: 3s, kill: rabbit1 }, { at: 8s, start: rabbit1 }]
 `;
   const { trials, advice } = searched(text, { events: 300_000 });
   expect(trials.filter(({ workloads }) => workloads[0]!.count === 60)).toHaveLength(1);
-  expect(advice?.gain).toMatch(/^1 run: nacked 60 → 0/);
+  expect(advice?.gain).toMatch(/^At full size: nacked 60 → 0/);
   expect(advice?.coverage).toMatch(/^The search ran on \d of 60 queues/);
 });

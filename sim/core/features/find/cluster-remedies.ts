@@ -45,8 +45,9 @@ export function* testRemedies(
   const faults = [...new Set(findings.flatMap(({ placed }) => placed.map(({ fault }) => fault)))];
   const unchanged = new Stage(scenario, faults);
   const { beside, before } = yield* runWithoutChange(unchanged, findings, seeds, options);
-  const failures = findings.map(({ impact }, nth) => ({
+  const failures = findings.map(({ impact, placed }, nth) => ({
     kind: `${impact.kind} ${impact.hazard}`,
+    changes: unchanged.changesFor(placed),
     seeds: seeds[nth]!,
   }));
   const createJudge = (fixed: Scenario): FailureJudge => {

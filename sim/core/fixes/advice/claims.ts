@@ -21,7 +21,7 @@ import {
   remarkOnTraffic,
 } from './fix-claims.ts';
 import { formatChange } from '../edits/change.ts';
-import { type FixCase, createFailureCase } from '../search/fix-case.ts';
+import { type FixCase, type FixGoal, createFailureCase } from '../search/fix-case.ts';
 import { findFirst } from '../search/minimise.ts';
 import { toScorecardColumn } from '../search/sizes.ts';
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
@@ -30,6 +30,7 @@ import { endsBadly } from '../trials/races.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type CureContext, formatEdits, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
 import { isSetback } from './tables.ts';
+import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
 
 interface PatchedRun extends FixedRun {
   readonly each: FixCase;
@@ -46,7 +47,7 @@ export interface CureEvidence {
 
 export function* collectEvidence(context: CureContext, safety: Safety): Steps<CureEvidence> {
   const { cure, reduced } = context;
-  const { searcher, cases, steps } = cure;
+  const { searcher, cases } = cure;
   const plan = listPatchedMoves(cure);
   const wanted = [...new Set([...cases.deciding, ...cases.confirming])];
   const ofFailure = yield* runPatch(context, wanted);
@@ -59,10 +60,7 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
     ...(yield* runPatch(context, cure.otherFaults)),
     ...(yield* runSetbacks(context, safety)),
   ].filter(isSettled);
-  // A step against serious damage can come late, if others had to make it safe.
-  const main =
-    cure.goal.find((damage) => damage.cases.length > 1 && steps.some((step) => step.damage === damage)) ??
-    steps[0]?.damage;
+  const main = yield* findMainDamage(context);
   const failing = new Set<FixCase>();
   for (const { each } of ofFailure)
     if (main && (yield* searcher.isLeft(plan, { damage: main, each }))) failing.add(each);
@@ -105,6 +103,19 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
       (each) => failing.has(each) && (each === searcher.own || main!.measure !== 'split'),
     ),
   };
+}
+
+/** The damage that `Checked` is about: that of the headline if the patch acts on it, or else the most serious one. */
+function* findMainDamage({ cure, run }: CureContext): Steps<FixGoal[number] | undefined> {
+  const { searcher, goal, steps } = cure;
+  const explained = findExplainedEffect(run.result.answer)?.column;
+  const ofHeadline = goal.filter(({ measure }) => explained && toScorecardColumn(measure) === explained);
+  const main = yield* findFirst([...ofHeadline, ...goal], function* (damage) {
+    if (damage.cases.length > 1 && steps.some((step) => step.damage === damage)) return true;
+    const left = { damage, each: searcher.own };
+    return (yield* searcher.isLeft([], left)) && !(yield* searcher.isLeft(listPatchedMoves(cure), left));
+  });
+  return main ?? steps[0]?.damage;
 }
 
 function isSettled({ trial }: PatchedRun): boolean {

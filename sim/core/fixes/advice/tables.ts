@@ -136,9 +136,10 @@ export function tabulateGains(
     { ...asWritten, name: `${name}, as written`, runs: [results.before.scorecard] },
     { name: `${name}, changed`, runs: [results.after.scorecard] },
   ]);
+  const ofFullSize = context.reduced ? `At full size: ${contrastScorecards([from.scorecard], [to.scorecard])}. ` : '';
   const ofMetric = remarks[0].remark === '' ? '' : `; ${remarks[0].remark} → ${remarks[1].remark}`;
   return {
-    gain: `${comparison.title}: ${contrastScorecards(before, after)}${ofMetric}.`,
+    gain: `${ofFullSize}${comparison.title}: ${contrastScorecards(before, after)}${ofMetric}.`,
     comparison,
     one_run: { ...oneRun, seed_title: `Seed ${from.seed}` },
     steps: tabulate([{ ...asWritten, runs: before.slice(0, 1) }, ...ofSteps]),
