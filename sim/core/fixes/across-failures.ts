@@ -44,12 +44,14 @@ export function* searchAcrossFailures(failureSet: FailureSet): Rounds<readonly S
   const { scenario, failures, createJudge } = failureSet;
   const judges = new Map<Scenario, FailureJudge>();
   const getJudge = (fixed: Scenario): FailureJudge => getOrInsert(judges, fixed, () => createJudge(fixed));
-  const failed = failures.flatMap(({ kind, seeds }, nth) => Array.from({ length: seeds }, (_, more): JudgedFailure => ({
-    name: kind,
-    seed: scenario.seed + more,
-    stage: (fixed) => tryIfValid(() => getJudge(fixed).stage(nth)),
-    judge: (fixed, run) => (getJudge(fixed).isPrevented(nth, run) ? [] : seriousColumns),
-  })));
+  const failed = failures.flatMap(({ kind, seeds }, nth) =>
+    Array.from({ length: seeds }, (_, more): JudgedFailure => ({
+      name: kind,
+      seed: scenario.seed + more,
+      stage: (fixed) => tryIfValid(() => getJudge(fixed).stage(nth)),
+      judge: (fixed, run) => (getJudge(fixed).isPrevented(nth, run) ? [] : seriousColumns),
+    })),
+  );
   const withWorst = failures[0] && applyChanges(scenario, failures[0].changes);
   if (!withWorst) return [];
   const cured = yield* cureFailures({ scenario, withWorst, failed, passed: [], allowsChoices: false });

@@ -87,12 +87,20 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
     goalMeasures.map((measure) => ({ measure, cases, isTolerated: (size: number) => size === 0 })),
   );
   const scope = {
-    allow: (measure: GoalMeasure) => [...allowCures(measure), ...(allowsChoices ? (['choice'] as const) : [])],
+    allow: (measure: GoalMeasure) => [
+      ...allowCures(measure),
+      ...(allowsChoices ? (['choice'] as const) : []),
+    ],
     proposed: listUndoPlans(worst, undo),
   };
   // Returning or parking the messages often passes too, but saves none of them.
-  const saving = yield* perform(searcher.findSafeSteps(goal, { ...scope, isWorthTrying: (edits) => !edits.some(onlyContains) }));
-  const found = [...saving, ...(yield* perform(searcher.findSafeSteps(goal, { ...scope, base: listNeededMoves(saving) })))];
+  const saving = yield* perform(
+    searcher.findSafeSteps(goal, { ...scope, isWorthTrying: (edits) => !edits.some(onlyContains) }),
+  );
+  const found = [
+    ...saving,
+    ...(yield* perform(searcher.findSafeSteps(goal, { ...scope, base: listNeededMoves(saving) }))),
+  ];
   const select = (isChoice: boolean): readonly CureStep[] =>
     found
       .map((step) => ({

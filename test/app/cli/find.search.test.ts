@@ -48,7 +48,7 @@ describe('find', () => {
     expect(out).toMatch(/^LOST {4}Confirmed messages are lost when rabbit2 is shut down gracefully /);
     expect(out).toMatch(/^Do this .* as written +[1-9].*^ +1\. [^\n]*quorum[^\n]* {2}0\b/ms);
     expect(out).toMatch(/Prevented by .*quorum queue/);
-    expect(out).toMatch(/Prevents all: a quorum queue, republishing, publisher watchdog\n/);
+    expect(out).toMatch(/Prevents all: a quorum queue\n/);
     expect(out).toMatch(/With this change, none of the \d+ single faults exposes a weakness/);
     expect(out).toMatch(/Rerun {3}npx watership find \S*weak.yaml --budget 4 --set /);
   });

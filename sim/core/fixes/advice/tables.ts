@@ -136,7 +136,9 @@ export function tabulateGains(
     { ...asWritten, name: `${name}, as written`, runs: [results.before.scorecard] },
     { name: `${name}, changed`, runs: [results.after.scorecard] },
   ]);
-  const ofFullSize = context.reduced ? `At full size: ${contrastScorecards([from.scorecard], [to.scorecard])}. ` : '';
+  const ofFullSize = context.reduced
+    ? `At full size: ${contrastScorecards([from.scorecard], [to.scorecard])}. `
+    : '';
   const ofMetric = remarks[0].remark === '' ? '' : `; ${remarks[0].remark} → ${remarks[1].remark}`;
   return {
     gain: `${ofFullSize}${comparison.title}: ${contrastScorecards(before, after)}${ofMetric}.`,

@@ -182,7 +182,10 @@ function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
   return {
     ...run,
     impacts,
-    causes: impacts.flatMap(({ causes }) => causes),
+    causes: [
+      ...impacts.flatMap(({ causes }) => causes),
+      ...run.causes.filter(({ outcome }) => outcome === column),
+    ],
     result: { ...result, answer, standstills: impacts.flatMap(({ stall }) => stall ?? []) },
   };
 }

@@ -1,0 +1,54 @@
+// A plain run stops at the cure. Patches, JSON and `--harden` add optional steps against other faults.
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import process from 'node:process';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import { fileWith, inFolder, perform } from './captured.ts';
+
+const file = fileWith(
+  'transient.yaml',
+  `name: transient
+nodes: [rabbit1]
+queues: [{ name: orders }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, rate: 2/s, stop: 5s, confirms: true, persistent: false } }
+  - { name: till, consume: { queue: orders, start: 10s } }
+chaos: [{ at: 6s, kill: rabbit1, for: 1s }]
+`,
+);
+
+async function listRows(...flags: readonly string[]) {
+  const { answer } = JSON.parse((await perform(['run', file, '--json', ...flags])).out) as RunResult;
+  return answer.do_this!.step_table!.rows.map(({ role, changes }) => ({ role, changes }));
+}
+
+test('JSON has the optional steps unless --no-harden is given, after the same cure', async () => {
+  const [cure, ...others] = await listRows();
+  expect(cure).toEqual({ role: 'cure', changes: ['workloads.shop.publish.persistent=true'] });
+  expect(new Set(others.map(({ role }) => role))).toEqual(new Set(['optional']));
+  expect(await listRows('--no-harden')).toEqual([cure]);
+});
+
+test('a plain run names the options that patch what it shows', async () => {
+  const { out } = await perform(['run', file]);
+  expect(out).not.toContain('(optional)');
+  expect(out).toContain('--patch fix.diff --no-harden');
+  expect((await perform(['run', file, '--harden'])).out).toContain('(optional)');
+});
+
+test('a patch has the optional steps unless --no-harden is given', async () => {
+  vi.spyOn(process, 'cwd').mockReturnValue(path.dirname(file));
+  onTestFinished(() => void vi.restoreAllMocks());
+  const [whole, cure] = [inFolder('whole.diff'), inFolder('cure.diff')];
+  await perform(['run', file, '--patch', whole]);
+  await perform(['run', file, '--patch', cure, '--no-harden']);
+  expect(readFileSync(whole, 'utf8')).toMatch(/republish_unconfirmed|outbox/);
+  expect(readFileSync(cure, 'utf8')).not.toMatch(/republish_unconfirmed|outbox/);
+});
+
+test.each(['--no-harden', '--no-remedies'])('--harden is refused beside %s', async (flag) => {
+  const report = inFolder('refused.html');
+  expect((await perform(['run', file, '--harden', flag, '--report', report])).code).toBe(2);
+  expect(existsSync(report)).toBe(false);
+});
