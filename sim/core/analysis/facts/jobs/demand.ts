@@ -40,14 +40,19 @@ export class Demand {
 
   /** True if this deletion ended the demand. A subscriber that only reconnects or restarts has not unsubscribed. */
   endedWith(queue: string, deletion: QueueGone, timeUs: number): boolean {
-    const isWaiting = (client: string): boolean => {
+    const isWaiting = (client: string, at: string): boolean => {
       const { spec } = this.roles.find(client);
       if (spec === null || spec.startUs >= deletion.timeUs || (spec.stopUs ?? Infinity) <= timeUs)
         return false;
       const stay = this.stays.at(client, timeUs);
-      return !stay?.move || stay.queues.includes(queue);
+      return !stay?.move || stay.queues.includes(at);
     };
-    return this.history.queues.wasLeft(deletion) && !this.subscribers.get(queue).clients.some(isWaiting);
+    // A shovel that reconnects takes an auto-delete queue with it, but the consumers behind it have not left.
+    const served = deletion.why === 'auto_delete' ? this.subscribers.listDestinations(queue) : [queue];
+    const isWanted = served.some((at) =>
+      this.subscribers.get(at).clients.some((client) => isWaiting(client, at)),
+    );
+    return this.history.queues.wasLeft(deletion) && !isWanted;
   }
 
   /** True if a queue that was missing should have been there. A durable one collects messages for absent consumers. */

@@ -13,6 +13,14 @@ parameters:
 chaos: [{ at: 12500ms, kill: oak, for: 2s }]`,
   ],
   [
+    'a shovel takes its auto-delete queue with it when it reconnects',
+    `queues: [{ name: local, cluster: east }, { name: relay, cluster: east, auto_delete: true }, { name: remote, cluster: west }]
+bindings: [{ source: news, destination: local, cluster: east }, { source: news, destination: relay, cluster: east }]
+parameters:
+  - { component: shovel, name: out, cluster: east, value: { src-uri: amqp://, src-queue: relay, dest-uri: amqp://ash, dest-queue: remote } }
+chaos: [{ at: 12500ms, kill: ash, for: 2s }]`,
+  ],
+  [
     'federation unbinds because the queue behind it is gone',
     `queues: [{ name: local, cluster: east }, { name: remote, cluster: west, auto_delete: true }]
 bindings: [{ source: news, destination: local, cluster: east }, { source: news, destination: remote, cluster: west }]
