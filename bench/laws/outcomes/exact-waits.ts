@@ -55,6 +55,22 @@ export function listExactWaits(
     .filter(([fromUs, untilUs]) => untilUs > fromUs);
 }
 
+/** A sole consumer that the broker keeps from subscribing for long waits, even if no message is due. */
+export function listLockouts({ clients }: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
+  if (clients.size > 1) return [];
+  const listTimesUs = (...types: readonly string[]): readonly number[] =>
+    recording
+      .events(...types)
+      .flatMap(({ fields, timeUs }) => (clients.has(String(fields['workload'])) ? timeUs : []));
+  const lossesUs = listTimesUs('consumer_cancelled', 'connection_lost', 'channel_closed');
+  const refusalsUs = listTimesUs('channel_closed');
+  return listGaps(listTimesUs('consumer_started'), recording.endUs)
+    .slice(0, -1)
+    .filter(([fromUs, untilUs]) => refusalsUs.some((us) => fromUs < us && us < untilUs))
+    .map(([fromUs, untilUs]): TimeSlice => [lossesUs.find((us) => us > fromUs)!, untilUs])
+    .filter(([fromUs, untilUs]) => untilUs - fromUs >= PAUSE_US);
+}
+
 const isLong = ([fromUs, untilUs]: TimeSlice): boolean => untilUs - fromUs >= LATENCY_US;
 
 export function findTurnUs(spec: Workload | undefined): number {

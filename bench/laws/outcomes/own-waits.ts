@@ -16,7 +16,7 @@ import type { RunRecording } from '../../checker/recording.ts';
 import { type AllowedRange, largest, type Violation } from '../../checker/violation.ts';
 import { listHistories, type SubscriberHistory } from './histories.ts';
 import { findLastTurnUs } from '../../../sim/core/scenario/queries/planned-size.ts';
-import { findTurnUs, LATENCY_US, listExactWaits, listGaps, PAUSE_US } from './exact-waits.ts';
+import { findTurnUs, LATENCY_US, listExactWaits, listGaps, listLockouts, PAUSE_US } from './exact-waits.ts';
 
 const TRANSIT_US = 100_000;
 
@@ -64,7 +64,9 @@ export function listSeenWaits(recording: RunRecording): readonly SeenWait[] {
       queue: own[0]!.queue,
       reader: reader?.name ?? null,
       longestUs: largest(
-        own.flatMap((each) => listExactWaits(each, recording)).map(([fromUs, untilUs]) => untilUs - fromUs),
+        own
+          .flatMap((each) => [...listExactWaits(each, recording), ...listLockouts(each, recording)])
+          .map(([fromUs, untilUs]) => untilUs - fromUs),
       ),
       lastUs: largest(own.map((each) => measureLastWaitUs(each, recording))),
       min: largest(own.map((each) => measureCertainWaitUs(each, recording))),
@@ -80,9 +82,12 @@ function measureLastWaitUs(history: SubscriberHistory, recording: RunRecording):
   return recording.endUs - (first?.[0] ?? lastUs);
 }
 
-/** The ledger dates missing messages by ranges, so equal waits can be one turn of a publisher apart. */
+/** The ledger dates missing messages by ranges, so equal waits can be one message apart. */
 function findResolutionUs({ clients }: RunRecording): number {
-  return Math.min(LATENCY_US, TRANSIT_US + largest([...clients.values()].map(findTurnUs)));
+  const roundsUs = [...clients.values()].map(
+    (spec) => findTurnUs(spec) * ('routingKeys' in spec ? spec.routingKeys.length : 1),
+  );
+  return Math.min(LATENCY_US, TRANSIT_US + largest(roundsUs));
 }
 
 /** The longest time without a new message. A subscriber that has got everything is idle after its last one. */
