@@ -38,6 +38,7 @@ import { type ComparedTrials, tabulateGains, tabulateRows } from './tables.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
+const PARTLY_CURES = 'This lessens the damage, but does not remove it.';
 const NOT_AUDITED = 'Not checked for new audit findings.';
 const BLANK = { gain: '', price: '', lines: [], command: '', checks: [] };
 
@@ -83,7 +84,8 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
   const { unconvertible, ...change } = describePatch(context, patch, after.scenario);
   const sparesCause = hasLeak(run.result) && !patch.some(endsLeak);
   const onlyMoves = movesMessages(run.result, after.run.result);
-  const mitigates = sparesCause || !evidence.isCure || patch.some(({ isStopgap }) => isStopgap);
+  const leavesCause = sparesCause || patch.some(({ isStopgap }) => isStopgap);
+  const mitigates = leavesCause || !evidence.isCure;
   const procedure = describeInstruction(scenario, run, options.hasRecovery);
   // A change of the setup does not excuse the operator's mistake that the catalog names first.
   const isUrgent =
@@ -94,7 +96,7 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
   const remarks = [
     ...table.remarks,
     ...(yield* describeMeanwhile(context)),
-    onlyMoves ? ONLY_MOVES : mitigates && ONLY_MITIGATES,
+    onlyMoves ? ONLY_MOVES : mitigates && (leavesCause ? ONLY_MITIGATES : PARTLY_CURES),
     formatTradeOff(listCosts(patch)),
     unconvertible,
     isUrgent && procedure,
@@ -227,7 +229,16 @@ function describeUntested({ untested, trials }: FixSearcher): string {
 function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
   const { cure, scenario, run, options } = context;
   const { searcher, goal } = cure;
-  if (choice !== undefined) return { ...BLANK, sentence: choice.sentence, coverage: '', kind: 'choice' };
+  const procedure = describeInstruction(scenario, run, options.hasRecovery);
+  if (choice !== undefined) {
+    const isUrgent = prefersProcedure(scenario, findExplainedHazard(run));
+    return {
+      ...BLANK,
+      sentence: joinSentences(isUrgent && procedure, choice.sentence),
+      coverage: '',
+      kind: 'choice',
+    };
+  }
   const count = searcher.countTried();
   const coverage =
     ['', 'The only tested change did not help.'][count] ??
@@ -239,10 +250,7 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
   // A note of the run knows its case better than the catalog does.
   const { do_this: ofNote } = run.result.answer;
   if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats, checks: [] };
-  const sentence = joinSentences(
-    describeUntested(searcher),
-    describeInstruction(scenario, run, options.hasRecovery),
-  );
+  const sentence = joinSentences(describeUntested(searcher), procedure);
   const isMinor = goal.length === 0 && sentence === '' && !isSerious(run.result.scorecard);
   return isMinor
     ? { ...BLANK, sentence: 'No change is needed for this run.', coverage: '', kind: 'no_change' }

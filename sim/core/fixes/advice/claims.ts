@@ -23,7 +23,7 @@ import {
 import { formatChange } from '../edits/change.ts';
 import { type FixCase, type FixGoal, createFailureCase } from '../search/fix-case.ts';
 import { findFirst } from '../search/minimise.ts';
-import { toScorecardColumn } from '../search/sizes.ts';
+import { findCauseKind, toScorecardColumn } from '../search/sizes.ts';
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { Safety } from '../safety/safety-gate.ts';
 import { endsBadly } from '../trials/races.ts';
@@ -178,14 +178,7 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
       ),
       ({ each }) => cure.searcher.isLeft(listPatchedMoves(cure), { damage, each }),
     );
-    // A quick failover in another run is no news.
-    if (
-      run &&
-      damage.measure === 'outage' &&
-      readMeasure(run.scorecard, 'outage') < LONG_OUTAGE_S &&
-      run !== runs[0]
-    )
-      continue;
+    if (run && damage.measure === 'outage' && isExpectedWait(run, run === runs[0])) continue;
     const measure = run && toStepMeasure(damage.measure, run.trial);
     if (measure !== undefined && measure !== 'expectations' && measure !== 'other_metric')
       claims.push(claimStill(run === runs[0] ? { ...run!, subject: 'this scenario' } : run!, measure));
@@ -193,8 +186,17 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
   return claims;
 }
 
+/** Neither the downtime that the scenario gives to a client, nor a quick failover in another run, is news. */
+function isExpectedWait({ scorecard, trial }: PatchedRun, isOwn: boolean): boolean {
+  return (
+    findCauseKind(trial.run.result, 'outage') === 'wait_process_restart' ||
+    (!isOwn && readMeasure(scorecard, 'outage') < LONG_OUTAGE_S)
+  );
+}
+
 /** For a search that found nothing, not even an option. */
-export function claimUncured({ reduced: _, ...whole }: CureContext): readonly Claim[] {
+export function claimUncured(context: CureContext): readonly Claim[] {
+  const { reduced: _, ...whole } = context;
   const own = recordRun(whole, whole);
   const column = whole.cure.goal
     .flatMap(({ measure }) => toScorecardColumn(measure) ?? [])

@@ -1,12 +1,9 @@
 /** The two ways to run a scenario with fewer messages. */
 import { SECOND_US } from '../../../model/time.ts';
-import type { FieldValue, Scenario } from '../../scenario/model.ts';
-import { toMap } from '../../scenario/text/document.ts';
-import { formatTime, parseQuantity, time } from '../../scenario/units.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { formatTime } from '../../scenario/units.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
-import { readRows } from '../edits/draft.ts';
-import { toScenarioData } from '../edits/reread.ts';
 
 /** A slower handler would meet timeouts that the real one does not. */
 const HANDLER_US_MAX = SECOND_US;
@@ -26,19 +23,16 @@ export function limitRates(scenario: Scenario, ratePerSecondMax: number): readon
 /** Publishers and handlers slow down alike, so that a fault interrupts as many handlers as before. */
 export function slowDown(scenario: Scenario, ratePerSecondMax: number): readonly Change[] {
   const factor = Math.max(...listRates(scenario)) / ratePerSecondMax;
-  const stretch = (text: string): string => {
-    const us = parseQuantity(time, text);
-    return us === undefined || us >= HANDLER_US_MAX
-      ? text
-      : formatTime(Math.min(HANDLER_US_MAX, Math.round(us * factor)));
-  };
-  const rows = readRows(toScenarioData(scenario), 'workloads').map(toMap);
-  const ofHandlers = scenario.workloads.flatMap(({ name, kind }): Change | [] => {
-    const written = toMap(rows.find((row) => row['name'] === name)?.[kind])['processing_time'];
-    if (written === undefined) return [];
-    // It may be a range or a distribution.
-    const value = JSON.stringify(written).replaceAll(/\d+(?:\.\d+)? ?[um]?s\b/g, stretch);
-    return { path: `workloads.${name}.${kind}.processing_time`, value: JSON.parse(value) as FieldValue };
+  const ofHandlers = scenario.workloads.flatMap((workload): Change | [] => {
+    if (!('processingTime' in workload)) return [];
+    const { name, kind, processingTime: time } = workload;
+    const usualUs = time.kind === 'fixed' ? time.us : time.medianUs;
+    if (usualUs === 0 || usualUs >= HANDLER_US_MAX) return [];
+    const stretch = (us: number): string =>
+      formatTime(Math.round(us * Math.min(factor, HANDLER_US_MAX / usualUs)));
+    const value =
+      time.kind === 'fixed' ? stretch(usualUs) : { median: stretch(usualUs), p99: stretch(time.p99Us) };
+    return { path: `workloads.${name}.${kind}.processing_time`, value };
   });
   return [...changeRates(scenario, (rate) => rate / factor), ...ofHandlers];
 }

@@ -246,7 +246,12 @@ function hasCatch(move: Edits): boolean {
 /** Without a fault, whatever has stopped a client will do so again. */
 function onlyRecovers(move: Edits, { chaos }: Scenario): boolean {
   return (
-    chaos.length === 0 && move.every((edit) => sets(edit, 'reconnect', 'supervisor', 'exit_on_channel_error'))
+    chaos.length === 0 &&
+    move.every(
+      (edit) =>
+        sets(edit, 'reconnect', 'supervisor', 'exit_on_channel_error') ||
+        edit.target.includes('.supervisor.'),
+    )
   );
 }
 

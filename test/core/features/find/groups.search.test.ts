@@ -6,9 +6,7 @@ import { groupQueues } from '../../../../sim/core/fixes/large-clusters/groups.ts
 import { expandChanges, expandQueues } from '../../../../sim/core/fixes/edits/representatives.ts';
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';
 import { addRemedies } from '../../../../sim/core/fixes/with-remedies.ts';
-import { toOverrides } from '../../../../sim/core/fixes/edits/change.ts';
 import { changePolicy } from '../../../../sim/core/fixes/edits/policies.ts';
-import type { ScenarioRunner } from '../../../../sim/core/fixes/trials/trials.ts';
 import { reread } from '../../../../sim/core/fixes/edits/reread.ts';
 import type { Weakness } from '../../../../sim/core/features/find/weaknesses.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
