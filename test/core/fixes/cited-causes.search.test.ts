@@ -1,6 +1,8 @@
 // Advice removes the cause that "Why" cites, even where another change would give the same figures.
 import { expect, test } from 'vitest';
 import { parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
+import { listCosts } from '../../../sim/core/fixes/advice/step-reasons.ts';
+import { offerSettings } from './offered-edits.ts';
 
 function findAdvice(text: string) {
   const [scenario] = parse(`name: causes\n${text}`);
@@ -132,12 +134,14 @@ test('rejecting what a framework left unsettled is a fix, not a mitigation', () 
   expect(findAdvice(pair('messages: 20', worker))?.kind).toBe('fix');
 });
 
-test('turning a setting off does not bring the drawback of turning it on', () => {
+test('a task that kills its worker is parked, and turning its requeueing off has no drawback of turning it on', () => {
   const settings = '{ task_acks_late: true, task_reject_on_worker_lost: true }';
   const worker = `client: celery, settings: ${settings}, poison: 20%, refuse_with: crash, processing_time: 2s`;
-  const { set, price } = findAdvice(pair('messages: 10', worker))!;
-  expect(set!.join()).toContain('task_reject_on_worker_lost=false');
-  expect(price).not.toContain('never stops');
+  const text = pair('messages: 10', worker);
+  expect(advise(text)).toMatch(/dead-letter-exchange.*x-delivery-limit=2/);
+  const [off] = offerSettings(parse(`name: causes\n${text}`)[0]!, /task_reject_on_worker_lost$/);
+  expect(off!.changes[0]!.value).toBe(false);
+  expect(listCosts([off!]).join()).not.toContain('never stops');
 });
 
 test('a larger prefetch is no remedy for a purge', () => {

@@ -98,16 +98,6 @@ export function claimStill(run: FixedRun, measure: ClaimedMeasure): Claim {
   };
 }
 
-/** For a run as written whose ending the change cannot affect. */
-export function claimUntouched(run: FixedRun): Claim {
-  const text = `The change does not affect how nodes rejoin, so ${run.subject} can still ${describeRemainder(run.scorecard, 'ends', false)}.`;
-  return {
-    ...createClaim('remains', `${text} ${run.waysOut?.ends ?? ''}`.trim(), 'ends', [run]),
-    ...(run.waysOut?.ends !== undefined && { way_out: run.waysOut.ends }),
-    as_written: true,
-  };
-}
-
 /**
  * The most serious thing that is left; null if `shown` has it already. `stated` has the runs whose figures stand above
  * the claim.

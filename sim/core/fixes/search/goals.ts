@@ -64,7 +64,8 @@ export function listDamageLimits(
       (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||
       (measure === 'redelivered' && (hasFault || sizes.duplicates === 0)) ||
       (measure === 'unroutable' && !needsFix(result)) ||
-      (measure === 'latency' && !listOutcomes(result).includes('late'));
+      // Beside a loss, a backlog is only the scene of the incident.
+      (measure === 'latency' && (sizes.lost > 0 || !listOutcomes(result).includes('late')));
     if (isUnwanted) return [];
     const isPresent = isDamage(size);
     if (measure === 'outage' && (!isPresent || !isQuick(size)))

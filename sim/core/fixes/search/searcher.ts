@@ -1,5 +1,6 @@
 /** Gives the loop real runs, candidates and vetoes, and holds its result against the safety gate. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import { listCitedPaths } from '../candidates/causes.ts';
 import { Completer, type Plan } from '../candidates/complete.ts';
 import { omitIdleEdits } from '../candidates/idle-edits.ts';
 import { isAboutFailover, listMissingParts } from '../candidates/standard-setup.ts';
@@ -10,10 +11,12 @@ import {
   identifyEdits,
   isCorrection,
   listChanges,
+  onlyContains,
 } from '../edits/edit.ts';
+import { countJobs } from '../measures/run-metrics.ts';
 import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
-import { type DamageSizes, type GoalMeasure, NO_DAMAGE } from './compare.ts';
+import { type DamageSizes, type GoalMeasure, NO_DAMAGE, failureMeasures } from './compare.ts';
 import { type CureStep, type FixCase, type FixGoal, createFailureCase, listNeededMoves } from './fix-case.ts';
 import { type OfferKind, offerCandidates, rateDisruption } from './offers.ts';
 import { disruptions, type DamageInCase, type FixCandidate, type FixDisruption } from './search-terms.ts';
@@ -75,8 +78,11 @@ export class FixSearcher {
     const isLuck = measure !== 'split' && hasLostRace(trial.run);
     if (each === this.own) return isLuck ? { ...sizes, split: 0 } : sizes;
     if (isLuck) return { ...NO_DAMAGE, lost: trial.run.result.scorecard.lost };
+    if (trial.variation.length === 0) return sizes;
+    // More traffic outgrows slow consumers, which must not count against a cure that lets it in.
+    const backlog = measure === 'stuck' ? 0 : countJobs(trial.run.result, 'growing');
     // Expectations are written for the fault as it is.
-    return trial.variation.length === 0 ? sizes : { ...sizes, expectations: 0 };
+    return { ...sizes, stuck: Math.max(0, sizes.stuck - backlog), expectations: 0 };
   }
 
   *isLeft(plan: Plan, { damage: { measure, isTolerated }, each }: DamageInCase<FixCase>): Steps<boolean> {
@@ -141,19 +147,26 @@ export class FixSearcher {
   ): Steps<readonly FixCandidate<Edits>[]> {
     const { measure } = left.damage;
     const { run } = (yield* this.run(plan, left.each))!;
-    const question = `${plan.length} ${measure} ${findCauseKind(run.result, measure)}`;
+    const question = JSON.stringify([
+      plan.length,
+      left.each === this.own,
+      measure,
+      findCauseKind(run.result, measure),
+      listCitedPaths(run.result),
+    ]);
     if (asked.has(question)) return [];
     asked.add(question);
     const offered = yield* this.listOffers(plan, left, scope);
     const known = new Set(offered.flatMap(({ moves }) => moves.flat().map(({ target }) => target)));
     return offered.map((first) =>
-      left.each === this.own && first.moves.every(([edit]) => isCorrection(edit!))
+      left.each === this.own &&
+      first.moves.every(([edit]) => isCorrection(edit!) || (edit!.prevention && edit!.cost !== 'high'))
         ? { ...first, listSequels: () => this.listSequels(plan, first, known, left, scope) }
         : first,
     );
   }
 
-  /** A correction can uncover a second mistake, or a setting that had no effect before. */
+  /** A prevention can expose another hazard, and a correction a second mistake or a setting that had no effect. */
   private *listSequels(
     plan: Plan,
     first: FixCandidate<Edits>,
@@ -161,14 +174,21 @@ export class FixSearcher {
     left: DamageInCase<FixCase>,
     scope: SearchScope,
   ): Steps<readonly FixCandidate<Edits>[]> {
-    const offered = yield* this.listOffers([...plan, ...first.moves], left, {
+    const grown = [...plan, ...first.moves];
+    const exposes =
+      failureMeasures.includes(left.damage.measure) &&
+      left.damage.measure !== 'split' &&
+      !(yield* this.isLeft(grown, left));
+    if (!exposes && !first.moves.every(([edit]) => isCorrection(edit!))) return [];
+    const offered = yield* this.listOffers(grown, left, {
       ...scope,
       allow: (measure) => [...scope.allow(measure), 'fix'],
-      disruptionMax: 'client_code',
+      ...(!exposes && { disruptionMax: 'client_code' }),
     });
     const prepend = (moves: Plan): Plan => [...first.moves, ...moves];
     return offered
-      .filter(({ moves }) => moves.flat().some(({ target }) => !known.has(target)))
+      .filter(({ moves }) => !moves.flat().some(onlyContains))
+      .filter(({ moves }) => exposes || moves.flat().some(({ target }) => !known.has(target)))
       .map(({ moves, milder = [] }) => ({
         moves: prepend(moves),
         disruption: rateDisruption(prepend(moves).flat()),

@@ -158,6 +158,16 @@ export const vetoes: readonly FixVeto[] = [
     ofRuns: ({ before, after, measure }) => measure === 'lost' && relabelsLoss(before, after),
   },
   {
+    name: 'only turns dropped messages into stuck ones',
+    ofRuns: ({ before: { scorecard: before }, after: { scorecard: after }, measure, edits }) =>
+      measure === 'dropped' && after.stuck - before.stuck >= before.dropped && !edits.some(isCorrection),
+  },
+  {
+    name: 'only leaves the stuck messages to a consumer that has stopped',
+    ofRuns: ({ before, after, measure }) =>
+      measure === 'stuck' && after.scorecard.stuck >= before.scorecard.stuck,
+  },
+  {
     name: 'only keeps up because publishing stops',
     ofRuns: ({ before, after }) => hasGrowingOutbox(after) && !hasGrowingOutbox(before),
   },

@@ -8,7 +8,8 @@ const read = (text: string) => parse(`name: a\n${text}`)[0]!;
 
 function advise(text: string, omitsDetails = true) {
   const scenario = read(text);
-  return findFix(scenario, simulate(scenario), { omitsDetails, onlyPrevention: true }).result.answer;
+  return findFix(scenario, simulate(scenario), { omitsDetails, onlyPrevention: true, goal: 'damage' }).result
+    .answer;
 }
 
 test.each([
@@ -63,7 +64,7 @@ chaos:
 });
 
 test('a change of queues does not vouch for a node that hangs in its boot', () => {
-  const { do_this: advice, variations } = advise(`rabbitmq: "3.10"
+  const { do_this: advice } = advise(`rabbitmq: "3.10"
 nodes: [infra1, infra2, infra3]
 cluster_partition_handling: pause_minority
 queues: [{ name: conductor, durable: false, declare_on: infra1 }]
@@ -74,8 +75,7 @@ workloads:
 chaos:
   - { at: 20s, cut_one_way: [infra1, infra2], for: 2m }
   - { at: 20s, cut_one_way: [infra1, infra3], for: 2m }`);
-  expect(variations!.flatMap(({ scorecard }) => scorecard.ends)).toContain('node_down');
   expect(advice!.claims!.filter(({ measure }) => measure === 'ends')).toMatchObject([
-    { kind: 'remains', as_written: true },
+    { kind: 'remains', text: expect.stringContaining('a node down') },
   ]);
 });

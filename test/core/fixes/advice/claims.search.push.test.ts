@@ -108,12 +108,15 @@ describe('the fix of a classic queue beside an idle one', () => {
     'at: 3s, kill: n1, for: 15s',
   );
   const made: MadeTrials = new Map();
-  const { answer, advice, check, screen, trials } = advise(text, true, made);
+  const { screen, trials } = advise(text, true, made);
+  const detailed = advise(text, false);
+  const { answer, advice, check } = detailed;
   const [checked] = advice.claims!;
   const table = advice.step_table!;
-  const { run: first, needed_in: need } = table.rows[0]!;
+  const nth = table.rows.findIndex(({ role }) => role === 'cure');
+  const { run: first, needed_in: need } = table.rows[nth]!;
   const forgeStep = (fields: Partial<AdviceStep>): Partial<Advice> => ({
-    step_table: { ...table, rows: table.rows.with(0, { ...table.rows[0]!, ...fields }) },
+    step_table: { ...table, rows: table.rows.with(nth, { ...table.rows[nth]!, ...fields }) },
   });
   const forge = (fields: Partial<Claim>): Partial<Advice> => ({ claims: [{ ...checked!, ...fields }] });
 
@@ -122,7 +125,6 @@ describe('the fix of a classic queue beside an idle one', () => {
   });
 
   test('has the same first screen with details, which only add their own runs to those of the cache', () => {
-    const detailed = advise(text, false);
     expect(detailed.screen).toBe(screen);
     expect(detailed.trials).toBeGreaterThan(trials);
     const resumed = advise(text, false, structuredClone(made));

@@ -110,7 +110,7 @@ queues: [{ name: q, type: quorum }]
 workloads: [{ name: desk, publish: { routing_key: q, rate: 1/s, stop: 60s, confirms: true } }]
 chaos: [{ at: 30s, kubectl: delete pod rabbitmq-1 }]
 seed: 2
-expect: { outage: "< 5s" }
+expect: { outage: "< 3s" }
 `);
   const { set = [] } = findFix(scenario!, simulate(scenario!), { goal: 'damage' }).result.answer.do_this!;
   expect(set).toContain('nodes.replicas=3');
@@ -171,15 +171,11 @@ chaos: [{ at: 30s, partition: [n1], for: 2m }]
   expect(set.join()).not.toContain('net_ticktime');
   // The cure for the headline's wait comes first.
   expect(steps!.rows[1]!.set.join()).toContain('depot.consume.via=');
-  expect(steps!.rows[2]!.set).toContain('queues.q.type=quorum');
+  expect(steps!.rows.at(-1)!.set).toContain('queues.q.type=quorum');
 });
 
-test('a third node is only the second choice where it leaves runs partitioned that were not', () => {
-  const {
-    set,
-    comparison,
-    second_choice: second,
-  } = advise(`name: pair
+test('a third node does not hide that the cluster can then stay partitioned', () => {
+  const { set, claims } = advise(`name: pair
 rabbitmq: "4.0"
 seed: 61
 nodes: [n1, n2]
@@ -191,9 +187,9 @@ workloads:
   - { name: depot, consume: { queue: q, via: [n2, n1], prefetch: 50 } }
 chaos: [{ at: 20s, partition: [n1], for: 45s }]
 `).do_this!;
-  expect(set!.join()).not.toMatch(/nodes=|autoheal/);
-  expect(comparison!.columns).not.toContain('ends');
-  expect(second?.set).toContain('nodes=[n1, n2, n3]');
+  expect(set).toContain('nodes=[n1, n2, n3]');
+  expect(set!.join()).not.toContain('autoheal');
+  expect(claims).toContainEqual(expect.objectContaining({ kind: 'remains', measure: 'ends' }));
 });
 
 test('a cut that ends while the nodes react is also judged by the lengths beside it', () => {
@@ -253,7 +249,7 @@ workloads:
 chaos: [{ at: 2010ms, reset: [n1, n3] }]
 settle: 1s
 `).do_this!;
-  expect(set.join()).toMatch(/republish_unconfirmed=true.*watchdog=10s/);
+  expect(set.join()).toMatch(/publish.watchdog=10s.*buffer=outbox/);
   expect(set.join()).toContain('cluster_partition_handling');
   expect(set.join()).not.toContain('max_in_flight');
 });
@@ -269,10 +265,10 @@ test('a matrix without a winner prefers the safer configuration, and explains th
   expect(out).toMatch(/^Why +With net_ticktime 10s, seed /m);
 });
 
-test('a quorum queue never comes with a strategy that pauses its majority', () => {
+test('a strategy that pauses a majority is replaced', () => {
   const strategy = 'cluster_partition_handling: { pause_if_all_down: { nodes: [n1], recover: ignore } }';
   const text = cluster(`${strategy}\n${MIRRORED}`, '{ at: 5s, partition: [n1], for: 20s }', '[n2, n1]');
-  expect(advise(text).do_this!.set!.join()).toMatch(/type=quorum.*cluster_partition_handling=/);
+  expect(advise(text).do_this!.set).toContain('cluster_partition_handling=pause_minority');
 });
 
 test('a loss that persistent messages would leave in one run is cured, although the consumer is slow', () => {
@@ -322,7 +318,7 @@ test('a stream consumer that a strategy makes reconnect is told to store its off
 });
 
 test('a strategy that wins with the fault as written is refused if it loses more races in all', () => {
-  const { set, coverage } = advise(`name: races
+  const { set, claims } = advise(`name: races
 rabbitmq: "4.1"
 seed: 95
 nodes: [mq1, mq2, mq3]
@@ -334,6 +330,6 @@ workloads:
   - { name: ledger, consume: { queue: payments, via: [mq3, mq1, mq2], prefetch: 1, processing_time: 10ms } }
 chaos: [{ at: 10s, partition: [[mq1], [mq2, mq3]], for: 25s }]
 `).do_this!;
-  expect(set).toBeUndefined();
-  expect(coverage).toMatch(/pause_minority.*does worse.*partitioned/);
+  expect(set!.join()).not.toContain('cluster_partition_handling');
+  expect(claims).toContainEqual(expect.objectContaining({ kind: 'remains', measure: 'ends' }));
 });

@@ -34,7 +34,7 @@ chaos: [{ at: 5s, ${fault} }]`);
   },
 );
 
-test('no step edits a policy that the patch deletes, and hardening follows the cure', () => {
+test('a patch edits no policy that it deletes, and hardening follows the cure', () => {
   const advice = advise(`nodes: [n1, n2, n3]
 ${MIRRORED}
 workloads:
@@ -42,7 +42,8 @@ workloads:
   - { name: depot, consume: { queue: q, via: n3, start: 40s } }
 chaos: [{ at: 5s, rolling_restart: [n2, n3], downtime: 2s, pause: 5s }, { at: 35s, kill: n1 }]`);
   expect(advice.set!.join()).not.toContain('ha-sync-mode');
-  expect(advice.step_table!.rows[0]!.changes).toContain('queues.q.type=quorum');
+  expect(advice.step_table!.rows[0]!.changes).toEqual(['policies.ha.definition.ha-sync-mode=automatic']);
+  expect(advice.set).toContain('queues.q.type=quorum');
   const [first, ...others] = advice.reasons!.map((step) => step.is_hardening);
   expect([first, new Set(others)]).toEqual([false, new Set([true])]);
   expect(advice.diff).toBeDefined();
@@ -66,10 +67,9 @@ test('the step that ends an outage also restarts a consumer that has given up', 
 });
 
 test('an outbox is no fix for a publisher that cannot keep up', () => {
-  const { set, coverage } = advise(`nodes: [n1, n2, n3]
+  const { set } = advise(`nodes: [n1, n2, n3]
 links: [{ between: all, latency: 150ms }]
 queues: [{ name: q, type: quorum, declare_on: n1 }]
 ${clients().replace('rate: 1/s, stop: 50s', 'rate: 8/s, stop: 20s, max_in_flight: 1')}`);
-  expect(set).toBeUndefined();
-  expect(coverage).toBe('A change that helps (outbox for "desk") only keeps up because publishing stops.');
+  expect(set).toEqual(['workloads.desk.publish.max_in_flight=10']);
 });

@@ -111,7 +111,7 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   ],
   [
     'deduplicates against something other than duplicates',
-    { edit: set('dedupe'), measure: 'stuck' },
+    { edit: set('dedupe'), measure: 'outage' },
     { measure: 'duplicates' },
   ],
   [
@@ -133,6 +133,16 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     'only turns lost messages into unconfirmed ones',
     { before: score({ lost: 40 }), after: score({ unconfirmed: 40 }) },
     { after: score({ unconfirmed: 4 }) },
+  ],
+  [
+    'only turns dropped messages into stuck ones',
+    { measure: 'dropped', before: score({ dropped: 5 }), after: score({ stuck: 5 }) },
+    { after: score({ stuck: 1 }) },
+  ],
+  [
+    'only leaves the stuck messages to a consumer that has stopped',
+    { measure: 'stuck', before: score({ stuck: 2 }) },
+    { after: score({ stuck: 1 }) },
   ],
   ['only keeps up because publishing stops', { after: growing }, { before: growing }],
   [

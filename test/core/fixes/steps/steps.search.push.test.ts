@@ -24,12 +24,12 @@ test('the cure of a failed expectation is the first step, and no step contradict
   );
 });
 
-test('a step for another fault comes last, with its gain there', () => {
+test('a step for another fault follows the cure, with its gain there', () => {
   const { step_table: table } = adviseInSteps(
     cluster('confirms: true', 'via: [n2, n3, n1], ack: auto', 'chaos: [{ at: 5s, power_off: n1, for: 30s }]'),
   );
   expect(table!.rows[0]!.other_gain).toBeUndefined();
-  expect(table!.rows.at(-1)).toMatchObject({
+  expect(table!.rows.find(({ role }) => role === 'optional')).toMatchObject({
     changes: expect.arrayContaining(['workloads.depot.consume.ack=manual']),
     needed_in: { measure: 'lost' },
     other_gain: expect.stringMatching(/lost \d+ → 0/),
