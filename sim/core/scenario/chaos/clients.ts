@@ -25,10 +25,10 @@ function check(workloads: readonly string[], { at }: VerbPlace) {
   return { workloads };
 }
 
-/** The subject of a sentence: `Client "shop"`, `Clients "shop" and "till"` or `5 clients`. */
 /** A step's sentence is truncated, and longer lists would push out its verb. */
 const NAMES_CHARACTERS_MAX = 60;
 
+/** The subject of a sentence: `Client "shop"`, `Clients "shop" and "till"` or `5 clients`. */
 function nameClients(workloads: readonly string[]): string {
   const subject = joinNames(
     workloads.map((workload) => `"${workload}"`),
