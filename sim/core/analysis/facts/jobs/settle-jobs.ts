@@ -18,7 +18,7 @@ import { listShortMoves } from './missed-targets.ts';
 import { hasArrived, type ServiceInput } from './open-outputs.ts';
 import type { PublishClock } from './publish-clock.ts';
 import type { ClientRole } from './roles.ts';
-import { traceInput, traceMessage } from './trace-message.ts';
+import { isServerNamed, traceInput, traceMessage } from './trace-message.ts';
 import type { UnsentBatch } from './unsent.ts';
 import type { JobReasons } from '../../result/work.ts';
 
@@ -323,6 +323,7 @@ class PublisherSettlement {
       const fromUs = this.clock.estimateUs(from);
       // Only the first message that misses a queue can have crossed its deletion.
       const routedUs = fromUs + (this.missed.includes(root) ? 0 : ROUTING_US);
+      if (this.awaitsLink(name, fromUs)) return true;
       const deletion = queue.findDeletion(routedUs) ?? queue.findDeletion(publishedUs + ROUTING_US);
       if (deletion !== undefined) return !demand.endedWith(name, deletion, Math.max(fromUs, deletion.timeUs));
       if (queue.findAbsence(publishedUs, ROUTING_US) !== undefined) return true;
@@ -347,6 +348,19 @@ class PublisherSettlement {
     if (failures.length > 0)
       this.audience = [...roots.filter((root) => !isCaught || audience.includes(root)), ...this.missed];
     return failures.flatMap(({ root, queue }) => this.listMissedJobs(root, queue));
+  }
+
+  /** A shovel from an exchange deletes its queue in order when it fails, so only its own outage shows that. */
+  private awaitsLink(queue: string, publishedUs: number): boolean {
+    const { history } = this.context;
+    const { link } = history.queue(queue);
+    if (link === null || !isServerNamed(queue)) return false;
+    return history.links
+      .listOutages(link)
+      .some(
+        ({ fromUs, untilUs, end }) =>
+          end.because !== 0 && fromUs <= publishedUs + ROUTING_US && publishedUs <= untilUs,
+      );
   }
 
   private wasUnbound(queue: string, publishedUs: number): boolean {

@@ -172,6 +172,6 @@ function haveOneOwner({ subscribers }: TraceContext, a: string, b: string): bool
   );
 }
 
-function isServerNamed(queue: string): boolean {
+export function isServerNamed(queue: string): boolean {
   return queue.includes('amq.gen-');
 }

@@ -21,6 +21,14 @@ parameters:
 chaos: [{ at: 12500ms, kill: ash, for: 2s }]`,
   ],
   [
+    'a shovel from an exchange has no queue while it is down',
+    `queues: [{ name: local, cluster: east }, { name: remote, cluster: west }]
+bindings: [{ source: news, destination: local, cluster: east }]
+parameters:
+  - { component: shovel, name: out, cluster: east, value: { src-uri: amqp://, src-exchange: news, src-exchange-key: all, dest-uri: amqp://ash, dest-queue: remote } }
+chaos: [{ at: 12500ms, kill: ash, for: 15s }]`,
+  ],
+  [
     'federation unbinds because the queue behind it is gone',
     `queues: [{ name: local, cluster: east }, { name: remote, cluster: west, auto_delete: true }]
 bindings: [{ source: news, destination: local, cluster: east }, { source: news, destination: remote, cluster: west }]
