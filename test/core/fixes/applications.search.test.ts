@@ -8,7 +8,7 @@ import { renderTerminal } from '../../../sim/core/document/terminal/render-termi
 test.each([
   ['batch-never-fills', ['wait_batch']],
   ['poller-quits-on-maintenance', ['fault_began', 'connection_lost', 'wait_no_reconnect']],
-  ['retry-after-reconnect', ['fault_began', 'channel_closed', 'found_channel_lost']],
+  ['retry-after-reconnect', ['fault_began', 'channel_closed', 'found_acked_on_new_channel']],
   ['unknown-type-loops', ['handler_failed', 'found_refused_with_requeue']],
 ])('the explanation of %s has the links %j', (name, kinds) => {
   const [scenario] = load(`scenarios/applications/${name}.yaml`);

@@ -18,6 +18,7 @@ import {
   mergeEdits,
 } from '../edits/edit.ts';
 import { isMirroringKey } from '../edits/policies.ts';
+import { listPrefetchLimits } from './prefetch-limits.ts';
 import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from '../edits/sites.ts';
 import type { MissingParts } from './standard-setup.ts';
@@ -57,6 +58,7 @@ export class Completer {
       this.addValid(own, [
         ...parts.map((part) => this.parts[part].filter((edit) => !isLeftToOutbox(edit, own))),
         this.listTransitional(own),
+        listPrefetchLimits(this.trials, own),
         converts || own.some(isEssential) ? this.listOtherEssentials(own) : [],
       ]),
     );

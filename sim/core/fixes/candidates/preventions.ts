@@ -63,6 +63,10 @@ export function realisePreventions(
   const needsOutbox =
     run.result.scorecard.unconfirmed > 0 &&
     scenario.workloads.some((each) => isPublisher(each) && each.republishUnconfirmed);
+  // Until such deliveries fill the prefetch, no wait records them as a cause.
+  const leavesUnsettled =
+    run.result.scorecard.stuck > 0 &&
+    scenario.workloads.some((each) => 'leavesUnanswered' in each && each.leavesUnanswered);
   // A simulated bug, or the unreplicated queue of a link, can be behind any hazard.
   const main: readonly PreventionKind[] = [
     'patch_release',
@@ -70,6 +74,7 @@ export function realisePreventions(
     ...ofHeadline,
     ...listLinkPreventions(run),
     ...(needsOutbox ? ['keep_unsent' as const] : []),
+    ...(leavesUnsettled ? ['counted_tries' as const] : []),
   ];
   // A lesser hazard is no reason for a migration.
   const isInProportion = ([edit]: Edits): boolean =>

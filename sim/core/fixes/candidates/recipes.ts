@@ -185,9 +185,14 @@ const parkFailures: FixRecipe = (ingredients) => {
       (edit.standsFor ?? [edit.key]).includes('refuse_with') ||
       stopsRequeueing(edit),
   );
-  const queues = listConsumedQueues(ingredients).flatMap((queue) =>
-    addDeadLetterQueue(ingredients.scenario, queue),
-  );
+  // A consumer with an error queue of its own leaves nothing to dead-letter.
+  const needsParking = ({ name }: NamedQueue): boolean =>
+    ingredients.scenario.workloads.some(
+      (each) => getWorkloadQueues(each).includes(name) && !('errorTarget' in each && each.errorTarget),
+    ) || ingredients.run.result.work.groups.some(({ queue, state }) => queue === name && state === 'gone');
+  const queues = listConsumedQueues(ingredients)
+    .filter(needsParking)
+    .flatMap((queue) => addDeadLetterQueue(ingredients.scenario, queue));
   const alone = measureScorecard(ingredients.run.result).dropped > 0 ? [queues] : [];
   return rejecting.length === 0 ? alone : [[...rejecting, ...queues], ...alone];
 };

@@ -37,7 +37,9 @@ export function countEvaded(result: RunResult, asWritten: RunResult): number {
   const missed = before.refused + before.waiting + countJobs(asWritten, 'lost', 'unroutable');
   const handled = Math.max(before.acknowledged_early, before.total - missed);
   const earlyShare = handled === 0 ? 1 : before.acknowledged_early / handled;
-  const earlier = own.acknowledged_early - earlyShare * (1 + NOISE_SHARES.early) * own.total;
+  // Each retry of a job is acknowledged early again.
+  const earlier =
+    Math.min(own.acknowledged_early, own.total) - earlyShare * (1 + NOISE_SHARES.early) * own.total;
   const countDiscarded = (run: RunResult): number => run.work.gone - countJobs(run, 'lost', 'unroutable');
   return (
     (fewer > Math.ceil(NOISE_SHARES.jobs * before.total) ? fewer : 0) +

@@ -59,7 +59,8 @@ const FAILOVER: readonly SetupPart[] = [
 /** The parts of the standard setup that can matter to each damage, the most usual first. */
 const PARTS: Readonly<Partial<Record<GoalMeasure, readonly SetupPart[]>>> = {
   lost: ['republishing', 'manual_acks', 'stored_offset', 'quorum_queues', 'safe_dead_lettering'],
-  stuck: FAILOVER,
+  // A stream refuses a consumer with automatic acknowledgements.
+  stuck: [...FAILOVER, 'manual_acks'],
   down: ['quorum_queues'],
   // A paused or restarted node takes its clients and its mirrors with it.
   split: ['every_address', 'quorum_queues'],

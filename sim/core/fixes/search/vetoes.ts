@@ -5,6 +5,7 @@ import { readMeasure } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
+import { toMap } from '../../scenario/text/document.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
 import { STRATEGY_KEY } from '../candidates/recipes.ts';
@@ -15,6 +16,7 @@ import {
   isCorrection,
   sparesNodes,
   isOfClients,
+  listChanges,
   onlyContains,
   sets,
 } from '../edits/edit.ts';
@@ -64,6 +66,13 @@ export const vetoes: readonly FixVeto[] = [
         ({ target, changes, direction }) =>
           (target === edit.target || changes.some(({ path }) => path === edit.target)) &&
           !(direction === 'higher' && edit.direction === 'higher'),
+      ),
+  },
+  {
+    name: 'changes an entry that an earlier step has added',
+    ofOffer: ({ edit: { target, entryName }, taken }) =>
+      listChanges(taken).some(
+        ({ path, value }) => path === `${target.split('.')[0]}.+` && toMap(value)['name'] === entryName,
       ),
   },
   {
@@ -140,6 +149,18 @@ export const vetoes: readonly FixVeto[] = [
       !edit.replacesZero &&
       (measure === 'lost' || measure === 'duplicates') &&
       listFaults(scenario).length > 0,
+  },
+  {
+    name: 'adds handlers against the outage of a fault',
+    ofOffer: ({ edit, measure, scenario }) =>
+      measure === 'outage' && sets(edit, 'count', 'concurrency') && listFaults(scenario).length > 0,
+  },
+  {
+    name: 'reconnects to release the deliveries that a consumer never settles',
+    ofOffer: ({ edit, measure, scenario }) =>
+      measure === 'stuck' &&
+      sets(edit, 'watchdog') &&
+      scenario.workloads.some((each) => each.name === edit.entryName && 'leavesUnanswered' in each),
   },
   {
     name: 'publishes less, discards messages or acknowledges them early',

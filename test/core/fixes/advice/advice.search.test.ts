@@ -472,3 +472,25 @@ test('a wrong binding is named, although a second mistake then drops a few messa
 bindings: [{ source: sales, destination: q, routing_key: Q }]`);
   expect(choice?.set.toSorted()).toEqual(['bindings.0.routing_key=q', 'queues.q.arguments.x-max-length=10']);
 });
+
+test('manual acknowledgements come with a prefetch limit that keeps every handler busy', () => {
+  expect(findAdvice(restart('ack: auto, concurrency: 8, processing_time: 3s')).set).toEqual([
+    'workloads.depot.consume.ack=manual',
+    'workloads.depot.consume.prefetch=16',
+  ]);
+});
+
+test('an instruction names the default that it replaces', () => {
+  const { instructions } = findAdvice(longTasks('spring-boot', 2, 30));
+  expect(instructions![0]).toMatch(/prefetch .* instead of the default 250/);
+});
+
+test('a consumer that never settles its failures is corrected, rather than made to reconnect', () => {
+  const text = restart('prefetch: 50, fail: 10%, refuse_with: nothing').replace(
+    'kill_client: depot',
+    'kill: n1, for: 8s',
+  );
+  const { set } = findAdvice(text);
+  expect(set).toContain('workloads.depot.consume.refuse_with=reject');
+  expect(set!.join()).not.toContain('watchdog');
+});

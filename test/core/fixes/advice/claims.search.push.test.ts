@@ -113,7 +113,7 @@ describe('the fix of a classic queue beside an idle one', () => {
   const { answer, advice, check } = detailed;
   const [checked] = advice.claims!;
   const table = advice.step_table!;
-  const nth = table.rows.findIndex(({ role }) => role === 'cure');
+  const nth = table.rows.findIndex((row) => row.needed_in !== undefined);
   const { run: first, needed_in: need } = table.rows[nth]!;
   const forgeStep = (fields: Partial<AdviceStep>): Partial<Advice> => ({
     step_table: { ...table, rows: table.rows.with(nth, { ...table.rows[nth]!, ...fields }) },

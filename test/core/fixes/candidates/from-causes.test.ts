@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
 import type { Answer } from '../../../../sim/core/analysis/result/answer.ts';
-import { measurePenalty, sumPoints } from '../../../../sim/core/fixes/acceptance/penalty.ts';
+import { countEvaded } from '../../../../sim/core/fixes/measures/run-metrics.ts';
 import { addRemedies } from '../../../../sim/core/fixes/with-remedies.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 
@@ -172,8 +172,9 @@ workloads:
 `)[0]!,
     ).result;
   const blocked = run('vm_memory_high_watermark.absolute: 58MB');
-  expect(measurePenalty(blocked, blocked).undone).toBeGreaterThan(0);
-  expect(sumPoints(measurePenalty(run(''), blocked))).toBe(0);
+  const unblocked = run('');
+  expect(unblocked.work.acknowledged_early).toBeGreaterThan(blocked.work.acknowledged_early);
+  expect(countEvaded(unblocked, blocked)).toBe(0);
 });
 
 test('a fix stays in the patch, although another value of a limit would make it needless', () => {

@@ -144,6 +144,30 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     { measure: 'stuck', before: score({ stuck: 2 }) },
     { after: score({ stuck: 1 }) },
   ],
+  [
+    'changes an entry that an earlier step has added',
+    {
+      taken: [set('', { changes: [{ path: 'workloads.+', value: { name: 'desk' } }] })],
+      edit: set('via', { entryName: 'desk' }),
+    },
+    { edit: set('via', { entryName: 'till' }) },
+  ],
+  [
+    'adds handlers against the outage of a fault',
+    { edit: set('count'), measure: 'outage', scenario: failing },
+    { scenario: healthy },
+  ],
+  [
+    'reconnects to release the deliveries that a consumer never settles',
+    {
+      edit: set('watchdog', { entryName: 'depot' }),
+      measure: 'stuck',
+      before: score({ stuck: 9 }),
+      after: score({}),
+      scenario: load('workloads: [{ name: depot, consume: { queue: q, fail: 5%, refuse_with: nothing } }]'),
+    },
+    { scenario: healthy },
+  ],
   ['only keeps up because publishing stops', { after: growing }, { before: growing }],
   [
     'makes room for a backlog that nobody reads',

@@ -1,6 +1,6 @@
 // Each step of the advice earns its row.
 import { expect, test } from 'vitest';
-import { adviseInSteps } from './advise.ts';
+import { adviseInSteps } from './advise-in-steps.ts';
 
 const cluster = (publish: string, consume: string, rest: string): string => `rabbitmq: "4.2"
 nodes: [n1, n2, n3]

@@ -1,7 +1,7 @@
 // Every framework gets the standard setup in its own keys.
 import { expect, test } from 'vitest';
 import { frameworkNames } from '../../../../sim/core/scenario/frameworks/frameworks.ts';
-import { adviseInSteps } from './advise.ts';
+import { adviseInSteps } from './advise-in-steps.ts';
 
 test.each(frameworkNames)('a split-brain with %s is cured', (client) => {
   const {

@@ -1,0 +1,34 @@
+/** Without a prefetch limit, a consumer holds its whole queue, and each failure redelivers all of it. */
+import { type Edits, listChanges } from '../edits/edit.ts';
+import { listSites } from '../edits/sites.ts';
+import type { Trials } from '../trials/trials.ts';
+import { createSettingEdit } from './setting-edits.ts';
+
+const PREFETCH_MIN = 10;
+/** Far more than a failure redelivers with such a limit. */
+const MANY_REDELIVERIES = 10 * PREFETCH_MIN;
+
+/** For the consumers that begin to acknowledge, and those whose deduplication would hide many redeliveries. */
+export function listPrefetchLimits(trials: Trials, edits: Edits): Edits {
+  const hasMany = trials.baseline.run.result.messages.redelivered >= MANY_REDELIVERIES;
+  const names = edits
+    .filter(({ key }) => key === 'ack' || (key === 'dedupe' && hasMany))
+    .map(({ entryName }) => entryName);
+  const fixed = names.length === 0 ? null : trials.apply(listChanges(edits));
+  if (fixed === null) return [];
+  const unlimited = fixed.workloads.filter(
+    (each) => names.includes(each.name) && 'prefetch' in each && each.prefetch === 0,
+  );
+  return listSites(fixed, [])
+    .filter(
+      ({ context, entryName }) =>
+        context.key === 'prefetch' && unlimited.some(({ name }) => name === entryName),
+    )
+    .flatMap((site) => {
+      const { concurrency = 1, batch, global_prefetch: shared } = site.context.siblings;
+      // Each handler needs one message to work on, and one that waits.
+      return typeof concurrency === 'number' && batch === undefined && shared === undefined
+        ? createSettingEdit(site, Math.max(PREFETCH_MIN, 2 * concurrency))
+        : [];
+    });
+}
