@@ -40,6 +40,8 @@ export interface FixSearchOptions extends AdviceOptions {
   readonly madeTrials?: MadeTrials | undefined;
   /** For Watership's own features: the rules of `audit`, so that no fix brings a new finding. */
   readonly listFindings?: ((scenario: Scenario) => ReadonlyMap<string, string>) | undefined;
+  /** From the same rules: how many risks of a setup fail `survives`. */
+  readonly countRisks?: ((scenario: Scenario) => number) | undefined;
 }
 
 export function fitToScenario(sought: Sought, run: TriedRun): Sought {

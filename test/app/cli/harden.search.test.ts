@@ -5,6 +5,10 @@ import process from 'node:process';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
+import { findFix, parse, simulate } from '../../../sim/app/api/index.ts';
+import { countFailingRisks } from '../../../sim/core/experiments/setup-risks.ts';
+import { applyAdvice } from '../../../sim/core/features/run/apply-advice.ts';
+import { findSetupRisks } from '../../../sim/tools/review/rules/setup-risks.ts';
 
 const file = fileWith(
   'transient.yaml',
@@ -51,4 +55,24 @@ test.each(['--no-harden', '--no-remedies'])('--harden is refused beside %s', asy
   const report = inFolder('refused.html');
   expect((await perform(['run', file, '--harden', flag, '--report', report])).code).toBe(2);
   expect(existsSync(report)).toBe(false);
+});
+
+test('hardening also removes a risk that fails `survives`, although no run shows it', () => {
+  const [scenario] = parse(`name: mirrored
+nodes: [mq1, mq2, mq3]
+cluster_partition_handling: pause_minority
+net_ticktime: 10s
+queues: [{ name: orders, declare_on: mq1 }]
+policies: [{ name: ha, pattern: orders, definition: { ha-mode: all, ha-sync-mode: manual } }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: mq3, rate: 2/s, stop: 30s, confirms: true } }
+  - { name: till, consume: { queue: orders, via: [mq1, mq2, mq3], prefetch: 10 } }
+chaos: [{ at: 5s, kill: mq3, for: 20s }]
+`);
+  const { set, step_table: table } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
+  expect(countFailingRisks(findSetupRisks(scenario!))).toBeGreaterThan(0);
+  expect(countFailingRisks(findSetupRisks(applyAdvice(scenario!, set!)))).toBe(0);
+  expect(table!.rows.find(({ changes }) => changes.includes('queues.orders.type=quorum'))!.role).toBe(
+    'optional',
+  );
 });

@@ -22,6 +22,8 @@ export interface CureRow {
   /** The user's run with the rows so far; null if it was beyond the budget. */
   readonly trial: Trial | null;
   readonly applied: Edits;
+  /** What the row is for, if no run shows that. */
+  readonly purpose?: string;
   /** The run for which it was added, without and with it. Null if that run no longer needs it. */
   readonly need: (BeforeAndAfter<Trial> & { readonly each: FixCase; readonly measure: StepMeasure }) | null;
 }
@@ -46,13 +48,15 @@ export function* arrangeRows({ cure, options }: CureContext): Steps<readonly Cur
     const each = helpsOwnRun ? searcher.own : steps[0]!.each;
     // The table itself shows what a step gains in the user's run.
     const isShown = options.omitsDetails === true && each === searcher.own;
-    const need = role === 'interim' || isShown ? null : yield* findNeed(patch, edits, { each, damage });
+    const need =
+      role === 'interim' || isShown || each.isStatic ? null : yield* findNeed(patch, edits, { each, damage });
     rows.push({
       role,
       measure: damage.measure,
       edits,
       applied,
       need,
+      ...(each.isStatic && { purpose: each.subject }),
       trial,
     });
   }

@@ -39,7 +39,7 @@ export function tabulateRows(
   rows: readonly CureRow[],
   { before, after }: BeforeAndAfter<Trial>,
 ): StepTable {
-  const isAboutMetric = rows.some(({ measure }) => toScorecardColumn(measure) === undefined);
+  const isAboutMetric = rows.some(({ measure, purpose }) => !purpose && toScorecardColumn(measure) === undefined);
   const { read } = findOtherMetric(before.run.result, after.run.result, isAboutMetric);
   const record = (trial: Trial): StepRun => ({
     ...recordRun(context, trial),
@@ -68,9 +68,10 @@ export function tabulateRows(
     title: qualifyTitle(context, ''),
     as_written: record(before),
     rows: steps,
-    remarks: steps.flatMap(({ other_gain: gain }, nth) =>
-      gain === undefined ? [] : `Step ${nth + 1} is for ${gain}.`,
-    ),
+    remarks: steps.flatMap(({ other_gain: gain }, nth) => {
+      const purpose = gain ?? rows[nth]!.purpose;
+      return purpose === undefined ? [] : `Step ${nth + 1} is for ${purpose}.`;
+    }),
   };
 }
 

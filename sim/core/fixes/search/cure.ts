@@ -12,6 +12,8 @@ import type { OfferKind } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
 import type { FixSearcher } from './searcher.ts';
 import { type FullSize, buildFullSizeGoal, isWorthFullSize } from './full-size.ts';
+import { removeKnownRisks } from './known-risks.ts';
+import type { Scenario } from '../../scenario/model.ts';
 
 export interface FoundCure {
   readonly searcher: FixSearcher;
@@ -32,6 +34,7 @@ export interface FoundCure {
 interface CureRequest {
   readonly limits: readonly DamageLimit[];
   readonly hardens: boolean;
+  readonly countRisks?: ((scenario: Scenario) => number) | undefined;
   /** Present if the scenario is a reduced one. */
   readonly fullSize?: FullSize | undefined;
   readonly proposed: readonly Plan[];
@@ -46,7 +49,7 @@ export function allowCures(measure: GoalMeasure): readonly OfferKind[] {
 
 export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps<FoundCure> {
   const { trials, own } = searcher;
-  const { limits, hardens, proposed, variationsMax, omitsDetails, fullSize } = request;
+  const { limits, hardens, proposed, variationsMax, omitsDetails, fullSize, countRisks } = request;
   const needsTraffic =
     needsLoad(trials.scenario, trials.baseline.run) ||
     limits.find(({ isPresent }) => isPresent)?.measure === 'duplicates';
@@ -76,10 +79,18 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
   const hasReason = steps.length > 0 || (failing !== undefined && failing !== own);
   const otherFaults = hasReason ? listOtherFaults(trials, hardens) : [];
   const ofHardening = hasReason
-    ? [...buildHardeningGoal(trials.scenario, cases, otherFaults), ...ofOwnRun]
+    ? [
+        ...buildHardeningGoal(trials.scenario, cases, otherFaults),
+        ...limits.map((limit) => ({ ...limit, cases: [own] })),
+      ]
     : [];
+  const ofRisks =
+    hardens && countRisks && otherFaults.length > 0
+      ? yield* removeKnownRisks(searcher, base, countRisks)
+      : [];
+  const safer = [...base, ...listNeededMoves(ofRisks)];
   const hardening = hardens
-    ? yield* searcher.findSafeSteps(ofHardening, { base, allow: () => ['fix'] })
+    ? [...ofRisks, ...(yield* searcher.findSafeSteps(ofHardening, { base: safer, allow: () => ['fix'] }))]
     : null;
   const whole = [...base, ...listNeededMoves(hardening ?? [])];
   const options =

@@ -19,6 +19,8 @@ export interface FixCase extends Pick<FixedRun, 'subject' | 'traffic'> {
   readonly run: (edits: Edits) => Steps<Trial | null>;
   /** For a caller that decides by itself what is damage. */
   readonly judge?: (trial: Trial) => DamageSizes;
+  /** True if `judge` reads the setup, so that no run has figures for it. */
+  readonly isStatic?: boolean;
   readonly variation?: FaultVariation;
   readonly check?: AdviceCheck['kind'];
 }
