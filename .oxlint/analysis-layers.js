@@ -26,6 +26,7 @@ const LAYERS = [
   'why/stalls', // what stopped working
   'why/ledger.ts', // collects the facts of a run, and gives each message and stall its cause
   'why/chain', // the chain behind "Why"
+  'why/factors', // the settings that let those events do damage
   'why/explain-run.ts',
 
   // How bad is it, and does it pass?

@@ -27,6 +27,7 @@ import type { RunCauses } from '../why/explain-run.ts';
 import type { RunVerdict } from '../verdict/reach-verdict.ts';
 import type { Impact } from '../verdict/impacts/impact.ts';
 import type { ChainLink } from '../result/chain.ts';
+import { addFactors } from './single-run/add-factors.ts';
 import { findUnstatedFailure } from './single-run/failed-check.ts';
 import { explainRedeliveries, listDamages } from './single-run/list-damages.ts';
 import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
@@ -163,7 +164,10 @@ function buildExplainedResult(
   const damages = listDamages(explained, impacts, damageFacts, verdict.judgement.checked);
   const drawn = {
     ...explained,
-    answer: { ...explained.answer, ...damages, ...(atEnd.length > 0 && { at_end: atEnd }) },
+    answer: {
+      ...addFactors({ ...explained.answer, ...damages }, impacts, scenario, explainer.history),
+      ...(atEnd.length > 0 && { at_end: atEnd }),
+    },
     lanes: buildRunLanes(facts, metrics, result, ledger.traffic),
   };
 

@@ -15,6 +15,7 @@ export interface Chain {
   readonly share?: ChainShare;
   /** For a wait that is over: when it ended, in seconds. */
   readonly wait_ended?: number;
+  readonly factors?: readonly ChainFactor[];
   /** Present if the chain explains a column that failed an expectation, and that no effect states. */
   readonly column?: ScorecardColumn;
   /** Present if a repeated fault lost or duplicated messages in several bursts, of which the links explain one. */
@@ -98,3 +99,6 @@ export interface ChainSetting {
   readonly file: string | null;
   readonly line: number | null;
 }
+
+/** A setting, or the lack of one, that let the events of a chain do their damage. */
+export type ChainFactor = Pick<ChainLink, 'kind' | 'text' | 'settings'>;

@@ -32,7 +32,13 @@ export function listWhyLines(chain: Chain): readonly WhyLine[] {
     );
     return { moment: isNote(link) ? '' : formatMoment(link.time), text: appendSettings(link, settings) };
   });
-  const remarks = [...describeAttribution(chain), ...describeExtent(chain)];
+  const factors = (chain.factors ?? []).map((factor) =>
+    appendSettings(
+      factor,
+      factor.settings.filter((setting) => !named.has(identifySetting(setting))),
+    ),
+  );
+  const remarks = [...factors, ...describeAttribution(chain), ...describeExtent(chain)];
   return [...lines, ...remarks.map((text) => ({ moment: '', text }))];
 }
 
@@ -87,7 +93,7 @@ export function formatColumnCause(
 export function appendSettings({ text }: Pick<ChainLink, 'text'>, settings: readonly ChainSetting[]): string {
   // The sentence names the node of a client without a `via`.
   const cited = settings.filter(({ key, file }) => key !== 'via' || file !== null);
-  const texts = cited.slice(0, SETTINGS_MAX).map(abbreviateSetting);
+  const texts = [...new Set(cited.map(abbreviateSetting))].slice(0, SETTINGS_MAX);
   return texts.length === 0 ? text : `${text.slice(0, -1)} (${texts.join('; ')}).`;
 }
 

@@ -33,21 +33,21 @@ interface KnownGap {
   readonly topic?: string;
 }
 
-const DEFAULTS = 'defaults that are not modelled';
+const CLIENT_RECOVERY = 'how the real client library recovers';
 const CATCH_UP = 'how fast a replica catches up';
 
 export const KNOWN_GAPS = {
   prefetch_reduction: {
     describe: (facts) => clients.describePrefetchReduction(listReconnected(facts)),
-    topic: DEFAULTS,
+    topic: CLIENT_RECOVERY,
   },
   resubscription: {
     describe: (facts) => clients.describeResubscription(listReconnected(facts), facts.explainer),
-    topic: DEFAULTS,
+    topic: CLIENT_RECOVERY,
   },
   assumed_recovery: {
     describe: (facts) => clients.describeAssumedRecovery(listConsumers(facts), facts.explainer),
-    topic: DEFAULTS,
+    topic: CLIENT_RECOVERY,
   },
   ignored_settling: { describe: (facts) => clients.describeIgnoredSettling(listConsumers(facts)) },
   retained_by_node: {

@@ -2,6 +2,7 @@
  * Whether anybody wanted the messages of a queue at a given time. That depends on what the scenario meant its
  * subscribers to do then, and on how the queue of that time ended: a later queue of the same name says nothing.
  */
+import { SECOND_US } from '../../../../model/time.ts';
 import { isMqtt } from '../../../../model/world/records/protocols.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { declaresLastingQueue, isSubscriber } from '../../../scenario/workload-roles.ts';
@@ -59,13 +60,24 @@ export class Demand {
   wasDue(queue: string, timeUs: number): boolean {
     const { deletions, durable } = this.history.queue(queue);
     const deletion = deletions.findLast((each) => each.timeUs <= timeUs);
-    if (deletion === undefined) return durable && this.listSubscribers(queue).some(declaresLastingQueue);
+    if (deletion === undefined)
+      return (
+        durable &&
+        this.listSubscribers(queue).some(
+          (each) => declaresLastingQueue(each) && !isOpeningSession(each, timeUs),
+        )
+      );
     return this.subscribers.get(queue).isConsumed && !this.endedWith(queue, deletion, timeUs);
   }
 
   private listSubscribers(queue: string): readonly Workload[] {
     return this.subscribers.get(queue).clients.flatMap((client) => this.roles.find(client).spec ?? []);
   }
+}
+
+/** An MQTT client that starts with its publishers misses their first messages, whether or not its session persists. */
+function isOpeningSession(spec: Workload, timeUs: number): boolean {
+  return isSubscriber(spec) && isMqtt(spec.protocol?.name) && spec.startUs === 0 && timeUs < SECOND_US;
 }
 
 /** An MQTT session that expires is meant to keep messages for a client that has left. */

@@ -360,11 +360,12 @@ function omitLinkedOutages(end: Explanation, history: History): Explanation {
 function citeDependency(end: Explanation, publishers: readonly string[], queue = ''): Explanation {
   const key = end.chain?.dependsOn;
   if (key === undefined || key === 'prefetch') return end;
+  if (end.record?.settings.some((cited) => cited.key === key)) return end;
   if (key === 'via') return { ...end, written: listKeys(publishers, [key]) };
   return {
     ...end,
     sizedBy:
-      key === 'confirm_timeout'
+      key === 'confirm_timeout' || key === 'persistent'
         ? listKeys(publishers, [key])
         : [{ scope: 'queue', subject: queue, key, value: '' }],
   };

@@ -89,7 +89,7 @@ export class JobTracer {
       case 'dead_letter_unroutable':
         return this.traceUnroutedLetters(group);
       case 'lost':
-        return cause === undefined ? null : this.explainLostPrefetch(group, cause);
+        return cause === undefined ? this.findDeletion(group) : this.explainLostPrefetch(group, cause);
       case 'dead_letter_cycle':
         return this.traceCycle(group);
       case 'set_aside':
@@ -275,6 +275,13 @@ export class JobTracer {
     return this.history.queue(group.queue).findDeletionAt(end.timeUs)
       ? reword(traced, () => `The messages in queue "${group.queue}" were deleted with it`)
       : traced;
+  }
+
+  private findDeletion(group: JobGroup): Explanation | null {
+    const deletion = this.history.queue(group.queue).findDeletionAt(group.from * SECOND_US);
+    if (deletion === undefined) return null;
+    const text = `Queue "${group.queue}" was deleted just as these messages were routed to it`;
+    return { ...this.createOrigin(group, text, [], []), causes: findRecords(this.history, deletion.number) };
   }
 
   /** The ledger counts these messages as delivered, so it has no cause for them. */

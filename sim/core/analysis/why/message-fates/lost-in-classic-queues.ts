@@ -522,6 +522,7 @@ export const inClassicQueues: LossCauseRows = [
   },
   {
     kind: 'transient',
+    chain: { dependsOn: 'persistent' },
     identity: ['node', 'queue'],
     when: all(destroyed, cites('BRK-19', 'BRK-21')),
     hazard: 'HAZ-2',

@@ -133,6 +133,8 @@ export const stallTexts = {
       moments[0] === moments.at(-1) ? `at ${moments[0]}` : `between ${moments[0]} and ${moments.at(-1)}`;
     return `${who} stopped working ${when} and did not recover.`;
   },
+  exited: (consumer: string, span: GapSpan) =>
+    `Consumer "${consumer}" exited when the broker closed its channel, and was down for ${formatLength(span)}.`,
   lockedOut: (consumer: string, queues: readonly string[], span: GapSpan) =>
     `Consumer "${consumer}" could not subscribe to ${formatNounWithNames('queue', queues)} for ${formatLength(span)}.`,
   unbound: (consumer: string, queue: string) =>

@@ -9,6 +9,9 @@ import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { listDetachedClients } from './client-endings.ts';
 import { stallTexts as texts } from './stall-texts.ts';
 import type { ClientOutage } from '../../result/result.ts';
+import { clientExited } from '../../../../model/world/records/applications.ts';
+import { channelClosed } from '../../../../model/world/records/cluster.ts';
+import type { Reason } from '../clauses/explanation.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 
 /** Minimum time for a stall of a client that has never consumed anything. */
@@ -122,7 +125,7 @@ export function findLockedOutConsumers(
     if (reported.has(workload.name) || (isShared && !clients.isStream(queue))) return [];
     const { name } = workload;
     const queues = getWorkloadQueues(workload);
-    const sentence = texts.lockedOut(name, queues, span);
+    const sentence = hasExited(reason) ? texts.exited(name, span) : texts.lockedOut(name, queues, span);
     return [{ kind: 'long_wait', sentence, reason, clients: [name], queues, ...span }];
   });
 }
@@ -195,4 +198,9 @@ export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] 
       },
     ];
   });
+}
+
+function hasExited({ record }: Reason): boolean {
+  const [cause] = record?.causes ?? [];
+  return cause?.type === clientExited && cause.causes[0]?.type === channelClosed;
 }

@@ -1,0 +1,36 @@
+/** Completes "Why" with the settings that decided the damage. */
+import type { Scenario } from '../../../scenario/model.ts';
+import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
+import { isSubscriber } from '../../../scenario/workload-roles.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { Answer } from '../../result/answer.ts';
+import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import { listFactors } from '../../why/factors/list-factors.ts';
+
+export function addFactors(
+  answer: Answer,
+  impacts: readonly FoundImpact[],
+  scenario: Scenario,
+  history: History,
+): Answer {
+  const { chain, explains = 0, damages = [] } = answer;
+  if (chain === undefined) return answer;
+  const { groups: all = [], stall } = (explains === null ? undefined : impacts[explains]) ?? {};
+  // A chain can be about only some of the headline's queues.
+  const explained = damages.flatMap(({ in_chain: inChain, queues }) => (inChain ? queues : []));
+  const groups = all.filter(({ queue }) => queue === '' || explained.includes(queue));
+  const consumed = scenario.workloads
+    .filter(({ name }) => stall?.clients.includes(name))
+    .filter(isSubscriber)
+    .flatMap(getWorkloadQueues);
+  const queues = [...(stall?.queues ?? []), ...consumed, ...explained];
+  const factors = listFactors({
+    scenario,
+    history,
+    links: chain.links,
+    groups,
+    queues,
+    isLoop: stall?.isLoop === true,
+  });
+  return factors.length === 0 ? answer : { ...answer, chain: { ...chain, factors } };
+}

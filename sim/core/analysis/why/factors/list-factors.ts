@@ -1,0 +1,40 @@
+/** Finds the factors of the headline's chain. */
+import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
+import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
+import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
+import type { ChainFactor } from '../../result/chain.ts';
+import { findImpactLink } from '../chain/shorten.ts';
+import type { FactorCase } from './factor.ts';
+import { brokerFactors } from './of-brokers.ts';
+import { consumerFactors } from './of-consumers.ts';
+import { publisherFactors } from './of-publishers.ts';
+
+const FINDERS = Object.entries({ ...publisherFactors, ...consumerFactors, ...brokerFactors });
+
+/** More would bury the events. */
+const FACTORS_MAX = 2;
+
+export function listFactors(
+  subject: Pick<FactorCase, 'scenario' | 'history' | 'links' | 'groups' | 'queues' | 'isLoop'>,
+): readonly ChainFactor[] {
+  const { scenario, links, groups, queues } = subject;
+  const impact = findImpactLink(links);
+  if (impact === undefined) return [];
+  const workloads = scenario.workloads.filter((each) => !('protocol' in each && each.protocol));
+  const [publishers, consumed] = [new Set(groups.flatMap((group) => group.publishers)), new Set(queues)];
+  const facts: FactorCase = {
+    ...subject,
+    impact,
+    locate: createSettingLocator(scenario),
+    senders: [...workloads.filter(isPublisher), ...workloads.filter(isForwarder)].filter(({ name }) =>
+      publishers.has(name),
+    ),
+    consumers: workloads
+      .filter(isSubscriber)
+      .filter((each) => getWorkloadQueues(each).some((queue) => consumed.has(queue))),
+  };
+  return FINDERS.flatMap(([kind, find]) => {
+    const factor = find(facts);
+    return factor === null ? [] : { kind, ...factor };
+  }).slice(0, FACTORS_MAX);
+}

@@ -1,0 +1,58 @@
+/** The safeguards that a queue or a pod lacked. */
+import { getVersion } from '../../../../model/catalog/versions/versions.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
+import type { JobReason } from '../../result/work.ts';
+import { type FactorFinder, hasLink } from './factor.ts';
+
+const DISCARDS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_delivery_limit'];
+
+export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
+  uncounted_nacks: ({ impact, consumers, queues: [queue = ''], locate }) => {
+    // Only the releases that tell a nack from a failed delivery cite this rule.
+    const isUncounted = impact.kind === 'found_refused_with_requeue' && impact.rule === 'Q4-26';
+    if (!isUncounted || !consumers.some(({ nacks }) => nacks)) return null;
+    const limit = locate({ scope: 'queue', subject: queue, key: 'x-delivery-limit', value: '' });
+    return {
+      text: 'From RabbitMQ 4.3, basic.nack does not count towards the delivery limit; basic.reject does.',
+      settings: limit.line === null ? [] : [limit],
+    };
+  },
+  no_delivery_limit: (facts) => {
+    const { isLoop, history, scenario, queues } = facts;
+    if (!isLoop || !hasLink(facts, 'refused_with_requeue')) return null;
+    const { name, type } = history.queue(queues[0]!);
+    if (type === 'classic')
+      return { text: `Queue "${name}" is a classic queue, which has no delivery limit.`, settings: [] };
+    // The value for no limit came together with the default limit.
+    const hasDefault = getVersion(scenario.rabbitmq).hasUnlimitedDeliveries;
+    const mayHaveLimit =
+      hasDefault || new ScenarioQueueSettings(scenario).of(name, 'delivery-limit').length > 0;
+    return mayHaveLimit ? null : { text: `Queue "${name}" has no delivery limit.`, settings: [] };
+  },
+  one_replica: ({ impact, history, scenario, queues: [queue] }) => {
+    const isUnstated =
+      impact.kind === 'found_never_reached_home' || impact.kind === 'found_never_reached_replicas';
+    if (!isUnstated || queue === undefined || scenario.nodes.length < 2) return null;
+    const { type, mirrored } = history.queue(queue);
+    return type === 'classic' && !mirrored
+      ? { text: `Queue "${queue}" is a classic queue that exists on one node only.`, settings: [] }
+      : null;
+  },
+  no_dead_letter_exchange: ({ groups, scenario, history }) => {
+    const queue = groups.find(({ reason }) => DISCARDS.includes(reason))?.queue;
+    if (queue === undefined || history.queue(queue).type === 'stream') return null;
+    if (new ScenarioQueueSettings(scenario).of(queue, 'dead-letter-exchange').length > 0) return null;
+    return { text: `Queue "${queue}" has no dead-letter exchange.`, settings: [] };
+  },
+  empty_dir: ({ scenario, history, impact }) => {
+    const hasLostDisk = [...history.nodes.all].some((node) =>
+      node.listOutages('disk_lost').some(({ fromUs }) => fromUs / SECOND_US <= impact.time),
+    );
+    if (scenario.statefulSet?.volumes !== 'emptyDir' || !hasLostDisk) return null;
+    return {
+      text: 'Each pod keeps its data in an emptyDir volume, which is deleted with the pod.',
+      settings: [],
+    };
+  },
+};

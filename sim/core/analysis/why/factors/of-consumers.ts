@@ -1,0 +1,175 @@
+/** How a consumer's own settings led to lost or repeated work. */
+import { SECOND_US } from '../../../../model/time.ts';
+import { handlerInterrupted } from '../../../../model/world/records/applications.ts';
+import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';
+import { formatSeconds } from '../../words/phrases.ts';
+import { citeHeartbeat, citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
+
+type FactorConsumer = FactorCase['consumers'][number];
+
+/** Records seldom say which of several consumers it was. */
+function requireSoleConsumer(
+  find: (facts: FactorCase, consumer: FactorConsumer) => ReturnType<FactorFinder>,
+): FactorFinder {
+  return (facts) => (facts.consumers.length === 1 ? find(facts, facts.consumers[0]!) : null);
+}
+
+const hasFault = ({ links }: FactorCase): boolean => links.some(({ fault }) => fault !== undefined);
+
+function citePace(facts: FactorCase, consumer: FactorConsumer) {
+  return ['processing_time', 'concurrency'].flatMap((key) => citeKey(facts, consumer, key));
+}
+
+/** What ended the handlers shows in how long after the SIGTERM that was. */
+function explainShutdown(facts: FactorCase, consumer: FactorConsumer): ReturnType<FactorFinder> {
+  const {
+    scenario,
+    links,
+    history: { records },
+  } = facts;
+  const { name, shutdown } = consumer;
+  const clients = getWorkloadClients(consumer).map((client) => client.name);
+  const endsUs = records
+    .listSeries(handlerInterrupted)
+    .flatMap((each) =>
+      clients.includes(records.read(each, handlerInterrupted).workload) ? each.timeUs : [],
+    );
+  for (const { action, line } of scenario.chaos) {
+    const step = links.find(({ fault }) => fault?.line === line);
+    // A crash is a restart without a grace period.
+    if (action.verb !== 'restart_client' || action.graceUs === 0 || step === undefined) continue;
+    const endedAfter = (us: number): boolean => endsUs.includes(Math.round(step.time * SECOND_US) + us);
+    const work = citeKey(facts, consumer, 'processing_time');
+    if (endedAfter(action.graceUs))
+      return {
+        text: `Consumer "${name}" was killed with handlers still running when its grace period of ${formatSeconds(action.graceUs / SECOND_US)} ended.`,
+        settings: work,
+      };
+    if (endedAfter(0))
+      return {
+        text: `Consumer "${name}" does not finish its running handlers on SIGTERM.`,
+        settings: citeKey(facts, consumer, 'shutdown', 'immediate'),
+      };
+    if (shutdown?.timeoutUs && endedAfter(shutdown.timeoutUs))
+      return {
+        text: `Consumer "${name}" waits only ${formatSeconds(shutdown.timeoutUs / SECOND_US)} for its handlers on SIGTERM.`,
+        settings: [...citeKey(facts, consumer, 'shutdown_timeout'), ...work],
+      };
+  }
+  return null;
+}
+
+export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
+  shutdown: (facts) => {
+    const isAboutWork =
+      hasLink(facts, 'auto_acked', 'channel_lost', 'channel_gone') || facts.groups.length === 0;
+    return (isAboutWork && facts.consumers.map((each) => explainShutdown(facts, each)).find(Boolean)) || null;
+  },
+  timeout_in_buffer: requireSoleConsumer((facts, consumer) => {
+    const { prefetch, globalPrefetch, concurrency = 1, ack } = consumer;
+    const hasTimedOut =
+      hasLink(facts, 'acked_too_late', 'held_too_long') || isCited(facts, 'consumer_timeout');
+    const isByWork =
+      ack === 'manual' &&
+      computeLongestWorkUs(consumer) > 0 &&
+      !hasFault(facts) &&
+      !hasLink(facts, 'delivery_deferred', 'handler_failed');
+    if (!hasTimedOut || !isByWork) return null;
+    const work = citeKey(facts, consumer, 'processing_time');
+    if ((prefetch || globalPrefetch || Infinity) <= (concurrency || Infinity))
+      return {
+        text: `Consumer "${consumer.name}" holds each delivery while it works on it.`,
+        settings: work,
+      };
+    return {
+      text: `The timeout also runs while deliveries wait their turn in the prefetch buffer of "${consumer.name}".`,
+      settings: [...citeKey(facts, consumer, 'prefetch', String(prefetch)), ...work],
+    };
+  }),
+  backlog_in_client: requireSoleConsumer((facts, consumer) => {
+    const { ack, count, concurrency = 1, name } = consumer;
+    const exceedsHandlers = facts.groups.some(
+      ({ delivered = 0 }) => delivered > 2 * count * (concurrency || Infinity),
+    );
+    if (
+      !hasLink(facts, 'auto_acked') ||
+      ack !== 'auto' ||
+      !exceedsHandlers ||
+      computeLongestWorkUs(consumer) === 0
+    )
+      return null;
+    return {
+      text: `No prefetch limit applies then, so whatever "${name}" cannot keep up with piles up in its own memory.`,
+      settings: citePace(facts, consumer),
+    };
+  }),
+  too_slow: requireSoleConsumer((facts, consumer) => {
+    const isOverflow = facts.groups.some(
+      ({ reason }) => reason === 'expired' || reason === 'dropped_by_limit',
+    );
+    if (
+      !isOverflow ||
+      facts.links.length > 1 ||
+      consumer.startUs > 0 ||
+      consumer.stopUs !== null ||
+      computeLongestWorkUs(consumer) === 0
+    )
+      return null;
+    return { text: `Consumer "${consumer.name}" did not keep up.`, settings: citePace(facts, consumer) };
+  }),
+  no_backoff: requireSoleConsumer((facts, { name, requeue, retry, handlerModule }) => {
+    const isRequeued = hasLink(facts, 'refused_with_requeue') || isCited(facts, 'x-delivery-limit');
+    const followsOutage = facts.scenario.chaos.some(
+      ({ action, line }) =>
+        action.verb === 'dependency_down' && facts.links.some(({ fault }) => fault?.line === line),
+    );
+    if (!isRequeued || !followsOutage || !requeue || retry || handlerModule) return null;
+    return { text: `Consumer "${name}" requeues a failed message at once, without a backoff.`, settings: [] };
+  }),
+  rare_heartbeats: requireSoleConsumer((facts, consumer) => {
+    if (
+      !hasLink(facts, 'proxy_timed_out') ||
+      (facts.senders.length > 0 && !hasLink(facts, 'channel_lost', 'channel_gone')) ||
+      hasFault(facts) ||
+      hasLink(facts, 'handler_blocking')
+    )
+      return null;
+    return {
+      text: `No heartbeat of "${consumer.name}" came within the proxy's timeout.`,
+      settings: citeHeartbeat(facts, consumer),
+    };
+  }),
+  batched_acks: requireSoleConsumer((facts, consumer) => {
+    if (
+      !consumer.batch ||
+      !hasLink(
+        facts,
+        'channel_lost',
+        'channel_gone',
+        'consumer_suspected',
+        'consumer_taken_for_dead',
+        'took_over',
+      )
+    )
+      return null;
+    return {
+      text: `Consumer "${consumer.name}" acknowledges only after a whole batch.`,
+      settings: citeKey(facts, consumer, 'batch.size'),
+    };
+  }),
+  weak_dedupe: requireSoleConsumer((facts, consumer) => {
+    const settings = citeKey(facts, consumer, 'dedupe');
+    if (!facts.groups.some(({ state }) => state === 'processed_repeatedly')) return null;
+    if (settings[0]?.value === 'by_flag')
+      return {
+        text: `Consumer "${consumer.name}" only recognises copies that have the redelivered flag.`,
+        settings,
+      };
+    if (settings[0]?.value !== 'true') return null;
+    return {
+      text: `Each process of "${consumer.name}" only recognises the IDs in its own memory.`,
+      settings,
+    };
+  }),
+};

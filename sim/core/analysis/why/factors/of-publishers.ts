@@ -1,0 +1,116 @@
+/** What kept a client from noticing a failure, or from sending its messages again. */
+import { SECOND_US } from '../../../../model/time.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
+import { formatSeconds } from '../../words/phrases.ts';
+import { citeHeartbeat, citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
+
+/** The causes of losses that come before a broker would confirm. */
+const BEFORE_CONFIRM = [
+  'unread',
+  'connection_ended',
+  'channel_closed',
+  'overtaken_by_close',
+  'never_reached_home',
+  'never_reached_replicas',
+  'home_out_of_reach',
+  'home_refused',
+  'cut_off_from_replicas',
+  'process_ended',
+  'full_in_silence',
+  'over_limit',
+  'no_leader_found',
+  'never_committed',
+  'sent_to_old_leader',
+  'not_sent_again',
+].map((kind) => `found_${kind}`);
+
+const SILENCE_MIN_SECONDS = 5;
+
+const getOutput = (sender: FactorCase['senders'][number]) =>
+  sender.kind === 'service' ? sender.publish : sender;
+
+function describeSilence(facts: FactorCase, client: Workload, seconds: number): ReturnType<FactorFinder> {
+  if (seconds < SILENCE_MIN_SECONDS) return null;
+  return {
+    text: `Client "${client.name}" took ${formatSeconds(seconds)} to notice that its connection was dead.`,
+    settings: citeHeartbeat(facts, client),
+  };
+}
+
+export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
+  no_confirms: (facts) => {
+    const sender = facts.senders.find((each) => !getOutput(each).confirms && !getOutput(each).transaction);
+    if (sender === undefined || !BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
+    return {
+      text: `Client "${sender.name}" publishes without confirms, so it never learned of the loss.`,
+      settings: citeKey(facts, sender, sender.kind === 'service' ? 'publish.confirms' : 'confirms', 'false'),
+    };
+  },
+  no_republishing: (facts) => {
+    const sender = facts.senders.find(
+      (each) =>
+        each.kind === 'publish' && each.confirms && !each.republishUnconfirmed && each.buffer !== 'outbox',
+    );
+    const isUnconfirmed = facts.groups.some(({ reason }) => reason === 'unconfirmed' || reason === 'nacked');
+    if (sender === undefined || !isUnconfirmed || isCited(facts, 'republish_unconfirmed')) return null;
+    return {
+      text: `Publisher "${sender.name}" does not send such messages again.`,
+      settings: citeKey(facts, sender, 'republish_unconfirmed', 'false'),
+    };
+  },
+  dead_connection: (facts) => {
+    const {
+      impact,
+      links,
+      senders: [sender, another],
+    } = facts;
+    if (impact.kind !== 'found_unread' || !sender || another || hasLink(facts, 'alarm_set')) return null;
+    const failure = links.findLast(
+      ({ fault, kind, time }) => (fault || kind === 'outage_began') && time <= impact.time,
+    );
+    const seconds = impact.time - (failure ?? impact).time;
+    return describeSilence(facts, sender, seconds);
+  },
+  // A wait only cites its heartbeat after a rerun, which a large run does not get.
+  late_detection: (facts) => {
+    const { history, scenario, links } = facts;
+    const link = links.find(
+      ({ key, timers }) => key && timers?.some((timer) => timer.key.includes('heartbeat')),
+    );
+    const workload =
+      link &&
+      scenario.workloads.find((each) => getWorkloadClients(each).some(({ name }) => name === link.actor));
+    if (!link || !workload) return null;
+    const wait = history.waits
+      .list('host', CLIENT_HOST_PREFIX + link.actor)
+      .find(({ fromUs }) => fromUs === Math.round(link.time * SECOND_US));
+    const disruptions = history.client(workload.name).troubles.all;
+    if (!wait || !disruptions.some(({ kind, fromUs }) => kind === 'disconnected' && fromUs === wait.untilUs))
+      return null;
+    const silentUs = wait.untilUs - wait.fromUs;
+    const hasTimedOut = silentUs >= (workload.heartbeatUs ?? Infinity) && !hasLink(facts, 'watchdog');
+    return hasTimedOut ? describeSilence(facts, workload, silentUs / SECOND_US) : null;
+  },
+  not_returned: (facts) => {
+    const {
+      groups,
+      senders: [sender, another],
+    } = facts;
+    if (!sender || another || groups.some(({ reason }) => reason !== 'unroutable')) return null;
+    const settings = citeKey(
+      facts,
+      sender,
+      sender.kind === 'service' ? 'publish.mandatory' : 'mandatory',
+      'false',
+    );
+    const isOfSubscriber = groups.every(({ queue }) => queue !== '');
+    if (getOutput(sender).mandatory)
+      return isOfSubscriber
+        ? { text: 'Another queue still took these messages, so none was returned.', settings }
+        : null;
+    if (isOfSubscriber || isCited(facts, settings[0]!.key)) return null;
+    return { text: `Client "${sender.name}" does not ask for unroutable messages to be returned.`, settings };
+  },
+};
