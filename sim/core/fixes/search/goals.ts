@@ -41,6 +41,9 @@ const ORDER: readonly GoalMeasure[] = [
   'expectations',
 ];
 
+/** Where events are rare, even one that fails is much of the work. */
+const LARGE_SHARE = 0.1;
+
 export function listDamageLimits(
   scenario: Scenario,
   run: CheckedRun,
@@ -57,8 +60,10 @@ export function listDamageLimits(
     const size = sizes[measure];
     const expected = findExpectedLimit(scenario, measure);
     if (expected !== undefined) return { measure, isTolerated: expected, isPresent: !expected(size) };
+    const isLargeShare =
+      (measure === 'refused' || measure === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
     // No reconnect makes a queue drop messages, and without a fault nothing is its ordinary price.
-    const countsAny = hasFailed || !hasFault || (measure === 'dropped' && size > 0);
+    const countsAny = hasFailed || !hasFault || isLargeShare || (measure === 'dropped' && size > 0);
     const isDamage = (each: number): boolean => isSubstantialSize(measure, each, countsAny);
     const isUnwanted =
       (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||

@@ -160,6 +160,7 @@ export class FixSearcher {
     const known = new Set(offered.flatMap(({ moves }) => moves.flat().map(({ target }) => target)));
     return offered.map((first) =>
       left.each === this.own &&
+      first.moves.length === 1 &&
       first.moves.every(([edit]) => isCorrection(edit!) || (edit!.prevention && edit!.cost !== 'high'))
         ? { ...first, listSequels: () => this.listSequels(plan, first, known, left, scope) }
         : first,
@@ -185,7 +186,8 @@ export class FixSearcher {
       allow: (measure) => [...scope.allow(measure), 'fix'],
       ...(!exposes && { disruptionMax: 'client_code' }),
     });
-    const prepend = (moves: Plan): Plan => [...first.moves, ...moves];
+    // As a move of its own, the correction could be left out in favour of what only hides its mistake.
+    const prepend = (moves: Plan): Plan => moves.map((move) => [...first.moves.flat(), ...move]);
     return offered
       .filter(({ moves }) => !moves.flat().some(onlyContains))
       .filter(({ moves }) => exposes || moves.flat().some(({ target }) => !known.has(target)))
