@@ -67,6 +67,8 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   const { output } = await build.generate({ format: 'iife', minify: true, comments: false });
   await build.close();
   const [bundle] = output;
+  // Rolldown only warns of a module of Node.js, and the page then fails as it loads.
+  if (bundle.imports.length > 0) throw new Error(`the playground imports ${bundle.imports.join(', ')}`);
   const folder = join(TOP, 'dist/reports/script');
   mkdirSync(folder, { recursive: true });
   const program = escapeNonAscii(bundle.code);
