@@ -9,7 +9,10 @@ export const LISTED_RANGES_MAX = 40_000;
 /** A requeue loop has millions. Beyond this number, a report dates only those of messages that had a single one. */
 export const REPEATED_REDELIVERIES_MAX = 10_000;
 
-/** A listing has the difference of each number from that of the previous range. A time that is absent is -1. */
+/**
+ * A listing has the difference of each number from that of the previous range, and then how many ranges in a row have
+ * these differences. A time that is absent is -1.
+ */
 type PackedRange = [first: number, publishedUs: number, messages: number, lengthUs: number, atUs: number];
 const NUMBERS = 5;
 
@@ -74,7 +77,10 @@ export class RowListings {
       roundToUs(range.last_published_s) - publishedUs,
       range.at_s === null ? -1 : roundToUs(range.at_s),
     ];
-    open.listing.numbers.push(...packed.map((value, nth) => value - (open.previous[nth] ?? 0)));
+    appendDifferences(
+      open.listing.numbers,
+      packed.map((value, nth) => value - (open.previous[nth] ?? 0)),
+    );
     open.previous = packed;
     if (redeliveries > 1) this.repeatedRedeliveries += redelivered.length;
     if (this.datesRedeliveries(open.listing))
@@ -100,14 +106,28 @@ export class RowListings {
   }
 }
 
+function appendDifferences(numbers: number[], differences: readonly number[]): void {
+  const last = numbers.length - NUMBERS - 1;
+  if (differences.every((value, nth) => value === numbers[last + nth])) numbers[last + NUMBERS]! += 1;
+  else numbers.push(...differences, 1);
+}
+
+/** Yields the same array each time. */
+function* unpackRanges(numbers: readonly number[]): Generator<Readonly<PackedRange>, void> {
+  const values: PackedRange = [0, 0, 0, 0, 0];
+  for (let at = 0; at < numbers.length; at += NUMBERS + 1)
+    for (let left = numbers[at + NUMBERS]!; left > 0; left -= 1) {
+      for (let column = 0; column < NUMBERS; column += 1) values[column]! += numbers[at + column]!;
+      yield values;
+    }
+}
+
 export function readListing(
   { numbers, redelivered, group, ...shared }: RowListing,
   groups: readonly RowGroup[],
 ): readonly ListedRange[] {
   const { publisher, confirmed, queue, consumers } = groups[group]!;
-  const values: PackedRange = [0, 0, 0, 0, 0];
-  return Array.from({ length: numbers.length / NUMBERS }, (_, nth) => {
-    for (const column of values.keys()) values[column]! += numbers[nth * NUMBERS + column]!;
+  return Array.from(unpackRanges(numbers), (values, nth) => {
     const [first, publishedUs, messages, lengthUs, atUs] = values;
     return {
       ...shared,
@@ -126,9 +146,7 @@ export function readListing(
 }
 
 export function hasSequence({ numbers, step }: RowListing, sequence: number): boolean {
-  for (let at = 0, first = 0, messages = 0; at < numbers.length; at += NUMBERS) {
-    first += numbers[at]!;
-    messages += numbers[at + 2]!;
+  for (const [first, , messages] of unpackRanges(numbers)) {
     const nth = (sequence - first) / step;
     if (Number.isInteger(nth) && nth >= 0 && nth < messages) return true;
   }
