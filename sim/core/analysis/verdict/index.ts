@@ -28,7 +28,6 @@ export {
 export { findUnawarePublishers } from './impacts/unaware-publishers.ts';
 export { reachVerdict } from './reach-verdict.ts';
 export {
-  claimWorse,
   createClaim,
   findWorseClaim,
   findWorseKind,

@@ -27,8 +27,6 @@ export interface FixedRun extends RunWithScorecard {
   readonly traffic: 'own' | 'light' | 'extended';
   /** The same run without the change, if it is of another failure. */
   readonly asWritten?: Scorecard;
-  /** True if its column `stuck` only has messages that were still being worked on when it ended. */
-  readonly isUnfinished?: boolean;
   /** For the columns that only hazards of `accept` explain: what a user can do about those. */
   readonly waysOut?: Readonly<Partial<Record<ClaimedMeasure, string>>>;
 }
@@ -120,10 +118,7 @@ export function claimRemains(
   const format = (run: Scorecard): string => describeRemainder(run, measure, true);
   const hasNumber =
     (traffic === 'own' || measure === 'outage') && !stated.some((run) => format(run) === format(scorecard));
-  const outcome =
-    measure === 'stuck' && worst.isUnfinished
-      ? 'end before consumers have finished their messages'
-      : describeRemainder(scorecard, measure, hasNumber);
+  const outcome = describeRemainder(scorecard, measure, hasNumber);
   const isNew = asWritten !== undefined && readMeasure(asWritten, measure) === 0;
   const text = isNew
     ? `With this change, ${subject} can ${outcome}. The same run without it does not.`

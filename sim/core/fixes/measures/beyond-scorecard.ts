@@ -18,7 +18,6 @@ type MetricRemark = Pick<AnswerRow, 'remark' | 'other_metric'>;
 export interface OtherMetric {
   /** Without and with the change; both are empty if there is no such figure. */
   readonly remarks: readonly [before: MetricRemark, after: MetricRemark];
-  readonly isBetter: boolean;
   /** The same figure of any run; absent if there is none. */
   readonly read?: (run: RunResult) => MetricRemark;
 }
@@ -30,16 +29,13 @@ const SHORTAGES = ['OOM kill', 'full disk', 'alarm'];
 /** `isTie` is true if no column differs, so that a smaller difference is worth a row too. */
 export function findOtherMetric(before: RunResult, after: RunResult, isTie: boolean): OtherMetric {
   const [had, has] = [countShortages(before), countShortages(after)];
-  const change = has.map((count, nth) => count - had[nth]!).find((each) => each !== 0);
-  if (change !== undefined)
+  if (has.some((count, nth) => count !== had[nth]))
     return {
       remarks: [remarkOnShortages(had), remarkOnShortages(has)],
-      isBetter: change < 0,
       read: (run) => remarkOnShortages(countShortages(run)),
     };
   const state = (name: string, read: (run: RunResult) => number, format: (value: number) => string) => ({
     remarks: [remarkOnMetric(name, read(before), format), remarkOnMetric(name, read(after), format)] as const,
-    isBetter: read(after) < read(before),
     read: (run: RunResult) => remarkOnMetric(name, read(run), format),
   });
   const breaksTie = (read: (run: RunResult) => number): boolean =>
@@ -59,7 +55,7 @@ export function findOtherMetric(before: RunResult, after: RunResult, isTie: bool
     return state('wait for a confirm', measureConfirmWait, formatSeconds);
   if (isTie && after.failures.length < before.failures.length)
     return state('failed expectations', ({ failures }) => failures.length, formatNumber);
-  return { remarks: [{ remark: '' }, { remark: '' }], isBetter: false };
+  return { remarks: [{ remark: '' }, { remark: '' }] };
 }
 
 function countShortages({ resources = {} }: RunResult): readonly number[] {

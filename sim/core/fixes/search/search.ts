@@ -2,6 +2,7 @@
  * The loop of the search. It takes each damage of the goal in turn, and adds the least disruptive candidate that
  * removes it in all its cases, or else the one that leaves the least. It knows no setting and no scenario.
  */
+import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { Steps } from '../trials/trials.ts';
 import {
   type DamageSizes,
@@ -157,7 +158,10 @@ class GoalSearch<Case, Move> {
     for (const each of new Set([own, ...cases])) {
       const after = yield* this.cases.measure(this.extend(moves), each, measure);
       if (after === null && each === own) return true;
-      const guarded = [...listGraver(measure), ...(each === own ? [measure] : [])];
+      // A message that is no longer refused has to wait a little.
+      const waitsLong = isSubstantial('outage', after?.outage ?? 0);
+      const graver = listGraver(measure).filter((other) => other !== 'outage' || waitsLong);
+      const guarded = [...graver, ...(each === own ? [measure] : [])];
       const isWorseThan = (before: DamageSizes | null): boolean =>
         after !== null && compareDamages(before ?? NO_DAMAGE, after, guarded)?.isBetter === false;
       let isWorse = isWorseThan(null);

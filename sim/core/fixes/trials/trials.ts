@@ -305,7 +305,7 @@ export class Trials {
 }
 
 /** Steps that were moved or added would not fit another fault. */
-export function fitsCase(edits: Edits, { changes }: TrialCase): boolean {
+function fitsCase(edits: Edits, { changes }: TrialCase): boolean {
   const movesSteps = listChanges(edits).some(({ path }) => /^chaos(?:$|\.\+|\.\d+\.for$)/.test(path));
   return !movesSteps || !changes.some(({ path }) => path.startsWith('chaos'));
 }

@@ -148,3 +148,10 @@ test('saving most messages comes before setting all of them aside', () => {
   const results = { ...LOSS, a: [{ parked: 70 }], b: [{ lost: 4 }] };
   expect(solve(results, ['lost'], [offer('a'), offer('b')]).steps).toEqual(['b']);
 });
+
+test.each([
+  [9, ['a']],
+  [10, []],
+])('refused messages are only worth a short wait: %d s', (outage, steps) => {
+  expect(solve({ '': [{ refused: 8 }], a: [{ outage }] }, ['refused'], [offer('a')]).steps).toEqual(steps);
+});

@@ -52,7 +52,7 @@ export function findWorseClaim([own, ...others]: readonly TriedVariation[]): Cla
   return worst ? claimWorse(worst, findWorseKind(worst.scorecard, own.scorecard)!) : null;
 }
 
-export function claimWorse(variation: TriedVariation, measure: ClaimedMeasure): Claim {
+function claimWorse(variation: TriedVariation, measure: ClaimedMeasure): Claim {
   const isCount = measure !== 'ends' && measure !== 'outage' && measure !== 'not_recovered';
   const traffic = variation.hasMoreTraffic && isCount ? ', with traffic extended to match' : '';
   const { scorecard } = variation;
