@@ -75,11 +75,23 @@ export function listSeenWaits(recording: RunRecording): readonly SeenWait[] {
   });
 }
 
-/** A wait without an end begins with the first message that is due after the last new one, or else with that one. */
+/**
+ * A wait without an end begins with the first message that is due after the last new one. If none is, it begins when the
+ * consumer lost its last subscription, or else with that last message.
+ */
 function measureLastWaitUs(history: SubscriberHistory, recording: RunRecording): number {
   const lastUs = largest([...history.received.values()].map(({ timeUs }) => timeUs));
   const first = listExactWaits(history, recording).find(([fromUs]) => fromUs >= lastUs);
-  return recording.endUs - (first?.[0] ?? lastUs);
+  const own = recording
+    .events('consumer_started', 'consumer_cancelled', 'connection_lost', 'channel_closed')
+    .filter(
+      ({ fields, timeUs }) => history.clients.has(String(fields['workload'])) && timeUs < recording.endUs,
+    );
+  const loss = own[own.findLastIndex(({ fields }) => fields['record'] === 'consumer_started') + 1];
+  const isLooping = recording.deliveries.some(
+    ({ client, timeUs }) => history.clients.has(client) && timeUs > lastUs,
+  );
+  return recording.endUs - (first?.[0] ?? (isLooping ? undefined : loss?.timeUs) ?? lastUs);
 }
 
 /** The ledger dates missing messages by ranges, so equal waits can be one message apart. */
