@@ -67,7 +67,10 @@ function checkMetric(claim: Claim, runCommand: CommandRunner): readonly ClaimPro
   if (metric !== (value ?? Infinity)) return [['wrong figure', `its commands show ${measure} ${metric}`]];
   const isPresent = metric > 0;
   // A stated maximum is compared with the runs below.
-  const statesMaximum = measure === 'outage' || /at most [\d,]+ duplicate/.test(text);
+  const statesMaximum =
+    measure === 'outage' ||
+    /at most [\d,]+ duplicate/.test(text) ||
+    (measure === 'duplicates' && new RegExp(`duplicates [\\d,]+ → ${metric}\\b`).test(text));
   if (!statesMaximum && isPresent === (kind === 'checked'))
     return [['wrong figure', `its commands show ${measure} ${metric}`]];
   const statements = [

@@ -17,6 +17,9 @@ import type { TableBlock, TextSpan } from './document.ts';
 /** Wider figures leave too little of 80 columns for the steps, so they follow them, with a row for each measure. */
 const FIGURE_COLUMNS_MAX = 44;
 
+/** So do figures whose heading would take more lines than this. */
+const HEADING_WORDS_MAX = 4;
+
 const ROLE_REMARKS = { interim: ' (until the later steps; not in the patch)', optional: ' (optional)' };
 
 export function describeSteps(steps: StepTable, title = steps.title, start = 'as written'): Blocks {
@@ -60,6 +63,7 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
     const texts = [...heading.split(' '), ...figures.map((row) => row[nth]!.text)];
     return sum + 2 + Math.max(...texts.map(({ length }) => length));
   }, 0);
+  const isTall = keys.length > 1 && headings.some((heading) => heading.split(' ').length > HEADING_WORDS_MAX);
   const byMeasure = [
     table(
       [column('number'), column('prose', title)],
@@ -78,7 +82,7 @@ export function describeSteps(steps: StepTable, title = steps.title, start = 'as
     },
   ];
   return [
-    only(TERMINAL, width > FIGURE_COLUMNS_MAX ? byMeasure : numbered),
+    only(TERMINAL, width > FIGURE_COLUMNS_MAX || isTall ? byMeasure : numbered),
     only(['markdown', 'page'], stacked),
   ];
 }

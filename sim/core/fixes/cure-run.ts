@@ -9,7 +9,7 @@ import { type CureContext, listPatchedMoves } from './advice/context.ts';
 import { describeTriedChanges, describeVariedRuns } from './advice/other-runs.ts';
 import { compareDamages, failureMeasures, goalMeasures } from './search/compare.ts';
 import { findRunCure } from './search/cure.ts';
-import { createOwnCase } from './search/fix-case.ts';
+import { type FixCase, createOwnCase } from './search/fix-case.ts';
 import { type CheckedRun, type DamageLimit, listDamageLimits } from './search/goals.ts';
 import { type FullSize, createFullSizeCase } from './search/full-size.ts';
 import {
@@ -30,6 +30,7 @@ import { SafetyGate } from './safety/safety-gate.ts';
 import { type FixSearchOptions, type Sought, fitToScenario } from './search-request.ts';
 import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
+import { prepareRunCases } from './search/run-cases.ts';
 
 const NOT_NEEDED = 'No fix is needed, because every message was processed.';
 
@@ -131,7 +132,7 @@ function* searchReduced(
       each: createFullSizeCase(trials, extend, () => void (small.hasSkippedRuns = true)),
     }),
   );
-  const reduced = { ...reduction, extend };
+  const reduced = { ...reduction, extend, compared: yield* varyAsWritten(written, reduction) };
   const plan = listPatchedMoves(cure);
   if (plan.length === 0) return { ...written, cure, reduced };
   const quietly = { ...runner, onRunsLeft: () => runner.onRunsLeft?.(0) };
@@ -139,6 +140,17 @@ function* searchReduced(
   return confirmed === null || isWorse(run, confirmed.run)
     ? yield* searchAsWritten(written, limits)
     : { ...written, cure, reduced: { ...reduced, confirmed } };
+}
+
+/** A scenario with many queues is only run as written and as fixed. */
+function* varyAsWritten(
+  { scenario, run, runner, options }: WrittenRun,
+  { changes }: ScenarioReduction,
+): Pausing<readonly FixCase[]> {
+  if (options.omitsDetails || changes === null) return [];
+  const trials = new Trials(scenario, run, runner.read, options.effort, options.madeTrials);
+  const steps = prepareRunCases(trials, createOwnCase(trials), true, options.variationsMax);
+  return (yield* performSteps(steps, trials, runner)).compared;
 }
 
 /** Waits and refusals are the price of some cures, and a lost race says nothing about a change. */

@@ -5,7 +5,11 @@ import { addRemedies } from '../../../sim/core/fixes/with-remedies.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 
 /** Searches as if the run had this many events and messages, and each trial `trialEvents`. */
-function searched(text: string, size: { events: number; published?: number; trialEvents?: number }) {
+function searched(
+  text: string,
+  size: { events: number; published?: number; trialEvents?: number },
+  omitsDetails = true,
+) {
   const scenario = parse(`name: large\n${text}`)[0]!;
   const run = simulate(scenario);
   const { events, published = run.result.messages.published, trialEvents } = size;
@@ -17,13 +21,14 @@ function searched(text: string, size: { events: number; published?: number; tria
   const trials: Scenario[] = [];
   const { result } = addRemedies(scenario, large, {
     goal: 'damage',
+    omitsDetails,
     runScenario: (changed, options) => {
       trials.push(changed);
       const trial = simulate(changed, options);
       return { ...trial, events: trialEvents ?? trial.events };
     },
   });
-  return { trials, advice: result.answer.do_this };
+  return { trials, advice: result.answer.do_this, variations: result.answer.variations };
 }
 
 const restart = (publish: string): string => `nodes: [rabbit1, rabbit2, rabbit3]
@@ -59,6 +64,14 @@ chaos: [{ at: 5.2s, reset: till }]
   expect(title).toBe('At 25 messages/s, with slower handlers');
   expect(before.scorecard.duplicates).toBeGreaterThanOrEqual(9);
   expect(rows.at(-1)!.run!.scorecard.duplicates).toBe(0);
+});
+
+test('the variations in JSON have the rate as written', () => {
+  const text = restart('stop: 60s').replace('5/s', '10/s');
+  const { advice, variations } = searched(text, { events: 900_000 }, false);
+  expect(advice!.step_table!.title).toBe('At 4 messages/s');
+  expect(variations!.length).toBeGreaterThan(1);
+  expect(variations![0]!.scorecard).toEqual(advice!.compared_runs![0]!.before.scorecard);
 });
 
 test('damage that only the full rate has gets a step of its own', () => {

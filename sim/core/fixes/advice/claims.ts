@@ -31,6 +31,7 @@ import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type CureContext, formatEdits, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
 import { isSetback } from './tables.ts';
 import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
+import { isSubstantial } from '../../analysis/result/substantial.ts';
 
 interface PatchedRun extends FixedRun {
   readonly each: FixCase;
@@ -222,6 +223,8 @@ function claimConfirmed(context: CureContext, { edits, run }: Trial, column: Sco
   const { seed, scorecard } = run.result;
   const { command } = formatChanges(context.scenario, context.runner, edits);
   const text = `At full size: ${contrastScorecards([context.run.result.scorecard], [scorecard])}.`;
-  const kind = column === 'outage' || readMeasure(scorecard, column) === 0 ? 'checked' : 'remains';
+  const size = readMeasure(scorecard, column);
+  const isGone = column === 'duplicates' ? !isSubstantial(column, size) : size === 0;
+  const kind = column === 'outage' || isGone ? 'checked' : 'remains';
   return createClaim(kind, text, column, [{ seed, scorecard, command }]);
 }

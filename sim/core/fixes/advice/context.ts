@@ -12,7 +12,7 @@ import { toRereadOptions } from '../edits/change.ts';
 import type { Edits } from '../edits/edit.ts';
 import type { GoalMeasure } from '../search/compare.ts';
 import type { FoundCure } from '../search/cure.ts';
-import { listNeededMoves } from '../search/fix-case.ts';
+import { type FixCase, listNeededMoves } from '../search/fix-case.ts';
 import type { ScenarioReduction } from '../search/reduction.ts';
 import { toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
@@ -29,6 +29,8 @@ export interface CureContext {
   readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words'> & {
     /** Makes edits for all queues. */
     readonly extend: (edits: Edits) => Edits;
+    /** Variations of the scenario as written. Only JSON has them. */
+    readonly compared: readonly FixCase[];
     /** The run as written with the whole fix. */
     readonly confirmed?: Trial;
   };

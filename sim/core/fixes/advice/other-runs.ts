@@ -9,7 +9,7 @@ import { isResized, markMoreTraffic } from '../../experiments/fault-lengths.ts';
 import { Alternatives, attachToWholeRun } from './alternatives.ts';
 import { tryCitedSettings } from './cited-settings.ts';
 import { compareDamages } from '../search/compare.ts';
-import { listNeededMoves } from '../search/fix-case.ts';
+import { type FixCase, listNeededMoves } from '../search/fix-case.ts';
 import { measureSizes } from '../search/sizes.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type CureContext, listPatchedMoves, qualifyTitle, recordRun } from './context.ts';
@@ -19,8 +19,30 @@ export function* describeVariedRuns(
 ): Steps<Pick<Answer, 'variations' | 'risk_ranges' | 'claims'>> {
   const { reduced, ...whole } = context;
   const { result } = whole.run;
+  const searched = yield* recordVariations(context, whole.cure.cases.compared);
+  const variations = reduced ? yield* recordVariations(whole, reduced.compared) : searched;
+  const own = recordRun(whole, whole);
+  const worse = findWorseClaim([{ ...searched[0]!, ...own }, ...searched.slice(1)]);
+  const claims = [
+    ...describeStakes(result.at_stake ?? [])
+      .filter((text) => result.answer.caveats.includes(text))
+      .map((text) => createClaim('could_lose', text, 'at_stake', [own])),
+    ...(worse === null
+      ? []
+      : [reduced ? { ...worse, text: `${worse.text} That run was ${reduced.words}.` } : worse]),
+  ];
+  return {
+    ...(variations.length > 1 && { variations, ...buildRangesField(variations) }),
+    ...(claims.length > 0 && { claims }),
+  };
+}
+
+function* recordVariations(
+  context: CureContext,
+  cases: readonly FixCase[],
+): Steps<readonly TriedVariation[]> {
   const variations: TriedVariation[] = [];
-  for (const each of whole.cure.cases.compared) {
+  for (const each of cases) {
     const [trial, variation] = [(yield* each.run([]))!, each.variation!];
     const { fault, faultSeconds, delaySeconds } = variation;
     variations.push({
@@ -34,20 +56,7 @@ export function* describeVariedRuns(
       ...recordRun(context, trial),
     });
   }
-  const own = recordRun(whole, whole);
-  const worse = findWorseClaim([{ ...variations[0]!, ...own }, ...variations.slice(1)]);
-  const claims = [
-    ...describeStakes(result.at_stake ?? [])
-      .filter((text) => result.answer.caveats.includes(text))
-      .map((text) => createClaim('could_lose', text, 'at_stake', [own])),
-    ...(worse === null
-      ? []
-      : [reduced ? { ...worse, text: `${worse.text} That run was ${reduced.words}.` } : worse]),
-  ];
-  return {
-    ...(variations.length > 1 && !reduced && { variations, ...buildRangesField(variations) }),
-    ...(claims.length > 0 && { claims }),
-  };
+  return variations;
 }
 
 export function* describeTriedChanges(

@@ -58,7 +58,11 @@ function applies(when: InstructionCondition, { chaos }: Scenario, result: RunRes
   if ('link' in when) return links.some(({ kind }) => kind === when.link);
   return chaos
     .filter(({ line }) => links.some(({ fault }) => fault?.line === line))
-    .flatMap(({ action }) => (action.verb === 'rabbitmqctl' ? action.words : [action.verb]))
+    .flatMap(({ action }) =>
+      action.verb === 'rabbitmqctl'
+        ? action.words
+        : [action.verb === 'amqp' ? action.call.method : action.verb],
+    )
     .some((word) => when.after.includes(word));
 }
 

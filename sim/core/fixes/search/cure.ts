@@ -14,6 +14,7 @@ import type { FixSearcher } from './searcher.ts';
 import { type FullSize, buildFullSizeGoal, isWorthFullSize } from './full-size.ts';
 import { removeKnownRisks } from './known-risks.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { sets } from '../edits/edit.ts';
 
 export interface FoundCure {
   readonly searcher: FixSearcher;
@@ -64,7 +65,14 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
     steps = yield* searcher.findSafeSteps(goal, { allow: allowCures });
   }
   if (steps.length === 0) steps = yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] });
-  steps = yield* dropUnprovenSteps(searcher, steps, goal);
+  // Only the patch is run at full size, where a smaller prefetch may not keep up.
+  const needsFullSize = ({ moves }: CureStep): boolean =>
+    fullSize !== undefined && moves.flat().some((edit) => sets(edit, 'prefetch'));
+  steps = yield* dropUnprovenSteps(
+    searcher,
+    steps.filter((step) => step.isNeeded || !needsFullSize(step)),
+    goal,
+  );
   const ofFullSize = fullSize ? yield* buildFullSizeGoal(searcher, listNeededMoves(steps), fullSize) : [];
   const scope = { base: listNeededMoves(steps), allow: allowCures, isWorthTrying: isWorthFullSize };
   steps = [...steps, ...(yield* searcher.findSafeSteps(ofFullSize, scope))];
@@ -74,7 +82,7 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
     ({ measure }) => measure !== 'outage' && measure !== 'latency',
   );
   const choices = yield* searcher.findSteps(ofMessages, { base, allow: () => ['choice'] });
-  const meanwhile = yield* findSmallerCures(searcher, steps, goal);
+  const meanwhile = (yield* findSmallerCures(searcher, steps, goal)).filter((step) => !needsFullSize(step));
   // Steps against other faults would read as the cure of a failure that has none.
   const hasReason = steps.length > 0 || (failing !== undefined && failing !== own);
   const otherFaults = hasReason ? listOtherFaults(trials, hardens) : [];

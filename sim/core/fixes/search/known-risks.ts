@@ -8,6 +8,8 @@ import type { Steps } from '../trials/trials.ts';
 import { NO_DAMAGE } from './compare.ts';
 import type { CureStep, FixCase } from './fix-case.ts';
 import type { FixSearcher } from './searcher.ts';
+import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
+import { listAffectedCluster } from '../trials/affected.ts';
 
 /** The least of the standard setup that removes the risks which `base` leaves. */
 export function* removeKnownRisks(
@@ -23,12 +25,18 @@ export function* removeKnownRisks(
     traffic: 'own',
     isStatic: true,
     run: searcher.own.run,
-    judge: (trial) => ({ ...NO_DAMAGE, expectations: tryIfValid(() => countRisks(trial.scenario)) ?? 0 }),
+    judge: (trial) => ({
+      ...NO_DAMAGE,
+      expectations: tryIfValid(() => countRisks(trial.scenario)) ?? Infinity,
+    }),
   };
   const parts = listMissingParts(scenario, baseline.run);
   const taken = searcher.complete(base).map(({ target }) => target);
+  // Both nodes of a pair would pause.
+  const isPair = listAffectedCluster(scenario, baseline.run).length < MAJORITY_NODES;
+  const canPause = !isPair || parts.odd_nodes.length > 0;
   const moves = [
-    switchStrategy(scenario, 'pause_minority'),
+    canPause ? [...(isPair ? parts.odd_nodes : []), ...switchStrategy(scenario, 'pause_minority')] : [],
     ...(['every_address', 'republishing', 'manual_acks', 'odd_nodes', 'quorum_queues'] as const).map(
       (name) => parts[name],
     ),

@@ -7,7 +7,7 @@ import type { HazardId } from './hazard-id.ts';
 
 /**
  * When an instruction applies to a run that has its cause. `unresolved`: the impact lasts to the end of the run.
- * `link`: "Why" has a link of this kind. `after`: a step of "Why" has one of these verbs or commands.
+ * `link`: "Why" has a link of this kind. `after`: a step of "Why" has one of these verbs, commands or methods.
  */
 export type InstructionCondition =
   | 'always'
@@ -68,6 +68,10 @@ export const outcomeInstructions: Readonly<Record<string, CatalogInstructions>> 
 export const linkInstructions: Readonly<Record<string, CatalogInstructions>> = {
   wait_prefetch: always(SETTLE_EVERY_DELIVERY),
   dead_letter_unrouted: always(ACCEPT_DEAD_LETTERS),
+  found_unroutable: after(
+    ['queue.unbind', 'exchange.unbind'],
+    'Add the new binding before you remove the old one, or stop the publishers first',
+  ),
   found_retry_never_returns: always(
     'Give the retry queue both a message TTL and a dead-letter route back to the original queue',
   ),
