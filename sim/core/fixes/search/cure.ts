@@ -101,11 +101,28 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
     ? [...ofRisks, ...(yield* searcher.findSafeSteps(ofHardening, { base: safer, allow: () => ['fix'] }))]
     : null;
   const whole = [...base, ...listNeededMoves(hardening ?? [])];
-  const options =
+  let options =
     omitsDetails && whole.length > 0
       ? []
       : yield* searcher.findSteps(ofOwnRun, { base: whole, allow: () => ['stopgap', 'redesign', 'option'] });
+  if (!omitsDetails && whole.length > 0 && options.length === 0)
+    options = yield* findRaceOption(searcher, whole, cases);
   return { searcher, cases, goal, steps, hardening, otherFaults, choices, options, meanwhile };
+}
+
+/** The way out of a race that the fix only loses with other seeds or lengths. */
+function* findRaceOption(
+  searcher: FixSearcher,
+  base: Plan,
+  { deciding, confirming, races }: RunCases,
+): Steps<readonly CureStep[]> {
+  const damage = { measure: 'split', cases: [], isTolerated: (size: number) => size === 0 } as const;
+  const lost = yield* findFirst([...deciding, ...confirming, ...races], (each) =>
+    searcher.isLeft(base, { damage, each }),
+  );
+  return lost
+    ? yield* searcher.findSteps([{ ...damage, cases: [lost] }], { base, allow: () => ['option'] })
+    : [];
 }
 
 function* failsAsWritten(each: FixCase): Steps<boolean> {

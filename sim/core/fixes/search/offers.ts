@@ -224,6 +224,7 @@ function limitValues(moves: Plan, most = VALUES_MAX): Plan {
 function rankCatch(move: Edits, scenario: Scenario): number {
   return [
     hasCatch(move),
+    isDeadline([move[0]!.target]),
     move.some(addsCapacity),
     move.some(isNewLimit),
     onlyRecovers(move, scenario),

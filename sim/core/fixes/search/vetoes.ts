@@ -107,6 +107,16 @@ export const vetoes: readonly FixVeto[] = [
       ),
   },
   {
+    // The next seed would swap them back. A freeze is no race: the node never sees itself in a minority.
+    name: "swaps pause_minority's race for that of autoheal",
+    ofOffer: ({ edit, scenario, measure }) =>
+      switchesTo(edit, 'autoheal') &&
+      measure !== 'down' &&
+      scenario.partitionHandling.kind === 'pause_minority' &&
+      scenario.nodes.length % 2 === 1 &&
+      !scenario.chaos.some(({ action }) => action.verb === 'freeze'),
+  },
+  {
     name: 'trades consistency for a shorter wait',
     ofOffer: ({ edit, measure, scenario }) =>
       edit.key === STRATEGY_KEY &&
@@ -226,7 +236,11 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'loses more messages in this run',
-    ofOwnRuns: ({ before, after }) => compareSizes('lost', before.work.gone, after.work.gone) > 0,
+    ofOwnRuns: ({ before, after, measure }) =>
+      // Sending more messages is no gain if they are then dropped, however few they are.
+      measure === 'refused'
+        ? after.work.gone > before.work.gone
+        : compareSizes('lost', before.work.gone, after.work.gone) > 0,
   },
 ];
 

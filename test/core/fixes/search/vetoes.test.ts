@@ -168,6 +168,15 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     },
     { scenario: healthy },
   ],
+  [
+    "swaps pause_minority's race for that of autoheal",
+    {
+      edit: switchTo('autoheal'),
+      measure: 'split',
+      scenario: load('cluster_partition_handling: pause_minority'),
+    },
+    { scenario: load('cluster_partition_handling: pause_minority\nchaos: [{ at: 1s, freeze: a }]') },
+  ],
   ['only keeps up because publishing stops', { after: growing }, { before: growing }],
   [
     'makes room for a backlog that nobody reads',
