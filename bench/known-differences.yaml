@@ -49,7 +49,6 @@ conformance:
       t08-freeze-master-autoheal: [19 in the notes]
       t08-freeze-master-ignore: [1 in the notes]
       t20-abrupt-close: [2 in the notes]
-      t20-cancelled-sync: [10 in the notes]
       t20-narrow-link-300kbit: [4 in the notes]
       t20-narrow-link-700kbit: [6 in the notes]
       t24-ram-nodes: [2 in the notes]
