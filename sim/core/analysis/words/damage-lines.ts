@@ -4,7 +4,7 @@ import type { Answer } from '../result/answer.ts';
 import type { DamageCause, DamageOutcome } from '../result/damage-cause.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
-import { formatCounted, formatNumber } from './phrases.ts';
+import { formatCounted, formatMoment, formatNumber } from './phrases.ts';
 import { nameOutcome, type Vocabulary } from './vocabulary.ts';
 import { appendSettings } from './why-lines.ts';
 
@@ -15,7 +15,7 @@ export function listDamageEntries(
   { damages = [] }: Answer,
   words: Vocabulary,
 ): { readonly main: readonly string[]; readonly rest: readonly string[] } {
-  const open = damages.flatMap(findUnexplained).filter(({ substantial, text }) => substantial && text !== '');
+  const open = listUnexplained(damages).filter(({ substantial, text }) => substantial && text !== '');
   const byOutcome = [...groupBy(open, (each) => weigh(each).outcome).values()].map((own) =>
     own.toSorted((a, b) => weigh(b).count - weigh(a).count),
   );
@@ -43,17 +43,25 @@ function weigh({ outcome, count, redeliveries = 0 }: DamageCause): Pick<DamageCa
 
 function formatEntry(damage: DamageCause, words: Vocabulary): string {
   if (damage.in_chain === undefined) return describeDamage(damage, words);
+  const { other_step: step } = damage;
+  if (step)
+    return `${formatDamage(damage, words)} in this way, some after the step at ${formatMoment(step.time)}: ${step.text}`;
   if (damage.in_chain === 'some') return `In all, ${describeDamage(damage, words)}`;
   return `${formatDamage(damage, words)}, for the reason above.`;
 }
 
-/** A chain about duplicates does not count the further redeliveries that came with them. */
-function findUnexplained(damage: DamageCause): readonly DamageCause[] {
-  const { in_chain: inChain, count, redeliveries = 0 } = damage;
-  if (inChain !== 'messages') return [damage];
-  return isSubstantial('redelivered', redeliveries - count)
-    ? [{ ...damage, outcome: 'redelivered', count: redeliveries }]
-    : [];
+/** A chain about duplicates does not count the further redeliveries that came with them, in any of its queues. */
+function listUnexplained(damages: readonly DamageCause[]): readonly DamageCause[] {
+  const ofChain = damages.filter(({ outcome, redeliveries, in_chain: inChain }) =>
+    outcome === 'redelivered' ? inChain === 'cause' : inChain === 'messages' && redeliveries !== undefined,
+  );
+  const count = ofChain.reduce((sum, each) => sum + (each.redeliveries ?? each.count), 0);
+  const repeated = ofChain.reduce((sum, each) => sum + (each.outcome === 'duplicates' ? each.count : 0), 0);
+  const addsNews = repeated === 0 || isSubstantial('redelivered', count - repeated);
+  return damages.flatMap((damage): DamageCause | [] => {
+    if (damage === ofChain[0] && addsNews) return { ...damage, outcome: 'redelivered', count };
+    return damage.in_chain === 'messages' || ofChain.includes(damage) ? [] : damage;
+  });
 }
 
 export function describeDamage(damage: DamageCause, words: Vocabulary): string {

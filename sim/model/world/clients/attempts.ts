@@ -257,14 +257,10 @@ export class HandlerAttempts implements HandlingContext {
     this.owner.crash(`the process died of message ${job.message.sequence}`, because);
   }
 
-  /**
-   * Lets a handler run on without its channel. With `dedupe: true`, it has the same effect as its redelivery alone.
-   * With a shared store, one that cannot publish its output rolls back.
-   */
+  /** Lets a handler run on without its channel. An idempotent one that cannot publish its output rolls back. */
   detach(lane: Lane, task: HandlerTask, because: number): void {
-    const { finishesAfterDisconnect, dedupe, sharesDedupeStore } = this.spec;
-    const canCommit =
-      sharesDedupeStore === true && task.jobs.every(({ handling }) => !handling.publish?.length);
+    const { finishesAfterDisconnect, dedupe } = this.spec;
+    const canCommit = task.jobs.every(({ handling }) => !handling.publish?.length);
     const goesOn = finishesAfterDisconnect === undefined && (!dedupe || canCommit);
     if (goesOn && !task.isResting) lane.detached.add(task);
     else this.interrupt(task, because);

@@ -91,12 +91,14 @@ export function listDamages(
         const { groups: _groups, causeKeys: _keys, origins: _origins, state, ...counts } = part;
         const cause = state();
         const inChain = compareWithChain(part, cause, answer, lead, faults);
+        const step = inChain === 'some' ? findOtherStep(part, cause, answer.chain!, faults) : undefined;
         return {
           ...counts,
           ...cause,
           substantial:
             substantial.has(outcome) || (part.redeliveries !== undefined && substantial.has('redelivered')),
           ...(inChain && { in_chain: inChain }),
+          ...(step && { other_step: { time: step.time, text: step.text } }),
         };
       }),
   );
@@ -154,6 +156,25 @@ function compareWithChain(
   return measure === 'stuck' && queues.every((queue) => stall?.queues.includes(queue)) ? 'messages' : 'cause';
 }
 
+function listStepLines(links: readonly ChainLink[]): readonly number[] {
+  return links.flatMap(({ fault, repeated_at: repeated }) => repeated ?? fault?.line ?? []);
+}
+
+/** Of the recorded steps that the chain leaves out, the one behind most messages. The chain has to state their cause. */
+function findOtherStep(
+  { origins = [] }: DamagePart,
+  { text }: Pick<DamageCause, 'text'>,
+  { links }: Chain,
+  faults: readonly ChainLink[],
+): ChainLink | undefined {
+  if (!links.some((link) => link.key && link.text === text)) return undefined;
+  const line = origins
+    .toSorted((a, b) => b.count - a.count)
+    .flatMap(({ cause }) => cause?.fault?.line ?? [])
+    .find((each) => !listStepLines(links).includes(each));
+  return line === undefined ? undefined : faults.find(({ fault }) => fault?.line === line);
+}
+
 /**
  * True if more than a few of them may go back to another step than those of the chain. A broker's record does not say
  * why a client left, so there the latest step is a suspect.
@@ -163,7 +184,7 @@ function hasOtherOrigins(
   { links }: Chain,
   faults: readonly ChainLink[],
 ): boolean {
-  const lines = links.flatMap(({ fault, repeated_at: repeated }) => repeated ?? fault?.line ?? []);
+  const lines = listStepLines(links);
   const others = origins.filter(({ cause }) => {
     if (cause === null || (cause.fault === null && lines.length === 0)) return false;
     const step = cause.fault ?? faults.findLast(({ time }) => time <= cause.timeUs / SECOND_US)?.fault;

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
 import type { FinalCondition } from '../../result/answer.ts';
-import { classifyGroup } from '../../result/job-outcomes.ts';
+import { classifyGroup, countJobOutcomes } from '../../result/job-outcomes.ts';
 import { isEndlessOutage } from '../../result/waits.ts';
 import { findEnding } from '../../verdict/scorecard/scorecard.ts';
 import type { JobGroup } from '../../result/work.ts';
@@ -11,6 +11,7 @@ import {
   chooseVerb,
   formatCounted,
   formatNounWithNames,
+  formatNumber,
   formatSubject,
   listFew,
 } from '../../words/phrases.ts';
@@ -133,8 +134,14 @@ function listMessages(result: RunResult): readonly FinalCondition[] {
   const unconsumed = work.groups.filter(
     (group) => group.reason === 'no_consumer' && classifyGroup(group, messages) === 'parked',
   );
+  // The scorecard counts these as stuck too.
+  const failing = countJobOutcomes(result, 'messages').circling ?? 0;
   const conditions: readonly FinalCondition[] = [
-    describe('stuck', listStuckGroups(result), 'stuck'),
+    describe(
+      'stuck',
+      listStuckGroups(result),
+      failing === 0 ? 'stuck' : `stuck, besides ${formatNumber(failing)} already delivered`,
+    ),
     describe('parked', unconsumed, 'parked without a consumer'),
     {
       kind: 'unroutable',

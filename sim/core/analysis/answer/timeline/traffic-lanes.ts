@@ -15,6 +15,8 @@ import { SECOND_US } from '../../../../model/time.ts';
 
 /** A wait begins with the last confirm before a block, and ends with the first one after it. */
 const BLOCKED_SHARE_MIN = 0.75;
+/** Any more of a wait has another reason. */
+const UNBLOCKED_SECONDS_MAX = 5;
 
 export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' | 'wait' | 'busy'> {
   readonly series: CountsOverTime;
@@ -93,6 +95,7 @@ function isBlocked(wait: LaneWait, waits: readonly WorkloadWait[]): boolean {
   return waits.some(
     ({ kind, from, until }) =>
       kind === 'blocked' &&
-      Math.min(until, wait.until) - Math.max(from, wait.from) >= measureWait(wait) * BLOCKED_SHARE_MIN,
+      Math.min(until, wait.until) - Math.max(from, wait.from) >=
+        Math.max(measureWait(wait) * BLOCKED_SHARE_MIN, measureWait(wait) - UNBLOCKED_SECONDS_MAX),
   );
 }

@@ -66,11 +66,12 @@ function formatReply(code: string, text: string): string {
 /** Translates the common reasons that RabbitMQ logs for a link. Others are left as they are. */
 function translateLinkReason(reason: string): string {
   return reason
+    .replace(/(\S+) socket_closed_unexpectedly/, 'its connection to $1 broke')
     .replace('source', 'the source')
     .replace('destination', 'the destination')
     .replace(/etimedout|heartbeat_timeout/, 'is not responding')
     .replace('econnrefused', 'refuses the connection')
-    .replace('socket_closed_unexpectedly', 'closed the connection');
+    .replace('socket_closed_unexpectedly', 'its connection broke');
 }
 
 const GONE_WITH_NODE: ReadonlySet<string> = new Set(['node_down', 'shutdown', 'vm_died']);

@@ -50,6 +50,17 @@ workloads:
   });
 });
 
+test('dedupe: true does not stop a competitor from repeating what a disconnected handler finishes', () => {
+  const countRepeated = (dedupe: string): number =>
+    run(`nodes: [mq1]
+queues: [{ name: orders }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, start: 1s, messages: 4, confirms: true } }
+  - { name: worker, count: 2, consume: { queue: orders, concurrency: 4, processing_time: 2s, dedupe: ${dedupe} } }
+chaos: [{ at: 2s, reset: worker.1 }]`).work.processed_repeatedly;
+  expect(['true', 'shared'].map(countRepeated)).toEqual([2, 0]);
+});
+
 describe('a service with dedupe: shared', () => {
   function runService(settings: string, chaos: string, outputArguments = '') {
     const { by_workload: workloads } = run(`nodes: [mq1, mq2]
