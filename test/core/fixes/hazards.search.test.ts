@@ -40,7 +40,8 @@ const preventable: Readonly<Record<string, string>> = {
   'HAZ-39': 'dedupe=shared',
   'HAZ-48': 'ha-sync-mode=automatic',
   'HAZ-50': 'confirm_timeout=10s',
-  'HAZ-65': 'type=quorum',
+  // With a quorum queue, this run ends with messages stuck.
+  'HAZ-65': 'prefetch=10',
   'HAZ-66': 'confirms=true',
   'HAZ-67': 'ack-mode=on-confirm',
   'HAZ-68': 'dead-letter-exchange=',

@@ -27,13 +27,7 @@ export {
 } from './impacts/unavoidable-hazards.ts';
 export { findUnawarePublishers } from './impacts/unaware-publishers.ts';
 export { reachVerdict } from './reach-verdict.ts';
-export {
-  createClaim,
-  findWorseClaim,
-  findWorseKind,
-  nameVariation,
-  readMeasure,
-} from './scorecard/claims.ts';
+export { createClaim, findWorseClaim, findWorseKind, readMeasure } from './scorecard/claims.ts';
 export {
   compareMeans,
   compareScorecards,
@@ -88,7 +82,6 @@ export {
   type CountColumn,
   countColumns,
   findEnding,
-  findGroupColumn,
   isGrave,
   measureScorecard,
   type Scorecard,

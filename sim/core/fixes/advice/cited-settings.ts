@@ -9,7 +9,7 @@ import type { Steps, Trials, TriedRun } from '../trials/trials.ts';
 const PREVENTIONS_MAX = 4;
 
 /** Without the settings that only the causes of lesser impacts cite. */
-export function listCitedMoves(scenario: Scenario, run: TriedRun): readonly Edits[] {
+function listCitedMoves(scenario: Scenario, run: TriedRun): readonly Edits[] {
   const result = { ...run.result, answer: { ...run.result.answer, columns: [] } };
   return listCandidates(scenario, { ...run, result }).cited;
 }

@@ -66,7 +66,10 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
   for (const { each } of ofFailure)
     if (main && (yield* searcher.isLeft(plan, { damage: main, each }))) failing.add(each);
   const stated = [searcher.trials.baseline.run.result.scorecard];
-  const left = yield* claimLeft(context, [own, ...distinct]);
+  // Its nodes may only be down because they had no time to rejoin.
+  const isCutOff =
+    !isSettled(own) && own.trial.run.result.unsettled?.ended_by === 'settle' && endsBadly(own.trial);
+  const left = yield* claimLeft(context, isCutOff ? distinct : [own, ...distinct]);
   const ofSameFault = claimRemains(distinct, own.scorecard, stated);
   // The way out of another fault's hazard is part of hardening.
   const named = cure.hardening === null ? ofOthers.map((run) => ({ ...run, waysOut: {} })) : ofOthers;
@@ -92,7 +95,10 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
       ...(checked ? [checked] : []),
       ...[...groupBy(remains, ({ measure }) => measure).values()].map(([first]) => first!),
     ],
-    caveats: unproven === 0 ? [] : [`${formatCounted(unproven, 'variation')} could not be run to the end.`],
+    caveats: [
+      ...(isCutOff ? ['With the change, "settle" ends the run before the cluster has settled.'] : []),
+      ...(unproven === 0 ? [] : [`${formatCounted(unproven, 'variation')} could not be run to the end.`]),
+    ],
     checks: ofFailure.flatMap(({ each, trial, command }) => {
       const set = [...formatEdits(context, trial.edits).set, ...trial.variation.map(formatChange)];
       const holds = each === searcher.own || !failing.has(each);
@@ -179,10 +185,12 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
       ),
       ({ each }) => cure.searcher.isLeft(listPatchedMoves(cure), { damage, each }),
     );
-    if (run && damage.measure === 'outage' && isExpectedWait(run, run === runs[0])) continue;
+    if (run && damage.measure === 'outage' && isExpectedWait(run, run.each === cure.searcher.own)) continue;
     const measure = run && toStepMeasure(damage.measure, run.trial);
     if (measure !== undefined && measure !== 'expectations' && measure !== 'other_metric')
-      claims.push(claimStill(run === runs[0] ? { ...run!, subject: 'this scenario' } : run!, measure));
+      claims.push(
+        claimStill(run!.each === cure.searcher.own ? { ...run!, subject: 'this scenario' } : run!, measure),
+      );
   }
   return claims;
 }

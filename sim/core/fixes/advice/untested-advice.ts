@@ -22,7 +22,7 @@ export function findExplainedHazard({ result: { answer }, impacts }: TriedRun): 
 }
 
 /** What became of the messages of the impact that "Why" explains: their reason, and their column. */
-export function listExplainedOutcomes({ result: { answer }, impacts }: TriedRun): readonly string[] {
+function listExplainedOutcomes({ result: { answer }, impacts }: TriedRun): readonly string[] {
   const { explains = 0 } = answer;
   const impact = explains === null ? undefined : impacts[explains];
   return [impact?.groups?.[0]?.reason, impact?.column].filter((outcome) => outcome !== undefined);

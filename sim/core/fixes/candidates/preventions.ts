@@ -21,7 +21,7 @@ import { isPublisher } from '../../scenario/workload-roles.ts';
 const HAZARDS_MAX = 3;
 
 /** The hazards behind the headline, and then behind the other causes and stalls. */
-export function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
+function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
   const { answer, standstills: stalls } = run.result;
   const ofColumns = (answer.columns ?? []).flatMap(({ cause }) => cause ?? []);
   const cited = [answer, ...listCausesToRemedy(run), ...stalls, ...ofColumns].map(({ hazard }) => hazard);

@@ -1,6 +1,7 @@
 /** What can be done while a migration is being prepared. No patch has it, so the checks of the patch miss it. */
 import type { Plan } from '../candidates/complete.ts';
 import { isOfClients, onlyContains } from '../edits/edit.ts';
+import { movesMessages } from '../measures/moved-messages.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type GoalMeasure, compareSizes, listGraver } from './compare.ts';
 import type { CureStep, FixCase, FixGoal } from './fix-case.ts';
@@ -27,6 +28,7 @@ export function* dropUnprovenSteps(
     const isProven =
       step.isNeeded ||
       (!step.moves.flat().some(onlyContains) &&
+        !(yield* onlyMovesMessages(searcher, plan)) &&
         (yield* searcher.isLeft([], { ...step, each: searcher.own })) &&
         (yield* findFailingCase(searcher, plan, goal, step.damage.measure)) === undefined &&
         (yield* isHarmless(searcher, plan, step)));
@@ -85,6 +87,11 @@ function* findFailingCase(
 }
 
 /** Republishing always risks duplicates. Any other price is too high for a change that is soon undone. */
+function* onlyMovesMessages(searcher: FixSearcher, plan: Plan): Steps<boolean> {
+  const trial = yield* searcher.run(plan);
+  return trial !== null && movesMessages(searcher.trials.baseline.run.result, trial.run.result);
+}
+
 function* failsOtherwise(searcher: FixSearcher, { moves, each, damage }: CureStep): Steps<boolean> {
   const before = (yield* searcher.measure([], each, damage.measure))!;
   const after = (yield* searcher.measure(moves, each, damage.measure))!;

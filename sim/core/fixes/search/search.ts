@@ -161,7 +161,8 @@ class GoalSearch<Case, Move> {
       // A message that is no longer refused has to wait a little.
       const waitsLong = isSubstantial('outage', after?.outage ?? 0);
       const graver = listGraver(measure).filter((other) => other !== 'outage' || waitsLong);
-      const guarded = [...graver, ...(each === own ? [measure] : [])];
+      // The longest latency of another run mostly depends on its slowest handler.
+      const guarded = each === own ? [...graver, measure] : graver.filter((other) => other !== 'latency');
       const isWorseThan = (before: DamageSizes | null): boolean =>
         after !== null && compareDamages(before ?? NO_DAMAGE, after, guarded)?.isBetter === false;
       let isWorse = isWorseThan(null);

@@ -100,11 +100,7 @@ export const vetoes: readonly FixVeto[] = [
   {
     name: "discards what only one side's mirrors have",
     ofOffer: ({ edit, scenario }) =>
-      switchesTo(edit, 'autoheal') &&
-      scenario.nodes.length >= MAJORITY_NODES &&
-      listNamedQueues(scenario).some(
-        (queue) => findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined,
-      ),
+      switchesTo(edit, 'autoheal') && scenario.nodes.length >= MAJORITY_NODES && hasMirrors(scenario),
   },
   {
     // The next seed would swap them back. A freeze is no race: the node never sees itself in a minority.
@@ -114,7 +110,15 @@ export const vetoes: readonly FixVeto[] = [
       measure !== 'down' &&
       scenario.partitionHandling.kind === 'pause_minority' &&
       scenario.nodes.length % 2 === 1 &&
-      !scenario.chaos.some(({ action }) => action.verb === 'freeze'),
+      !freezesNode(scenario),
+  },
+  {
+    name: 'gives up autoheal, although a frozen node never pauses',
+    ofOffer: ({ edit, scenario }) =>
+      switchesTo(edit, 'pause_minority') &&
+      scenario.partitionHandling.kind === 'autoheal' &&
+      freezesNode(scenario) &&
+      !hasMirrors(scenario),
   },
   {
     name: 'trades consistency for a shorter wait',
@@ -246,6 +250,16 @@ export const vetoes: readonly FixVeto[] = [
 
 function switchesTo({ key, changes }: Edit, strategy: string): boolean {
   return key === STRATEGY_KEY && changes[0]?.value === strategy;
+}
+
+function freezesNode({ chaos }: Scenario): boolean {
+  return chaos.some(({ action }) => action.verb === 'freeze');
+}
+
+function hasMirrors(scenario: Scenario): boolean {
+  return listNamedQueues(scenario).some(
+    (queue) => findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined,
+  );
 }
 
 function hasGrowingOutbox({ outbox_waits: waits = [] }: RunResult): boolean {

@@ -1,7 +1,7 @@
 // Advice is finished after one patch, hardly depends on the seed, and treats like queues alike.
 import { expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../../bench/textbook/draw.ts';
-import { AdviceAsker, scoreSettling } from '../../../../bench/textbook/score-settling.ts';
+import { AdviceAsker, applyAdvice, scoreSettling } from '../../../../bench/textbook/score-settling.ts';
 import { parse, simulate } from '../../../../sim/app/api/index.ts';
 import { countEvaded } from '../../../../sim/core/fixes/measures/run-metrics.ts';
 
@@ -143,5 +143,11 @@ test('a recovery that settle cuts off is not said to need a restart', () => {
 
 test('a change is withdrawn if a later variation shows that it loses messages', () => {
   // After its first patch, a confirm timeout shortens the outage, but keeps the publisher from reconnecting.
-  expect(scoreSettling(drawTextbookCase(95_961, 86).text).further).toEqual([]);
+  const { text } = drawTextbookCase(95_961, 86);
+  const asker = new AdviceAsker();
+  const patched = applyAdvice(text, asker.ask(text).result.answer.do_this!.set!);
+  expect([undefined, 201].map((seed) => asker.ask(patched, seed).result.answer.do_this?.set)).toEqual([
+    undefined,
+    undefined,
+  ]);
 });

@@ -177,6 +177,14 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     },
     { scenario: load('cluster_partition_handling: pause_minority\nchaos: [{ at: 1s, freeze: a }]') },
   ],
+  [
+    'gives up autoheal, although a frozen node never pauses',
+    {
+      edit: switchTo('pause_minority'),
+      scenario: load('cluster_partition_handling: autoheal\nchaos: [{ at: 1s, freeze: a }]'),
+    },
+    { scenario: load('cluster_partition_handling: autoheal') },
+  ],
   ['only keeps up because publishing stops', { after: growing }, { before: growing }],
   [
     'makes room for a backlog that nobody reads',

@@ -72,7 +72,7 @@ function formatMeasure(run: Scorecard, measure: ClaimedMeasure): string {
 type VariedFault = Pick<TriedVariation, 'fault' | 'faultSeconds' | 'delaySeconds' | 'seed'>;
 
 /** `a partition of 70 s, seed 4`. */
-export function nameVariation({ fault, faultSeconds, delaySeconds, seed }: VariedFault): string {
+function nameVariation({ fault, faultSeconds, delaySeconds, seed }: VariedFault): string {
   if (delaySeconds !== undefined) return `the fault ${formatSeconds(delaySeconds)} later, during a publish`;
   return `${faultSeconds === null ? '' : `${describeFaultLengths(fault, [faultSeconds])}, `}seed ${seed}`;
 }
