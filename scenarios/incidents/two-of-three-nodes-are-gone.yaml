@@ -18,5 +18,7 @@ chaos:
 settle: 1s
 
 expect:
-  messages: { confirmed_lost: 0, unconfirmed_lost: "> 17900" }
+  # Of the 18,000 later messages, the publisher can only write those that fit its socket (NET-31).
+  messages: { confirmed_lost: 0, unconfirmed_lost: "> 5200" }
+  refused: "> 12700"
   workloads: { shop: { confirmed: { min: 5990, max: 6010 } }, warehouse: { delivered: { min: 5990, max: 6010 } } }
