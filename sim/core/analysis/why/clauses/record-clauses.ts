@@ -70,8 +70,7 @@ function translateLinkReason(reason: string): string {
     .replace('source', 'the source')
     .replace('destination', 'the destination')
     .replace(/etimedout|heartbeat_timeout/, 'is not responding')
-    .replace('econnrefused', 'refuses the connection')
-    .replace('socket_closed_unexpectedly', 'its connection broke');
+    .replace('econnrefused', 'refuses the connection');
 }
 
 const GONE_WITH_NODE: ReadonlySet<string> = new Set(['node_down', 'shutdown', 'vm_died']);
