@@ -189,7 +189,7 @@ export const WITNESSES = {
   unroutable: 'scenarios/seeds/temporary-queue.yaml',
   channel_closed: 'scenarios/broker/topic-permissions.yaml',
   uncommitted_transaction: 'scenarios/broker/transactions.yaml',
-  blocked_to_the_end: 'scenarios/kubernetes/KB-HAZ-10-alarm-shuts-consumers-out.yaml',
+  blocked_to_the_end: 'test/core/analysis/why/message-fates/witnesses/blocked-to-the-end.yaml',
   held_up_by_old_leader: 'scenarios/partitions/should-i-migrate.yaml#1',
   connection_ended: 'scenarios/hazards/HAZ-87-wal-fills-the-volume.yaml',
   no_mirror_after_shutdown: 'scenarios/failover/unsynchronised-stop-when-synced.yaml',
