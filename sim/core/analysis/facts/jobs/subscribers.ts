@@ -50,7 +50,9 @@ export class Subscribers {
   get(queue: string): JobSubscriber {
     return getOrInsert(this.known, queue, () => {
       const clients = this.clients.get(queue) ?? [];
-      const meant = this.listDestinations(queue).flatMap((each) => this.clients.get(each)!);
+      const meant = this.listDestinations(queue)
+        .flatMap((each) => [each, ...this.listDownstreams(each)])
+        .flatMap((each) => this.clients.get(each)!);
       return {
         clients,
         workloads: [...new Set(meant.map((client) => this.roles.find(client).workload))],
@@ -87,8 +89,26 @@ export class Subscribers {
     const consumed: string[] = [];
     for (const each of seen)
       if ((this.clients.get(each) ?? []).length > 0) consumed.push(each);
-      else for (const target of this.jobs.routes.get(each) ?? []) seen.add(target);
+      else for (const target of this.jobs.routes.get(each) ?? this.listLinkTargets(each)) seen.add(target);
     return consumed;
+  }
+
+  /** The consumers of a federated queue compete with those of its upstream queue. */
+  private listDownstreams(queue: string): readonly string[] {
+    const upstream = this.history.queue(queue);
+    if (upstream.linkType !== 'federation' || upstream.type === 'stream') return [];
+    return [...(this.jobs.routes.get(queue) ?? [])].filter((target) =>
+      this.history.queue(target).linkSources.has(upstream),
+    );
+  }
+
+  /** A shovel from an exchange declares a new queue at each start, and may lose one before it has moved anything. */
+  private listLinkTargets(queue: string): readonly string[] {
+    const { link } = this.history.queue(queue);
+    if (link === null) return [];
+    return [...this.jobs.routes].flatMap(([source, targets]) =>
+      this.history.queue(source).link === link ? [...targets] : [],
+    );
   }
 
   private listClients({ name, nameId }: QueueAccount, stays: Stays): readonly string[] {

@@ -51,9 +51,11 @@ export class QueueAccount {
   /** Deliveries still to come that refill prefetch windows after a computed backlog. Their order means nothing. */
   refills = 0;
   /** The first `WAITS_MAX` outages: periods in which messages waited and no client received one. */
-  readonly waits: BacklogWait[] = [];
+  private readonly longPauses: BacklogWait[] = [];
   /** The first `WAITS_MAX` such periods that were too short to be outages. */
-  readonly shortWaits: BacklogWait[] = [];
+  private readonly shortPauses: BacklogWait[] = [];
+  /** Those that only a finished message has ended, and after which no unseen one has turned up. */
+  private readonly unproven = new Set<BacklogWait>();
   /** Number of messages that no client had received when the workloads ended. */
   left = 0;
   /** Number of messages that clients had received without an acknowledgement, and that were in the queue at the end. */
@@ -117,6 +119,7 @@ export class QueueAccount {
     this.lastDeliveredUs = timeUs;
     this.firstCameUs = Infinity;
     this.unseen = Math.max(0, this.unseen - messages);
+    this.unproven.clear();
   }
 
   /** True if no client has received a message for a long time. */
@@ -124,37 +127,53 @@ export class QueueAccount {
     return timeUs - this.lastDeliveredUs >= LONG_WAIT_US;
   }
 
-  /** True if, after a pause in deliveries, nothing came to the queue until a moment ago. */
-  wasIdle(timeUs: number): boolean {
-    return timeUs - this.lastDeliveredUs >= SHORT_WAIT_US && timeUs - this.firstCameUs < SHORT_WAIT_US;
-  }
-
   /** Notes when the next message to be delivered was published: it may have come late to the queue. */
   sentAt(timeUs: number): void {
     this.sentUs = timeUs;
   }
 
-  /**
-   * Notes a delivery to a client. `isNew`: no client received the message before. `isPrompt`: it has just come to an
-   * idle queue, so any older message that is still unseen was lost, and has kept nobody waiting.
-   */
-  deliver(timeUs: number, isNew: boolean, isPrompt = false): void {
-    const fromUs = this.waitingSinceUs;
-    const waits = timeUs - fromUs >= LONG_WAIT_US ? this.waits : this.shortWaits;
-    // A lost message stays unseen too, so rereading a quiet stream shows no wait. A reader's own gaps do.
-    const isReread = this.isStream && !isNew && this.firstCameUs === Infinity;
-    const hasWaited = timeUs - fromUs >= SHORT_WAIT_US && this.unseen > 0 && !isPrompt && !isReread;
-    if (hasWaited && waits.length < WAITS_MAX)
-      waits.push({
-        fromUs,
-        untilUs: timeUs,
-        sentUs: this.sentUs,
-        cameUs: Math.max(this.lastDeliveredUs, this.unseenSinceUs),
-      });
+  /** True if a delivery at this time may end a wait. */
+  hasPaused(timeUs: number): boolean {
+    return timeUs - this.lastDeliveredUs >= SHORT_WAIT_US && this.unseen > 0;
+  }
+
+  /** Notes a delivery to a client. `isNew`: no client received the message before. */
+  deliver(timeUs: number, isNew: boolean): void {
     this.lastDeliveredUs = timeUs;
     this.sentUs = Infinity;
     this.firstCameUs = Infinity;
     if (isNew) this.giveUp();
+  }
+
+  /**
+   * Call before the delivery that ends a pause, with the flags of its copy. Lost and skipped messages stay unseen too,
+   * but they are no backlog.
+   */
+  endPause(timeUs: number, word: number, publishedUs: number): void {
+    const isNew = (word & CopyFlag.deliveries) === 0;
+    const isPrompt = timeUs - Math.min(this.firstCameUs, publishedUs) < SHORT_WAIT_US;
+    const isReread = this.isStream && !isNew && this.firstCameUs === Infinity;
+    // A stream is read in order, so its readers have passed whatever is older.
+    const oldestUs = this.isStream && isNew ? Math.min(this.firstCameUs, publishedUs) : Infinity;
+    const fromUs = Math.max(this.waitingSinceUs, oldestUs === Infinity ? 0 : oldestUs);
+    const pauses = timeUs - fromUs >= LONG_WAIT_US ? this.longPauses : this.shortPauses;
+    if (timeUs - fromUs < SHORT_WAIT_US || isPrompt || isReread || pauses.length >= WAITS_MAX) return;
+    const cameUs = Math.max(this.lastDeliveredUs, this.unseenSinceUs);
+    const pause = { fromUs, untilUs: timeUs, sentUs: this.sentUs, cameUs };
+    pauses.push(pause);
+    if (!isNew && (this.isStream || (word & CopyFlag.acked) !== 0)) this.unproven.add(pause);
+  }
+
+  get waits(): readonly BacklogWait[] {
+    return this.longPauses.filter((pause) => this.hadBacklog(pause));
+  }
+
+  get shortWaits(): readonly BacklogWait[] {
+    return this.shortPauses.filter((pause) => this.hadBacklog(pause));
+  }
+
+  private hadBacklog(pause: BacklogWait): boolean {
+    return this.left > 0 || !this.unproven.has(pause);
   }
 
   /** Notes that a link has moved a message for good. One whose forwarding fails comes back, and still waits. */
@@ -172,6 +191,7 @@ export class QueueAccount {
   /** Counts one unseen message less: a client has received the message, or the message is gone. */
   private giveUp(): void {
     if (this.unseen > 0) this.unseen -= 1;
+    if (this.unproven.size > 0) this.unproven.clear();
   }
 
   /** Time since which messages wait for the next delivery. */

@@ -13,7 +13,7 @@ import {
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { fail } from '../../../../model/kernel/invariant.ts';
 import type { MessageMetric } from '../../../scenario/results.ts';
-import { type Accounts, type CopyAccount, type PublisherAccount, SHORT_WAIT_US } from './accounts.ts';
+import { type Accounts, type CopyAccount, type PublisherAccount } from './accounts.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 import type { StreamReaders } from './stream-readers.ts';
 
@@ -110,9 +110,9 @@ class Deliveries {
     // Dead letters are often meant to come late.
     if (copies.queue.isQuiet(timeUs) && (word & CopyFlag.deadLetter) === 0)
       copies.queue.sentAt(findFirstPublishUs(copies.publisher, sequence));
-    const isPrompt =
-      copies.queue.wasIdle(timeUs) && timeUs - findFirstPublishUs(copies.publisher, sequence) < SHORT_WAIT_US;
-    copies.queue.deliver(timeUs, deliveries === 0, isPrompt);
+    if (copies.queue.hasPaused(timeUs))
+      copies.queue.endPause(timeUs, word, findFirstPublishUs(copies.publisher, sequence));
+    copies.queue.deliver(timeUs, deliveries === 0);
     if (copies.queue.isStream) return this.read(timeUs, client, copies, sequence, word);
     if (redelivered) {
       this.count(client, copies, 'redelivered');

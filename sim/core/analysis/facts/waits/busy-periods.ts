@@ -32,6 +32,11 @@ export class BusyPeriods {
     });
   }
 
+  /** When the latest period of the client ends; -1 if it had none. */
+  getLatestEndUs(client: string): number {
+    return this.byClient.get(client)?.latest?.untilUs ?? -1;
+  }
+
   /**
    * The parts of a wait in which some client of these workloads had a free handler. A few duplicates in the middle of
    * an outage do not make two shorter ones of it. With `reader`, only that client counts.
@@ -42,8 +47,13 @@ export class BusyPeriods {
     reader?: string,
   ): readonly GapSpan[] {
     const wait = { fromUs, untilUs };
-    const clients = reader === undefined ? consumers.flatMap(listClientNames) : [reader];
-    const ofClients = clients.map((client) => this.byClient.get(client)?.between(fromUs, untilUs) ?? []);
+    const ofClients = consumers.flatMap((workload) =>
+      (reader === undefined ? listClientNames(workload) : [reader]).map((client) => [
+        // A competitor that starts later has no free handler either.
+        ...(consumers.length > 1 && workload.startUs > fromUs ? [{ fromUs, untilUs: workload.startUs }] : []),
+        ...(this.byClient.get(client)?.between(fromUs, untilUs) ?? []),
+      ]),
+    );
     if (ofClients.some(({ length }) => length === 0)) return [wait];
     const busy = deriveSpans({ spans: ofClients.flat() }, ({ spans }) =>
       spans.length === ofClients.length ? {} : null,

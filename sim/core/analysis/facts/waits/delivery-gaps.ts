@@ -13,6 +13,8 @@ const JITTER_US = 100_000;
 const IDLE_SHARE_MAX = 0.1;
 
 export interface DeliveryGap extends GapSpan {
+  /** When the last new message before it came. The consumers were busy from then until the gap. */
+  readonly servedUs: number;
   /** When the oldest of the messages that were delivered late was due; Infinity if there is none. */
   dueUs: number;
   /** When the message that ended the gap was due; Infinity if it came on time. */
@@ -42,6 +44,8 @@ export class DeliveryGaps {
   /** The time since `idleUntilUs` that no work accounts for. */
   private idleUs = 0;
   private isBusyAgain = false;
+  /** A duplicate has come to idle consumers, so their work on it does not put off the start of the gap. */
+  private hasIdled = false;
   /** One of several handlers has finished, and nothing has come since. The others do not make the consumer busy. */
   private hasRoom = false;
 
@@ -88,14 +92,20 @@ export class DeliveryGaps {
     this.inHand += 1;
     this.pool?.take(timeUs);
     this.isBusyAgain ||= this.inHand >= this.slots;
+    this.hasIdled ||= this.idleUs > Math.max(JITTER_US, (timeUs - this.lastNewUs) * IDLE_SHARE_MAX);
   }
 
-  /** Notes that a consumer is done with a delivery, whatever came of it. */
-  finish(timeUs: number, hasSucceeded: boolean): void {
+  /** Notes that a client is done with a delivery, whatever came of it. It had no free handler until `busyUntilUs`. */
+  finish(timeUs: number, hasSucceeded: boolean, busyUntilUs: number): void {
+    // Deliveries that would fill one client leave room if they are spread over several.
+    if (this.pool !== null && busyUntilUs < this.lastEventUs) {
+      this.inHand = Math.min(this.inHand, this.slots - 1);
+      this.hasRoom = true;
+    }
     if (this.mayWorkLonger) this.lastEventUs = timeUs;
     this.passTime(timeUs, !this.hasRoom && (this.pool?.isFull(this.lastEventUs) ?? true));
     this.hasRoom = hasSucceeded && this.slots > 1;
-    if (this.idleUntilUs === -1 && this.inHand >= this.slots) this.freeUs = timeUs;
+    if (this.idleUntilUs === -1 && !this.hasIdled && this.inHand >= this.slots) this.freeUs = timeUs;
     if (this.inHand > 0) this.inHand -= 1;
   }
 
@@ -104,6 +114,7 @@ export class DeliveryGaps {
     this.lastNewUs = timeUs;
     this.lastEventUs = timeUs;
     this.freeUs = timeUs;
+    this.hasIdled = false;
     this.idleUntilUs = -1;
     this.idleUs = 0;
   }
@@ -151,8 +162,9 @@ export class DeliveryGaps {
         .slice(0, GAPS_MAX)
         .toSorted((a, b) => a.fromUs - b.fromUs);
     const tailUs = timeUs - this.idleUntilUs;
-    const endsBusy = this.isBusyAgain && tailUs >= SHORT_WAIT_US && this.idleUs <= tailUs * IDLE_SHARE_MAX;
+    const endsBusy = this.isBusyAgain && tailUs >= JITTER_US && this.idleUs <= tailUs * IDLE_SHARE_MAX;
     this.gaps.push({
+      servedUs: this.lastNewUs,
       fromUs: this.freeUs,
       untilUs: endsBusy ? this.idleUntilUs : timeUs,
       dueUs: Infinity,

@@ -27,7 +27,8 @@ export function hasPredictableWork(consumer: Workload): boolean {
   if (!isSubscriber(consumer)) return false;
   const { otherQueues, globalPrefetch, batch, handlerModule, failureUs, processingTime, retry } = consumer;
   return (
-    [otherQueues, globalPrefetch, batch, handlerModule, failureUs].every((each) => each === undefined) &&
+    (globalPrefetch === undefined || globalPrefetch >= (consumer.concurrency || Infinity)) &&
+    [otherQueues, batch, handlerModule, failureUs].every((each) => each === undefined) &&
     processingTime.kind === 'fixed' &&
     retry?.mode !== 'in_process'
   );

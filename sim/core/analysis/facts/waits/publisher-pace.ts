@@ -1,10 +1,10 @@
-/** How publishers with a rate kept to their schedules: when they sent nothing, and how long their outboxes took. */
+/** How publishers and RPC callers kept to their rates: when they sent nothing, and how long their outboxes took. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { bulkPublished } from '../../../../model/world/records/bulk.ts';
 import { published, publishSkipped } from '../../../../model/world/records/messages.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { isPublisher } from '../../../scenario/workload-roles.ts';
+import { isOriginator, isPublisher } from '../../../scenario/workload-roles.ts';
 import type { OutboxWait } from '../../result/outage.ts';
 import type { Span } from '../cluster/spans.ts';
 import type { Roles } from '../jobs/roles.ts';
@@ -29,9 +29,9 @@ class PublisherSchedule {
   /** When the message was due from which on each has waited longer than the one before. */
   private growingSinceUs = 0;
 
-  constructor(private readonly spec: Extract<Workload, { readonly kind: 'publish' }>) {
+  constructor(private readonly spec: Extract<Workload, { readonly kind: 'publish' | 'rpc' }>) {
     this.turnUs = computeTurnUs(spec);
-    this.hasOutbox = spec.buffer === 'outbox';
+    this.hasOutbox = isPublisher(spec) && spec.buffer === 'outbox';
     this.lastSentUs = spec.startUs;
     this.oldestUs = spec.startUs;
   }
@@ -140,7 +140,7 @@ export class PublisherPace {
     let schedule = this.schedules.get(client);
     if (schedule === undefined) {
       const { spec } = this.roles.get(client);
-      const hasRate = spec !== null && isPublisher(spec) && spec.ratePerSecond !== null;
+      const hasRate = spec !== null && isOriginator(spec) && spec.ratePerSecond !== null;
       schedule = hasRate ? new PublisherSchedule(spec) : null;
       this.schedules.set(client, schedule);
     }

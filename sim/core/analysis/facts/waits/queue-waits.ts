@@ -16,7 +16,7 @@ import {
 } from '../../../../model/world/records/applications.ts';
 import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
 import { acked, copyEnded, delivered, forgotten, worked } from '../../../../model/world/records/messages.ts';
-import { omitCluster } from '../../../../model/world/records/queue-key.ts';
+import { omitCluster, toQueueKey } from '../../../../model/world/records/queue-key.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, describeRole } from '../../../scenario/workload-roles.ts';
 import type { JobReason } from '../../result/work.ts';
@@ -118,7 +118,8 @@ export class QueueWaits {
     const finish =
       (hasSucceeded: boolean) =>
       ({ timeUs, workload, queue }: Readonly<Record<'timeUs' | 'workload' | 'queue', number>>): void => {
-        for (const { gaps } of this.selectWaiting(queue, workload)) gaps.finish(timeUs, hasSucceeded);
+        for (const { gaps } of this.selectWaiting(queue, workload))
+          gaps.finish(timeUs, hasSucceeded, busy.getLatestEndUs(journal.text(workload)));
       };
     journal.on(acked, finish(true));
     journal.on(worked, finish(true));
@@ -136,21 +137,38 @@ export class QueueWaits {
   }
 
   private deliver(
-    { queue, gaps, unsentOutputs }: WatchedSubscriber,
+    subscriber: WatchedSubscriber,
     timeUs: number,
     client: number,
     copies: CopyAccount,
     sequence: number,
   ): void {
+    const { queue, gaps, unsentOutputs } = subscriber;
     const word = copies.flags.get(sequence);
     const isKnown =
       (word & CopyFlag.deliveries) !== 0 &&
       (!queue.hasSeveralReaders || this.readers.hasRead(client, copies, sequence));
-    if (!isKnown && !this.jobs.repeatsDelivery(copies, sequence))
-      return gaps.deliverNew(timeUs, this.findFirstDueUs(copies, sequence, word));
+    if (!isKnown && !this.jobs.repeatsDelivery(copies, sequence)) {
+      const dueUs = this.findFirstDueUs(copies, sequence, word);
+      if (timeUs - dueUs >= SHORT_WAIT_US)
+        this.noteWaitBeforeMove(copies, { fromUs: dueUs, untilUs: timeUs });
+      if (queue.hasSeveralReaders && this.roles.get(client).sendsReplies && dueUs !== Infinity)
+        queue.shareCall(subscriber, dueUs, (word & CopyFlag.deliveries) === 0);
+      return gaps.deliverNew(timeUs, dueUs);
+    }
     gaps.deliverAgain(timeUs);
     const { spec, repeatsOutputs } = this.roles.get(client);
     if (repeatsOutputs) unsentOutputs.redeliver(copies, sequence, timeUs + computeLongestWorkUs(spec!));
+  }
+
+  /** A message that its publisher has brought along from another cluster was overdue there. */
+  private noteWaitBeforeMove({ publisher, queue }: CopyAccount, overdue: GapSpan): void {
+    const stays = this.stays.of(publisher.name);
+    if ((stays.at(-1)?.move?.timeUs ?? -1) < overdue.fromUs) return;
+    const name = toQueueKey(this.stays.at(publisher.name, overdue.fromUs)!.cluster, omitCluster(queue.name));
+    const former = [...this.queues.values()].find((each) => each?.name === name);
+    if (!former || name === queue.name) return;
+    for (const { servedElsewhere } of former.subscribers) extendSpans(servedElsewhere, { ...overdue });
   }
 
   private watchUnsentOutputs(): void {
@@ -244,7 +262,11 @@ export class QueueWaits {
     // Losses are separate waits only if the traffic paused between them.
     const bridgeUs = LONG_WAIT_US + this.findIntervalUs(queue.name, sources, new Set());
     const neverCame = mergeWindows(
-      [...queue.dropped, ...feeds.flatMap((copies) => this.listMissing(copies, subscriber, sources))],
+      [
+        ...queue.dropped,
+        ...subscriber.servedElsewhere,
+        ...feeds.flatMap((copies) => this.listMissing(copies, subscriber, sources)),
+      ],
       SHORT_WAIT_US,
     );
     const stuck = listUnprocessed(subscriber, sources, STUCK);
@@ -268,10 +290,10 @@ export class QueueWaits {
       );
       // Unlike a lost message, one that is stuck stays overdue while no other is due.
       const isStuck = intersect(stuck, gap).length > 0;
-      return mergeWindows(
-        intersect([...neverCame, { fromUs, untilUs: gap.untilUs }], gap),
-        isStuck ? Infinity : bridgeUs,
-      );
+      // A message that went missing while the consumers were still busy is overdue as soon as they are free.
+      const silence = { fromUs: gap.servedUs || gap.fromUs, untilUs: gap.untilUs };
+      const overdue = intersect([...neverCame, { fromUs, untilUs: gap.untilUs }], silence);
+      return intersect(mergeWindows(overdue, isStuck ? Infinity : bridgeUs), gap);
     };
     let presence: readonly GapSpan[] | undefined;
     const gaps = subscriber.gaps

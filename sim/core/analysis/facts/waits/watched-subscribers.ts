@@ -1,7 +1,7 @@
 /** Who shares a wait: the consumers that compete for a queue. Each reader of a stream waits alone. */
 import type { Workload } from '../../../scenario/model.ts';
-import type { Span } from '../cluster/spans.ts';
-import type { QueueAccount } from '../messages/accounts.ts';
+import { extendSpans, type Span } from '../cluster/spans.ts';
+import { type QueueAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
 import { DeliveryGaps } from './delivery-gaps.ts';
 import { UnsentOutputs } from './unsent-outputs.ts';
@@ -13,6 +13,8 @@ export interface WatchedSubscriber {
   /** The client, if it is one of several readers of a stream. */
   readonly reader?: string;
   readonly gaps: DeliveryGaps;
+  /** When messages were due that went to another cluster, or only to another RPC server. They are no lost jobs. */
+  readonly servedElsewhere: Span[];
   readonly unsentOutputs: UnsentOutputs;
 }
 
@@ -49,6 +51,17 @@ export class WatchedQueue {
     return this.hasSeveralReaders ? (this.byReader!.get(client) ?? []) : subscribers;
   }
 
+  /** A call is one job, but on a stream it is due for every server. */
+  shareCall(server: WatchedSubscriber, dueUs: number, isFirst: boolean): void {
+    const own = server.servedElsewhere;
+    // The others were only a moment ahead.
+    if ((own.at(-1)?.fromUs ?? -Infinity) > dueUs - SHORT_WAIT_US) own.pop();
+    if (!isFirst) return;
+    for (const other of this.all)
+      if (other !== server)
+        extendSpans(other.servedElsewhere, { fromUs: dueUs, untilUs: dueUs }, SHORT_WAIT_US);
+  }
+
   private separateReaders(): ReadonlyMap<string, readonly WatchedSubscriber[]> {
     const shared = this.all[0]!.gaps;
     this.all = this.clients.map((each) => ({ ...this.createSubscriber([each]), reader: each.client }));
@@ -59,6 +72,6 @@ export class WatchedQueue {
   private createSubscriber(clients: readonly PossibleConsumer[]): WatchedSubscriber {
     const consumers = [...new Set(clients.map(({ workload }) => workload))];
     const gaps = new DeliveryGaps(consumers);
-    return { queue: this, clients, consumers, gaps, unsentOutputs: new UnsentOutputs() };
+    return { queue: this, clients, consumers, gaps, servedElsewhere: [], unsentOutputs: new UnsentOutputs() };
   }
 }

@@ -33,7 +33,10 @@ export function listSubscriberWaits(
   const isMeasured = ({ queue, consumers }: QueueWait): boolean =>
     consumers.every((name) => endless.get(queue)?.some((wait) => wait.consumers.includes(name)));
   const stalled = stalls.flatMap((stall) => listStalled(stall, duration)).filter((wait) => !isMeasured(wait));
-  const waits = [...overdue, ...backlogWaits, ...stalled]
+  const shared = stalled.filter(
+    (wait) => isStream(wait.queue) || !stalled.some((other) => outlasts(other, wait)),
+  );
+  const waits = [...overdue, ...backlogWaits, ...shared]
     .flatMap(({ queue, consumers, from, until, ongoing, reader }) => {
       const end = until >= duration ? 'cut_short' : 'recovered';
       const subscribers = isStream(queue) ? consumers.map((name) => [name]) : [consumers];
@@ -52,6 +55,17 @@ export function listSubscriberWaits(
     ({ queue, consumers, reader }) => `${queue}\n${isStream(queue) ? (reader ?? consumers[0]) : ''}`,
   );
   return [...bySubscriber.values()].map(([longest]) => longest!);
+}
+
+/** Competitors that drop out for good share a wait only once the last of them has. */
+function outlasts(later: QueueWait, earlier: QueueWait): boolean {
+  return (
+    later.queue === earlier.queue &&
+    later.ongoing === true &&
+    earlier.ongoing === true &&
+    later.from > earlier.from &&
+    !later.consumers.some((name) => earlier.consumers.includes(name))
+  );
 }
 
 /** Consumers that are locked out, or never recover, wait even if no message is due. */
