@@ -3,12 +3,18 @@
  * got and worked on, and shares nothing with `facts/waits/`.
  */
 import type { Workload } from '../../../sim/core/scenario/model.ts';
-import { computeLongestWorkUs, isPublisher } from '../../../sim/core/scenario/workload-roles.ts';
+import {
+  computeLongestWorkUs,
+  isOriginator,
+  isPublisher,
+} from '../../../sim/core/scenario/workload-roles.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../sim/model/time.ts';
 import { findOriginal } from '../../checker/control/pair.ts';
 import type { RunRecording, TrackedCopy, TrackedMessage } from '../../checker/recording.ts';
 import { listHistories, type SubscriberHistory } from './histories.ts';
+import { listPresence, listMembers } from './presence.ts';
+import { clip, join, listGaps, shift, type TimeSlice } from './time-slices.ts';
 import { listFlows } from '../missed-messages.ts';
 
 /** The manual counts a shorter delay as latency. */
@@ -16,13 +22,13 @@ export const LATENCY_US = SECOND_US;
 /** A longer pause between two missing messages divides a wait, and so does longer work on duplicates. */
 export const PAUSE_US = 10 * SECOND_US;
 const ROUND_TRIP_US = 10_000;
-
-export type TimeSlice = readonly [fromUs: number, untilUs: number];
-
-export function listGaps(timesUs: readonly number[], endUs: number): readonly TimeSlice[] {
-  const edgesUs = [0, ...timesUs.filter((timeUs) => timeUs < endUs), endUs];
-  return edgesUs.slice(1).map((untilUs, nth) => [edgesUs[nth]!, untilUs]);
-}
+/** These choose one of their queues for each message, which is then due only there. */
+const SHARING_EXCHANGES: ReadonlySet<string> = new Set([
+  'x-consistent-hash',
+  'x-modulus-hash',
+  'x-random',
+  'x-local-random',
+]);
 
 /** In order of time. `upstreamOf` ends the search in a circle of services. */
 export function listExactWaits(
@@ -55,7 +61,23 @@ export function listExactWaits(
     .filter(([fromUs, untilUs]) => untilUs > fromUs);
 }
 
-/** A sole consumer that the broker keeps from subscribing for long waits, even if no message is due. */
+/** The pauses between deliveries in which the queue held a message that was still there, undelivered, at the end. */
+export function listBacklogWaits(history: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
+  const { copies, deliveries, endUs } = recording;
+  const held = copies.filter(
+    (copy) => copy.queue === history.queue && copy.drains > 0 && copy.deliveries.length === 0,
+  );
+  if (history.isReader || held.length === 0) return [];
+  const sinceUs = held.reduce((firstUs, { routedUs }) => Math.min(firstUs, routedUs), endUs);
+  const timesUs = deliveries.flatMap(({ copy, timeUs }) => (copy.queue === history.queue ? timeUs : []));
+  const presence = listPresence(history, recording);
+  const busy = listBusy(history, recording);
+  return clip(listGaps(timesUs, endUs).slice(0, -1).filter(isLong), [sinceUs, endUs])
+    .flatMap((wait) => clip(presence, wait))
+    .flatMap((wait) => omitWork(wait, busy));
+}
+
+/** A sole consumer that the broker refuses for most of a long absence waits, even if no message is due. */
 export function listLockouts({ clients }: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
   if (clients.size > 1) return [];
   const listTimesUs = (...types: readonly string[]): readonly number[] =>
@@ -68,7 +90,8 @@ export function listLockouts({ clients }: SubscriberHistory, recording: RunRecor
     .slice(0, -1)
     .filter(([fromUs, untilUs]) => refusalsUs.some((us) => fromUs < us && us < untilUs))
     .map(([fromUs, untilUs]): TimeSlice => [lossesUs.find((us) => us > fromUs)!, untilUs])
-    .filter(([fromUs, untilUs]) => untilUs - fromUs >= PAUSE_US);
+    .filter(([fromUs, untilUs]) => untilUs - fromUs >= PAUSE_US)
+    .filter(([fromUs, untilUs]) => refusalsUs.find((us) => us >= fromUs)! <= (fromUs + untilUs) / 2);
 }
 
 const isLong = ([fromUs, untilUs]: TimeSlice): boolean => untilUs - fromUs >= LATENCY_US;
@@ -77,24 +100,6 @@ export function findTurnUs(spec: Workload | undefined): number {
   return spec !== undefined && 'ratePerSecond' in spec && spec.ratePerSecond
     ? SECOND_US / spec.ratePerSecond
     : 0;
-}
-
-/** From the start of each client to its stop, without its stays in clusters where it got nothing from this queue. */
-function listPresence(
-  { clients, received }: SubscriberHistory,
-  recording: RunRecording,
-): readonly TimeSlice[] {
-  const timesUs = [...received.values()].map(({ timeUs }) => timeUs);
-  const stays = [...clients].flatMap(([client, { startUs, stopUs }]) => {
-    const movesUs = recording
-      .events('client_moved')
-      .flatMap(({ fields, timeUs }) => (fields['client'] === client ? timeUs : []));
-    const here = listGaps(movesUs, recording.endUs).filter(([fromUs, untilUs]) =>
-      timesUs.some((us) => (fromUs === 0 || fromUs + LATENCY_US / 10 < us) && us <= untilUs),
-    );
-    return clip(here, [startUs, stopUs ?? recording.endUs]);
-  });
-  return join(stays, 0);
 }
 
 /** Nobody expects a dead letter from a queue that has consumers before it has arrived. */
@@ -143,8 +148,10 @@ function listMissing(
 ): readonly TimeSlice[] {
   const { received, queue } = history;
   const flows = listFlows(recording).filter((flow) => flow.some((message) => received.has(message)));
+  const isSharded = recording.scenario.topology.exchanges.some(({ type }) => SHARING_EXCHANGES.has(type));
   const wentElsewhere = ({ copies }: TrackedMessage): boolean =>
-    copies.some((copy) => copy.isForwarded && copy.queue === queue && !history.isReader);
+    copies.some((copy) => copy.isForwarded && copy.queue === queue && !history.isReader) ||
+    (isSharded && copies.length > 0 && copies.every((copy) => copy.queue !== queue));
   return [...measureDelaysUs(history, recording)].flatMap(([client, delayUs]) => {
     const spec = recording.clients.get(client);
     if (spec === undefined) return [];
@@ -168,7 +175,7 @@ function listMissing(
   });
 }
 
-/** A publisher with a rate either skips its turns, or makes up for them when it can send again. */
+/** A publisher or caller with a rate either skips its turns, or makes up for them when it can send again. */
 function listUnsent(
   client: string,
   spec: Workload,
@@ -176,10 +183,10 @@ function listUnsent(
   { attempts, endUs }: RunRecording,
 ): readonly TimeSlice[] {
   const turnUs = findTurnUs(spec);
-  if (!isPublisher(spec) || turnUs === 0) return [];
+  if (!isOriginator(spec) || turnUs === 0) return [];
   const skippedUs = attempts.skippedUs.get(client) ?? [];
   const stopUs = Math.min(endUs, spec.stopUs ?? endUs, spec.startUs + (spec.messages ?? Infinity) * turnUs);
-  const timesUs = sent.map(({ publishedUs }) => publishedUs);
+  const timesUs = [spec.startUs, ...sent.map(({ publishedUs }) => publishedUs)];
   return timesUs.flatMap((lastUs, nth): readonly TimeSlice[] => {
     const nextUs = timesUs[nth + 1] ?? stopUs - turnUs;
     if (nextUs - lastUs < 1.5 * turnUs) return [];
@@ -190,8 +197,9 @@ function listUnsent(
 }
 
 /** When no client had a free handler. */
-function listBusy({ clients }: SubscriberHistory, { attempts, endUs }: RunRecording): readonly TimeSlice[] {
-  return [...clients].reduce<readonly TimeSlice[]>(
+function listBusy(history: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
+  const { attempts, endUs } = recording;
+  return [...listMembers(history, recording)].reduce<readonly TimeSlice[]>(
     (common, [client, { startUs, stopUs }]) => {
       const away: TimeSlice[] = [
         [0, startUs],
@@ -212,24 +220,4 @@ function omitWork(wait: TimeSlice, busy: readonly TimeSlice[]): readonly TimeSli
     fromUs,
     work[nth]?.[0] ?? wait[1],
   ]);
-}
-
-function shift(slices: readonly TimeSlice[], byUs: number): readonly TimeSlice[] {
-  return slices.map(([fromUs, untilUs]) => [fromUs + byUs, untilUs + byUs]);
-}
-
-function clip(slices: readonly TimeSlice[], [startUs, endUs]: TimeSlice): readonly TimeSlice[] {
-  return slices
-    .filter(([fromUs, untilUs]) => fromUs <= endUs && untilUs >= startUs)
-    .map(([fromUs, untilUs]) => [Math.max(fromUs, startUs), Math.min(untilUs, endUs)]);
-}
-
-function join(slices: readonly TimeSlice[], acrossUs: number): readonly TimeSlice[] {
-  const joined: [number, number][] = [];
-  for (const [fromUs, untilUs] of slices.toSorted((a, b) => a[0] - b[0])) {
-    const last = joined.at(-1);
-    if (last !== undefined && fromUs - last[1] <= acrossUs) last[1] = Math.max(last[1], untilUs);
-    else joined.push([fromUs, untilUs]);
-  }
-  return joined;
 }

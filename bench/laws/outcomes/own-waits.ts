@@ -16,7 +16,16 @@ import type { RunRecording } from '../../checker/recording.ts';
 import { type AllowedRange, largest, type Violation } from '../../checker/violation.ts';
 import { listHistories, type SubscriberHistory } from './histories.ts';
 import { findLastTurnUs } from '../../../sim/core/scenario/queries/planned-size.ts';
-import { findTurnUs, LATENCY_US, listExactWaits, listGaps, listLockouts, PAUSE_US } from './exact-waits.ts';
+import {
+  findTurnUs,
+  LATENCY_US,
+  listBacklogWaits,
+  listExactWaits,
+  listLockouts,
+  PAUSE_US,
+} from './exact-waits.ts';
+import { listStays } from './presence.ts';
+import { listGaps } from './time-slices.ts';
 
 const TRANSIT_US = 100_000;
 
@@ -65,7 +74,11 @@ export function listSeenWaits(recording: RunRecording): readonly SeenWait[] {
       reader: reader?.name ?? null,
       longestUs: largest(
         own
-          .flatMap((each) => [...listExactWaits(each, recording), ...listLockouts(each, recording)])
+          .flatMap((each) => [
+            ...listExactWaits(each, recording),
+            ...listBacklogWaits(each, recording),
+            ...listLockouts(each, recording),
+          ])
           .map(([fromUs, untilUs]) => untilUs - fromUs),
       ),
       lastUs: largest(own.map((each) => measureLastWaitUs(each, recording))),
@@ -77,7 +90,7 @@ export function listSeenWaits(recording: RunRecording): readonly SeenWait[] {
 
 /**
  * A wait without an end begins with the first message that is due after the last new one. If none is, it begins when the
- * consumer lost its last subscription, or else with that last message.
+ * last consumer lost its subscription, or else with that last message.
  */
 function measureLastWaitUs(history: SubscriberHistory, recording: RunRecording): number {
   const lastUs = largest([...history.received.values()].map(({ timeUs }) => timeUs));
@@ -87,7 +100,12 @@ function measureLastWaitUs(history: SubscriberHistory, recording: RunRecording):
     .filter(
       ({ fields, timeUs }) => history.clients.has(String(fields['workload'])) && timeUs < recording.endUs,
     );
-  const loss = own[own.findLastIndex(({ fields }) => fields['record'] === 'consumer_started') + 1];
+  const [loss] = [...groupBy(own, ({ fields }) => fields['workload']).values()]
+    .flatMap(
+      (events) =>
+        events[events.findLastIndex(({ fields }) => fields['record'] === 'consumer_started') + 1] ?? [],
+    )
+    .toSorted((a, b) => b.timeUs - a.timeUs);
   const isLooping = recording.deliveries.some(
     ({ client, timeUs }) => history.clients.has(client) && timeUs > lastUs,
   );
@@ -156,15 +174,15 @@ function measureCertainWaitUs(
     const isHeld = recording.attempts.movedIn.has(copy) || (spec !== undefined && 'transaction' in spec);
     return isHeld ? copy.routedUs : copy.message.publishedUs;
   };
-  const movedUs = recording.events('client_moved')[0]?.timeUs ?? Infinity;
+  const stays = [...clients].flatMap(([client, spec]) => listStays(client, spec, queue, recording));
   const gaps = listGaps(activeUs, recording.endUs).filter(
     ([fromUs, untilUs]) => untilUs - fromUs > LATENCY_US,
   );
   return largest(
     gaps.flatMap(([lastUs, nextUs]) =>
-      specs.map(({ startUs, stopUs }) => {
+      stays.map(([startUs, stopUs]) => {
         const fromUs = Math.max(lastUs + workUs, startUs);
-        const untilUs = Math.min(nextUs, stopUs ?? Infinity, movedUs);
+        const untilUs = Math.min(nextUs, stopUs);
         const dueUs = Math.min(
           ...late.filter(({ timeUs }) => timeUs >= nextUs && timeUs < recording.endUs).map(findDueUs),
         );

@@ -172,3 +172,17 @@ workloads:
   - { name: books, consume: { queue: bills } }`);
   expect(answer.effects?.[0]).toMatchObject({ kind: 'unroutable', count: 3, of: 3 });
 });
+
+test('what an upstream queue loses is also missed by the consumers of its federated queue', () => {
+  const { work } = run(`nodes: { oak: { cluster: east }, ash: { cluster: west } }
+queues: [{ name: jobs, cluster: [east, west] }]
+policies: [{ name: shared, pattern: jobs, apply-to: queues, definition: { federation-upstream: east }, cluster: west }]
+parameters: [{ component: federation-upstream, name: east, cluster: west, value: { uri: "amqp://oak" } }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, via: oak, rate: 2/s, stop: 15s } }
+  - { name: near, consume: { queue: jobs, via: oak, stop: 3s } }
+  - { name: far, consume: { queue: jobs, via: ash } }
+chaos: [{ at: 10s, power_off: oak, for: 5s }]`);
+  expect(work.gone).toBeGreaterThan(0);
+  expect(work.by_consumer['far']!.gone).toBe(work.gone);
+});

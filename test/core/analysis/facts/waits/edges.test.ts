@@ -1,0 +1,179 @@
+/** Where a subscriber's longest wait begins and ends. The histories of its clients must show the same. */
+import { expect, test } from 'vitest';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
+import { checkOwnWaits } from '../../../../../bench/laws/outcomes/own-waits.ts';
+import { loadText } from '../../../../../sim/core/scenario/load.ts';
+
+/** In seconds; null if nobody waited. */
+function findWait(text: string, release = '4.1'): readonly number[] | null {
+  const recording = new RunRecording(
+    loadText('edges.yaml', `name: edges\nrabbitmq: "${release}"\n${text}`)[0]!,
+  );
+  const { waits } = recording.run.outcomes;
+  expect(checkOwnWaits(recording, waits)).toEqual([]);
+  return waits[0] === undefined ? null : [waits[0].from, waits[0].until];
+}
+
+const near = (seconds: number): unknown => expect.closeTo(seconds, 0);
+const publish = (keys: string): string =>
+  `{ name: shop, publish: { routing_key: jobs, rate: 4/s, start: 1s, confirms: true, ${keys} } }`;
+
+test('work on redeliveries does not put off the start of a crash loop', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - ${publish('stop: 15s')}
+  - { name: worker, consume: { queue: jobs, prefetch: 1, processing_time: 50ms, fail: 100%, refuse_with: crash, reconnect: 900ms } }`);
+  expect(wait![0]).toBeCloseTo(1.3, 1);
+});
+
+test.each([false, true])(
+  'instances with free handlers wait during their grace period (late acks: %s)',
+  (isLate) => {
+    const wait = findWait(
+      `nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - { name: shop, publish: { client: celery, routing_key: jobs, rate: 0.1/s, stop: 3m } }
+  - name: worker
+    count: 2
+    consume: { client: celery, queue: jobs, processing_time: 70s, settings: { worker_concurrency: 4, task_acks_late: ${isLate} } }
+chaos: [{ at: 2m, restart_client: worker, grace: 30s, downtime: 10s }]`,
+      '3.12',
+    );
+    expect(wait).toEqual([near(120), near(160)]);
+  },
+);
+
+test('a competitor that starts later does not make work a wait', () => {
+  const wait = findWait(`nodes: [oak, ash]
+queues: [{ name: jobs, declare_on: oak }]
+workloads:
+  - ${publish('via: oak, stop: 25s')}
+  - { name: first, consume: { queue: jobs, via: ash, prefetch: 5, processing_time: 1s, reconnect: never } }
+  - { name: second, consume: { queue: jobs, via: oak, start: 20s } }
+chaos: [{ at: 7500ms, freeze: ash, for: 15s }]`);
+  expect(wait).toEqual([near(12), near(20)]);
+});
+
+test('a competitor waits even if it never gets a message', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - ${publish('stop: 10s')}
+  - { name: first, consume: { queue: jobs, reconnect: never } }
+  - { name: second, consume: { queue: jobs, start: 8s } }
+chaos: [{ at: 500ms, kill_client: first }]`);
+  expect(wait).toEqual([near(1), near(8)]);
+});
+
+test('competitors that drop out wait from when the last one did', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - ${publish('stop: 8s')}
+  - { name: first, consume: { queue: jobs, reconnect: never } }
+  - { name: second, consume: { queue: jobs, reconnect: never } }
+chaos: [{ at: 2s, kill_client: first }, { at: 10s, kill_client: second }]`);
+  expect(wait![0]).toEqual(near(10));
+});
+
+test('a message that is lost while the consumer works is overdue once it is free', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+proxies: [{ name: lb }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, via: lb, rate: 0.5/s, start: 2s, stop: 30s } }
+  - { name: worker, consume: { queue: jobs, via: oak, prefetch: 1, processing_time: 2s } }
+chaos: [{ at: 7s, power_off: lb, for: 10s }]`);
+  expect(wait![0]).toBeCloseTo(8, 1);
+});
+
+test('lost messages are no backlog for a redelivery to end', () => {
+  const wait = findWait(
+    `nodes: [oak, ash]
+queues: [{ name: jobs, durable: true, declare_on: oak }]
+workloads:
+  - ${publish('via: ash, stop: 11s')}
+  - { name: worker, consume: { queue: jobs, via: ash } }
+chaos: [{ at: 9026ms, kill: oak, for: 10s }]`,
+    '3.13',
+  );
+  expect(wait).toEqual([near(9.25), near(10.75)]);
+});
+
+test('calls that a caller could not make are due', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+proxies: [{ name: lb }]
+workloads:
+  - { name: shop, rpc: { queue: jobs, via: lb, rate: 4/s, stop: 20s } }
+  - { name: worker, rpc: { role: server, queue: jobs, via: oak } }
+chaos: [{ at: 5100ms, kill: lb, for: 7500ms }]`);
+  expect(wait).toEqual([near(5.25), near(13)]);
+});
+
+test('an RPC server on a stream waits although another one answers', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs, type: stream }]
+workloads:
+  - { name: shop, rpc: { queue: jobs, rate: 4/s, start: 1s, stop: 20s } }
+  - { name: worker, count: 2, rpc: { role: server, queue: jobs, prefetch: 5, reconnect: 8s } }
+chaos: [{ at: 5100ms, kill_client: worker.1 }]`);
+  expect(wait).toEqual([near(5.25), near(13)]);
+});
+
+test('messages that are resent to another cluster were overdue before the move', () => {
+  const wait = findWait(`nodes: { oak: { cluster: blue }, ash: { cluster: green } }
+queues: [{ name: jobs, cluster: [blue, green] }]
+workloads:
+  - ${publish('via: oak, stop: 15s, republish_unconfirmed: true')}
+  - { name: worker, consume: { queue: jobs, via: oak } }
+chaos: [{ at: 5100ms, power_off: oak }, { at: 10s, move_clients: { to: green } }]`);
+  expect(wait).toEqual([near(5.25), near(10)]);
+});
+
+test('what a shovel loses before its first transfer was due at its destination', () => {
+  const wait = findWait(`nodes: { oak: { cluster: here }, ash: { cluster: there } }
+queues: [{ name: jobs, cluster: there }]
+parameters:
+  - component: shovel
+    name: across
+    value: { src-uri: "amqp://", src-exchange: amq.topic, src-exchange-key: jobs, dest-uri: "amqp://ash?heartbeat=5", dest-queue: jobs }
+workloads:
+  - { name: shop, publish: { exchange: amq.topic, routing_key: jobs, via: oak, rate: 2/s, start: 11s, stop: 60s } }
+  - { name: worker, consume: { queue: jobs, via: ash } }
+chaos: [{ at: 10s, cut: [oak, ash], for: 25s }]`);
+  expect(wait![0]).toEqual(near(11.5));
+});
+
+const restartReader = (stop: string) =>
+  findWait(
+    `nodes: [oak, ash, elm]
+queues: [{ name: jobs, type: stream, declare_on: oak }]
+workloads:
+  - ${publish(`via: oak, stop: ${stop}`)}
+  - { name: worker, consume: { queue: jobs, via: elm, prefetch: 10, processing_time: 20ms, arguments: { x-stream-offset: first } } }
+chaos: [{ at: 12600ms, rolling_restart: [elm] }]`,
+    '4.3',
+  );
+
+test('a reader does not wait for its node while nothing is due', () => {
+  expect(restartReader('5s')).toBeNull();
+});
+
+test('a reader stops waiting when it is busy rereading', () => {
+  expect(restartReader('15s')).not.toBeNull();
+});
+
+test('a message that a hash exchange gives to another queue is not due', () => {
+  const wait = findWait(`nodes: [oak]
+exchanges: [{ name: ring, type: x-consistent-hash }]
+queues: [{ name: left }, { name: right }]
+bindings: [{ source: ring, destination: left, routing_key: "1" }, { source: ring, destination: right, routing_key: "1" }]
+workloads:
+  - { name: shop, publish: { exchange: ring, routing_key: [a, b, c, d, e, f], rate: 4/s, stop: 15s } }
+  - { name: worker, consume: { queue: [left, right] } }
+chaos: [{ at: 5s, amqp: { queue.unbind: { queue: right, exchange: ring, routing_key: "1" } } }]`);
+  expect(wait).toBeNull();
+});
