@@ -31,6 +31,7 @@ import type { JobGroup, Work, WorkSeriesKind } from '../../result/work.ts';
 import { StageTally } from './stage-tally.ts';
 import { isForwarder, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { MissedJobs } from './missed-jobs.ts';
+import { listUntracedTargets } from './missed-targets.ts';
 import { OutcomeClock } from './outcome-clock.ts';
 import { OutcomeTable } from './outcome-table.ts';
 
@@ -49,6 +50,8 @@ export interface WorkMetrics {
   readonly workCells: readonly WorkCell[];
   readonly workSources: ReadonlyMap<JobGroup, JobSources>;
   readonly missedJobs: readonly MissedJobs[];
+  /** Queues whose consumers may have missed more than their jobs show. */
+  readonly untracedQueues: readonly string[];
   /** When a job was last processed, or moved on to another queue; -1 if none was. */
   readonly lastProgressUs: number;
   /** How many of the confirmed messages are copies for retries and error queues. */
@@ -206,6 +209,7 @@ export class JobLedger {
       },
       workCells,
       missedJobs: [...tally.missed.values()],
+      untracedQueues: listUntracedTargets(context),
       workSources: new Map(listed.map(([{ sources }, group]) => [group, sources])),
       measureFlow: (queue) => jobs.measureFlow(queue),
       countUnsent: (client) => (unsent.get(client) ?? []).reduce((sum, { messages }) => sum + messages, 0),

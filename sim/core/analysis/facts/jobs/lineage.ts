@@ -7,6 +7,7 @@ import type { CopyAccount } from '../messages/accounts.ts';
 import { listHolders } from '../messages/copy-fate.ts';
 import { CopyFlag } from '../messages/message-flags.ts';
 import type { QueueEnd } from '../messages/queue-end.ts';
+import type { Demand } from './demand.ts';
 import {
   type Continuation,
   isFinished,
@@ -36,6 +37,7 @@ export type LineageBreak =
 export interface TraceContext {
   readonly jobs: JobAccounts;
   readonly subscribers: Subscribers;
+  readonly demand: Demand;
   readonly roles: Roles;
   readonly history: History;
   readonly getQueueEnd: (queue: string) => QueueEnd | null;

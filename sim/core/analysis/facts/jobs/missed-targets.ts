@@ -1,6 +1,7 @@
 /** The jobs of subscribers behind a delay queue or a link, whose own queues a failure had taken away. */
 import { SECOND_US } from '../../../../model/time.ts';
 import { omitCluster } from '../../../../model/world/records/queue-key.ts';
+import { isForwarder } from '../../../scenario/workload-roles.ts';
 import type { CopyAccount } from '../messages/accounts.ts';
 import type { TracedJob } from './job-state.ts';
 import type { Stop, TraceContext } from './lineage.ts';
@@ -56,15 +57,39 @@ export function listShortMoves(context: RouteContext, copies: CopyAccount): read
   return sequences;
 }
 
+/** Queues that were down or missing, and for which nothing tells which of a service's messages were meant. */
+export function listUntracedTargets({
+  jobs,
+  roles,
+  history,
+  subscribers,
+  demand,
+}: Omit<TraceContext, 'listContinuations'>): readonly string[] {
+  const targets = jobs.accounts.publishers.flatMap(({ workload, copyAccounts }) => {
+    const { spec, routes } = roles.get(workload.nameId);
+    if (routes !== null || spec === null || !isForwarder(spec)) return [];
+    return copyAccounts.flatMap(({ queue }) => {
+      const usual = [...(jobs.routes.get(queue.name) ?? [])];
+      return usual.length > 1 ? usual : [];
+    });
+  });
+  return [...new Set(targets)].filter((queue) => {
+    const { deletions, outages, sightLosses } = history.queue(queue);
+    const wasDeleted = deletions.some((each) => !demand.endedWith(queue, each, each.timeUs));
+    return subscribers.get(queue).isConsumed && (wasDeleted || outages.length + sightLosses.length > 0);
+  });
+}
+
 function hasFailed(
-  { jobs, history, subscribers }: TraceContext,
+  { jobs, history, subscribers, demand }: TraceContext,
   { queue, sequence, mark, targets }: Stop,
   target: CopyAccount,
 ): boolean {
   const own = history.queue(target.queue.name);
   if (mark?.reason === 'dead_lettered') {
     const deletion = own.findDeletion(mark.timeUs + SECOND_US);
-    if (deletion && !history.queues.wasLeft(deletion)) return true;
+    if (deletion && !demand.endedWith(own.name, deletion, Math.max(mark.timeUs, deletion.timeUs)))
+      return true;
     return !own.findDeletionAt(mark.timeUs) && own.findAbsence(mark.timeUs, SECOND_US) !== undefined;
   }
   // Links to different clusters compete for the messages of a queue.
@@ -74,7 +99,7 @@ function hasFailed(
   // The accounts do not keep the time at which a link forwarded a message.
   const publishedUs = jobs.getPublisherJobs(target.publisher).clock.estimateUs(sequence);
   return (
-    own.deletions.some((each) => !history.queues.wasLeft(each)) ||
+    own.deletions.some((each) => !demand.endedWith(own.name, each, Math.max(publishedUs, each.timeUs))) ||
     own.outages.some(({ untilUs }) => untilUs >= publishedUs)
   );
 }

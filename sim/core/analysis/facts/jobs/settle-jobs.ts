@@ -9,7 +9,6 @@ import { type CopyAccount, type PublisherAccount, walkCopies } from '../messages
 import { hasFailedSession, isDirectReply, wasForNobody } from '../messages/for-nobody.ts';
 import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
 import { StateTable } from '../messages/state-table.ts';
-import type { Demand } from './demand.ts';
 import { CallFlag, type Continuation } from './job-accounts.ts';
 import type { TracedJob } from './job-state.ts';
 import type { JobCounter, JobSink } from './job-sink.ts';
@@ -23,7 +22,6 @@ import type { UnsentBatch } from './unsent.ts';
 import type { JobReasons } from '../../result/work.ts';
 
 export interface SettleContext extends Omit<TraceContext, 'listContinuations'> {
-  readonly demand: Demand;
   readonly endUs: number;
   /** A limit ended the run while messages were still under way. */
   readonly brokenOff: boolean;

@@ -29,6 +29,7 @@ const BLIND_SPOTS: ReadonlySet<string> = new Set([
   'boots_as_with_few_queues',
   'quorum_churn',
   'stand_in',
+  'losses_not_traced',
   // Keys without effect.
   'setting_without_effect',
   'strategy_not_triggered',
@@ -128,6 +129,10 @@ export function noteStandIns({ workloads }: Scenario, { byQueue }: LedgerMetrics
     );
     return queue === undefined ? [] : [{ kind: 'stand_in', queue, original }];
   });
+}
+
+export function noteUntracedLosses({ untracedQueues: queues }: LedgerMetrics): readonly Note[] {
+  return queues.length === 0 ? [] : [{ kind: 'losses_not_traced', queues }];
 }
 
 /** Notes on consumers whose queues got messages that their library would refuse. The model delivers them. */

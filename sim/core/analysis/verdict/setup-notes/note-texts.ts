@@ -77,6 +77,9 @@ const sentences: NoteFormatters = {
         'a dead-letter cycle unless a consumer has rejected the message along the way'
       : `${formatCounted(messages, 'dead-lettered message')} ${messages === 1 ? 'is' : 'are'} stuck in queue "${keptIn}". It cannot forward messages that were already dead-lettered from ` +
         `"${queue}", unless a consumer has rejected them since`,
+  losses_not_traced: ({ queues }) =>
+    `${formatSubject('queue', queues)} ${chooseVerb(queues, 'was', 'were')} down or missing, and may have missed more messages than are counted as lost. ` +
+    'If a service has several routing keys, Watership cannot tell which queues its messages should reach after a delay queue or link',
   queue_waits: ({ queues, node }) =>
     `${formatSubject('queue', queues)} ${chooseVerb(queues, 'stays', 'stay')} down until ${node} is back`,
   majority_missing: ({ queues, members, away, needed }) =>

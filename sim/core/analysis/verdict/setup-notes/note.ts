@@ -170,6 +170,8 @@ interface FactsOfRun {
    * `keptIn` keeps them until a target takes them.
    */
   dead_letters_in_circles: { queue: string; keptIn: string | null; messages: number };
+  /** Queues behind a delay queue or link that failed while a service with several routes fed them. */
+  losses_not_traced: { queues: readonly string[] };
   /** Queues that stay down until a node comes back. */
   queue_waits: { queues: readonly string[]; node: string };
   /** Quorum queues without a majority. `needed` is the number of members in `away` that have to come back. */

@@ -13,6 +13,7 @@ import {
   noteQuorumChurn,
   noteStandIns,
   noteUnappliedPolicies,
+  noteUntracedLosses,
   noteUntriggeredStrategy,
 } from './blind-spots.ts';
 import { noteIdleFaults } from './idle-faults.ts';
@@ -78,6 +79,7 @@ export function listRunNotes(
     ...noteSlowConsumers(scenario, metrics),
     ...noteQuorumChurn(history),
     ...noteStandIns(scenario, metrics),
+    ...noteUntracedLosses(metrics),
     ...noteOverruledPolicies(scenario),
     ...noteDisplacedPolicies(scenario, performed.steps),
     ...late,
