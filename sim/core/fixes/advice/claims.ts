@@ -4,6 +4,7 @@ import type { TriedCheck } from '../../analysis/answer/index.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import {
+  type Scorecard,
   type ScorecardColumn,
   contrastScorecards,
   createClaim,
@@ -77,7 +78,9 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
   const rank = ({ measure }: Claim): number => findTier(measure === 'at_stake' ? 'lost' : measure);
   // What is left of the user's own failure comes before any other fault.
   const remains = [
-    ...[...left, ofSameFault].filter((claim) => claim !== null).toSorted((a, b) => rank(a) - rank(b)),
+    ...[...left, ofSameFault, claimReturningWait(stated[0]!, own, distinct)]
+      .filter((claim) => claim !== null)
+      .toSorted((a, b) => rank(a) - rank(b)),
     ...(ofOtherFault === null ? [] : [ofOtherFault]),
   ];
   const column = main && toScorecardColumn(main.measure);
@@ -193,6 +196,14 @@ function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<r
       );
   }
   return claims;
+}
+
+/** A table that shows an outage as gone must not owe that to its seed. */
+function claimReturningWait(before: Scorecard, own: PatchedRun, others: readonly PatchedRun[]): Claim | null {
+  const waits = (scorecard: Scorecard): boolean => isSubstantial('outage', readMeasure(scorecard, 'outage'));
+  const run =
+    waits(before) && !waits(own.scorecard) ? others.find(({ scorecard }) => waits(scorecard)) : undefined;
+  return run === undefined ? null : claimStill(run, 'outage');
 }
 
 /** Neither the downtime that the scenario gives to a client, nor a quick failover in another run, is news. */

@@ -39,7 +39,9 @@ export function tabulateRows(
   rows: readonly CureRow[],
   { before, after }: BeforeAndAfter<Trial>,
 ): StepTable {
-  const isAboutMetric = rows.some(({ measure, purpose }) => !purpose && toScorecardColumn(measure) === undefined);
+  const isAboutMetric = rows.some(
+    ({ measure, purpose }) => !purpose && toScorecardColumn(measure) === undefined,
+  );
   const { read } = findOtherMetric(before.run.result, after.run.result, isAboutMetric);
   const record = (trial: Trial): StepRun => ({
     ...recordRun(context, trial),
