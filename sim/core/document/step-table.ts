@@ -13,6 +13,7 @@ import {
 } from '../analysis/verdict/index.ts';
 import { type Blocks, column, only, table, TERMINAL, tint } from './blocks.ts';
 import type { TableBlock, TextSpan } from './document.ts';
+import { isSubstantial } from '../analysis/result/substantial.ts';
 
 /** Wider figures leave too little of 80 columns for the steps, so they follow them, with a row for each measure. */
 const FIGURE_COLUMNS_MAX = 44;
@@ -97,7 +98,7 @@ function chooseColumns(cards: readonly Scorecard[], { rows }: StepTable): readon
     (key) =>
       (key !== 'refused' && key !== 'duplicates') ||
       hasImpact(last, key) ||
-      (key === 'refused' && first.refused === largest) ||
+      (first[key] === largest && (key === 'refused' || isSubstantial(key, largest))) ||
       cards.some((card) => readMeasure(card, key) > readMeasure(first, key)) ||
       rows.some(({ needed_in: need, role }) => role === undefined && need?.measure === key) ||
       changes.some(

@@ -41,6 +41,8 @@ export interface Attribution {
    */
   readonly cause: 'step' | 'setup' | 'several_steps' | 'unknown';
   readonly steps: readonly { readonly line: number; readonly time: number }[];
+  /** For `several_steps`: what the first one did, if the chain shows none. */
+  readonly example?: string;
 }
 
 /**

@@ -117,7 +117,7 @@ export function formatWhy(chain: Chain): string {
 function describeAttribution({ links, complete, attribution }: Chain): readonly string[] {
   const lack = links.length === 0 ? [NO_LINKS] : [];
   if (attribution === undefined) return complete ? [] : lack;
-  const { cause, steps } = attribution;
+  const { cause, steps, example } = attribution;
   // A note names the mistake in the setup.
   const hasNote = links.some(isNote);
   if (hasNote && (cause === 'setup' || cause === 'unknown')) return [];
@@ -129,7 +129,7 @@ function describeAttribution({ links, complete, attribution }: Chain): readonly 
     case 'setup':
       return [`This also happens without ${named}.`];
     case 'several_steps':
-      return [`This does not happen without ${named}.`];
+      return [`This does not happen without ${named}${example ? `, such as: ${example}` : '.'}`];
     case 'unknown':
       return lack;
   }

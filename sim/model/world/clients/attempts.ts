@@ -257,11 +257,11 @@ export class HandlerAttempts implements HandlingContext {
     this.owner.crash(`the process died of message ${job.message.sequence}`, because);
   }
 
-  /** Lets a handler run on without its channel. An idempotent one that cannot publish its output rolls back. */
+  /** Lets a handler run on without its channel. With a shared store, one that cannot publish its output rolls back. */
   detach(lane: Lane, task: HandlerTask, because: number): void {
-    const { finishesAfterDisconnect, dedupe } = this.spec;
+    const { finishesAfterDisconnect, sharesDedupeStore } = this.spec;
     const canCommit = task.jobs.every(({ handling }) => !handling.publish?.length);
-    const goesOn = finishesAfterDisconnect === undefined && (!dedupe || canCommit);
+    const goesOn = finishesAfterDisconnect === undefined && (sharesDedupeStore !== true || canCommit);
     if (goesOn && !task.isResting) lane.detached.add(task);
     else this.interrupt(task, because);
   }
@@ -271,7 +271,9 @@ export class HandlerAttempts implements HandlingContext {
       handling.failed === true ||
       (failure === undefined ? this.detachedFailures.draw(message, outage) : failure) !== null;
     if (jobs.some(fails)) return;
-    for (const job of jobs) if (this.commit(job)) this.settler.succeedDetached(job);
+    // Without its output a job is not finished, so its ID is not remembered.
+    for (const job of jobs)
+      if (job.handling.publish?.length || this.commit(job)) this.settler.succeedDetached(job);
   }
 
   interruptDetached(because: number): void {

@@ -51,7 +51,12 @@ export function noteDelivery(
 
   repetitions.furtherDeliveries.add(sequence, 1);
   if ((word & JobFlag.interrupted) !== 0) jobs.interruptions.get(name)!.handlers += 1;
-  if ((word & (JobFlag.deliveredNeedlessly | JobFlag.repeated)) === 0)
+  // If an earlier handler has succeeded meanwhile, the delivery that was interrupted was needless already.
+  const replacesNeedless =
+    (word & JobFlag.succeeded) !== 0 &&
+    (word & JobFlag.interrupted) !== 0 &&
+    repetitions.duplicateMarks.get(sequence) !== 0;
+  if ((word & (JobFlag.deliveredNeedlessly | JobFlag.repeated)) === 0 && !replacesNeedless)
     repetitions.duplicateMarks.set(sequence, mark);
   // A redelivery of unfinished work, like a retry, may only replace the delivery before it.
   const isFurtherCopy = !redelivered && !isStream && (word & JobFlag.failures) === 0;

@@ -15,10 +15,15 @@ export function attribute(chain: Chain, cause: Attribution['cause'], steps: read
   const firsts = steps.filter((step) => step === steps.find(({ fault }) => fault!.line === step.fault!.line));
   const isNew = ({ fault }: ChainLink): boolean =>
     !chain.links.some((link) => link.key && (link.repeated_at ?? [link.fault?.line]).includes(fault!.line));
+  const example = cause === 'several_steps' && firsts.every(isNew) && firsts[0];
   return {
     ...chain,
     links: cause === 'step' ? insertSteps(chain.links, firsts.filter(isNew)) : chain.links,
-    attribution: { cause, steps: firsts.map(({ fault }) => fault!) },
+    attribution: {
+      cause,
+      steps: firsts.map(({ fault }) => fault!),
+      ...(example && { example: example.text }),
+    },
   };
 }
 

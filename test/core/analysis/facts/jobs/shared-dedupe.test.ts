@@ -50,13 +50,16 @@ workloads:
   });
 });
 
-test('dedupe: true does not stop a competitor from repeating what a disconnected handler finishes', () => {
+test.each([
+  ['consume', ''],
+  ['service', 'publish: { routing_key: out }'],
+])('%s with dedupe: true lets a competitor repeat what a disconnected handler finishes', (kind, output) => {
   const countRepeated = (dedupe: string): number =>
     run(`nodes: [mq1]
-queues: [{ name: orders }]
+queues: [{ name: orders }, { name: out }]
 workloads:
   - { name: shop, publish: { routing_key: orders, start: 1s, messages: 4, confirms: true } }
-  - { name: worker, count: 2, consume: { queue: orders, concurrency: 4, processing_time: 2s, dedupe: ${dedupe} } }
+  - { name: worker, count: 2, ${kind}: { queue: orders, concurrency: 4, processing_time: 2s, dedupe: ${dedupe}, ${output} } }
 chaos: [{ at: 2s, reset: worker.1 }]`).work.processed_repeatedly;
   expect(['true', 'shared'].map(countRepeated)).toEqual([2, 0]);
 });
