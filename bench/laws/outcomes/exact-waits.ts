@@ -7,10 +7,12 @@ import {
   computeLongestWorkUs,
   isOriginator,
   isPublisher,
+  isSubscriber,
 } from '../../../sim/core/scenario/workload-roles.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../sim/model/time.ts';
 import { findOriginal } from '../../checker/control/pair.ts';
+import { streamsOf } from '../../checker/fates.ts';
 import type { RunRecording, TrackedCopy, TrackedMessage } from '../../checker/recording.ts';
 import { listHistories, type SubscriberHistory } from './histories.ts';
 import { listPresence, listMembers } from './presence.ts';
@@ -22,6 +24,8 @@ export const LATENCY_US = SECOND_US;
 /** A longer pause between two missing messages divides a wait, and so does longer work on duplicates. */
 export const PAUSE_US = 10 * SECOND_US;
 const ROUND_TRIP_US = 10_000;
+/** Clients announce no shorter stretch of work. */
+const ANNOUNCED_MIN_US = 100_000;
 /** These choose one of their queues for each message, which is then due only there. */
 const SHARING_EXCHANGES: ReadonlySet<string> = new Set([
   'x-consistent-hash',
@@ -149,8 +153,10 @@ function listMissing(
   const { received, queue } = history;
   const flows = listFlows(recording).filter((flow) => flow.some((message) => received.has(message)));
   const isSharded = recording.scenario.topology.exchanges.some(({ type }) => SHARING_EXCHANGES.has(type));
+  const upstreams = listUpstreams(queue, recording);
   const wentElsewhere = ({ copies }: TrackedMessage): boolean =>
     copies.some((copy) => copy.isForwarded && copy.queue === queue && !history.isReader) ||
+    copies.some((copy) => upstreams.has(copy.queue) && copy.deliveries.length > 0 && !copy.isForwarded) ||
     (isSharded && copies.length > 0 && copies.every((copy) => copy.queue !== queue));
   return [...measureDelaysUs(history, recording)].flatMap(([client, delayUs]) => {
     const spec = recording.clients.get(client);
@@ -173,6 +179,15 @@ function listMissing(
       delayUs,
     );
   });
+}
+
+/** The queues from which a link brings messages. Their own consumers compete with it. */
+function listUpstreams(queue: string, recording: RunRecording): ReadonlySet<string> {
+  const streams = streamsOf(recording);
+  const sources = [...recording.attempts.moves].flatMap(([source, targets]) =>
+    source.isForwarded && [...targets].some((target) => target.queue === queue) ? source.queue : [],
+  );
+  return new Set(sources.filter((source) => !streams.has(source)));
 }
 
 /** A publisher or caller with a rate either skips its turns, or makes up for them when it can send again. */
@@ -205,11 +220,23 @@ function listBusy(history: SubscriberHistory, recording: RunRecording): readonly
         [0, startUs],
         [stopUs ?? endUs, endUs],
       ];
-      const own = join([...away, ...(attempts.occupied.get(client) ?? [])], ROUND_TRIP_US);
+      const own = join(
+        [...away, ...listQuickWork(client, recording), ...(attempts.occupied.get(client) ?? [])],
+        ROUND_TRIP_US,
+      );
       return common.flatMap((each) => clip(own, each));
     },
     [[0, endUs]],
   );
+}
+
+/** With a prefetch of 1, a round trip follows each message, so only the deliveries show a quick handler's work. */
+function listQuickWork(client: string, { clients, deliveries }: RunRecording): readonly TimeSlice[] {
+  const spec = clients.get(client);
+  if (spec === undefined || !isSubscriber(spec) || spec.prefetch !== 1) return [];
+  const workUs = computeLongestWorkUs(spec);
+  if (workUs === 0 || workUs >= ANNOUNCED_MIN_US) return [];
+  return deliveries.filter((each) => each.client === client).map(({ timeUs }) => [timeUs, timeUs + workUs]);
 }
 
 function omitWork(wait: TimeSlice, busy: readonly TimeSlice[]): readonly TimeSlice[] {

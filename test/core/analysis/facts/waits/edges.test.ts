@@ -177,3 +177,24 @@ workloads:
 chaos: [{ at: 5s, amqp: { queue.unbind: { queue: right, exchange: ring, routing_key: "1" } } }]`);
   expect(wait).toBeNull();
 });
+
+test('a message that a consumer of the upstream queue takes is not due downstream', () => {
+  const wait = findWait(`nodes: { oak: { cluster: east }, ash: { cluster: west } }
+queues: [{ name: jobs, cluster: [east, west] }]
+policies: [{ name: shared, pattern: jobs, apply-to: queues, definition: { federation-upstream: east }, cluster: west }]
+parameters: [{ component: federation-upstream, name: east, cluster: west, value: { uri: "amqp://oak" } }]
+workloads:
+  - ${publish('via: oak, stop: 15s')}
+  - { name: near, consume: { queue: jobs, via: oak, start: 7s, stop: 12s } }
+  - { name: far, consume: { queue: jobs, via: ash } }`);
+  expect(wait).toBeNull();
+});
+
+test('a quick handler that is busy with retries does not wait', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - ${publish('messages: 2')}
+  - { name: worker, consume: { queue: jobs, prefetch: 1, processing_time: 50ms, fail_first: 60, requeue: true } }`);
+  expect(wait).toBeNull();
+});
