@@ -65,18 +65,20 @@ export function listExactWaits(
     .filter(([fromUs, untilUs]) => untilUs > fromUs);
 }
 
-/** The pauses between deliveries in which the queue held a message that was still there, undelivered, at the end. */
+/** The pauses between deliveries in which the queue held a message, or a retry's copy, that nobody had got yet. */
 export function listBacklogWaits(history: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
   const { copies, deliveries, endUs } = recording;
-  const held = copies.filter(
-    (copy) => copy.queue === history.queue && copy.drains > 0 && copy.deliveries.length === 0,
-  );
-  if (history.isReader || held.length === 0) return [];
-  const sinceUs = held.reduce((firstUs, { routedUs }) => Math.min(firstUs, routedUs), endUs);
+  if (history.isReader) return [];
+  const held = copies
+    .filter((copy) => copy.queue === history.queue && copy.drains + copy.deliveries.length > 0)
+    .map((copy): TimeSlice => [copy.routedUs, copy.deliveries[0]?.timeUs ?? endUs]);
   const timesUs = deliveries.flatMap(({ copy, timeUs }) => (copy.queue === history.queue ? timeUs : []));
   const presence = listPresence(history, recording);
   const busy = listBusy(history, recording);
-  return clip(listGaps(timesUs, endUs).slice(0, -1).filter(isLong), [sinceUs, endUs])
+  return listGaps(timesUs, endUs)
+    .slice(0, -1)
+    .filter(isLong)
+    .flatMap((gap) => join(clip(held, gap), 0))
     .flatMap((wait) => clip(presence, wait))
     .flatMap((wait) => omitWork(wait, busy));
 }
