@@ -29,6 +29,20 @@ export class Demand {
     return this.listSubscribers(queue).some(({ stopUs }) => stopUs === null);
   }
 
+  /** True if a subscriber that stays for the whole run binds the queue itself. */
+  isBoundAtStart(queue: string): boolean {
+    return this.subscribers.get(queue).clients.some((client) => {
+      const { spec } = this.roles.find(client);
+      if (spec === null || !isSubscriber(spec) || this.stays.of(client).length > 1) return false;
+      return (
+        spec.startUs === 0 &&
+        spec.stopUs === null &&
+        (spec.bind ?? []).length > 0 &&
+        declaresLastingQueue(spec)
+      );
+    });
+  }
+
   /** True if the queue was meant to end with its subscribers, and all of them have stopped for good. */
   isAbandoned(queue: string, timeUs: number): boolean {
     const { hasLink, isConsumed, clients } = this.subscribers.get(queue);

@@ -303,6 +303,11 @@ class PublisherSettlement {
       return [];
     }
     const { subscribers, history, jobs, demand } = context;
+    // A subscriber that was only slow to bind its queue replaces nobody.
+    const latecomers = roots.filter(
+      (root) => !first.includes(root) && demand.isBoundAtStart(root.queue.name),
+    );
+    if (latecomers.length > 0) this.firstAudiences[route] = [...first, ...latecomers];
     // A publisher that starts during a failure shows its whole audience only later.
     const last = publisher.highestPublished - ((publisher.highestPublished - from) % audiences.length);
     const audience = known.length > 0 ? known : listRoots(jobs, { publisher, sequence: last });
