@@ -10,7 +10,12 @@ import { listAssumedLines } from './assumed-settings.ts';
 import { findMigrationGuide, listMigrations } from './migrations.ts';
 import { listRealised } from './standard-remedies.ts';
 import { formatTradeOff, listCosts, toClause } from './step-reasons.ts';
-import { describeInstruction, findExplainedHazard, prefersProcedure } from './untested-advice.ts';
+import {
+  describeInstruction,
+  describeOpenFactor,
+  findExplainedHazard,
+  prefersProcedure,
+} from './untested-advice.ts';
 import { hasLeak } from '../candidates/causes.ts';
 import { describeUnconvertible } from '../candidates/to-quorum.ts';
 import {
@@ -49,7 +54,8 @@ export function* adviseOnCure(context: CureContext): Steps<Advice | null> {
   const rows = yield* arrangeRows(context);
   const choice = yield* describeChoice(context);
   const omitsHardening = cure.hardening === null && cure.otherFaults.length > 0;
-  if (rows.length === 0 && choice === undefined && !omitsHardening && !needsFix(run.result)) return null;
+  const isHarmless = !needsFix(run.result) && describeOpenFactor(run.result) === '';
+  if (rows.length === 0 && choice === undefined && !omitsHardening && isHarmless) return null;
   const advice = rows.length > 0 ? yield* describeFix(context, rows) : describeNoFix(context, choice);
   const further = yield* describeOptions(context);
   const { claims = [], caveats = [] } = advice;
@@ -99,7 +105,7 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
     onlyMoves ? ONLY_MOVES : mitigates && (leavesCause ? ONLY_MITIGATES : PARTLY_CURES),
     formatTradeOff(listCosts(patch)),
     unconvertible,
-    isUrgent && procedure,
+    (isUrgent && procedure) || describeOpenFactor(run.result, after.run.result),
   ];
   const patched = table.rows.filter(({ role }) => role !== 'interim');
   const own = { ...evidence.checks[0]!, set: change.set, command: change.command, result: after.run.result };
@@ -250,7 +256,7 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
   // A note of the run knows its case better than the catalog does.
   const { do_this: ofNote } = run.result.answer;
   if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats, checks: [] };
-  const sentence = joinSentences(describeUntested(searcher), procedure);
+  const sentence = joinSentences(describeUntested(searcher), procedure || describeOpenFactor(run.result));
   const isMinor = goal.length === 0 && sentence === '' && !isSerious(run.result.scorecard);
   return isMinor
     ? { ...BLANK, sentence: 'No change is needed for this run.', coverage: '', kind: 'no_change' }

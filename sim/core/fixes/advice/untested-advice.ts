@@ -1,6 +1,7 @@
 /** Chooses the one instruction of the catalog that an answer may give without a test. */
 import { isHazardId } from '../../../model/catalog/rules/hazard-id.ts';
 import {
+  factorInstructions,
   hazardInstructions,
   type InstructionCondition,
   linkInstructions,
@@ -39,6 +40,18 @@ export function describeInstruction(scenario: Scenario, run: TriedRun, hasRecove
   ].find(({ when }) => !(hasRecovery && when === 'unresolved') && applies(when, scenario, run.result));
   if (instruction === undefined) return '';
   return `${instruction.text.replace('{path}', () => formatUpgradePath(scenario))} (not tested).`;
+}
+
+/** For the first factor of the run as written that still does damage `after` the tested changes. Empty without one. */
+export function describeOpenFactor(before: RunResult, after = before): string {
+  const isOpen = (kind: string): boolean =>
+    after.answer.chain?.factors?.some((factor) => factor.kind === kind) === true ||
+    (kind === 'no_dead_letter_exchange' &&
+      after.scorecard.dropped > 0 &&
+      after.messages.dead_lettered === 0) ||
+    (kind === 'shutdown' && after.answer.damages?.some(({ outcome }) => outcome === 'interrupted') === true);
+  const factor = before.answer.chain?.factors?.find(({ kind }) => kind in factorInstructions && isOpen(kind));
+  return factor === undefined ? '' : `${factorInstructions[factor.kind]} (not tested).`;
 }
 
 /** True if the best prevention of a hazard is one that no setting expresses. */

@@ -80,6 +80,13 @@ export const linkInstructions: Readonly<Record<string, CatalogInstructions>> = {
   ),
 };
 
+/** By the kind of a factor of "Why" that the tested changes leave as it is. */
+export const factorInstructions: Readonly<Record<string, string>> = {
+  no_backoff: 'Retry failed messages with a growing delay, and dead-letter them after the last attempt',
+  no_dead_letter_exchange: 'Add a dead-letter queue, so that discarded messages can be replayed',
+  shutdown: 'Let handlers finish on SIGTERM, within a grace period that outlasts the slowest one',
+};
+
 export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstructions>>> = {
   'HAZ-7': always(
     'If the node of the leader is lost for good, run `rabbitmqctl forget_cluster_node --offline` for it before you start another node',
