@@ -84,7 +84,11 @@ export function checkJobEffects({ effects = [] }: Answer, recording: RunRecordin
   return effects.flatMap(({ state, reasons = [], count = 0, of = count, sentence }) => {
     if (state === undefined) return [];
     const groups = work.groups.filter((group) => group.state === state && reasons.includes(group.reason));
-    const listed = groups.reduce((sum, group) => sum + group.messages, 0);
+    // A message that two queues have dropped for different reasons is among the `messages` of only one group.
+    const elsewhere = work.groups
+      .filter((group) => group.state === state && !groups.includes(group))
+      .reduce((sum, group) => sum + group.messages, 0);
+    const listed = groups.reduce((sum, group) => sum + Math.min(group.jobs, group.messages + elsewhere), 0);
     const possible = new Set(
       jobsOf(recording).flatMap((job) => (job.states.includes(state) ? [job.message] : [])),
     );
