@@ -71,7 +71,7 @@ export async function writeProgram(): Promise<readonly string[]> {
   ]);
   const program = path.join(target, PROGRAM_FILE);
   writeFileSync(program, await shrinkProgram(requireBuiltinModules(readFileSync(program, 'utf8'))));
-  compressBundle(path.join(target, 'charts.cjs'));
+  for (const name of ['charts', 'sucrase']) compressBundle(path.join(target, `${name}.cjs`));
   return built.flatMap(({ metafile }) => Object.keys(metafile.inputs));
 }
 
