@@ -14,6 +14,8 @@ const ROUND_TRIP_US = 10_000;
 
 export class BusyPeriods {
   private readonly byClient = new Map<string, Spans<Span>>();
+  /** Short periods that a wait may follow. They are kept apart, so that they do not displace the long ones. */
+  private readonly shortByClient = new Map<string, Spans<Span>>();
 
   constructor(journal: Journal) {
     journal.on(handlersOccupied, ({ timeUs, client, elapsedUs, durationUs }) => {
@@ -22,9 +24,12 @@ export class BusyPeriods {
       const span = { fromUs: timeUs - elapsedUs, untilUs: timeUs + durationUs };
       if (latest === undefined) own.begin(span);
       else if (span.fromUs - latest.untilUs <= ROUND_TRIP_US) latest.untilUs = span.untilUs;
-      // So short a period is never taken out of a wait.
-      else if (latest.untilUs - latest.fromUs < SHORT_WAIT_US) Object.assign(latest, span);
-      else own.begin(span);
+      else if (latest.untilUs - latest.fromUs >= SHORT_WAIT_US) own.begin(span);
+      else {
+        if (span.fromUs - latest.untilUs >= SHORT_WAIT_US)
+          getOrInsert(this.shortByClient, journal.text(client), () => new Spans<Span>()).begin({ ...latest });
+        Object.assign(latest, span);
+      }
     });
     journal.on(handlerInterrupted, ({ timeUs, workload }) => {
       const latest = this.byClient.get(journal.text(workload))?.latest;
@@ -52,12 +57,14 @@ export class BusyPeriods {
         // A competitor that starts later has no free handler either.
         ...(consumers.length > 1 && workload.startUs > fromUs ? [{ fromUs, untilUs: workload.startUs }] : []),
         ...(this.byClient.get(client)?.between(fromUs, untilUs) ?? []),
+        ...(this.shortByClient.get(client)?.at(fromUs) ?? []),
       ]),
     );
     if (ofClients.some(({ length }) => length === 0)) return [wait];
     const busy = deriveSpans({ spans: ofClients.flat() }, ({ spans }) =>
       spans.length === ofClients.length ? {} : null,
     ).filter((span) => {
+      if (span.fromUs <= fromUs) return true;
       const isInside = span.fromUs > fromUs && span.untilUs + ROUND_TRIP_US < untilUs;
       return measureOverlapUs(span, wait) >= (isInside ? LONG_WAIT_US : SHORT_WAIT_US);
     });

@@ -32,6 +32,8 @@ export class DeliveryGaps {
   private readonly pool: HandlerPool | null;
   /** True if the processing time does not bound for how long a consumer works on a delivery. */
   private readonly mayWorkLonger: boolean;
+  /** True if one instance may be idle while another works. `BusyPeriods` knows when all of them were busy. */
+  private readonly mayBePartlyIdle: boolean;
   private inHand = 0;
   private lastEventUs = 0;
   private lastNewUs = 0;
@@ -49,12 +51,13 @@ export class DeliveryGaps {
   /** One of several handlers has finished, and nothing has come since. The others do not make the consumer busy. */
   private hasRoom = false;
 
-  constructor(consumers: readonly Workload[]) {
+  constructor(consumers: readonly Workload[], clients: number) {
     this.slots = consumers.reduce((sum, each) => sum + countSlots(each), 0);
-    this.workUs = Math.max(...consumers.map(computeHoldUs));
+    this.workUs = Math.max(...consumers.map(computeLongestWorkUs));
     this.pollUs = Math.min(...consumers.map(findPollUs));
     this.mayWorkLonger = this.slots === 1 && consumers.every(hasOpenEndedWork);
     const isPredictable = consumers.length === 1 && hasPredictableWork(consumers[0]!);
+    this.mayBePartlyIdle = isPredictable && clients > 1 && this.workUs > JITTER_US;
     this.pool =
       isPredictable && this.slots > 1 && this.workUs > JITTER_US
         ? new HandlerPool(this.slots, this.workUs)
@@ -165,7 +168,7 @@ export class DeliveryGaps {
     const endsBusy = this.isBusyAgain && tailUs >= JITTER_US && this.idleUs <= tailUs * IDLE_SHARE_MAX;
     this.gaps.push({
       servedUs: this.lastNewUs,
-      fromUs: this.freeUs,
+      fromUs: this.mayBePartlyIdle ? this.lastNewUs : this.freeUs,
       untilUs: endsBusy ? this.idleUntilUs : timeUs,
       dueUs: Infinity,
       lastDueUs,
@@ -183,11 +186,4 @@ function countSlots(consumer: Workload): number {
 function findPollUs(consumer: Workload): number {
   if (isPoller(consumer)) return consumer.everyUs;
   return isSubscriber(consumer) ? (consumer.pollUs ?? 0) : 0;
-}
-
-/** For how long a delivery may keep a consumer busy. One that collects a batch wants more, if its prefetch allows. */
-function computeHoldUs(consumer: Workload): number {
-  const { batch, prefetch = 0 } = isSubscriber(consumer) ? consumer : {};
-  const batchUs = batch && prefetch > 0 && prefetch < batch.size ? (batch.timeoutUs ?? 0) : 0;
-  return computeLongestWorkUs(consumer) + batchUs;
 }

@@ -71,7 +71,7 @@ export class WatchedQueue {
 
   private createSubscriber(clients: readonly PossibleConsumer[]): WatchedSubscriber {
     const consumers = [...new Set(clients.map(({ workload }) => workload))];
-    const gaps = new DeliveryGaps(consumers);
+    const gaps = new DeliveryGaps(consumers, clients.length);
     return { queue: this, clients, consumers, gaps, servedElsewhere: [], unsentOutputs: new UnsentOutputs() };
   }
 }

@@ -198,3 +198,33 @@ workloads:
   - { name: worker, consume: { queue: jobs, prefetch: 1, processing_time: 50ms, fail_first: 60, requeue: true } }`);
   expect(wait).toBeNull();
 });
+
+test('work on prefetched messages is no wait, even if it takes less than a second', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - ${publish('stop: 10s')}
+  - { name: worker, consume: { queue: jobs, start: 10s, prefetch: 4, processing_time: 200ms } }
+chaos: [{ at: 10100ms, freeze: oak, for: 5s }]`);
+  expect(wait![0]).toBeCloseTo(10.8, 1);
+});
+
+test('an idle instance waits while another one is still at work', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, rate: 0.25/s, start: 1s, stop: 40s } }
+  - { name: worker, count: 3, consume: { queue: jobs, prefetch: 1, processing_time: 7s } }
+chaos: [{ at: 6s, power_off: oak }]`);
+  expect(wait![0]).toEqual(near(9));
+});
+
+test('a consumer whose batch cannot fill is not at work', () => {
+  const wait = findWait(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - ${publish('stop: 20s')}
+  - { name: worker, consume: { queue: jobs, prefetch: 4, batch: { size: 50, timeout: 5s } } }
+chaos: [{ at: 4s, power_off: oak }]`);
+  expect(wait![0]).toEqual(near(2));
+});
