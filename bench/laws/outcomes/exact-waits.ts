@@ -34,7 +34,7 @@ const SHARING_EXCHANGES: ReadonlySet<string> = new Set([
   'x-local-random',
 ]);
 
-/** In order of time. `upstreamOf` ends the search in a circle of services. */
+/** In order of time. A single missing message is a moment. `upstreamOf` ends the search in a circle of services. */
 export function listExactWaits(
   history: SubscriberHistory,
   recording: RunRecording,
@@ -61,8 +61,7 @@ export function listExactWaits(
       return join(clip([...late, ...missing], gap), bridgeUs);
     })
     .flatMap((wait) => clip(presence, wait))
-    .flatMap((wait) => omitWork(wait, busy))
-    .filter(([fromUs, untilUs]) => untilUs > fromUs);
+    .flatMap((wait) => omitWork(wait, busy));
 }
 
 /** The pauses between deliveries in which the queue held a message, or a retry's copy, that nobody had got yet. */
@@ -156,10 +155,13 @@ function listMissing(
   const flows = listFlows(recording).filter((flow) => flow.some((message) => received.has(message)));
   const isSharded = recording.scenario.topology.exchanges.some(({ type }) => SHARING_EXCHANGES.has(type));
   const upstreams = listUpstreams(queue, recording);
-  const wentElsewhere = ({ copies }: TrackedMessage): boolean =>
+  const boundUs = findFirstBindingUs(history, recording);
+  const wentElsewhere = ({ copies, publishedUs }: TrackedMessage): boolean =>
     copies.some((copy) => copy.isForwarded && copy.queue === queue && !history.isReader) ||
     copies.some((copy) => upstreams.has(copy.queue) && copy.deliveries.length > 0 && !copy.isForwarded) ||
-    (isSharded && copies.length > 0 && copies.every((copy) => copy.queue !== queue));
+    ((isSharded || publishedUs < boundUs) &&
+      copies.length > 0 &&
+      copies.every((copy) => copy.queue !== queue));
   return [...measureDelaysUs(history, recording)].flatMap(([client, delayUs]) => {
     const spec = recording.clients.get(client);
     if (spec === undefined) return [];
@@ -181,6 +183,15 @@ function listMissing(
       delayUs,
     );
   });
+}
+
+/** Consumers that bind their own queue have asked for nothing until then. A delay after a fault still counts. */
+function findFirstBindingUs({ clients, queue }: SubscriberHistory, recording: RunRecording): number {
+  if (![...clients.values()].every((spec) => isSubscriber(spec) && (spec.bind ?? []).length > 0)) return 0;
+  return Math.min(
+    recording.copies.find((copy) => copy.queue === queue)!.routedUs,
+    recording.events('fault_began')[0]?.timeUs ?? Infinity,
+  );
 }
 
 /** The queues from which a link brings messages. Their own consumers compete with it. */
@@ -245,8 +256,8 @@ function omitWork(wait: TimeSlice, busy: readonly TimeSlice[]): readonly TimeSli
   const isInside = ([fromUs, untilUs]: TimeSlice): boolean =>
     fromUs > wait[0] && untilUs + ROUND_TRIP_US < wait[1];
   const work = clip(busy, wait).filter((each) => !isInside(each) || each[1] - each[0] >= PAUSE_US);
-  return [wait[0], ...work.map(([, untilUs]) => untilUs)].map((fromUs, nth) => [
-    fromUs,
-    work[nth]?.[0] ?? wait[1],
-  ]);
+  if (work.length === 0) return [wait];
+  return [wait[0], ...work.map(([, untilUs]) => untilUs)]
+    .map((fromUs, nth): TimeSlice => [fromUs, work[nth]?.[0] ?? wait[1]])
+    .filter(([fromUs, untilUs]) => untilUs > fromUs);
 }

@@ -68,6 +68,7 @@ function listHeadlineMetrics(
   // The sentence of a publisher's stall counts its messages, and a further sentence those of the other publishers.
   const stalled = stalls.flatMap(({ kind, clients }) => (kind === 'not_published' ? clients : []));
   const ofOthers = rows.filter(({ publisher }) => !stalled.includes(publisher));
+  const outsideStalls = omitStalledQueues(rows, stalls);
   return (answer.effects ?? []).flatMap(({ state, reasons = [], count }): readonly RecountedMetric[] => {
     const groups = work.groups.filter((group) => group.state === state && reasons.includes(group.reason));
     const outcomes = new Set(groups.flatMap((group) => classifyGroup(group, messages) ?? []));
@@ -75,6 +76,7 @@ function listHeadlineMetrics(
     const parts = [
       rows,
       ...(reasons.includes('unsent') ? [ofOthers] : []),
+      ...(state === 'waiting' ? [outsideStalls] : []),
       ...groupBy(rows, ({ confirmed }) => confirmed).values(),
     ];
     const counts = parts.map((part) => countMessages(part, [...outcomes].map(toRowOutcome)));
@@ -84,4 +86,18 @@ function listHeadlineMetrics(
     if (counts.includes(count) || (isDivided && count < counts[0]!)) return [];
     return [[`${[...outcomes].join()} in the headline`, count, counts[0]!]];
   });
+}
+
+/** Leaves out the stuck rows of each queue whose stall has a sentence with exactly their number. */
+function omitStalledQueues(
+  rows: readonly OutcomeRow[],
+  stalls: RunResult['standstills'],
+): readonly OutcomeRow[] {
+  const stated = new Set(
+    stalls.flatMap(({ kind, queues, messages }) => {
+      const own = rows.filter(({ queue, outcome }) => queues.includes(queue) && outcome === 'stuck');
+      return kind === 'not_consumed' && countMessages(own, ['stuck']) === messages ? own : [];
+    }),
+  );
+  return rows.filter((row) => !stated.has(row));
 }
