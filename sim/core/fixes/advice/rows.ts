@@ -88,16 +88,16 @@ function groupSteps({ searcher, steps, hardening }: FoundCure): readonly StepGro
 
 /** An outbox republishes by itself, so nobody would write one after the other. */
 function joinOutbox(groups: readonly StepGroup[]): readonly StepGroup[] {
-  const find = (key: string) =>
+  const find = (key: string, ...roles: readonly CureRow['role'][]) =>
     groups.find(
-      ({ steps, role }) => role === 'cure' && steps[0]!.moves.flat().every((edit) => edit.key === key),
+      ({ steps, role }) => roles.includes(role) && steps[0]!.moves.flat().every((edit) => edit.key === key),
     );
-  const [republishing, outbox] = [find('republish_unconfirmed'), find('buffer')];
+  const [republishing, outbox] = [find('republish_unconfirmed', 'cure', 'interim'), find('buffer', 'cure')];
   if (republishing === undefined || outbox === undefined) return groups;
   return groups
     .filter((group) => group !== outbox)
     .map((group) =>
-      group === republishing ? { ...group, steps: [...group.steps, ...outbox.steps] } : group,
+      group === republishing ? { ...outbox, steps: [...group.steps, ...outbox.steps] } : group,
     );
 }
 
