@@ -19,12 +19,9 @@ import { isNoticeable } from '../../analysis/words/key-metrics.ts';
 import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { isSeriousMeasure, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import type { FixCase } from '../search/fix-case.ts';
 
-export interface FixedRun extends RunWithScorecard {
-  /** How it differs from the user's run, as a noun phrase: `the same fault on mq2`. */
-  readonly subject: string;
-  /** Counts of runs with other traffic than the user's say little about the user's own. */
-  readonly traffic: 'own' | 'light' | 'extended';
+export interface FixedRun extends RunWithScorecard, Pick<FixCase, 'subject' | 'traffic'> {
   /** The same run without the change, if it is of another failure. */
   readonly asWritten?: Scorecard;
   /** For the columns that only hazards of `accept` explain: what a user can do about those. */

@@ -5,7 +5,6 @@ import { disablesStep } from '../../analysis/result/skipped-steps.ts';
 import { type FaultVariation, describeOwnRun } from '../../experiments/fault-lengths.ts';
 import type { StagedFailure } from '../../faults/selections/fixes.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import type { FixedRun } from '../advice/fix-claims.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
 import { nameFailure, specifyFault } from '../trials/fault-names.ts';
@@ -14,7 +13,11 @@ import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from '
 import type { DamageSizes } from './compare.ts';
 import type { FoundStep, GoalDamage } from './search-terms.ts';
 
-export interface FixCase extends Pick<FixedRun, 'subject' | 'traffic'> {
+export interface FixCase {
+  /** How it differs from the user's run, as a noun phrase: `the same fault on mq2`. */
+  readonly subject: string;
+  /** Counts of runs with other traffic than the user's say little about the user's own. */
+  readonly traffic: 'own' | 'light' | 'extended';
   /** Null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
   /** For a caller that decides by itself what is damage. */

@@ -15,6 +15,6 @@ test('the played page gets the recommendation once, when the search has ended', 
   } while (replies.at(-1)!.kind === 'trying');
   expect(replies.length).toBeGreaterThan(1);
   expect(replies.filter((reply) => 'reasons' in reply)).toEqual([
-    { kind: 'remedies', reasons: expect.stringContaining('queues.ha.q.type=quorum') as string },
+    { kind: 'remedies', reasons: expect.stringContaining('ha-sync-mode=automatic') as string },
   ]);
 });

@@ -522,8 +522,8 @@ export const inClassicQueues: LossCauseRows = [
   },
   {
     kind: 'transient',
-    chain: { dependsOn: 'persistent' },
     identity: ['node', 'queue'],
+    chain: { dependsOn: 'persistent' },
     when: all(destroyed, cites('BRK-19', 'BRK-21')),
     hazard: 'HAZ-2',
     text: ({ node, queue }) => `Transient messages in ${queue} did not survive ${node} going down`,

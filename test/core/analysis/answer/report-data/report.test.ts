@@ -161,8 +161,8 @@ describe('lanes', () => {
     autoheal(script);
     expect(buildNodeLanes(history, running, 40 * S)[0]?.spans).toEqual([
       { fromUs: 0, toUs: 30.5 * S, state: 'running' },
-      { fromUs: 30.5 * S, toUs: 31.2 * S, state: 'stopped' },
-      { fromUs: 31.2 * S, toUs: 35 * S, state: 'booting' },
+      { fromUs: 30.5 * S, toUs: 31.2 * S, state: 'stopped', by: 'autoheal' },
+      { fromUs: 31.2 * S, toUs: 35 * S, state: 'booting', by: 'autoheal' },
       { fromUs: 35 * S, toUs: 40 * S, state: 'running' },
     ]);
     const [lane] = buildQueueLanes(history, 40 * S);
