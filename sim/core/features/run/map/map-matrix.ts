@@ -21,7 +21,7 @@ import {
 import type { SeedSet } from '../seed-set.ts';
 import type { SetRunner } from '../run-sets.ts';
 import type { PlannedSet } from '../../../experiments/plan.ts';
-import type { LengthColumn, LengthMap } from '../../../analysis/result/length-map.ts';
+import type { LengthCell, LengthColumn, LengthMap } from '../../../analysis/result/length-map.ts';
 import type { Rounds, AsyncFeature } from '../../../experiments/rounds.ts';
 import { planColumns, findUnmappedRace } from './plan-columns.ts';
 import { sampleLengths } from './sample-lengths.ts';
@@ -49,12 +49,22 @@ interface MapOptions {
   readonly adviser?: Pick<SetRunner, 'adviseOnWorstRun'>;
 }
 
+interface MappedMatrix extends Required<Pick<MapOptions, 'adviser'>> {
+  readonly written: SweepReport;
+  readonly sets: readonly SeedSet[];
+  readonly sampled: readonly SampledColumn[] | null;
+  /** With the map, but without a fix. */
+  readonly sweep: SweepReport;
+  readonly best: SeedSet;
+}
+
+type RunToFix = Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string };
+
 export async function* mapMatrix(
   written: SweepReport,
   sets: readonly SeedSet[],
   options: MapOptions = {},
 ): AsyncFeature<SweepReport> {
-  const plans = sets.map(({ plan }) => plan);
   const ranked = sets.some(({ runs }) => runs.length === 0) ? null : yield* sampleRanked(sets, options);
   const sampled = ranked && (yield* addWrittenColumn(ranked, written.cells, sets));
   const sweep = sampled ? assemble(written, sets, sampled) : written;
@@ -65,8 +75,30 @@ export async function* mapMatrix(
   const best = sets[choice.cell]!;
   const isClean = row === undefined || (isCleanRow(row) && classifyMapCell(mergeRuns(best)) === 'clean');
   if (sweep.answer.do_this === null && isClean) return sweep;
-  const toFix = chooseRunToFix(best, sweep.answer.length_map, choice.cell);
-  const winnerAnswer = yield* options.adviser.adviseOnWorstRun(toFix);
+  const mapped = { written, sets, sampled, sweep, best, adviser: options.adviser };
+  const { length_map: map } = sweep.answer;
+  const advised = yield* addFixRow(mapped, chooseRunToFix(best, map, choice.cell));
+  const lossy = row?.cells[findWorstColumn(row) ?? -1];
+  if (!losesWithFix(advised) || !lossy || lossy.scorecard.lost === 0) return advised;
+  // The cure of one length leaves a loss at another, which then matters more.
+  const second = yield* addFixRow(mapped, toRunToFix(best, map!, choice.cell, lossy));
+  return losesWithFix(second) === false ? second : advised;
+}
+
+/** Undefined if the map has no row for a fix. */
+function losesWithFix({ answer }: SweepReport): boolean | undefined {
+  return answer.length_map?.rows
+    .find(({ isFix }) => isFix)
+    ?.cells.some((cell) => (cell?.scorecard.lost ?? 0) > 0);
+}
+
+/** Searches for the fix of one run of the best configuration, and tries it with every length. */
+async function* addFixRow(
+  { written, sets, sampled, sweep, best, adviser }: MappedMatrix,
+  toFix: RunToFix,
+): AsyncFeature<SweepReport> {
+  const plans = sets.map(({ plan }) => plan);
+  const winnerAnswer = yield* adviser.adviseOnWorstRun(toFix);
   if (winnerAnswer === null) return sweep;
 
   const advise = (report: SweepReport): SweepReport =>
@@ -175,21 +207,21 @@ function sortColumns(sampled: readonly SampledColumn[]): readonly SampledColumn[
  * The user's own run if it ends as badly as the longest fault. A fix for one lost race may only be luckier, so that
  * comes last.
  */
-function chooseRunToFix(
-  set: SeedSet,
-  map: LengthMap | undefined,
-  nth: number,
-): Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string } {
+function chooseRunToFix(set: SeedSet, map: LengthMap | undefined, nth: number): RunToFix {
   if (map === undefined) return set;
   const row = map.rows[nth]!;
   const longest = row.cells[map.columns.findLastIndex(({ isRanked }) => isRanked)] ?? null;
   const isTelling = longest !== null && classifyMapCell(longest) !== 'clean';
   const worst = isTelling ? longest : row.cells[findWorstColumn(row)!]!;
   if (rankMapOutcome(classifyMapCell(mergeRuns(set))) <= rankMapOutcome(classifyMapCell(worst))) return set;
+  return toRunToFix(set, map, nth, worst);
+}
+
+function toRunToFix({ plan }: SeedSet, map: LengthMap, nth: number, cell: LengthCell): RunToFix {
   return {
-    plan: { ...set.plan, scenario: applyAdvice(set.plan.scenario, worst.set) },
-    worstSeed: worst.seed,
-    name: nameMapRun(map, nth, row.cells.indexOf(worst)),
+    plan: { ...plan, scenario: applyAdvice(plan.scenario, cell.set) },
+    worstSeed: cell.seed,
+    name: nameMapRun(map, nth, map.rows[nth]!.cells.indexOf(cell)),
   };
 }
 
