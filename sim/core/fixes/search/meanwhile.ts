@@ -86,12 +86,12 @@ function* findFailingCase(
   );
 }
 
-/** Republishing always risks duplicates. Any other price is too high for a change that is soon undone. */
 function* onlyMovesMessages(searcher: FixSearcher, plan: Plan): Steps<boolean> {
   const trial = yield* searcher.run(plan);
   return trial !== null && movesMessages(searcher.trials.baseline.run.result, trial.run.result);
 }
 
+/** Republishing always risks duplicates. Any other price is too high for a change that is soon undone. */
 function* failsOtherwise(searcher: FixSearcher, { moves, each, damage }: CureStep): Steps<boolean> {
   const before = (yield* searcher.measure([], each, damage.measure))!;
   const after = (yield* searcher.measure(moves, each, damage.measure))!;

@@ -115,6 +115,20 @@ export function offerCandidates(context: OfferContext): readonly FixCandidate<Ed
     admit(nodes).length === 0
       ? []
       : [...corrections, ...admit([...parts, ...nodes, ...strategies.slice(0, 1)], false, grown)],
+    // The catalog's strategy may be one that only a third node allows.
+    admit(nodes).length > 0 && ofCauses.some(([edit]) => edit!.key === STRATEGY_KEY)
+      ? admit(
+          [
+            ...limitValues(
+              ofCauses.filter(([edit]) => edit!.prevention !== undefined),
+              1,
+            ),
+            ...nodes,
+          ],
+          false,
+          grown,
+        )
+      : [],
   ].filter(({ length }) => length > 1);
   return [
     ...singles

@@ -195,7 +195,9 @@ export const vetoes: readonly FixVeto[] = [
   {
     name: 'only turns dropped messages into stuck ones',
     ofRuns: ({ before: { scorecard: before }, after: { scorecard: after }, measure, edits }) =>
-      measure === 'dropped' && after.stuck - before.stuck >= before.dropped && !edits.some(isCorrection),
+      measure === 'dropped' &&
+      after.stuck - before.stuck >= before.dropped - after.dropped &&
+      !edits.some(isCorrection),
   },
   {
     name: 'only leaves the stuck messages to a consumer that has stopped',
