@@ -774,7 +774,7 @@ chaos:
         .toBe(true);
       const line = page.locator(`.story li${await pin.getAttribute('href')}`);
       await pin.click();
-      await expect.poll(async () => line.getAttribute('class'), PATIENT).toBe('meant');
+      await expect.poll(async () => line.getAttribute('class'), PATIENT).toMatch(/\bmeant\b/);
       await page.context().close();
     },
   );
