@@ -1,4 +1,6 @@
-/** Promise: a report counts and lists the redeliveries of a period as the journal has them. The export has only totals. */
+/**
+ * Promise: a report counts and lists the redeliveries of a period as the journal has them. The export has only totals.
+ */
 import { expect, test } from 'vitest';
 import { countRedeliveries, selectCells, selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';

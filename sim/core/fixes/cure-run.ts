@@ -115,7 +115,9 @@ function* searchAsWritten(
   return { ...written, cure: yield* performSteps(steps, trials, runner) };
 }
 
-/** What is left in the scenario as written gets further steps. If that run gets worse, the search starts again there. */
+/**
+ * What is left in the scenario as written gets further steps. If that run gets worse, the search starts again there.
+ */
 function* searchReduced(
   written: WrittenRun,
   reduction: ScenarioReduction,

@@ -27,7 +27,10 @@ export interface DamageCause {
   readonly queues: readonly string[];
   /** True if the outcome is substantial in this run. */
   readonly substantial: boolean;
-  /** Present if the chain of "Why" explains these very `messages` or `some` of them, or states the same `cause` for others. */
+  /**
+   * Present if the chain of "Why" explains these very `messages` or `some` of them, or states the same `cause` for
+   * others.
+   */
   readonly in_chain?: 'messages' | 'some' | 'cause';
   /** With `some`: a step outside the chain to which the records trace others. */
   readonly other_step?: { readonly time: number; readonly text: string };

@@ -96,7 +96,7 @@ export function describeQos0AtCrash({
   );
 }
 
-/** An attempt that fails sooner only harms a client that has a limited number of them, and finds no other node. */
+/** An attempt that fails sooner only affects a client that has a limited number of them, and finds no other node. */
 export function describeAddressResolution({ scenario, explainer: { history } }: GapFacts): readonly string[] {
   const outages = [...history.nodes.all].flatMap((node) => node.listOutages('powered_off'));
   const lastUs = history.phaseFromUs('drain') ?? Number.MAX_SAFE_INTEGER;

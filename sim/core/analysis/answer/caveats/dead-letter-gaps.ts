@@ -4,7 +4,9 @@ import { FALSE_CYCLE_BUG } from '../../../../model/catalog/versions/known-bugs.t
 import { formatNounWithNames } from '../../words/phrases.ts';
 import type { GapFacts } from './known-gaps.ts';
 
-/** The bug needs a rejection, and other deaths both in the queue that a message leaves and in the one that it enters. */
+/**
+ * The bug needs a rejection, and other deaths both in the queue that a message leaves and in the one that it enters.
+ */
 export function describeFalseCycles({
   scenario: { statedRelease },
   explainer: { history },

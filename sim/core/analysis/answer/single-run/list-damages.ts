@@ -160,7 +160,9 @@ function listStepLines(links: readonly ChainLink[]): readonly number[] {
   return links.flatMap(({ fault, repeated_at: repeated }) => repeated ?? fault?.line ?? []);
 }
 
-/** Of the recorded steps that the chain leaves out, the one behind most messages. The chain has to state their cause. */
+/**
+ * Of the recorded steps that the chain leaves out, the one behind most messages. The chain has to state their cause.
+ */
 function findOtherStep(
   { origins = [] }: DamagePart,
   { text }: Pick<DamageCause, 'text'>,

@@ -147,7 +147,10 @@ export class Explainer {
     );
   }
 
-  /** Nor does the record of a repeated publish. `holdUp` is the reason for the publishers' wait, which began at `fromUs`. */
+  /**
+   * Nor does the record of a repeated publish. `holdUp` is the reason for the publishers' wait, which began at
+   * `fromUs`.
+   */
   explainResends(
     end: Explanation,
     holdUp: Explanation | null,
