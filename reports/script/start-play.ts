@@ -4,6 +4,7 @@
  */
 import { decompress as decompressZstd } from 'fzstd';
 import { fromBase91 } from '../data/base91.ts';
+import { decodeNames } from '../data/name-codes.ts';
 import { decodeWords } from '../data/word-codes.ts';
 import { getById, element } from './dom.ts';
 
@@ -20,7 +21,7 @@ export function sayTooOld(): void {
 
 /** In a worker, the same program answers questions about runs. */
 export function unpackProgram(): string {
-  return decodeWords(decompressZstd(fromBase91(getById('play-page').textContent)));
+  return decodeNames(decodeWords(decompressZstd(fromBase91(getById('play-page').textContent))));
 }
 
 export function startPlay(): void {

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { Zstd } from '@hpcc-js/wasm-zstd';
 import { type Plugin, rolldown } from 'rolldown';
 import { toBase91 } from '../../../reports/data/base91.ts';
+import { encodeNames } from '../../../reports/data/name-codes.ts';
 import { encodeWords } from '../../../reports/data/word-codes.ts';
 import { escapeNonAscii } from './bundling.ts';
 import { makeImportsDirect } from './direct-imports.ts';
@@ -73,7 +74,7 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   mkdirSync(folder, { recursive: true });
   const program = escapeNonAscii(bundle.code);
   // Even with its decoder, this is 7% smaller than the best gzip. Node.js 20 has no Zstandard of its own.
-  const packed = (await Zstd.load()).compress(encodeWords(program), ZSTD_LEVEL);
+  const packed = (await Zstd.load()).compress(encodeWords(encodeNames(program)), ZSTD_LEVEL);
   writeFileSync(join(folder, 'play-page.txt'), toBase91(packed));
   writeFileSync(join(folder, 'play-page.sha256'), createHash('sha256').update(program).digest('base64'));
   // Rolldown marks the modules that it generates with a null byte.
