@@ -50,6 +50,8 @@ export interface TrackedCopy {
   /** When each node lost the copy, unless it has stored it again. */
   readonly destroyedOn: Map<string, number>;
   isDeadLetter: boolean;
+  /** When it arrived as a dead letter. */
+  readonly deadLetterTimesUs: number[];
   storedUs: number | null;
   /** The nodes whose replicas have the copy now, once for each instance. */
   readonly holders: string[];
@@ -315,6 +317,7 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
   journal.on(records.routed, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).isDeadLetter = true));
+  journal.on(records.deadLetterRouted, (record) => getCopy(record).deadLetterTimesUs.push(record.timeUs));
   journal.on(records.deadLetterKept, (record) => (getCopy(record).isKeptDeadLetter = true));
   journal.on(records.copyStored, (record) => {
     const copy = getCopy(record);
@@ -410,6 +413,7 @@ function newCopy(message: TrackedMessage, queue: string, routedUs: number): Trac
     destroyedUs: -1,
     destroyedOn: new Map(),
     isDeadLetter: false,
+    deadLetterTimesUs: [],
     storedUs: null,
     holders: [],
     storedOn: [],

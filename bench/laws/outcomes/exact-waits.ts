@@ -64,13 +64,14 @@ export function listExactWaits(
     .flatMap((wait) => omitWork(wait, busy));
 }
 
-/** The pauses between deliveries in which the queue held a message, or a retry's copy, that nobody had got yet. */
+/** The pauses between deliveries in which the queue held a message that nobody had got yet, or a retry was due. */
 export function listBacklogWaits(history: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
   const { copies, deliveries, endUs } = recording;
   if (history.isReader) return [];
   const held = copies
     .filter((copy) => copy.queue === history.queue && copy.drains + copy.deliveries.length > 0)
     .map((copy): TimeSlice => [copy.routedUs, copy.deliveries[0]?.timeUs ?? endUs]);
+  held.push(...listDelayedRetries(history, recording));
   const timesUs = deliveries.flatMap(({ copy, timeUs }) => (copy.queue === history.queue ? timeUs : []));
   const presence = listPresence(history, recording);
   const busy = listBusy(history, recording);
@@ -80,6 +81,33 @@ export function listBacklogWaits(history: SubscriberHistory, recording: RunRecor
     .flatMap((gap) => join(clip(held, gap), 0))
     .flatMap((wait) => clip(presence, wait))
     .flatMap((wait) => omitWork(wait, busy));
+}
+
+/** From when each retry was due until its delivery. The quickest passage through a delay queue shows its TTL. */
+function listDelayedRetries({ queue }: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
+  const { causes, moves } = recording.attempts;
+  const passages = [...moves].flatMap(([delayed, targets]) => {
+    const copy = [...targets].find((target) => target.queue === queue);
+    if (copy === undefined || delayed.deliveries.length > 0 || delayed.isForwarded) return [];
+    const entriesUs =
+      causes.get(copy.message)?.isRetry && delayed.deadLetterTimesUs.length === 0
+        ? [copy.message.publishedUs]
+        : delayed.deadLetterTimesUs;
+    return copy.deadLetterTimesUs.flatMap((backUs) => {
+      const enteredUs = entriesUs.findLast((us) => us < backUs);
+      const cameUs = copy.deliveries.find(({ timeUs }) => timeUs >= backUs)?.timeUs;
+      return enteredUs === undefined || cameUs === undefined
+        ? []
+        : { via: delayed.queue, enteredUs, backUs, cameUs };
+    });
+  });
+  return [...groupBy(passages, ({ via }) => via).values()].flatMap((own) => {
+    const ttlUs = own.reduce(
+      (leastUs, { enteredUs, backUs }) => Math.min(leastUs, backUs - enteredUs),
+      Infinity,
+    );
+    return own.map(({ enteredUs, cameUs }): TimeSlice => [enteredUs + ttlUs, cameUs]);
+  });
 }
 
 /** A sole consumer that the broker refuses for most of a long absence waits, even if no message is due. */

@@ -40,6 +40,7 @@ import type { BusyPeriods } from './busy-periods.ts';
 import type { DeliveryGap } from './delivery-gaps.ts';
 import { DueTimes } from './due-times.ts';
 import { PublisherPace } from './publisher-pace.ts';
+import { RetryDelays } from './retry-delays.ts';
 import { WatchedQueue, type WatchedSubscriber } from './watched-subscribers.ts';
 import type { StreamReaders } from '../messages/stream-readers.ts';
 import type { JobAccounts } from '../jobs/job-accounts.ts';
@@ -104,13 +105,18 @@ export class QueueWaits {
   ) {
     const { accounts } = jobs;
     this.accounts = accounts;
-    this.dueTimes = new DueTimes(journal, accounts, stays, roles, new QueuePurposes(scenario));
+    const purposes = new QueuePurposes(scenario);
+    this.dueTimes = new DueTimes(journal, accounts, stays, roles, purposes);
+    const retryDelays = new RetryDelays(journal, jobs, stays, roles, purposes);
     this.pace = new PublisherPace(journal, roles);
     this.watchUnsentOutputs();
     journal.on(delivered, ({ timeUs, workload, publisher, sequence, queue }) => {
       const copies = accounts.copies(publisher, sequence, queue, 'delivered');
-      for (const subscriber of this.selectWaiting(queue, workload))
+      const retryDueUs = retryDelays.take(copies, sequence);
+      for (const subscriber of this.selectWaiting(queue, workload)) {
+        subscriber.lateRetries.deliver(timeUs, retryDueUs);
         this.deliver(subscriber, timeUs, workload, copies, sequence);
+      }
     });
     journal.on(bulkDelivered, ({ timeUs, workload, queue }) => {
       for (const { gaps } of this.selectWaiting(queue, workload)) gaps.serveUntil(timeUs);
@@ -261,10 +267,16 @@ export class QueueWaits {
     const feeds = sources.feeds.get(queue.name) ?? [];
     // Losses are separate waits only if the traffic paused between them.
     const bridgeUs = LONG_WAIT_US + this.findIntervalUs(queue.name, sources, new Set());
+    const listPresent = (span: GapSpan): readonly Workload[] =>
+      consumers.filter((each) => measureOverlapUs(findLifetime(each), span) > 0);
+    const lateRetries = subscriber.lateRetries.spans
+      .flatMap((span) => this.busy.listIdleParts(listPresent(span), span, reader))
+      .filter(({ fromUs, untilUs }) => untilUs - fromUs >= SHORT_WAIT_US + subscriber.gaps.pollUs);
     const neverCame = mergeWindows(
       [
         ...queue.dropped,
         ...subscriber.servedElsewhere,
+        ...lateRetries,
         ...feeds.flatMap((copies) => this.listMissing(copies, subscriber, sources)),
       ],
       SHORT_WAIT_US,
@@ -299,8 +311,6 @@ export class QueueWaits {
     const gaps = subscriber.gaps
       .close(sources.endUs)
       .map((gap) => (gap.fromUs === 0 ? { ...gap, fromUs: sources.linksUpUs } : gap));
-    const listPresent = (span: GapSpan): readonly Workload[] =>
-      consumers.filter((each) => measureOverlapUs(findLifetime(each), span) > 0);
     return gaps.flatMap((gap) =>
       listOverdue(gap)
         .flatMap((span) => intersect((presence ??= this.listPresence(subscriber)), span))

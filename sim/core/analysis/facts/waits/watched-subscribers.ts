@@ -4,6 +4,7 @@ import { extendSpans, type Span } from '../cluster/spans.ts';
 import { type QueueAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
 import { DeliveryGaps } from './delivery-gaps.ts';
+import { LateRetries } from './late-retries.ts';
 import { UnsentOutputs } from './unsent-outputs.ts';
 
 export interface WatchedSubscriber {
@@ -16,6 +17,7 @@ export interface WatchedSubscriber {
   /** When messages were due that went to another cluster, or only to another RPC server. They are no lost jobs. */
   readonly servedElsewhere: Span[];
   readonly unsentOutputs: UnsentOutputs;
+  readonly lateRetries: LateRetries;
 }
 
 export class WatchedQueue {
@@ -72,6 +74,14 @@ export class WatchedQueue {
   private createSubscriber(clients: readonly PossibleConsumer[]): WatchedSubscriber {
     const consumers = [...new Set(clients.map(({ workload }) => workload))];
     const gaps = new DeliveryGaps(consumers, clients.length);
-    return { queue: this, clients, consumers, gaps, servedElsewhere: [], unsentOutputs: new UnsentOutputs() };
+    return {
+      queue: this,
+      clients,
+      consumers,
+      gaps,
+      servedElsewhere: [],
+      unsentOutputs: new UnsentOutputs(),
+      lateRetries: new LateRetries(),
+    };
   }
 }

@@ -228,3 +228,20 @@ workloads:
 chaos: [{ at: 4s, power_off: oak }]`);
   expect(wait![0]).toEqual(near(2));
 });
+
+test.each([
+  ['a rejection', 'requeue: false'],
+  ['a copy in a given queue', 'retry: { queue: later, attempts: 9 }'],
+  ['a copy in a queue of its own', 'retry: { mode: delay_queue, delay: 4s, attempts: 9 }'],
+])('a consumer that delays its retry with %s waits only once the retry is overdue', (_, retry) => {
+  const text = `nodes: [oak]
+queues:
+  - { name: jobs, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: later } }
+  - { name: later, arguments: { x-message-ttl: 4000, x-dead-letter-exchange: "", x-dead-letter-routing-key: jobs } }
+workloads:
+  - ${publish('messages: 1')}
+  - { name: worker, consume: { queue: jobs, prefetch: 1, fail_first: 5, ${retry} } }
+`;
+  expect(findWait(text)).toBeNull();
+  expect(findWait(`${text}chaos: [{ at: 7s, freeze: oak, for: 20s }]`)).toEqual([near(9), near(27)]);
+});
