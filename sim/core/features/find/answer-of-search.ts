@@ -6,7 +6,14 @@ import type { SearchResult } from './search.ts';
 import { createAnswer } from '../../analysis/result/create-answer.ts';
 import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
 import { formatCounted, list } from '../../analysis/words/phrases.ts';
-import { impactWords, describePrice, describeUnfinished, formatWeakness, describeWhen } from './wording.ts';
+import {
+  impactWords,
+  describePrice,
+  describeUnfinished,
+  formatWeakness,
+  describeWhen,
+  nameImpact,
+} from './wording.ts';
 import { countErrors } from './try-all.ts';
 
 /**
@@ -170,7 +177,7 @@ function buildTable({ findings, remedies }: SearchResult): AnswerTable {
     title: 'Weakness',
     columns: shown.map(({ change }) => change),
     rows: findings.map((finding, nth) => ({
-      name: `${impactWords[finding.impact.kind].label} ${describeWhen(finding.placed)}`,
+      name: `${nameImpact(finding.impact).label} ${describeWhen(finding.placed)}`,
       cells: shown.map((remedy) => buildCell(remedy, nth)),
       role: 'other',
       remark: '',

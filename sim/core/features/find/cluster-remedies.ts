@@ -82,6 +82,8 @@ function* runWithoutChange(
       onRun: (place, run) => {
         const { nth, seed } = runs[place]!;
         if (run === null) return;
+        // Other impacts hide the failed expectations, which would look new once those are prevented.
+        impacts[nth]!.push(...judge.judgeExpectations(run.result));
         // The scenario's own seed is the one with which each weakness was found.
         if (seed === scenario.seed) before.push(run.result);
         else impacts[nth]!.push(...judge.listImpacts(run, findings[nth]!.placed));
@@ -129,6 +131,7 @@ function isPrevented(
 
 /** True for the same kind of impact on the same queue. Queue classes and hazards can change with the settings. */
 function isLike(a: JudgedImpact, b: JudgedImpact): boolean {
+  if (a.kind === 'expectation') return b.kind === a.kind && a.subjects[0] === b.subjects[0];
   const isSameQueue =
     a.queues.length === 0 || b.queues.length === 0 || a.queues.some((each) => b.queues.includes(each));
   return a.kind === b.kind && isSameQueue;

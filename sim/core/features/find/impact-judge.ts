@@ -353,7 +353,7 @@ export class ImpactJudge {
     };
   }
 
-  private judgeExpectations({ failures }: RunResult): readonly JudgedImpact[] {
+  judgeExpectations({ failures }: RunResult): readonly JudgedImpact[] {
     return failures
       .filter(({ gap }) => gap === undefined)
       .filter(

@@ -216,13 +216,13 @@ const FILES_MAX = 10;
 
 function* buildReproduction(
   stage: Stage,
-  { impact, placed }: Weakness,
+  { impact, placed, beside }: Weakness,
   name: string,
   options: ImpactOptions,
 ): Rounds<{ readonly reproduction: Reproduction; readonly file: ReproductionFile }> {
   const { draft: whole, events } = stage.buildDraft(placed);
   const draft = impact.kind === 'expectation' ? whole : setKeys(whole, { expect: undefined });
-  const reproduction = yield* shrink({ draft, impact }, events, placed, options);
+  const reproduction = yield* shrink({ draft, impact }, events, { placed, beside }, options);
   return { reproduction, file: yield* buildReproductionFile(name, reproduction, placed, options) };
 }
 

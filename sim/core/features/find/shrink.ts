@@ -18,10 +18,11 @@ import {
   removeName,
   type Draft,
 } from '../../fixes/edits/draft.ts';
-import { ImpactJudge, isContainedIn, type JudgedImpact, type ImpactOptions } from './impact-judge.ts';
+import { ImpactJudge, isContainedIn, type JudgedImpact, type ImpactOptions, losses } from './impact-judge.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import type { Rounds } from '../../experiments/rounds.ts';
 import type { TimedFault } from './stage.ts';
+import type { Weakness } from './weaknesses.ts';
 
 /** Lists that may be removed, in the order of the trials. A list comes before the lists to which it refers. */
 const lists = [
@@ -54,10 +55,10 @@ export interface Reproduction {
 export function* shrink(
   { draft, impact }: Reproduction,
   events: readonly (readonly Data[])[],
-  placed: readonly TimedFault[],
+  { placed, beside }: Pick<Weakness, 'placed' | 'beside'>,
   options: ImpactOptions,
 ): Rounds<Reproduction> {
-  const lab = new Shrinker(impact, placed, options);
+  const lab = new Shrinker(impact, beside, placed, options);
   let best: Reproduction = { draft, impact };
   for (const key of lists) best = yield* lab.without(best, listRowRemovals(best.draft, key));
   best = yield* lab.without(best, events.length < 2 ? [] : events.map(removeEvent));
@@ -80,6 +81,7 @@ class Shrinker {
 
   constructor(
     private readonly impact: JudgedImpact,
+    private readonly beside: readonly JudgedImpact[],
     private readonly placed: readonly TimedFault[],
     private readonly options: ImpactOptions,
   ) {}
@@ -124,8 +126,14 @@ class Shrinker {
   }
 
   private shownBy(scenario: Scenario, run: TriedRun): JudgedImpact | null {
-    const judge = new ImpactJudge(scenario, this.options);
-    return judge.listImpacts(run, this.placed).find((each) => isContainedIn(each, this.impact)) ?? null;
+    const impacts = new ImpactJudge(scenario, this.options).listImpacts(run, this.placed);
+    if (impacts.some((each) => this.isNewLoss(each))) return null;
+    return impacts.find((each) => isContainedIn(each, this.impact)) ?? null;
+  }
+
+  /** A cut can lose messages itself, as that of a publisher's only queue does. No fix of the weakness prevents that. */
+  private isNewLoss({ kind, hazard }: JudgedImpact): boolean {
+    return losses.has(kind) && !this.beside.some((each) => each.kind === kind && each.hazard === hazard);
   }
 }
 

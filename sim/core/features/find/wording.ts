@@ -9,7 +9,7 @@ import {
 } from '../../analysis/words/phrases.ts';
 import type { ClusterRemedy } from './cluster-remedies.ts';
 import type { FollowUp, SearchResult } from './search.ts';
-import type { WeaknessKind } from './impact-judge.ts';
+import type { JudgedImpact, WeaknessKind } from './impact-judge.ts';
 import { type Severity } from '../../analysis/result/finding.ts';
 import { type Weakness } from './weaknesses.ts';
 import { type TimedFault } from './stage.ts';
@@ -114,7 +114,17 @@ export const impactWords: {
 
 /** `Confirmed messages are lost when rabbit1 is killed and restarted after 10 s`, without a full stop. */
 export function formatWeakness({ impact, placed }: Pick<Weakness, 'impact' | 'placed'>): string {
-  return `${impactWords[impact.kind].clause} ${describeWhen(placed)}`;
+  return `${nameImpact(impact).clause} ${describeWhen(placed)}`;
+}
+
+/** One fault can fail several expectations, each of which is a weakness. */
+export function nameImpact({ kind, subjects: [expected] }: JudgedImpact): {
+  readonly label: string;
+  readonly clause: string;
+} {
+  return kind === 'expectation'
+    ? { label: `Expectation "${expected}" failed`, clause: `The expectation "${expected}" fails` }
+    : impactWords[kind];
 }
 
 export function describeWhen(placed: readonly TimedFault[]): string {
