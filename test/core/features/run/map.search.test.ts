@@ -100,3 +100,23 @@ test('export writes the map as a specification that Vega can draw', async () => 
   const svg = await drawSvg(JSON.parse(text) as Parameters<typeof drawSvg>[0]);
   for (const words of [' drop<', '>best: x-max-length 900<', '>8 s*<']) expect(svg).toContain(words);
 });
+
+test('the fix of the best configuration also cures a loss that only another length has', async () => {
+  const file = fileWith(
+    'strategies.yaml',
+    `name: strategies
+rabbitmq: "3.13"
+nodes: [a, b, c]
+policies: [{ name: ha, pattern: q, definition: { ha-mode: all, ha-sync-mode: automatic } }]
+queues: [{ name: q, declare_on: a }]
+workloads:
+  - { name: web, publish: { routing_key: q, via: a, rate: 1/s, stop: 3m, confirms: true } }
+  - { name: worker, consume: { queue: q, via: b } }
+chaos: [{ at: 10s, partition: [a], for: 2m }]
+matrix: { cluster_partition_handling: [autoheal, pause_minority] }
+`,
+  );
+  const { out } = await perform(['run', file]);
+  expect(out).toMatch(/^> pause_minority .* lost .* uncf/m);
+  expect(/^ +with the fix .*/m.exec(out)![0]).not.toContain('lost');
+});

@@ -149,6 +149,19 @@ describe('the timeline', () => {
     expect(screen).toMatch(/^desk.* blocked \d+ s/m);
   });
 
+  test('does not call a wait blocked if the publisher was disconnected for a part of it', () => {
+    const { lanes } = answer({
+      workloads: [{ name: 'desk', publish: { ...publisher, stop: '90s', reconnect: '12s' } }],
+      chaos: [
+        { at: '5s', reset: 'desk' },
+        { at: '6s', fill_disk: 'b', for: '70s' },
+      ],
+    });
+    const { from, until, is_blocked: isBlocked } = lanes.traffic[0]!.wait!;
+    expect(until - from).toBeGreaterThan(68);
+    expect(isBlocked).toBeUndefined();
+  });
+
   test('tells a node that autoheal stopped from one that an operator stopped', () => {
     const { lanes, screen } = answer({
       cluster_partition_handling: 'autoheal',

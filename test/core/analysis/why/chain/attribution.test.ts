@@ -55,10 +55,15 @@ test('an impact that stays without any step is due to the setup', () => {
   expect(listFaults(answer.chain!)).toEqual([]);
 });
 
-test('of two steps that each suffice, neither is named', () => {
+test('of two steps that each suffice, neither is blamed', () => {
   const { answer } = confirm(writeScenario('', cap(2), cap(4)));
   expect(answer.chain!.attribution?.cause).toBe('several_steps');
   expect(listFaults(answer.chain!)).toEqual([]);
+});
+
+test('one of several sufficient steps is given as an example', () => {
+  const { answer } = confirm(writeScenario('', cap(2), cap(4)));
+  expect(answer.why).toContain('such as: An operator ran rabbitmqctl set_policy');
 });
 
 test('of steps that share a line, none is named', () => {
