@@ -27,9 +27,9 @@ net_ticktime: 10s
 ${CLASSIC}
 ${clients()}
 chaos: [{ at: 5s, ${fault} }]`);
-    expect(listKeys(advice)).toEqual(
-      expect.arrayContaining(['type', 'republish_unconfirmed', 'watchdog', 'via']),
-    );
+    expect(listKeys(advice)).toEqual(expect.arrayContaining(['type', 'watchdog', 'via']));
+    // An outbox republishes by itself.
+    expect(advice.set!.join().match(/republish_unconfirmed=true|buffer=outbox/g)).toHaveLength(1);
     expect(listKeys(advice)).not.toContain('nodes');
   },
 );
