@@ -119,3 +119,15 @@ chaos: [{ at: 3s, kill: rabbit1 }, { at: 8s, start: rabbit1 }]
   expect(advice?.gain).toMatch(/^At full size: nacked 60 → 0/);
   expect(advice?.coverage).toMatch(/^The search ran on \d of 60 queues/);
 });
+
+test('a backlog in a green run is only searched if the run is small', () => {
+  const text = `nodes: [rabbit1]
+queues: [{ name: orders }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, rate: 1/s, stop: 3m, confirms: true } }
+  - { name: early, consume: { queue: orders, prefetch: 100, stop: 10500ms } }
+  - { name: late, consume: { queue: orders, prefetch: 100, start: 2m } }
+`;
+  expect(searched(text, { events: 10_000 }).trials.length).toBeGreaterThan(0);
+  expect(searched(text, { events: 1_000_000 }).trials.length).toBe(0);
+});

@@ -5,7 +5,7 @@ import { isUpperLimit, satisfies } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listOutcomes } from '../candidates/causes.ts';
-import { needsFix } from '../measures/needs-fix.ts';
+import { isLargeRun, needsFix } from '../measures/needs-fix.ts';
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures, listGraver } from './compare.ts';
@@ -54,6 +54,8 @@ export function listDamageLimits(
   const failed = judgement?.checked.flatMap(({ held, column }) => (held ? [] : (column ?? []))) ?? [];
   const isNarrow = name === 'expectations' && sizes.expectations > 0;
   const hasFault = listFaults(scenario).length > 0;
+  // Advice on a mere backlog must not multiply the time of a large run.
+  const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
   return ORDER.flatMap((measure): DamageLimit | [] => {
     const hasFailed =
       measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
@@ -70,7 +72,8 @@ export function listDamageLimits(
       (measure === 'redelivered' && (hasFault || sizes.duplicates === 0)) ||
       (measure === 'unroutable' && !needsFix(result)) ||
       // Beside a loss, a backlog is only the scene of the incident.
-      (measure === 'latency' && (sizes.lost > 0 || !listOutcomes(result).includes('late')));
+      (measure === 'latency' &&
+        (sizes.lost > 0 || isLargeAndGreen || !listOutcomes(result).includes('late')));
     if (isUnwanted) return [];
     const isPresent = isDamage(size);
     if (measure === 'outage' && (!isPresent || !isQuick(size)))
