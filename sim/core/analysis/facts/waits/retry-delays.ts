@@ -1,4 +1,4 @@
-/** When a message that a consumer has sent to a delay queue, by a rejection or as a copy, is due for its next attempt. */
+/** When a message that a consumer has rejected or copied into a delay queue is due for its next attempt. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { deadLetterRouted } from '../../../../model/world/records/messages.ts';
