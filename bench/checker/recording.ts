@@ -5,6 +5,7 @@
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Journal } from '../../sim/model/kernel/journal.ts';
 import { type RenderedRecord, renderRecord } from '../../sim/model/kernel/journal-text.ts';
+import { ttlElapsed } from '../../sim/model/world/records/announcements.ts';
 import * as bulk from '../../sim/model/world/records/bulk.ts';
 import { queueDepth } from '../../sim/model/world/records/cluster.ts';
 import { forwarded, linkRouted } from '../../sim/model/world/records/links.ts';
@@ -50,8 +51,8 @@ export interface TrackedCopy {
   /** When each node lost the copy, unless it has stored it again. */
   readonly destroyedOn: Map<string, number>;
   isDeadLetter: boolean;
-  /** When it arrived as a dead letter. */
-  readonly deadLetterTimesUs: number[];
+  /** When it arrived as a dead letter, and the TTL that had elapsed; Infinity for any other reason. */
+  readonly deaths: { readonly timeUs: number; readonly ttlUs: number }[];
   storedUs: number | null;
   /** The nodes whose replicas have the copy now, once for each instance. */
   readonly holders: string[];
@@ -317,7 +318,12 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
   journal.on(records.routed, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).isDeadLetter = true));
-  journal.on(records.deadLetterRouted, (record) => getCopy(record).deadLetterTimesUs.push(record.timeUs));
+  const ttlsUs = new Map<number, number>();
+  journal.on(ttlElapsed, ({ queue, durationUs }) => ttlsUs.set(queue, durationUs));
+  journal.on(records.deadLetterRouted, (record) => {
+    const ttlUs = journal.text(record.reason) === 'expired' ? ttlsUs.get(record.from) : undefined;
+    getCopy(record).deaths.push({ timeUs: record.timeUs, ttlUs: ttlUs ?? Infinity });
+  });
   journal.on(records.deadLetterKept, (record) => (getCopy(record).isKeptDeadLetter = true));
   journal.on(records.copyStored, (record) => {
     const copy = getCopy(record);
@@ -413,7 +419,7 @@ function newCopy(message: TrackedMessage, queue: string, routedUs: number): Trac
     destroyedUs: -1,
     destroyedOn: new Map(),
     isDeadLetter: false,
-    deadLetterTimesUs: [],
+    deaths: [],
     storedUs: null,
     holders: [],
     storedOn: [],

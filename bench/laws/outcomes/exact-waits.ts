@@ -83,30 +83,22 @@ export function listBacklogWaits(history: SubscriberHistory, recording: RunRecor
     .flatMap((wait) => omitWork(wait, busy));
 }
 
-/** From when each retry was due until its delivery. The quickest passage through a delay queue shows its TTL. */
+/** From when each retry was due until its delivery. */
 function listDelayedRetries({ queue }: SubscriberHistory, recording: RunRecording): readonly TimeSlice[] {
   const { causes, moves } = recording.attempts;
-  const passages = [...moves].flatMap(([delayed, targets]) => {
+  return [...moves].flatMap(([delayed, targets]) => {
     const copy = [...targets].find((target) => target.queue === queue);
     if (copy === undefined || delayed.deliveries.length > 0 || delayed.isForwarded) return [];
     const entriesUs =
-      causes.get(copy.message)?.isRetry && delayed.deadLetterTimesUs.length === 0
+      causes.get(copy.message)?.isRetry && delayed.deaths.length === 0
         ? [copy.message.publishedUs]
-        : delayed.deadLetterTimesUs;
-    return copy.deadLetterTimesUs.flatMap((backUs) => {
+        : delayed.deaths.map(({ timeUs }) => timeUs);
+    return copy.deaths.flatMap(({ timeUs: backUs, ttlUs }): TimeSlice[] => {
       const enteredUs = entriesUs.findLast((us) => us < backUs);
       const cameUs = copy.deliveries.find(({ timeUs }) => timeUs >= backUs)?.timeUs;
-      return enteredUs === undefined || cameUs === undefined
-        ? []
-        : { via: delayed.queue, enteredUs, backUs, cameUs };
+      if (enteredUs === undefined || cameUs === undefined) return [];
+      return [[Math.min(backUs, enteredUs + ttlUs), cameUs]];
     });
-  });
-  return [...groupBy(passages, ({ via }) => via).values()].flatMap((own) => {
-    const ttlUs = own.reduce(
-      (leastUs, { enteredUs, backUs }) => Math.min(leastUs, backUs - enteredUs),
-      Infinity,
-    );
-    return own.map(({ enteredUs, cameUs }): TimeSlice => [enteredUs + ttlUs, cameUs]);
   });
 }
 
@@ -158,6 +150,11 @@ function measureDelaysUs(
         (each) => each.queue !== queue && consumed.has(each.queue) && attempts.moves.has(each),
       )
     );
+  const sumTtlsUs = (copy: TrackedCopy): number => {
+    const { copies } = copy.message;
+    const source = copies.slice(0, copies.indexOf(copy)).find((each) => attempts.moves.get(each)?.has(copy));
+    return source === undefined ? 0 : sumTtlsUs(source) + (isLetter(copy) ? copy.deaths[0]!.ttlUs : 0);
+  };
   const planned = [...received.values()].map(({ copy }) => copy).filter(isPlanned);
   return new Map(
     [...groupBy(planned, ({ message }) => message.client)].map(([client, copies]) => {
@@ -165,10 +162,10 @@ function measureDelaysUs(
       const commitUs =
         spec && isPublisher(spec) ? ((spec.transaction?.messages ?? 1) - 1) * findTurnUs(spec) : 0;
       const transitUs = copies.reduce(
-        (leastUs, copy) => Math.min(leastUs, isLetter(copy) ? copy.routedUs - copy.message.publishedUs : 0),
+        (leastUs, copy) => Math.min(leastUs, copy.routedUs - copy.message.publishedUs, sumTtlsUs(copy)),
         Infinity,
       );
-      return [client, Math.max(commitUs, transitUs)];
+      return [client, commitUs + transitUs];
     }),
   );
 }

@@ -39,6 +39,7 @@ import type { PossibleConsumer, Stays } from '../messages/stays.ts';
 import type { BusyPeriods } from './busy-periods.ts';
 import type { DeliveryGap } from './delivery-gaps.ts';
 import { DueTimes } from './due-times.ts';
+import { ElapsedTtls } from './elapsed-ttls.ts';
 import { PublisherPace } from './publisher-pace.ts';
 import { RetryDelays } from './retry-delays.ts';
 import { WatchedQueue, type WatchedSubscriber } from './watched-subscribers.ts';
@@ -106,8 +107,9 @@ export class QueueWaits {
     const { accounts } = jobs;
     this.accounts = accounts;
     const purposes = new QueuePurposes(scenario);
-    this.dueTimes = new DueTimes(journal, accounts, stays, roles, purposes);
-    const retryDelays = new RetryDelays(journal, jobs, stays, roles, purposes);
+    const ttls = new ElapsedTtls(journal);
+    this.dueTimes = new DueTimes(journal, accounts, stays, roles, purposes, ttls);
+    const retryDelays = new RetryDelays(journal, jobs, stays, purposes, ttls);
     this.pace = new PublisherPace(journal, roles);
     this.watchUnsentOutputs();
     journal.on(delivered, ({ timeUs, workload, publisher, sequence, queue }) => {

@@ -2,41 +2,38 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { deadLetterRouted } from '../../../../model/world/records/messages.ts';
-import { isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { JobAccounts } from '../jobs/job-accounts.ts';
 import type { QueuePurposes } from '../jobs/queue-purposes.ts';
-import type { Roles } from '../jobs/roles.ts';
 import type { CopyAccount, QueueAccount } from '../messages/accounts.ts';
 import type { Stays } from '../messages/stays.ts';
+import type { ElapsedTtls } from './elapsed-ttls.ts';
 
 export class RetryDelays {
   /** By sequence number: when a rejected message entered its delay queue, or when it was due back. */
   private readonly timesUs = new Map<CopyAccount, Map<number, number>>();
-  /** Infinity while it is not known. */
-  private readonly ttlsUs = new Map<QueueAccount, number>();
+  private readonly delays = new Map<QueueAccount, boolean>();
 
   constructor(
     journal: Journal,
     private readonly jobs: JobAccounts,
     stays: Stays,
-    private readonly roles: Roles,
     private readonly purposes: QueuePurposes,
+    ttls: ElapsedTtls,
   ) {
     const isConsumed = ({ queue }: CopyAccount): boolean => stays.possibleConsumers(queue.name).length > 0;
     journal.on(deadLetterRouted, ({ timeUs, publisher, sequence, queue, from, reason }) => {
       const source = jobs.accounts.copies(publisher, sequence, from, 'dead_letter_routed');
       const target = jobs.accounts.routedTo(source.publisher, queue);
       if (isConsumed(source)) {
-        if (!isConsumed(target) && this.getTtlUs(target.queue) !== Infinity)
-          this.set(target, sequence, timeUs);
+        if (!isConsumed(target) && this.isDelay(target.queue)) this.set(target, sequence, timeUs);
         return;
       }
       const enteredUs = this.take(source, sequence) ?? this.findCopiedUs(source, sequence);
-      if (enteredUs === undefined || journal.text(reason) !== 'expired') return;
-      // The scenario does not show the TTL of a queue that a client declares. The quickest message does.
-      const ttlUs = Math.min(this.getTtlUs(source.queue), timeUs - enteredUs);
-      this.ttlsUs.set(source.queue, ttlUs);
-      this.set(target, sequence, enteredUs + ttlUs);
+      const ttlUs = ttls.findUs(from, reason);
+      if (enteredUs === undefined || ttlUs === Infinity) return;
+      // A policy can have raised the TTL since the message came.
+      if (isConsumed(target) || this.isDelay(target.queue))
+        this.set(target, sequence, Math.min(timeUs, enteredUs + ttlUs));
     });
   }
 
@@ -52,14 +49,12 @@ export class RetryDelays {
     getOrInsert(this.timesUs, copies, () => new Map<number, number>()).set(sequence, timeUs);
   }
 
-  private getTtlUs(queue: QueueAccount): number {
-    return getOrInsert(this.ttlsUs, queue, () => this.purposes.findTtlUs(queue.name));
+  /** Nothing comes back from any other queue without consumers, so its messages need no entries. */
+  private isDelay(queue: QueueAccount): boolean {
+    return getOrInsert(this.delays, queue, () => this.purposes.expiresOnward(queue.name));
   }
 
-  /** A handler module can give each copy a delay of its own. */
   private findCopiedUs({ publisher }: CopyAccount, sequence: number): number | undefined {
-    const { spec } = this.roles.get(publisher.workload.nameId);
-    if (spec === null || !isSubscriber(spec) || spec.handlerModule !== undefined) return undefined;
     const isRetry =
       this.jobs.getPublisherJobs(publisher).continuations.get(sequence)?.followsSuccess === false;
     const sentUs = publisher.sendTimes.of(sequence);

@@ -1,13 +1,19 @@
 /** Where a subscriber's longest wait begins and ends. The histories of its clients must show the same. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';
 import { checkOwnWaits } from '../../../../../bench/laws/outcomes/own-waits.ts';
+import { compileHandler } from '../../../../../sim/core/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+
+/** Each retry waits 3 s longer than the one before. */
+const BACKOFF = `export default ({ attempt }, { failure }) =>
+  failure === null ? {} : { publish: [{ routingKey: 'later', expirationMs: 3000 * attempt, retry: true }] };`;
+const HANDLERS = { 'backoff.ts': compileHandler('backoff.ts', BACKOFF) };
 
 /** In seconds; null if nobody waited. */
 function findWait(text: string, release = '4.1'): readonly number[] | null {
   const recording = new RunRecording(
-    loadText('edges.yaml', `name: edges\nrabbitmq: "${release}"\n${text}`)[0]!,
+    loadText('edges.yaml', `name: edges\nrabbitmq: "${release}"\n${text}`, { handlers: HANDLERS })[0]!,
   );
   const { waits } = recording.run.outcomes;
   expect(checkOwnWaits(recording, waits)).toEqual([]);
@@ -244,4 +250,39 @@ workloads:
 `;
   expect(findWait(text)).toBeNull();
   expect(findWait(`${text}chaos: [{ at: 7s, freeze: oak, for: 20s }]`)).toEqual([near(9), near(27)]);
+});
+
+describe.each([
+  ['classic', ''],
+  ['quorum', ''],
+  ['quorum', ', x-dead-letter-strategy: at-least-once, x-overflow: reject-publish'],
+])('the TTL of a %s delay queue%s', (type, strategy) => {
+  const describeRetries = (retry: string): string => `nodes: [oak]
+queues:
+  - { name: jobs }
+  - { name: later, type: ${type}, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: jobs${strategy} } }
+workloads:
+  - ${publish('messages: 1')}
+  - { name: worker, consume: { queue: jobs, prefetch: 1, ${retry} } }
+`;
+
+  test('can differ for each copy of a handler module', () => {
+    const text = describeRetries('fail_first: 3, handler: backoff.ts');
+    expect(findWait(text)).toBeNull();
+    expect(findWait(`${text}chaos: [{ at: 7s, freeze: oak, for: 20s }]`)).toEqual([near(10), near(27)]);
+  });
+});
+
+test.each([
+  ['a retry', 'messages: 1', 'fail_first: 1, retry: { mode: delay_queue, delay: 4s, attempts: 9 }'],
+  ['a countdown', 'messages: 1, client: symfony, countdown: 4s', 'ack: manual'],
+])('%s is overdue even if nothing has passed its delay queue on time', (_, publishes, consumes) => {
+  const text = `nodes: [oak]
+queues: [{ name: jobs }]
+workloads:
+  - ${publish(publishes)}
+  - { name: worker, consume: { queue: jobs, prefetch: 1, ${consumes} } }
+`;
+  expect(findWait(text)).toBeNull();
+  expect(findWait(`${text}chaos: [{ at: 3s, freeze: oak, for: 20s }]`)).toEqual([near(5), near(23)]);
 });

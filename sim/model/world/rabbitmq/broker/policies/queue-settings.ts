@@ -4,7 +4,7 @@
  * it uses these settings.
  */
 import { toResourceName, getVhost } from '../../../records/resource-name.ts';
-import type { FieldValue } from '../amqp/basic-message.ts';
+import type { BasicMessage, FieldValue } from '../amqp/basic-message.ts';
 import type { QueueRecord } from '../queue-record.ts';
 
 export type Overflow = 'drop-head' | 'reject-publish' | 'reject-publish-dlx';
@@ -61,6 +61,11 @@ export function readQueueSettings(record: QueueRecord): QueueSettings {
             routingKey: readTextSetting(record, 'dead-letter-routing-key'),
           },
   };
+}
+
+/** The smaller time to live of a queue and a message; Infinity if neither has one. */
+export function computeTtlUs(queueTtlUs: number | null, { properties }: BasicMessage): number {
+  return Math.min(queueTtlUs ?? Infinity, (properties.expirationMs ?? Infinity) * US_PER_MS);
 }
 
 export function haveSameSettings(a: QueueRecord, b: QueueRecord): boolean {

@@ -4,9 +4,10 @@
  * no limits: they repeat the leader's steps (MIR-10).
  */
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
-import { publishDeadLetter, takesDeadLetters } from '../../broker/policies/dead-letter.ts';
+import { announceTtl, publishDeadLetter, takesDeadLetters } from '../../broker/policies/dead-letter.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 import {
+  computeTtlUs,
   NO_SETTINGS,
   readQueueSettings,
   saysNothing,
@@ -80,11 +81,8 @@ export class QueueLimits {
 
   /** Expiry time of a message that arrives now, by the smaller time to live of queue and message; 0 for never. */
   computeExpiry(message: BasicMessage): number {
-    const { messageTtlUs } = this.settings;
-    const { expirationMs } = message.properties;
-    if (messageTtlUs === null && expirationMs === undefined) return 0;
-    const ownUs = expirationMs === undefined ? Infinity : expirationMs * US_PER_MS;
-    return this.limited.process.vm.systemTimeUs + Math.min(messageTtlUs ?? Infinity, ownUs);
+    const ttlUs = computeTtlUs(this.settings.messageTtlUs, message);
+    return ttlUs === Infinity ? 0 : this.limited.process.vm.systemTimeUs + ttlUs;
   }
 
   /** True if a message that no consumer takes at once is not stored: no time to live, and no dead letters. */
@@ -258,6 +256,7 @@ export class QueueLimits {
     context.counters?.died('classic', 'at_most_once', reason);
     process.spend(DEAD_LETTER_COST_US);
     this.cite(records.ended(message, 'dead_lettered', BRK_40, reason), message, reason);
+    if (reason === 'expired') announceTtl(context, message, queue, this.settings.messageTtlUs);
     let dead = message;
     if (this.encoded?.has(message) === true) {
       context.vm.markRule(BRK_69);

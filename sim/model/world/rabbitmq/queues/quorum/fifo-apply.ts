@@ -1,6 +1,7 @@
 /** Applies the commands of a quorum queue to its state (`rabbit_fifo:apply/3`), in the same order on all members. */
 import type { Pid } from '../../../erlang/message.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import { computeTtlUs } from '../../broker/policies/queue-settings.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
 import type { CommandOf, ConsumerId, FifoCommand, FifoReply } from './commands.ts';
 import type { DeadLetterWorkerPid } from './dead-letter-worker.ts';
@@ -206,16 +207,9 @@ function notePriorities(state: FifoState, { records }: ApplyContext): void {
 }
 
 /** Expiry time, 0 for never. The smaller time to live of queue and message counts, but at least one millisecond. */
-function computeExpiry(
-  { config }: FifoState,
-  { timeUs }: ApplyContext,
-  { properties }: BasicMessage,
-): number {
-  const { messageTtlUs } = config;
-  const { expirationMs } = properties;
-  if (messageTtlUs === null && expirationMs === undefined) return 0;
-  const ownUs = expirationMs === undefined ? Infinity : expirationMs * US_PER_MS;
-  return timeUs + Math.max(Math.min(messageTtlUs ?? Infinity, ownUs), US_PER_MS);
+function computeExpiry({ config }: FifoState, { timeUs }: ApplyContext, message: BasicMessage): number {
+  const ttlUs = computeTtlUs(config.messageTtlUs, message);
+  return ttlUs === Infinity ? 0 : timeUs + Math.max(ttlUs, US_PER_MS);
 }
 
 function register(state: FifoState, context: ApplyContext, pid: ChannelPid): FifoReply {
