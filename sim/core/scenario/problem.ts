@@ -38,8 +38,11 @@ export type ProblemDetail =
   | { readonly kind: 'no_map' }
   /** No list has the name of this object. */
   | { readonly kind: 'unknown_name' }
-  /** RabbitMQ knows the setting, the simulator does not. `ofAny` is the message without the name of the setting. */
-  | { readonly kind: 'unmodelled_setting'; readonly ofAny: string };
+  /**
+   * RabbitMQ knows the setting, the simulator does not. `ofAny` is the message without the name of the setting.
+   * `isNewer`: only a later version than the scenario's is known to have it.
+   */
+  | { readonly kind: 'unmodelled_setting'; readonly ofAny: string; readonly isNewer: boolean };
 
 /** Maximum number of problems that are shown. */
 export const problemLimit = 20;

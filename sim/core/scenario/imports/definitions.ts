@@ -106,7 +106,7 @@ export function mergeDefinitions(
     if (remarksOfDefinitions.includes(name) || (!lists.has(name) && isEmpty(pair.value))) continue;
     if (!lists.has(name) && name !== globalParameters) {
       const hint = formatHint(name, [...lists.keys(), globalParameters]);
-      leftOut.note(`"${name.slice(0, 60)}"`, `no part of definitions${hint}`);
+      leftOut.note(`"${name.slice(0, 60)}"`, `unknown key${hint}`);
     } else if (!isSeq(pair.value)) {
       const message = `"${name}" must be a list`;
       problems.push({ kind: 'invalid', ...locateInOrigin(origin, pair.value), message });

@@ -5,6 +5,7 @@ import { formatFlowValue, formatKey } from '../../../core/public/language.ts';
 import type { DataMap } from '../../../core/public/parsing.ts';
 import { BindingGraph, type Scenario } from '../../../core/public/scenario.ts';
 import { groupBy } from '../../../core/public/utilities.ts';
+import { getVersion } from '../../../core/public/versions.ts';
 import { formatCheck } from '../readers/cluster/write-scenario.ts';
 import type { ClusterFacts } from '../readers/management/facts.ts';
 import { formatScenarioData } from '../readers/management/format-scenario-data.ts';
@@ -19,7 +20,7 @@ interface FirstCheck extends Omit<CheckText, 'scenario'> {
 const MAY_STAY_PARTITIONED = { ends: ['healthy', 'partitioned'] };
 
 export function writeFirstCheck(cluster: ModelledCluster, out: string | undefined): FirstCheck {
-  const { model, runtime, deployment, partitionHandling } = cluster;
+  const { model, runtime, deployment } = cluster;
   if (runtime !== null)
     return {
       text: model.generated!.text + writeFirstFault(runtime) + writeFurtherChecks(model.load()),
@@ -27,8 +28,8 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
       unchecked: [],
     };
   const files = deployment!.scenario!;
-  const isStrategyGuessed =
-    partitionHandling === 'ignore' && !knows(cluster, 'partitionHandling') && !files.withholdsChecks;
+  const missing = files.withholdsChecks ? null : findMissingFact(cluster);
+  const isStrategyGuessed = missing !== null;
   const { text, scenario, freshness } = writeCheckText(files, model.load(), out, isStrategyGuessed);
   const idle = new Set(listUnusedBindings(scenario, new BindingGraph(scenario)).map(nameBinding));
   const allow = {
@@ -46,10 +47,22 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
     freshness,
     unchecked: [
       isStrategyGuessed &&
-        'that the nodes rejoin after a partition: that check is off until the strategy is known',
+        `that the nodes rejoin after a partition: that check is off until the ${missing} is known`,
       idle.size > 0 && 'that the bindings under allow.idle_binding work: they get no messages',
     ].filter((entry) => entry !== false),
   };
+}
+
+/** What has to be known before the strategy `ignore` gets a verdict; null if nothing, or if the cluster has another. */
+function findMissingFact(cluster: ModelledCluster): 'strategy' | 'version' | null {
+  if (cluster.partitionHandling !== 'ignore') return null;
+  if (!knows(cluster, 'partitionHandling')) return 'strategy';
+  // A cluster with Khepri has no reason to name a strategy.
+  const mayHaveKhepri = cluster.origins.partitionHandling.kind === 'default' && !knows(cluster, 'version');
+  const { nodes, rabbitmq } = cluster.model.load();
+  return mayHaveKhepri && nodes.length > 1 && getVersion(rabbitmq).metadataStore === 'mnesia'
+    ? 'version'
+    : null;
 }
 
 /** More lines for `expect`, with which the text ends. */

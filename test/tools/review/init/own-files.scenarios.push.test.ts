@@ -9,6 +9,7 @@ import { createPatch } from '../../../../sim/core/fixes/patch-file/patch.ts';
 import { listUnusedBindings, loadText } from '../../../../sim/core/public/files.ts';
 import { UsageError } from '../../../../sim/core/public/parsing.ts';
 import { BindingGraph } from '../../../../sim/core/public/scenario.ts';
+import { confRows, compareVersions, DEFAULT_VERSION } from '../../../../sim/core/public/versions.ts';
 import { check } from '../../../../sim/tools/review/check/check.ts';
 import { init } from '../../../../sim/tools/review/init/init.ts';
 import { repository } from '../readers/project/repository.ts';
@@ -57,6 +58,13 @@ async function generate(
     written: parse(result.scenario),
     load: () => loadText(target, result.scenario)[0]!,
   };
+}
+
+/** `conf` is the text of a `rabbitmq.conf`. */
+async function generateWithConf(definitions: object, conf: string | null) {
+  const files = conf === null ? [] : [path.join(repository({ 'rabbitmq.conf': conf }), 'rabbitmq.conf')];
+  const { scenario } = await init({ definitions: save(definitions), conf: files, nodes: 'a,b,c' });
+  return { written: parse(scenario), loaded: loadText('check.yaml', scenario)[0]! };
 }
 
 describe('a scenario beside its definitions', () => {
@@ -158,19 +166,15 @@ test.each<[string, object]>([
 });
 
 test.each([
-  [null, 'passed'],
-  ['cluster_partition_handling = ignore', 'failed'],
-  ['heartbeat = 30', 'failed'],
+  ['3.13.7', null, 'passed'],
+  ['3.13.7', 'cluster_partition_handling = ignore', 'failed'],
+  ['3.13.7', 'heartbeat = 30', 'failed'],
+  [undefined, 'cluster_partition_handling = ignore', 'failed'],
+  [undefined, 'heartbeat = 30', 'passed'],
 ])(
-  'a lasting partition only counts if the files decide the strategy: with %s, the run has %s',
-  async (text, verdict) => {
-    const conf = text === null ? [] : [path.join(repository({ 'rabbitmq.conf': text }), 'rabbitmq.conf')];
-    const { scenario } = await init({
-      definitions: save({ rabbit_version: '3.13.7' }),
-      conf,
-      nodes: 'a,b,c',
-    });
-    const loaded = loadText('check.yaml', scenario)[0]!;
+  'a lasting partition only counts if the files decide the strategy: on %s with %s, the run has %s',
+  async (release, conf, verdict) => {
+    const { loaded } = await generateWithConf({ rabbit_version: release }, conf);
     expect(simulate(loaded).result.verdict).toBe(verdict);
     expect(loaded.assumed!.some((entry) => entry.includes('rejoin'))).toBe(verdict === 'passed');
   },
@@ -200,6 +204,29 @@ test.each<[object, string]>([
   const { written } = await generate(definitions);
   expect(written.rabbitmq).toBe(version);
   expect(written.assumed).toContain(`RabbitMQ ${version}`);
+});
+
+const LATER_SETTINGS = [...confRows].filter(
+  ([, { since = DEFAULT_VERSION }]) => compareVersions(since, DEFAULT_VERSION) > 0,
+);
+
+test.each(LATER_SETTINGS)('the assumed version is the first with the setting %s', async (key, { since }) => {
+  const attempts = await Promise.all(['1', 'true'].map((value) => generateWithConf({}, `${key} = ${value}`)));
+  const { written } = attempts.find((each) => each.written.config?.[key] !== undefined) ?? {};
+  expect(written?.rabbitmq).toBe(since);
+});
+
+test.each<[string, object, string]>([
+  ['default_queue_type = quorum', {}, '3.12'],
+  ['node_tags.rack = left', {}, '4.0'],
+  ['node_tags.rack = left\ncluster_tags.site = east', policy({ definition: { 'ha-mode': 'all' } }), '3.10'],
+])('with %j and %j, the assumed version is %s', async (conf, definitions, version) => {
+  expect((await generateWithConf(definitions, conf)).written.rabbitmq).toBe(version);
+});
+
+test('a check on an assumed version with Khepri has a verdict on partitions', async () => {
+  const { written } = await generateWithConf({}, 'cluster_exchange_limit = 500');
+  expect(written).toMatchObject({ rabbitmq: '4.2', expect: { ends: 'healthy' } });
 });
 
 test.each<[object, number]>([

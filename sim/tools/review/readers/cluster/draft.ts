@@ -28,6 +28,8 @@ export class ScenarioDraft {
   private rowOfLine = new Map<number, DraftRow>();
   /** Problems of settings that RabbitMQ itself refuses, by the keys of the settings. */
   readonly invalidSettings = new Map<string, Problem>();
+  /** The settings that were left out, because only a later version is known to have them. */
+  readonly newerSettings = new Set<DraftRow>();
   /** The rows from the user's files that have a mistake, each with its fields before anything was refused. */
   private readonly invalidFields = new Map<DraftRow, DataMap>();
 
@@ -76,6 +78,7 @@ export class ScenarioDraft {
         const advice = kind === 'invalid' && hint !== undefined ? `; ${hint}` : '';
         if (kind === 'invalid' && row.settingKey !== null) this.invalidSettings.set(row.settingKey, problem);
         if (kind === 'invalid' && row.serves === null) getOrInsert(this.invalidFields, row, () => row.data);
+        if (fault?.kind === 'unmodelled_setting' && fault.isNewer) this.newerSettings.add(row);
         const reason = fault?.kind === 'unmodelled_setting' ? fault.ofAny : message;
         row.refuse(column - 1, toPrintable(reason) + toPrintable(advice), lists.get(row));
       }

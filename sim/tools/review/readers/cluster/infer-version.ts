@@ -10,7 +10,7 @@ import { type DefinitionLists, readTextField } from './definitions.ts';
 import type { FirstScenario } from './write-scenario.ts';
 import { toMap } from '../../../../core/public/parsing.ts';
 
-/** The scenario for the oldest version, from the default on, that refuses the fewest of the files' rows. */
+/** The scenario for the oldest version, from the default on, that fits the files best. */
 export function writeForOldestFit<Written extends FirstScenario>(
   { queues, policies, operatorPolicies }: DefinitionLists,
   write: (series: string) => Written,
@@ -26,9 +26,14 @@ export function writeForOldestFit<Written extends FirstScenario>(
       [DEFAULT_VERSION, ...needed].every((since) => compareVersions(series, since) >= 0) &&
       (!wantsNoLimit || getVersion(series).hasUnlimitedDeliveries),
   );
+  const mirrors = policies.some((policy) => 'ha-mode' in toMap(policy['definition']));
   return later.reduce((best, series) => {
-    if (best.invalidRows.length === 0) return best;
+    // For most newer settings the first version is not known, so they cannot outweigh a refusal or a mirror.
+    const mayGainSettings = best.newerSettings > 0 && (!mirrors || getVersion(series).mirrorsQueues);
+    if (best.invalidRows.length === 0 && !mayGainSettings) return best;
     const written = write(series);
-    return written.invalidRows.length < best.invalidRows.length ? written : best;
+    const gain = best.invalidRows.length - written.invalidRows.length;
+    const isBetter = gain === 0 ? mayGainSettings && written.newerSettings < best.newerSettings : gain > 0;
+    return isBetter ? written : best;
   }, write(oldest!));
 }

@@ -93,6 +93,8 @@ export interface FirstScenario {
   /** The same scenario with `definitions: FILE`, if the request has such a file. It has not been loaded. */
   readonly loadingText: string | undefined;
   readonly invalidRows: readonly InvalidRow[];
+  /** The number of settings that only a later version is known to have. */
+  readonly newerSettings: number;
   /** The text without the guessed fault, the time to settle and the expectations. */
   readonly withoutGuessedFault: string;
   /** The number of rows that could not be imported from the files, and appear as comments. */
@@ -192,6 +194,7 @@ export function writeFirstScenario(
     text,
     loadingText: loadedFile && draft.formatWith((all) => toLoadedSections(all, repeated, loadedFile)),
     invalidRows: draft.invalidRows,
+    newerSettings: draft.newerSettings.size,
     withoutGuessedFault: draft.withoutFoot,
     leftOut: draft.leftOut,
     invalidSettings: draft.invalidSettings,
@@ -263,7 +266,7 @@ function formatHeader(
 function describeFault([first = '', ...others]: readonly string[], arePods: boolean): string {
   if (arePods) return 'All pods are deleted';
   return others.length > 0
-    ? `A network partition isolates ${formatFlowValue(first)}`
+    ? `A network partition isolates node ${formatFlowValue(first)}`
     : 'The only node is killed';
 }
 
@@ -481,8 +484,8 @@ function formatFaultRows([first = '', ...others]: readonly string[], lasts: stri
 const HEALTHY_ENDING =
   '  ends: healthy # every node is back in the cluster. If a fault never ends, write: degraded';
 const OPEN_ENDING = [
-  '  # The assumed strategy, ignore, leaves the cluster partitioned. Once cluster_partition_handling is yours, write',
-  '  # "ends: healthy", and remove under_faults and the allowed risk below:',
+  '  # The assumed strategy, ignore, leaves the cluster partitioned. Once rabbitmq and cluster_partition_handling are',
+  '  # yours, write "ends: healthy", and remove under_faults and the allowed risk below:',
   '  ends: [healthy, partitioned]',
 ];
 
