@@ -5,7 +5,7 @@ import { OWN_FAULTS } from './own-faults.ts';
 import type { SearchResult } from './search.ts';
 import { createAnswer } from '../../analysis/result/create-answer.ts';
 import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
-import { formatCounted, list } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatShortList, list, quote } from '../../analysis/words/phrases.ts';
 import {
   impactWords,
   describePrice,
@@ -15,6 +15,7 @@ import {
   nameImpact,
 } from './wording.ts';
 import { countErrors } from './try-all.ts';
+import type { Weakness } from './weaknesses.ts';
 
 /**
  * `ofWorst` is the tested advice for the worst finding. `command` is the search with the best change; empty if there is
@@ -119,24 +120,30 @@ function describeShare(some: number, findings: number): string {
   return findings === 2 ? 'both weaknesses' : `all ${findings} weaknesses`;
 }
 
-/** Adds what helps against the other findings. */
+/** Adds what helps against the other findings, or against the only one if its advice is no cure. */
 function addOtherRemedies(
   advice: Advice,
   { best, unfinished, findings: { length: findings } }: SearchResult,
 ): Advice {
-  if (findings === 1 || unfinished.includes('remedies')) return advice;
+  const isComplete = findings === 1 && (best === null || advice.kind !== 'mitigation');
+  if (isComplete || unfinished.includes('remedies')) return advice;
 
   const others =
     best === null
       ? 'None of the tested changes prevents the other weaknesses.'
-      : `To prevent ${describeShare(best.prevents.length, findings)}, use ${best.change}.${best.prevents.length + best.left.length > findings ? describeRemaining(best) : ''}`;
-  return { ...advice, price: `${advice.price} ${others}`.trimStart() };
+      : `To prevent ${describeShare(best.prevents.length, findings)}, use ${best.change}.${describeUnseen(best)}`;
+  const steps = advice.step_table;
+  return {
+    ...advice,
+    price: `${advice.price} ${others}`.trimStart(),
+    ...(steps && { step_table: { ...steps, remarks: [...steps.remarks, others] } }),
+  };
 }
 
-function describeRemaining({ left: { length } }: BestRemedy): string {
-  return length === 0
+function describeUnseen({ unseen }: BestRemedy): string {
+  return unseen === 0
     ? ''
-    : ` With that change, ${formatCounted(length, 'weakness remains', 'weaknesses remain')}.`;
+    : ` With that change, single faults show ${formatCounted(unseen, 'weakness that was', 'weaknesses that were')} not seen before.`;
 }
 
 function buildAdvice(
@@ -154,7 +161,7 @@ function buildAdvice(
   const prevented = describeShare(prevents.length, findings);
   return {
     sentence: `Use ${best.change}.`,
-    gain: `This prevents ${prevented}.${describeRemaining(best)}`,
+    gain: `This prevents ${prevented}.${describeUnseen(best)}`,
     price: describePrice(best),
     coverage: `${prevents.includes(0) ? '' : 'It does not prevent the worst one. '}Tested against ${formatCounted(best.tried, 'fault')}.`,
     lines: best.lines,
@@ -176,12 +183,23 @@ function buildTable({ findings, remedies }: SearchResult): AnswerTable {
   return {
     title: 'Weakness',
     columns: shown.map(({ change }) => change),
-    rows: findings.map((finding, nth) => ({
-      name: `${nameImpact(finding.impact).label} ${describeWhen(finding.placed)}`,
+    rows: nameRows(findings).map((name, nth) => ({
+      name,
       cells: shown.map((remedy) => buildCell(remedy, nth)),
       role: 'other',
       remark: '',
       set: [],
     })),
   };
+}
+
+/** One fault can do the same damage to several queues, or in several ways. */
+function nameRows(findings: readonly Weakness[]): readonly string[] {
+  const names = findings.map(({ impact, placed }) => `${nameImpact(impact).label} ${describeWhen(placed)}`);
+  return names.map((name, nth) => {
+    const { queues, hazard } = findings[nth]!.impact;
+    const marks = [formatShortList(queues.map(quote), 1), hazard].filter((mark) => mark !== '');
+    const isUnique = names.indexOf(name) === names.lastIndexOf(name);
+    return isUnique || marks.length === 0 ? name : `${name} (${marks.join(', ')})`;
+  });
 }

@@ -151,6 +151,8 @@ export interface BestRemedy extends ClusterRemedy {
   /** The number of faults that the remedy was retested against. `left` has the weaknesses that remain. */
   readonly tried: number;
   readonly left: readonly Weakness[];
+  /** How many of these the search had not seen without the remedy. */
+  readonly unseen: number;
 }
 
 /** Runs every single fault with the remedy. Null if it then prevents none of the `known` weaknesses. */
@@ -174,7 +176,9 @@ export function* retestRemedy(
   };
   const left = findings.ranked();
   const prevented = remedy.prevents.filter((nth) => !left.some((each) => existedBefore(known[nth]!, each)));
-  return prevented.length === 0 ? null : { ...remedy, prevents: prevented, tried: experiments.length, left };
+  if (prevented.length === 0) return null;
+  const unseen = left.filter((each) => !known.some((old) => existedBefore(old, each))).length;
+  return { ...remedy, prevents: prevented, tried: experiments.length, left, unseen };
 }
 
 /** True if the same faults had this impact before the change. */
@@ -188,13 +192,27 @@ export function dropDisproved(
   best: BestRemedy | null,
 ): readonly ClusterRemedy[] {
   if (best === null) return single;
-  const parts = new Set(best.changes.map(formatChange));
   return single
-    .map((remedy) => {
-      const isPart = remedy.changes.every((change) => parts.has(formatChange(change)));
-      return isPart
+    .map((remedy) =>
+      isSubset(remedy, best)
         ? { ...remedy, prevents: remedy.prevents.filter((nth) => best.prevents.includes(nth)) }
-        : remedy;
-    })
+        : remedy,
+    )
     .filter(({ prevents }) => prevents.length > 0);
+}
+
+/** The remedies that prevent the weakness with this index, without those of which a part suffices. */
+export function listSmallestRemedies(
+  remedies: readonly ClusterRemedy[],
+  nth: number,
+): readonly ClusterRemedy[] {
+  const effective = remedies.filter(({ prevents }) => prevents.includes(nth));
+  return effective.filter(
+    (whole) => !effective.some((part) => isSubset(part, whole) && !isSubset(whole, part)),
+  );
+}
+
+function isSubset(part: ClusterRemedy, whole: ClusterRemedy): boolean {
+  const changes = new Set(whole.changes.map(formatChange));
+  return part.changes.every((change) => changes.has(formatChange(change)));
 }

@@ -17,7 +17,7 @@ import {
 import { type Draft, formatDraft, setKeys } from '../../fixes/edits/draft.ts';
 import { buildFaultMap, type FaultMapReport } from './fault-map.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
-import { type Weakness, Weaknesses } from './weaknesses.ts';
+import { EXAMINED_MAX, type Weakness, Weaknesses } from './weaknesses.ts';
 import { type JudgedImpact, ImpactJudge, type ImpactOptions, isContainedIn } from './impact-judge.ts';
 import { Instants } from './instants.ts';
 import { OWN_FAULTS, placeOwnFaults } from './own-faults.ts';
@@ -87,7 +87,7 @@ export interface Exploration {
 export function* search(scenario: Scenario, asked: SearchOptions): Rounds<SearchResult> {
   const options = { ...asked, handlers: listHandlerModules(scenario) };
   const { stage, findings, covered, harmless } = yield* explore(scenario, options);
-  const reproduced = findings.slice(0, FILES_MAX);
+  const reproduced = findings.slice(0, EXAMINED_MAX);
   const until = <Result>(work: keyof typeof DEADLINES, rounds: Rounds<Result>): Rounds<Result | null> =>
     runUntil(guardPlanning(rounds, options.deadline), () => options.isLate?.(DEADLINES[work]) === true);
   const reproductions = reproduced.map((finding, nth) =>
@@ -100,7 +100,7 @@ export function* search(scenario: Scenario, asked: SearchOptions): Rounds<Search
   const shares = reproduced.map((_, nth) =>
     files[nth] ? files[nth].file.shown / files[nth].file.of : UNKNOWN_SHARE,
   );
-  const tested = yield* until('remedies', findRemedies(scenario, reproduced, shares, options));
+  const tested = yield* until('remedies', findRemedies(scenario, findings, shares, options));
   const [worst] = files;
   const map = worst
     ? yield* until('map', buildFaultMap(worst.reproduction, reproduced[0]!.placed, options))
@@ -130,7 +130,7 @@ function* findRemedies(
   shares: readonly number[],
   options: SearchOptions,
 ): Rounds<Pick<SearchResult, 'remedies' | 'best'>> {
-  const remedies = yield* testRemedies(scenario, findings, shares, options);
+  const remedies = yield* testRemedies(scenario, findings.slice(0, EXAMINED_MAX), shares, options);
   const best = remedies[0] ? yield* retestRemedy(scenario, remedies[0], findings, options) : null;
   return { remedies: dropDisproved(remedies, best), best };
 }
@@ -210,9 +210,6 @@ function* tryOwnFaults(
     };
   return [{ what: OWN_FAULTS, tried, of: 1 }];
 }
-
-/** Number of findings that get a file. Nobody reads more at once. */
-const FILES_MAX = 10;
 
 function* buildReproduction(
   stage: Stage,

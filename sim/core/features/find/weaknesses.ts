@@ -5,6 +5,9 @@ import { compareWeaknesses, toWeaknessKey, type JudgedImpact, type ImpactJudge }
 import type { ExperimentImpact } from './memory.ts';
 import type { TimedFault } from './stage.ts';
 
+/** So many of the worst weaknesses get a file and a tested fix. Nobody reads more at once. */
+export const EXAMINED_MAX = 10;
+
 export interface Weakness {
   readonly impact: JudgedImpact;
   /** The faults of the simplest experiment that reproduces it; empty if it needs no fault. */

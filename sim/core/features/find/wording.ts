@@ -7,11 +7,11 @@ import {
   formatNumber,
   formatSeconds,
 } from '../../analysis/words/phrases.ts';
-import type { ClusterRemedy } from './cluster-remedies.ts';
+import { type ClusterRemedy, listSmallestRemedies } from './cluster-remedies.ts';
 import type { FollowUp, SearchResult } from './search.ts';
 import type { JudgedImpact, WeaknessKind } from './impact-judge.ts';
 import { type Severity } from '../../analysis/result/finding.ts';
-import { type Weakness } from './weaknesses.ts';
+import { EXAMINED_MAX, type Weakness } from './weaknesses.ts';
 import { type TimedFault } from './stage.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import { type SearchCoverage, countLeftOut } from './try-all.ts';
@@ -192,9 +192,10 @@ export function describeRemedy(
   placed: readonly TimedFault[],
   nth: number,
 ): string {
+  if (nth >= EXAMINED_MAX) return `Changes were only tested against the ${EXAMINED_MAX} worst weaknesses.`;
   if (unfinished.includes('remedies'))
     return 'The time budget ran out before changes were tested against this.';
-  const fixes = remedies.filter((remedy) => remedy.prevents.includes(nth)).map(({ change }) => change);
+  const fixes = listSmallestRemedies(remedies, nth).map(({ change }) => change);
   if (fixes.length > 0) return `Prevented by ${fixes.join(', or by ')}.`;
   return placed.some(({ fault }) => fault.gone.length > 1)
     ? 'No setting prevents this. Spread the nodes so that every rack holds fewer than half of them.'
