@@ -5,7 +5,7 @@
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Journal } from '../../sim/model/kernel/journal.ts';
 import { type RenderedRecord, renderRecord } from '../../sim/model/kernel/journal-text.ts';
-import { ttlElapsed } from '../../sim/model/world/records/announcements.ts';
+import { ttlBegan } from '../../sim/model/world/records/announcements.ts';
 import * as bulk from '../../sim/model/world/records/bulk.ts';
 import { queueDepth } from '../../sim/model/world/records/cluster.ts';
 import { forwarded, linkRouted } from '../../sim/model/world/records/links.ts';
@@ -51,7 +51,7 @@ export interface TrackedCopy {
   /** When each node lost the copy, unless it has stored it again. */
   readonly destroyedOn: Map<string, number>;
   isDeadLetter: boolean;
-  /** When it arrived as a dead letter, and the TTL that had elapsed; Infinity for any other reason. */
+  /** When it arrived as a dead letter, and its TTL in the queue before; Infinity if it had none. */
   readonly deaths: { readonly timeUs: number; readonly ttlUs: number }[];
   storedUs: number | null;
   /** The nodes whose replicas have the copy now, once for each instance. */
@@ -318,11 +318,12 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
   journal.on(records.routed, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).isDeadLetter = true));
-  const ttlsUs = new Map<number, number>();
-  journal.on(ttlElapsed, ({ queue, durationUs }) => ttlsUs.set(queue, durationUs));
+  const ttlsUs = new Map<TrackedCopy, number>();
+  journal.on(ttlBegan, (record) => ttlsUs.set(getCopy(record), record.durationUs));
   journal.on(records.deadLetterRouted, (record) => {
-    const ttlUs = journal.text(record.reason) === 'expired' ? ttlsUs.get(record.from) : undefined;
-    getCopy(record).deaths.push({ timeUs: record.timeUs, ttlUs: ttlUs ?? Infinity });
+    const { timeUs, publisher, sequence, from } = record;
+    const ttlUs = ttlsUs.get(getCopy({ timeUs, publisher, sequence, queue: from })) ?? Infinity;
+    getCopy(record).deaths.push({ timeUs, ttlUs });
   });
   journal.on(records.deadLetterKept, (record) => (getCopy(record).isKeptDeadLetter = true));
   journal.on(records.copyStored, (record) => {

@@ -41,5 +41,5 @@ export const mirrorEnded = record('mirror_ended', 'queue node explains');
 export const handlersOccupied = record('handlers_occupied', 'client elapsed duration');
 /** The node lists these peers as partitioned, separated by spaces, until the next list or its stop. */
 export const partitionsListed = record('partitions_listed', 'node members');
-/** Precedes the `dead_letter_routed` records of a message that has expired in `queue`. `duration` was its TTL there. */
-export const ttlElapsed = record('ttl_elapsed', 'queue duration');
+/** A queue with a dead-letter exchange takes a message with this TTL. A later policy does not change it. */
+export const ttlBegan = record('ttl_began', 'message queue duration');

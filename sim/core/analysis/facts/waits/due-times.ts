@@ -10,7 +10,7 @@ import type { Accounts, CopyAccount } from '../messages/accounts.ts';
 import { computeTurnUs } from '../messages/availability.ts';
 import { CopyFlag } from '../messages/message-flags.ts';
 import type { Stays } from '../messages/stays.ts';
-import type { ElapsedTtls } from './elapsed-ttls.ts';
+import type { MessageTtls } from './message-ttls.ts';
 
 export class DueTimes {
   /** For copies that come from other queues: the planned time from the publish, by the queue before. */
@@ -23,23 +23,23 @@ export class DueTimes {
     private readonly stays: Stays,
     private readonly roles: Roles,
     private readonly purposes: QueuePurposes,
-    ttls: ElapsedTtls,
+    ttls: MessageTtls,
   ) {
     journal.on(linkRouted, ({ publisher, sequence, queue, from }) => {
       const source = accounts.copies(publisher, sequence, from, 'link_routed');
       const target = accounts.routedTo(source.publisher, queue);
       if (target.flags.get(sequence) === 0) this.getSources(target).set(source, this.findDelayUs(source));
     });
-    journal.on(deadLetterRouted, ({ publisher, sequence, queue, from, reason }) => {
+    journal.on(deadLetterRouted, ({ publisher, sequence, queue, from }) => {
       const source = accounts.copies(publisher, sequence, from, 'dead_letter_routed');
       const target = accounts.routedTo(source.publisher, queue);
       if (target.flags.get(sequence) !== 0) return;
       const sources = this.getSources(target);
       if (!this.isDelay(source)) return void sources.set(source, Infinity);
-      // A length limit lets some messages out early, which does not change when the others are due.
+      // A length limit lets some messages out early, which does not change when they are due.
       const enteredUs = this.findDelayUs(source);
       const knownUs = sources.get(source) ?? enteredUs + this.findTtlUs(source);
-      sources.set(source, Math.min(knownUs, enteredUs + ttls.findUs(from, reason)));
+      sources.set(source, Math.min(knownUs, enteredUs + ttls.findUs(source, sequence)));
     });
   }
 

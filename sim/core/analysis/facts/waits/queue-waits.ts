@@ -39,7 +39,7 @@ import type { PossibleConsumer, Stays } from '../messages/stays.ts';
 import type { BusyPeriods } from './busy-periods.ts';
 import type { DeliveryGap } from './delivery-gaps.ts';
 import { DueTimes } from './due-times.ts';
-import { ElapsedTtls } from './elapsed-ttls.ts';
+import { MessageTtls } from './message-ttls.ts';
 import { PublisherPace } from './publisher-pace.ts';
 import { RetryDelays } from './retry-delays.ts';
 import { WatchedQueue, type WatchedSubscriber } from './watched-subscribers.ts';
@@ -107,7 +107,7 @@ export class QueueWaits {
     const { accounts } = jobs;
     this.accounts = accounts;
     const purposes = new QueuePurposes(scenario);
-    const ttls = new ElapsedTtls(journal);
+    const ttls = new MessageTtls(journal, accounts);
     this.dueTimes = new DueTimes(journal, accounts, stays, roles, purposes, ttls);
     const retryDelays = new RetryDelays(journal, jobs, stays, purposes, ttls);
     this.pace = new PublisherPace(journal, roles);

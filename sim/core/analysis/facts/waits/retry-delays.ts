@@ -6,7 +6,7 @@ import type { JobAccounts } from '../jobs/job-accounts.ts';
 import type { QueuePurposes } from '../jobs/queue-purposes.ts';
 import type { CopyAccount, QueueAccount } from '../messages/accounts.ts';
 import type { Stays } from '../messages/stays.ts';
-import type { ElapsedTtls } from './elapsed-ttls.ts';
+import type { MessageTtls } from './message-ttls.ts';
 
 export class RetryDelays {
   /** By sequence number: when a rejected message entered its delay queue, or when it was due back. */
@@ -18,7 +18,7 @@ export class RetryDelays {
     private readonly jobs: JobAccounts,
     stays: Stays,
     private readonly purposes: QueuePurposes,
-    ttls: ElapsedTtls,
+    ttls: MessageTtls,
   ) {
     const isConsumed = ({ queue }: CopyAccount): boolean => stays.possibleConsumers(queue.name).length > 0;
     journal.on(deadLetterRouted, ({ timeUs, publisher, sequence, queue, from, reason }) => {
@@ -29,11 +29,9 @@ export class RetryDelays {
         return;
       }
       const enteredUs = this.take(source, sequence) ?? this.findCopiedUs(source, sequence);
-      const ttlUs = ttls.findUs(from, reason);
-      if (enteredUs === undefined || ttlUs === Infinity) return;
-      // A policy can have raised the TTL since the message came.
+      if (enteredUs === undefined || journal.text(reason) !== 'expired') return;
       if (isConsumed(target) || this.isDelay(target.queue))
-        this.set(target, sequence, Math.min(timeUs, enteredUs + ttlUs));
+        this.set(target, sequence, Math.min(timeUs, enteredUs + ttls.findUs(source, sequence)));
     });
   }
 

@@ -271,6 +271,21 @@ workloads:
     expect(findWait(text)).toBeNull();
     expect(findWait(`${text}chaos: [{ at: 7s, freeze: oak, for: 20s }]`)).toEqual([near(10), near(27)]);
   });
+
+  test.each([
+    ['lowered', `set_policy delay ^later$ '{\\"message-ttl\\": 1000}'`],
+    ['raised', `set_policy delay ^later$ '{\\"message-ttl\\": 60000}'`],
+    ['removed', 'clear_policy delay'],
+  ])('stays the same for a waiting retry if it is %s', (_, command) => {
+    const text = `${describeRetries('fail_first: 1, retry: { queue: later, attempts: 9 }')}
+policies: [{ name: delay, pattern: ^later$, definition: { message-ttl: 10000 } }]
+settle: 30s
+chaos:
+  - { at: 3s, rabbitmqctl: "${command}", on: oak }
+`;
+    expect(findWait(text)).toBeNull();
+    expect(findWait(`${text}  - { at: 8s, freeze: oak, for: 20s }`)).toEqual([near(11), near(28)]);
+  });
 });
 
 test.each([

@@ -8,7 +8,6 @@
 import { BasicMessage, type BasicProperties, type FieldTable } from '../amqp/basic-message.ts';
 import { toDisplayName, toPlainName } from '../../../records/resource-name.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
-import { ttlElapsed } from '../../../records/announcements.ts';
 import { deadLetterCycle } from '../../../records/cluster.ts';
 import {
   deadLetterHeld,
@@ -25,7 +24,7 @@ import { findMissedQueue } from '../routing/unroutable.ts';
 import type { NodeContext } from '../node-context.ts';
 import { getQueueType } from '../queue-facts.ts';
 import type { QueueRecord } from '../queue-record.ts';
-import { computeTtlUs, type DeadLetterTarget } from './queue-settings.ts';
+import type { DeadLetterTarget } from './queue-settings.ts';
 import { SECOND_US } from '../../../../time.ts';
 
 const { B4_13, BRK_40, BRK_59, BRK_63, QQ_25, QQ_47 } = rulesByName;
@@ -35,17 +34,6 @@ const NO_HEADERS: FieldTable = {};
 /** Returns whether the exchange for this queue's dead letters exists now. Without it, dead messages are dropped. */
 export function takesDeadLetters(context: NodeContext, target: DeadLetterTarget | null): boolean {
   return target !== null && context.database.read(rabbitExchange, target.exchange) !== undefined;
-}
-
-/** Call before an expired message is dead-lettered. A queue that was held up does that later than its TTL says. */
-export function announceTtl(
-  context: NodeContext,
-  message: BasicMessage,
-  queue: string,
-  queueTtlUs: number | null,
-): void {
-  const durationUs = computeTtlUs(queueTtlUs, message);
-  context.vm.simulation.journal.announce(ttlElapsed, { queue: context.queueId(queue), durationUs });
 }
 
 /**

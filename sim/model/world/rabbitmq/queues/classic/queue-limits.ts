@@ -4,7 +4,7 @@
  * no limits: they repeat the leader's steps (MIR-10).
  */
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
-import { announceTtl, publishDeadLetter, takesDeadLetters } from '../../broker/policies/dead-letter.ts';
+import { publishDeadLetter, takesDeadLetters } from '../../broker/policies/dead-letter.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 import {
   computeTtlUs,
@@ -14,6 +14,7 @@ import {
   type QueueSettings,
 } from '../../broker/policies/queue-settings.ts';
 import type { EventHandle } from '../../../../kernel/simulation.ts';
+import { ttlBegan } from '../../../records/announcements.ts';
 import type { DeathReason } from '../../../records/messages.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
 import type { BackingQueue } from './backing-queue.ts';
@@ -79,10 +80,13 @@ export class QueueLimits {
 
   // --- time to live -------------------------------------------------------------------------------------------
 
-  /** Expiry time of a message that arrives now, by the smaller time to live of queue and message; 0 for never. */
-  computeExpiry(message: BasicMessage): number {
+  /** Starts the time to live of a message that arrives now. Returns its expiry time, or 0 for never. */
+  startTtl(message: BasicMessage): number {
     const ttlUs = computeTtlUs(this.settings.messageTtlUs, message);
-    return ttlUs === Infinity ? 0 : this.limited.process.vm.systemTimeUs + ttlUs;
+    if (ttlUs === Infinity) return 0;
+    const { journal, queue } = this.limited.records;
+    if (this.settings.deadLetter !== null) journal.announce(ttlBegan, { message, queue, durationUs: ttlUs });
+    return this.limited.process.vm.systemTimeUs + ttlUs;
   }
 
   /** True if a message that no consumer takes at once is not stored: no time to live, and no dead letters. */
@@ -256,7 +260,6 @@ export class QueueLimits {
     context.counters?.died('classic', 'at_most_once', reason);
     process.spend(DEAD_LETTER_COST_US);
     this.cite(records.ended(message, 'dead_lettered', BRK_40, reason), message, reason);
-    if (reason === 'expired') announceTtl(context, message, queue, this.settings.messageTtlUs);
     let dead = message;
     if (this.encoded?.has(message) === true) {
       context.vm.markRule(BRK_69);

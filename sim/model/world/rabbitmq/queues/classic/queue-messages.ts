@@ -116,7 +116,7 @@ export class QueueMessages {
         properties = WANTS_CONFIRM;
       } else this.confirmAtOnce(message, channel, confirmNumber);
     }
-    const expiresAtUs = limits.computeExpiry(message);
+    const expiresAtUs = limits.startTtl(message);
     if (expiresAtUs !== 0) properties = { needsConfirming: properties.needsConfirming, expiresAtUs };
     const consumer = this.consumers.next();
     if (consumer === undefined || consumer.channel.limiter === null)

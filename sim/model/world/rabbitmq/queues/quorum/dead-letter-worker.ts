@@ -8,7 +8,6 @@
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { rabbitExchange } from '../../broker/routing/exchange.ts';
 import {
-  announceTtl,
   createDeadLetter,
   noteCycles,
   noteUnrouted,
@@ -19,11 +18,7 @@ import {
 } from '../../broker/policies/dead-letter.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
-import {
-  NO_SETTINGS,
-  readQueueSettings,
-  type DeadLetterTarget,
-} from '../../broker/policies/queue-settings.ts';
+import { readQueueSettings, type DeadLetterTarget } from '../../broker/policies/queue-settings.ts';
 import { getQueueType } from '../../broker/queue-facts.ts';
 import type { ChannelPort, FromQueue, QueueClient } from '../../broker/queue-type.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
@@ -92,7 +87,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
   private readonly clients = new Map<string, QueueClient>();
   private readonly port: ChannelPort;
   private readonly confirmTimeoutUs: number;
-  private settings = NO_SETTINGS;
+  private target: DeadLetterTarget | null = null;
   private readonly pending = new Map<number, PendingDeadLetter>();
   private nextNumber = 1;
   private timer: EventHandle = 0;
@@ -198,11 +193,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
 
   private lookUpTopology(): void {
     const record = this.context.database.read(rabbitQueue, this.queue);
-    if (record !== undefined) this.settings = readQueueSettings(record);
-  }
-
-  private get target(): DeadLetterTarget | null {
-    return this.settings.deadLetter;
+    if (record !== undefined) this.target = readQueueSettings(record).deadLetter;
   }
 
   // --- publishing --------------------------------------------------------------------------------------------
@@ -213,7 +204,6 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     context.vm.markRule(QQ_25);
     const number = this.nextNumber;
     this.nextNumber += 1;
-    if (reason === 'expired') announceTtl(context, queued.message, this.queue, this.settings.messageTtlUs);
     const letter = createDeadLetter(context, queued.message, reason, target, this.queue);
     const found = routeDeadLetter(context, letter, target);
     if (found.length === 0) noteUnrouted(context, letter, target, this.queue, 'kept');

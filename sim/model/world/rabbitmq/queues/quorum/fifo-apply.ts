@@ -179,7 +179,7 @@ function addEnqueuer(
 }
 
 function store(state: FifoState, context: ApplyContext, message: BasicMessage): void {
-  const expiresAtUs = computeExpiry(state, context, message);
+  const expiresAtUs = startTtl(state, context, message);
   if (expiresAtUs !== 0) state.mayExpire = true;
   if (message.properties.priority !== undefined) notePriorities(state, context);
   const deliveryCount = state.version.failuresTravel ? message.failures : 0;
@@ -206,10 +206,12 @@ function notePriorities(state: FifoState, { records }: ApplyContext): void {
   records.prioritised();
 }
 
-/** Expiry time, 0 for never. The smaller time to live of queue and message counts, but at least one millisecond. */
-function computeExpiry({ config }: FifoState, { timeUs }: ApplyContext, message: BasicMessage): number {
+/** Returns the expiry time, or 0 for never. A message lives for at least one millisecond. */
+function startTtl({ config }: FifoState, { timeUs, records }: ApplyContext, message: BasicMessage): number {
   const ttlUs = computeTtlUs(config.messageTtlUs, message);
-  return ttlUs === Infinity ? 0 : timeUs + Math.max(ttlUs, US_PER_MS);
+  if (ttlUs === Infinity) return 0;
+  if (config.deadLetter !== null) records.ttlBegan(message, ttlUs);
+  return timeUs + Math.max(ttlUs, US_PER_MS);
 }
 
 function register(state: FifoState, context: ApplyContext, pid: ChannelPid): FifoReply {

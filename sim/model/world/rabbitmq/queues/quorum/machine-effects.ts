@@ -1,11 +1,6 @@
 /** Runs the effects of commands. A follower delivers to channels on its own node, because it is nearer (QQ-17). */
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
-import {
-  announceTtl,
-  publishDeadLetter,
-  repeatDeadLetter,
-  takesDeadLetters,
-} from '../../broker/policies/dead-letter.ts';
+import { publishDeadLetter, repeatDeadLetter, takesDeadLetters } from '../../broker/policies/dead-letter.ts';
 import type { Pid } from '../../../erlang/message.ts';
 import { EVENT_BYTES } from '../../../raft/applying.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
@@ -99,7 +94,7 @@ export class MachineEffects {
   /** Publishes the dead letter of a message, if the queue has a dead-letter exchange (QQ-16, QQ-34). */
   deadLetter(message: BasicMessage, reason: DeathReason): void {
     const { context, member, state, queue } = this.replica;
-    const { deadLetter, messageTtlUs } = state.config;
+    const { deadLetter } = state.config;
     if (deadLetter !== null && member.applying.isReplay)
       return member.applying.repeatIfUnsaved(() =>
         repeatDeadLetter(context, member, message, reason, deadLetter, queue),
@@ -108,7 +103,6 @@ export class MachineEffects {
     const overtakes = reason === 'maxlen' && this.dropsNewestFirst;
     this.asLeader(() => {
       member.vm.markRule(QQ_16);
-      if (reason === 'expired') announceTtl(context, message, queue, messageTtlUs);
       publishDeadLetter(context, member, message, reason, deadLetter!, queue);
     }, overtakes);
   }

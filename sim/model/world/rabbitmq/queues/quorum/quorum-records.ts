@@ -6,6 +6,7 @@ import type { ExitReason, Pid } from '../../../erlang/message.ts';
 import type { Journal } from '../../../../kernel/journal.ts';
 import type { LogEntry } from '../../../raft/raft-messages.ts';
 import { bulkStored } from '../../../records/bulk.ts';
+import { ttlBegan } from '../../../records/announcements.ts';
 import * as events from '../../../records/cluster.ts';
 import {
   copyDestroyed,
@@ -100,6 +101,10 @@ export class QuorumRecords {
     const arrival = how === 'publish' ? this.publish : this.snapshot;
     const stage = how === 'publish' ? applied : this.replica.context.intern('');
     recordCopyStored(this.journal, message, queue, node, this.role(), arrival, stage);
+  }
+
+  ttlBegan(message: BasicMessage, durationUs: number): void {
+    if (this.isFirst) this.journal.announce(ttlBegan, { message, queue: this.queue, durationUs });
   }
 
   backlogStored(backlog: Backlog): void {
