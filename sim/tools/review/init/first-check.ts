@@ -58,7 +58,10 @@ function findMissingFact(cluster: ModelledCluster): 'strategy' | 'version' | nul
   if (cluster.partitionHandling !== 'ignore') return null;
   if (!knows(cluster, 'partitionHandling')) return 'strategy';
   // A cluster with Khepri has no reason to name a strategy.
-  const mayHaveKhepri = cluster.origins.partitionHandling.kind === 'default' && !knows(cluster, 'version');
+  const mayHaveKhepri =
+    cluster.origins.partitionHandling.kind === 'default' &&
+    !knows(cluster, 'version') &&
+    !cluster.deployment!.scenario!.asksForMirrors;
   const { nodes, rabbitmq } = cluster.model.load();
   return mayHaveKhepri && nodes.length > 1 && getVersion(rabbitmq).metadataStore === 'mnesia'
     ? 'version'

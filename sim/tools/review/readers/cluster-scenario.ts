@@ -28,7 +28,7 @@ import {
   listUnreadSettings,
 } from './project/settings-file.ts';
 import { chooseModelledVersion, type InitRequest, writeFirstScenario } from './cluster/write-scenario.ts';
-import { writeForOldestFit } from './cluster/infer-version.ts';
+import { asksForMirrors, writeForOldestFit } from './cluster/infer-version.ts';
 import { addShovelDestinations } from './cluster/shovel-queues.ts';
 import type { ScenarioOfCluster, ScenarioAdditions } from './cluster/scenario-of-cluster.ts';
 import { describeOmittedClients, listCodeClients } from './cluster/code-clients.ts';
@@ -186,7 +186,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
   const write = (own: InitRequest) => ({ ...writeFirstScenario(own), fitted: own });
   const { origins, hasLoneReplicas, fitted, ...scenario } =
     version === null
-      ? writeForOldestFit(definitions, (series) =>
+      ? writeForOldestFit(definitions, request.settings, (series) =>
           write(
             series === DEFAULT_VERSION
               ? request
@@ -214,6 +214,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     khepriLocation: locateKhepri(flags),
     strayBudget: kubernetes?.strayBudget ?? null,
     isVersionGuessed: version === null || isFloating || (isDefaultImage && ofExport === null),
+    asksForMirrors: asksForMirrors(definitions, request.settings),
     warnings: [
       ...(kubernetes?.warnings ?? []),
       ...listRefusedSettings(joinSettings(settings), scenario.invalidSettings),

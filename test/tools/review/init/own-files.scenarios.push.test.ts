@@ -219,14 +219,18 @@ test.each(LATER_SETTINGS)('the assumed version is the first with the setting %s'
 test.each<[string, object, string]>([
   ['default_queue_type = quorum', {}, '3.12'],
   ['node_tags.rack = left', {}, '4.0'],
+  ['default_policies.operator.ha.classic_queues.ha_mode = all', {}, '3.10'],
+  ['deprecated_features.permit.classic_queue_mirroring = true', {}, '3.10'],
   ['node_tags.rack = left\ncluster_tags.site = east', policy({ definition: { 'ha-mode': 'all' } }), '3.10'],
 ])('with %j and %j, the assumed version is %s', async (conf, definitions, version) => {
   expect((await generateWithConf(definitions, conf)).written.rabbitmq).toBe(version);
 });
 
-test('a check on an assumed version with Khepri has a verdict on partitions', async () => {
-  const { written } = await generateWithConf({}, 'cluster_exchange_limit = 500');
-  expect(written).toMatchObject({ rabbitmq: '4.2', expect: { ends: 'healthy' } });
+test.each<[string, object, string]>([
+  ['Khepri', {}, 'cluster_exchange_limit = 500'],
+  ['Mnesia', policy({ definition: { 'ha-mode': 'all' } }), 'heartbeat = 30'],
+])('files that name no version, but imply %s, get a verdict on partitions', async (_, definitions, conf) => {
+  expect((await generateWithConf(definitions, conf)).written.expect.ends).toBe('healthy');
 });
 
 test.each<[object, number]>([

@@ -31,6 +31,8 @@ export interface ScenarioOfCluster extends FirstScenario {
   readonly strayBudget: Part | null;
   /** True if no file names the version of the brokers. */
   readonly isVersionGuessed: boolean;
+  /** True if a policy or a setting is about mirrored queues. */
+  readonly asksForMirrors: boolean;
   /** Misspelt values of a chart, and lines of `rabbitmq.conf` with which RabbitMQ does not start. */
   readonly warnings: readonly Warning[];
   /** The zone in which each pod runs now; null if the files do not show that. */
