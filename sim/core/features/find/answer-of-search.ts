@@ -121,17 +121,11 @@ function describeShare(some: number, findings: number): string {
 }
 
 /** Adds what helps against the other findings, or against the only one if its advice is no cure. */
-function addOtherRemedies(
-  advice: Advice,
-  { best, unfinished, findings: { length: findings } }: SearchResult,
-): Advice {
-  const isComplete = findings === 1 && (best === null || advice.kind !== 'mitigation');
-  if (isComplete || unfinished.includes('remedies')) return advice;
+function addOtherRemedies(advice: Advice, { best, findings: { length: findings } }: SearchResult): Advice {
+  const isComplete = findings === 1 && advice.kind !== 'mitigation';
+  if (isComplete || best === null) return advice;
 
-  const others =
-    best === null
-      ? 'None of the tested changes prevents the other weaknesses.'
-      : `To prevent ${describeShare(best.prevents.length, findings)}, use ${best.change}.${describeUnseen(best)}`;
+  const others = `To prevent ${describeShare(best.prevents.length, findings)}, use ${best.change}.${describeUnseen(best)}`;
   const steps = advice.step_table;
   return {
     ...advice,

@@ -151,7 +151,7 @@ export interface BestRemedy extends ClusterRemedy {
   /** The number of faults that the remedy was retested against. `left` has the weaknesses that remain. */
   readonly tried: number;
   readonly left: readonly Weakness[];
-  /** How many of these the search had not seen without the remedy. */
+  /** How many of these are unlike any that the search had seen without the remedy. */
   readonly unseen: number;
 }
 
@@ -177,7 +177,7 @@ export function* retestRemedy(
   const left = findings.ranked();
   const prevented = remedy.prevents.filter((nth) => !left.some((each) => existedBefore(known[nth]!, each)));
   if (prevented.length === 0) return null;
-  const unseen = left.filter((each) => !known.some((old) => existedBefore(old, each))).length;
+  const unseen = left.filter((each) => !known.some((old) => isLike(each.impact, old.impact))).length;
   return { ...remedy, prevents: prevented, tried: experiments.length, left, unseen };
 }
 
