@@ -7,7 +7,7 @@ import { StateTable } from '../messages/state-table.ts';
 
 const MILLISECOND_US = 1_000;
 /** A word holds 24 days. */
-const WORD_MAX = 2 ** 31 - 1;
+const WORD_MAX = 0x7fff_ffff;
 
 export class MessageTtls {
   /** By sequence number: the TTL in milliseconds, plus 1. */
