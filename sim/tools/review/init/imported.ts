@@ -93,6 +93,7 @@ function listUnsimulatedRisks(cluster: ModelledCluster): readonly string[] {
   return [
     titles.length > 0 &&
       `that you deal with ${formatCounted(titles.length, 'critical finding')} of audit separately (${titles.length > 1 ? 'first: ' : ''}${titles[0]})`,
-    warnings.length > 0 && `no effect of what only audit warns of (${[...new Set(warnings)].join('; ')})`,
+    warnings.length > 0 &&
+      `that you deal with the warnings of audit separately (${[...new Set(warnings)].join('; ')})`,
   ].filter((entry) => entry !== false);
 }

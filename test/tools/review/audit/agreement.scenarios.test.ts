@@ -65,7 +65,7 @@ spec:
 
 test('the scenario of init names the warnings that only audit can give', async () => {
   const root = repository(deploy('3.12', PAUSE));
-  expect((await init(root)).scenario).toMatch(/only audit warns of \(.*RabbitMQ 3\.12/);
+  expect((await init(root)).scenario).toMatch(/warnings of audit separately \(.*RabbitMQ 3\.12/);
 });
 
 test('a finding on a guess is not proven', async () => {

@@ -251,6 +251,21 @@ test.each<[object, number]>([
   expect(findings.filter(({ kind }) => kind === 'refused_definition')).toHaveLength(count);
 });
 
+test.each([
+  ['kiln', true],
+  ['nowhere', false],
+])('a binding to %s outside its virtual host names that host: %s', async (destination, isNamed) => {
+  const file = save({
+    vhosts: [{ name: 'v' }],
+    queues: [{ ...queue('kiln'), vhost: 'v' }],
+    bindings: [bind('amq.direct', destination, 'red')],
+  });
+  const { findings } = await check({ files: [file] });
+  const dangling = findings.filter(({ kind }) => kind === 'dangling_binding');
+  const matcher = isNamed ? expect : expect.not;
+  expect(dangling).toMatchObject([{ title: matcher.stringContaining('virtual host "/"') }]);
+});
+
 test('check and init refuse a file that would exhaust the heap, before they parse it', async () => {
   const values = getHeapStatistics().heap_size_limit / 2_000;
   const folder = repository({ 'definitions.json': `{ "queues": [${','.repeat(values)}` });

@@ -36,7 +36,7 @@ export const routingRules = {
   ...defineRules(OF_DEAD_LETTERS, {
     missing_dead_letter_exchange: {
       severity: 'warning',
-      label: 'dead-letter exchange missing',
+      label: 'dead-letter exchange missing or unbound',
       fix: 'Declare the exchange, and bind a queue to it.',
       extendedTo: { scenario: 2 },
     },

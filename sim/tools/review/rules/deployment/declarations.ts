@@ -1,6 +1,12 @@
 /** Checks of the queues, exchanges, bindings and policies that the files declare. */
 import { type DataMap, toMap } from '../../../../core/public/parsing.ts';
-import { capitalise, chooseVerb, formatSubject, quoteFew } from '../../../../core/public/wording.ts';
+import {
+  capitalise,
+  chooseVerb,
+  formatNounWithNames,
+  formatSubject,
+  quoteFew,
+} from '../../../../core/public/wording.ts';
 import { readTextField } from '../../readers/cluster/definitions.ts';
 import type { DeclaredEntry, ProjectCluster } from '../../readers/project/project.ts';
 import { findLiterals } from '../cluster/file-origins.ts';
@@ -48,7 +54,7 @@ function createExchangeFinder({ declared }: ProjectCluster): (vhost: string, nam
 }
 
 export const checkDanglingBindings: StaticCheck = (cluster) => {
-  const { queues, bindings } = cluster.declared;
+  const { queues, exchanges, bindings } = cluster.declared;
   const isExchange = createExchangeFinder(cluster);
   const known = new Set(queues.map(({ vhost, name }) => toId(vhost, name)));
   const dangling = bindings.flatMap(({ vhost, fields, locateKey }) => {
@@ -58,17 +64,23 @@ export const checkDanglingBindings: StaticCheck = (cluster) => {
         ? isExchange(vhost, destination)
         : known.has(toId(vhost, destination));
     return [
-      ...(isExchange(vhost, source) ? [] : [{ name: source, location: locateKey('source') }]),
-      ...(hasDestination ? [] : [{ name: destination, location: locateKey('destination') }]),
+      ...(isExchange(vhost, source) ? [] : [{ vhost, name: source, location: locateKey('source') }]),
+      ...(hasDestination ? [] : [{ vhost, name: destination, location: locateKey('destination') }]),
     ];
   });
   const names = [...new Set(dangling.map(({ name }) => name))];
   if (dangling[0] === undefined) return [];
+  // A binding without a `vhost` is in the default one, where its names may mean nothing.
+  const declared = new Set([...queues, ...exchanges].map(({ name }) => name));
+  const vhosts = [...new Set(dangling.map(({ vhost }) => vhost))];
+  const where = names.some((name) => declared.has(name))
+    ? ` in ${formatNounWithNames('virtual host', vhosts)}`
+    : '';
   return [
     createProblem({
       kind: 'dangling_binding',
       key: names.toSorted().join(', '),
-      title: `${dangling.length === 1 ? 'A binding refers' : 'Bindings refer'} to ${quoteFew(names, 'queues or exchanges')}, which the definitions do not declare`,
+      title: `${dangling.length === 1 ? 'A binding refers' : 'Bindings refer'} to ${quoteFew(names, 'queues or exchanges')}, which the definitions do not declare${where}`,
       message:
         'A binding only takes effect if both its source and its destination exist. Messages that depend on it are unroutable until then.',
       location: dangling[0].location,
