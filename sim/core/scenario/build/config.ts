@@ -58,15 +58,11 @@ function read(at: Checker, key: string, value: ConfigValue, found: ConfigPatch |
 /** Keeps a setting without a model, with its value. It has no effect on the simulation. */
 function keepUnmodelled(at: Checker, key: string, value: ConfigValue, config: BrokerConfig): BrokerConfig {
   const { version } = at.file;
-  const row = confRows.get(key);
-  const since = row !== undefined && isLaterKey(row, version) ? row.since : undefined;
   const isOnlyIn4 = version.configKeys === 3 && findUnmodelledKey(key)?.isIn3 === false;
-  const describeUnmodelled = (setting: string): string => {
-    if (since !== undefined) return `${setting} is only modelled from RabbitMQ ${since} on`;
-    return isOnlyIn4
+  const describeUnmodelled = (setting: string): string =>
+    isOnlyIn4
       ? `${setting} is valid in RabbitMQ 4.3 but not in 3.10, and is not modelled`
       : `${setting} is valid in RabbitMQ, but is not modelled`;
-  };
   const plugin = findPlugin('setting', key);
   const subject = plugin === undefined ? `"${key}"` : `"${key}" (plugin ${plugin.name})`;
   // `checkBootSettings` reports a setting that the version refuses.
@@ -75,7 +71,7 @@ function keepUnmodelled(at: Checker, key: string, value: ConfigValue, config: Br
     at.key.unmodelled(describeUnmodelled(subject), 'pass --allow-unmodelled to ignore it', {
       kind: 'unmodelled_setting',
       ofAny: describeUnmodelled('this setting'),
-      isNewer: since !== undefined || isOnlyIn4,
+      isNewer: isOnlyIn4 || isLaterKey(confRows.get(key) ?? {}, version),
     });
   return { ...config, unmodelled: { ...config.unmodelled, [key]: value } };
 }

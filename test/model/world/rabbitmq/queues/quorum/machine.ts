@@ -98,6 +98,7 @@ export class TestMachine {
       passedOn: note('passed on'),
       keptActive: () => {},
       markRule: () => {},
+      ttlBegan: () => {},
     } satisfies Partial<QuorumRecords>;
     return applyCommand(this.state, command, {
       index: this.index,
