@@ -109,8 +109,8 @@ describe('the choice of tests', () => {
     { name: 'an empty folder', args: [inFolder('.')], says: 'no scenario' },
     {
       name: 'a name without a match',
-      args: [good, '--grep', 'zzz'],
-      says: 'no scenario matches "zzz"',
+      args: [good, '--grep', 'no-such-scenario'],
+      says: 'no scenario matches "no-such-scenario"',
     },
     { name: 'an unknown reporter', args: [good, '--reporter', 'jnit'], says: 'did you mean junit' },
     {
