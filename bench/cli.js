@@ -11,7 +11,7 @@ const TASKS = {
   answers: {
     entry: 'answers/main.ts',
     usage:
-      '[FILE... | --draw SEED [--count N]] [--results FILE] [--from N] [--sentences N] [--seed N] [--no-blame] [--no-advice] [--no-pictures]',
+      '[FILE... | --draw SEED [--count N] [--systems]] [--results FILE] [--from N] [--sentences N] [--seed N] [--no-blame] [--no-advice] [--no-pictures]',
     purpose: 'Run the answer checker on the files, or on all bundled scenarios.',
   },
   laws: {
@@ -36,7 +36,7 @@ const TASKS = {
   },
   random: {
     entry: 'random/main.ts',
-    usage: '[--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick] [--protocols]',
+    usage: '[--runs N] [--seed N] [--processes N] [--keep FOLDER] [--quick] [--protocols | --systems]',
     purpose: 'Check the answers to 10,000 random scenarios, and reduce each failure to a small scenario.',
   },
   textbook: {

@@ -1,10 +1,12 @@
 /** The scenarios whose answers `main.ts` checks. */
 import { readdirSync } from 'node:fs';
+import { stringify } from 'yaml';
 import { SurvivalGrid } from '../../sim/core/features/survival/grid.ts';
 import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { drawPairCases } from '../pairs/cases.ts';
 import { SetupDice } from '../planted/dice.ts';
+import { drawSystem } from '../systems/draw-system.ts';
 import { drawTextbookCase, type TextbookCase } from '../textbook/draw.ts';
 
 export interface AnswerCase {
@@ -43,6 +45,18 @@ export function drawAnswerCases(seed: number, count: number): readonly AnswerCas
       ];
     })
     .slice(0, count);
+}
+
+/** The systems of `count` seeds, from `firstSeed` on. */
+export function drawSystemCases(firstSeed: number, count: number): readonly AnswerCase[] {
+  return Array.from({ length: count }, (_, nth) => ({
+    name: `system-${firstSeed + nth}`,
+    load: () =>
+      loadText(
+        'system.yaml',
+        stringify(drawSystem(firstSeed + nth).scenario, { aliasDuplicateObjects: false }),
+      )[0]!,
+  }));
 }
 
 function addFault(name: string, text: string): Scenario {

@@ -1,7 +1,8 @@
 /**
  * `npm run bench -- answers [FILE...]` runs the answer checker (bench/checker/) on scenario files, by default on all
- * bundled ones. `--draw SEED --count N` takes drawn scenarios instead. It prints each violation, a count for each class
- * and the commonest sentences, and exits with 1 unless the violations are those in `known-differences.yaml`.
+ * bundled ones. `--draw SEED --count N` takes drawn scenarios instead, and with `--systems` drawn systems. It prints
+ * each violation, a count for each class and the commonest sentences, and exits with 1 unless the violations
+ * are those in `known-differences.yaml`.
  * `--results FILE` keeps each score with its first screen, and skips the cases that the file has.
  */
 import { argv, stdout } from 'node:process';
@@ -12,7 +13,7 @@ import { checkAdvised, checkRun } from '../checker/check.ts';
 import { adviseWithCommands } from '../checker/commands.ts';
 import { RunRecording } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
-import { type AnswerCase, drawAnswerCases, loadAnswerCases } from './cases.ts';
+import { type AnswerCase, drawAnswerCases, drawSystemCases, loadAnswerCases } from './cases.ts';
 import { failOnNews } from '../shared/known-differences.ts';
 import { StoredScores } from '../shared/stored-scores.ts';
 import { scoreTextbookAdvice } from '../textbook/score-advice.ts';
@@ -38,6 +39,7 @@ const { values, positionals } = parseArgs({
     'no-pictures': { type: 'boolean', default: false },
     seed: { type: 'string' },
     draw: { type: 'string' },
+    systems: { type: 'boolean', default: false },
     count: { type: 'string', default: '100' },
     from: { type: 'string', default: '0' },
     results: { type: 'string' },
@@ -91,7 +93,7 @@ function printCommonest(texts: readonly string[], most = Infinity): void {
 const cases =
   values.draw === undefined
     ? loadAnswerCases(positionals)
-    : drawAnswerCases(Number(values.draw), Number(values.count));
+    : (values.systems ? drawSystemCases : drawAnswerCases)(Number(values.draw), Number(values.count));
 const stored = new StoredScores<AnswerScore>(values.results);
 for (const each of cases.slice(Number(values.from))) {
   if (stored.has(each.name)) continue;

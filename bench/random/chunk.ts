@@ -3,7 +3,9 @@
  * they ended.
  */
 import fc from 'fast-check';
+import { randomSystem } from '../systems/draw-system.ts';
 import { randomExperiment } from './random-experiment.ts';
+import { randomProtocolExperiment } from './random-protocols.ts';
 import type { RandomScenario } from './random-scenario.ts';
 
 /** The number of experiments in a chunk. An unfinished chunk is lost when the command is stopped. */
@@ -34,6 +36,12 @@ export interface BrokenLine {
   readonly way: string;
   /** The shrunk experiment. Undefined if the experiment was not shrunk. */
   readonly scenario?: RandomScenario;
+}
+
+/** The experiments that the flags of a command line ask for. */
+export function chooseExperiments(args: readonly string[]): fc.Arbitrary<RandomScenario> {
+  if (args.includes('--systems')) return randomSystem;
+  return args.includes('--protocols') ? randomProtocolExperiment : randomExperiment;
 }
 
 /** The first `count` experiments of a chunk; by default all of them. */

@@ -8,7 +8,7 @@
  * same command with the same FOLDER continues an earlier run. Exits with 1 if an experiment broke.
  *
  * `--quick` checks numbers, actors and blame, but neither advice nor pictures, and shrinks nothing. `--protocols` mixes
- * clients of MQTT, STOMP, AMQP 1.0 and AMQP 0-9-1.
+ * clients of MQTT, STOMP, AMQP 1.0 and AMQP 0-9-1, and `--systems` draws systems of several services.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -19,8 +19,7 @@ import process, { argv, execPath, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { stringify } from 'yaml';
-import { randomProtocolExperiment } from './random-protocols.ts';
-import { CHUNK, drawChunk, type BrokenLine, type Line } from './chunk.ts';
+import { CHUNK, chooseExperiments, drawChunk, type BrokenLine, type Line } from './chunk.ts';
 
 /**
  * The time limit of an experiment. It leaves room for a busy machine and for shrinking; a longer run is taken for
@@ -50,6 +49,7 @@ const { values } = parseArgs({
     processes: { type: 'string', default: `${availableParallelism()}` },
     quick: { type: 'boolean', default: false },
     protocols: { type: 'boolean', default: false },
+    systems: { type: 'boolean', default: false },
     keep: { type: 'string', default: path.join(tmpdir(), 'watership-random') },
   },
 });
@@ -98,7 +98,7 @@ class Worker {
     execPath,
     [
       path.join(import.meta.dirname, 'worker.js'),
-      ...(['quick', 'protocols'] as const).flatMap((flag) => (values[flag] ? `--${flag}` : [])),
+      ...(['quick', 'protocols', 'systems'] as const).flatMap((flag) => (values[flag] ? `--${flag}` : [])),
     ],
     {
       stdio: ['pipe', 'pipe', 'inherit'],
@@ -134,8 +134,7 @@ function keep({ way, message, scenario }: BrokenLine, number: number, nth: numbe
   const name = `${seed}-${number}-${nth}`;
   const file = path.join(values.keep, `${name}.yaml`);
   const text = stringify({
-    ...(scenario ??
-      drawChunk(seed, number, nth + 1, values.protocols ? randomProtocolExperiment : undefined)[nth]),
+    ...(scenario ?? drawChunk(seed, number, nth + 1, chooseExperiments(argv))[nth]),
     name,
     description: `Breaks: ${message}`,
   });

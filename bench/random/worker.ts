@@ -14,9 +14,8 @@ import { ScenarioError } from '../../sim/core/scenario/problem.ts';
 import { checkRun, type Depth } from '../checker/check.ts';
 import { RunRecording } from '../checker/recording.ts';
 import { checkMemberStates } from './member-states.ts';
-import { randomProtocolExperiment } from './random-protocols.ts';
 import type { RandomScenario } from './random-scenario.ts';
-import { CHUNK, THOROUGH_EVERY, drawChunk, type BrokenLine, type Line } from './chunk.ts';
+import { CHUNK, THOROUGH_EVERY, chooseExperiments, drawChunk, type BrokenLine, type Line } from './chunk.ts';
 import { shrinkData } from './shrink-data.ts';
 
 const STDOUT = 1;
@@ -28,7 +27,7 @@ const COSTLY_ATTEMPTS = 60;
  */
 const shrunk = new Set<string>();
 const isQuick = argv.includes('--quick');
-const experiments = argv.includes('--protocols') ? randomProtocolExperiment : undefined;
+const experiments = chooseExperiments(argv);
 let lastLoaded: { readonly text: string; readonly scenario: Scenario } | undefined;
 
 prepareForManyRuns();

@@ -19,6 +19,7 @@ import {
 import { checkMemberStates } from '../../bench/random/member-states.ts';
 import { randomScenario43 } from '../../bench/random/random-scenario-4.3.ts';
 import { randomScenario, type RandomScenario } from '../../bench/random/random-scenario.ts';
+import { randomSystem } from '../../bench/systems/draw-system.ts';
 import { randomSurroundings } from './random-surroundings.ts';
 import { isWhole } from '../share.ts';
 
@@ -83,6 +84,15 @@ test('random experiments with proxies, services and calls account for every mess
   ];
   const promises = [expectCauses, expectSums, expectCalls];
   expect(findLeastImpact(randomSurroundings, promises, impacts, SURROUNDINGS_RUNS)).toBeGreaterThan(0);
+});
+
+test('drawn systems of services account for every message, and explain every loss', () => {
+  const impacts = ({ messages }: RunResult): readonly number[] => [
+    messages.unconfirmed_lost,
+    messages.duplicated,
+  ];
+  const promises = [expectCauses, expectSums];
+  expect(findLeastImpact(randomSystem, promises, impacts, SURROUNDINGS_RUNS)).toBeGreaterThan(0);
 });
 
 interface Queue {
