@@ -866,6 +866,8 @@ interface DefinedWorkloadsServicePublish {
   readonly persistent?: boolean;
   /** whether unroutable messages are returned to the publisher (default: false) */
   readonly mandatory?: boolean;
+  /** gives each outgoing message the ID of the incoming one, like an order number, so that `dedupe` further down recognises repeated outputs. It also discards different messages with one ID, as after fan-in (default: false) */
+  readonly keep_id?: boolean;
   /** the message size (default: 100B) */
   readonly body?: string;
   /** publishes the outgoing message and acknowledges the incoming one in a single transaction (default: false) */

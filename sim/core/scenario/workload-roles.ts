@@ -118,6 +118,14 @@ export function isForwarder(workload: Workload): workload is Extract<Workload, S
   return isSubscriber(workload) && describeRole(workload).publishes !== null;
 }
 
+export function passesIdsOn(workload: Workload): boolean {
+  return isForwarder(workload) && workload.publish.keepsId === true;
+}
+
+export function isIdempotent(workload: Workload): boolean {
+  return isSubscriber(workload) && workload.dedupe;
+}
+
 /** True for a subscriber at which jobs end. */
 export function isFinalConsumer(
   workload: Workload,

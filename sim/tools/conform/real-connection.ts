@@ -195,10 +195,13 @@ export class RealConnection implements ExternalConnection {
   }
 
   private publish(wire: AmqplibInternals, method: BasicPublish): void {
-    const { persistent, expirationMs, ...properties } = method.properties;
+    const { persistent, expirationMs, keptId, ...properties } = method.properties;
+    const { messageIds } = this.context;
     const values = {
       ...properties,
-      messageId: this.context.messageIds.format(method),
+      messageId: messageIds.format(keptId ?? method),
+      // The tally must tell outputs with the same ID apart. Unlike a header, this is not copied to the next output.
+      ...(keptId && { appId: messageIds.format(method) }),
       deliveryMode: persistent ? 2 : 1,
       expiration: expirationMs?.toString(),
     };
@@ -231,14 +234,16 @@ export class RealConnection implements ExternalConnection {
   }
 
   private getMessage(method: FrameFields, properties: FrameFields, bodyBytes: number): BasicMessage {
-    const { publisher, sequence } = this.context.messageIds.parse(String(properties['messageId']));
+    const readId = (property: string) => this.context.messageIds.parse(String(properties[property]));
+    const hasKeptId = properties['appId'] !== undefined;
+    const { publisher, sequence } = readId(hasKeptId ? 'appId' : 'messageId');
     const { exchange, routingKey } = method as { readonly exchange: string; readonly routingKey: string };
     return new BasicMessage(
       publisher,
       sequence,
       exchange,
       routingKey,
-      properties as unknown as BasicProperties,
+      (hasKeptId ? { ...properties, keptId: readId('messageId') } : properties) as unknown as BasicProperties,
       bodyBytes,
       0,
     );

@@ -179,3 +179,20 @@ test('a timer that sends between the end of a connection and its report does not
   });
   expect({ code, failures }).toEqual({ code: 320, failures: [] });
 });
+
+test('keep_id passes the ID through two services, and each output is still counted', async () => {
+  const tally = await play(
+    `queues: [{ name: a }, { name: b }, { name: c }, { name: d }]
+bindings: [{ source: amq.fanout, destination: a }, { source: amq.fanout, destination: b }]
+workloads:
+  - { name: pub, publish: { exchange: amq.fanout, messages: 5, confirms: true } }
+  - { name: twice, service: { queue: [a, b], publish: { routing_key: c, keep_id: true } } }
+  - { name: relay, service: { queue: c, publish: { routing_key: d, keep_id: true } } }
+  - { name: last, consume: { queue: d, dedupe: shared } }
+`,
+    ({ tally, reach }) => reach(() => tally.summarise()['acked'] === 30),
+  );
+  const copies = new Set(tally.listDeliveries('d').map(({ copy }) => copy));
+  expect(copies.size).toBe(10);
+  expect([...copies].filter(({ dropped }) => dropped > 0)).toHaveLength(5);
+});

@@ -180,7 +180,7 @@ export class BrokerCluster {
   }
 
   /** The name of the client that published a message. */
-  getPublisher({ publisher }: BasicMessage): string {
+  getPublisher({ publisher }: Pick<BasicMessage, 'publisher'>): string {
     return this.run.experiment.simulation.journal.text(publisher);
   }
 

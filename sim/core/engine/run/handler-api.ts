@@ -5,7 +5,7 @@ import type { FieldTable } from '../../../model/world/rabbitmq/broker/amqp/basic
 export type MessageHandler = (message: HandlerMessage, context: HandlerContext) => HandlerResult | void;
 
 export interface HandlerMessage {
-  /** The job's id, such as `shop-7`. Copies for retries keep it. */
+  /** The job's id, such as `shop-7`. Copies for retries keep it, and so does a service with `keep_id`. */
   readonly id: string;
   /** The number in the id: the job's place among the messages of its publisher, from 1. */
   readonly number: number;

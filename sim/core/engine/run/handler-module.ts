@@ -7,7 +7,7 @@ import type { Journal } from '../../../model/kernel/journal.ts';
 import type { RandomStream } from '../../../model/kernel/random.ts';
 import { fieldTable, shortText } from '../../scenario/values/values.ts';
 import type { Attempt, Handler, Handling, Publication } from '../../../model/world/clients/handler.ts';
-import { findOrigin, RETRIES } from '../../../model/world/clients/job-headers.ts';
+import { findApplicationId, RETRIES } from '../../../model/world/clients/job-headers.ts';
 import { handlerLogged, handlerThrew } from '../../../model/world/records/applications.ts';
 import type { HandlerContext, HandlerMessage } from './handler-api.ts';
 import { HANDLER_GLOBALS } from './handler-globals.ts';
@@ -159,7 +159,7 @@ export function loadHandlerModule(
 }
 
 function describeMessage({ message, queue, redelivered, number }: Attempt, journal: Journal): HandlerMessage {
-  const { publisher, sequence } = findOrigin(message);
+  const { publisher, sequence } = findApplicationId(message);
   const { exchange, routingKey, properties } = message;
   return {
     id: `${journal.text(publisher)}-${sequence}`,

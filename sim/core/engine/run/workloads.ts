@@ -112,6 +112,7 @@ function makeClient(
       const service = extend(workload, {
         ...(publish.confirms && { confirms: true }),
         ...(publish.transaction === true && { usesTransactions: true }),
+        ...(publish.keepsId && { keepsId: true }),
         handle: customise(workload, createServiceHandler(timed(processingTime), publish)),
         dedupeStores,
       });

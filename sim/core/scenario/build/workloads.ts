@@ -168,6 +168,7 @@ function buildService(place: WorkloadPlace, given: NonNullable<WrittenWorkload['
     routing_key: routingKeys,
     body,
     transaction,
+    keep_id: keepsId,
     declare: _declare,
     ...others
   } = given.publish;
@@ -185,6 +186,7 @@ function buildService(place: WorkloadPlace, given: NonNullable<WrittenWorkload['
     ...others,
     bodyBytes: body,
     ...(transaction && { transaction: true as const }),
+    ...(keepsId && { keepsId: true as const }),
     ...(queueDeclaration && { queueDeclaration }),
   };
   return { kind: 'service', ...place.identity, ...spec, publish };

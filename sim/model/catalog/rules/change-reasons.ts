@@ -259,6 +259,7 @@ const settingReasons: Readonly<Record<string, string | ReasonRow>> = {
   'batch.size': either(MORE_HANDLERS, 'so that a batch fills up'),
   'batch.timeout': 'so that the last messages do not wait',
   dedupe: 'to skip duplicates',
+  keep_id: 'so that its subscribers recognise duplicates',
   resubscribe: 'to keep consuming',
   consumer_cancel_notify: 'to notice that deliveries have ended',
   'cancel-on-ha-failover': 'to keep consuming through a failover',

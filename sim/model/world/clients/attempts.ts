@@ -24,6 +24,7 @@ export interface ConsumerOptions extends ConsumeOptions {
   readonly handle: Handler | null;
   /** True if each delivery is settled in one transaction with what it publishes. */
   readonly usesTransactions?: true;
+  readonly keepsId?: true;
   readonly dedupeStores?: DedupeStores;
 }
 

@@ -71,12 +71,13 @@ export class Consumer extends Subscriber {
     return this.lanes.reduce((sum, lane) => sum + lane.messages, 0);
   }
 
-  private createOwner({ usesTransactions, confirms }: ConsumerOptions): ConsumerHost {
+  private createOwner({ usesTransactions, confirms, keepsId }: ConsumerOptions): ConsumerHost {
     const mode = confirms === true ? 'confirms' : 'plain';
     return {
       mode: usesTransactions === true ? 'transactions' : mode,
       simulation: this.simulation,
       nameId: this.nameId,
+      keepsId: keepsId === true,
       published: 0,
       refused: new Map(),
       nodeId: () => this.nodeId,

@@ -10,7 +10,7 @@ import { deduplicated } from '../records/messages.ts';
 import type { QueueId } from '../records/names.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import { HandledMessages } from './handled-messages.ts';
-import { findOrigin, formatId } from './job-headers.ts';
+import { findApplicationId, formatId } from './job-headers.ts';
 import type { Job } from './lane.ts';
 import type { Settler } from './settler.ts';
 import type { ConsumeOptions } from './workload-options.ts';
@@ -32,7 +32,7 @@ export class Deduplicator {
 
   add(message: BasicMessage, queueId: QueueId): void {
     if (this.handled === undefined) return;
-    const id = findOrigin(message);
+    const id = findApplicationId(message);
     this.handled.add(id);
     this.findStore(queueId)?.add(id);
   }
@@ -40,7 +40,7 @@ export class Deduplicator {
   /** Writes the job's key in a transaction that ends with its channel. Returns the function to commit or roll back. */
   lock({ message, queueId, lane, generation }: Job): (commits: boolean) => void {
     const { locks } = this.findStore(queueId) ?? this.handled!;
-    const key = formatId(findOrigin(message));
+    const key = formatId(findApplicationId(message));
     locks.set(key, () => lane.generation === generation);
     return (commits) => {
       locks.delete(key);
@@ -55,7 +55,7 @@ export class Deduplicator {
   private isLocked({ message, queueId, redelivered }: Job): boolean {
     if (this.handled === undefined || redelivered) return false;
     const { locks } = this.findStore(queueId) ?? this.handled;
-    return locks.size > 0 && locks.get(formatId(findOrigin(message)))?.() === true;
+    return locks.size > 0 && locks.get(formatId(findApplicationId(message)))?.() === true;
   }
 
   addRun(run: MessageRun, queueId: QueueId): void {
@@ -64,7 +64,7 @@ export class Deduplicator {
   }
 
   forget(message: BasicMessage): void {
-    this.handled?.delete(findOrigin(message));
+    this.handled?.delete(findApplicationId(message));
   }
 
   /** Counts a message as handled on arrival. Returns true for a repeat. */
@@ -77,7 +77,7 @@ export class Deduplicator {
   /** True if the application is idempotent, and would recognise the message. */
   hasHandled(message: BasicMessage, queueId: QueueId): boolean {
     if (this.handled === undefined) return false;
-    const id = findOrigin(message);
+    const id = findApplicationId(message);
     return this.handled.has(id) || this.findStore(queueId)?.has(id) === true;
   }
 

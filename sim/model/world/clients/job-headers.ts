@@ -1,5 +1,5 @@
 /** The headers with which a republished copy carries its job along. Each framework has its own names for them. */
-import type { BasicMessage, FieldTable } from '../rabbitmq/broker/amqp/basic-message.ts';
+import type { BasicMessage, FieldTable, KeptId } from '../rabbitmq/broker/amqp/basic-message.ts';
 
 /** The id of the first message of the job, as `publisher/sequence`. It stands for the unchanged body. */
 export const ORIGIN = 'x-original-message';
@@ -15,6 +15,19 @@ export function findOrigin(message: BasicMessage): MessageId {
   const origin = message.properties.headers?.[ORIGIN];
   const parts = typeof origin === 'string' ? /^(\d{1,9})\/(\d{1,9})$/.exec(origin) : null;
   return parts === null ? message : { publisher: Number(parts[1]), sequence: Number(parts[2]) };
+}
+
+/** The ID that applications see. Retry copies keep it, and so do the outputs of a service with `keep_id`. */
+export function findApplicationId(message: BasicMessage): MessageId {
+  return message.properties.keptId ?? findOrigin(message);
+}
+
+/** That ID for an output, without a reference that would keep the input in memory. */
+export function passIdOn(input: BasicMessage): KeptId {
+  const { keptId, content } = input.properties;
+  if (keptId !== undefined) return keptId;
+  const { publisher, sequence } = findOrigin(input);
+  return { publisher, sequence, text: content?.messageId };
 }
 
 export function formatId({ publisher, sequence }: MessageId): string {

@@ -19,7 +19,7 @@ import type { ClientId, NodeId } from '../records/names.ts';
 import { recordConfirmed, recordPublished } from '../records/message-path.ts';
 import { ConfirmWindow } from './confirm-window.ts';
 import type { Publication } from './handler.ts';
-import { findOrigin, formatId, ORIGIN, removeJobHeaders } from './job-headers.ts';
+import { findOrigin, formatId, ORIGIN, passIdOn, removeJobHeaders } from './job-headers.ts';
 import { continueTrace } from './trace.ts';
 
 const { CLI_22 } = rulesByName;
@@ -30,6 +30,8 @@ export interface OutboxContext {
   /** The journal's number for the client. */
   readonly nameId: ClientId;
   readonly mode: 'plain' | 'confirms' | 'transactions';
+  /** True if outputs have the ID of their input. */
+  readonly keepsId: boolean;
   /** The number of messages that the client has published. */
   published: number;
   /** Messages that no queue took, by their cause and their place among its publications. */
@@ -223,7 +225,9 @@ export class Outbox {
     recordPublished(journal, nameId, sequence, sender.nodeId(), attempt);
     const { exchange, mandatory, bodyBytes } = publication;
     const routingKey = pickRoutingKey(publication, sequence);
-    const properties = completeProperties(publication, cause, nameId, sequence);
+    const own = completeProperties(publication, cause, nameId, sequence);
+    const keepsId = publication.role === 'copy' ? cause.properties.keptId !== undefined : sender.keepsId;
+    const properties = keepsId ? { ...own, keptId: passIdOn(cause) } : own;
     const channel = this.channel.number;
     sender.send(
       new BasicPublish(channel, exchange, routingKey, mandatory, nameId, sequence, properties, bodyBytes),

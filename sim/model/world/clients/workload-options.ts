@@ -249,4 +249,6 @@ export interface ServicePublish extends Pick<
 > {
   /** True if publish and acknowledgement are in one transaction. Absent: no transactions. */
   readonly transaction?: boolean;
+  /** True if applications see the ID of its input on each output. */
+  readonly keepsId?: true;
 }

@@ -3,7 +3,7 @@
  * result.
  */
 import type { Scenario, Workload } from '../../../scenario/model.ts';
-import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
+import { isForwarder, isPublisher, isSubscriber, passesIdsOn } from '../../../scenario/workload-roles.ts';
 import { getLibrary } from '../../../../model/world/clients/library.ts';
 import type { Observation } from '../../../../model/world/records/observation.ts';
 import { computeLongestUs } from './consumer-load.ts';
@@ -37,6 +37,7 @@ function findWorkloadObstacle(workload: Workload, workloads: readonly Workload[]
   if (workload.fail > 0 || (workload.failFirst ?? 0) > 0 || (workload.poison ?? 0) > 0)
     return 'fails on some messages';
   if (workload.handlerModule !== undefined) return 'has a handler';
+  if (passesIdsOn(workload)) return 'passes message IDs on';
   if (workload.pollUs !== undefined) return 'polls';
   if (workload.ack === 'never') return 'never acknowledges';
   const longestUs = computeLongestUs(workload.processingTime);

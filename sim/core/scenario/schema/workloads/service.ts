@@ -1,11 +1,21 @@
 /** The keys of a service: those of a consumer, and the message that it publishes. */
 import * as z from 'zod';
+import { findSharedIds } from '../../queries/shared-ids.ts';
+import { isForwarder, isIdempotent } from '../../workload-roles.ts';
 import { isWritten } from '../../settings/alternatives.ts';
-import { fact, IN_CLIENT, IN_CLIENT_CODE, setting } from '../../settings/setting.ts';
+import { fact, IN_CLIENT, IN_CLIENT_CODE, setting, type SettingContext } from '../../settings/setting.ts';
 import { application } from '../application.ts';
 import { flag, oneOrMore, shortText, size } from '../../values/values.ts';
 import { ownQueue } from './client.ts';
 import { consumer } from './consume.ts';
+
+/** A kept ID only helps a consumer that deduplicates, and only if no other message has that ID. */
+function canUseKeptIds({ scenario, entry }: SettingContext): boolean {
+  return (
+    scenario.workloads.some((other) => other.name !== entry['name'] && isIdempotent(other)) &&
+    findSharedIds(scenario, isForwarder).size === 0
+  );
+}
 
 export const service = z.strictObject({
   ...consumer,
@@ -47,6 +57,18 @@ export const service = z.strictObject({
         advice: 'let {name} publish with the mandatory flag',
         drawback: 'the publisher must handle returned messages',
       }),
+      keep_id: setting(
+        flag(
+          false,
+          'gives each outgoing message the ID of the incoming one, like an order number, so that `dedupe` further down recognises repeated outputs. It also discards different messages with one ID, as after fan-in',
+        ),
+        {
+          ...IN_CLIENT_CODE,
+          values: [true],
+          applies: canUseKeptIds,
+          advice: 'let {name} pass on the ID of each incoming message',
+        },
+      ),
       body: fact(size.default(100).describe('the message size')),
       transaction: setting(
         flag(

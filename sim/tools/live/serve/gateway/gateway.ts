@@ -205,11 +205,13 @@ export class GatewayConnection extends ClientGateway {
   }
 
   writeMessage(channel: number, method: Buffer, message: BasicMessage): void {
+    const { keptId } = message.properties;
+    const id = keptId ?? message;
     const frames = encodeMessageFrames(message, {
       channel,
       payloadMax: this.negotiation.payloadMax,
       epochSeconds: this.cluster.epochSeconds,
-      simulatedId: () => `${this.cluster.broker.getPublisher(message)}-${message.sequence}`,
+      simulatedId: () => keptId?.text ?? `${this.cluster.broker.getPublisher(id)}-${id.sequence}`,
     });
     this.write(method, ...frames);
   }

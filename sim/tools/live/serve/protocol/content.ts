@@ -85,14 +85,16 @@ export function readContentHeader(payload: Buffer): ContentHeader {
 /** The body and the original properties of a message from a real client. Brokers carry them without looking at them. */
 export class ClientContent implements OpaqueContent {
   readonly properties: Buffer;
+  readonly messageId: string | undefined;
   private readonly given: Omit<BasicProperties, 'content'>;
 
   constructor(
-    { properties, broker }: ContentHeader,
+    { properties, broker, messageId }: ContentHeader,
     readonly body: Buffer,
     readonly complaint?: string,
   ) {
     this.properties = properties;
+    this.messageId = messageId;
     this.given = broker;
   }
 

@@ -16,10 +16,19 @@ export function isTable(value: FieldValue | undefined): value is FieldTable {
 /** Content that brokers pass on without reading it. Only the tools that let real clients take part use it. */
 export interface OpaqueContent {
   readonly body: unknown;
+  readonly messageId?: string | undefined;
   /** The size of the encoded properties, as a broker stores them. */
   measureProperties(message: BasicMessage): number;
   /** The reason why a broker refuses these properties (BRK-67). Absent: they are valid. */
   readonly complaint?: string | undefined;
+}
+
+/** The message whose `message_id` another one has taken over. */
+export interface KeptId {
+  readonly publisher: number;
+  readonly sequence: number;
+  /** The ID itself, if a real client chose it. */
+  readonly text?: string | undefined;
 }
 
 interface SenderKeys {
@@ -38,6 +47,8 @@ export interface BasicProperties {
   readonly expirationMs?: number;
   readonly correlationId?: string;
   readonly replyTo?: string;
+  /** Only applications read it. Records name a message by its own publisher and sequence number. */
+  readonly keptId?: KeptId;
   /** True if clients see a delivery mode although the publisher may have set none (S4-22). */
   readonly statesDeliveryMode?: true;
   /** Routing keys from the headers, which the broker keeps apart from them (BRK-63). Clients do not see these. */
