@@ -72,6 +72,7 @@ export const KINDS_WORST_FIRST: readonly CountedKind[] = [
   ...(Object.keys(LANE_TITLES) as TimelineKind[]),
   'unroutable',
   'intended',
+  'surplus',
   'queued',
   'processed once',
 ];

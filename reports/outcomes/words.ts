@@ -13,6 +13,7 @@ import { quote, quoteFew } from '../../sim/core/analysis/words/phrases.ts';
 const NAMES: Readonly<Partial<Record<CountedKind, string>>> = {
   queued: 'still queued',
   intended: 'dropped as intended',
+  surplus: 'surplus outputs',
   unprocessed: 'not processed',
 };
 

@@ -27,9 +27,7 @@ import { describeQueueSection } from './queue-table.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { describeChains } from '../../sim/core/analysis/words/stages.ts';
-
-const CHAINS_MAX = 5;
+import { describeInheritedDamage } from '../../sim/core/analysis/words/inherited-damage.ts';
 
 export const OVERVIEW_STYLE = `
 .halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
@@ -125,10 +123,9 @@ function describeRest(report: RunReport, isScripted: boolean): Blocks {
 /** These count deliveries, so they would seem to contradict the overview, which counts what was processed. */
 export function renderMetricsFold({ result, expectations }: RunReport, metrics: Html): Html {
   const summary = expectations.length === 0 ? 'no expectations' : describeExpectations(result.expectations);
-  const chains = describeChains(result.work).slice(0, CHAINS_MAX);
   const fold = details(
     { title: 'All metrics', summary },
-    chains.map(({ text }) => paragraph(text)),
+    describeInheritedDamage(result.services).map((text) => paragraph(text)),
     figure('metrics'),
   );
   return html`<section data-views="life">${renderHtml(flatten(fold), { figures: { metrics } })}</section>`;

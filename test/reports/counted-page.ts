@@ -24,6 +24,7 @@ const OUTCOMES_OF_LABEL: Readonly<Record<string, readonly string[]>> = {
   'failed calls': ['failed call'],
   'still queued': ['queued'],
   'dropped as intended': ['intended'],
+  'surplus outputs': ['surplus'],
 };
 
 /** Reads the counts as they are written, and clicks through each to its CSV. */

@@ -4,7 +4,6 @@ import type { RunResult } from '../analysis/result/result.ts';
 import { isGrave } from '../analysis/verdict/index.ts';
 import { formatAssumed } from '../analysis/words/assumed.ts';
 import { formatShortList } from '../analysis/words/phrases.ts';
-import { describeRepeatedOutputs } from '../analysis/words/stages.ts';
 import { type Blocks, note, only } from './blocks.ts';
 import { isSubstantial } from '../analysis/result/substantial.ts';
 
@@ -14,15 +13,13 @@ const LIMITS_CHARACTERS_MAX = 128;
 export function describeRunNotes({
   answer,
   scorecard,
-  work,
-}: Pick<RunResult, 'answer' | 'scorecard' | 'work'>): Blocks {
+}: Pick<RunResult, 'answer' | 'scorecard'>): Blocks {
   const { caveats, assumed = [], limits = [] } = answer;
   const isOwn = (text: string): boolean => !limits.some((limit) => limit.text === text);
   const guesses = formatAssumed({ assumed: assumed.filter(isOwn) });
   const looksSafe = !isGrave(scorecard) && scorecard.dropped === 0;
   return [
     listUnstatedBlocks(answer).map(note),
-    note(describeRepeatedOutputs(work)),
     guesses !== '' && note(`Assumed: ${guesses}`),
     caveats.filter(isOwn).map(note),
     looksSafe && [

@@ -3,7 +3,7 @@ import type { JobOutcome } from './job-outcomes.ts';
 
 /**
  * `queued` messages are safe, and would be processed in a longer run. `intended` ones went unprocessed by design, and
- * `unroutable` ones had no subscriber.
+ * `unroutable` ones had no subscriber. A `surplus` output was discarded, but another for the same input counts.
  */
 export type RowOutcome =
   | Exclude<JobOutcome, 'duplicates' | 'circling' | 'failed calls'>
@@ -13,6 +13,7 @@ export type RowOutcome =
   | 'processed once'
   | 'queued'
   | 'intended'
+  | 'surplus'
   | 'unroutable';
 
 const ROW_NAMES: Readonly<Partial<Record<string, RowOutcome>>> = {
@@ -51,10 +52,15 @@ export interface OutcomeRow {
   readonly processed: number;
   /** The recorded cause of the outcome, or else of its last redelivery, such as `autoheal` or `expired`. */
   readonly cause: string;
+  /**
+   * The message with which its chain of services began, or else the message itself. A range of outputs has the root of
+   * its first.
+   */
+  readonly root: string;
 }
 
 /** The rows of several messages of one client, which differ only in their IDs and the times of their publishes. */
-export interface OutcomeRange extends Omit<OutcomeRow, 'message'> {
+export interface OutcomeRange extends Omit<OutcomeRow, 'message' | 'root'> {
   /** An ID is this prefix and a number: `first`, `first + step` and so on. */
   readonly prefix: string;
   readonly first: number;
@@ -62,6 +68,8 @@ export interface OutcomeRange extends Omit<OutcomeRow, 'message'> {
   /** When the last was published. The others are evenly spaced. */
   readonly last_published_s: number;
   readonly isFastForwarded: boolean;
+  /** For outputs of a service: the ID of a root is this prefix, and the message's number plus `offset`. */
+  readonly root?: { readonly prefix: string; readonly offset: number } | undefined;
 }
 
 /** A fast-forwarded range stays one row. */
@@ -71,8 +79,9 @@ export function* listRows(range: OutcomeRange): Generator<OutcomeRow, void> {
   const size = range.isFastForwarded ? messages : 1;
   for (let nth = 0; nth < messages; nth += size) {
     const publishedS = roundToMicroseconds(firstS + ((lastS - firstS) * nth) / Math.max(1, messages - 1));
+    const message = size === 1 ? name(nth) : `${name(0)}..${name(size - 1)}`;
     yield {
-      message: size === 1 ? name(nth) : `${name(0)}..${name(size - 1)}`,
+      message,
       messages: size,
       publisher: range.publisher,
       published_s: publishedS,
@@ -85,6 +94,7 @@ export function* listRows(range: OutcomeRange): Generator<OutcomeRow, void> {
       redeliveries: range.redeliveries,
       processed: range.processed,
       cause: range.cause,
+      root: range.root ? `${range.root.prefix}${first + nth * step + range.root.offset}` : message,
     };
   }
 }

@@ -26,6 +26,7 @@ import type { MessagesAtStake, Scorecard } from './measured-run.ts';
 import type { RunLanes } from './lanes.ts';
 import type { RunProof } from './proof.ts';
 import type { QueueRisks } from './queue-risks.ts';
+import type { ServiceGraph } from './services.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import type { Gravity, HeadlineKind, OutcomeKind, StallKind } from './headline-kind.ts';
@@ -321,6 +322,8 @@ export interface RunResult {
   readonly unsettled?: UnsettledEnd;
   /** Whether each message was processed by each of its subscribers, and how often. */
   readonly work: Work;
+  /** The service graph. Absent from results of real clusters and of earlier releases. */
+  readonly services?: ServiceGraph;
   readonly messages: MessageFigures;
   readonly series: RunSeries;
   /** The timeline of the first screen. Absent from results of real clusters and of earlier releases. */

@@ -56,6 +56,8 @@ import { accountForClients, outlastsClients } from './stalls/client-endings.ts';
 import { listAbsences } from './stalls/starved-clients.ts';
 import { Consumers, listDeclarationWaits, listPublisherWaits } from './stalls/waits.ts';
 import { JobLedger, type WorkMetrics } from '../facts/jobs/job-ledger.ts';
+import { closeServiceGraph, type ServiceMetrics } from '../facts/services/close-graph.ts';
+import { settleServices } from '../facts/services/service-ledger.ts';
 import { sampleEvenly } from '../facts/messages/sample-evenly.ts';
 import type {
   AvailabilityMetrics,
@@ -82,7 +84,7 @@ type WorkloadMetrics = MessageMetrics &
   Partial<Record<ApplicationMetric, number | null>>;
 
 export interface LedgerMetrics
-  extends Omit<AvailabilitySummary, 'byClient' | 'waits'>, SeriesMetrics, WorkMetrics {
+  extends Omit<AvailabilitySummary, 'byClient' | 'waits'>, SeriesMetrics, WorkMetrics, ServiceMetrics {
   readonly messages: MessageMetrics;
   readonly outcomes: ExplainedTable;
   readonly outcomeSeries: OutcomeSeries;
@@ -299,14 +301,14 @@ export class Ledger {
     const series = this.series.close(fates.groups.sorted());
     const getQueueEnd = this.queueEnds(observation);
     const { lossClock } = fates;
-    const work = this.jobs.close({
+    const { work, settled } = settleServices(this.jobs, {
       endUs,
       brokenOff,
       stays: this.stays,
       getQueueEnd,
       lossClock,
       pendingWork,
-    });
+    }, this.scenario);
     accounts.pool.putAllAway();
     const tally = new CauseTally();
     tally.include(fates.groups);
@@ -360,6 +362,7 @@ export class Ledger {
       ...outages,
       ...series,
       ...work,
+      ...closeServiceGraph(settled, (jobs) => fates.index.listKinds(jobs, work.workSources)),
       queueWaits,
       backlogWaits,
       busy: this.busy,

@@ -15,6 +15,7 @@ const COLUMNS = [
   'redeliveries',
   'processed',
   'cause',
+  'root',
 ] as const satisfies readonly (keyof OutcomeRow)[];
 
 export const OUTCOME_CSV_HEADER = `${COLUMNS.join()}\n`;

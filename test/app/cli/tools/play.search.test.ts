@@ -29,7 +29,7 @@ test('`play` writes a page with the scenario, changed by --set', async () => {
   expect(code).toBe(0);
   expect(said).toBe(`Page    ${out}\n`);
   const page = readFileSync(out, 'utf8');
-  expect(page.length).toBeLessThan(1_215_000);
+  expect(page.length).toBeLessThan(1_350_000);
   const { experiment, ran } = openedIn(page);
   expect(experiment).toEqual({
     file,

@@ -260,6 +260,7 @@ export function buildRunResult(parts: ResultParts): {
     duration: parts.durationUs / 1_000_000,
     ...(parts.unsettled && { unsettled: parts.unsettled }),
     work: metrics.work,
+    services: metrics.services,
     messages: { ...metrics.messages },
     series: metrics.series,
     ...(parts.handlerLog?.[0] && { handler_log: parts.handlerLog }),

@@ -183,7 +183,7 @@ export function listPublishedFlows(spec: Workload): readonly MessageFlowKey[] {
   return publishes.routingKeys.map((key) => ({ ...place, exchange: publishes.exchange, key }));
 }
 
-function listConsumedQueues(workload: Workload): readonly string[] {
+export function listConsumedQueues(workload: Workload): readonly string[] {
   return listClientSpecs(workload).flatMap((spec) =>
     describeRole(spec).consumes.map((queue) =>
       queue === '' ? '' : formatDisplayName(spec.vhost ?? DEFAULT_VHOST, queue),

@@ -11,6 +11,8 @@ import { OpenOutputs, type ServiceInput } from './open-outputs.ts';
 import { findBinEndUs, PublishClock } from './publish-clock.ts';
 import type { JobReason, JobReasons } from '../../result/work.ts';
 import { RepeatedOutputs } from './repeated-outputs.ts';
+import { Ancestry } from './ancestry.ts';
+import type { MessageKey } from './message-map.ts';
 import { RedeliveryLog } from './redelivery-log.ts';
 
 /** Bits of a copy, or of a stream message for one reader. */
@@ -166,6 +168,8 @@ export class CopyJobs extends JobBook {
   readonly targets: StateTable;
   /** The names of all those queues, by the place of a message in its publisher's rotation of keys and headers. */
   readonly targetsByRoute = new Map<number, Set<string>>();
+  /** The first of these copies came from another queue, rather than from its publisher. */
+  beganWithMove = false;
   /** For a stream, by the interned name of each reader. */
   readonly readers = new Map<number, JobBook>();
 
@@ -175,10 +179,7 @@ export class CopyJobs extends JobBook {
   }
 }
 
-export interface MessageKey {
-  readonly publisher: PublisherAccount;
-  readonly sequence: number;
-}
+export type { MessageKey };
 
 /** A message that a consumer published to carry on the job of another. */
 export interface Continuation extends MessageKey {
@@ -219,6 +220,7 @@ export class JobAccounts {
   readonly entryQueues = new Set<number>();
   readonly openOutputs: OpenOutputs<JobBook>;
   readonly repeatedOutputs: RepeatedOutputs<Subscription>;
+  readonly ancestry: Ancestry;
   private readonly byCopies = new Map<CopyAccount, CopyJobs>();
   private readonly byPublisher = new Map<PublisherAccount, PublisherJobs>();
   private readonly subscriptions = new Map<number, Subscription>();
@@ -235,6 +237,7 @@ export class JobAccounts {
     readonly edgesUs: readonly number[],
   ) {
     this.openOutputs = new OpenOutputs(accounts.pool);
+    this.ancestry = new Ancestry(accounts.pool);
     this.repeatedOutputs = new RepeatedOutputs(accounts.pool);
   }
 
@@ -374,6 +377,7 @@ export class JobAccounts {
       getOrInsert(this.routes, source.queue.name, () => new Set<string>()).add(target.queue.name);
     }
     const { flags } = this.getCopyJobs(target);
+    if (target.flags.pageCount === 0) this.getCopyJobs(target).beganWithMove = true;
     const isNew = target.flags.get(sequence) === 0;
     flags.set(sequence, (flags.get(sequence) & ~JobFlag.departed) | (isNew ? JobFlag.movedIn : 0));
   }

@@ -18,18 +18,18 @@ import { judgeBacklogs, judgeRetries } from './backlogs.ts';
 import { Demand } from './demand.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
-import { JobTally, type MessageClass, type OpenGroup, type CellSubject } from './job-tally.ts';
+import { type JobObserver, JobTally, type MessageClass, type OpenGroup, type CellSubject } from './job-tally.ts';
 import { compareGroups, isUnfinished } from '../../result/ordering.ts';
 import { QueuePurposes, type WorkScenario } from './queue-purposes.ts';
 import { Roles } from './roles.ts';
-import { settleJobs } from './settle-jobs.ts';
+import { type SettleContext, settleJobs } from './settle-jobs.ts';
 import { Subscribers } from './subscribers.ts';
 import type { TracedJob } from './job-state.ts';
 import { Unsent, type UnsentBatch } from './unsent.ts';
 import { watchJobs, watchMoves } from './watch-jobs.ts';
 import type { JobGroup, Work, WorkSeriesKind } from '../../result/work.ts';
-import { StageTally } from './stage-tally.ts';
-import { isForwarder, isSubscriber } from '../../../scenario/workload-roles.ts';
+import { Inboxes } from './inboxes.ts';
+import { ProcessedSeries } from './processed-series.ts';
 import type { MissedJobs } from './missed-jobs.ts';
 import { listUntracedTargets } from './missed-targets.ts';
 import { OutcomeClock } from './outcome-clock.ts';
@@ -73,9 +73,16 @@ export interface WorkEnd {
   readonly pendingWork: PendingWork | undefined;
 }
 
+interface ClosedJobs<Observer> {
+  readonly metrics: WorkMetrics;
+  readonly observer: Observer;
+  readonly groups: ReadonlyMap<OpenGroup, JobGroup>;
+}
+
 export class JobLedger {
   readonly jobs: JobAccounts;
   readonly roles: Roles;
+  readonly processed: ProcessedSeries;
   private readonly unsent: Unsent;
 
   /** Subscribe before the other watchers of the ledger, and call `watch` after them. */
@@ -88,12 +95,13 @@ export class JobLedger {
   ) {
     this.jobs = new JobAccounts(accounts, edgesUs);
     this.roles = new Roles(journal, scenario.workloads);
+    this.processed = new ProcessedSeries(this.jobs, this.roles, scenario.workloads);
     this.unsent = new Unsent(journal, accounts, this.roles);
     watchMoves(journal, this.jobs, this.roles, history);
   }
 
   watch(): void {
-    watchJobs(this.journal, this.jobs, this.roles, this.history);
+    watchJobs(this.journal, this.jobs, this.roles, this.history, this.processed);
   }
 
   /** Whatever becomes of a job from now on is an artefact of closing the clients and draining the queues. */
@@ -112,14 +120,12 @@ export class JobLedger {
   }
 
   /** Throws InvariantError if the states do not add up. */
-  close({ endUs, brokenOff, stays, getQueueEnd, lossClock, pendingWork }: WorkEnd): WorkMetrics {
+  close<Observer extends JobObserver>({ endUs, brokenOff, stays, getQueueEnd, lossClock, pendingWork }: WorkEnd, createObserver: (context: SettleContext) => Observer): ClosedJobs<Observer> {
     const { jobs, roles, history, scenario } = this;
     const purposes = new QueuePurposes(scenario, pendingWork?.delayQueues);
     const subscribers = new Subscribers(jobs, history, stays, roles, purposes);
-    const stages = new StageTally(jobs, listServices(scenario));
     const clock = new OutcomeClock(jobs, lossClock);
     const routing = jobs.accounts.totals();
-    const tally = new JobTally(jobs, clock, routing, stages, (job) => isIntended(job, scenario));
     const unsent = this.unsent.list(scenario.workloads, endUs, history);
     const isBound = (exchange: string): boolean =>
       scenario.topology?.bindings.some(
@@ -131,6 +137,7 @@ export class JobLedger {
     const context = {
       jobs,
       subscribers,
+      inboxes: new Inboxes({ jobs, subscribers, roles, history }),
       demand: new Demand(subscribers, roles, stays, history),
       roles,
       history,
@@ -141,6 +148,8 @@ export class JobLedger {
       mayBeUnroutable,
       getQueueEnd: getKnownEnd,
     };
+    const observer = createObserver(context);
+    const tally = new JobTally(jobs, clock, routing, observer, (job) => isIntended(job, scenario));
     // The tally needs none of the pauses.
     Array.from(settleJobs(context, tally));
 
@@ -174,8 +183,7 @@ export class JobLedger {
         return count === 0 ? [] : [{ at: cells[0]!.atUs / 1_000_000, count }];
       });
     const listed = [...closed].filter(([group]) => group.state !== 'processed_once' && !group.isIntended);
-    const endToEnd = stages.close();
-    return {
+    const metrics: WorkMetrics = {
       table: new OutcomeTable({
         context,
         clock,
@@ -193,7 +201,6 @@ export class JobLedger {
         intended: overall.intended + tally.forNobody.intended,
         ...(tally.forNobody.unroutable > 0 && { unroutable: tally.forNobody.unroutable }),
         by_consumer: Object.fromEntries(byConsumer),
-        ...(endToEnd && { end_to_end: endToEnd }),
         groups: listed.map(([, group]) => group).toSorted(compareGroups),
         acknowledged_early: jobs.acknowledgedEarly,
         time_to_drain: drainUs / 1_000_000,
@@ -221,15 +228,8 @@ export class JobLedger {
       ),
       countMessages: createMessageCounter(classes, closed),
     };
+    return { metrics, observer, groups: closed };
   }
-}
-
-/** A handler module may publish, whatever the kind of its workload. */
-function listServices({ workloads }: WorkScenario): ReadonlySet<string> {
-  const services = workloads
-    .filter(isSubscriber)
-    .filter((each) => each.handlerModule !== undefined || isForwarder(each));
-  return new Set(services.map(({ name }) => name));
 }
 
 function splitRefused({ bins }: JobTally): Readonly<Record<string, readonly SeriesPoint[]>> {

@@ -2,7 +2,7 @@
 import type { PublisherAccount } from '../messages/accounts.ts';
 import type { Decision } from '../messages/decisions.ts';
 import type { TracedJob } from './job-state.ts';
-import type { UnsentBatch } from './unsent.ts';
+import type { NumberedBatch } from './unsent.ts';
 
 /** What the jobs of one message have in common. */
 export interface JobOrigin {
@@ -11,6 +11,8 @@ export interface JobOrigin {
   readonly isConfirmed: boolean;
   /** A consumer has received the message, from any queue. */
   readonly isDelivered?: boolean;
+  /** Its routing key leads to no queue. */
+  readonly isForNobody?: boolean;
   /** The last decision about the message, which dates a job that has no mark. */
   readonly decision: Decision | null;
 }
@@ -20,7 +22,7 @@ export type RangeCounter = (publisher: PublisherAccount, from: number, to: numbe
 
 export interface JobCounter {
   readonly add: RangeCounter;
-  addUnsent(batch: UnsentBatch, client: string): void;
+  addUnsent(batch: NumberedBatch, client: string): void;
 }
 
 export interface JobSink {
@@ -30,6 +32,8 @@ export interface JobSink {
   addForNobody(ending: 'unroutable' | 'intended', ...range: Parameters<RangeCounter>): void;
   /** Jobs that do not count, because their subscribers had left. `isWhole`: the messages have no other jobs. */
   addUnwanted(jobs: readonly TracedJob[], isWhole: boolean, ...range: Parameters<RangeCounter>): void;
+  /** Jobs that do not count, because another output for the same input stands for their work. */
+  addSurplus?(jobs: readonly TracedJob[], ...range: Parameters<RangeCounter>): void;
   /** A confirmed copy for a retry or an error queue, which is no message of its own. */
   addConfirmedCopy?(): void;
 }

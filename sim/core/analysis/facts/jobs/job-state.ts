@@ -17,6 +17,10 @@ export interface TracedJob {
   readonly reader?: string | undefined;
   /** For a duplicate that only the consumers of other queues have processed, as a dead letter: those workloads. */
   readonly repeatedBy?: readonly string[] | undefined;
+  /** The queue from which it was processed, if that is not its home. */
+  readonly standIn?: Pick<Stop, 'queue' | 'isSetAside'> | undefined;
+  /** It is the last output that a service could not publish for an input, whose fate it shares. */
+  readonly isFailedOutput?: boolean;
   /** How often it was processed. */
   readonly successes: number;
   /** Absent if it was never delivered. */
@@ -62,6 +66,7 @@ export function decideState(
     isPoison: stops.some(({ isPoison }) => isPoison),
     mark: last.mark,
     repeatedUs: stops.find(({ repeatedUs }) => repeatedUs !== undefined)?.repeatedUs,
+    standIn: home.successes === 0 ? stops.find((stop) => stop.successes > 0) : undefined,
     subscription: null,
   };
   if (successes > 1) {

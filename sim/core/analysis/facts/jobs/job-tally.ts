@@ -7,9 +7,8 @@ import type { OutcomeClock } from './outcome-clock.ts';
 import type { JobAccounts, MessageKey, Subscription } from './job-accounts.ts';
 import { JobSources } from './job-sources.ts';
 import type { TracedJob } from './job-state.ts';
-import type { JobCounter, JobOrigin, JobSink } from './job-sink.ts';
+import type { JobCounter, JobOrigin, JobSink, RangeCounter } from './job-sink.ts';
 import type { JobGroup, WorkSeriesKind } from '../../result/work.ts';
-import type { StageTally } from './stage-tally.ts';
 import { addMissedJobs, type MissedJobs } from './missed-jobs.ts';
 import { findLossPlace, type LossPlace } from './loss-place.ts';
 
@@ -37,6 +36,17 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   oldestUs: number;
   /** When the newest one was. Only kept for backlogs. */
   newestUs: number;
+}
+
+export interface GroupedJob {
+  readonly job: TracedJob;
+  readonly group: OpenGroup;
+}
+
+/** Hears of each message as the tally counts it, which saves a second walk. */
+export interface JobObserver {
+  createCounter(jobs: readonly GroupedJob[], origin: JobOrigin): JobCounter;
+  addWithoutJobs(...range: Parameters<RangeCounter>): void;
 }
 
 /** Messages whose jobs are in the same groups. */
@@ -76,7 +86,7 @@ export class JobTally implements JobSink {
     private readonly jobs: JobAccounts,
     private readonly clock: OutcomeClock,
     private readonly routing: RoutingCounts,
-    private readonly stages: StageTally,
+    private readonly observer: JobObserver,
     private readonly isIntended: (job: TracedJob) => boolean,
   ) {
     const create = (): TimeBins<CellSubject> => new TimeBins(jobs.edgesUs);
@@ -90,7 +100,8 @@ export class JobTally implements JobSink {
     };
   }
 
-  addForNobody(ending: 'unroutable' | 'intended', _: PublisherAccount, from: number, to: number): void {
+  addForNobody(ending: 'unroutable' | 'intended', publisher: PublisherAccount, from: number, to: number): void {
+    this.observer.addWithoutJobs(publisher, from, to);
     this.forNobody[ending] += to - from;
   }
 
@@ -120,6 +131,7 @@ export class JobTally implements JobSink {
   }
 
   createCounters(jobs: readonly TracedJob[], origin: JobOrigin): readonly JobCounter[] {
+    if (jobs.length === 0) return [];
     const keys = jobs.map((job) => this.createKey(job, origin));
     const groups = jobs.map((job, index) =>
       getOrInsert(this.groups, keys[index]!, () => this.createGroup(job, origin)),
@@ -135,9 +147,8 @@ export class JobTally implements JobSink {
         endings.indexOf(endings[index]!) < index,
       ),
     );
-    const add = this.stages.createCounter(jobs, origin.publisher, origin.isConfirmed);
-    // A message that was never sent has entered no stage.
-    return add === null || jobs.length === 0 ? counters : [...counters, { add, addUnsent: () => {} }];
+    const grouped = jobs.map((job, index) => ({ job, group: groups[index]! }));
+    return [...counters, this.observer.createCounter(grouped, origin)];
   }
 
   private createKey(job: TracedJob, { isConfirmed }: JobOrigin): string {

@@ -7,14 +7,14 @@ import type { JobGroup } from '../../result/work.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 import { IdFlag } from '../messages/message-flags.ts';
 import type { MessageKey } from './job-accounts.ts';
-import type { JobCounter, JobOrigin, JobSink } from './job-sink.ts';
+import type { JobCounter, JobOrigin, JobSink, RangeCounter } from './job-sink.ts';
 import type { TracedJob } from './job-state.ts';
 import type { OutcomeClock } from './outcome-clock.ts';
 import { type SettleContext, settleJobs } from './settle-jobs.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 
 /** `queued` jobs would be processed in a longer run. An `unroutable` message had no subscriber. */
-export type TableOutcome = JobOutcome | 'processed once' | 'queued' | 'intended' | 'unroutable';
+export type TableOutcome = JobOutcome | 'processed once' | 'queued' | 'intended' | 'surplus' | 'unroutable';
 
 /** The columns that messages with the same history share. */
 export interface RowFate {
@@ -93,14 +93,12 @@ class RangeCollector implements JobSink {
         peers: peers?.get(outcome),
       }))
       .filter(this.isWanted);
-    let unsent = 1;
     return [
       {
         add: (publisher, from, to) => this.add(fates, publisher, from, to),
-        addUnsent: ({ timeUs, messages }, client) => {
-          const range = { client, from: unsent, to: unsent + messages, publishedUs: timeUs, atUs: timeUs };
+        addUnsent: ({ timeUs, messages, first }, client) => {
+          const range = { client, from: first, to: first + messages, publishedUs: timeUs, atUs: timeUs };
           for (const fate of fates) this.ranges.push({ fate, ...range });
-          unsent += messages;
         },
       },
     ];
@@ -123,9 +121,17 @@ class RangeCollector implements JobSink {
     from: number,
     to: number,
   ): void {
+    this.addUncounted('intended', jobs, publisher, from, to);
+  }
+
+  addSurplus(jobs: readonly TracedJob[], ...range: Parameters<RangeCounter>): void {
+    this.addUncounted('surplus', jobs, ...range);
+  }
+
+  private addUncounted(outcome: TableOutcome, jobs: readonly TracedJob[], ...[publisher, from, to]: Parameters<RangeCounter>): void {
     const origin = this.findOrigin({ publisher, sequence: from });
     const fates = jobs.map((job, nth): RowFate => ({
-      outcome: 'intended',
+      outcome,
       job,
       origin,
       isFurther: nth > 0,

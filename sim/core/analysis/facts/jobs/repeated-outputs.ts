@@ -1,50 +1,42 @@
 /**
  * A service that processes an input twice publishes two outputs, and every later service does the same with those. They
- * all stand for one original message, so a stage counts them once.
+ * all stand for the same work.
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
-import { type PagePool, StateTable } from '../messages/state-table.ts';
+import type { PagePool } from '../messages/state-table.ts';
+import { type MessageKey, MessageMap } from './message-map.ts';
 
-interface NumberedMessage {
-  readonly publisher: PublisherAccount;
-  readonly sequence: number;
-}
-
-/** The first output for each input of one publisher. */
-interface FirstOutputs {
-  readonly clients: PublisherAccount[];
-  /** The place in `clients`, from 1. */
-  readonly places: StateTable;
-  /** The output's sequence number less that of the input. It rarely changes, so the table stays small. */
-  readonly offsets: StateTable;
-}
+/** All outputs for one input, in order. They share this very array, so it identifies their work. */
+export type SiblingOutputs = readonly MessageKey[];
 
 export class RepeatedOutputs<Subscriber> {
-  private readonly firstOutputs = new Map<Subscriber, Map<PublisherAccount, FirstOutputs>>();
-  /** Each output that has or is a repeat, with all outputs for its input in order. */
-  private readonly repeated = new Map<PublisherAccount, Map<number, NumberedMessage[]>>();
+  private readonly firstOutputs = new Map<Subscriber, MessageMap>();
+  /** Each output that has or is a repeat. */
+  private readonly repeated = new Map<PublisherAccount, Map<number, MessageKey[]>>();
 
   constructor(private readonly pool: PagePool) {}
 
-  add(subscriber: Subscriber, input: NumberedMessage, output: NumberedMessage): void {
-    const { publisher, sequence } = this.findAll(input.publisher, input.sequence)?.[0] ?? input;
-    const { clients, places, offsets } = this.getFirstOutputs(subscriber, publisher);
-    const place = places.get(sequence);
-    if (place === 0) {
-      if (!clients.includes(output.publisher)) clients.push(output.publisher);
-      places.set(sequence, clients.indexOf(output.publisher) + 1);
-      offsets.set(sequence, output.sequence - sequence);
-      return;
-    }
-    const first = { publisher: clients[place - 1]!, sequence: sequence + offsets.get(sequence) };
+  get isEmpty(): boolean {
+    return this.repeated.size === 0;
+  }
+
+  add(subscriber: Subscriber, input: MessageKey, output: MessageKey): void {
+    const work = this.findFirst(input);
+    const firstOutputs = getOrInsert(this.firstOutputs, subscriber, () => new MessageMap(this.pool));
+    const first = firstOutputs.get(work);
+    if (first === undefined) return firstOutputs.set(work, output);
     const shared = getOrInsert(this.getRepeated(first.publisher), first.sequence, () => [first]);
     shared.push(output);
     this.getRepeated(output.publisher).set(output.sequence, shared);
   }
 
-  /** All outputs for the same input as this message, in order. Undefined if there is no other. */
-  findAll(publisher: PublisherAccount, sequence: number): readonly NumberedMessage[] | undefined {
+  hasOutput(subscriber: Subscriber, input: MessageKey): boolean {
+    return this.firstOutputs.get(subscriber)?.get(this.findFirst(input)) !== undefined;
+  }
+
+  /** Undefined if there is no other output for the same input. */
+  findAll(publisher: PublisherAccount, sequence: number): SiblingOutputs | undefined {
     return this.repeated.get(publisher)?.get(sequence);
   }
 
@@ -55,28 +47,34 @@ export class RepeatedOutputs<Subscriber> {
     );
   }
 
-  /** For each of the messages [from, to) that has or is a repeat: an object that all outputs for its input share. */
-  listIdentities(publisher: PublisherAccount, from: number, to: number): readonly object[] {
+  /** Splits the messages [from, to) into single ones that have siblings, and the ranges between them. */
+  split(
+    publisher: PublisherAccount,
+    from: number,
+    to: number,
+    visit: (from: number, to: number, siblings?: SiblingOutputs) => void,
+  ): void {
     const repeated = this.repeated.get(publisher);
-    if (repeated === undefined) return [];
-    // After fast-forward, a range can have millions of messages.
+    if (repeated === undefined) return visit(from, to);
+    // After fast-forward, there are many more messages than repeats.
     const sequences =
       to - from < repeated.size
-        ? Array.from({ length: to - from }, (_, nth) => from + nth)
-        : [...repeated.keys()].filter((sequence) => from <= sequence && sequence < to);
-    return sequences.map((sequence) => repeated.get(sequence)).filter((all) => all !== undefined);
+        ? Array.from({ length: to - from }, (_, nth) => from + nth).filter((each) => repeated.has(each))
+        : [...repeated.keys()].filter((each) => from <= each && each < to).toSorted((a, b) => a - b);
+    let start = from;
+    for (const sequence of sequences) {
+      if (start < sequence) visit(start, sequence);
+      start = sequence + 1;
+      visit(sequence, start, repeated.get(sequence));
+    }
+    if (start < to) visit(start, to);
   }
 
-  private getRepeated(publisher: PublisherAccount): Map<number, NumberedMessage[]> {
-    return getOrInsert(this.repeated, publisher, () => new Map<number, NumberedMessage[]>());
+  private findFirst(message: MessageKey): MessageKey {
+    return this.findAll(message.publisher, message.sequence)?.[0] ?? message;
   }
 
-  private getFirstOutputs(subscriber: Subscriber, publisher: PublisherAccount): FirstOutputs {
-    const own = getOrInsert(this.firstOutputs, subscriber, () => new Map<PublisherAccount, FirstOutputs>());
-    return getOrInsert(own, publisher, () => ({
-      clients: [],
-      places: new StateTable(this.pool),
-      offsets: new StateTable(this.pool),
-    }));
+  private getRepeated(publisher: PublisherAccount): Map<number, MessageKey[]> {
+    return getOrInsert(this.repeated, publisher, () => new Map<number, MessageKey[]>());
   }
 }

@@ -18,10 +18,13 @@ import { hasArrived, type ServiceInput } from './open-outputs.ts';
 import type { PublishClock } from './publish-clock.ts';
 import type { ClientRole } from './roles.ts';
 import { isServerNamed, traceInput, traceMessage } from './trace-message.ts';
-import type { UnsentBatch } from './unsent.ts';
+import type { Inboxes } from './inboxes.ts';
+import { SurplusOutputs } from './surplus-outputs.ts';
+import { dealUnsent, type UnsentBatch } from './unsent.ts';
 import type { JobReasons } from '../../result/work.ts';
 
 export interface SettleContext extends Omit<TraceContext, 'listContinuations'> {
+  readonly inboxes: Inboxes;
   readonly endUs: number;
   /** A limit ended the run while messages were still under way. */
   readonly brokenOff: boolean;
@@ -44,22 +47,32 @@ export function* settleJobs(context: SettleContext, sink: JobSink): Generator<vo
     ...context,
     listContinuations: ({ publisher, sequence }) => chains.next.get(publisher)?.get(sequence) ?? [],
   };
-  const audiences = new Map<string, readonly CopyAccount[]>();
+  const surplus = new SurplusOutputs(trace, context.inboxes, sink);
+  const rotations = new Map<string, readonly RouteAudience[]>();
   for (const publisher of accounts.publishers) {
     const role = context.roles.get(publisher.workload.nameId);
     if (role.sendsReplies) continue;
-    const settlement = new PublisherSettlement(context, trace, sink, publisher, role, chains);
+    const settlement = new PublisherSettlement(context, trace, sink, surplus, publisher, role, chains);
     yield* settlement.settle();
-    audiences.set(publisher.name, settlement.audience);
+    if (context.unsent.has(publisher.name)) rotations.set(publisher.name, settlement.listNextAudiences());
   }
   for (const [client, batches] of context.unsent) {
-    const jobs = listUnroutedJobs(context, audiences.get(client) ?? [], 'refused', 'unsent');
     const origin = { publisher: context.roles.find(client).workload, isConfirmed: false, decision: null };
-    for (const counter of sink.createCounters(jobs, origin))
-      for (const batch of batches) counter.addUnsent(batch, client);
+    const counters = new Map<RouteAudience, readonly JobCounter[]>();
+    for (const [audience, batch] of dealUnsent(batches, rotations.get(client) ?? [[]])) {
+      const create = () =>
+        sink.createCounters(listUnroutedJobs(context, audience ?? [], 'refused', 'unsent'), {
+          ...origin,
+          isForNobody: audience === null,
+        });
+      for (const counter of getOrInsert(counters, audience, create)) counter.addUnsent(batch, client);
+    }
     yield;
   }
 }
+
+/** The queues of a routing key: empty if the run has not shown them, and null if it has shown that there is none. */
+type RouteAudience = readonly CopyAccount[] | null;
 
 /** Which messages carry on the job of which. */
 interface Chains {
@@ -112,15 +125,16 @@ interface TracedHistory {
   readonly words: Int32Array;
   readonly roots: readonly CopyAccount[];
   readonly jobs: readonly TracedJob[];
-  counters?: readonly JobCounter[];
+  counters?: readonly Pick<JobCounter, 'add'>[];
 }
 
 class PublisherSettlement {
   /** The queues that the publisher's latest message was meant for, if that says anything about its next one. */
-  audience: readonly CopyAccount[] = [];
+  private audience: readonly CopyAccount[] = [];
   /** The same for each of its routing keys, and the queues that each key reached first. */
   private readonly audiences: (readonly CopyAccount[])[];
   private readonly firstAudiences: (readonly CopyAccount[])[] = [];
+  private readonly deadRoutes = new Set<number>();
   private missed: readonly CopyAccount[] = [];
   private readonly remembered: TracedHistory[] = [];
   /** Ranges that reached no queue before any message showed the audience. */
@@ -133,6 +147,7 @@ class PublisherSettlement {
     private readonly context: SettleContext,
     private readonly trace: TraceContext,
     private readonly sink: JobSink,
+    private readonly surplus: SurplusOutputs,
     private readonly publisher: PublisherAccount,
     private readonly role: ClientRole,
     private readonly chains: Chains,
@@ -171,6 +186,18 @@ class PublisherSettlement {
     }
     if (settled !== publishedIds)
       fail(`conservation: ${name} published ${publishedIds} ids, the jobs of ${settled} have a state`);
+  }
+
+  /** Whom the publisher's next messages would have been for, in turn. Equal audiences are one object. */
+  listNextAudiences(): readonly RouteAudience[] {
+    const { audiences, publisher } = this;
+    const distinct = new Map<string, RouteAudience>();
+    return audiences.map((_, nth) => {
+      const route = (publisher.highestPublished + 1 + nth) % audiences.length;
+      const audience = audiences[route]!;
+      if (audience.length === 0 && this.deadRoutes.has(route)) return null;
+      return getOrInsert(distinct, audience.map(({ queue }) => queue.nameId).join(), () => audience);
+    });
   }
 
   /** Messages with equal histories are settled together, unless their routing keys have different audiences. */
@@ -387,6 +414,9 @@ class PublisherSettlement {
     const isIntended = isForNobody && context.mayBeUnroutable(end!.exchange);
     const isUnwanted = (id & IdFlag.returned) === 0 && isForNobody && (isIntended || !this.isMisrouted(end!));
     if (isRolledBack) return;
+    if (isForNobody)
+      for (let sequence = from; sequence < Math.min(to, from + this.audiences.length); sequence += 1)
+        this.deadRoutes.add(sequence % this.audiences.length);
     if (isUnwanted && !this.isCall(from)) {
       const timeUs = Math.max(end!.timeUs, this.clock.estimateUs(from));
       const missed =
@@ -417,7 +447,7 @@ class PublisherSettlement {
     if ((id & IdFlag.returned) !== 0) jobs = listUnroutedJobs(context, audience, 'refused', 'returned');
     else if (from >= this.blockedFrom && !hasEnded && (id & IdFlag.nacked) === 0)
       jobs = listUnroutedJobs(context, audience, 'refused', 'blocked');
-    for (const counter of this.createCounters(jobs, from)) counter.add(publisher, from, to);
+    for (const counter of this.createCounters(jobs, from, isForNobody)) counter.add(publisher, from, to);
   }
 
   /**
@@ -450,13 +480,13 @@ class PublisherSettlement {
     return (lost?.highest ?? -1) + 1;
   }
 
-  private createCounters(jobs: readonly TracedJob[], sequence: number): readonly JobCounter[] {
+  private createCounters(jobs: readonly TracedJob[], sequence: number, isForNobody = false): readonly Pick<JobCounter, 'add'>[] {
     const { publisher, role } = this;
     const id = publisher.ids.get(sequence);
     const isConfirmed = (id & IdFlag.confirmed) !== 0;
     const own = jobs
       .flatMap((job) => keepDuplicate(job, this.addPublisherView(job, sequence, id)))
-      .flatMap((job) => (this.isFailedOutput(job, sequence) ? this.followInput(job, sequence) : job));
+      .flatMap((job) => (this.isFailedOutput(job, sequence) ? this.followInput({ ...job, isFailedOutput: true }, sequence) : job));
     const end = this.findLastDecision(sequence);
     // A channel sends a message to a classic queue only once. If it never arrived, it vanished then, and not when its
     // publisher lost the connection.
@@ -465,7 +495,7 @@ class PublisherSettlement {
       own.every(({ queue }) => queue !== '' && this.context.history.queue(queue).type === 'classic');
     const decision = hasVanished ? { ...end, timeUs: 0 } : end;
     const isDelivered = (id & (IdFlag.delivered | IdFlag.abandoned)) !== 0;
-    return this.sink.createCounters(own, { publisher: role.workload, isConfirmed, isDelivered, decision });
+    return this.surplus.createCounters(own, { publisher: role.workload, isConfirmed, isDelivered, isForNobody, decision });
   }
 
   private isFailedOutput({ state, reason }: TracedJob, sequence: number): boolean {

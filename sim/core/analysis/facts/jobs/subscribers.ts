@@ -31,12 +31,12 @@ export class Subscribers {
   constructor(
     private readonly jobs: JobAccounts,
     private readonly history: History,
-    stays: Stays,
+    private readonly stays: Stays,
     private readonly roles: Roles,
     readonly purposes: QueuePurposes,
   ) {
     const { queues } = jobs.accounts;
-    for (const queue of queues) this.clients.set(queue.name, this.listClients(queue, stays));
+    for (const queue of queues) this.clients.set(queue.name, this.listClients(queue));
     const listWorkloads = (some: readonly QueueAccount[]): ReadonlySet<string> =>
       new Set(
         some.flatMap(({ name }) => this.clients.get(name)!.map((client) => roles.find(client).workload)),
@@ -49,7 +49,8 @@ export class Subscribers {
 
   get(queue: string): JobSubscriber {
     return getOrInsert(this.known, queue, () => {
-      const clients = this.clients.get(queue) ?? [];
+      // A queue that never got a message has no account.
+      const clients = getOrInsert(this.clients, queue, () => (queue === '' ? [] : this.listPlanned(queue)));
       const meant = this.listDestinations(queue)
         .flatMap((each) => [each, ...this.listDownstreams(each)])
         .flatMap((each) => this.clients.get(each)!);
@@ -111,11 +112,15 @@ export class Subscribers {
     );
   }
 
-  private listClients({ name, nameId }: QueueAccount, stays: Stays): readonly string[] {
-    const planned = stays
-      .possibleConsumers(name)
-      .filter(({ client }) => stays.of(client).some(({ queues }) => queues.includes(name)))
+  private listPlanned(queue: string): readonly string[] {
+    return this.stays
+      .possibleConsumers(queue)
+      .filter(({ client }) => this.stays.of(client).some(({ queues }) => queues.includes(queue)))
       .map(({ client }) => client);
+  }
+
+  private listClients({ name, nameId }: QueueAccount): readonly string[] {
+    const planned = this.listPlanned(name);
     const seen = [...this.jobs.getSubscription(nameId).clients].map((id) =>
       this.jobs.accounts.journal.text(id),
     );

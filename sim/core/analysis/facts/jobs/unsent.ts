@@ -23,6 +23,30 @@ export interface UnsentBatch {
   messages: number;
 }
 
+export interface NumberedBatch extends UnsentBatch {
+  /** The unsent messages of a client are numbered from 1. */
+  readonly first: number;
+}
+
+/** Deals unsent messages to the audiences of a publisher's routing keys, which `rotation` has from its next key on. */
+export function* dealUnsent<Audience>(
+  batches: readonly UnsentBatch[],
+  rotation: readonly Audience[],
+): Generator<readonly [Audience, NumberedBatch], void> {
+  let first = 1;
+  for (const { timeUs, messages: all } of batches) {
+    const shares = new Map<Audience, number>();
+    for (let nth = 0; nth < Math.min(all, rotation.length); nth += 1) {
+      const audience = rotation[(first - 1 + nth) % rotation.length]!;
+      shares.set(audience, (shares.get(audience) ?? 0) + Math.ceil((all - nth) / rotation.length));
+    }
+    for (const [audience, messages] of shares) {
+      yield [audience, { timeUs, messages, first }];
+      first += messages;
+    }
+  }
+}
+
 export class Unsent {
   private readonly skipped = new Map<string, UnsentBatch[]>();
   private readonly whileConnecting = new Map<string, number>();

@@ -5,7 +5,7 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as applications from '../../../../model/world/records/applications.ts';
-import { bulkDelivered, bulkPublished } from '../../../../model/world/records/bulk.ts';
+import { bulkDelivered, bulkFollowed, bulkPublished } from '../../../../model/world/records/bulk.ts';
 import { consumerStarted, deadLetterCycle } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import * as messages from '../../../../model/world/records/messages.ts';
@@ -24,6 +24,7 @@ import {
   ONE_IN_HAND,
 } from './job-accounts.ts';
 import type { JobReason } from '../../result/work.ts';
+import type { ProcessedSeries } from './processed-series.ts';
 import type { Roles } from './roles.ts';
 import { proxySession } from '../../../../model/world/records/proxies.ts';
 import { noteDelivery, noteRepeatedSuccess } from './repetitions.ts';
@@ -37,10 +38,10 @@ interface CopyRecord {
 }
 
 /** Subscribe after the other watchers of the ledger, which check that each record makes sense. */
-export function watchJobs(journal: Journal, jobs: JobAccounts, roles: Roles, history: History): void {
+export function watchJobs(journal: Journal, jobs: JobAccounts, roles: Roles, history: History, processed: ProcessedSeries): void {
   watchPublishes(journal, jobs, history);
-  watchConsumers(journal, jobs, roles);
-  watchUnsentOutputs(journal, jobs, roles, history);
+  watchConsumers(journal, jobs, roles, processed);
+  watchUnsentOutputs(journal, jobs, roles, history, processed);
   watchActors(journal, jobs, roles);
   watchHolders(journal, jobs, roles, history);
   watchEnds(journal, jobs, history);
@@ -90,11 +91,13 @@ function watchPublishes(journal: Journal, jobs: JobAccounts, history: History): 
     });
 }
 
-function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void {
-  const succeed = (book: JobBook, record: CopyRecord, word: number): void => {
+function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, processed: ProcessedSeries): void {
+  const succeed = (book: JobBook, record: CopyRecord & { readonly workload: number }, word: number): void => {
     const { timeUs, sequence } = record;
+    const copies = findCopies(jobs, record);
+    processed.add(copies, book, record);
     const bit = (word & JobFlag.succeeded) === 0 ? JobFlag.succeeded : JobFlag.repeated;
-    if (bit === JobFlag.repeated) noteRepeatedSuccess(jobs, findCopies(jobs, record), book, record);
+    if (bit === JobFlag.repeated) noteRepeatedSuccess(jobs, copies, book, record);
     const before = isFinished(word) ? JobFlag.finishedBefore : 0;
     book.flags.set(sequence, (word & ~(JobFlag.failures | JobFlag.owesOutput)) | bit | before);
     // Processing the same job again does not shorten a backlog.
@@ -138,7 +141,10 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
 
   journal.on(bulkDelivered, (record) => {
     const { timeUs, workload, sequence, messages: count, stride } = record;
-    const book = jobs.getBook(findCopies(jobs, record), workload);
+    const copies = findCopies(jobs, record);
+    const book = jobs.getBook(copies, workload);
+    // A bulk record covers the second before it.
+    processed.add(copies, book, { timeUs: Math.max(0, timeUs - 1), workload, sequence }, count);
     noteReader(book, workload, sequence);
     book.highestSucceeded = Math.max(book.highestSucceeded, sequence + (count - 1) * stride);
     book.flags.addBits({ sequence, messages: count, stride }, JobFlag.received | JobFlag.succeeded);
@@ -229,19 +235,22 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles): void
     const wasCounted =
       !isAutoAck && (wordBeforeAck & (JobFlag.repeated | JobFlag.idleAck)) === JobFlag.repeated;
     if (wasCounted) book.repetitions!.furtherSuccesses.add(sequence, -1);
+    const wasFinished = isFinished(book.flags.get(sequence));
     book.flags.set(sequence, word | JobFlag.abandoned);
+    if (wasFinished) processed.withdraw(findCopies(jobs, record), book, record);
     setMark(jobs, book, record, 'discarded');
   });
 }
 
 /** A service has finished a job only once it has published. Whether a reply has arrived shows at its caller. */
-function watchUnsentOutputs(journal: Journal, jobs: JobAccounts, roles: Roles, { records }: History): void {
+function watchUnsentOutputs(journal: Journal, jobs: JobAccounts, roles: Roles, { records }: History, processed: ProcessedSeries): void {
   journal.on(applications.outputUnsent, (record) => {
     const { workload, sequence, because } = record;
     const book = jobs.getBook(findCopies(jobs, record), workload);
     const word = book.flags.get(sequence);
     if (roles.get(workload).sendsReplies || (word & JobFlag.finishedBefore) !== 0) return;
     book.flags.set(sequence, word | JobFlag.owesOutput);
+    if (isFinished(word)) processed.withdraw(findCopies(jobs, record), book, record);
     // The queue may have lost or dropped the input while the handler ran.
     if (book.marks.get(sequence) === 0) setMark(jobs, book, record, 'lost', records.get(because));
   });
@@ -390,11 +399,13 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
       if (source === undefined) return;
       const publisher = accounts.publishing(name, workload);
       const { retriesOutputs, repeatsOutputs } = roles.get(workload);
+      const delivery = { copies: source, sequence: causeSequence };
+      const job = followsSuccess ? jobs.findJob(delivery) : delivery;
+      const input = { publisher: job.copies.publisher, sequence: job.sequence };
+      const output = { publisher, sequence };
+      jobs.ancestry.add(output, input);
       if (followsSuccess && (retriesOutputs || repeatsOutputs)) {
-        const job = jobs.findJob({ copies: source, sequence: causeSequence });
         const book = jobs.getBook(job.copies, workload);
-        const input = { publisher: job.copies.publisher, sequence: job.sequence };
-        const output = { publisher, sequence };
         jobs.openOutputs.add(book, job, output);
         if (repeatsOutputs) jobs.repeatedOutputs.add(book.subscription, input, output);
       }
@@ -408,6 +419,13 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
       const word = flags.get(causeSequence);
       if ((word & JobFlag.inHand) !== 0) flags.set(causeSequence, word - ONE_IN_HAND);
     });
+
+  journal.on(bulkFollowed, (record) => {
+    const { workload, publisher, sequence, causePublisher, causeSequence, stride } = record;
+    const output = { publisher: accounts.publishing(publisher, workload), sequence };
+    const input = { publisher: accounts.publisher(causePublisher, causeSequence, bulkFollowed.name), sequence: causeSequence };
+    jobs.ancestry.addBulk(output, input, record.messages, stride);
+  });
 
   const isOriginal = (name: number, sequence: number): boolean => {
     const publisher = accounts.publisher(name, sequence, 'routed');

@@ -35,6 +35,13 @@ export class CountsOverTime {
     if (timeUs > this.lastUs) this.lastUs = timeUs;
   }
 
+  removeLast(): void {
+    const bin = this.counts.findLastIndex((count) => count > 0);
+    if (bin === -1) return;
+    this.counts[bin]! -= 1;
+    this.total -= 1;
+  }
+
   /** `binUs` must come from `chooseBinUs`, for `lastUs` or a later time. */
   list(binUs: number): number[] {
     const joined: number[] = [];

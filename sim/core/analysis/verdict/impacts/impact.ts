@@ -6,6 +6,7 @@ import type { ScorecardColumn } from '../../result/scorecard-columns.ts';
 import type { EffectMetrics } from '../../result/stated-effect.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
+import type { ImpactRow } from './impact-rows.ts';
 
 /** One thing that went wrong in a run. Its source is `groups`, a `stall`, or neither. */
 export interface Impact extends EffectMetrics {
@@ -34,6 +35,8 @@ export interface Impact extends EffectMetrics {
 /** An impact whose stall is still linked to its records, and so cannot leave the process. */
 export interface FoundImpact extends Impact {
   readonly stall?: FoundStall;
+  /** With several subscribers: the row of the service graph that the sentence is about. */
+  readonly row?: ImpactRow;
 }
 
 /** An impact before its causes are known. Its queues and clients follow from its source, if it has one. */

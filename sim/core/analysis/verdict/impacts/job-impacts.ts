@@ -10,7 +10,6 @@ import {
   formatNumber,
   formatSeconds,
   formatSubject,
-  listFew,
 } from '../../words/phrases.ts';
 import { MINOR_SHARE, rateGroup } from '../../result/ordering.ts';
 import { isLost } from '../../result/job-outcomes.ts';
@@ -20,14 +19,15 @@ import type { ImpactDraft } from './impact.ts';
 import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import { countEntered, countStageMessages } from '../../result/stages.ts';
+import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
+import { listImpactRows } from './impact-rows.ts';
 import { findMostProcessed, formatDuplicateSize } from '../../words/duplicate-size.ts';
 
-export interface JobFacts extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, WordedResult {
+export interface JobFacts extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
   readonly byQueue?: LedgerMetrics['byQueue'];
   readonly confirmedCopies?: number;
   readonly measureFlow?: LedgerMetrics['measureFlow'];
-  readonly byWorkload: ReadonlyMap<string, { readonly published?: number; readonly calls?: number | null }>;
+  readonly byWorkload: ReadonlyMap<string, { readonly published?: number; readonly confirmed?: number; readonly calls?: number | null }>;
   readonly durationUs: number;
   readonly explainer?: Explainer | undefined;
   readonly lateBacklog?: LateBacklog | null | undefined;
@@ -101,10 +101,8 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} from ${publishers} ${were} neither confirmed nor processed.`,
   timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
   call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
-  processed: ({ share, some, were, consumers, queues, isShared, size, stages }) =>
-    stages.length > 1
-      ? `${some} were processed more than once${size && `, ${size}`}, counting each stage: ${listFew(stages, 'stages')}.`
-      : `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
+  processed: ({ share, were, consumers, queues, isShared, size }) =>
+`${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
 };
 
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
@@ -126,10 +124,15 @@ export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): read
 
 /** One sentence for losses with and without a confirm, which rank as two impacts. */
 export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts): string {
-  const count = facts.countMessages(groups);
-  const confirmed = facts.countMessages(groups.filter((group) => group.confirmed));
-  const of = Math.max(count, countComparable(groups, facts));
-  return `${formatNumber(count)} of ${formatCounted(of, 'message')} were lost, ${formatNumber(confirmed)} of them confirmed.`;
+  const [row] = listImpactRows(groups, facts, false);
+  const own = row?.groups ?? groups;
+  const ofConfirmed = own.filter((group) => group.confirmed);
+  const confirmed = row
+    ? (listImpactRows(ofConfirmed, facts, false).find(({ node }) => node === row.node)?.count ?? 0)
+    : facts.countMessages(ofConfirmed);
+  const { count, of } = row ?? { count: facts.countMessages(groups), of: countComparable(groups, facts) };
+  const { share, were, before } = createPhrases(own, count, of, 'message', facts);
+  return `${share} ${were} lost${before}${confirmed > 0 ? `, ${formatNumber(confirmed)} of them confirmed` : ''}.`;
 }
 
 function classify(group: JobGroup, { messages }: JobFacts): JobReason {
@@ -141,28 +144,27 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDra
   const reason = classify(first, facts) as AdverseReason;
   const count = facts.countMessages(groups);
   const isOfConfirmed = (reason === 'lost' || reason === 'unreachable') && first.confirmed;
-  const total = Math.max(
-    count,
-    isOfConfirmed ? countConfirmed(groups, facts) : countComparable(groups, facts),
-  );
+  const total = isOfConfirmed ? countConfirmed(groups, facts) : countComparable(groups, facts);
   const isOfPublishers = reason === 'unroutable' || (first.state === 'refused' && !CALL_REASONS.has(reason));
   const publishers = listNames(groups, 'publishers');
   // What a service publishes includes its retries, and stands for the messages of earlier stages.
   const hasService =
     facts.work.end_to_end && publishers.some((name) => Object.hasOwn(facts.work.by_consumer, name));
-  const of = isOfPublishers && !hasService ? Math.max(count, countPlanned(publishers, facts)) : total;
+  const of = isOfPublishers && !hasService ? countPlanned(publishers, facts) : total;
   const level = reason === 'unsent' && count < total * MINOR_SHARE ? 'delayed' : rateGroup(first);
   const noun = CALL_REASONS.has(reason) ? 'call' : `${isOfConfirmed ? 'confirmed ' : ''}message`;
   const kind = chooseKind(KINDS[reason] ?? KINDS[first.state]!, first, facts);
   const describe =
     kind === 'lost_from_queue' && reason === 'lost' ? describePartialLoss : DESCRIPTIONS[reason];
-  const phrases = createPhrases(groups, count, of, noun, facts);
+  const rows = listImpactRows(groups, facts, isOfConfirmed);
+  const stated = rows.find(({ node }) => noun !== 'call' || node.kind === 'publisher') ?? { groups, count, of };
+  const phrases = createPhrases(stated.groups, stated.count, stated.of, noun, facts);
   const text =
     level === 'contained' && first.poison
-      ? { sentence: `${formatCounted(count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.` }
-      : addPoison(describe(phrases), groups, level, facts);
+      ? { sentence: `${formatCounted(stated.count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.` }
+      : addPoison(describe(phrases), stated.groups, level, facts);
   const column = findGroupColumn(first, facts.messages);
-  return { kind, level, column, ...text, count, of, share: count / Math.max(1, total), groups };
+  return { kind, level, column, ...text, count, of: rows.length === 1 && stated.count === count ? stated.of : of, share: count / Math.max(1, total), groups, ...('node' in stated && { row: stated }) };
 }
 
 /** Results keep the kinds under which earlier releases reported the same messages. */
@@ -182,13 +184,18 @@ function chooseKind(
   return kind === 'refused' && wasSent && messages.unconfirmed_lost > 0 ? 'unconfirmed_lost' : kind;
 }
 
-function countConfirmed(
+function countConfirmed(groups: readonly JobGroup[], facts: JobFacts): number {
+  const { work, messages, confirmedCopies = 0 } = facts;
+  return work.end_to_end ? countOfPublishers(groups, facts, 'confirmed') : messages.confirmed - confirmedCopies;
+}
+
+/** In a chain, the groups count the outputs of every stage that they are in, repeats included. So does this. */
+function countOfPublishers(
   groups: readonly JobGroup[],
-  { work, messages, confirmedCopies = 0 }: JobFacts,
+  { byWorkload }: JobFacts,
+  metric: 'published' | 'confirmed',
 ): number {
-  return work.end_to_end
-    ? countStageMessages(work.end_to_end, groups, 'confirmed')
-    : messages.confirmed - confirmedCopies;
+  return listNames(groups, 'publishers').reduce((sum, name) => sum + (byWorkload.get(name)?.[metric] ?? 0), 0);
 }
 
 /** The calls of the callers, the messages of a stage, the jobs of the only subscriber, or else all messages. */
@@ -200,12 +207,12 @@ function countComparable(groups: readonly JobGroup[], facts: JobFacts): number {
       0,
     );
   if (work.end_to_end && groups[0]!.reason !== 'unsent')
-    return countStageMessages(work.end_to_end, groups, 'messages');
+    return countOfPublishers(groups, facts, 'published');
   const subscribers = new Set(groups.map(({ consumers }) => consumers.join()));
   const own = work.by_consumer[groups[0]!.consumers[0] ?? ''];
   if (own !== undefined && subscribers.size === 1 && countJobs(groups) === countMessages(groups))
     return own.total + own.intended;
-  return countEntered(facts) + countMessages(work.groups.filter(({ reason }) => reason === 'unsent'));
+  return (work.end_to_end?.entered ?? facts.messages.published) + countMessages(work.groups.filter(({ reason }) => reason === 'unsent'));
 }
 
 /** The messages that these publishers sent, or would have sent. */
@@ -261,21 +268,9 @@ function createPhrases(
     isShared: groups.some((group) => group.consumers.length > 1 && group.by === undefined),
     hasLink: groups.some(({ queue }) => facts.explainer?.history.queue(queue).link),
     size: formatDuplicateSize(findMostProcessed(groups), count),
-    stages: groups[0]!.reason === 'processed' ? describeStages(groups, facts) : [],
     isCutOff: groups.every((group) => group.cut_off),
     words: findPublisherWords(facts, listNames(groups, 'publishers')),
   };
-}
-
-/** The output of a service is a new message, so one order can be repeated at several stages. */
-function describeStages(groups: readonly JobGroup[], { work, countMessages }: JobFacts): readonly string[] {
-  if (work.end_to_end === undefined) return [];
-  const listServices = ({ publishers }: JobGroup) =>
-    publishers.filter((name) => Object.hasOwn(work.by_consumer, name));
-  return [...groupBy(groups, (group) => listServices(group).toSorted().join()).values()].map(
-    (own) =>
-      `${formatNumber(countMessages(own))} by ${formatNounWithNames('consumer', listNames(own, 'consumers'))}`,
-  );
 }
 
 /** Poison messages often take healthy ones with them. */

@@ -69,6 +69,18 @@ export class CauseIndex {
     return getOrInsert(this.shares, group, () => this.countShares(group, ranges));
   }
 
+  /** The kinds of the causes of some groups, the most common first. */
+  listKinds(
+    groups: readonly JobGroup[],
+    sources: ReadonlyMap<JobGroup, { readonly ranges: readonly IdRange[] }>,
+  ): readonly string[] {
+    const counts = new Map<string, number>();
+    for (const group of groups)
+      for (const { cause, messages } of this.listShares(group, sources.get(group)?.ranges ?? []))
+        counts.set(cause.kind, (counts.get(cause.kind) ?? 0) + messages);
+    return [...counts].toSorted(([, a], [, b]) => b - a).map(([kind]) => kind);
+  }
+
   /** The cause of one message of a group. */
   find(group: JobGroup, message: MessageKey): Cause | undefined {
     return this.findRun(group, message).cause;

@@ -24,6 +24,8 @@ export interface ExplainedRange {
   readonly place: LossPlace | undefined;
   /** After so many messages, the routing keys of their publisher repeat. */
   readonly routes: number;
+  /** Absent for messages that were never sent. */
+  readonly publisher: SettledRange['publisher'];
 }
 
 /** Each message of a range was redelivered `count` times within a bin of time from `atUs`. */
@@ -50,8 +52,11 @@ export class ExplainedTable {
     for (const { range } of this.select()) yield* listRows(range);
   }
 
-  select(isWanted?: (fate: RowFate) => boolean): Generator<ExplainedRange, void> {
-    return joinFastForwarded(this.explainAll(this.table.select(isWanted)));
+  *select(isWanted?: (fate: RowFate) => boolean): Generator<ExplainedRange, void> {
+    for (const each of joinFastForwarded(this.explainAll(this.table.select(isWanted)))) {
+      const root = this.findRoot(each.publisher, each.range.first);
+      yield root === undefined ? each : { ...each, range: { ...each.range, root } };
+    }
   }
 
   *listRedeliveries({ job }: RowFate): Generator<ExplainedRedelivery, void> {
@@ -67,10 +72,32 @@ export class ExplainedTable {
   private *explainAll(ranges: Iterable<SettledRange>): Generator<ExplainedRange, void> {
     for (const range of ranges)
       for (let { from } = range; from < range.to;) {
-        const { cause, to } = this.findCause(range, from);
-        yield this.explain({ ...range, from, to }, cause);
-        from = to;
+        const { cause, to: end } = this.findCause(range, from);
+        while (from < end) {
+          const to = this.findRootChange(range.publisher, from, end);
+          yield this.explain({ ...range, from, to }, cause);
+          from = to;
+        }
       }
+  }
+
+  /** Undefined unless the publisher is a service. */
+  private findRoot(publisher: SettledRange['publisher'], sequence: number): OutcomeRange['root'] {
+    const { ancestry } = this.ledger.jobs;
+    if (publisher === undefined || !ancestry.hasOutputs(publisher)) return undefined;
+    const root = ancestry.findRoot({ publisher, sequence });
+    return { prefix: `${root.publisher.name}-`, offset: root.sequence - sequence };
+  }
+
+  /** The first of the messages [from, to) whose root does not follow that of the one before; else `to`. */
+  private findRootChange(publisher: SettledRange['publisher'], from: number, to: number): number {
+    const first = this.findRoot(publisher, from);
+    if (first === undefined || this.ledger.jobs.getPublisherJobs(publisher!).clock.isFastForwarded(from)) return to;
+    for (let sequence = from + 1; sequence < to; sequence += 1) {
+      const { prefix, offset } = this.findRoot(publisher, sequence)!;
+      if (prefix !== first.prefix || offset !== first.offset) return sequence;
+    }
+    return to;
   }
 
   /** The cause of the messages [sequence, to). */
@@ -140,6 +167,7 @@ export class ExplainedTable {
       fate,
       cause,
       place,
+      publisher,
       routes: (publisher && roles.get(publisher.workload.nameId).routes) ?? 1,
     };
   }

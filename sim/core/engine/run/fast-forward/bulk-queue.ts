@@ -47,7 +47,7 @@ export interface BulkQueueParts {
   readonly journal: Journal;
   readonly backlogs: StartingBacklogs;
   /** Called when a consumer has handled messages, so that a service can publish its outputs. */
-  readonly handled: (consumer: ConsumerLoad, count: number, roots: TraceRoots | null) => void;
+  readonly handled: (consumer: ConsumerLoad, inputs: MessageRun, roots: TraceRoots | null) => void;
 }
 
 export class BulkQueue {
@@ -187,7 +187,7 @@ export class BulkQueue {
     if (roots !== null)
       journal.record(bulkTraced, { workload: client, message: roots, messages: count, stride: roots.stride });
     load.client.receiveInBulk(id, run);
-    handled(load, count, roots);
+    handled(load, run, roots);
   }
 
   /** A message that was published twice may be a duplicate, which only the ordinary records can express. */
@@ -206,7 +206,7 @@ export class BulkQueue {
       recordAcked(journal, client.id, message, id);
       recordCopyFinished(journal, message, id, node);
       client.receiveInBulk(id, { first: message, count: 1, stride: 1 });
-      if (!isRepeat) handled(load, 1, roots);
+      if (!isRepeat) handled(load, { first: message, count: 1, stride: 1 }, roots);
     }
   }
 

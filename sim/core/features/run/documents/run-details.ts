@@ -5,7 +5,7 @@ import { describeExpectations } from '../../../analysis/words/outcome-words.ts';
 import { formatCounted, formatNumber, formatSeconds, quote } from '../../../analysis/words/phrases.ts';
 import { toExcerpt } from '../../../analysis/words/printable.ts';
 import { hasGrown } from '../../../analysis/words/resource-table.ts';
-import { describeChains } from '../../../analysis/words/stages.ts';
+import { describeInheritedDamage } from '../../../analysis/words/inherited-damage.ts';
 import {
   type Blocks,
   bullets,
@@ -27,7 +27,6 @@ import { describeDamage } from '../../../analysis/words/damage-lines.ts';
 import { findPublisherWords } from '../../../analysis/words/vocabulary.ts';
 
 const CAUSES_MAX = 6;
-const CHAINS_MAX = 3;
 const NOTES_MAX = 4;
 const EVENTS_MAX = 15;
 const NAME_CHARACTERS_MAX = 24;
@@ -116,9 +115,7 @@ function describeJobs(result: RunResult): Blocks {
     ),
     hasFanOut(result) && paragraph(FAN_OUT_REMARK),
     omittedConsumers > 0 && paragraph(`and ${formatCounted(omittedConsumers, 'more consumer')} (see --json)`),
-    describeChains(result.work)
-      .slice(0, CHAINS_MAX)
-      .map(({ text }) => paragraph(text)),
+    describeInheritedDamage(result.services).map((text) => paragraph(text)),
     describeLatencies(result),
   );
 }

@@ -1,9 +1,7 @@
 // A chain of services is counted end to end.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import { listStagePaths } from '../../../../../sim/core/analysis/result/stages.ts';
 import { createJobTable } from '../../../../../sim/core/analysis/words/job-table.ts';
-import { describeChains } from '../../../../../sim/core/analysis/words/stages.ts';
 import { run } from './run-jobs.ts';
 
 const listCounts = ({ work }: RunResult) =>
@@ -33,7 +31,7 @@ describe('a service that cannot publish its output', () => {
       const result = runChain({ clerk, chaos, persistent: false });
       expect(listCounts(result)).toEqual(['clerk 8/10', 'books 8/8', 'post 8/8']);
       expect(result.answer.effects![0]).toMatchObject({ column: 'lost', count: 2, of: 10 });
-      expect(describeChains(result.work)[0]!.text).toMatch(/^10 → 8 → 8 .* 2 of 10 did not finish/);
+      expect(result.services!.nodes.at(-1)).toMatchObject({ due: 10, inherited: [{ outcome: 'lost', count: 2, origin: 'clerk' }] });
     },
   );
 
@@ -64,10 +62,10 @@ test('a healthy chain states the messages that entered it, and no sum', () => {
   expect(createJobTable(result).rows.map(({ consumer }) => consumer)).toEqual(['clerk', 'books', 'post']);
 });
 
-test('an effect on several stages is a share of the first', () => {
+test('an effect on several stages is a share of all their messages', () => {
   const { answer, work } = runChain({ clerk: 'poison: 30%', books: 'poison: 50%' });
   expect(work.groups).toHaveLength(2);
-  expect(answer.effects![0]).toMatchObject({ count: work.gone, of: 10 });
+  expect(answer.effects![0]).toMatchObject({ count: work.gone, of: 10 + work.by_consumer['books']!.total });
 });
 
 test('repeated outputs count once at every later stage', () => {
@@ -94,21 +92,4 @@ workloads:
 chaos: [{ at: 2s, kill: oak, for: 1s }]`);
   expect(answer.effects![0]).toMatchObject({ count: 5, of: 5 });
   expect(work.end_to_end).toBeUndefined();
-});
-
-test.each([
-  ['branch', { a: 'p', b: 'a', c: 'a' }, ['ab', 'ac']],
-  ['merge', { c: 'ab', a: 'p', b: 'p', d: 'c' }, ['acd', 'bc']],
-  ['loop', { a: 'pb', b: 'a' }, ['ab']],
-])('stages can %s', (_, publishers, paths) => {
-  const stages = Object.entries<string>(publishers).map(([name, from]) => ({
-    consumers: [name],
-    publishers: from.split(''),
-    messages: 1,
-    confirmed: 1,
-    processed: 1,
-  }));
-  expect(listStagePaths(stages).map((path) => path.flatMap(({ consumers }) => consumers).join(''))).toEqual(
-    paths,
-  );
 });

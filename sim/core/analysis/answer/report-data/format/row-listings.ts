@@ -13,8 +13,8 @@ export const REPEATED_REDELIVERIES_MAX = 10_000;
  * A listing has the difference of each number from that of the previous range, and then how many ranges in a row have
  * these differences. A time that is absent is -1.
  */
-type PackedRange = [first: number, publishedUs: number, messages: number, lengthUs: number, atUs: number];
-const NUMBERS = 5;
+type PackedRange = [first: number, publishedUs: number, messages: number, lengthUs: number, atUs: number, rootOffset: number];
+const NUMBERS = 6;
 
 export interface ListedRange extends OutcomeRange {
   readonly redelivered: readonly PackedRedelivery[] | undefined;
@@ -63,6 +63,7 @@ export class RowListings {
       processed,
       cause,
       isFastForwarded,
+      ...(range.root && { rootPrefix: range.root.prefix }),
     };
     const open = getOrInsert(own.listings, Object.values(shared).join('\n'), (): OpenListing => ({
       listing: { ...shared, numbers: [] },
@@ -76,6 +77,7 @@ export class RowListings {
       range.messages,
       roundToUs(range.last_published_s) - publishedUs,
       range.at_s === null ? -1 : roundToUs(range.at_s),
+      range.root?.offset ?? 0,
     ];
     appendDifferences(
       open.listing.numbers,
@@ -114,7 +116,7 @@ function appendDifferences(numbers: number[], differences: readonly number[]): v
 
 /** Yields the same array each time. */
 function* unpackRanges(numbers: readonly number[]): Generator<Readonly<PackedRange>, void> {
-  const values: PackedRange = [0, 0, 0, 0, 0];
+  const values: PackedRange = [0, 0, 0, 0, 0, 0];
   for (let at = 0; at < numbers.length; at += NUMBERS + 1)
     for (let left = numbers[at + NUMBERS]!; left > 0; left -= 1) {
       for (let column = 0; column < NUMBERS; column += 1) values[column]! += numbers[at + column]!;
@@ -123,12 +125,12 @@ function* unpackRanges(numbers: readonly number[]): Generator<Readonly<PackedRan
 }
 
 export function readListing(
-  { numbers, redelivered, group, ...shared }: RowListing,
+  { numbers, redelivered, group, rootPrefix, ...shared }: RowListing,
   groups: readonly RowGroup[],
 ): readonly ListedRange[] {
   const { publisher, confirmed, queue, consumers } = groups[group]!;
   return Array.from(unpackRanges(numbers), (values, nth) => {
-    const [first, publishedUs, messages, lengthUs, atUs] = values;
+    const [first, publishedUs, messages, lengthUs, atUs, offset] = values;
     return {
       ...shared,
       publisher,
@@ -141,6 +143,7 @@ export function readListing(
       last_published_s: (publishedUs + lengthUs) / SECOND_US,
       at_s: atUs === -1 ? null : atUs / SECOND_US,
       redelivered: redelivered?.[nth],
+      ...(rootPrefix !== undefined && { root: { prefix: rootPrefix, offset } }),
     };
   });
 }

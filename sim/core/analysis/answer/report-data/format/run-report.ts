@@ -267,6 +267,8 @@ export interface RowListing extends Pick<
 > {
   /** An index into `groups`. */
   readonly group: number;
+  /** For the outputs of a service. */
+  readonly rootPrefix?: string;
   /** See `row-listings.ts`. */
   readonly numbers: readonly number[];
   /** For each range. Absent without redeliveries, and if the report has no room for them. */

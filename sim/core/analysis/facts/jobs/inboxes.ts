@@ -1,0 +1,54 @@
+/** An inbox is where a subscriber takes its own copy of a message: a consumed queue, or a stream for one reader. */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import { omitCluster } from '../../../../model/world/records/queue-key.ts';
+import type { TracedJob } from './job-state.ts';
+import type { TraceContext } from './lineage.ts';
+import { isServerNamed } from './trace-message.ts';
+
+export interface Inbox {
+  /** The first of its queues, if it has had several. */
+  readonly queue: string;
+  readonly workloads: readonly string[];
+}
+
+export class Inboxes {
+  private readonly byOwner = new Map<string, Inbox>();
+  private readonly byHome = new Map<string, readonly Inbox[]>();
+
+  constructor(private readonly context: Pick<TraceContext, 'jobs' | 'subscribers' | 'roles' | 'history'>) {}
+
+  /** A job that ended in a delay queue or before a link can be owed to several. */
+  listOwed({ home, reader, consumers }: TracedJob): readonly Inbox[] {
+    if (consumers.length === 0) return [];
+    if (reader !== undefined) return [this.get(home, reader)];
+    return getOrInsert(this.byHome, home, () => {
+      const { jobs, subscribers } = this.context;
+      // The job of a stream that names no reader is that of its link.
+      const queues = this.isStream(home) ? [...(jobs.routes.get(home) ?? [])] : [home];
+      const consumed = queues.flatMap((queue) => subscribers.listDestinations(queue));
+      return [...new Set(consumed.flatMap((queue) => this.listOfQueue(queue)))];
+    });
+  }
+
+  /** Empty if nobody consumes the queue. */
+  listOfQueue(queue: string): readonly Inbox[] {
+    const { clients, isConsumed } = this.context.subscribers.get(queue);
+    if (this.isStream(queue)) return clients.map((reader) => this.get(queue, reader));
+    return isConsumed ? [this.get(queue)] : [];
+  }
+
+  /** A client keeps its inbox when it replaces a server-named queue, or moves to another cluster. */
+  private get(queue: string, reader?: string): Inbox {
+    const { subscribers, roles } = this.context;
+    const { clients, workloads } = subscribers.get(queue);
+    const owner = `${reader ?? clients.join()}\n${isServerNamed(queue) ? '' : omitCluster(queue)}`;
+    return getOrInsert(this.byOwner, owner, () => ({
+      queue,
+      workloads: reader === undefined ? workloads : [roles.find(reader).workload],
+    }));
+  }
+
+  private isStream(queue: string): boolean {
+    return this.context.history.queue(queue).type === 'stream';
+  }
+}

@@ -1,0 +1,252 @@
+/** Turns the counted graph into the plain data of `result.services`. */
+import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { fail } from '../../../../model/kernel/invariant.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import {
+  compareServiceDamage,
+  type InheritedDamage,
+  listShortfall,
+  type OwnDamage,
+  type ServiceDamage,
+  type ServiceGraph,
+  type ServiceNode,
+  type ServiceOutcome,
+  type ServiceQueue,
+  type ServiceSource,
+  sumDamage,
+} from '../../result/services.ts';
+import type { JobGroup } from '../../result/work.ts';
+import type { OpenGroup } from '../jobs/job-tally.ts';
+import type { ProcessedSeries } from '../jobs/processed-series.ts';
+import type { SettleContext } from '../jobs/settle-jobs.ts';
+import { chooseBinUs } from '../messages/traffic.ts';
+import type { Inheritance } from './inheritance.ts';
+import type { OpenDamage, OpenGraph, OpenSender, OpenSubscriber, WorkSet } from './open-graph.ts';
+
+export interface SettledServices {
+  readonly graph: OpenGraph;
+  readonly inheritance: Inheritance;
+  readonly context: SettleContext;
+  readonly groups: ReadonlyMap<OpenGroup, JobGroup>;
+  readonly classify: (damage: OpenDamage) => ServiceOutcome;
+  readonly processed: ProcessedSeries;
+}
+
+/** A part of a count: `copies` times each message of `work`. */
+export interface DamagedWork {
+  /** The jobs in which the damage shows. */
+  readonly group: JobGroup;
+  /** If the subscriber's own messages never existed, these are the last that did. */
+  readonly work: WorkSet;
+  readonly copies: number;
+}
+
+export interface ServiceMetrics {
+  readonly services: ServiceGraph;
+  /** The messages behind each entry of `own` and `inherited`. */
+  readonly damagedWork: ReadonlyMap<ServiceDamage, readonly DamagedWork[]>;
+}
+
+type CauseLister = (groups: readonly JobGroup[]) => readonly string[];
+type CountedPart = DamagedWork & { readonly damage: OpenDamage };
+
+/** Throws InvariantError if a subscriber's counts do not add up. */
+export function closeServiceGraph(settled: SettledServices, listCauses: CauseLister): ServiceMetrics {
+  return new GraphWriter(settled, listCauses).write();
+}
+
+class GraphWriter {
+  private readonly damagedWork = new Map<ServiceDamage, readonly DamagedWork[]>();
+  /** The name of the node at which each damage began. */
+  private readonly origins = new Map<OpenDamage, string>();
+  private readonly senders = new Map<OpenSubscriber, OpenSender[]>();
+
+  constructor(
+    private readonly settled: SettledServices,
+    private readonly listCauses: CauseLister,
+  ) {
+    for (const sender of settled.graph.senders.values()) {
+      for (const damage of sender.damage.list()) this.origins.set(damage, this.nameWorkload(sender.workload));
+      for (const subscriber of sender.edges.keys()) getOrInsert(this.senders, subscriber, () => []).push(sender);
+    }
+    for (const subscriber of settled.inheritance.order)
+      for (const damage of subscriber.damage.list())
+        this.origins.set(damage, damage.origin === undefined ? nameNode(subscriber) : this.nameWorkload(damage.origin));
+  }
+
+  write(): ServiceMetrics {
+    const { graph, inheritance, processed } = this.settled;
+    const binUs = chooseBinUs(processed.list().reduce((lastUs, { counts }) => Math.max(lastUs, counts.lastUs), 0));
+    const series = this.countProcessed(binUs);
+    const nodes = [
+      ...[...graph.senders.values()]
+        .filter(({ workload }) => inheritance.listSubscribers(workload).length === 0)
+        .map((sender) => this.writePublisher(sender)),
+      ...inheritance.order.map((subscriber) => this.writeSubscriber(subscriber, series.get(subscriber) ?? [])),
+    ];
+    for (const node of nodes)
+      if (node.due !== node.processed + sumDamage(listShortfall(node)))
+        fail(`conservation: the ${node.due} messages due to ${node.name} do not add up`);
+    const services = { bin_seconds: binUs / SECOND_US, nodes, queues: this.writeQueues() };
+    return { services, damagedWork: this.damagedWork };
+  }
+
+  private writePublisher({ workload, messages, confirmed, damage }: OpenSender): ServiceNode {
+    const own = this.writeOwn(damage.list());
+    return {
+      name: workload,
+      kind: 'publisher',
+      workloads: [workload],
+      sources: [],
+      due: messages,
+      processed: messages - sumDamage(own),
+      confirmed,
+      published: messages,
+      completions: 0,
+      processed_counts: [],
+      own,
+      inherited: [],
+    };
+  }
+
+  private writeSubscriber(subscriber: OpenSubscriber, counts: readonly number[]): ServiceNode {
+    const { graph, inheritance } = this.settled;
+    const { workloads, processed, confirmed, completions, damage } = subscriber;
+    const sources = this.writeSources(subscriber);
+    const senders = workloads
+      .filter((name) => inheritance.listSubscribers(name)[0] === subscriber)
+      .flatMap((name) => graph.senders.get(name) ?? []);
+    const ofOutputs = senders.flatMap((sender) => sender.damage.list());
+    return {
+      name: nameNode(subscriber),
+      kind: 'subscriber',
+      workloads,
+      sources,
+      due: sources.reduce((sum, { due }) => sum + due, 0),
+      processed,
+      confirmed,
+      published: senders.reduce((sum, { messages }) => sum + messages, 0),
+      completions,
+      processed_counts: counts,
+      own: this.writeOwn([...damage.list().filter(({ origin }) => origin === undefined), ...ofOutputs]),
+      inherited: this.writeInherited(subscriber),
+      ...(inheritance.mayHaveMissed.has(subscriber) && { may_have_missed_more: true }),
+      ...(inheritance.mayHaveRepeated.has(subscriber) && { may_have_repeated_more: true }),
+    };
+  }
+
+  private writeSources(subscriber: OpenSubscriber): readonly ServiceSource[] {
+    const missing = this.settled.inheritance.listMissing(subscriber);
+    const countDue = (sender: OpenSender): number =>
+      [...(missing.get(sender) ?? [])].reduce(
+        (sum, [{ unforwarded }, copies]) => sum + unforwarded.count * copies,
+        sender.edges.get(subscriber)!.jobs,
+      );
+    const byNode = groupBy(this.senders.get(subscriber) ?? [], ({ workload }) => this.nameWorkload(workload));
+    return [
+      ...[...byNode].map(([name, senders]) => ({
+        name,
+        queues: [...new Set(senders.flatMap(({ edges }) => [...edges.get(subscriber)!.queues]))],
+        due: senders.reduce((sum, sender) => sum + countDue(sender), 0),
+      })),
+      ...[...subscriber.diverted].map(([source, { queues, jobs }]) => ({
+        name: nameNode(source),
+        queues: [...queues],
+        due: jobs,
+        is_diverted: true as const,
+      })),
+    ];
+  }
+
+  private writeOwn(all: readonly OpenDamage[]): readonly OwnDamage[] {
+    const { classify } = this.settled;
+    const byEnding = groupBy(
+      all.map((damage) => this.toPart(damage, damage.work, 1)),
+      ({ damage, group }) => [classify(damage), damage.place, damage.queue, group.reason].join('\n'),
+    );
+    return [...byEnding.values()]
+      .map((parts) => {
+        const { damage, group } = parts[0]!;
+        const causes = this.listCauses([...new Set(parts.map((part) => part.group))]);
+        const { place, queue } = damage;
+        return this.keep({ outcome: classify(damage), count: countParts(parts), place, queue, reason: group.reason, causes }, parts);
+      })
+      .toSorted(compareServiceDamage);
+  }
+
+  private writeInherited(subscriber: OpenSubscriber): readonly InheritedDamage[] {
+    const { classify, inheritance } = this.settled;
+    const withJobs = subscriber.damage.list().filter(({ origin }) => origin !== undefined);
+    const all = [
+      ...withJobs.map((damage) => this.toPart(damage, damage.work, 1)),
+      ...[...inheritance.listMissing(subscriber).values()]
+        .flatMap((work) => [...work])
+        .map(([damage, copies]) => this.toPart(damage, damage.unforwarded, copies)),
+    ];
+    return [...groupBy(all, ({ damage }) => `${classify(damage)}\n${this.origins.get(damage)}`).values()]
+      .map((parts) => {
+        const { damage } = parts[0]!;
+        return this.keep({ outcome: classify(damage), count: countParts(parts), origin: this.origins.get(damage)! }, parts);
+      })
+      .toSorted(compareServiceDamage);
+  }
+
+  private writeQueues(): readonly ServiceQueue[] {
+    const { graph, context } = this.settled;
+    const { jobs, roles, inboxes } = context;
+    const publishers = new Map<string, Set<string>>();
+    for (const { workload, copyAccounts } of jobs.accounts.publishers) {
+      const role = roles.get(workload.nameId);
+      if (role.sendsReplies) continue;
+      const name = this.nameWorkload(role.workload);
+      for (const copies of copyAccounts) {
+        const own = getOrInsert(publishers, copies.queue.name, () => new Set<string>());
+        if (!jobs.getCopyJobs(copies).beganWithMove) own.add(name);
+      }
+    }
+    const nodes = new Set(this.settled.inheritance.order);
+    return [...publishers].map(([name, own]) => ({
+      name,
+      publishers: [...own],
+      subscribers: [...new Set(inboxes.listOfQueue(name).map((inbox) => graph.getOwner(inbox)))]
+        .filter((owner) => nodes.has(owner))
+        .map(nameNode),
+      moves_to: [...(jobs.routes.get(name) ?? [])],
+      own: this.writeOwn(graph.unowned.get(name)?.list() ?? []),
+    }));
+  }
+
+  private countProcessed(binUs: number): ReadonlyMap<OpenSubscriber, readonly number[]> {
+    const { graph, context, processed } = this.settled;
+    const sums = new Map<OpenSubscriber, number[]>();
+    for (const { queue, workload, counts } of processed.list()) {
+      const inbox = context.inboxes.listOfQueue(queue).find(({ workloads }) => workloads.includes(workload));
+      if (inbox === undefined) continue;
+      const sum = getOrInsert(sums, graph.getOwner(inbox), () => []);
+      for (const [bin, count] of counts.list(binUs).entries()) sum[bin] = (sum[bin] ?? 0) + count;
+    }
+    return sums;
+  }
+
+  private toPart(damage: OpenDamage, work: WorkSet, copies: number): CountedPart {
+    return { damage, group: this.settled.groups.get(damage.group)!, work, copies };
+  }
+
+  private keep<Entry extends ServiceDamage>(entry: Entry, parts: readonly DamagedWork[]): Entry {
+    this.damagedWork.set(entry, parts);
+    return entry;
+  }
+
+  private nameWorkload(workload: string): string {
+    const [subscriber] = this.settled.inheritance.listSubscribers(workload);
+    return subscriber === undefined ? workload : nameNode(subscriber);
+  }
+}
+
+function nameNode({ workloads }: OpenSubscriber): string {
+  return workloads.join(' + ');
+}
+
+function countParts(parts: readonly DamagedWork[]): number {
+  return parts.reduce((sum, { work, copies }) => sum + work.count * copies, 0);
+}

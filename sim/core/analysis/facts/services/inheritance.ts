@@ -1,0 +1,143 @@
+/**
+ * Passes shortfalls down the graph. An output that never existed has no job, so its subscribers inherit the damage of
+ * the input. Where the run does not show who they are, they are marked instead, and nothing is counted.
+ */
+import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import type { Audience, Audiences } from './audiences.ts';
+import type { OpenDamage, OpenGraph, OpenSender, OpenSubscriber } from './open-graph.ts';
+
+/** How many copies of the unforwarded work of each damage are missing. */
+type MissingWork = Map<OpenDamage, number>;
+
+export interface InheritanceRules {
+  /** Those that may publish in response to messages, and of these the ones with one output for each input. */
+  readonly services: ReadonlySet<string>;
+  readonly forwarders: ReadonlySet<string>;
+  readonly isDamage: (damage: OpenDamage) => boolean;
+}
+
+export class Inheritance {
+  /** Each comes after those that feed it, except in a loop. */
+  readonly order: readonly OpenSubscriber[];
+  readonly mayHaveMissed: Set<OpenSubscriber>;
+  readonly mayHaveRepeated = new Set<OpenSubscriber>();
+  /** By subscriber, and by the sender from which the work never came. */
+  private readonly missing = new Map<OpenSubscriber, Map<OpenSender, MissingWork>>();
+  private readonly byWorkload: ReadonlyMap<string, readonly { readonly subscriber: OpenSubscriber }[]>;
+  private readonly closed = new Set<OpenSubscriber>();
+
+  constructor(
+    private readonly graph: OpenGraph,
+    private readonly audiences: Audiences,
+    private readonly rules: InheritanceRules,
+  ) {
+    this.mayHaveMissed = new Set(graph.doubtful);
+    const members = [...graph.subscribers.values()].flatMap((subscriber) =>
+      subscriber.workloads.map((workload) => ({ workload, subscriber })),
+    );
+    this.byWorkload = groupBy(members, ({ workload }) => workload);
+    this.order = this.sort();
+    for (const sender of graph.senders.values()) {
+      const work = listUnforwarded(sender);
+      if (work.size > 0) this.passOn(sender, work, audiences.find(sender));
+    }
+    for (const subscriber of this.order) this.close(subscriber);
+    // The sets grow while they are read.
+    for (const doubtful of [this.mayHaveMissed, this.mayHaveRepeated])
+      for (const subscriber of doubtful) for (const next of this.listFed(subscriber)) doubtful.add(next);
+  }
+
+  listMissing(subscriber: OpenSubscriber): ReadonlyMap<OpenSender, ReadonlyMap<OpenDamage, number>> {
+    return this.missing.get(subscriber) ?? new Map();
+  }
+
+  /** The subscribers of which a workload is a part. */
+  listSubscribers(workload: string): readonly OpenSubscriber[] {
+    return (this.byWorkload.get(workload) ?? []).map(({ subscriber }) => subscriber);
+  }
+
+  private close(subscriber: OpenSubscriber): void {
+    this.closed.add(subscriber);
+    const { workloads, damage, processed } = subscriber;
+    const { services, forwarders } = this.rules;
+    const senders = this.listSenders(subscriber).filter(({ workload }) => services.has(workload));
+    const isOneToOne = workloads.every((name) => forwarders.has(name));
+    // A handler module that has worked without ever publishing is the end of its chain.
+    if (senders.every(({ workload, messages }) => !forwarders.has(workload) && messages === 0 && processed > 0))
+      return;
+    const fed = this.listFed(subscriber);
+    if (isOneToOne && !this.isBalanced(subscriber)) for (const next of fed) this.mayHaveMissed.add(next);
+    const hasModule = senders.some(({ workload }) => !forwarders.has(workload));
+    if (hasModule && damage.list().some(({ outcome }) => outcome === 'duplicates'))
+      for (const next of fed) this.mayHaveRepeated.add(next);
+    const work = listUnforwarded(subscriber);
+    for (const inherited of this.listMissing(subscriber).values()) addWork(work, inherited, 1);
+    if (work.size === 0) return;
+    // Any of the competing workloads might have taken an input, so all must agree on where its output goes.
+    const all = senders.map((sender) => this.audiences.find(sender));
+    const agreed = all.flatMap((audience) => [...audience]).map(([next, copies]) => {
+      const isAgreed = isOneToOne && all.every((audience) => audience.get(next) === copies);
+      return [next, isAgreed ? copies : null] as const;
+    });
+    this.passOn(senders[0]!, work, new Map(agreed));
+  }
+
+  private passOn(sender: OpenSender, work: MissingWork, audience: Audience): void {
+    const isDamage = [...work.keys()].some(this.rules.isDamage);
+    for (const [next, copies] of audience) {
+      // Nothing says how often a message would have gone round a loop.
+      if (copies === null || this.closed.has(next)) {
+        if (isDamage) this.mayHaveMissed.add(next);
+        continue;
+      }
+      const bySender = getOrInsert(this.missing, next, () => new Map<OpenSender, MissingWork>());
+      addWork(getOrInsert(bySender, sender, () => new Map()), work, copies);
+    }
+  }
+
+  /** True if every input that counts as forwarded has an output in the table. */
+  private isBalanced({ workloads }: OpenSubscriber): boolean {
+    const peers = [...new Set(workloads.flatMap((name) => this.listSubscribers(name)))];
+    const senders = [...new Set(peers.flatMap((each) => this.listSenders(each)))];
+    const inputs = peers.reduce((sum, { forwarded }) => sum + forwarded, 0);
+    return inputs <= senders.reduce((sum, { messages }) => sum + messages, 0);
+  }
+
+  private listSenders({ workloads }: OpenSubscriber): readonly OpenSender[] {
+    return workloads.flatMap((name) => this.graph.senders.get(name) ?? []);
+  }
+
+  private listFed(subscriber: OpenSubscriber): readonly OpenSubscriber[] {
+    return this.listSenders(subscriber).flatMap(({ edges }) => [...edges.keys()]);
+  }
+
+  /** Depth first from the publishers, in reverse order of completion. */
+  private sort(): readonly OpenSubscriber[] {
+    const all = [...this.graph.subscribers.values()];
+    const standIns = groupBy(
+      all.flatMap((standIn) => [...standIn.diverted.keys()].map((source) => ({ source, standIn }))),
+      ({ source }) => source,
+    );
+    const seen = new Set<OpenSubscriber>();
+    const completed: OpenSubscriber[] = [];
+    const visit = (subscriber: OpenSubscriber): void => {
+      if (seen.has(subscriber)) return;
+      seen.add(subscriber);
+      for (const { standIn } of standIns.get(subscriber) ?? []) visit(standIn);
+      for (const next of this.listFed(subscriber).toReversed()) visit(next);
+      completed.push(subscriber);
+    };
+    const publishers = [...this.graph.senders.values()].filter(({ workload }) => !this.byWorkload.has(workload));
+    const entries = publishers.flatMap(({ edges }) => [...edges.keys()]);
+    for (const subscriber of [...all, ...entries].toReversed()) visit(subscriber);
+    return completed.toReversed();
+  }
+}
+
+function listUnforwarded({ damage }: OpenSender | OpenSubscriber): MissingWork {
+  return new Map(damage.list().flatMap((each) => (each.unforwarded.count > 0 ? [[each, 1] as const] : [])));
+}
+
+function addWork(sum: MissingWork, work: ReadonlyMap<OpenDamage, number>, times: number): void {
+  for (const [damage, copies] of work) sum.set(damage, (sum.get(damage) ?? 0) + copies * times);
+}

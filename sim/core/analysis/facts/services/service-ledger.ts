@@ -1,0 +1,100 @@
+/** Settles the jobs of a run, and builds its service graph from the same walk. */
+import type { Workload } from '../../../scenario/model.ts';
+import { describeRole, isForwarder, isSubscriber } from '../../../scenario/workload-roles.ts';
+import { classifyGroup } from '../../result/job-outcomes.ts';
+import { isServiceDamage, type ServiceOutcome } from '../../result/services.ts';
+import type { WorkStage } from '../../result/work.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import type { JobLedger, WorkEnd, WorkMetrics } from '../jobs/job-ledger.ts';
+import type { WorkScenario } from '../jobs/queue-purposes.ts';
+import type { SettleContext } from '../jobs/settle-jobs.ts';
+import { Audiences } from './audiences.ts';
+import type { SettledServices } from './close-graph.ts';
+import { Inheritance } from './inheritance.ts';
+import type { OpenDamage, OpenGraph, OpenSubscriber } from './open-graph.ts';
+import { ServiceTally } from './service-tally.ts';
+
+export function settleServices(
+  ledger: JobLedger,
+  end: WorkEnd,
+  scenario: WorkScenario,
+): { readonly work: WorkMetrics; readonly settled: SettledServices } {
+  const handlers = scenario.workloads.filter(isSubscriber);
+  // A handler module may publish anything, whatever the kind of its workload.
+  const services = collectNames(handlers.filter((each) => each.handlerModule !== undefined || isForwarder(each)));
+  const forwarders = collectNames(handlers.filter((each) => each.handlerModule === undefined && isForwarder(each)));
+  const { metrics, observer: tally, groups } = ledger.close(end, (context) => new ServiceTally(context, services));
+  const { context } = tally;
+  const graph = tally.close();
+  const routing = context.jobs.accounts.totals();
+  const classify = ({ outcome, group }: OpenDamage): ServiceOutcome =>
+    outcome ?? (group.isIntended ? 'intended' : (classifyGroup(groups.get(group)!, routing) ?? 'queued'));
+  const isDamage = (damage: OpenDamage): boolean => isServiceDamage({ outcome: classify(damage) });
+
+  const audiences = new Audiences(graph, context, scenario);
+  for (const name of services) graph.getSender(name);
+  for (const sender of graph.senders.values()) audiences.addPlannedEdges(sender);
+  addIdleSubscribers(graph, scenario);
+  const missing = findMissingQueues(context);
+  const senders = missing.size === 0 ? [] : [...graph.senders.values()];
+  for (const subscriber of [
+    ...senders.flatMap((sender) => audiences.listUntraced(sender, services.has(sender.workload), missing)),
+    ...metrics.untracedQueues.flatMap((queue) => context.inboxes.listOfQueue(queue)).map((each) => graph.getOwner(each)),
+    ...(hasDamageOnTheWay(graph, context, isDamage) ? graph.subscribers.values() : []),
+  ])
+    graph.doubtful.add(subscriber);
+
+  const inheritance = new Inheritance(graph, audiences, { services, forwarders, isDamage });
+  const endToEnd = tally.hasOutputs && { entered: tally.entered, stages: listStages(graph, inheritance.order) };
+  return {
+    work: endToEnd ? { ...metrics, work: { ...metrics.work, end_to_end: endToEnd } } : metrics,
+    settled: { graph, inheritance, context, groups, classify, processed: ledger.processed },
+  };
+}
+
+function collectNames(workloads: readonly Workload[]): ReadonlySet<string> {
+  return new Set(workloads.map(({ name }) => name));
+}
+
+function addIdleSubscribers(graph: OpenGraph, { workloads }: WorkScenario): void {
+  const known = new Set([...graph.subscribers.values()].flatMap((each) => each.workloads));
+  for (const workload of workloads)
+    if (describeRole(workload).intake !== null && !known.has(workload.name)) graph.getSubscriber([workload.name]);
+}
+
+/** The queues that exchanges left out for a time. A replicated queue without a leader is still routed to. */
+function findMissingQueues({ history, demand }: SettleContext): ReadonlySet<string> {
+  const missing = history.queues.all.filter(
+    ({ name, type, deletions, outages, sightLosses }) =>
+      deletions.some((each) => !demand.endedWith(name, each, each.timeUs)) ||
+      (type === 'classic' && outages.length + sightLosses.length > 0),
+  );
+  return new Set(missing.map(({ name }) => name));
+}
+
+/** A link or a delay queue that has never passed a message on may lead to anybody. */
+function hasDamageOnTheWay(
+  { unowned }: OpenGraph,
+  { subscribers }: SettleContext,
+  isDamage: (damage: OpenDamage) => boolean,
+): boolean {
+  return [...unowned].some(([queue, damage]) => {
+    const { hasLink, isDelay, workloads } = subscribers.get(queue);
+    return (hasLink || isDelay) && workloads.length === 0 && damage.list().some(isDamage);
+  });
+}
+
+/** The released `work.end_to_end.stages`. */
+function listStages({ senders }: OpenGraph, order: readonly OpenSubscriber[]): readonly WorkStage[] {
+  const edges = [...senders.values()].flatMap(({ workload, edges: own }) =>
+    [...own].flatMap(([subscriber, { jobs }]) => (jobs > 0 ? { workload, subscriber } : [])),
+  );
+  const bySubscriber = groupBy(edges, ({ subscriber }) => subscriber);
+  return order
+    .filter(({ stage }) => stage.messages > 0)
+    .map((subscriber) => {
+      const { repeated, ...counts } = subscriber.stage;
+      const publishers = bySubscriber.get(subscriber)!.map(({ workload }) => workload);
+      return { consumers: subscriber.workloads, publishers, ...counts, ...(repeated > 0 && { repeated }) };
+    });
+}

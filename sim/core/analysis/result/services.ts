@@ -1,0 +1,137 @@
+/**
+ * The service graph, as `result.services` has it: who feeds whom, what was due to each subscriber, and where damage
+ * began. Its counts are of work: several outputs of a service for one input count once.
+ */
+import { type JobOutcome, jobOutcomes } from './job-outcomes.ts';
+import type { JobReason } from './work.ts';
+
+/**
+ * `diverted`: another workload processed it instead, from a dead-letter or error queue. `queued` work would be
+ * processed in a longer run, and `intended` work went unprocessed by design, so these two are no damage.
+ */
+export type ServiceOutcome = JobOutcome | 'diverted' | 'queued' | 'intended';
+
+/** Damage that began at a node. */
+export interface OwnDamage {
+  readonly outcome: ServiceOutcome;
+  readonly count: number;
+  /** `publish` is about the node's outputs, so a service has processed the inputs for these. */
+  readonly place: 'queue' | 'handler' | 'publish';
+  /** The queue in which the messages ended, or that did not take them; empty if the run shows none. */
+  readonly queue: string;
+  readonly reason: JobReason;
+  /** The kinds of its recorded causes, such as `autoheal`, the most common first. */
+  readonly causes: readonly string[];
+}
+
+/** Work that never arrived, or that arrived again (`duplicates`). */
+export interface InheritedDamage {
+  /** What became of it at its origin. */
+  readonly outcome: ServiceOutcome;
+  readonly count: number;
+  /** The name of the node at which it began. */
+  readonly origin: string;
+}
+
+export type ServiceDamage = OwnDamage | InheritedDamage;
+
+/** An edge of the graph. */
+export interface ServiceSource {
+  /** The name of a node. */
+  readonly name: string;
+  /** The queues from which the subscriber takes its messages. */
+  readonly queues: readonly string[];
+  readonly due: number;
+  /** Present if these are messages that the source gave up on, and not its outputs. */
+  readonly is_diverted?: true;
+}
+
+/** A publisher, or a subscriber. A service is a subscriber that is also the source of others. */
+export interface ServiceNode {
+  /** Its workloads, joined by ` + `. */
+  readonly name: string;
+  readonly kind: 'publisher' | 'subscriber';
+  /** Several if they compete for its messages. */
+  readonly workloads: readonly string[];
+  readonly sources: readonly ServiceSource[];
+  /**
+   * What it would have had if all before it had worked, or what a publisher meant to send. Instances with queues of
+   * their own, and the readers of a stream, each count a message.
+   */
+  readonly due: number;
+  /** How much of that it finished, or a publisher sent without a failure. */
+  readonly processed: number;
+  /** How much of it the broker confirmed to its publisher. */
+  readonly confirmed: number;
+  /** The messages that it published or tried to, without retries. */
+  readonly published: number;
+  /** How often its handlers finished any of it, repeats included. */
+  readonly completions: number;
+  /** The work that it first finished in each bin from time 0. Empty for a publisher. */
+  readonly processed_counts: readonly number[];
+  /** The worst first. */
+  readonly own: readonly OwnDamage[];
+  readonly inherited: readonly InheritedDamage[];
+  /** Present if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
+  readonly may_have_missed_more?: true;
+  /** Present if a handler module before it repeated work, whose outputs cannot be told from new ones. */
+  readonly may_have_repeated_more?: true;
+}
+
+export interface ServiceQueue {
+  readonly name: string;
+  /** The nodes that published to it, retries included, and those that consume it. */
+  readonly publishers: readonly string[];
+  readonly subscribers: readonly string[];
+  /** The queues to which dead-lettering, a shovel or federation moved its messages. */
+  readonly moves_to: readonly string[];
+  /** Damage to messages that had no subscriber. All other damage belongs to a node. */
+  readonly own: readonly OwnDamage[];
+}
+
+export interface ServiceGraph {
+  readonly bin_seconds: number;
+  /** Each comes after its sources, except in a loop. */
+  readonly nodes: readonly ServiceNode[];
+  /** The queues that got messages. */
+  readonly queues: readonly ServiceQueue[];
+}
+
+export function isServiceDamage({ outcome }: Pick<ServiceDamage, 'outcome'>): boolean {
+  return outcome !== 'queued' && outcome !== 'intended';
+}
+
+const WORST_FIRST: readonly ServiceOutcome[] = [...jobOutcomes, 'diverted', 'queued', 'intended'];
+
+/** Negative if `a` is worse. */
+export function compareServiceDamage(a: ServiceDamage, b: ServiceDamage): number {
+  return WORST_FIRST.indexOf(a.outcome) - WORST_FIRST.indexOf(b.outcome) || b.count - a.count;
+}
+
+export function sumDamage(damage: readonly ServiceDamage[]): number {
+  return damage.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** All that is due and not processed, damage or not. */
+export function listShortfall({ kind, own, inherited }: ServiceNode): readonly ServiceDamage[] {
+  return [...own.filter(({ place }) => kind === 'publisher' || place !== 'publish'), ...inherited].filter(
+    ({ outcome }) => outcome !== 'duplicates',
+  );
+}
+
+export function countUnprocessed(node: ServiceNode): number {
+  return sumDamage(listShortfall(node).filter(isServiceDamage));
+}
+
+export function countDuplicates({ own, inherited }: ServiceNode): number {
+  return sumDamage([...own, ...inherited].filter(({ outcome }) => outcome === 'duplicates'));
+}
+
+export function listSubscribers({ nodes }: ServiceGraph): readonly ServiceNode[] {
+  return nodes.filter(({ kind }) => kind === 'subscriber');
+}
+
+/** A workload has several nodes if it shares only some of its queues with others. */
+export function listWorkloadNodes({ nodes }: ServiceGraph, workload: string): readonly ServiceNode[] {
+  return nodes.filter(({ workloads }) => workloads.includes(workload));
+}

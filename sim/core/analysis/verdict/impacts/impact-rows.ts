@@ -1,0 +1,39 @@
+/** The rows of the service graph in which some groups of jobs count. A share is only meaningful within one row. */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
+import { listSubscribers, type ServiceDamage, type ServiceNode } from '../../result/services.ts';
+import type { JobGroup } from '../../result/work.ts';
+
+export interface ImpactRow {
+  readonly node: ServiceNode;
+  readonly groups: readonly JobGroup[];
+  readonly count: number;
+  /** Its outputs if it could not publish these messages, and else those that were due to it. */
+  readonly of: number;
+}
+
+/** The largest first. Empty unless the run has several subscribers. */
+export function listImpactRows(
+  groups: readonly JobGroup[],
+  { services, damagedWork }: Partial<ServiceMetrics>,
+  isOfConfirmed: boolean,
+): readonly ImpactRow[] {
+  if (services === undefined || damagedWork === undefined || listSubscribers(services).length < 2) return [];
+  const wanted = new Set(groups);
+  const listRows = (node: ServiceNode, damage: readonly ServiceDamage[]): readonly ImpactRow[] => {
+    const byTotal = new Map<'published' | 'confirmed' | 'due', { groups: Set<JobGroup>; count: number }>();
+    const ofInputs = isOfConfirmed ? 'confirmed' : 'due';
+    for (const entry of damage)
+      for (const { group, work, copies } of damagedWork.get(entry)!) {
+        if (!wanted.has(group)) continue;
+        const total = 'place' in entry && entry.place === 'publish' ? 'published' : ofInputs;
+        const row = getOrInsert(byTotal, total, () => ({ groups: new Set<JobGroup>(), count: 0 }));
+        row.groups.add(group);
+        row.count += work.count * copies;
+      }
+    return [...byTotal].map(([total, row]) => ({ node, groups: [...row.groups], count: row.count, of: node[total] }));
+  };
+  const own = services.nodes.flatMap((node) => listRows(node, node.own));
+  const rows = own.length > 0 ? own : services.nodes.flatMap((node) => listRows(node, node.inherited));
+  return rows.toSorted((a, b) => b.count - a.count);
+}
