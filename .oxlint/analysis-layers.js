@@ -16,6 +16,7 @@ const LAYERS = [
   'facts/messages', // what is known of each message and each copy
   'facts/jobs', // whether each subscriber processed each message
   'facts/waits', // when consumers waited for overdue messages, and messages in outboxes
+  'facts/services', // who feeds whom, and where damage began
   'facts/ended-run.ts', // what the engine hands over besides the journal
   'facts/gather-facts.ts',
 

@@ -19,6 +19,11 @@ const TASKS = {
     usage: 'SEED COUNT | FILE... [--from N] [--law NAME]... [--no-reruns] [--keep FOLDER] [--keys]',
     purpose: 'Judge the answers to drawn incidents by running changed scenarios.',
   },
+  systems: {
+    entry: 'systems/main.ts',
+    usage: 'SEED COUNT',
+    purpose: 'Compare the service graphs of drawn systems with runs without faults.',
+  },
   recovery: {
     entry: 'recovery/main.ts',
     usage: 'SEED COUNT [--only N,N]',

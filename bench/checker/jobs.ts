@@ -55,6 +55,8 @@ class JobReplay {
     { readonly first: number; readonly last: number; readonly lastProcessed: number }
   >();
   private readonly mostSubscribers = new Map<string, number>();
+  private readonly work = new Map<TrackedMessage, string>();
+  private readonly outputs = new Map<string, number>();
   private workQueues: ReadonlySet<string> | undefined;
 
   constructor(private readonly recording: RunRecording) {
@@ -71,6 +73,7 @@ class JobReplay {
       for (const { queue } of targets)
         getOrInsert(this.routes, source.queue, () => new Set<string>()).add(queue);
     this.linkRetries();
+    this.countOutputs();
   }
 
   private linkRetries(): void {
@@ -495,7 +498,33 @@ class JobReplay {
       message.confirmedUs === null &&
       message.copies.every(({ deliveries }) => deliveries.length === 0);
     if (isReplaceable) known = [...known, 'waiting'];
-    return { ...job, states: [...new Set(known)], min: isRetried || isReplaceable ? 0 : job.min };
+    const mayBeSurplus =
+      (known.includes('gone') || known.includes('refused')) &&
+      (this.outputs.get(this.nameWork(message)) ?? 0) > 1;
+    return {
+      ...job,
+      states: [...new Set(known)],
+      min: isRetried || isReplaceable || mayBeSurplus ? 0 : job.min,
+    };
+  }
+
+  /** The root of a message and the services that it has passed, which all outputs for one input share. */
+  private nameWork(message: TrackedMessage): string {
+    const known = this.work.get(message);
+    return known ?? `${message.client}-${message.sequence}`;
+  }
+
+  private countOutputs(): void {
+    const { attempts, clients } = this.recording;
+    // Short names keep the keys of a loop from growing.
+    const names = new Map<string, string>();
+    for (const [message, { cause, isRetry }] of attempts.causes) {
+      const input = this.nameWork(cause);
+      const key = `${input} ${clients.get(message.client)?.name}`;
+      const name = isRetry ? input : getOrInsert(names, key, () => `#${names.size}`);
+      this.work.set(message, name);
+      if (!isRetry) this.outputs.set(name, (this.outputs.get(name) ?? 0) + 1);
+    }
   }
 }
 

@@ -25,6 +25,7 @@ export function readExportedRows(outcomes: Parameters<typeof writeMessages>[0]):
       redeliveries: Number(read('redeliveries')),
       processed: Number(read('processed')),
       cause: read('cause'),
+      root: read('root'),
     };
   });
 }

@@ -2,6 +2,7 @@
  * What a feature has to say, as plain data. Texts are never escaped, padded or coloured here: that is the job of the
  * renderers for the terminal, Markdown and HTML. Types only.
  */
+import type { ServiceGraph } from '../analysis/result/services.ts';
 import type { RunLanes } from '../analysis/result/lanes.ts';
 import type { Problem } from '../scenario/problem.ts';
 
@@ -206,6 +207,7 @@ export interface LanesBlock {
   readonly lanes: RunLanes;
   /** Lanes with the same end and bins, whose columns and scale of damage these share. */
   readonly beside?: RunLanes;
+  readonly services?: ServiceGraph | undefined;
 }
 
 /** Lines to copy, each into its own place. */

@@ -24,10 +24,10 @@ const WORST_COLUMNS_MAX = 2;
 
 /** What no search for a fix changes: the headline, the timeline, why, the final state and the notes. */
 export function describeOutcome(result: RunResult): Blocks {
-  const { answer, lanes } = result;
+  const { answer, lanes, services } = result;
   return [
     describeHeadline(result),
-    lanes && { kind: 'lanes', lanes },
+    lanes && { kind: 'lanes', lanes, services },
     describeWhy(answer, describeOtherDamage(result)),
     describeFinalState(answer),
     describeRunNotes(result),

@@ -10,10 +10,7 @@ import { isSubstantial } from '../analysis/result/substantial.ts';
 /** Two lines beside a label, less what wrapping wastes. */
 const LIMITS_CHARACTERS_MAX = 128;
 
-export function describeRunNotes({
-  answer,
-  scorecard,
-}: Pick<RunResult, 'answer' | 'scorecard'>): Blocks {
+export function describeRunNotes({ answer, scorecard }: Pick<RunResult, 'answer' | 'scorecard'>): Blocks {
   const { caveats, assumed = [], limits = [] } = answer;
   const isOwn = (text: string): boolean => !limits.some((limit) => limit.text === text);
   const guesses = formatAssumed({ assumed: assumed.filter(isOwn) });

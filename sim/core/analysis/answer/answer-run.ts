@@ -168,7 +168,12 @@ function buildExplainedResult(
       ...addFactors({ ...explained.answer, ...damages }, impacts, scenario, explainer.history),
       ...(atEnd.length > 0 && { at_end: atEnd }),
     },
-    lanes: buildRunLanes(facts, metrics, result, ledger.traffic),
+    lanes: buildRunLanes(
+      facts,
+      metrics,
+      { ...result, answer: { ...explained.answer, ...damages } },
+      ledger.traffic,
+    ),
   };
 
   return {

@@ -3,6 +3,8 @@
  * began. Its counts are of work: several outputs of a service for one input count once.
  */
 import { type JobOutcome, jobOutcomes } from './job-outcomes.ts';
+import type { LaneWait } from './lanes.ts';
+import type { DamageMeasure } from './substantial.ts';
 import type { JobReason } from './work.ts';
 
 /**
@@ -67,11 +69,15 @@ export interface ServiceNode {
   readonly published: number;
   /** How often its handlers finished any of it, repeats included. */
   readonly completions: number;
-  /** The work that it first finished in each bin from time 0. Empty for a publisher. */
+  /** The work that it first finished in each bin from time 0. For a publisher: its confirms, replies or else publishes. */
   readonly processed_counts: readonly number[];
   /** The worst first. */
   readonly own: readonly OwnDamage[];
   readonly inherited: readonly InheritedDamage[];
+  /** Its longest wait. `instances` is how many of them waited, if only some did. */
+  readonly wait: (Omit<LaneWait, 'queue'> & { readonly instances?: number }) | null;
+  /** The longest time from when a message was first due until the attempt that succeeded, which began `at` this time. */
+  readonly lateness: { readonly seconds: number; readonly at: number; readonly substantial: boolean } | null;
   /** Present if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
   readonly may_have_missed_more?: true;
   /** Present if a handler module before it repeated work, whose outputs cannot be told from new ones. */
@@ -106,6 +112,12 @@ const WORST_FIRST: readonly ServiceOutcome[] = [...jobOutcomes, 'diverted', 'que
 /** Negative if `a` is worse. */
 export function compareServiceDamage(a: ServiceDamage, b: ServiceDamage): number {
   return WORST_FIRST.indexOf(a.outcome) - WORST_FIRST.indexOf(b.outcome) || b.count - a.count;
+}
+
+/** The measure whose threshold decides whether so much damage is substantial. */
+export function findOutcomeMeasure(outcome: ServiceOutcome): DamageMeasure {
+  if (outcome === 'stuck' || outcome === 'circling') return 'stuck';
+  return outcome === 'lost' || outcome === 'duplicates' ? outcome : 'dropped';
 }
 
 export function sumDamage(damage: readonly ServiceDamage[]): number {

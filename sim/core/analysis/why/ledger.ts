@@ -301,14 +301,19 @@ export class Ledger {
     const series = this.series.close(fates.groups.sorted());
     const getQueueEnd = this.queueEnds(observation);
     const { lossClock } = fates;
-    const { work, settled } = settleServices(this.jobs, {
-      endUs,
-      brokenOff,
-      stays: this.stays,
-      getQueueEnd,
-      lossClock,
-      pendingWork,
-    }, this.scenario);
+    const { work, settled } = settleServices(
+      this.jobs,
+      {
+        endUs,
+        brokenOff,
+        stays: this.stays,
+        getQueueEnd,
+        lossClock,
+        pendingWork,
+      },
+      this.scenario,
+      this.traffic,
+    );
     accounts.pool.putAllAway();
     const tally = new CauseTally();
     tally.include(fates.groups);

@@ -1,5 +1,11 @@
 /** What subscribers inherited, in sentences. The counts by consumer lack it, because it has no jobs of its own. */
-import { type InheritedDamage, isServiceDamage, type ServiceGraph, type ServiceNode, sumDamage } from '../result/services.ts';
+import {
+  type InheritedDamage,
+  isServiceDamage,
+  type ServiceGraph,
+  type ServiceNode,
+  sumDamage,
+} from '../result/services.ts';
 import { formatCounted, formatNumber, formatSubject, listFew, quote } from './phrases.ts';
 
 /** One sentence for each subscriber that inherited any damage. */
@@ -9,7 +15,9 @@ export function describeInheritedDamage(graph: ServiceGraph | undefined): readon
     .filter(({ sources }) => sources.some(({ name }) => services.has(name)))
     .flatMap((node) => {
       const clauses = listClauses(node);
-      return clauses.length === 0 ? [] : `${formatSubject('consumer', node.workloads)} ${clauses.join(', and ')}.`;
+      return clauses.length === 0
+        ? []
+        : `${formatSubject('consumer', node.workloads)} ${clauses.join(', and ')}.`;
     });
 }
 

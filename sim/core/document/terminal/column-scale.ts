@@ -11,17 +11,19 @@ const TICK_GAP_COLUMNS = 4;
 
 export class ColumnScale {
   readonly columns: number;
-  private readonly binsPerColumn: number;
   private readonly columnUs: number;
 
   /** A column has whole bins, and whole seconds if it has more than one, so that steady traffic looks steady. */
-  constructor(untilSeconds: number, binSeconds: number, columnsMax: number) {
+  constructor(
+    untilSeconds: number,
+    private readonly binSeconds: number,
+    columnsMax: number,
+  ) {
     const untilUs = Math.round(untilSeconds * SECOND_US) + 1;
     const binUs = Math.round(binSeconds * SECOND_US);
     const leastUs = untilUs / columnsMax;
     const unitUs = leastUs > SECOND_US / 2 ? Math.max(binUs, SECOND_US) : binUs;
     this.columnUs = Math.ceil(leastUs / unitUs) * unitUs;
-    this.binsPerColumn = this.columnUs / binUs;
     this.columns = Math.ceil(untilUs / this.columnUs);
   }
 
@@ -34,10 +36,11 @@ export class ColumnScale {
     ];
   }
 
-  /** Turns counts by bin into counts by column. */
-  sum(counts: readonly number[]): readonly number[] {
+  /** Turns counts by bin into counts by column. Bins may be narrower than those of the axis. */
+  sum(counts: readonly number[], binSeconds = this.binSeconds): readonly number[] {
     const sums = Array.from({ length: this.columns }, () => 0);
-    for (const [bin, count] of counts.entries()) sums[Math.floor(bin / this.binsPerColumn)]! += count;
+    const binsPerColumn = this.columnUs / Math.round(binSeconds * SECOND_US);
+    for (const [bin, count] of counts.entries()) sums[Math.floor(bin / binsPerColumn)]! += count;
     return sums;
   }
 

@@ -1,55 +1,48 @@
 /** Draws the timeline of a run in characters. It needs no colour. */
 import { toTimelineKind } from '../../analysis/answer/index.ts';
-import type {
-  CountLane,
-  FaultLane,
-  LanePeriod,
-  RunLanes,
-  LaneWait,
-  TrafficLane,
-} from '../../analysis/result/lanes.ts';
+import type { CountLane, FaultLane, RunLanes, LaneWait } from '../../analysis/result/lanes.ts';
 import {
   describeOmittedLanes,
   formatLaneWait,
   LEADER_LANE,
-  describeLaneWait,
   SHARED_WAIT_LANE,
 } from '../../analysis/words/lane-names.ts';
 import { formatNumber } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { tint } from '../blocks.ts';
-import type { Inline, TextSpan, TextTone } from '../document.ts';
+import type { Inline, TextSpan } from '../document.ts';
 import { chooseTimelineTone } from '../tone.ts';
-import { USUAL_COLUMNS } from './lines.ts';
+import { measureText, USUAL_COLUMNS, wrapText } from './lines.ts';
+import { buildServiceTree, isSystem, type ServiceTree } from '../../analysis/result/service-tree.ts';
+import type { ServiceGraph } from '../../analysis/result/services.ts';
+import { listTreeFootnotes } from '../../analysis/words/service-remarks.ts';
+import { listServiceLanes } from './draw-service-tree.ts';
+import { drawBars, type DrawnLane, drawTraffic } from './draw-traffic.ts';
 import { ColumnScale } from './column-scale.ts';
 import { measureWidth } from './width.ts';
 import { drawStates } from './draw-states.ts';
-import { BLANK, HEALTHY, joinCells, writeOver } from './lane-cells.ts';
+import { BLANK, joinCells } from './lane-cells.ts';
 import { shortenName } from './shorten-name.ts';
 
-const BARS = '▁▂▃▄▅▆▇█';
-const NOTHING = tint('muted', '·');
 const FAULT = tint('fault', '━');
 /** A narrower terminal has to wrap the lines. */
 const COLUMNS_MIN = 50;
 const HEAD_SHARE_MAX = 0.38;
+/** Beside a tree of services, whose remarks need room too. */
+const TREE_HEAD_SHARE_MAX = 0.28;
+const REMARK_SHARE_MAX = 0.36;
 
-interface DrawnLane {
-  /** The user's name, which is shortened if need be. */
-  readonly name: string;
-  readonly detail?: string;
-  readonly total?: TextSpan;
-  /** A span for each column, and possibly a remark after them. */
-  readonly draw: (scale: ColumnScale) => readonly TextSpan[];
-}
-
-export function drawLanes(lanes: RunLanes, available = USUAL_COLUMNS, beside = lanes): readonly Inline[] {
+/** With several subscribers, the tree of `services` takes the place of the lanes of workloads. */
+export function drawLanes(
+  lanes: RunLanes,
+  available = USUAL_COLUMNS,
+  beside = lanes,
+  services?: ServiceGraph,
+): readonly Inline[] {
   const columns = Math.max(COLUMNS_MIN, Math.min(USUAL_COLUMNS, available));
+  if (isSystem(services)) return drawSystem(lanes, services, columns);
   const rows = listRows(lanes, beside);
-  const wanted = [...rows, ...listRows(beside, lanes)].map(
-    (row) => measureWidth(toPrintable(row.name)) + measureFixedPart(row),
-  );
-  const headColumns = Math.min(Math.floor(columns * HEAD_SHARE_MAX), Math.max(...wanted));
+  const headColumns = measureHeads([...rows, ...listRows(beside, lanes)], columns * HEAD_SHARE_MAX);
   const room = columns - headColumns - 2;
   // A remark beside a lane takes columns from all of them.
   for (let plotColumns = room; ; plotColumns -= 1) {
@@ -63,6 +56,68 @@ export function drawLanes(lanes: RunLanes, available = USUAL_COLUMNS, beside = l
       ...(omitted === '' ? [] : [[tint('muted', omitted)]]),
     ];
   }
+}
+
+function drawSystem(lanes: RunLanes, services: ServiceGraph, columns: number): readonly Inline[] {
+  const tree = buildServiceTree(services);
+  const others = listRows({ ...lanes, traffic: [] }, lanes);
+  const damage = others.slice(others.length - lanes.damage.length);
+  const above = [
+    ...others.filter((row) => !damage.includes(row)),
+    ...listServiceLanes(tree, services.bin_seconds),
+  ];
+  const rows = [...above, ...damage];
+  const headColumns = measureHeads(rows, columns * TREE_HEAD_SHARE_MAX);
+  const room = columns - headColumns - 2;
+  const createScale = (remarkColumns: number) =>
+    new ColumnScale(lanes.until, lanes.bin_seconds, room - remarkColumns - 1);
+  const remarksMax = Math.floor(columns * REMARK_SHARE_MAX);
+  const remarks = rows.flatMap(({ remark }) => remark?.(createScale(remarksMax), remarksMax) ?? []);
+  let reserved = Math.min(remarksMax, Math.max(0, ...remarks.map(measureText)));
+  // A lane of states may have a legend after its last column.
+  while (others.some(({ draw }) => measureText(joinCells(draw(createScale(reserved)))) > room)) reserved += 1;
+  const scale = createScale(reserved);
+  const drawRow = (row: DrawnLane): readonly Inline[] => {
+    const remarkColumns = room - scale.columns - 1;
+    const [first, ...rest] = (row.remark?.(scale, remarkColumns) ?? []).flatMap((line) =>
+      measureText(line) > remarkColumns ? wrapSpan(line[0]!, remarkColumns) : [line],
+    );
+    // The branches of the next row pass the further lines of this one.
+    const branches = (rows[rows.indexOf(row) + 1]?.indent ?? '').replace(/[├└].$/, '│');
+    return [
+      [
+        ...drawHead(row, headColumns, rows),
+        '  ',
+        ...joinCells(row.draw(scale)),
+        ...(first ? [' ', ...first] : []),
+      ],
+      ...rest.map((line) => [tint('muted', branches.padEnd(columns - remarkColumns)), ...line]),
+    ];
+  };
+  const omitted = describeOmittedLanes({ ...lanes.omitted, queues: 0, workloads: 0 });
+  return [
+    [' '.repeat(headColumns + 2), tint('muted', scale.drawAxis(room))],
+    ...above.flatMap(drawRow),
+    ...drawFootnotes(tree, columns),
+    ...damage.flatMap(drawRow),
+    ...(omitted === '' ? [] : [[tint('muted', omitted)]]),
+  ];
+}
+
+function drawFootnotes(tree: ServiceTree, columns: number): readonly Inline[] {
+  return listTreeFootnotes(tree).flatMap(({ label, text, isAffected }) => {
+    const span: TextSpan = { text: toPrintable(`${label} ${text}`), tone: isAffected ? undefined : 'muted' };
+    return wrapSpan(span, columns - 2).map((line, nth) => (nth === 0 ? line : ['  ', ...line]));
+  });
+}
+
+function wrapSpan(span: TextSpan, columns: number): readonly (readonly TextSpan[])[] {
+  return wrapText(span.text, (_, plain) => plain, columns).map((text) => [{ ...span, text }]);
+}
+
+function measureHeads(rows: readonly DrawnLane[], columnsMax: number): number {
+  const wanted = rows.map((row) => measureWidth(toPrintable(row.name)) + measureFixedPart(row));
+  return Math.min(Math.floor(columnsMax), Math.max(...wanted));
 }
 
 function listRows(
@@ -106,8 +161,8 @@ function listRows(
   ];
 }
 
-function measureFixedPart({ detail = '', total }: DrawnLane): number {
-  return detail.length + (total === undefined ? 0 : total.text.length + 1);
+function measureFixedPart({ indent = '', detail = '', total }: DrawnLane): number {
+  return indent.length + detail.length + (total === undefined ? 0 : total.text.length + 1);
 }
 
 function drawHead(
@@ -115,9 +170,9 @@ function drawHead(
   columns: number,
   rows: readonly DrawnLane[],
 ): readonly (string | TextSpan)[] {
-  const { detail = '', total = { text: '' } } = row;
+  const { indent = '', detail = '', total = { text: '' } } = row;
   const names = rows.filter((each) => each.detail === row.detail).map((each) => toPrintable(each.name));
-  const name = shortenName(toPrintable(row.name), columns - measureFixedPart(row), names) + detail;
+  const name = indent + shortenName(toPrintable(row.name), columns - measureFixedPart(row), names) + detail;
   return [name, ' '.repeat(Math.max(0, columns - measureWidth(name) - total.text.length)), total];
 }
 
@@ -135,53 +190,7 @@ function drawSharedWait(wait: LaneWait, scale: ColumnScale): readonly TextSpan[]
   return drawStates(periods, scale);
 }
 
-function drawTraffic({ counts, wait, busy = [] }: TrafficLane, scale: ColumnScale): readonly TextSpan[] {
-  const sums = scale.sum(counts);
-  const usual = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
-  // The usual rate has half the height, so that both a dip and a burst show.
-  const cells = drawBars(sums, 2 * (usual[usual.length >> 1] ?? 0));
-  markBusy(cells, busy, scale);
-  if (wait === null || wait.queue !== undefined) return cells;
-  const length = formatLaneWait(wait);
-  const text = describeLaneWait(wait);
-  const [from, until] = scale.cover(wait);
-  const empty = cells.flatMap((cell, column) =>
-    cell === NOTHING && column >= from && column < until ? column : [],
-  );
-  const isGap = empty.length > 0 && empty.at(-1)! - empty[0]! + 1 === empty.length;
-  // A bare length reads as an ordinary wait.
-  const forms = wait.is_blocked ? [` ${text} `, text] : [` ${text} `, ` ${length} `, length];
-  const label = forms.find((form) => isGap && form.length <= empty.length);
-  if (label === undefined) return [...cells, tint('stalled', ` ${text}`)];
-  writeOver(cells, empty[0]! + ((empty.length - label.length) >> 1), tint('stalled', label));
-  return cells;
-}
-
-/** A consumer that works through its prefetched messages receives nothing, which would look like an outage. */
-function markBusy(cells: TextSpan[], busy: readonly LanePeriod[], scale: ColumnScale): void {
-  const marked = [...cells];
-  for (const [from, until] of busy.map((period) => scale.cover(period)))
-    for (let column = from; column < until; column += 1)
-      if (cells[column] === NOTHING) marked[column] = HEALTHY;
-  const label = tint('muted', ' processing ');
-  const start = marked
-    .map(({ text }) => text)
-    .join('')
-    .indexOf(HEALTHY.text.repeat(label.text.length));
-  // Without its label, the line would say nothing.
-  if (start === -1) return;
-  cells.splice(0, cells.length, ...marked);
-  writeOver(cells, start, label);
-}
-
 /** The lanes of damage share one scale, so that six duplicates do not look like a thousand losses. */
 function findPeak(lanes: readonly CountLane[], scale: ColumnScale): number {
   return Math.max(...lanes.flatMap(({ counts }) => scale.sum(counts)));
-}
-
-function drawBars(sums: readonly number[], full: number, tone?: TextTone): TextSpan[] {
-  return sums.map((sum) => {
-    const height = Math.max(1, Math.min(BARS.length, Math.round((sum / full) * BARS.length)));
-    return sum === 0 ? NOTHING : { text: BARS[height - 1]!, tone };
-  });
 }

@@ -114,7 +114,9 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
     case 'lanes':
       return [
         BREAK,
-        ...drawLanes(block.lanes, columns, block.beside).map((line) => paintText(line, paint)),
+        ...drawLanes(block.lanes, columns, block.beside, block.services).map((line) =>
+          paintText(line, paint),
+        ),
         BREAK,
       ];
     case 'changes':

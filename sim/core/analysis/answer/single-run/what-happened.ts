@@ -32,6 +32,8 @@ import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import { stateAll } from '../../words/headline.ts';
 import { hasFanOut } from '../../words/job-table.ts';
 import { describeWholeLoss } from '../../verdict/impacts/job-impacts.ts';
+import { listImpactRows } from '../../verdict/impacts/impact-rows.ts';
+import { describeReach } from './reach.ts';
 
 export interface SummaryFacts extends ImpactFacts {
   readonly headline: Headline;
@@ -83,10 +85,22 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
       index === 0 && ownReason !== null ? [stateReason(ownReason, facts.impacts.indexOf(impact))] : [];
     return [...state(impact, [impact.sentence, impact.detail]), ...cause];
   });
-  const [label, ...opening] = (lead === facts.impacts[0] ? describeCoping(lead, facts) : undefined) ?? [
+  const [label, first, ...details] = (lead === facts.impacts[0]
+    ? describeCoping(lead, facts)
+    : undefined) ?? [
     chooseLabel(lead, facts),
     ...(wholeLoss ? [describeWholeLoss(wholeLoss, facts)] : describeWorst(lead, facts)),
   ];
+  const stated = wholeLoss
+    ? {
+        ...lead,
+        groups: wholeLoss,
+        count: facts.countMessages(wholeLoss),
+        row: listImpactRows(wholeLoss, facts, false)[0],
+      }
+    : lead;
+  const reach = label === SPECIFIC_LABELS.recovered ? [] : describeReach(stated, facts.services);
+  const opening = [[first, ...reach].join(' '), ...details];
   const { level, column, count = 0 } = facts.impacts[0]!;
   return {
     label,

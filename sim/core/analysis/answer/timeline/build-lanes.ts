@@ -9,7 +9,8 @@ import { listDamage } from './damage-lanes.ts';
 import { fitFaultLanes, listFaultLanes } from './fault-lanes.ts';
 import { listLeaderLanes, listNodeLanes } from './state-lanes.ts';
 import { listTraffic } from './traffic-lanes.ts';
-import { chooseLanes, type LaneCandidates } from './choose-lanes.ts';
+import { isSystem } from '../../result/service-tree.ts';
+import { chooseLanes, chooseSystemLanes, type LaneCandidates } from './choose-lanes.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 
 /** The axis goes on so much beyond the last change, so that the final state can be seen. */
@@ -22,11 +23,11 @@ export function buildRunLanes(
   ofWorkloads: Traffic,
 ): RunLanes {
   const all = listCandidates(facts, metrics, result, ofWorkloads, false);
-  const chosen = chooseLanes(all);
+  const chosen = isSystem(result.services) ? chooseSystemLanes(all, result.answer) : chooseLanes(all);
   // Where a changed subject has no room, a missing lane no longer means that nothing happened.
   const countOmitted = (group: 'nodes' | 'leaders', total: number): number =>
     chosen[group].length < all[group].length ? total - chosen[group].length : 0;
-  return layOut(facts, result, ofWorkloads, chosen, {
+  return layOut(facts, metrics, result, ofWorkloads, chosen, {
     nodes: countOmitted('nodes', facts.scenario.nodes.length),
     queues: countOmitted('leaders', facts.history.queues.all.length),
     workloads: all.traffic.length - chosen.traffic.length,
@@ -42,7 +43,14 @@ export function buildAllLanes(
 ): RunLanes {
   const all = listCandidates(facts, metrics, result, ofWorkloads, true);
   const faults = fitFaultLanes(all.faults, all.faults.length);
-  return layOut(facts, result, ofWorkloads, { ...all, faults }, { nodes: 0, queues: 0, workloads: 0 });
+  return layOut(
+    facts,
+    metrics,
+    result,
+    ofWorkloads,
+    { ...all, faults },
+    { nodes: 0, queues: 0, workloads: 0 },
+  );
 }
 
 function listCandidates(
@@ -64,6 +72,7 @@ function listCandidates(
 /** Puts the lanes into the scenario's order, and onto one time axis. */
 function layOut(
   facts: RunFacts,
+  { lastWorkUs }: LedgerMetrics,
   result: RunResult,
   ofWorkloads: Traffic,
   lanes: LaneCandidates,
@@ -81,6 +90,7 @@ function layOut(
   const lastCountUs = Math.max(...[...traffic, ...damage].map(({ series }) => series.lastUs));
   const lastUs = Math.max(
     lastCountUs,
+    isSystem(result.services) ? lastWorkUs : 0,
     Math.min(facts.durationUs, Math.round(lastChange * (1 + TAIL_SHARE) * SECOND_US)),
   );
   const untilUs = lastUs > 0 ? lastUs : facts.durationUs;

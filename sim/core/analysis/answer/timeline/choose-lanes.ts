@@ -1,5 +1,6 @@
 /** Chooses the lanes of a run's timeline, so that it fits a first screen however large the run is. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import type { Answer } from '../../result/answer.ts';
 import type { FaultLane, StateLane } from '../../result/lanes.ts';
 import type { listDamage } from './damage-lanes.ts';
 import { fitFaultLanes } from './fault-lanes.ts';
@@ -7,6 +8,7 @@ import type { TrafficSeries } from './traffic-lanes.ts';
 
 /** The rows below the time axis. */
 const ROWS_MAX = 13;
+const SYSTEM_LEADERS_MAX = 2;
 
 /** The order in which the groups get their next row. */
 const GROUPS = ['faults', 'traffic', 'nodes', 'leaders'] as const;
@@ -37,6 +39,18 @@ export function chooseLanes(all: LaneCandidates): LaneCandidates {
       damage: all.damage,
     };
   }
+}
+
+/** The tree of services takes most of the room. Only the queues that "Why" is about keep their lanes. */
+export function chooseSystemLanes(all: LaneCandidates, { chain, damages = [] }: Answer): LaneCandidates {
+  const explained = new Set([
+    ...(chain?.links ?? []).flatMap(({ key, actor }) => (key ? actor : [])),
+    ...damages.flatMap(({ substantial, outcome, queues }) =>
+      substantial && outcome !== 'redelivered' ? queues : [],
+    ),
+  ]);
+  const leaders = all.leaders.filter(({ subject }) => explained.has(subject)).slice(0, SYSTEM_LEADERS_MAX);
+  return chooseLanes({ ...all, leaders });
 }
 
 /** A queue whose leaders were those of another gets a row only if nothing else needs it. */

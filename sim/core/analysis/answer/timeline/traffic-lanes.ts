@@ -1,8 +1,13 @@
 /** The lane of each workload: its messages over time, and its longest wait. The most affected come first. */
 import type { Workload } from '../../../scenario/model.ts';
-import { isCaller, isFireAndForget, isPublisher, isReceiver } from '../../../scenario/workload-roles.ts';
+import { isOriginator, isReceiver } from '../../../scenario/workload-roles.ts';
 import type { RunFacts } from '../../facts/gather-facts.ts';
-import type { CountsOverTime, Traffic, WorkloadTraffic } from '../../facts/messages/traffic.ts';
+import {
+  chooseSentMeasure,
+  type CountsOverTime,
+  type Traffic,
+  type WorkloadTraffic,
+} from '../../facts/messages/traffic.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
 import type { LaneWait, TrafficLane, TrafficMeasure } from '../../result/lanes.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
@@ -69,11 +74,10 @@ export function listTraffic(
 function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic): readonly TrafficMeasure[] {
   if (workload === undefined) {
     // A real client has no role in the scenario, and a starting backlog has no traffic after time 0.
-    const sent = traffic.confirmed.total > 0 ? 'confirmed' : 'published';
+    const sent = chooseSentMeasure(workload, traffic);
     return ([sent, 'received'] as const).filter((measure) => traffic[measure].lastUs > 0);
   }
-  if (isPublisher(workload)) return [isFireAndForget(workload) ? 'published' : 'confirmed'];
-  if (isCaller(workload)) return ['answered'];
+  if (isOriginator(workload)) return [chooseSentMeasure(workload, traffic)];
   return [isReceiver(workload) ? 'received' : 'declared'];
 }
 

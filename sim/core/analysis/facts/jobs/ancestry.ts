@@ -28,7 +28,12 @@ export class Ancestry {
     this.roots.set(output, this.findRoot(input));
   }
 
-  addBulk({ publisher, sequence: from }: MessageKey, input: MessageKey, messages: number, stride: number): void {
+  addBulk(
+    { publisher, sequence: from }: MessageKey,
+    input: MessageKey,
+    messages: number,
+    stride: number,
+  ): void {
     const ranges = getOrInsert(this.bulk, publisher, () => []);
     const last = ranges.at(-1);
     const isContinued =

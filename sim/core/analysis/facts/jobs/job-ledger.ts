@@ -18,7 +18,13 @@ import { judgeBacklogs, judgeRetries } from './backlogs.ts';
 import { Demand } from './demand.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
-import { type JobObserver, JobTally, type MessageClass, type OpenGroup, type CellSubject } from './job-tally.ts';
+import {
+  type JobObserver,
+  JobTally,
+  type MessageClass,
+  type OpenGroup,
+  type CellSubject,
+} from './job-tally.ts';
 import { compareGroups, isUnfinished } from '../../result/ordering.ts';
 import { QueuePurposes, type WorkScenario } from './queue-purposes.ts';
 import { Roles } from './roles.ts';
@@ -120,7 +126,10 @@ export class JobLedger {
   }
 
   /** Throws InvariantError if the states do not add up. */
-  close<Observer extends JobObserver>({ endUs, brokenOff, stays, getQueueEnd, lossClock, pendingWork }: WorkEnd, createObserver: (context: SettleContext) => Observer): ClosedJobs<Observer> {
+  close<Observer extends JobObserver>(
+    { endUs, brokenOff, stays, getQueueEnd, lossClock, pendingWork }: WorkEnd,
+    createObserver: (context: SettleContext) => Observer,
+  ): ClosedJobs<Observer> {
     const { jobs, roles, history, scenario } = this;
     const purposes = new QueuePurposes(scenario, pendingWork?.delayQueues);
     const subscribers = new Subscribers(jobs, history, stays, roles, purposes);

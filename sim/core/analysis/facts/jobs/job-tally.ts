@@ -100,7 +100,12 @@ export class JobTally implements JobSink {
     };
   }
 
-  addForNobody(ending: 'unroutable' | 'intended', publisher: PublisherAccount, from: number, to: number): void {
+  addForNobody(
+    ending: 'unroutable' | 'intended',
+    publisher: PublisherAccount,
+    from: number,
+    to: number,
+  ): void {
     this.observer.addWithoutJobs(publisher, from, to);
     this.forNobody[ending] += to - from;
   }

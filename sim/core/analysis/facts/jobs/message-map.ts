@@ -38,7 +38,10 @@ export class MessageMap {
       own = { publishers: [], places: new StateTable(this.pool), offsets: new StateTable(this.pool) };
       this.byPublisher.set(publisher, own);
     }
-    own.places.set(sequence, own.publishers.indexOf(value.publisher) + 1 || own.publishers.push(value.publisher));
+    own.places.set(
+      sequence,
+      own.publishers.indexOf(value.publisher) + 1 || own.publishers.push(value.publisher),
+    );
     own.offsets.set(sequence, value.sequence - sequence);
   }
 }

@@ -128,7 +128,11 @@ class RangeCollector implements JobSink {
     this.addUncounted('surplus', jobs, ...range);
   }
 
-  private addUncounted(outcome: TableOutcome, jobs: readonly TracedJob[], ...[publisher, from, to]: Parameters<RangeCounter>): void {
+  private addUncounted(
+    outcome: TableOutcome,
+    jobs: readonly TracedJob[],
+    ...[publisher, from, to]: Parameters<RangeCounter>
+  ): void {
     const origin = this.findOrigin({ publisher, sequence: from });
     const fates = jobs.map((job, nth): RowFate => ({
       outcome,

@@ -480,13 +480,21 @@ class PublisherSettlement {
     return (lost?.highest ?? -1) + 1;
   }
 
-  private createCounters(jobs: readonly TracedJob[], sequence: number, isForNobody = false): readonly Pick<JobCounter, 'add'>[] {
+  private createCounters(
+    jobs: readonly TracedJob[],
+    sequence: number,
+    isForNobody = false,
+  ): readonly Pick<JobCounter, 'add'>[] {
     const { publisher, role } = this;
     const id = publisher.ids.get(sequence);
     const isConfirmed = (id & IdFlag.confirmed) !== 0;
     const own = jobs
       .flatMap((job) => keepDuplicate(job, this.addPublisherView(job, sequence, id)))
-      .flatMap((job) => (this.isFailedOutput(job, sequence) ? this.followInput({ ...job, isFailedOutput: true }, sequence) : job));
+      .flatMap((job) =>
+        this.isFailedOutput(job, sequence)
+          ? this.followInput({ ...job, isFailedOutput: true }, sequence)
+          : job,
+      );
     const end = this.findLastDecision(sequence);
     // A channel sends a message to a classic queue only once. If it never arrived, it vanished then, and not when its
     // publisher lost the connection.
@@ -495,7 +503,13 @@ class PublisherSettlement {
       own.every(({ queue }) => queue !== '' && this.context.history.queue(queue).type === 'classic');
     const decision = hasVanished ? { ...end, timeUs: 0 } : end;
     const isDelivered = (id & (IdFlag.delivered | IdFlag.abandoned)) !== 0;
-    return this.surplus.createCounters(own, { publisher: role.workload, isConfirmed, isDelivered, isForNobody, decision });
+    return this.surplus.createCounters(own, {
+      publisher: role.workload,
+      isConfirmed,
+      isDelivered,
+      isForNobody,
+      decision,
+    });
   }
 
   private isFailedOutput({ state, reason }: TracedJob, sequence: number): boolean {

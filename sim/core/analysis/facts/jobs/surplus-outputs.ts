@@ -11,6 +11,8 @@ import type { SiblingOutputs } from './repeated-outputs.ts';
 import { traceMessage } from './trace-message.ts';
 import type { JobReason } from '../../result/work.ts';
 
+const isDiscarded = ({ state }: TracedJob): boolean => state === 'gone' || state === 'refused';
+
 export class SurplusOutputs {
   /** For each work: `processed`, or else how its first output in an inbox was discarded. */
   private readonly endings = new Map<SiblingOutputs, Map<Inbox, JobReason>>();
@@ -25,8 +27,7 @@ export class SurplusOutputs {
   createCounters(jobs: readonly TracedJob[], origin: JobOrigin): readonly Pick<JobCounter, 'add'>[] {
     const { sink } = this;
     const { repeatedOutputs } = this.context.jobs;
-    if (repeatedOutputs.isEmpty || jobs.every(({ state }) => state !== 'gone'))
-      return sink.createCounters(jobs, origin);
+    if (repeatedOutputs.isEmpty || !jobs.some(isDiscarded)) return sink.createCounters(jobs, origin);
     const add: JobCounter['add'] = (publisher, first, end) =>
       repeatedOutputs.split(publisher, first, end, (from, to, siblings) => {
         const surplus = siblings ? jobs.filter((job) => this.takeAsSurplus(job, siblings)) : [];
@@ -39,7 +40,7 @@ export class SurplusOutputs {
 
   private takeAsSurplus(job: TracedJob, siblings: SiblingOutputs): boolean {
     const owed = this.inboxes.listOwed(job);
-    if (job.state !== 'gone' || owed.length === 0) return false;
+    if (!isDiscarded(job) || owed.length === 0) return false;
     const endings = getOrInsert(this.endings, siblings, () => this.findProcessed(siblings));
     if (owed.every((inbox) => endings.get(inbox) === 'processed' || endings.get(inbox) === job.reason))
       return true;

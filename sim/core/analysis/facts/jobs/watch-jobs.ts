@@ -38,7 +38,13 @@ interface CopyRecord {
 }
 
 /** Subscribe after the other watchers of the ledger, which check that each record makes sense. */
-export function watchJobs(journal: Journal, jobs: JobAccounts, roles: Roles, history: History, processed: ProcessedSeries): void {
+export function watchJobs(
+  journal: Journal,
+  jobs: JobAccounts,
+  roles: Roles,
+  history: History,
+  processed: ProcessedSeries,
+): void {
   watchPublishes(journal, jobs, history);
   watchConsumers(journal, jobs, roles, processed);
   watchUnsentOutputs(journal, jobs, roles, history, processed);
@@ -243,7 +249,13 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, proce
 }
 
 /** A service has finished a job only once it has published. Whether a reply has arrived shows at its caller. */
-function watchUnsentOutputs(journal: Journal, jobs: JobAccounts, roles: Roles, { records }: History, processed: ProcessedSeries): void {
+function watchUnsentOutputs(
+  journal: Journal,
+  jobs: JobAccounts,
+  roles: Roles,
+  { records }: History,
+  processed: ProcessedSeries,
+): void {
   journal.on(applications.outputUnsent, (record) => {
     const { workload, sequence, because } = record;
     const book = jobs.getBook(findCopies(jobs, record), workload);
@@ -423,7 +435,10 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
   journal.on(bulkFollowed, (record) => {
     const { workload, publisher, sequence, causePublisher, causeSequence, stride } = record;
     const output = { publisher: accounts.publishing(publisher, workload), sequence };
-    const input = { publisher: accounts.publisher(causePublisher, causeSequence, bulkFollowed.name), sequence: causeSequence };
+    const input = {
+      publisher: accounts.publisher(causePublisher, causeSequence, bulkFollowed.name),
+      sequence: causeSequence,
+    };
     jobs.ancestry.addBulk(output, input, record.messages, stride);
   });
 

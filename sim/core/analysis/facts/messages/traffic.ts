@@ -3,6 +3,8 @@ import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { callAnswered, declarationAnswered } from '../../../../model/world/records/applications.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import { isCaller, isFireAndForget } from '../../../scenario/workload-roles.ts';
 import type { TrafficMeasure } from '../../result/lanes.ts';
 
 /** Each divides the next, so that wider bins are unions of narrower ones. */
@@ -55,6 +57,13 @@ export class CountsOverTime {
 
 export type WorkloadTraffic = Readonly<Record<TrafficMeasure, CountsOverTime>>;
 
+/** What shows that a publisher's messages got through. A real client has no workload. */
+export function chooseSentMeasure(workload: Workload | undefined, traffic: WorkloadTraffic): TrafficMeasure {
+  if (workload === undefined) return traffic.confirmed.total > 0 ? 'confirmed' : 'published';
+  if (isCaller(workload)) return 'answered';
+  return isFireAndForget(workload) ? 'published' : 'confirmed';
+}
+
 export class Traffic {
   readonly byWorkload = new Map<string, WorkloadTraffic>();
   private readonly byClient = new Map<number, WorkloadTraffic>();
@@ -87,7 +96,7 @@ export class Traffic {
     this.getClient(client)[measure].add(Math.max(0, timeUs - 1), messages);
   }
 
-  private getWorkload(name: string): WorkloadTraffic {
+  getWorkload(name: string): WorkloadTraffic {
     return getOrInsert(this.byWorkload, name, () => ({
       published: new CountsOverTime(),
       confirmed: new CountsOverTime(),

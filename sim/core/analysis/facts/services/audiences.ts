@@ -54,14 +54,20 @@ export class Audiences {
    * No record names a queue that an exchange left out. The table of outcomes infers that from earlier messages with the
    * same route, so it cannot for a service with several keys, or a queue that was missing from the start.
    */
-  listUntraced(sender: OpenSender, isService: boolean, missing: ReadonlySet<string>): readonly OpenSubscriber[] {
+  listUntraced(
+    sender: OpenSender,
+    isService: boolean,
+    missing: ReadonlySet<string>,
+  ): readonly OpenSubscriber[] {
     const routes = this.listPlanned(sender);
     const observed = [...sender.edges.values()].flatMap(({ queues }) => [...queues]);
     const hasVaryingRoutes = isService && routes.length !== 1;
     return [...new Set([...routes.flatMap((route) => route ?? []), ...observed])]
       .filter((queue) => missing.has(queue))
       .flatMap((queue) => this.listOwners(queue))
-      .filter((each) => !sender.edges.has(each) || (hasVaryingRoutes && this.find(sender).get(each) === null));
+      .filter(
+        (each) => !sender.edges.has(each) || (hasVaryingRoutes && this.find(sender).get(each) === null),
+      );
   }
 
   /** A subscriber that was owed every message of a route is owed the missing ones too. */
@@ -93,13 +99,17 @@ export class Audiences {
       !hasOtherWays(scenario as Scenario) &&
       context.history.queues.all.every(({ name }) => name === omitCluster(name));
     if (!isCertain) {
-      const others = [...graph.subscribers.values()].filter(({ workloads }) => !workloads.includes(sender.workload));
+      const others = [...graph.subscribers.values()].filter(
+        ({ workloads }) => !workloads.includes(sender.workload),
+      );
       return new Map(others.map((subscriber) => [subscriber, null]));
     }
     const owners = routes.map((route) => route!.flatMap((queue) => this.listOwners(queue)));
     return new Map(
       [...sender.edges.keys()].map((subscriber) => {
-        const [copies, ...others] = new Set(owners.map((own) => own.filter((each) => each === subscriber).length));
+        const [copies, ...others] = new Set(
+          owners.map((own) => own.filter((each) => each === subscriber).length),
+        );
         return [subscriber, others.length === 0 ? copies! : null];
       }),
     );
@@ -121,7 +131,9 @@ export class Audiences {
       const routes = (this.routes ??= new Routes(this.scenario as Scenario, new Set()));
       const name = toResourceName(vhost, exchange);
       if (routes.isOpaque(name)) return null;
-      return routes.queuesFor(name, key).map((queue) => formatDisplayName(getVhost(queue), toPlainName(queue)));
+      return routes
+        .queuesFor(name, key)
+        .map((queue) => formatDisplayName(getVhost(queue), toPlainName(queue)));
     });
   }
 }

@@ -19,7 +19,7 @@ import type { JobGroup } from '../../result/work.ts';
 import type { OpenGroup } from '../jobs/job-tally.ts';
 import type { ProcessedSeries } from '../jobs/processed-series.ts';
 import type { SettleContext } from '../jobs/settle-jobs.ts';
-import { chooseBinUs } from '../messages/traffic.ts';
+import { chooseBinUs, type CountsOverTime } from '../messages/traffic.ts';
 import type { Inheritance } from './inheritance.ts';
 import type { OpenDamage, OpenGraph, OpenSender, OpenSubscriber, WorkSet } from './open-graph.ts';
 
@@ -30,6 +30,8 @@ export interface SettledServices {
   readonly groups: ReadonlyMap<OpenGroup, JobGroup>;
   readonly classify: (damage: OpenDamage) => ServiceOutcome;
   readonly processed: ProcessedSeries;
+  /** What a publisher got through over time. */
+  readonly findSent: (workload: string) => CountsOverTime;
 }
 
 /** A part of a count: `copies` times each message of `work`. */
@@ -43,6 +45,8 @@ export interface DamagedWork {
 
 export interface ServiceMetrics {
   readonly services: ServiceGraph;
+  /** The time of the last entry of any `processed_counts`. */
+  readonly lastWorkUs: number;
   /** The messages behind each entry of `own` and `inherited`. */
   readonly damagedWork: ReadonlyMap<ServiceDamage, readonly DamagedWork[]>;
 }
@@ -67,31 +71,45 @@ class GraphWriter {
   ) {
     for (const sender of settled.graph.senders.values()) {
       for (const damage of sender.damage.list()) this.origins.set(damage, this.nameWorkload(sender.workload));
-      for (const subscriber of sender.edges.keys()) getOrInsert(this.senders, subscriber, () => []).push(sender);
+      for (const subscriber of sender.edges.keys())
+        getOrInsert(this.senders, subscriber, () => []).push(sender);
     }
     for (const subscriber of settled.inheritance.order)
       for (const damage of subscriber.damage.list())
-        this.origins.set(damage, damage.origin === undefined ? nameNode(subscriber) : this.nameWorkload(damage.origin));
+        this.origins.set(
+          damage,
+          damage.origin === undefined ? nameNode(subscriber) : this.nameWorkload(damage.origin),
+        );
   }
 
   write(): ServiceMetrics {
     const { graph, inheritance, processed } = this.settled;
-    const binUs = chooseBinUs(processed.list().reduce((lastUs, { counts }) => Math.max(lastUs, counts.lastUs), 0));
+    const publishers = [...graph.senders.values()]
+      .filter(({ workload }) => inheritance.listSubscribers(workload).length === 0)
+      .map((sender) => ({ sender, counts: this.settled.findSent(sender.workload) }));
+    const lastWorkUs = [...processed.list(), ...publishers].reduce(
+      (lastUs, { counts }) => Math.max(lastUs, counts.lastUs),
+      0,
+    );
+    const binUs = chooseBinUs(lastWorkUs);
     const series = this.countProcessed(binUs);
     const nodes = [
-      ...[...graph.senders.values()]
-        .filter(({ workload }) => inheritance.listSubscribers(workload).length === 0)
-        .map((sender) => this.writePublisher(sender)),
-      ...inheritance.order.map((subscriber) => this.writeSubscriber(subscriber, series.get(subscriber) ?? [])),
+      ...publishers.map(({ sender, counts }) => this.writePublisher(sender, counts.list(binUs))),
+      ...inheritance.order.map((subscriber) =>
+        this.writeSubscriber(subscriber, series.get(subscriber) ?? []),
+      ),
     ];
     for (const node of nodes)
       if (node.due !== node.processed + sumDamage(listShortfall(node)))
         fail(`conservation: the ${node.due} messages due to ${node.name} do not add up`);
     const services = { bin_seconds: binUs / SECOND_US, nodes, queues: this.writeQueues() };
-    return { services, damagedWork: this.damagedWork };
+    return { services, lastWorkUs, damagedWork: this.damagedWork };
   }
 
-  private writePublisher({ workload, messages, confirmed, damage }: OpenSender): ServiceNode {
+  private writePublisher(
+    { workload, messages, confirmed, damage }: OpenSender,
+    counts: readonly number[],
+  ): ServiceNode {
     const own = this.writeOwn(damage.list());
     return {
       name: workload,
@@ -103,9 +121,11 @@ class GraphWriter {
       confirmed,
       published: messages,
       completions: 0,
-      processed_counts: [],
+      processed_counts: counts,
       own,
       inherited: [],
+      wait: null,
+      lateness: null,
     };
   }
 
@@ -130,6 +150,8 @@ class GraphWriter {
       processed_counts: counts,
       own: this.writeOwn([...damage.list().filter(({ origin }) => origin === undefined), ...ofOutputs]),
       inherited: this.writeInherited(subscriber),
+      wait: null,
+      lateness: null,
       ...(inheritance.mayHaveMissed.has(subscriber) && { may_have_missed_more: true }),
       ...(inheritance.mayHaveRepeated.has(subscriber) && { may_have_repeated_more: true }),
     };
@@ -169,7 +191,10 @@ class GraphWriter {
         const { damage, group } = parts[0]!;
         const causes = this.listCauses([...new Set(parts.map((part) => part.group))]);
         const { place, queue } = damage;
-        return this.keep({ outcome: classify(damage), count: countParts(parts), place, queue, reason: group.reason, causes }, parts);
+        return this.keep(
+          { outcome: classify(damage), count: countParts(parts), place, queue, reason: group.reason, causes },
+          parts,
+        );
       })
       .toSorted(compareServiceDamage);
   }
@@ -186,7 +211,10 @@ class GraphWriter {
     return [...groupBy(all, ({ damage }) => `${classify(damage)}\n${this.origins.get(damage)}`).values()]
       .map((parts) => {
         const { damage } = parts[0]!;
-        return this.keep({ outcome: classify(damage), count: countParts(parts), origin: this.origins.get(damage)! }, parts);
+        return this.keep(
+          { outcome: classify(damage), count: countParts(parts), origin: this.origins.get(damage)! },
+          parts,
+        );
       })
       .toSorted(compareServiceDamage);
   }

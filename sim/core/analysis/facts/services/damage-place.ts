@@ -15,7 +15,8 @@ const OF_EITHER: ReadonlySet<JobReason> = new Set(['set_aside', 'misrouted', 'pr
 
 /** A publisher owns what it could not send or get confirmed, and a caller its failed calls. */
 export function isFailedPublish({ state, reason, queue, home, isFailedOutput }: TracedJob): boolean {
-  if (state === 'refused' || reason === 'no_reply' || isFailedOutput === true) return true;
+  if (state === 'refused' || reason === 'no_reply' || (isFailedOutput === true && state === 'waiting'))
+    return true;
   return home === '' || (queue === '' && reason === 'lost');
 }
 
@@ -36,7 +37,9 @@ export class RepeatOrigins {
 
   /** A service that processes its input again after a nack publishes the same output, under the same ID. */
   isRepublishedOutput({ publisher, sequence }: MessageKey): boolean {
-    return (publisher.ids.get(sequence) & IdFlag.republished) !== 0 && this.jobs.ancestry.hasOutputs(publisher);
+    return (
+      (publisher.ids.get(sequence) & IdFlag.republished) !== 0 && this.jobs.ancestry.hasOutputs(publisher)
+    );
   }
 
   /** `arrivals` are several outputs for one input, or a republished one. */

@@ -63,7 +63,9 @@ export class Inheritance {
     const senders = this.listSenders(subscriber).filter(({ workload }) => services.has(workload));
     const isOneToOne = workloads.every((name) => forwarders.has(name));
     // A handler module that has worked without ever publishing is the end of its chain.
-    if (senders.every(({ workload, messages }) => !forwarders.has(workload) && messages === 0 && processed > 0))
+    if (
+      senders.every(({ workload, messages }) => !forwarders.has(workload) && messages === 0 && processed > 0)
+    )
       return;
     const fed = this.listFed(subscriber);
     if (isOneToOne && !this.isBalanced(subscriber)) for (const next of fed) this.mayHaveMissed.add(next);
@@ -75,10 +77,12 @@ export class Inheritance {
     if (work.size === 0) return;
     // Any of the competing workloads might have taken an input, so all must agree on where its output goes.
     const all = senders.map((sender) => this.audiences.find(sender));
-    const agreed = all.flatMap((audience) => [...audience]).map(([next, copies]) => {
-      const isAgreed = isOneToOne && all.every((audience) => audience.get(next) === copies);
-      return [next, isAgreed ? copies : null] as const;
-    });
+    const agreed = all
+      .flatMap((audience) => [...audience])
+      .map(([next, copies]) => {
+        const isAgreed = isOneToOne && all.every((audience) => audience.get(next) === copies);
+        return [next, isAgreed ? copies : null] as const;
+      });
     this.passOn(senders[0]!, work, new Map(agreed));
   }
 
@@ -91,7 +95,11 @@ export class Inheritance {
         continue;
       }
       const bySender = getOrInsert(this.missing, next, () => new Map<OpenSender, MissingWork>());
-      addWork(getOrInsert(bySender, sender, () => new Map()), work, copies);
+      addWork(
+        getOrInsert(bySender, sender, () => new Map()),
+        work,
+        copies,
+      );
     }
   }
 
@@ -127,7 +135,9 @@ export class Inheritance {
       for (const next of this.listFed(subscriber).toReversed()) visit(next);
       completed.push(subscriber);
     };
-    const publishers = [...this.graph.senders.values()].filter(({ workload }) => !this.byWorkload.has(workload));
+    const publishers = [...this.graph.senders.values()].filter(
+      ({ workload }) => !this.byWorkload.has(workload),
+    );
     const entries = publishers.flatMap(({ edges }) => [...edges.keys()]);
     for (const subscriber of [...all, ...entries].toReversed()) visit(subscriber);
     return completed.toReversed();

@@ -50,9 +50,11 @@ export class DamageTally {
     const { group, place, queue, outcome, origin } = ending;
     const known = getOrInsert(this.byGroup, group, () => []);
     let damage = known.find(
-      (each) => each.place === place && each.queue === queue && each.outcome === outcome && each.origin === origin,
+      (each) =>
+        each.place === place && each.queue === queue && each.outcome === outcome && each.origin === origin,
     );
-    if (damage === undefined) known.push((damage = { ...ending, work: new WorkSet(), unforwarded: new WorkSet() }));
+    if (damage === undefined)
+      known.push((damage = { ...ending, work: new WorkSet(), unforwarded: new WorkSet() }));
     return damage;
   }
 
@@ -109,7 +111,11 @@ export class OpenGraph {
   }
 
   getSubscriber(workloads: readonly string[]): OpenSubscriber {
-    return getOrInsert(this.subscribers, workloads.toSorted().join('\n'), () => new OpenSubscriber(workloads));
+    return getOrInsert(
+      this.subscribers,
+      workloads.toSorted().join('\n'),
+      () => new OpenSubscriber(workloads),
+    );
   }
 
   getOwner(inbox: Inbox): OpenSubscriber {
@@ -117,7 +123,11 @@ export class OpenGraph {
   }
 }
 
-export function addEdge(edges: Map<OpenSubscriber, OpenEdge>, end: OpenSubscriber, { queue }: Inbox): OpenEdge {
+export function addEdge(
+  edges: Map<OpenSubscriber, OpenEdge>,
+  end: OpenSubscriber,
+  { queue }: Inbox,
+): OpenEdge {
   const edge = getOrInsert(edges, end, () => new OpenEdge());
   edge.queues.add(queue);
   return edge;

@@ -8,6 +8,7 @@ import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { JobLedger, WorkEnd, WorkMetrics } from '../jobs/job-ledger.ts';
 import type { WorkScenario } from '../jobs/queue-purposes.ts';
 import type { SettleContext } from '../jobs/settle-jobs.ts';
+import { chooseSentMeasure, type Traffic } from '../messages/traffic.ts';
 import { Audiences } from './audiences.ts';
 import type { SettledServices } from './close-graph.ts';
 import { Inheritance } from './inheritance.ts';
@@ -18,12 +19,21 @@ export function settleServices(
   ledger: JobLedger,
   end: WorkEnd,
   scenario: WorkScenario,
+  traffic: Traffic,
 ): { readonly work: WorkMetrics; readonly settled: SettledServices } {
   const handlers = scenario.workloads.filter(isSubscriber);
   // A handler module may publish anything, whatever the kind of its workload.
-  const services = collectNames(handlers.filter((each) => each.handlerModule !== undefined || isForwarder(each)));
-  const forwarders = collectNames(handlers.filter((each) => each.handlerModule === undefined && isForwarder(each)));
-  const { metrics, observer: tally, groups } = ledger.close(end, (context) => new ServiceTally(context, services));
+  const services = collectNames(
+    handlers.filter((each) => each.handlerModule !== undefined || isForwarder(each)),
+  );
+  const forwarders = collectNames(
+    handlers.filter((each) => each.handlerModule === undefined && isForwarder(each)),
+  );
+  const {
+    metrics,
+    observer: tally,
+    groups,
+  } = ledger.close(end, (context) => new ServiceTally(context, services));
   const { context } = tally;
   const graph = tally.close();
   const routing = context.jobs.accounts.totals();
@@ -39,16 +49,26 @@ export function settleServices(
   const senders = missing.size === 0 ? [] : [...graph.senders.values()];
   for (const subscriber of [
     ...senders.flatMap((sender) => audiences.listUntraced(sender, services.has(sender.workload), missing)),
-    ...metrics.untracedQueues.flatMap((queue) => context.inboxes.listOfQueue(queue)).map((each) => graph.getOwner(each)),
+    ...metrics.untracedQueues
+      .flatMap((queue) => context.inboxes.listOfQueue(queue))
+      .map((each) => graph.getOwner(each)),
     ...(hasDamageOnTheWay(graph, context, isDamage) ? graph.subscribers.values() : []),
   ])
     graph.doubtful.add(subscriber);
 
   const inheritance = new Inheritance(graph, audiences, { services, forwarders, isDamage });
-  const endToEnd = tally.hasOutputs && { entered: tally.entered, stages: listStages(graph, inheritance.order) };
+  const endToEnd = tally.hasOutputs && {
+    entered: tally.entered,
+    stages: listStages(graph, inheritance.order),
+  };
+  const written = new Map(scenario.workloads.map((each) => [each.name, each]));
+  const findSent = (name: string) => {
+    const own = traffic.getWorkload(name);
+    return own[chooseSentMeasure(written.get(name), own)];
+  };
   return {
     work: endToEnd ? { ...metrics, work: { ...metrics.work, end_to_end: endToEnd } } : metrics,
-    settled: { graph, inheritance, context, groups, classify, processed: ledger.processed },
+    settled: { graph, inheritance, context, groups, classify, processed: ledger.processed, findSent },
   };
 }
 
@@ -59,7 +79,8 @@ function collectNames(workloads: readonly Workload[]): ReadonlySet<string> {
 function addIdleSubscribers(graph: OpenGraph, { workloads }: WorkScenario): void {
   const known = new Set([...graph.subscribers.values()].flatMap((each) => each.workloads));
   for (const workload of workloads)
-    if (describeRole(workload).intake !== null && !known.has(workload.name)) graph.getSubscriber([workload.name]);
+    if (describeRole(workload).intake !== null && !known.has(workload.name))
+      graph.getSubscriber([workload.name]);
 }
 
 /** The queues that exchanges left out for a time. A replicated queue without a leader is still routed to. */

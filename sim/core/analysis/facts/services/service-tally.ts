@@ -45,7 +45,14 @@ interface PlannedOutput extends MessageKey {
 }
 
 /** Of several outputs for one input, the one that got furthest decides. */
-const PROGRESS: readonly JobState[] = ['processed_repeatedly', 'processed_once', 'waiting', 'parked', 'gone', 'refused'];
+const PROGRESS: readonly JobState[] = [
+  'processed_repeatedly',
+  'processed_once',
+  'waiting',
+  'parked',
+  'gone',
+  'refused',
+];
 
 export class ServiceTally implements JobObserver {
   /** The messages that began a chain and had a job, and whether any output of a service had one. */
@@ -54,7 +61,10 @@ export class ServiceTally implements JobObserver {
   private readonly graph = new OpenGraph();
   private readonly repeated = new Map<SiblingOutputs, PlannedOutput[]>();
   private readonly repeatOrigins: RepeatOrigins;
-  private readonly reached = new Map<string, { readonly hasOneRoute: boolean; readonly inboxes: Set<Inbox> }>();
+  private readonly reached = new Map<
+    string,
+    { readonly hasOneRoute: boolean; readonly inboxes: Set<Inbox> }
+  >();
 
   /** `services` are the workloads that may publish in response to messages. */
   constructor(
@@ -122,7 +132,8 @@ export class ServiceTally implements JobObserver {
     const { hasOneRoute, inboxes } = getOrInsert(this.reached, workload, () => this.findReached(workload));
     const usual = possible.filter((inbox) => inboxes.has(inbox));
     if (usual.length === 1 || (usual.length > 1 && hasOneRoute)) return usual;
-    for (const inbox of usual.length > 0 ? usual : possible) this.graph.doubtful.add(this.graph.getOwner(inbox));
+    for (const inbox of usual.length > 0 ? usual : possible)
+      this.graph.doubtful.add(this.graph.getOwner(inbox));
     return [];
   }
 
@@ -150,9 +161,9 @@ export class ServiceTally implements JobObserver {
       const messages = range.to - range.from;
       sender.messages += messages;
       if (origin.isConfirmed) {
- sender.confirmed += messages;
- for (const { subscriber } of owed) subscriber.confirmed += messages;
-}
+        sender.confirmed += messages;
+        for (const { subscriber } of owed) subscriber.confirmed += messages;
+      }
       if (isUnaddressed) sender.unaddressed += messages;
       if (failed !== undefined) {
         const damage = sender.damage.get({ group: failed.group, place: 'publish', queue: failed.job.queue });
@@ -224,7 +235,11 @@ export class ServiceTally implements JobObserver {
     return isRepublished ? this.findWorkload(client) : undefined;
   }
 
-  private countUnprocessed({ job, subscriber, arrivals }: OwedJob, ending: WorkEnding, range: WorkRange): void {
+  private countUnprocessed(
+    { job, subscriber, arrivals }: OwedJob,
+    ending: WorkEnding,
+    range: WorkRange,
+  ): void {
     const { work, unforwarded } = subscriber.damage.get(ending);
     work.add(range);
     if (!this.isService(subscriber)) return;
@@ -242,7 +257,8 @@ export class ServiceTally implements JobObserver {
     const copies = input.publisher.copyAccounts.find(({ queue }) => queue.name === home);
     if (copies === undefined) return false;
     const ofQueue = jobs.getCopyJobs(copies);
-    const [, book = ofQueue] = [...ofQueue.readers].find(([id]) => jobs.accounts.journal.text(id) === reader) ?? [];
+    const [, book = ofQueue] =
+      [...ofQueue.readers].find(([id]) => jobs.accounts.journal.text(id) === reader) ?? [];
     return jobs.repeatedOutputs.hasOutput(book.subscription, input);
   }
 

@@ -1,7 +1,8 @@
 /** The rows of the service graph in which some groups of jobs count. A share is only meaningful within one row. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
-import { listSubscribers, type ServiceDamage, type ServiceNode } from '../../result/services.ts';
+import { isSystem } from '../../result/service-tree.ts';
+import type { ServiceDamage, ServiceNode } from '../../result/services.ts';
 import type { JobGroup } from '../../result/work.ts';
 
 export interface ImpactRow {
@@ -18,7 +19,7 @@ export function listImpactRows(
   { services, damagedWork }: Partial<ServiceMetrics>,
   isOfConfirmed: boolean,
 ): readonly ImpactRow[] {
-  if (services === undefined || damagedWork === undefined || listSubscribers(services).length < 2) return [];
+  if (!isSystem(services) || damagedWork === undefined) return [];
   const wanted = new Set(groups);
   const listRows = (node: ServiceNode, damage: readonly ServiceDamage[]): readonly ImpactRow[] => {
     const byTotal = new Map<'published' | 'confirmed' | 'due', { groups: Set<JobGroup>; count: number }>();
@@ -31,7 +32,12 @@ export function listImpactRows(
         row.groups.add(group);
         row.count += work.count * copies;
       }
-    return [...byTotal].map(([total, row]) => ({ node, groups: [...row.groups], count: row.count, of: node[total] }));
+    return [...byTotal].map(([total, row]) => ({
+      node,
+      groups: [...row.groups],
+      count: row.count,
+      of: node[total],
+    }));
   };
   const own = services.nodes.flatMap((node) => listRows(node, node.own));
   const rows = own.length > 0 ? own : services.nodes.flatMap((node) => listRows(node, node.inherited));

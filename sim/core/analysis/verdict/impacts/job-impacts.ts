@@ -23,11 +23,15 @@ import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { listImpactRows } from './impact-rows.ts';
 import { findMostProcessed, formatDuplicateSize } from '../../words/duplicate-size.ts';
 
-export interface JobFacts extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
+export interface JobFacts
+  extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
   readonly byQueue?: LedgerMetrics['byQueue'];
   readonly confirmedCopies?: number;
   readonly measureFlow?: LedgerMetrics['measureFlow'];
-  readonly byWorkload: ReadonlyMap<string, { readonly published?: number; readonly confirmed?: number; readonly calls?: number | null }>;
+  readonly byWorkload: ReadonlyMap<
+    string,
+    { readonly published?: number; readonly confirmed?: number; readonly calls?: number | null }
+  >;
   readonly durationUs: number;
   readonly explainer?: Explainer | undefined;
   readonly lateBacklog?: LateBacklog | null | undefined;
@@ -102,7 +106,7 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
   timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
   call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
   processed: ({ share, were, consumers, queues, isShared, size }) =>
-`${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
+    `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
 };
 
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
@@ -157,14 +161,30 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDra
   const describe =
     kind === 'lost_from_queue' && reason === 'lost' ? describePartialLoss : DESCRIPTIONS[reason];
   const rows = listImpactRows(groups, facts, isOfConfirmed);
-  const stated = rows.find(({ node }) => noun !== 'call' || node.kind === 'publisher') ?? { groups, count, of };
+  const stated = rows.find(({ node }) => noun !== 'call' || node.kind === 'publisher') ?? {
+    groups,
+    count,
+    of,
+  };
   const phrases = createPhrases(stated.groups, stated.count, stated.of, noun, facts);
   const text =
     level === 'contained' && first.poison
-      ? { sentence: `${formatCounted(stated.count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.` }
+      ? {
+          sentence: `${formatCounted(stated.count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.`,
+        }
       : addPoison(describe(phrases), stated.groups, level, facts);
   const column = findGroupColumn(first, facts.messages);
-  return { kind, level, column, ...text, count, of: rows.length === 1 && stated.count === count ? stated.of : of, share: count / Math.max(1, total), groups, ...('node' in stated && { row: stated }) };
+  return {
+    kind,
+    level,
+    column,
+    ...text,
+    count,
+    of: rows.length === 1 && stated.count === count ? stated.of : of,
+    share: count / Math.max(1, total),
+    groups,
+    ...('node' in stated && { row: stated }),
+  };
 }
 
 /** Results keep the kinds under which earlier releases reported the same messages. */
@@ -186,7 +206,9 @@ function chooseKind(
 
 function countConfirmed(groups: readonly JobGroup[], facts: JobFacts): number {
   const { work, messages, confirmedCopies = 0 } = facts;
-  return work.end_to_end ? countOfPublishers(groups, facts, 'confirmed') : messages.confirmed - confirmedCopies;
+  return work.end_to_end
+    ? countOfPublishers(groups, facts, 'confirmed')
+    : messages.confirmed - confirmedCopies;
 }
 
 /** In a chain, the groups count the outputs of every stage that they are in, repeats included. So does this. */
@@ -195,7 +217,10 @@ function countOfPublishers(
   { byWorkload }: JobFacts,
   metric: 'published' | 'confirmed',
 ): number {
-  return listNames(groups, 'publishers').reduce((sum, name) => sum + (byWorkload.get(name)?.[metric] ?? 0), 0);
+  return listNames(groups, 'publishers').reduce(
+    (sum, name) => sum + (byWorkload.get(name)?.[metric] ?? 0),
+    0,
+  );
 }
 
 /** The calls of the callers, the messages of a stage, the jobs of the only subscriber, or else all messages. */
@@ -206,13 +231,15 @@ function countComparable(groups: readonly JobGroup[], facts: JobFacts): number {
       (calls, name) => calls + (byWorkload.get(name)?.calls ?? 0),
       0,
     );
-  if (work.end_to_end && groups[0]!.reason !== 'unsent')
-    return countOfPublishers(groups, facts, 'published');
+  if (work.end_to_end && groups[0]!.reason !== 'unsent') return countOfPublishers(groups, facts, 'published');
   const subscribers = new Set(groups.map(({ consumers }) => consumers.join()));
   const own = work.by_consumer[groups[0]!.consumers[0] ?? ''];
   if (own !== undefined && subscribers.size === 1 && countJobs(groups) === countMessages(groups))
     return own.total + own.intended;
-  return (work.end_to_end?.entered ?? facts.messages.published) + countMessages(work.groups.filter(({ reason }) => reason === 'unsent'));
+  return (
+    (work.end_to_end?.entered ?? facts.messages.published) +
+    countMessages(work.groups.filter(({ reason }) => reason === 'unsent'))
+  );
 }
 
 /** The messages that these publishers sent, or would have sent. */

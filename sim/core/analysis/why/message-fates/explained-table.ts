@@ -92,7 +92,8 @@ export class ExplainedTable {
   /** The first of the messages [from, to) whose root does not follow that of the one before; else `to`. */
   private findRootChange(publisher: SettledRange['publisher'], from: number, to: number): number {
     const first = this.findRoot(publisher, from);
-    if (first === undefined || this.ledger.jobs.getPublisherJobs(publisher!).clock.isFastForwarded(from)) return to;
+    if (first === undefined || this.ledger.jobs.getPublisherJobs(publisher!).clock.isFastForwarded(from))
+      return to;
     for (let sequence = from + 1; sequence < to; sequence += 1) {
       const { prefix, offset } = this.findRoot(publisher, sequence)!;
       if (prefix !== first.prefix || offset !== first.offset) return sequence;

@@ -31,7 +31,10 @@ describe('a service that cannot publish its output', () => {
       const result = runChain({ clerk, chaos, persistent: false });
       expect(listCounts(result)).toEqual(['clerk 8/10', 'books 8/8', 'post 8/8']);
       expect(result.answer.effects![0]).toMatchObject({ column: 'lost', count: 2, of: 10 });
-      expect(result.services!.nodes.at(-1)).toMatchObject({ due: 10, inherited: [{ outcome: 'lost', count: 2, origin: 'clerk' }] });
+      expect(result.services!.nodes.at(-1)).toMatchObject({
+        due: 10,
+        inherited: [{ outcome: 'lost', count: 2, origin: 'clerk' }],
+      });
     },
   );
 

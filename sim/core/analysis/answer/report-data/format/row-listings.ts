@@ -13,7 +13,14 @@ export const REPEATED_REDELIVERIES_MAX = 10_000;
  * A listing has the difference of each number from that of the previous range, and then how many ranges in a row have
  * these differences. A time that is absent is -1.
  */
-type PackedRange = [first: number, publishedUs: number, messages: number, lengthUs: number, atUs: number, rootOffset: number];
+type PackedRange = [
+  first: number,
+  publishedUs: number,
+  messages: number,
+  lengthUs: number,
+  atUs: number,
+  rootOffset: number,
+];
 const NUMBERS = 6;
 
 export interface ListedRange extends OutcomeRange {

@@ -98,7 +98,8 @@ export function describeReason(
   { outcome, group }: Pick<RowFate, 'outcome' | 'group'>,
   queue: string,
 ): Partial<TimelineCause> {
-  if (outcome === 'processed once' || outcome === 'queued' || outcome === 'intended' || outcome === 'surplus') return {};
+  if (outcome === 'processed once' || outcome === 'queued' || outcome === 'intended' || outcome === 'surplus')
+    return {};
   if (outcome === 'stuck')
     return { sentence: 'The messages were still waiting at the end, with no sign of catching up' };
   const reason = group?.reason ?? 'unroutable';

@@ -1,0 +1,42 @@
+/** What a headline adds about the reach of the damage: all that its subject missed, and how many others were hit. */
+import { isSystem, wasHit } from '../../result/service-tree.ts';
+import { countUnprocessed, listSubscribers, type ServiceGraph } from '../../result/services.ts';
+import { isSubstantial } from '../../result/substantial.ts';
+import type { ImpactRow } from '../../verdict/impacts/impact-rows.ts';
+import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import { formatCounted, formatNumber } from '../../words/phrases.ts';
+
+/** A total that exceeds the headline's count by less than this share would only distract from it. */
+const FURTHER_SHARE_MIN = 0.1;
+
+export function describeReach(
+  { row, count, level, stall, groups }: Pick<FoundImpact, 'row' | 'count' | 'level' | 'stall' | 'groups'>,
+  graph: ServiceGraph | undefined,
+): readonly string[] {
+  if (graph === undefined) return [];
+  const isShortfall = stall === undefined && groups !== undefined && level !== 'repeated';
+  if (!isSystem(graph)) {
+    const [node] = listSubscribers(graph);
+    // With several inboxes, the subscriber counts each message more often than the headline.
+    const isComparable =
+      isShortfall &&
+      groups.every(({ jobs, messages, consumers }) => jobs === messages && consumers.length > 0);
+    return node && isComparable ? describeTotal({ node, count: count! }) : [];
+  }
+  const named = row?.node.workloads ?? stall?.clients ?? [];
+  const others = graph.nodes.filter(
+    (node) => wasHit(node) && !node.workloads.some((name) => named.includes(name)),
+  );
+  const services = formatCounted(others.length, named.length > 0 ? 'other service' : 'service');
+  return [
+    ...(row && isShortfall ? describeTotal(row) : []),
+    ...(others.length > 0 ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit.`] : []),
+  ];
+}
+
+function describeTotal({ node, count }: Pick<ImpactRow, 'node' | 'count'>): readonly string[] {
+  const total = countUnprocessed(node);
+  if (!isSubstantial('refused', total - count) || total - count < count * FURTHER_SHARE_MIN) return [];
+  const share = `${node.may_have_missed_more ? 'at least ' : ''}${formatNumber(total)} of ${formatNumber(node.due)}`;
+  return [`In all, ${share} ${node.kind === 'publisher' ? 'did not get through' : 'went unprocessed'}.`];
+}

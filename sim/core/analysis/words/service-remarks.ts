@@ -1,0 +1,143 @@
+/** What a row of the service graph says, in the terminal and on the page. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { isLongWait, type ServiceRow, type ServiceTree } from '../result/service-tree.ts';
+import {
+  countDuplicates,
+  findOutcomeMeasure,
+  isServiceDamage,
+  type ServiceDamage,
+  type ServiceNode,
+  type ServiceOutcome,
+  sumDamage,
+} from '../result/services.ts';
+import { isSubstantial } from '../result/substantial.ts';
+import { describeLaneWait } from './lane-names.ts';
+import { formatCounted, formatNumber, formatSeconds } from './phrases.ts';
+
+export interface ServiceRemark {
+  readonly kind: 'own' | 'inherited' | 'unknown' | 'wait' | 'lateness';
+  /** `120 of 360 dropped`, and `120 dropped`. */
+  readonly text: string;
+  readonly shortText: string;
+  readonly isSubstantial: boolean;
+  /** The entries of the graph that it counts. */
+  readonly damage: readonly ServiceDamage[];
+}
+
+const FOLDED_NAMES_MAX = 20;
+const OTHER_NAMES_MAX = 8;
+
+/** The substantial ones come first. */
+export function listServiceRemarks(node: ServiceNode): readonly ServiceRemark[] {
+  const { wait, lateness } = node;
+  const inherited = listInherited(node);
+  const remark = (kind: ServiceRemark['kind'], text: string, substantial = true): ServiceRemark => ({
+    kind,
+    text,
+    shortText: text,
+    isSubstantial: substantial,
+    damage: [],
+  });
+  // Messages that were pending during a wait are that late, which needs no second mention.
+  const isLate =
+    lateness?.substantial === true &&
+    isSubstantial('outage', lateness.seconds - (wait ? wait.until - wait.from : 0));
+  return [
+    ...listOwn(node),
+    ...inherited,
+    ...(node.may_have_missed_more
+      ? [remark('unknown', `may have missed ${node.processed < node.due ? 'more' : 'some'}`)]
+      : []),
+    ...(node.may_have_repeated_more ? [remark('unknown', 'may have repeated work')] : []),
+    ...(wait ? [remark('wait', describeWait(wait), isLongWait(wait))] : []),
+    ...(isLate ? [remark('lateness', `up to ${formatSeconds(lateness.seconds)} late`)] : []),
+  ].toSorted((a, b) => Number(b.isSubstantial) - Number(a.isSubstantial));
+}
+
+function describeWait(wait: NonNullable<ServiceNode['wait']>): string {
+  const who = wait.instances === undefined ? '' : `${formatCounted(wait.instances, 'instance')} `;
+  return who + describeLaneWait(wait);
+}
+
+function listOwn(node: ServiceNode): readonly ServiceRemark[] {
+  const { own, kind, due } = node;
+  const isOutput = ({ place }: (typeof own)[number]): boolean => place === 'publish' && kind === 'subscriber';
+  const byOutcome = groupBy(own.filter(isServiceDamage), (each) => `${each.outcome} ${isOutput(each)}`);
+  return [...byOutcome.values()].map((damage) => {
+    const { outcome } = damage[0]!;
+    const count = sumDamage(damage);
+    const ofOutputs = isOutput(damage[0]!);
+    const word = nameOutcome(outcome, count);
+    const shortText = `${ofOutputs ? formatCounted(count, 'output') : formatNumber(count)} ${word}`;
+    const share = ofOutputs ? shortText : `${formatNumber(count)} of ${formatNumber(due)} ${word}`;
+    const text = outcome === 'duplicates' ? describeRepeats(node, count) : share;
+    return {
+      kind: 'own',
+      text,
+      shortText,
+      isSubstantial: isSubstantial(findOutcomeMeasure(outcome), count),
+      damage,
+    };
+  });
+}
+
+function listInherited(node: ServiceNode): readonly ServiceRemark[] {
+  return [...groupBy(node.inherited.filter(isServiceDamage), ({ outcome }) => outcome === 'duplicates')].map(
+    ([isRepeat, damage]) => {
+      const count = sumDamage(damage);
+      const shortText = `${formatNumber(count)} ${isRepeat ? nameOutcome('duplicates', count) : 'never arrived'}`;
+      const text = isRepeat ? describeRepeats(node, count) : shortText;
+      // Its origin states even a single loss.
+      return { kind: 'inherited', text, shortText, isSubstantial: isSubstantial('refused', count), damage };
+    },
+  );
+}
+
+/** In a requeue loop, the number of messages alone would hide the load. */
+function describeRepeats(node: ServiceNode, count: number): string {
+  const repeats = node.completions - node.processed;
+  return count === countDuplicates(node) && repeats >= 2 * count
+    ? `${formatNumber(repeats)} repeats of ${formatNumber(count)}`
+    : formatCounted(count, 'duplicate');
+}
+
+function nameOutcome(outcome: ServiceOutcome, count: number): string {
+  if (outcome === 'duplicates' && count === 1) return 'duplicate';
+  return (
+    ({ circling: 'retrying', 'failed calls': 'failed' } as Partial<Record<ServiceOutcome, string>>)[
+      outcome
+    ] ?? outcome
+  );
+}
+
+/** The sources of a row that the tree does not show. */
+export function listOtherSources({ node, parent }: ServiceRow): readonly string[] {
+  return [...new Set(node.sources.map(({ name }) => name))].filter((name) => name !== parent?.name);
+}
+
+/** The lines below the rows, each with its label. */
+export function listTreeFootnotes({
+  rows,
+  folded,
+  unaffected,
+  idle,
+}: ServiceTree): readonly { readonly label: string; readonly text: string; readonly isAffected: boolean }[] {
+  const joins = rows
+    .filter((row) => listOtherSources(row).length > 0)
+    .map(({ node }) => `${node.name} ← ${joinNames(node.sources, 4)}`);
+  const footnotes = [
+    { label: '*', text: joins.slice(0, 3).join('; ') + (joins.length > 3 ? '; …' : ''), isAffected: false },
+    { label: 'also affected:', text: joinNames(folded, FOLDED_NAMES_MAX), isAffected: true },
+    { label: 'not affected:', text: joinNames(unaffected, OTHER_NAMES_MAX), isAffected: false },
+    { label: 'no messages:', text: joinNames(idle, OTHER_NAMES_MAX), isAffected: false },
+  ];
+  return footnotes.filter(({ text }) => text !== '');
+}
+
+function joinNames(named: readonly { readonly name: string }[], most: number): string {
+  const names = [...new Set(named.map(({ name }) => name))];
+  return (
+    names.slice(0, most).join(', ') +
+    (names.length > most ? ` and ${formatNumber(names.length - most)} more` : '')
+  );
+}

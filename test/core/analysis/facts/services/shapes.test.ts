@@ -1,0 +1,253 @@
+// Each shape of system meets each kind of damage, and is compared with the same system without it.
+import { describe, expect, test } from 'vitest';
+import { runSystem } from '../../../../../bench/systems/check-due.ts';
+import {
+  countDuplicates,
+  countUnprocessed,
+  listSubscribers,
+  type ServiceNode,
+} from '../../../../../sim/core/analysis/result/services.ts';
+
+const consume = (name: string, queue: string, more = {}) => ({
+  name,
+  consume: { queue, prefetch: 5, ...more },
+});
+const serve = (name: string, queue: string, key: unknown, more = {}) => ({
+  name,
+  service: { queue, prefetch: 5, publish: { exchange: 'bus', routing_key: key, confirms: true }, ...more },
+});
+const DELAYED = {
+  'x-message-ttl': 2000,
+  'x-dead-letter-exchange': 'bus',
+  'x-dead-letter-routing-key': 'late',
+};
+const FROM_FIRST = { arguments: { 'x-stream-offset': 'first' } };
+
+/** "till" feeds "clerk", which feeds the rest. Each queue has its binding keys, and perhaps its settings. */
+interface SystemShape {
+  readonly queues: Readonly<Record<string, readonly [keys: string, settings?: object]>>;
+  readonly workloads: readonly object[];
+  readonly clerk?: object;
+  readonly keys?: readonly string[];
+  readonly more?: object;
+}
+
+const CHAIN: SystemShape = {
+  queues: { a: ['billed'], b: ['booked'] },
+  workloads: [serve('books', 'a', 'booked'), consume('post', 'b')],
+};
+const SHAPES: Readonly<Record<string, SystemShape>> = {
+  chain: CHAIN,
+  'fan-out': {
+    queues: { a: ['billed'], b: ['billed'] },
+    workloads: [consume('books', 'a'), consume('post', 'b')],
+  },
+  'fan-in of all stages': { ...CHAIN, queues: { a: ['billed'], b: ['#'] } },
+  diamond: {
+    queues: { a: ['billed'], b: ['billed'], c: ['booked'] },
+    workloads: [serve('books', 'a', 'booked'), serve('tax', 'b', 'booked'), consume('post', 'c')],
+  },
+  'competing services': { ...CHAIN, workloads: [...CHAIN.workloads, serve('spare', 'a', 'booked')] },
+  retries: { ...CHAIN, clerk: { fail_first: 1, retry: { mode: 'delay_queue', delay: '1s', attempts: 3 } } },
+  'readers of a stream': {
+    queues: { a: ['billed', { type: 'stream' }], b: ['booked'] },
+    workloads: [{ ...serve('books', 'a', 'booked', FROM_FIRST), count: 2 }, consume('post', 'b')],
+  },
+  'a delay before a fan-out': {
+    queues: { wait: ['billed', { arguments: DELAYED }], a: ['late'], b: ['late'] },
+    workloads: [consume('books', 'a'), consume('post', 'b')],
+  },
+  shovel: {
+    queues: { a: ['billed'], b: ['unused'] },
+    workloads: [consume('post', 'b')],
+    more: {
+      parameters: [
+        {
+          component: 'shovel',
+          name: 'ferry',
+          value: { 'src-uri': 'amqp://', 'src-queue': 'a', 'dest-uri': 'amqp://', 'dest-queue': 'b' },
+        },
+      ],
+    },
+  },
+  'several keys to one queue': {
+    queues: { a: ['billed credited'] },
+    workloads: [consume('post', 'a')],
+    keys: ['billed', 'credited'],
+  },
+};
+
+interface PlantedDamage {
+  readonly clerk?: object;
+  readonly till?: object;
+  readonly chaos?: readonly object[];
+}
+
+const PURGE = [
+  { at: '4.2s', crash: 'clerk', for: '5s' },
+  { at: '8s', amqp: { 'queue.purge': { queue: 'orders' } } },
+];
+const DAMAGES: Readonly<Record<string, PlantedDamage & { readonly origin: string }>> = {
+  'never sent': { origin: 'till', chaos: [{ at: '4.2s', crash: 'till', for: '3s' }] },
+  purged: { origin: 'clerk', chaos: PURGE },
+  poison: { origin: 'clerk', clerk: { poison: '30%' } },
+  stuck: { origin: 'clerk', clerk: { stop: '6.2s' } },
+};
+
+function runShape(
+  { queues, workloads, clerk, keys = ['billed'], more }: SystemShape,
+  damage: PlantedDamage = {},
+) {
+  const all = Object.entries<SystemShape['queues'][string]>({ orders: ['sold'], ...queues });
+  const result = runSystem({
+    name: 'shape',
+    rabbitmq: '4.1',
+    nodes: ['oak'],
+    exchanges: [{ name: 'bus', type: 'topic' }],
+    queues: all.map(([name, [, settings]]) => ({ name, ...settings })),
+    bindings: all.flatMap(([destination, [bound]]) =>
+      bound.split(' ').map((key) => ({ source: 'bus', destination, routing_key: key })),
+    ),
+    workloads: [
+      {
+        name: 'till',
+        publish: {
+          exchange: 'bus',
+          routing_key: 'sold',
+          start: '1s',
+          stop: '12s',
+          rate: '2/s',
+          confirms: true,
+          ...damage.till,
+        },
+      },
+      serve('clerk', 'orders', keys, { ...clerk, ...damage.clerk }),
+      ...workloads,
+    ],
+    chaos: damage.chaos ?? [],
+    ...more,
+  });
+  const nodes = listSubscribers(result.services!);
+  return { result, nodes, get: (name: string) => nodes.find((node) => node.name === name)! };
+}
+
+const tabulate = (nodes: readonly ServiceNode[], read: (node: ServiceNode) => number) =>
+  Object.fromEntries(nodes.map((node) => [node.name, read(node)]));
+const sumOverTime = (node: ServiceNode): number => node.processed_counts.reduce((a, b) => a + b, 0);
+
+describe.each(Object.entries(SHAPES))('%s', (_, shape) => {
+  test.each(Object.entries(DAMAGES))('passes on what was %s', (_name, damage) => {
+    const { nodes, get } = runShape(shape, damage);
+    expect(tabulate(nodes, ({ due }) => due)).toEqual(tabulate(runShape(shape).nodes, sumOverTime));
+    expect(tabulate(nodes, (node) => node.due - countUnprocessed(node))).toEqual(
+      tabulate(nodes, sumOverTime),
+    );
+    expect(new Set(get('post').inherited.map(({ origin }) => origin))).toEqual(new Set([damage.origin]));
+    expect(nodes.filter((node) => node.may_have_missed_more)).toEqual([]);
+  });
+
+  test('never looks unharmed behind a service that processed nothing', () => {
+    const post = runShape(shape, { clerk: { poison: '100%' } }).get('post');
+    expect(post.may_have_missed_more ? 'unknown' : post.due).toBeOneOf([
+      'unknown',
+      runShape(shape).get('post').processed,
+    ]);
+  });
+});
+
+describe('a missing output is not guessed', () => {
+  test.each<[string, SystemShape]>([
+    [
+      'for one of several keys',
+      {
+        queues: { a: ['billed'], b: ['credited'] },
+        workloads: [consume('books', 'a'), consume('post', 'b')],
+        keys: ['billed', 'credited'],
+      },
+    ],
+    [
+      'in a loop',
+      {
+        queues: { a: ['billed'], b: ['booked'] },
+        workloads: [serve('books', 'a', ['sold', 'booked']), consume('post', 'b')],
+      },
+    ],
+    [
+      'if a competitor publishes nothing',
+      { queues: { a: ['billed'] }, workloads: [consume('rival', 'orders'), consume('post', 'a')] },
+    ],
+  ])('%s', (_, shape) => {
+    expect(runShape(shape).get('post').may_have_missed_more).toBeUndefined();
+    expect(runShape(shape, DAMAGES['never sent']).get('post')).toMatchObject({
+      may_have_missed_more: true,
+      inherited: [],
+    });
+  });
+});
+
+test('unsent messages are due to the subscribers of their routing keys in turn', () => {
+  const shape: SystemShape = { queues: { a: ['returned'] }, workloads: [consume('post', 'a')] };
+  const till = { routing_key: ['sold', 'returned', 'ignored'] };
+  const { nodes } = runShape(shape, { ...DAMAGES['never sent'], till });
+  expect(tabulate(nodes, ({ due }) => due)).toEqual({ clerk: 7, post: 7 });
+  expect(tabulate(nodes, countUnprocessed)).toEqual({ clerk: 2, post: 2 });
+  expect(nodes.filter((node) => node.may_have_missed_more)).toEqual([]);
+});
+
+test('what the consumer of an error queue takes over is missing further down', () => {
+  const shape = {
+    queues: { ...CHAIN.queues, failed: ['unused'] as const },
+    workloads: [...CHAIN.workloads, consume('janitor', 'failed')],
+  };
+  const { get } = runShape(shape, { clerk: { poison: '30%', error_queue: 'failed' } });
+  const { processed: count, sources } = get('janitor');
+  expect(sources).toMatchObject([{ name: 'clerk', is_diverted: true }]);
+  expect(get('post').inherited).toEqual([{ outcome: 'diverted', count, origin: 'clerk' }]);
+});
+
+test('repeats are inherited from the first service that repeated its work', () => {
+  const full = { arguments: { 'x-max-length': 2, 'x-overflow': 'reject-publish' } };
+  const shape = {
+    queues: { ...CHAIN.queues, c: ['billed', full] as const },
+    workloads: [...CHAIN.workloads, consume('tax', 'c', { start: '5s' })],
+  };
+  const { get } = runShape(shape, { clerk: { processing_time: '100ms' } });
+  const count = countDuplicates(get('clerk'));
+  for (const name of ['books', 'post'])
+    expect(get(name)).toMatchObject({
+      due: 21,
+      processed: 21,
+      own: [],
+      completions: get('clerk').completions,
+      inherited: [{ outcome: 'duplicates', count, origin: 'clerk' }],
+    });
+});
+
+test('fast-forward passes the same damage on', () => {
+  const { result, get } = runShape(
+    { ...CHAIN, more: { fast_forward: true } },
+    { till: { stop: '1h' }, chaos: PURGE },
+  );
+  expect(result.fast_forward!.periods).not.toEqual([]);
+  expect(get('post')).toMatchObject({
+    due: 7197,
+    inherited: runShape(CHAIN, { chaos: PURGE }).get('post').inherited,
+  });
+  expect(sumOverTime(get('post'))).toBe(get('post').processed);
+});
+
+test('a caller owns its timeouts, and a slow server has still done its work', () => {
+  const { nodes } = runSystem({
+    name: 'calls',
+    nodes: ['oak'],
+    queues: [{ name: 'quotes' }],
+    workloads: [
+      { name: 'site', rpc: { role: 'client', queue: 'quotes', start: '1s', messages: 3, timeout: '1s' } },
+      { name: 'pricer', rpc: { role: 'server', queue: 'quotes', processing_time: '2s' } },
+    ],
+  }).services!;
+  expect(nodes).toMatchObject([
+    { name: 'site', due: 3, processed: 0, own: [{ outcome: 'timed out', count: 3 }] },
+    { name: 'pricer', due: 3, processed: 3, own: [], inherited: [] },
+  ]);
+});
