@@ -195,7 +195,7 @@ const dependencyDown = defineVerb('dependency_down', {
     )}`;
     return {
       began: `a dependency of ${joinWithCommas(workloads)} goes down`,
-      lane: `dependency of ${joinWithCommas(workloads)}`,
+      lane: workloads.length > 1 ? 'shared dependency' : `dependency of ${joinWithCommas(workloads)}`,
       ended: `the dependency of ${joinWithCommas(workloads)} is back`,
       past: `${subject} was down`,
       now: `${subject} is down`,
