@@ -2,6 +2,7 @@
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import { answeredStale, handlerFailed } from '../../../../model/world/records/applications.ts';
+import { nacked, rejectSent } from '../../../../model/world/records/messages.ts';
 import type { DecisionMoment, FactLog } from './fact.ts';
 import type { QueueHistory, QueueLookup } from './queue-history.ts';
 import type { Span } from './spans.ts';
@@ -82,6 +83,12 @@ export function watchMishaps(journal: Journal, queues: QueueLookup, log: FactLog
     if (moments.length > CAUSE_CHANGES_MAX) moments.shift();
   };
   journal.on(handlerFailed, (record) => noteCause(getQueue(record.queue).failedAttempts, record));
+  // A service also fails an attempt if the broker nacks its output: the rejection is then the next record.
+  let lastNack = { number: -1, workload: 0, because: 0 };
+  journal.on(nacked, ({ number, workload, because }) => (lastNack = { number, workload, because }));
+  journal.on(rejectSent, ({ number, timeUs, workload, queue }) => {
+    if (number === lastNack.number + 1 && workload === lastNack.workload) noteCause(getQueue(queue).failedAttempts, { timeUs, because: lastNack.because });
+  });
   journal.on(answeredStale, (record) => noteCause(getQueue(record.queue).staleAnswers, record));
   const noted = [
     [records.forcedToOneMember, 'forcedToOne', 'forced_boot'],
