@@ -24,6 +24,7 @@ export const SCENARIO_FOLDERS: Readonly<Record<string, string>> = {
   hazards: 'Each known way to lose, duplicate, reorder or stall messages, named after its hazard',
   incidents: 'Long outages to test alert rules against',
   applications: 'Retries, batches and frameworks in consumers',
+  systems: 'Systems of several services, in which damage spreads from one to the next',
   broker: 'Routing, dead-lettering, limits, alarms, permissions, shovels and federation',
   clients: 'Client libraries and HAProxy during failures',
   clusters: 'Moving to a second cluster',
