@@ -109,6 +109,11 @@ const TASKS = {
       'draw FOLDER SEED COUNT | record FOLDER [NAME...] [--jobs N] [--broker FOLDER]... | compare FOLDER [NAME...] [--seeds N]',
     purpose: 'Run queues with random features through failovers on real clusters, and compare their counts.',
   },
+  deliveries: {
+    entry: 'systems/compare-recordings.ts',
+    usage: '[FOLDER]',
+    purpose: 'Compare the deliveries to each subscriber of recorded systems with those of seeds.',
+  },
   libraries: {
     entry: 'libraries/main.ts',
     usage: '[--record] [--broker FOLDER] [FAULT...]',

@@ -65,7 +65,7 @@ export {
   listClusters,
   type ScenarioCluster,
 } from '../scenario/clusters.ts';
-export { collectDeclarations, declaresQueueType } from '../scenario/declared.ts';
+export { collectDeclarations, createHostClusterLookup, declaresQueueType } from '../scenario/declared.ts';
 export { chooseMetadataStore } from '../scenario/predictions/metadata-store.ts';
 export { computeNodeSizes, getWalSizeKey, getPagingRatio } from '../scenario/predictions/node-sizes.ts';
 export { toShortNodeName } from '../scenario/values/values.ts';

@@ -13,6 +13,8 @@ import {
 import { groupBy, SECOND_US } from '../../core/public/utilities.ts';
 import type { ComparedMetrics } from './conformance/match.ts';
 import type { ClientTimelines, CountsBySecond } from './conformance/timelines.ts';
+import { MessageRoutes } from './message-routes.ts';
+import { findQueueLosses } from './queue-losses.ts';
 import { showsOutcome } from './recording.ts';
 import { isSeen, type MessageTally, type TalliedDelivery } from './tally.ts';
 
@@ -30,15 +32,27 @@ export function measureTimelines(
   });
   const histories = listDeliveryHistories(findStreams(scenario), tally);
   const received = histories.map(([first]) => first!);
+  const routes = new MessageRoutes(scenario);
+  const isQueueDown = ending.queue_down !== 0;
+  const losses = findQueueLosses(scenario, routes, tally, isQueueDown);
+  const queues = losses.map(({ totals }) => totals);
+  const lostFromQueues = losses.flatMap(({ lost }) => lost);
+  // A message that nobody has seen is lost, even if its queue is unknown. That is all, unless it had several queues.
+  const counted = new Set(lostFromQueues);
+  const unseen = accepted
+    .map(({ message }) => message)
+    .filter((message) => !message.isReturned && !isSeen(message) && !counted.has(message));
+  const hasFanOut = routes.hasFanOut || tally.listMessages().some(({ copies }) => copies.size > 1);
+  const isComplete = !hasFanOut || queues.every(({ lost }) => lost !== undefined);
   return {
     ...(showsLosses(scenario) &&
-      ending.queue_down === 0 && {
+      !isQueueDown &&
+      isComplete && {
         lost: countBySecond(
-          accepted
-            .filter(({ message }) => !message.isReturned && !isSeen(message))
-            .map(({ message }) => ({ timeUs: message.firstPublishedUs })),
+          [...lostFromQueues, ...unseen].map(({ firstPublishedUs }) => ({ timeUs: firstPublishedUs })),
         ),
       }),
+    queues,
     duplicated: countBySecond(
       histories.flatMap(([, second]) =>
         second && second.copy.deliveries - second.copy.dropped > 1 ? second : [],

@@ -1,7 +1,7 @@
 /** The verdict of `conform`. A few seeds can show that the two sides agree, but not that they differ. */
 import { type ConformanceRow, judge, seedsOfAFullRange } from './conformance/judge.ts';
 import { MATCH_SEEDS, type MatchedRuns, matchRuns } from './conformance/match.ts';
-import { compareOutcomes, isUnreached, type ComparedShare } from './conformance/outcome.ts';
+import { addQueueLosses, compareOutcomes, isUnreached, type ComparedShare } from './conformance/outcome.ts';
 import { type ConformanceRecording, FEW_REPEATS } from './conformance/recording.ts';
 import type { SimulatedSeed } from './simulate-seeds.ts';
 
@@ -30,8 +30,7 @@ export async function compareWithSeeds(
 ): Promise<SeedsComparison> {
   const compare = (evidence: readonly SimulatedSeed[]): SeedsComparison => {
     const rows = judge({ recording, note: FEW_REPEATS, evidence, ratePerSecond });
-    const simulated = evidence.map(({ outcome }) => outcome);
-    const shares = recording.outcomes === undefined ? [] : compareOutcomes(recording.outcomes, simulated);
+    const shares = compareShares(recording, evidence);
     const ofSeeds = evidence.map(({ seed, compared = {} }) => ({ seed, metrics: compared }));
     const matches = recording.runs === undefined ? null : matchRuns(recording.runs, ofSeeds);
     const agrees =
@@ -44,4 +43,17 @@ export async function compareWithSeeds(
   const enoughSeeds = isStrict ? MATCH_SEEDS : seedsOfAFullRange;
   if (first.agrees || seeds >= enoughSeeds) return first;
   return compare([...first.evidence, ...(await simulate({ seeds: enoughSeeds - seeds, skipped: seeds }))]);
+}
+
+/** An older recording lacks the losses of single queues, so they count on neither side. */
+function compareShares(
+  { outcomes, timelines }: ConformanceRecording,
+  seeds: readonly SimulatedSeed[],
+): readonly ComparedShare[] {
+  if (outcomes === undefined) return [];
+  const hasQueues = timelines?.[0]?.queues !== undefined;
+  return compareOutcomes(
+    outcomes.map((outcome, nth) => addQueueLosses(outcome, timelines?.[nth]?.queues)),
+    seeds.map(({ outcome, queues }) => (hasQueues ? addQueueLosses(outcome, queues) : outcome)),
+  );
 }

@@ -11,6 +11,7 @@ import {
   type Scenario,
 } from '../../core/public/scenario.ts';
 import type { ComparedMetrics } from './conformance/match.ts';
+import { MessageRoutes } from './message-routes.ts';
 import { listConsumedQueues, measureWaits } from './real-waits.ts';
 import { showsOutcome } from './recording.ts';
 import { isSeen, type MessageTally } from './tally.ts';
@@ -56,16 +57,17 @@ function hasPlainWorkloads({ workloads }: Scenario, tally: MessageTally): boolea
 }
 
 /** The counts of the scorecard. They are known if each message is for one queue, and a delivery completes it. */
-function countFates({ workloads, topology }: Scenario, tally: MessageTally, endUs: number): ComparedMetrics {
+function countFates(scenario: Scenario, tally: MessageTally, endUs: number): ComparedMetrics {
+  const { workloads, topology } = scenario;
   const messages = tally.listMessages();
   const mayFail = workloads
     .filter(isSubscriber)
     .some(({ fail, failFirst = 0, poison = 0 }) => fail + failFirst + poison > 0);
   const hasStream = topology.queues.some((queue) => queue.arguments['x-queue-type'] === 'stream');
   const isFannedOut = messages.some(
-    ({ copies, drainedFrom }) => copies.size + Number(drainedFrom !== null && !copies.has(drainedFrom)) > 1,
+    ({ copies, drainedFrom }) => new Set([...copies.keys(), ...drainedFrom]).size > 1,
   );
-  if (mayFail || hasStream || isFannedOut) return {};
+  if (mayFail || hasStream || isFannedOut || new MessageRoutes(scenario).hasFanOut) return {};
 
   const confirming = new Set(
     workloads
@@ -82,7 +84,7 @@ function countFates({ workloads, topology }: Scenario, tally: MessageTally, endU
   );
   const queues = listConsumedQueues(workloads, tally, endUs);
   const unconsumed = messages.filter(
-    ({ drainedFrom }) => drainedFrom !== null && queues.every(({ name }) => name !== drainedFrom),
+    ({ drainedFrom }) => drainedFrom.length > 0 && queues.every(({ name }) => !drainedFrom.includes(name)),
   );
   // Only a longer run would show whether a backlog that is still being consumed ever drains.
   const showsStuck = queues.every(({ left, unservedUs }) => left === 0 || unservedUs >= LONG_WAIT_US);

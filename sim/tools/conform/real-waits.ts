@@ -134,7 +134,9 @@ export function listConsumedQueues(workloads: readonly Workload[], tally: Messag
     const elsewhere = messages.filter(
       ({ publisher, copies }) => senders.has(publisher) && copies.size > 0 && !copies.has(name),
     );
-    const left = messages.filter(({ drainedFrom, copies }) => drainedFrom === name && !copies.has(name));
+    const left = messages.filter(
+      ({ drainedFrom, copies }) => drainedFrom.includes(name) && !copies.has(name),
+    );
     const sinceUs = Math.max(left[0]?.firstPublishedUs ?? endUs, deliveries.at(-1)?.timeUs ?? 0);
     return {
       name,

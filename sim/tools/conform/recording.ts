@@ -225,18 +225,27 @@ const endingCommands = new Set(['purge_queue', 'delete_queue', 'delete_vhost']);
 const endingMethods = new Set(['queue.purge', 'queue.delete']);
 
 /** Returns true if an unseen message may have been removed by a rule, and so may not be lost. */
-export function mayEndByRule({ topology, workloads, chaos }: Scenario): boolean {
+export function mayEndByRule(scenario: Scenario): boolean {
+  return (
+    mayRemoveUndelivered(scenario) ||
+    scenario.workloads.some((workload) => {
+      if (isPublisher(workload)) return workload.transaction !== undefined;
+      if (!isSubscriber(workload)) return false;
+      const { fail, failFirst = 0, poison = 0, requeue } = workload;
+      return fail + failFirst + poison > 0 && !requeue;
+    })
+  );
+}
+
+/** Returns true if a limit, a TTL or a step may remove a message from its queue before any consumer has seen it. */
+export function mayRemoveUndelivered({ topology, workloads, chaos }: Scenario): boolean {
   const ends = (table: FieldTable): boolean => Object.keys(table).some((key) => ending.test(key));
   return (
     topology.queues.some((queue) => ends(queue.arguments)) ||
     [...topology.policies, ...(topology.operatorPolicies ?? [])].some(({ definition }) => ends(definition)) ||
     workloads.some((workload) => {
-      if (isPublisher(workload)) return workload.expirationUs !== null || workload.transaction !== undefined;
-      if (!isSubscriber(workload)) return false;
-      const { fail, failFirst = 0, poison = 0, requeue, declare } = workload;
-      const rejects = fail > 0 || failFirst > 0 || poison > 0;
-      if (rejects && !requeue) return true;
-      return declare !== null && ends(declare.arguments);
+      if (isPublisher(workload)) return workload.expirationUs !== null;
+      return isSubscriber(workload) && workload.declare !== null && ends(workload.declare.arguments);
     }) ||
     chaos.some(({ action }) => {
       if (action.verb === 'amqp')

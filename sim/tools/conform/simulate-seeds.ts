@@ -10,7 +10,7 @@ import type { RunLanes } from '../../core/public/results.ts';
 import { computePlannedEndUs, fixEnd, type Scenario } from '../../core/public/scenario.ts';
 import { measureTimelines } from './client-timelines.ts';
 import { type ConformanceEvidence, collectEvidence } from './conformance/evidence.ts';
-import type { ClientTimelines } from './conformance/timelines.ts';
+import type { ClientTimelines, QueueTotals } from './conformance/timelines.ts';
 import { MessageTally } from './tally.ts';
 
 export const DEFAULT_SEEDS = 50;
@@ -25,6 +25,7 @@ export interface SeedTimelines {
 }
 
 export interface SimulatedSeed extends ConformanceEvidence {
+  readonly queues?: readonly QueueTotals[] | undefined;
   readonly seen?: SeedTimelines;
 }
 
@@ -42,10 +43,11 @@ const seedProbe = defineProbe<number, SimulatedSeed>('conform', async (scenario,
     events.onWorkloadEvent((event) => tally.add(event)),
   );
   const evidence = collectEvidence(result);
-  if (seed - scenario.seed >= TIMELINE_SEEDS_MAX) return evidence;
+  const timelines = measureTimelines(scenario, tally, evidence.compared!);
   return {
     ...evidence,
-    seen: { seed, timelines: measureTimelines(scenario, tally, evidence.compared!), lanes: result.lanes! },
+    queues: timelines.queues,
+    ...(seed - scenario.seed < TIMELINE_SEEDS_MAX && { seen: { seed, timelines, lanes: result.lanes! } }),
   };
 });
 

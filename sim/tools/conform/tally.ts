@@ -8,19 +8,20 @@ import type { WorkloadEvent, ClientMessage } from '../../core/public/clients.ts'
 import { getOrInsert } from '../../core/public/utilities.ts';
 
 /** Facts about one message. */
-interface TalliedMessage {
+export interface TalliedMessage {
   /** Time of the latest attempt. Confirm latencies count from this time, as in the simulator. */
   publishedUs: number;
   readonly firstPublishedUs: number;
   readonly publisher: string;
+  readonly sequence: number;
   publishes: number;
   confirmedUs: number | null;
   isNacked: boolean;
   isReturned: boolean;
   /** Copies of the message, by queue. */
   readonly copies: Map<string, CopyTally>;
-  /** The queue in which the final drain found it. */
-  drainedFrom: string | null;
+  /** The queues in which the final drain found it. */
+  readonly drainedFrom: string[];
 }
 
 export interface TalliedDelivery {
@@ -114,14 +115,14 @@ export class MessageTally {
       case 'drained':
         this.drained += 1;
         this.getQueueMetrics(event.queue).drained_deliveries += 1;
-        message.drainedFrom = event.queue;
+        message.drainedFrom.push(event.queue);
         break;
     }
   }
 
-  private publish({ id, publisher }: ClientMessage, timeUs: number): void {
+  private publish({ id, publisher, sequence }: ClientMessage, timeUs: number): void {
     const message = this.messages.get(id);
-    if (message === undefined) this.messages.set(id, createMessage(publisher, timeUs));
+    if (message === undefined) this.messages.set(id, createMessage(publisher, sequence, timeUs));
     else {
       message.publishes += 1;
       if (message.confirmedUs === null) message.publishedUs = timeUs;
@@ -229,13 +230,21 @@ export class MessageTally {
   }
 }
 
-function createMessage(publisher: string, publishedUs: number): TalliedMessage {
-  const fate = { confirmedUs: null, isNacked: false, isReturned: false, drainedFrom: null };
-  return { publisher, publishedUs, firstPublishedUs: publishedUs, publishes: 1, ...fate, copies: new Map() };
+function createMessage(publisher: string, sequence: number, publishedUs: number): TalliedMessage {
+  const fate = { confirmedUs: null, isNacked: false, isReturned: false, drainedFrom: [] };
+  return {
+    publisher,
+    sequence,
+    publishedUs,
+    firstPublishedUs: publishedUs,
+    publishes: 1,
+    ...fate,
+    copies: new Map(),
+  };
 }
 
 export function isSeen(message: TalliedMessage): boolean {
-  return message.drainedFrom !== null || isDelivered(message);
+  return message.drainedFrom.length > 0 || isDelivered(message);
 }
 
 function isDelivered({ copies }: TalliedMessage): boolean {

@@ -1,12 +1,15 @@
 /** Real timelines above simulated ones: for the terminal, for a picture, and in JSON. */
 import { type Blocks, column, group, paragraph, strong, table } from '../../core/public/documents.ts';
 import type { ComparisonPicture } from '../../core/public/figures.ts';
+import type { Scenario } from '../../core/public/scenario.ts';
+import { groupBy } from '../../core/public/utilities.ts';
 import { formatCounted, formatMoment, formatNumber, list } from '../../core/public/wording.ts';
 import { showsLosses } from './client-timelines.ts';
 import {
   buildComparedLanes,
   type ComparedTimelines,
   hasFixedFaults,
+  hasPartialLosses,
   LANE_OUTCOMES,
 } from './compared-lanes.ts';
 import { LIKELY_ONE_IN } from './conformance/match.ts';
@@ -19,6 +22,7 @@ import {
   TIMELINE_TOLERANCE,
   type TimelinesMatch,
 } from './conformance/timelines.ts';
+import { DOUBTS, describeSubscribers } from './subscriber-table.ts';
 
 const { percent, messages, seconds } = TIMELINE_TOLERANCE;
 const NEAR = `counts within ${percent}% or ${messages} messages, median times within ${seconds} s`;
@@ -44,6 +48,7 @@ export function describeTimelines(compared: ComparedTimelines | null): Blocks {
     [`seed ${seed}`, ...formatCells(own), ''],
   ];
   return [
+    describeSubscribers(compared),
     paragraph([strong(`Real: run 1 of ${real.length}`)]),
     { kind: 'lanes', lanes: above, beside: below },
     paragraph([strong(`Simulated: seed ${seed}`)]),
@@ -80,8 +85,16 @@ export function describeComparisonPicture(compared: ComparedTimelines, version: 
 export function summariseTimelines(compared: ComparedTimelines) {
   const matches = matchRealRuns(compared);
   return {
-    real: compared.real.map((run, nth) => ({ ...summariseRun(run), ...matches[nth]! })),
-    simulated: compared.seeds.map(({ seed, timelines }) => ({ seed, ...summariseRun(timelines) })),
+    real: compared.real.map((run, nth) => ({
+      ...summariseRun(run),
+      queues: run.queues ?? null,
+      ...matches[nth]!,
+    })),
+    simulated: compared.seeds.map(({ seed, timelines }) => ({
+      seed,
+      ...summariseRun(timelines),
+      queues: timelines.queues,
+    })),
   };
 }
 
@@ -109,19 +122,28 @@ function formatCells(run: ClientTimelines): readonly string[] {
   });
 }
 
+function explainUnknownLosses(scenario: Scenario, run: ClientTimelines): string {
+  if (!showsLosses(scenario)) return 'this scenario can remove messages on purpose, or leave them unread';
+  if (hasPartialLosses(scenario, run)) return 'the recording does not have them for each queue';
+  const doubt = run.queues?.find(({ unknown }) => unknown !== undefined)?.unknown;
+  return DOUBTS[doubt ?? 'queue_down'];
+}
+
 function listRemarks({ scenario, real, seeds }: ComparedTimelines): readonly string[] {
-  const unknown = Object.entries({ 'real run': real, seed: seeds.map(({ timelines }) => timelines) }).flatMap(
-    ([noun, runs]) => {
-      const count = runs.filter(({ lost }) => lost === undefined).length;
-      return count === 0 ? [] : formatCounted(count, noun);
-    },
+  const sides = { 'real run': real, seed: seeds.map(({ timelines }) => timelines) };
+  const unknown = Object.entries(sides).flatMap(([noun, runs]) =>
+    runs
+      .filter(({ lost }) => lost === undefined)
+      .map((run) => ({ noun, why: explainUnknownLosses(scenario, run) })),
   );
-  const why = showsLosses(scenario)
-    ? 'a queue was down at the end, and may still hold messages'
-    : 'this scenario can remove messages on purpose, or leave them unread';
   return [
     DATING,
-    ...(unknown.length === 0 ? [] : [`Losses are unknown in ${list(unknown)}: ${why}.`]),
+    ...[...groupBy(unknown, ({ why }) => why)].map(([why, runs]) => {
+      const counts = [...groupBy(runs, ({ noun }) => noun)].map(([noun, { length }]) =>
+        formatCounted(length, noun),
+      );
+      return `Losses are unknown in ${list(counts)}: ${why}.`;
+    }),
     ...(hasFixedFaults(scenario)
       ? []
       : [`The faults can differ from run to run. Only those of seed ${seeds[0]!.seed} are drawn.`]),

@@ -4,6 +4,7 @@
  */
 import { computeShareInterval, type Interval, type QueueAtEnd } from '../../../core/public/results.ts';
 import type { ComparedMetrics } from './match.ts';
+import type { QueueTotals } from './timelines.ts';
 
 export const CLUSTER_OUTCOMES = [
   'kept',
@@ -44,6 +45,13 @@ export function classifyOutcome(confirmedUnseen: number, views: readonly FinalNo
   const ofMessages = confirmedUnseen > 0 ? 'lost' : 'kept';
   const fate = isDown ? 'queue down' : ofMessages;
   return running.some(({ partitions }) => (partitions ?? []).length > 0) ? `${fate}, partitioned` : fate;
+}
+
+/** A confirmed message that one queue lost makes the outcome `lost`, even if another queue had it. */
+export function addQueueLosses(outcome: ClusterOutcome, queues: readonly QueueTotals[] = []): ClusterOutcome {
+  if (queues.every(({ confirmed_lost: lost = 0 }) => lost === 0)) return outcome;
+  if (outcome === 'kept') return 'lost';
+  return outcome === 'kept, partitioned' ? 'lost, partitioned' : outcome;
 }
 
 /** A node monitor that does not answer may know of a partition: autoheal blocks it while it waits for the losers. */

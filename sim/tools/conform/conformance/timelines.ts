@@ -14,16 +14,32 @@ const seriesShape = z
   );
 export type CountsBySecond = z.infer<typeof seriesShape>;
 
+const unknownLossShape = z.enum(['routes', 'unread', 'queue_down', 'temporary', 'removed']);
+export type UnknownLoss = z.infer<typeof unknownLossShape>;
+
+/** Has either the losses, or the reason why they are unknown. */
+const queueTotalsShape = z.strictObject({
+  queue: z.string(),
+  /** Messages, however often each was delivered. */
+  received: z.int().nonnegative(),
+  lost: z.int().nonnegative().optional(),
+  confirmed_lost: z.int().nonnegative().optional(),
+  unknown: unknownLossShape.optional(),
+});
+export type QueueTotals = z.infer<typeof queueTotalsShape>;
+
 export const clientTimelinesShape = z.strictObject({
   /**
-   * Messages that nobody received or drained, at their first publish. Of a publisher with confirms, only confirmed
-   * messages count. Absent if clients cannot tell that a message is lost.
+   * Lost messages at their first publish, once for each queue that lost them. Of a publisher with confirms, only
+   * confirmed messages count. Absent if clients cannot tell that a message is lost.
    */
   lost: seriesShape.optional(),
   /** Messages at their second delivery. */
   duplicated: seriesShape,
   /** Deliveries with the redelivered flag. */
   redelivered: seriesShape,
+  /** Absent from older recordings, whose `lost` only has the messages that every queue lost. */
+  queues: z.array(queueTotalsShape).optional(),
   /** Each message counts once, however often it is sent or delivered. */
   traffic: z.array(
     z.strictObject({
