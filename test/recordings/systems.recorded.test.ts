@@ -16,7 +16,10 @@ const SPLIT_BRAIN = 'y1-mirrored-partition';
 
 function load(name: string, suffix = '') {
   const scenario = loadFile(`${FOLDER}/${name}.yaml`)[0]!;
-  return { scenario, recording: readRecording(`${FOLDER}/${name}${suffix}.json`, scenario, (warning) => expect.fail(warning)) };
+  return {
+    scenario,
+    recording: readRecording(`${FOLDER}/${name}${suffix}.json`, scenario, (warning) => expect.fail(warning)),
+  };
 }
 
 const names = readdirSync(FOLDER).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);

@@ -49,7 +49,11 @@ function describeDoubts(totals: readonly QueueTotals[]): Blocks {
     const queues = new Set(totals.filter(({ unknown }) => unknown === doubt).map(({ queue }) => queue));
     return queues.size === 0
       ? []
-      : [paragraph(`The real losses from ${formatNounWithNames('queue', [...queues])} are unknown: ${text}.`)];
+      : [
+          paragraph(
+            `The real losses from ${formatNounWithNames('queue', [...queues])} are unknown: ${text}.`,
+          ),
+        ];
   });
 }
 

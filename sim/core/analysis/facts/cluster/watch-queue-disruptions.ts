@@ -87,7 +87,8 @@ export function watchMishaps(journal: Journal, queues: QueueLookup, log: FactLog
   let lastNack = { number: -1, workload: 0, because: 0 };
   journal.on(nacked, ({ number, workload, because }) => (lastNack = { number, workload, because }));
   journal.on(rejectSent, ({ number, timeUs, workload, queue }) => {
-    if (number === lastNack.number + 1 && workload === lastNack.workload) noteCause(getQueue(queue).failedAttempts, { timeUs, because: lastNack.because });
+    if (number === lastNack.number + 1 && workload === lastNack.workload)
+      noteCause(getQueue(queue).failedAttempts, { timeUs, because: lastNack.because });
   });
   journal.on(answeredStale, (record) => noteCause(getQueue(record.queue).staleAnswers, record));
   const noted = [
