@@ -125,6 +125,7 @@ function* setUp(
   for (const cluster of clusters)
     yield* wait((declared) => declareTopology(options, world, cluster, declared));
   yield* fillQueues(options, world);
+  for (const rabbit of rabbits) rabbit.application?.links?.startStaticShovels();
   for (const cluster of clusters) yield* wait((set) => setParameters(options, world, cluster, set));
   yield* pause(SETTLING_US);
 }
@@ -210,7 +211,7 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
       permissions: scenario.topology.permissions.filter(({ vhost }) => vhost === DEFAULT_VHOST),
       users: listUsers(scenario.topology),
     },
-    links: buildLinkSettings(scenario, cluster, name),
+    links: buildLinkSettings(scenario, cluster, name, () => !formation.over),
     countsMetrics: parts.countsMetrics === true,
     tableLoading: {
       retryTimeoutUs: spec.config.mnesiaTableLoadingRetryTimeoutUs,

@@ -23,6 +23,7 @@ export function buildLinkSettings(
   scenario: Scenario,
   cluster: ScenarioCluster,
   node: string,
+  isSettingUp: () => boolean,
 ): LinkSettings | null {
   const { topology, chaos, nodes, proxies } = scenario;
   const isAskedFor =
@@ -36,6 +37,7 @@ export function buildLinkSettings(
   return {
     clusterName: getClusterName(cluster, node),
     staticShovels: (topology.shovels ?? []).filter((shovel) => (shovel.cluster ?? '') === cluster.key),
+    isSettingUp,
     findCluster: keyOf,
     getClusterName: (host) => {
       const upstream = clusters.get(keyOf(host))!;

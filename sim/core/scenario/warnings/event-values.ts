@@ -83,7 +83,9 @@ function suggestLink(value: string, { file }: Checker, { topology, chaos }: Scen
   const [, kind, federated = ''] = / \((exchange|queue) (.+)\)$/s.exec(name) ?? [];
   if (
     names.federates &&
-    (kind === 'queue' ? names.queue : names.exchange).has(federated) &&
+    [federated, federated.split(' from ')[0]!].some((each) =>
+      (kind === 'queue' ? names.queue : names.exchange).has(each),
+    ) &&
     kind !== undefined
   )
     return null;

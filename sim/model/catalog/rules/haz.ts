@@ -451,10 +451,10 @@ HAZ-90 loss: An isolated node confirms on a new channel
   Prevented by: {quorum_queue}
   Follows from: PAR-41 PAR-10 PAR-9
 HAZ-91 loss: A federation link deletes its upstream queue
-  When: The link of a federated exchange stops gracefully, as it does when its node is restarted, or from 4.1.8 and 4.2.3 drained
+  When: An exchange's link is reconfigured or loses the Khepri majority, or from 4.1.8 and 4.2.3 its node stops or is drained
   What: The link deletes its queue upstream, with any backlog. Until it is back, the upstream confirms messages that never reach the downstream
   Prevented by: {keep_upstream_queue}
-  Follows from: BRK-54 BRK-10
+  Follows from: BRK-54 BRK-10 BRK-89 BRK-90
 HAZ-92 loss: A shovel uses up the delivery limit of its source
   When: The destination of an "on-confirm" shovel nacks messages, and its source is a quorum queue that counts each requeue towards a delivery limit
   What: The shovel requeues each message and gets it again at once, until the source queue drops it

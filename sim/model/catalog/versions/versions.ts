@@ -126,6 +126,11 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['BRK-86', (version) => version.drainRestartsFederation],
   ['BRK-87', (version) => version.selfDeletingShovelsReconnect],
   ['BRK-88', ({ classicStorage }) => classicStorage === 1],
+  ...['BRK-89', 'BRK-90', 'BRK-91', 'BRK-92', 'BRK-97'].map((rule) => [rule, () => true] as const),
+  ['BRK-93', (version) => version.shovelsCloseChannelsFirst],
+  ['BRK-94', (version) => version.metadataStore === 'khepri' && !version.reconcilesLinks],
+  ['BRK-95', (version) => version.metadataStore === 'khepri'],
+  ['BRK-96', (version) => !version.reconcilesLinks],
   ['BRK-61', ({ hasRelaxedChecks }) => hasRelaxedChecks],
   ['BRK-62', () => true],
   ...['BRK-63', 'BRK-64', 'BRK-65', 'BRK-66', 'BRK-67', 'BRK-70', 'QQ-32', 'QQ-33', 'QQ-35', 'QQ-37'].map(

@@ -30,3 +30,7 @@ export const linkCleanedUp = record('link_cleaned_up', 'link node queue because'
 export const linkRequeued = record('link_requeued', 'message link queue because');
 /** The destination has refused a message as too large, and the link removes it from its source `queue`. */
 export const linkDropped = record('link_dropped', 'message link node queue rule because');
+/** A change that stops federation links. `reason` says of what: `policy`, `upstream` or `upstream_set` (BRK-90). */
+export const federationChanged = record('federation_changed', 'node reason because');
+/** A node could not record the takeover of a lost peer's links in time, and stops its own (BRK-94). */
+export const linkTakeoverFailed = record('link_takeover_failed', 'node because');

@@ -75,6 +75,27 @@ export function describeRefusedLinks({ explainer: { history } }: GapFacts): read
   ];
 }
 
+export function describeMinorityLinks({ rules }: GapFacts): readonly string[] {
+  if (!rules.includes('BRK-95')) return [];
+  return [
+    'Not modelled: a real node stops its shovels and federation links while it has no majority. The link of an exchange then deletes its upstream queue, unless resource-cleanup-mode is never.',
+  ];
+}
+
+export function describeMissedTakeover({ rules }: GapFacts): readonly string[] {
+  if (!rules.includes('BRK-96')) return [];
+  return [
+    'Not modelled: a shovel or federation link failed over after an earlier partition had healed. On a real cluster, it can stay down until a node boots.',
+  ];
+}
+
+export function describeExceededHops({ rules }: GapFacts): readonly string[] {
+  if (!rules.includes('BRK-97')) return [];
+  return [
+    'Not modelled: a real federation link drops the messages in its backlog that exceed a lowered max-hops.',
+  ];
+}
+
 export function describePartitionedLinks({
   scenario,
   explainer: { history },

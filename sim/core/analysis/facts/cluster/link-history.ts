@@ -1,6 +1,7 @@
 /** Where shovels and federation links ran, and how they ended. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import {
+  linkCleanedUp,
   linkRefused,
   linkRunning,
   linkTerminated,
@@ -46,6 +47,7 @@ export class LinkHistories {
   constructor(journal: Journal, log: FactLog, nodes: NodeHistories, waits: WaitHistory) {
     this.watchWorkers(journal, nodes);
     this.watchRivals(journal, log, nodes, waits);
+    this.watchCleanUps(journal, log);
     const refusals = new Map<number, number>();
     journal.on(linkRefused, ({ number, link }) => void refusals.set(link, number));
     journal.on(linkTerminated, ({ timeUs, link, node, because }) => {
@@ -128,6 +130,22 @@ export class LinkHistories {
     journal.on(nodeState, ({ timeUs, node }) => {
       if (!nodes.get(journal.text(node)).isUp)
         for (const own of this.workers.values()) endWorker(own, node, timeUs);
+    });
+  }
+
+  /** A starting link first deletes its internal exchange. After a clean-up, the route was missing even before that. */
+  private watchCleanUps(journal: Journal, log: FactLog): void {
+    const cleanUps = new Map<number, { readonly number: number; hasRestarted: boolean }>();
+    journal.on(linkCleanedUp, ({ number, link }) => void cleanUps.set(link, { number, hasRestarted: false }));
+    journal.on(linkRunning, ({ link }) => {
+      const cleanUp = cleanUps.get(link);
+      if (cleanUp !== undefined) cleanUp.hasRestarted = true;
+    });
+    journal.on(linkUnbinding, ({ number, link, because }) => {
+      const cleanUp = cleanUps.get(link);
+      if (!cleanUp?.hasRestarted) return;
+      cleanUps.delete(link);
+      if (because === 0 && !this.rivals.has(number)) log.records.inferCause(number, cleanUp.number);
     });
   }
 

@@ -67,11 +67,18 @@ function formatReply(code: string, text: string): string {
 function translateLinkReason(reason: string): string {
   return reason
     .replace(/(\S+) socket_closed_unexpectedly/, 'its connection to $1 broke')
+    .replace(/(source|destination) server_initiated_close \d+/, '$1 closed the connection')
     .replace('source', 'the source')
     .replace('destination', 'the destination')
     .replace(/etimedout|heartbeat_timeout/, 'is not responding')
     .replace('econnrefused', 'refuses the connection');
 }
+
+const FEDERATION_CHANGES: Readonly<Record<string, string>> = {
+  policy: 'Any change to the policy of a federated exchange or queue stops its running links',
+  upstream: 'Any change to an upstream stops the running links that use its name',
+  upstream_set: 'A change to any upstream set restarts all federation links',
+};
 
 const GONE_WITH_NODE: ReadonlySet<string> = new Set(['node_down', 'shutdown', 'vm_died']);
 
@@ -509,6 +516,17 @@ const RECORD_CLAUSES = new Map([
     // What stopped it says more.
     isDetail: reason === 'shutdown',
     rule: 'BRK-53',
+  })),
+  row(links.federationChanged, ({ node, reason }) => ({
+    actor: node,
+    text: FEDERATION_CHANGES[reason]!,
+    identity: reason,
+    rule: 'BRK-90',
+  })),
+  row(links.linkTakeoverFailed, ({ node }) => ({
+    actor: node,
+    text: `Without a Khepri majority, the supervisor of the links on ${node} timed out and stopped them`,
+    rule: 'BRK-94',
   })),
   row(links.linkCleanedUp, ({ link, queue }) => ({
     actor: link,

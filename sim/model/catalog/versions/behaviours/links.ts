@@ -77,6 +77,51 @@ export const links = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** True: a stopping node ends its exchange links while they can still delete their upstream queues. */
+  stopDeletesUpstreamQueues: defineRow({
+    rules: ['BRK-89'],
+    source: 'rabbit_federation_app:prep_stop, rabbit_exchange_federation_app:prep_stop',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8', { before: { patch: 8, value: false } }),
+      '4.2': read(true, 'v4.2.9', { before: { patch: 3, value: false } }),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a stopping shovel waits for each channel to close before it closes the connection. */
+  shovelsCloseChannelsFirst: defineRow({
+    rules: ['BRK-93'],
+    source: 'rabbit_amqp091_shovel:close_dest',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9', { before: { patch: 5, value: false } }),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: the supervisor of links survives a failed takeover, and starts orphaned links later. */
+  reconcilesLinks: defineRow({
+    rules: ['BRK-94', 'BRK-95'],
+    source: 'mirrored_supervisor:reconcile_children',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5', { before: { patch: 3, value: false } }),
+    },
+  }),
   /** True: a shovel with `src-delete-after` restarts after any failure. False: only after a crash. */
   selfDeletingShovelsReconnect: defineRow({
     rules: ['BRK-87'],

@@ -10,6 +10,7 @@ import type { MessageSerials } from './message-serials.ts';
 import type { Behaviours } from '../../../catalog/versions/behaviours.ts';
 import type { BrokerConfig } from './broker-config.ts';
 import type { NodeCounters } from './counters.ts';
+import type { EffectivePolicy } from './queue-record.ts';
 import type { QueueType } from './queue-type.ts';
 import type { Router } from './routing/router.ts';
 import type { MissingTopology } from './routing/missing-topology.ts';
@@ -22,6 +23,19 @@ export type ProcessConfig = Omit<BrokerConfig, 'unmodelled'> &
     /** True: nodes of a newer version made this node deny mirrored queues, although its own version has them (U-7). */
     readonly deniesMirroring?: true;
   };
+
+/** An exchange or queue whose policy was replaced, or edited in any way. */
+export interface PolicyChange {
+  readonly kind: 'exchange' | 'queue';
+  readonly name: string;
+  readonly former: EffectivePolicy | null;
+}
+
+/** What federation learns on the node where it happens, as a decorator of exchanges and queues. */
+export interface FederationEvents {
+  exchangeDeclared(name: string): void;
+  policiesChanged(caller: ErlangProcess, changes: readonly PolicyChange[], done: () => void): void;
+}
 
 export interface NodeContext {
   readonly vm: Vm;
@@ -51,6 +65,8 @@ export interface NodeContext {
   intern<Text extends string>(text: Text): TextId<Text>;
   /** Called by a federated queue's leader. `run`: the queue is empty and a consumer waits (BRK-55). Absent: no link. */
   consumerStateChanged?(leader: ErlangProcess, queue: string, run: boolean): void;
+  /** Absent: the plugin is not enabled. */
+  federation?: FederationEvents;
   /** The journal's number for a queue. The journal knows queues by their `toQueueKey`. */
   queueId(queue: string): QueueId;
 }

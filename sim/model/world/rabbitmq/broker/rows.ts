@@ -22,3 +22,13 @@ export function deleteWhere<Row>(
   for (const key of transaction.keys(table))
     if (goes(transaction.read(table, key)!, key)) transaction.delete(table, key);
 }
+
+/** True if two JSON values are equal, in whatever order their keys are. */
+export function isSameJson(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
+  const others = new Map(Object.entries(b));
+  const entries = Object.entries(a);
+  return (
+    entries.length === others.size && entries.every(([key, value]) => isSameJson(value, others.get(key)))
+  );
+}

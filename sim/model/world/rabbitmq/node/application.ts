@@ -112,6 +112,7 @@ export class ApplicationMaster {
       const notifyLinks: NodeContext['consumerStateChanged'] = (leader, queue, run) =>
         links.consumerStateChanged(leader, queue, run);
       this.links = links;
+      this.context.federation = links;
       this.context.consumerStateChanged = notifyLinks;
     }
     this.resourceMonitors = new ResourceMonitors(

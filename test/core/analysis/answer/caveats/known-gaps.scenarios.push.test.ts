@@ -96,6 +96,37 @@ chaos: [{ at: 10s, partition: [[b], [c], [d]], for: 10s }]
 settle: 15s`,
     miss: ['partition: [[b], [c], [d]]', 'kill: c'],
   },
+  minority_link: {
+    scenario: `${FEDERATION.replace('3.13', '4.3')}
+chaos: [{ at: 7s, kill: c }, { at: 8s, kill: d }]
+settle: 5s`,
+    miss: [', { at: 8s, kill: d }', ''],
+  },
+  missed_takeover: {
+    scenario: `${FEDERATION.replace('3.13', '4.2')}
+chaos: [{ at: 7s, partition: [[c], [b, d]], for: 10s }, { at: 36s, kill: b }]
+settle: 5s`,
+    miss: ['for: 10s', 'for: 1s'],
+  },
+  exceeded_hops: {
+    scenario: `
+nodes: { a: { cluster: east }, b: { cluster: middle }, c: { cluster: west } }
+exchanges: [{ name: sales, type: fanout, cluster: [east, middle, west] }]
+queues: [{ name: jobs, cluster: west }]
+bindings: [{ source: sales, destination: jobs, cluster: west }]
+policies: [{ name: fed, pattern: ^sales$, definition: { federation-upstream: origin }, cluster: [middle, west] }]
+parameters:
+  - { component: federation-upstream, name: origin, cluster: middle, value: { uri: "amqp://a", max-hops: 2 } }
+  - { component: federation-upstream, name: origin, cluster: west, value: { uri: "amqp://b", max-hops: 2, resource-cleanup-mode: never } }
+workloads: [{ name: shop, publish: { exchange: sales, via: a, rate: 1/s, start: 4s, stop: 6s } }]
+chaos:
+  - { at: 1s, on: c, rabbitmqctl: clear_parameter federation-upstream origin }
+  - at: 7s
+    on: c
+    rabbitmqctl: set_parameter federation-upstream origin '{"uri":"amqp://b","max-hops":1}'
+settle: 5s`,
+    miss: ['"max-hops":1', '"max-hops":2'],
+  },
   slow_fragments: {
     scenario: `
 nodes: [a, b]

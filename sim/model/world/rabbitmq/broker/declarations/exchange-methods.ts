@@ -93,6 +93,7 @@ export function declareExchange(operation: Operation, method: ExchangeDeclare): 
     );
     const created = (): void => {
       context.missingTopology?.exchanges.set(name, { durable, autoDelete });
+      context.federation?.exchangeDeclared(name);
       declared();
     };
     run(operation, { locks: [`${rabbitExchange.name}/${name}`] }, created, late, (transaction) => {

@@ -13,9 +13,9 @@ import type { QueueOptions } from '../../../../catalog/versions/queue-options.ts
 import { inTurn } from '../../../../kernel/callbacks.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { rabbitDurableExchange, rabbitExchange, writeExchange } from '../routing/exchange.ts';
-import type { NodeContext } from '../node-context.ts';
+import type { NodeContext, PolicyChange } from '../node-context.ts';
 import { getQueueType } from '../queue-facts.ts';
-import { deleteWhere } from '../rows.ts';
+import { deleteWhere, isSameJson } from '../rows.ts';
 import {
   rabbitDurableQueue,
   rabbitQueue,
@@ -132,19 +132,57 @@ function change(
   policy: PolicyRecord | null,
   done: (found: boolean) => void,
 ): void {
+  const { federation, config } = context;
   context.vm.markRule(CLU_26);
   context.database.transaction(
     caller,
     // The policy is written first, and then the resources to which it applies.
     { locks: LOCKS, writes: 2 },
     (transaction) => {
+      const former = readPolicies(transaction);
       if (policy !== null) transaction.write(rabbitPolicies, key, policy);
       else if (transaction.read(rabbitPolicies, key) === undefined) return null;
       else transaction.delete(rabbitPolicies, key);
-      return matchAnew(transaction, context.config.queueOptions);
+      const changes = federation === undefined ? [] : listChanges(transaction, former, config.queueOptions);
+      return { changes, queues: matchAnew(transaction, config.queueOptions) };
     },
-    (changed) => notifyQueues(context, caller, changed ?? [], () => done(changed !== null)),
+    (result) => {
+      const notify = (): void =>
+        notifyQueues(context, caller, result?.queues ?? [], () => done(result !== null));
+      if (federation === undefined || result === null) notify();
+      else federation.policiesChanged(caller, result.changes, notify);
+    },
   );
+}
+
+function readPolicies(transaction: Transaction): PolicyRecord[] {
+  return transaction.keys(rabbitPolicies).map((key) => transaction.read(rabbitPolicies, key)!);
+}
+
+/** RabbitMQ compares whole policies, so a new pattern or priority is a change for all that a policy matches (BRK-90). */
+function listChanges(
+  transaction: Transaction,
+  former: readonly PolicyRecord[],
+  options: QueueOptions,
+): PolicyChange[] {
+  return (['exchange', 'queue'] as const).flatMap((kind) => {
+    const orders = [former, readPolicies(transaction)].map((policies) => sortPolicies(policies, `${kind}s`));
+    return transaction.keys(kind === 'queue' ? rabbitQueue : rabbitExchange).flatMap((name) => {
+      const queue = kind === 'queue' ? transaction.read(rabbitQueue, name) : undefined;
+      const [before, after] = orders.map((order) =>
+        findMatches(
+          order,
+          name,
+          (policy) => queue === undefined || isForType(policy, queue.type, options),
+        ).map(
+          (policy) =>
+            policy && [policy.name, policy.pattern, policy.applyTo, policy.priority, policy.definition],
+        ),
+      );
+      if (isSameJson(before, after)) return [];
+      return { kind, name, former: (queue ?? transaction.read(rabbitExchange, name)!).policy };
+    });
+  });
 }
 
 /** Notifies one queue after the other (CLU-26). The seed stands for the order of RabbitMQ's hash table. */
@@ -169,8 +207,7 @@ function notifyQueues(
 
 /** Writes the policies that apply now into live exchanges and queues. Returns the changed queue records. */
 function matchAnew(transaction: Transaction, options: QueueOptions): QueueRecord[] {
-  const policies: PolicyRecord[] = [];
-  for (const name of transaction.keys(rabbitPolicies)) policies.push(transaction.read(rabbitPolicies, name)!);
+  const policies = readPolicies(transaction);
   matchExchanges(transaction, sortPolicies(policies, 'exchanges'));
   const order = sortPolicies(policies, 'queues');
   const changed: QueueRecord[] = [];
@@ -237,19 +274,27 @@ function isForType(
   return appliesToType(applyTo, type) && listUnsupportedKeys(type, definition, options).length === 0;
 }
 
+/** The first policy of a user, and the first of an operator, that fit a resource and match its name. */
+function findMatches(
+  order: readonly PolicyRecord[],
+  name: string,
+  fits: (policy: PolicyRecord) => boolean,
+): (PolicyRecord | undefined)[] {
+  return [false, true].map((isOfOperator) =>
+    order.find(
+      (policy) => (policy.operator === true) === isOfOperator && fits(policy) && applies(policy, name),
+    ),
+  );
+}
+
 function matchQueue(
   order: readonly PolicyRecord[],
   record: Pick<QueueRecord, 'name' | 'type'>,
   options: QueueOptions,
 ): EffectivePolicy | null {
-  let user: PolicyRecord | undefined;
-  let operator: PolicyRecord | undefined;
-  for (const policy of order) {
-    if ((policy.operator === true ? operator : user) !== undefined) continue;
-    if (!isForType(policy, record.type, options) || !applies(policy, record.name)) continue;
-    if (policy.operator === true) operator = policy;
-    else user = policy;
-  }
+  const [user, operator] = findMatches(order, record.name, (policy) =>
+    isForType(policy, record.type, options),
+  );
   if (operator === undefined)
     return user === undefined ? null : { name: user.name, definition: user.definition };
   const definition = mergeDefinitions(user?.definition ?? {}, operator.definition);

@@ -4,7 +4,7 @@
  * as the federated exchange here. The link publishes all messages from the queue to the exchange here. Bindings that
  * are made here are also made upstream, and passed on to further clusters as far as the hops allow.
  *
- * Left out: the check of the internal exchange every 90 seconds.
+ * Left out: the check of the internal exchange every 90 seconds, and the second check of the hops (BRK-97).
  */
 import type { FieldTable } from '../../broker/amqp/basic-message.ts';
 import type { BasicDeliver } from '../../broker/amqp/message-methods.ts';
@@ -28,7 +28,7 @@ import { declareQueue, prependEntry, type LinkMethod } from './link-methods.ts';
 import type { FederationNews } from './link-worker.ts';
 import type { Upstream } from './upstream.ts';
 
-const { BRK_54, BRK_58 } = rulesByName;
+const { BRK_54, BRK_58, BRK_97 } = rulesByName;
 
 /** The argument of a binding that lists the clusters for which the binding was made. */
 const BOUND_FROM = 'x-bound-from';
@@ -250,6 +250,7 @@ export class ExchangeLink extends FederationLink {
   protected take(delivery: BasicDeliver): void {
     const { message, redelivered } = delivery;
     const { headers = {} } = message.properties;
+    if (selectTables(headers[RECEIVED_FROM]).length >= this.upstream.maxHops) this.vm.markRule(BRK_97);
     const entry = {
       uri: this.sourceUri,
       exchange: this.plainName,

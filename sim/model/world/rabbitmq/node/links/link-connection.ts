@@ -27,9 +27,16 @@ import type { Dialling } from '../../../network/dial.ts';
 import { CLIENT_SOCKET } from '../../../network/socket-buffer.ts';
 import type { CloseReason, TcpEnd } from '../../../network/tcp.ts';
 import { SECOND_US } from '../../../../time.ts';
+import { rulesByName } from '../../../../catalog/rules/registry.ts';
+
+const { BRK_93 } = rulesByName;
 
 /** The time limit for an orderly close. After this time the socket is dropped. */
 const CLOSE_TIMEOUT_US = 10_000_000;
+/** The client's time limit for a call to a channel. */
+const CALL_TIMEOUT_US = 70_000_000;
+/** The time limit for each step of the handshake. `connection_timeout` limits only the TCP connect. */
+const HANDSHAKE_TIMEOUT_US = 60_000_000;
 const US_PER_MS = 1_000;
 /** The most publishes that credit flow lets wait for a full socket: the credit of the channel and of its writer. */
 const CREDIT = 2 * INITIAL_CREDIT;
@@ -70,7 +77,8 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
   private step = 0;
   private hasAlarm = false;
   private credit = CREDIT;
-  private state: 'connecting' | 'open' | 'closing' | 'closed' = 'connecting';
+  private readonly openChannels = new Set<number>();
+  private state: 'connecting' | 'open' | 'closing_channel' | 'closing' | 'closed' = 'connecting';
 
   /** Begins to connect for `owner`, a process of the same VM. */
   constructor(
@@ -84,7 +92,7 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
     this.owner = owner.pid;
     this.link(owner.pid);
     const timeoutUs = uri.connectionTimeoutMs * US_PER_MS;
-    this.timer = this.after(timeoutUs, () => this.leave('etimedout', 'reset'));
+    this.setTimer(timeoutUs, () => this.leave('etimedout', 'reset'));
     const chatterIntervalUs = Math.floor((uri.heartbeatS * SECOND_US) / 2);
     this.dialling = vm.internet.dial({
       from: vm.machine,
@@ -120,6 +128,16 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
     this.socket?.end.send(method, METHOD_BYTES);
   }
 
+  /** Closes a channel, and the connection once the broker has answered or the call has timed out. */
+  closeAfterChannel(channel: number): void {
+    if (this.state === 'closing_channel') return;
+    if (this.state !== 'open' || !this.openChannels.has(channel)) return this.close();
+    this.vm.markRule(BRK_93);
+    this.state = 'closing_channel';
+    this.write({ type: 'channel.close', channel, code: 200, text: 'Goodbye' });
+    this.setTimer(CALL_TIMEOUT_US, () => this.close());
+  }
+
   /** Closes the connection in order. When the broker has answered, the owner gets `Disconnected`. */
   close(): void {
     if (this.state === 'closed' || this.state === 'closing') return;
@@ -127,7 +145,7 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
     this.state = 'closing';
     this.heartbeat?.pause();
     this.write({ type: 'connection.close', code: 200, text: 'Goodbye' });
-    this.timer = this.after(CLOSE_TIMEOUT_US, () => this.leave('normal', 'fin'));
+    this.setTimer(CLOSE_TIMEOUT_US, () => this.leave('normal', 'fin'));
   }
 
   // --- the socket -------------------------------------------------------------------------------------------
@@ -136,6 +154,7 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
     if (!this.alive) return end.close('reset');
     this.socket = new BrokerSocket(this.vm, end);
     this.socket.reader = this;
+    this.awaitHandshakeStep();
     if (this.vm.isFrozen) end.mute(true);
     this.vm.whenRunning(() => this.write({ type: 'protocol-header' }));
   }
@@ -143,17 +162,24 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
   read(payload: object): void {
     if (!this.alive) return;
     const method = payload as ServerMethod;
-    if ('channel' in method) {
-      if (this.state === 'open') this.send(this.owner, method);
-    } else if (method.type === 'connection.close') {
+    if ('channel' in method) this.readOnChannel(method);
+    else if (method.type === 'connection.close') {
       this.write({ type: 'connection.close-ok' });
-      this.leave(`server_initiated_close ${method.code}`, 'fin');
+      this.leave(`server_initiated_close ${method.code}`, 'fin', method.because);
     } else if (this.state === 'connecting') this.shakeHands(method);
     else if (method.type === 'connection.blocked') this.hasAlarm = true;
     else if (method.type === 'connection.unblocked') {
       this.hasAlarm = false;
       this.send(this.owner, UNBLOCKED);
     } else if (method.type === 'connection.close-ok' && this.state === 'closing') this.leave('normal', 'fin');
+  }
+
+  private readOnChannel(method: ChannelMethodFromServer): void {
+    const isEnd = method.type === 'channel.close' || method.type === 'channel.close-ok';
+    if (isEnd) this.openChannels.delete(method.channel);
+    else if (method.type === 'channel.open-ok') this.openChannels.add(method.channel);
+    if (this.state === 'open') this.send(this.owner, method);
+    else if (this.state === 'closing_channel' && isEnd) this.close();
   }
 
   socketDrained(): void {
@@ -167,9 +193,14 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
     this.leave(this.state === 'closing' ? 'normal' : died, 'fin');
   }
 
+  private awaitHandshakeStep(): void {
+    this.setTimer(HANDSHAKE_TIMEOUT_US, () => this.leave('etimedout', 'reset'));
+  }
+
   private shakeHands(method: ServerMethod): void {
     if (method.type !== STEPS[this.step]) return;
     this.step += 1;
+    this.awaitHandshakeStep();
     if (method.type === 'connection.start') {
       const { user } = this.uri;
       this.write({
@@ -205,9 +236,9 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
 
   // --- ends -------------------------------------------------------------------------------------------------
 
-  private leave(reason: string, how: 'fin' | 'reset'): void {
+  private leave(reason: string, how: 'fin' | 'reset', because = 0): void {
     if (this.state === 'closed') return;
-    this.vm.why.noteEnd(this, this.socket?.end.because ?? 0);
+    this.vm.why.noteEnd(this, because || (this.socket?.end.because ?? 0));
     this.closeSocket(how);
     this.unlink(this.owner);
     const disconnected: Disconnected = { type: 'disconnected', connection: this.pid, reason };
@@ -228,8 +259,9 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
     this.socket?.end.close(how);
   }
 
-  private after(delayUs: number, action: () => void): EventHandle {
-    return this.vm.simulation.after(delayUs, Priority.timer, () =>
+  private setTimer(delayUs: number, action: () => void): void {
+    this.cancelTimer(this.timer);
+    this.timer = this.vm.simulation.after(delayUs, Priority.timer, () =>
       this.vm.whenRunning(() => this.deliverUrgent(action)),
     );
   }

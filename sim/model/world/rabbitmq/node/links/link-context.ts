@@ -15,6 +15,8 @@ export interface LinkContext {
   findCluster(host: string): string;
   /** The cluster name that the brokers on a host report to their clients. */
   getClusterName(host: string): string;
+  /** True before time 0, while the scenario's topology is declared. */
+  isSettingUp(): boolean;
 }
 
 /** The status of a link, as its process has reported it. The command line tools print it. */

@@ -53,6 +53,9 @@ const CHANNEL: Readonly<Record<LinkSide, number>> = { source: 1, destination: 2 
 /** Channels for a single question each. A refusal closes such a channel and leaves the main one open. */
 const SCRATCH: Readonly<Record<LinkSide, number>> = { source: 3, destination: 4 };
 
+/** The exit reason of a link whose node stops the AMQP client first, so that it cannot clean up (BRK-89). */
+export const CLIENT_STOPPED: ExitReason = 'amqp_client_stopped';
+
 export type LinkAckMode = 'on-confirm' | 'on-publish' | 'no-ack';
 
 export interface LinkOptions extends Pick<LinkStatus, 'kind' | 'facts'> {
@@ -65,6 +68,8 @@ export interface LinkOptions extends Pick<LinkStatus, 'kind' | 'facts'> {
   readonly flowControl?: LinkFlowControl;
   /** Absent: a message that is too large for the destination ends the link. */
   readonly dropsOversized?: boolean;
+  /** True: the link closes each channel before its connection (BRK-93). */
+  readonly closesChannels?: boolean;
 }
 
 /** The target and properties for a message that a link publishes. */
@@ -324,7 +329,8 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     const side: LinkSide = channel % 2 === 1 ? 'source' : 'destination';
     this.connections[side]?.write({ type: 'channel.close-ok', channel });
     const { awaited } = this;
-    if (awaited?.channel === channel) {
+    // A refused binding means that the upstream has changed under a running link, so it is recorded.
+    if (awaited?.channel === channel && awaited.type !== 'exchange.bind-ok') {
       this.awaited = undefined;
       awaited.refused(code);
       return;
@@ -514,7 +520,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     this.terminate('crash', `server_initiated_close ${code}`, this.refusal);
   }
 
-  /** Closes all connections, in at most ten seconds per side. `why` and `because` are for the journal. */
+  /** Closes all connections. `why` and `because` are for the journal. */
   protected terminate(reason: ExitReason, why: string, because = 0): void {
     if (this.exitReason !== undefined) return;
     this.exitReason = reason;
@@ -533,14 +539,21 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     if (reason !== 'shutdown') this.tell('terminated', why);
     if (this.connections.source?.isOpen !== true) this.closeConnections();
     else {
-      this.connections.destination?.close();
+      this.close('destination');
       this.cleanUp(reason, () => this.closeConnections());
     }
   }
 
   private closeConnections(): void {
-    for (const connection of Object.values(this.connections)) connection.close();
+    this.close('source');
+    this.close('destination');
     this.exitWhenClosed();
+  }
+
+  private close(side: LinkSide): void {
+    if (this.options.closesChannels && this.exitReason !== 'end_of_experiment')
+      this.connections[side]?.closeAfterChannel(CHANNEL[side]);
+    else this.connections[side]?.close();
   }
 
   private exitWhenClosed(): void {
@@ -548,6 +561,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   }
 
   protected override onShutdown(reason: ExitReason): void {
-    this.terminate(reason, reason, this.vm.why.now.outage);
+    const { why } = this.vm;
+    this.terminate(reason, reason === CLIENT_STOPPED ? 'shutdown' : reason, why.acts(this) || why.now.outage);
   }
 }

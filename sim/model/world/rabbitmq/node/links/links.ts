@@ -4,17 +4,19 @@
  */
 import { defineName } from '../../../erlang/message.ts';
 import type { FieldValue } from '../../broker/amqp/basic-message.ts';
-import type { NodeContext } from '../../broker/node-context.ts';
+import type { FederationEvents, NodeContext, PolicyChange } from '../../broker/node-context.ts';
 import { rabbitQueue } from '../../broker/queue-record.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { allAtOnce, inTurn } from '../../../../kernel/callbacks.ts';
+import { perform } from '../../../../kernel/task.ts';
 import { toQueueKey } from '../../../records/queue-key.ts';
 import { toPlainName, toResourceName, toDisplayName, getVhost } from '../../../records/resource-name.ts';
-import { Federation, QUEUE_LINKS } from './federation.ts';
+import { Federation, FEDERATION_SUPERVISORS } from './federation.ts';
+import { CLIENT_STOPPED } from './link-worker.ts';
 import type { LinkContext, LinkStatus } from './link-context.ts';
 import { LinkSupervisor, type LinkRestart } from './link-supervisor.ts';
 import {
-  changeMirroredChild,
+  callSupervisor,
   MirroredSupervisor,
   stopSupervisor,
   type MirroredSupervisorName,
@@ -23,8 +25,8 @@ import {
   components,
   deleteParameter,
   listParameters,
-  toParameterRow,
   readParameter,
+  writeParameter,
   type ParameterKey,
   type ParameterRecord,
 } from './parameters.ts';
@@ -32,11 +34,10 @@ import type { ConsumerState } from './queue-link.ts';
 import { readShovel, readStaticShovel, type ShovelDefinition } from './shovel-definition.ts';
 import { ShovelWorker } from './shovel.ts';
 import { isFederated } from './upstream.ts';
-import { writeRow } from '../../broker/rows.ts';
 import { SECOND_US } from '../../../../time.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 
-const { BRK_87 } = rulesByName;
+const { BRK_87, BRK_89, BRK_92 } = rulesByName;
 
 const SHOVELS: MirroredSupervisorName = defineName('rabbit_shovel_dyn_worker_sup_sup');
 const STATIC_SHOVELS: MirroredSupervisorName = defineName('rabbit_shovel_worker_sup');
@@ -47,7 +48,7 @@ export interface LinkSettings extends Omit<LinkContext, 'context' | 'statuses' |
   readonly staticShovels: readonly { readonly name: string; readonly value: FieldValue }[];
 }
 
-export class NodeLinks {
+export class NodeLinks implements FederationEvents {
   private readonly home: LinkContext;
   private supervisors: readonly MirroredSupervisor[] = [];
   private federation: Federation | undefined;
@@ -63,13 +64,22 @@ export class NodeLinks {
   /** Starts all links. Called when the application is up. */
   start(): void {
     const { database } = this.home.context;
-    const shovels = new MirroredSupervisor(this.home, SHOVELS, (name) => this.startShovel(name));
+    const shovels = new MirroredSupervisor(this.home, SHOVELS, { start: (name) => this.startShovel(name) });
     this.federation = new Federation(this.home);
     const { exchanges, queues } = this.federation;
-    const statics = new MirroredSupervisor(this.home, STATIC_SHOVELS, (name) => this.startStatic(name));
-    statics.begin(this.settings.staticShovels.map(({ name }) => name));
-    this.supervisors = [shovels, statics, exchanges, queues];
+    this.supervisors = [shovels, exchanges, queues];
+    if (!this.home.isSettingUp()) this.startStaticShovels();
     shovels.begin(listParameters(database, 'shovel').map(({ vhost, name }) => toResourceName(vhost, name)));
+  }
+
+  /** The set-up calls this after the topology, which a cluster that has run for a while already has. */
+  startStaticShovels(): void {
+    const statics = new MirroredSupervisor(this.home, STATIC_SHOVELS, {
+      start: (name) => this.startStatic(name),
+      isPermanent: true,
+    });
+    statics.begin(this.settings.staticShovels.map(({ name }) => name));
+    this.supervisors = [...this.supervisors, statics];
   }
 
   /** The status of the links on this node. A link that has ended is listed with its last status. */
@@ -79,10 +89,13 @@ export class NodeLinks {
 
   /** Stops the links on this node in order. Calls `done` when the last connection is closed. */
   stop(caller: ErlangProcess, done: () => void): void {
-    this.federation?.shutdown();
-    const { supervisors } = this;
+    const { supervisors, federation } = this;
+    const { config, vm } = this.home.context;
+    federation?.unsubscribe();
+    if (federation !== undefined && federation.exchanges.listWorkers().length > 0) vm.markRule(BRK_89);
+    const reason = config.stopDeletesUpstreamQueues ? 'shutdown' : CLIENT_STOPPED;
     this.supervisors = [];
-    allAtOnce(supervisors, (supervisor, over) => stopSupervisor(caller, supervisor, over), done);
+    allAtOnce(supervisors, (supervisor, over) => stopSupervisor(caller, supervisor, reason, over), done);
   }
 
   /** Called when the node enters maintenance mode. `because` is the record of that step. */
@@ -92,10 +105,19 @@ export class NodeLinks {
 
   /** Stops the links at the end of an experiment, without waiting for anything. */
   end(): void {
-    this.federation?.shutdown();
+    this.federation?.unsubscribe();
     // This exit reason keeps the queues upstream. A link that ends in order deletes its queue with all messages.
     for (const supervisor of this.supervisors) supervisor.shutdown('end_of_experiment');
     this.supervisors = [];
+  }
+
+  exchangeDeclared(name: string): void {
+    this.federation?.exchangeDeclared(name);
+  }
+
+  policiesChanged(caller: ErlangProcess, changes: readonly PolicyChange[], done: () => void): void {
+    if (this.federation === undefined) done();
+    else perform(this.federation.applyPolicyChanges(caller, changes), done);
   }
 
   /** Called by a queue's leader. Tells the queue's links on all nodes whether a consumer waits for messages. */
@@ -105,7 +127,7 @@ export class NodeLinks {
     const message: ConsumerState = { type: 'consumer_state', queue, run };
     // The links are in a process group, which spans connected nodes even if Mnesia is still partitioned.
     for (const node of [vm.node, ...vm.connectedNodes()].toSorted())
-      leader.send({ node, name: QUEUE_LINKS }, message);
+      leader.send({ node, name: FEDERATION_SUPERVISORS.queue }, message);
   }
 
   /** Starts a shovel. `id` is the shovel's name with its virtual host. */
@@ -123,42 +145,52 @@ export class NodeLinks {
   private supervise(id: string, type: 'dynamic' | 'static', shovel: ShovelDefinition): LinkSupervisor {
     const { context } = this.home;
     const recordName = toQueueKey(this.home.findCluster(context.node), id);
-    return new LinkSupervisor(
-      context.vm,
-      `supervisor of shovel ${toDisplayName(id)}`,
-      recordName,
-      chooseRestart(context, shovel),
-      () => new ShovelWorker(this.home, { id, recordName, type }, shovel),
-      (supervisor, reason) => {
-        // A shovel that deletes itself after its work also deletes its parameter.
-        this.home.statuses.delete(recordName);
-        if (reason === 'autodelete') deleteParameter(context.database, supervisor, toShovelKey(id), () => {});
+    return new LinkSupervisor(context.vm, `supervisor of shovel ${toDisplayName(id)}`, [
+      {
+        name: recordName,
+        restart: chooseRestart(context, shovel),
+        startWorker: () => new ShovelWorker(this.home, { id, recordName, type }, shovel),
+        ended: (supervisor, reason) => {
+          // A shovel that deletes itself after its work also deletes its parameter.
+          this.home.statuses.delete(recordName);
+          if (reason === 'autodelete')
+            deleteParameter(context.database, supervisor, toShovelKey(id), () => {});
+        },
       },
-    );
+    ]);
   }
 
-  /** Sets a parameter whose value has been checked. A shovel is then restarted with the new value. */
+  /** Sets a parameter whose value has been checked. If the value is new, the links that it affects restart. */
   set(caller: ErlangProcess, record: ParameterRecord, done: () => void): void {
-    const { database } = this.home.context;
-    const id = toResourceName(record.vhost, record.name);
-    writeRow(database, caller, toParameterRow(record), () => {
-      const start = (): void => changeMirroredChild(caller, SHOVELS, { type: 'start_child', id }, done);
-      if (record.component === 'shovel')
-        changeMirroredChild(caller, SHOVELS, { type: 'stop_child', id }, start);
-      else done();
+    const { database, vm } = this.home.context;
+    writeParameter(database, caller, record, (hasChanged) => {
+      if (hasChanged) return this.parameterChanged(caller, record, 'set', done);
+      vm.markRule(BRK_92);
+      done();
     });
   }
 
   /** Deletes a parameter. `done` is told whether the parameter existed. */
   clear(caller: ErlangProcess, key: ParameterKey, done: (found: boolean) => void): void {
-    const { database } = this.home.context;
-    deleteParameter(database, caller, key, (found) => {
-      if (!found || key.component !== 'shovel') done(found);
-      else {
-        const id = toResourceName(key.vhost, key.name);
-        changeMirroredChild(caller, SHOVELS, { type: 'stop_child', id }, () => done(true));
-      }
+    deleteParameter(this.home.context.database, caller, key, (found) => {
+      if (found) this.parameterChanged(caller, key, 'cleared', () => done(true));
+      else done(false);
     });
+  }
+
+  private parameterChanged(
+    caller: ErlangProcess,
+    key: ParameterKey,
+    how: 'set' | 'cleared',
+    done: () => void,
+  ): void {
+    if (key.component === 'shovel') {
+      const id = toResourceName(key.vhost, key.name);
+      const start = (): void => callSupervisor(caller, SHOVELS, { type: 'start_child', id }, done);
+      const stop = { type: 'stop_child', id, because: caller.vm.why.acts(caller) } as const;
+      callSupervisor(caller, SHOVELS, stop, how === 'set' ? start : done);
+    } else if (this.federation === undefined) done();
+    else perform(this.federation.applyParameterChange(caller, key, how), done);
   }
 
   /** Deletes all parameters of a virtual host that is being deleted, one after the other. */

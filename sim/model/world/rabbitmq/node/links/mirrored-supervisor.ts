@@ -5,6 +5,7 @@
  * then runs on both sides.
  *
  * Left out: the lock that RabbitMQ takes around a start. Here the transaction decides which node comes first.
+ * Also left out: the links that a node of 4.3.3 or later stops when it reconciles (BRK-95).
  */
 import { defineTable, type Transaction } from '../../metadata/database.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
@@ -17,56 +18,80 @@ import type {
   Pid,
   ProcessName,
 } from '../../../erlang/message.ts';
-import { allAtOnce } from '../../../../kernel/callbacks.ts';
+import { allAtOnce, inTurn } from '../../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
+import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import { SECOND_US } from '../../../../time.ts';
+import { linkTakeoverFailed } from '../../../records/links.ts';
 import type { LinkContext } from './link-context.ts';
 import type { LinkSupervisor } from './link-supervisor.ts';
 import type { ConsumerState } from './queue-link.ts';
+import type { UpstreamChange } from './upstream.ts';
+
+const { BRK_94, BRK_95, BRK_96 } = rulesByName;
+
+/** How soon a supervisor that has put off a takeover notices that its peers are back. */
+const RECONCILE_DELAY_US = 2 * SECOND_US;
 
 interface ChildRecord {
   /** The supervisor that runs the child. */
   readonly supervisor: MirroredSupervisorPid;
 }
 
-export const childSpecs = defineTable<ChildRecord>('mirrored_sup_childspec', 'ram');
+const childSpecs = defineTable<ChildRecord>('mirrored_sup_childspec', 'ram');
 
 interface Join extends CallRequest<'join', MirroredSupervisorPid> {
   readonly supervisor: MirroredSupervisorPid;
 }
-interface OfChild extends CallRequest<'start_child' | 'stop_child', true> {
+interface OfChild extends CallRequest<'start_child' | 'stop_child' | 'runs_child', boolean> {
   readonly id: string;
+  /** The record of the reason for a stop. */
+  readonly because?: number;
 }
-type MirroredSupervisorCall =
-  | Join
-  | OfChild
-  | CallRequest<'is_alive', true>
-  | CallRequest<'await_end', never>;
+interface AdjustChildren extends CallRequest<'adjust', boolean> {
+  readonly change: UpstreamChange;
+}
+type MirroredSupervisorCall = Join | OfChild | AdjustChildren | CallRequest<'await_end', never>;
 type MirroredSupervisorPid = Pid<never, MirroredSupervisorCall>;
 export type MirroredSupervisorName = ProcessName<ConsumerState, MirroredSupervisorCall>;
 
-const IS_ALIVE: Message<'is_alive'> = { type: 'is_alive' };
+const RECONCILE: Message<'reconcile'> = { type: 'reconcile' };
 const AWAIT_END: Message<'await_end'> = { type: 'await_end' };
 
-export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessage, MirroredSupervisorCall> {
+type MirroredSupervisorMessage = ConsumerState | DownMessage | typeof RECONCILE;
+
+interface MirroredChildren {
+  /** Starts a child, or returns null if the child is not defined any more. */
+  start(id: string): LinkSupervisor | null;
+  adjust?(id: string, child: LinkSupervisor, change: UpstreamChange, done: () => void): void;
+  notify?(message: ConsumerState): void;
+  /** True: RabbitMQ restarts the supervisor if it fails. */
+  readonly isPermanent?: boolean;
+}
+
+export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage, MirroredSupervisorCall> {
   private readonly peers = new Set<Pid>();
+  private readonly formerPeers: Pid[] = [];
   private readonly children = new Map<string, LinkSupervisor>();
   private readonly whenEnded = new Map<Pid, () => void>();
   private whenStopped: { readonly reason: ExitReason } | undefined;
+  /** The change in progress, followed by those that wait for it. */
+  private readonly changes: ((over: () => void) => void)[] = [];
+  private awaitsReconciliation = false;
 
-  /** `make` starts a child, or returns null if the child is not defined any more. `hear` gets their messages. */
   constructor(
     private readonly home: LinkContext,
     private readonly group: MirroredSupervisorName,
-    private readonly make: (id: string) => LinkSupervisor | null,
-    private readonly hear: (message: ConsumerState) => void = () => {},
+    private readonly callbacks: MirroredChildren,
   ) {
     super(home.context.vm, group);
     this.vm.register(group, this);
   }
 
-  /** The workers on this node, by child id. */
-  workers(): ReadonlyMap<string, ErlangProcess | undefined> {
-    return new Map([...this.children].map(([id, { child }]) => [id, child]));
+  /** The workers on this node: all, or those of one child. */
+  listWorkers(id?: string): readonly ErlangProcess[] {
+    if (id !== undefined) return this.children.get(id)?.listWorkers() ?? [];
+    return [...this.children.values()].flatMap((child) => child.listWorkers());
   }
 
   /** Contacts the supervisors on the other nodes, then starts the children that do not run anywhere. */
@@ -75,7 +100,7 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
   }
 
   private *join(ids: readonly string[]): Task {
-    yield* wait((inTurn) => this.deliverUrgent(inTurn));
+    yield* wait((running) => this.deliverUrgent(running));
     const { database, node } = this.home.context;
     const others = database.runningNodes().filter((other) => other !== node);
     yield* wait((allMet) => allAtOnce(others, (other, met) => this.greet(other, met), allMet));
@@ -99,9 +124,9 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
     this.deliverUrgent(() => this.startChild(id, () => {}));
   }
 
-  /** Stops a child without an answer to the caller. For processes of this node. */
+  /** Stops a child if it runs here, without an answer to the caller. For processes of this node. */
   stop(id: string): void {
-    this.deliverUrgent(() => this.stopChild(id, () => {}));
+    if (this.children.has(id)) this.deliverUrgent(() => this.stopHere(id, 0, () => {}));
   }
 
   private meet(peer: Pid): void {
@@ -116,14 +141,31 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
     return `${this.group}/${id}`;
   }
 
+  /** Makes one change at a time. No change may wait for a peer's supervisor, which could be waiting for this one. */
+  private enqueue(change: (over: () => void) => void, done: () => void = () => {}): void {
+    const makeNext = (): void =>
+      this.changes[0]?.(() =>
+        this.deliverUrgent(() => {
+          this.changes.shift();
+          makeNext();
+        }),
+      );
+    this.changes.push((over) =>
+      change(() => {
+        done();
+        over();
+      }),
+    );
+    if (this.changes.length === 1) makeNext();
+  }
+
   /** Starts a child here, unless it already runs here or on another node that answers. */
   private startChild(id: string, done: () => void): void {
-    const known = this.home.context.database.read(childSpecs, this.key(id));
-    const owner = known?.supervisor;
-    const claim = (): void => this.claim(id, owner, done);
-    if (owner === this.pid && this.children.has(id)) done();
-    else if (owner === undefined || owner === this.pid) claim();
-    else this.ask(owner, IS_ALIVE, { reply: done, failed: claim });
+    const owner = this.home.context.database.read(childSpecs, this.key(id))?.supervisor;
+    const claim = (): void => this.enqueue((over) => this.claim(id, owner, over), done);
+    if (owner === undefined || owner === this.pid) return claim();
+    const request: OfChild = { type: 'runs_child', id };
+    this.ask(owner, request, { reply: (runs) => (runs ? done() : claim()), failed: claim });
   }
 
   /**
@@ -131,13 +173,14 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
    * look. If the owner has changed since then, another supervisor was faster, and the child is not started here.
    */
   private claim(id: string, before: Pid | undefined, done: () => void): void {
+    if (this.whenStopped !== undefined || (before === this.pid && this.children.has(id))) return done();
     const key = this.key(id);
     this.home.context.database.transaction(
       this,
       { locks: [`${childSpecs.name}/${key}`] },
       (transaction) => {
         const now = transaction.read(childSpecs, key)?.supervisor;
-        if (now !== before && now !== this.pid) return false;
+        if (now !== undefined && now !== before && now !== this.pid) return false;
         transaction.write(childSpecs, key, { supervisor: this.pid });
         return true;
       },
@@ -151,19 +194,24 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
 
   private startHere(id: string): void {
     if (this.children.has(id) || this.whenStopped !== undefined) return;
-    const child = this.make(id);
+    const child = this.callbacks.start(id);
     if (child === null) return;
     this.children.set(id, child);
     this.monitor(child.pid);
   }
 
   /** Stops a child on the node where it runs. */
-  private stopChild(id: string, done: () => void): void {
-    const known = this.home.context.database.read(childSpecs, this.key(id));
-    if (known !== undefined && known.supervisor !== this.pid) {
-      const request: OfChild = { type: 'stop_child', id };
-      return this.ask(known.supervisor, request, { reply: done, failed: done });
-    }
+  private stopChild(request: OfChild, done: () => void): void {
+    const owner = this.home.context.database.read(childSpecs, this.key(request.id))?.supervisor;
+    if (owner === undefined || owner === this.pid) this.stopHere(request.id, request.because ?? 0, done);
+    else this.ask(owner, request, { reply: done, failed: done });
+  }
+
+  private stopHere(id: string, because: number, done: () => void): void {
+    this.enqueue((over) => this.removeChild(id, because, over), done);
+  }
+
+  private removeChild(id: string, because: number, done: () => void): void {
     const child = this.children.get(id);
     const key = this.key(id);
     const forget = (): void =>
@@ -177,8 +225,12 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
     if (child === undefined) forget();
     else {
       this.whenEnded.set(child.pid, forget);
-      child.shutdown();
+      child.shutdownFor(because);
     }
+  }
+
+  private adjustChildren(change: UpstreamChange, done: () => void): void {
+    inTurn([...this.children], ([id, child], next) => this.callbacks.adjust!(id, child, change, next), done);
   }
 
   // --- the process ------------------------------------------------------------------------------------------
@@ -195,9 +247,14 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
       case 'start_child':
         return this.startChild(request.id, yes);
       case 'stop_child':
-        return this.stopChild(request.id, yes);
-      case 'is_alive':
-        return yes();
+        return this.stopChild(request, yes);
+      case 'runs_child':
+        return this.enqueue((over) => {
+          this.reply(from, this.children.has(request.id));
+          over();
+        });
+      case 'adjust':
+        return this.enqueue((over) => this.adjustChildren(request.change, over), yes);
       case 'await_end':
         // This call gets no answer: the caller notices the end of this process by itself.
         return;
@@ -206,10 +263,11 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
     }
   }
 
-  protected handleMessage(message: ConsumerState | DownMessage): void {
-    if (message.type !== 'DOWN') return this.hear(message);
+  protected handleMessage(message: MirroredSupervisorMessage): void {
+    if (message.type === 'consumer_state') return this.callbacks.notify?.(message);
+    if (message.type === 'reconcile') return this.reconcile();
     const { target } = message;
-    if (this.peers.delete(target)) this.takeOver(target);
+    if (this.peers.delete(target)) this.peerEnded(target);
     else this.childEnded(target);
   }
 
@@ -223,18 +281,85 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
     if (this.whenStopped !== undefined && this.children.size === 0) this.exit(this.whenStopped.reason);
   }
 
+  // --- takeovers --------------------------------------------------------------------------------------------
+
   /** Takes over the children of a supervisor that is gone, if no remaining node has a smaller name than this node. */
-  private takeOver(gone: Pid): void {
+  private peerEnded(gone: Pid): void {
+    this.formerPeers.push(gone);
+    if (this.home.context.config.reconcilesLinks && this.isInMinority()) return this.putOffTakeover();
     const nodes = [this.vm.node, ...[...this.peers].map(({ node }) => node)].toSorted();
-    if (nodes[0] !== this.vm.node || this.whenStopped !== undefined) return;
-    this.home.context.database.transaction(
+    if (nodes[0] === this.vm.node) this.enqueue((over) => this.takeOver(gone, over));
+  }
+
+  private takeOver(gone: Pid, done: () => void): void {
+    if (this.whenStopped !== undefined) return done();
+    const { config, database } = this.home.context;
+    database.transaction(
       this,
       { locks: [childSpecs.name] },
       (transaction) => this.adopt(transaction, gone),
       (ids) => {
+        if (ids.length > 0 && !config.reconcilesLinks && this.hasUnmonitoredPeer()) this.vm.markRule(BRK_96);
         for (const id of ids) this.startHere(id);
+        done();
+      },
+      () => {
+        if (config.reconcilesLinks) this.reconcileLater();
+        else if (this.callbacks.isPermanent) this.putOffTakeover();
+        else this.giveUp(gone);
+        done();
       },
     );
+  }
+
+  /** True if a supervisor that was partitioned from this one is back. Only the rule's note depends on it. */
+  private hasUnmonitoredPeer(): boolean {
+    const connected = this.vm.connectedNodes();
+    return this.formerPeers.some(
+      ({ node, process }) =>
+        !this.peers.has(process.pid) && process.alive && process.vm.isAlive && connected.includes(node),
+    );
+  }
+
+  private isInMinority(): boolean {
+    const members = this.home.context.database.members();
+    const reachable = 1 + this.vm.connectedNodes().filter((node) => members.includes(node)).length;
+    return members.length >= 3 && 2 * reachable <= members.length;
+  }
+
+  private putOffTakeover(): void {
+    if (this.listWorkers().length > 0) this.vm.markRule(BRK_95);
+    this.reconcileLater();
+  }
+
+  private reconcileLater(): void {
+    if (this.awaitsReconciliation || this.listRecordedChildren().length === 0) return;
+    this.awaitsReconciliation = true;
+    this.startTimer(RECONCILE_DELAY_US, RECONCILE);
+  }
+
+  private reconcile(): void {
+    this.awaitsReconciliation = false;
+    if (this.isInMinority()) this.reconcileLater();
+    else this.begin(this.listRecordedChildren());
+  }
+
+  private listRecordedChildren(): string[] {
+    const prefix = this.key('');
+    return [...this.home.context.database.entries(childSpecs)].flatMap(([key]) =>
+      key.startsWith(prefix) ? key.slice(prefix.length) : [],
+    );
+  }
+
+  /** Ends this supervisor with its own children, because a takeover has timed out. Nothing restarts it. */
+  private giveUp(gone: Pid): void {
+    const { simulation, why, node } = this.vm;
+    if (this.listRecordedChildren().length > 0) this.vm.markRule(BRK_94);
+    if (this.children.size > 0) {
+      const fields = { node, because: why.gone(gone) || why.now.lostPeer };
+      why.noteRequest(this, simulation.journal.record(linkTakeoverFailed, fields));
+    }
+    this.onShutdown('shutdown');
   }
 
   private adopt(transaction: Transaction, gone: Pid): string[] {
@@ -249,7 +374,10 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
   /** Stops the children in order before this process ends. Called when the application stops. */
   protected override onShutdown(reason: ExitReason): void {
     this.whenStopped = { reason };
-    for (const child of this.children.values()) child.shutdown(reason);
+    for (const child of this.children.values()) {
+      this.vm.why.noteRequest(child, this.vm.why.acts(this));
+      child.shutdown(reason);
+    }
     if (this.children.size === 0) this.exit(reason);
   }
 }
@@ -258,18 +386,20 @@ export class MirroredSupervisor extends ErlangProcess<ConsumerState | DownMessag
 export function stopSupervisor(
   caller: ErlangProcess,
   supervisor: MirroredSupervisor,
+  reason: ExitReason,
   done: () => void,
 ): void {
   caller.ask(supervisor.pid, AWAIT_END, { reply: done, failed: done });
-  supervisor.shutdown();
+  supervisor.shutdown(reason);
 }
 
-/** Starts a child on the node of `caller` unless it runs elsewhere, or stops a child on the node where it runs. */
-export function changeMirroredChild(
+/** Calls the supervisor on `node`. A child starts there unless it runs elsewhere, and stops wherever it runs. */
+export function callSupervisor(
   caller: ErlangProcess,
   name: MirroredSupervisorName,
-  request: OfChild,
+  request: OfChild | AdjustChildren,
   done: () => void,
+  node: string = caller.vm.node,
 ): void {
-  caller.call({ node: caller.vm.node, name }, request, { reply: done, failed: done });
+  caller.call({ node, name }, request, { reply: () => done(), failed: () => done() });
 }

@@ -3,8 +3,8 @@
  * table, so every node has them.
  */
 import type { FieldValue } from '../../broker/amqp/basic-message.ts';
+import { isSameJson } from '../../broker/rows.ts';
 import { listRecords, defineTable, type Database } from '../../metadata/database.ts';
-import type { TableWrite } from '../../metadata/table-store.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
 
@@ -46,8 +46,24 @@ export function readParameter(database: Database, key: ParameterKey): FieldValue
   return database.read(parametersTable, toParameterKey(key))?.value;
 }
 
-export function toParameterRow(record: ParameterRecord): TableWrite {
-  return { table: parametersTable, key: toParameterKey(record), value: record };
+/** Writes a parameter. `done` is told whether its value has changed. */
+export function writeParameter(
+  database: Database,
+  caller: ErlangProcess,
+  record: ParameterRecord,
+  done: (hasChanged: boolean) => void,
+): void {
+  const key = toParameterKey(record);
+  database.transaction(
+    caller,
+    { locks: [`${parametersTable.name}/${key}`] },
+    (transaction) => {
+      const former = transaction.read(parametersTable, key);
+      transaction.write(parametersTable, key, record);
+      return !isSameJson(former?.value, record.value);
+    },
+    done,
+  );
 }
 
 /** Deletes a parameter. `done` is told whether the parameter existed. */

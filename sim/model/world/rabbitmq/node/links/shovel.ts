@@ -5,6 +5,7 @@
 import type { BasicProperties, FieldTable } from '../../broker/amqp/basic-message.ts';
 import type { BasicDeliver } from '../../broker/amqp/message-methods.ts';
 import type { QueueDeclareOk } from '../../broker/amqp/methods.ts';
+import type { ExitReason } from '../../../erlang/message.ts';
 import { inTurn } from '../../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
 import { toPlainName, toDisplayName, getVhost } from '../../../records/resource-name.ts';
@@ -46,6 +47,7 @@ export class ShovelWorker extends LinkWorker {
       facts: describeShovel(identity, definition),
       ackMode: definition.ackMode,
       dropsOversized: home.context.config.shovelsDropOversizedMessages,
+      closesChannels: home.context.config.shovelsCloseChannelsFirst,
       flowControl: {
         heedsAlarms: home.context.config.shovelsPauseWhenBlocked,
         needsCredit: home.context.config.shovelsUseCreditFlow && definition.ackMode === 'on-publish',
@@ -62,6 +64,13 @@ export class ShovelWorker extends LinkWorker {
     if (!config.shovelsFailRefusedMessages) return super.requeue(tags, multiple);
     vm.markRule(V44_1);
     for (const tag of tags) this.requeueAsFailed(tag);
+  }
+
+  /** A source that closes the connection ends the shovel in order. The same from a destination is a crash (BRK-87). */
+  protected override endFor(side: LinkSide, reason: string): ExitReason {
+    return side === 'source' && reason.startsWith('server_initiated_close')
+      ? 'normal'
+      : super.endFor(side, reason);
   }
 
   private *setUp(): Task {
@@ -83,7 +92,14 @@ export class ShovelWorker extends LinkWorker {
   }
 
   private declare(side: LinkSide, declarations: readonly LinkMethod[], then: () => void): void {
-    inTurn(declarations, (method, next) => this.rpc(side, method, next), then);
+    // An empty name stands for the queue that the channel declared last.
+    const isUnnamed = side === 'source' && this.queue === '';
+    const declareOne = (method: LinkMethod, next: () => void): void =>
+      this.rpc(side, method, (answer) => {
+        if (isUnnamed && answer.type === 'queue.declare-ok') this.queue = answer.queue;
+        next();
+      });
+    inTurn(declarations, declareOne, then);
   }
 
   private prepareSource(then: () => void): void {

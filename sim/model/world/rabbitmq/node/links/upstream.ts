@@ -30,6 +30,15 @@ export interface Upstream {
   readonly keepsQueue: boolean;
 }
 
+/** What the supervisors of federation learn when an upstream or a set is set or cleared. */
+export interface UpstreamChange {
+  /** The upstream whose links restart. Null: all. */
+  readonly upstream: string | null;
+  /** The new upstreams of each affected exchange or queue. */
+  readonly upstreams: ReadonlyMap<string, readonly Upstream[]>;
+  readonly because: number;
+}
+
 const PREFETCH = 1000;
 const RECONNECT_DELAY_S = 5;
 const ACK_MODES = ['on-confirm', 'on-publish', 'no-ack'] as const;

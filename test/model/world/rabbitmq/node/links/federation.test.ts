@@ -117,7 +117,8 @@ settle: 10s
   ])(
     'a federation link that shuts down gracefully deletes its upstream queue, unless the clean-up mode is never: %s',
     (_mode, more, arrived) => {
-      const result = simulateResult(`${nodes}${topology}${policy}${upstream(more)}${till()}
+      const result = simulateResult(`rabbitmq: "4.2"
+${nodes}${topology}${policy}${upstream(more)}${till().replace('start: 1s, stop: 12s', 'start: 3s')}
 chaos:
   - { at: 500ms, rabbitmqctl: stop_app, on: west1 }
   - { at: 20s, rabbitmqctl: start_app, on: west1 }
