@@ -4,7 +4,7 @@ import type { DamageLane } from '../../sim/core/analysis/result/lanes.ts';
 import type { BadEnding } from '../../sim/core/analysis/result/measured-run.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { type CountColumn, countColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
+import { buildServiceTree, isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 import { drawLanes } from '../../sim/core/document/terminal/draw-lanes.ts';
 import { measureText } from '../../sim/core/document/terminal/lines.ts';
 
@@ -36,13 +36,11 @@ export function listScreenFaults(result: RunResult): readonly string[] {
   const compare = (what: string, shown: number, measured: number, tolerance = 0): void => {
     if (Math.abs(shown - measured) > tolerance) faults.push(`${what}: shows ${shown} instead of ${measured}`);
   };
-  const lines = drawLanes(lanes);
-  if (lines.length > 14 || lines.some((line) => measureText(line) > 80))
+  const lines = drawLanes(lanes, 80, lanes, result.services);
+  // A tree of services has its own 14 rows.
+  const rows = isSystem(result.services) ? buildServiceTree(result.services).rows : lines;
+  if (rows.length > 14 || lines.some((line) => measureText(line) > 80))
     faults.push('the timeline is too large');
-  if (isSystem(result.services)) {
-    const tree = drawLanes(lanes, 80, lanes, result.services);
-    if (tree.some((line) => measureText(line) > 80)) faults.push('the tree of services is too wide');
-  }
   for (const { total, counts } of [...lanes.traffic, ...lanes.damage]) compare('bars', sum(counts), total);
   // "At end" repeats some of the counts that have a lane.
   const counted = [

@@ -174,7 +174,11 @@ export class ServiceTally implements JobObserver {
       for (const each of unowed) this.countUnowed(each, range);
       // A message that was never sent has entered no stage.
       if (typeof range.client === 'string') return;
-      for (const [{ stage }, own] of stages) {
+      for (const [subscriber, own] of stages) {
+        const { stage } = subscriber;
+        // With `keep_id`, deduplication also skips other work that has the same root.
+        if (own.every(({ job }) => job.reason === 'processed' && job.successes === 0))
+          this.graph.doubtful.add(subscriber);
         stage.messages += messages;
         if (origin.isConfirmed) stage.confirmed += messages;
         if (own.every(({ job }) => job.reason === 'processed')) stage.processed += messages;

@@ -185,6 +185,16 @@ describe('a missing output is not guessed', () => {
   });
 });
 
+test('a subscriber that takes two stages with one ID for repeats does not look complete', () => {
+  const clerk = { publish: { exchange: 'bus', routing_key: 'billed', keep_id: true } };
+  const { get } = runShape({
+    queues: { a: ['#'] },
+    workloads: [consume('post', 'a', { dedupe: 'shared' })],
+    clerk,
+  });
+  expect(get('post')).toMatchObject({ due: 42, completions: 21, may_have_missed_more: true });
+});
+
 test('unsent messages are due to the subscribers of their routing keys in turn', () => {
   const shape: SystemShape = { queues: { a: ['returned'] }, workloads: [consume('post', 'a')] };
   const till = { routing_key: ['sold', 'returned', 'ignored'] };
