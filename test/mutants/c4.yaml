@@ -69,3 +69,10 @@
   original: 'return queue.state === ''stopped'' ? { ...queue, state: ''down'' } : null;'
   replacement: 'return { ...queue, state: ''down'' };'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/tools.test.ts, test: 'C4-12: list_queues omits a queue on a killed node' }
+
+- rule: C4-27
+  breaks: 'deletes without the home node'
+  file: sim/model/world/rabbitmq/queues/classic/classic-queue-type.ts
+  original: 'if (hasAnswered)'
+  replacement: 'if (true)'
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a deletion after' }

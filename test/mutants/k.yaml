@@ -139,3 +139,31 @@
   original: 'this.supervisor?.exit(reason); member?.exit(reason);'
   replacement: 'if (member?.isLeader === true) return;'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/metadata.test.ts, test: 'K-13: with two of three applications stopped' }
+
+- rule: K-39
+  breaks: 'spares a successor'
+  file: sim/model/world/rabbitmq/queues/classic/record-removal.ts
+  original: 'if (!goesByName)'
+  replacement: 'if (true)'
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a late removal on' }
+
+- rule: K-40
+  breaks: 'waits for a silent node'
+  file: sim/model/world/rabbitmq/node/khepri/recovery.ts
+  original: 'if (!isRunning)'
+  replacement: 'if (false)'
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a freeze of' }
+
+- rule: K-41
+  breaks: 'gives up a drain'
+  file: sim/model/world/rabbitmq/broker/connections/maintenance.ts
+  original: 'caller.vm.markRule(K_41);'
+  replacement: 'return;'
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a drain without' }
+
+- rule: K-42
+  breaks: 'checks only in the transaction'
+  file: sim/model/world/rabbitmq/broker/declarations/exchange-methods.ts
+  original: 'isNew && database.group !== undefined'
+  replacement: 'false'
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a binding to a missing' }

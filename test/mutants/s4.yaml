@@ -190,3 +190,38 @@
   original: 'if (!config.asksCoordinatorsByName)'
   replacement: 'if (true)'
   noticed_by: { file: test/model/world/rabbitmq/node/versions/streams.test.ts, test: 'a new publisher on' }
+
+- rule: S4-34
+  breaks: 'skips a deleted segment at once'
+  file: sim/model/world/rabbitmq/queues/stream/stream-cursor.ts
+  original: 'this.next < log.firstOffset &&'
+  replacement: 'false &&'
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/stream-readers.test.ts, test: 'a slow consumer on' }
+
+- rule: S4-35
+  breaks: 'keeps the file open'
+  file: sim/model/world/rabbitmq/queues/stream/stream-cursor.ts
+  original: 'this.isFileClosed = true;'
+  replacement: ''
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/stream-readers.test.ts, test: 'a failover on' }
+
+- rule: S4-36
+  breaks: 'resizes the segments of a running member'
+  file: sim/model/world/rabbitmq/queues/stream/log-member.ts
+  original: ', segmentBytes: this.retention.segmentBytes'
+  replacement: ''
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/stream-readers.test.ts, test: 'a later segment size' }
+
+- rule: S4-37
+  breaks: 'never checks the age again'
+  file: sim/model/world/rabbitmq/queues/stream/log-member.ts
+  original: 'if (startsSegment)'
+  replacement: 'if (false)'
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/stream-readers.test.ts, test: 'an idle stream on' }
+
+- rule: S4-38
+  breaks: 'finds the new writer at once'
+  file: sim/model/world/rabbitmq/queues/stream/stream-client.ts
+  original: ' ?? this.findPredecessor(record)'
+  replacement: ''
+  noticed_by: { file: test/model/world/rabbitmq/node/versions/stream-readers.test.ts, test: 'a redeclared stream on' }

@@ -11,7 +11,7 @@ const FOLDER = 'test/recordings/clauses/more';
 const TOLERANCE_MESSAGES = 2;
 const MOST_SEEDS = { seeds: 5, needed: 3 };
 const SOME_SEEDS = { seeds: 20, needed: 2 };
-const RACES = new Set(['n5-returned-peer-keeps-its-queues.yaml']);
+const RACES = new Set(['k2-late-deletion-hits-new-queue.yaml', 'n5-returned-peer-keeps-its-queues.yaml']);
 /** Timing decides the size of the damage, so only its kind is compared. */
 const SIZED_BY_TIMING = new Set([
   'k1-stream-failover-inside-a-chunk.yaml',
@@ -32,8 +32,9 @@ function compareCounts(metrics: Metrics, recording: ConformanceRecording): strin
 
 function compareDamage(metrics: Metrics, recording: ConformanceRecording): string[] {
   return ['confirmed_lost', 'unconfirmed_lost', 'duplicated'].flatMap((name) => {
-    const [simulated, real] = [metrics[name]!, recording.figures[name]![0]!];
-    return simulated > 0 === real > 0 ? [] : `${name}: ${simulated}, really ${real}`;
+    const [simulated, real] = [metrics[name]!, recording.figures[name]?.[0]];
+    // A real run cannot count the losses of a stream.
+    return real === undefined || simulated > 0 === real > 0 ? [] : `${name}: ${simulated}, really ${real}`;
   });
 }
 

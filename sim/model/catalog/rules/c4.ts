@@ -60,4 +60,7 @@ C4-24 Classic queue storage version 1 is removed
 C4-26 Other limits
   The number of queues and the number of exchanges can each be limited cluster-wide. The maximum message size is 16 MiB by default. Clients that request frames smaller than 8 KiB are refused. The memory high watermark is 0.6.
   rabbit_queue_type:check_cluster_queue_limit/1, rabbit_exchange:check_exchange_limits/1
+C4-27 Deleting a stopped queue needs its node's VM
+  A queue whose node was shut down gracefully is deleted by a call to that node, which ignores "if-empty" and "if-unused". This works after "stop_app". If the VM is gone, the channel crashes, the connection is closed with 541, and the queue stays.
+  rabbit_amqqueue:with/4, rabbit_classic_queue:delete_crashed/2 | observed
 `;

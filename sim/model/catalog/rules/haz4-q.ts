@@ -210,4 +210,9 @@ HAZ4-Q-59 duplicate: A crash repeats at-most-once dead letters
   What: The restarted leader publishes those dead letters again
   Prevented by: {idempotent_consumer}; three members that do not fail together
   Follows from: QQ-47
+HAZ4-Q-60 loss: A redeclared stream does not get the messages of old channels
+  When: A stream is deleted and declared again while the node of one of its replicas is down
+  What: Channels that used the old stream get no confirms. When the node returns, their messages are confirmed, although they were never stored
+  Prevented by: deleting a stream only while all its replicas run; reconnecting its publishers before it is declared again
+  Follows from: S4-38 BRK-52
 `;

@@ -140,6 +140,16 @@ HAZ4-27 loss: A hash ring routes to a deleted exchange
   What: The share of the deleted exchange is confirmed and dropped. An alternate exchange does not get these messages
   Prevented by: unbinding the exchange before deleting it; {mandatory}
   Follows from: B4-18 BRK-62 BRK-10
+HAZ4-28 loss: A returning node deletes a redeclared queue
+  When: From RabbitMQ 4.2 on, an auto-delete queue ends on a partitioned node, and a client redeclares it before that node reaches the metadata leader again
+  What: The node removes the new queue and its bindings. The consumer is not cancelled, and new messages are confirmed and dropped
+  Prevented by: {lasting_queue}; a new queue name per connection, such as a server-generated one
+  Follows from: K-39
+HAZ4-29 loss: An unresponsive node loses a queue under its consumer
+  When: From RabbitMQ 4.2 on, the node of an exclusive or other non-durable queue does not respond for 10 s after two other nodes have connected
+  What: The queue and its bindings are deleted. The consumer is not cancelled, and new messages are confirmed and dropped
+  Prevented by: {lasting_queue}; {connect_anew}
+  Follows from: K-40
 `;
 
 /** Hazards of 3.10 that need mirrors, a strategy against partitions, or Mnesia: 4.3 has none of them. */

@@ -8,9 +8,9 @@ type UpTo<Last extends number, Seen extends readonly number[] = []> = Seen['leng
 /** The highest number of each family of hazards, and the numbers below it that are not assigned. */
 const hazardFamilies = {
   HAZ: { last: 99, unused: [] },
-  HAZ4: { last: 27, unused: [] },
+  HAZ4: { last: 29, unused: [] },
   'HAZ4-Q': {
-    last: 59,
+    last: 60,
     unused: [11, 12, 13, 14, 15, 16, 17, 18, 19, 27, 28, 29, 33, 34, 35, 36, 37, 38, 39],
   },
   'U-HAZ': { last: 39, unused: [8, 9, 11, 17, 18, 26, 33] },

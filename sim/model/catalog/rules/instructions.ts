@@ -186,6 +186,9 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
     'Do not restart a stream while `rabbitmq-streams stream_status` lists a deleted replica',
   ),
   'HAZ4-Q-56': always('Give all consumers of the queue the same priority'),
+  'HAZ4-Q-60': always(
+    'Delete a stream only while all its replicas run, or reconnect its publishers before you declare it again',
+  ),
   'HAZ4-Q-57': always('Publish to each stream on a channel of its own'),
 
   'U-HAZ-1': always(

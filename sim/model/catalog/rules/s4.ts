@@ -34,10 +34,10 @@ S4-11 The broker does not track consumer offsets
   Each message carries its offset in the "x-stream-offset" header. To resume where it left off, an application has to store the offset itself, together with its results.
   rabbit_stream_queue:entry_to_msg/6
 S4-12 Consumers read committed messages and survive a failover
-  A consumer reads from the replica on its own node. When that replica restarts, the channel is notified and resumes from the next offset, without gaps or duplicates.
+  A consumer reads from the replica on its own node. When that replica restarts, the channel is notified and resumes from the next chunk, without gaps or duplicates. A consumer in the middle of a chunk can lose its connection instead (S4-35).
   rabbit_stream_queue:handle_event/3 (stream_local_member_change) | observed
 S4-15 Retention deletes whole segments
-  A stream applies its size and age limits when it starts a new segment, and always keeps the last one. A consumer whose next message has been deleted skips to the oldest remaining message.
+  A stream applies its size and age limits when it starts a new segment, and always keeps the last one. A consumer whose next segment has been deleted skips to the oldest remaining message.
   osiris_log:evaluate_retention/2
 S4-16 Declaring, deleting or moving a stream needs quorum
   Both the coordinator and the metadata store must agree to a change. Adding a replica, removing one or moving the writer starts a new epoch, which briefly pauses writes.

@@ -24,4 +24,19 @@ S4-32 From 3.11.4 on, a stream's election can pause for 5 s
 S4-33 From 3.13 on, a stream command first tries the node whose name sorts first
   Commands try the coordinator's members in the order of their names, even those that are known to be down. While the first node is unreachable, each command waits until an attempt to connect has failed, for up to 7 s. A channel sends one command before it first uses a stream, and another for each consumer.
   rabbit_stream_coordinator:process_command/2, locally_known_members/0 | observed
+S4-34 A consumer finishes a segment that retention has deleted
+  A consumer keeps its segment file open, and reads it to the end. Only then, or when its replica restarts, does it skip to the oldest remaining segment.
+  osiris_log:read_header0/1 | observed
+S4-35 From 4.0 on, a failover crashes a consumer in the middle of a chunk
+  A consumer that reaches its prefetch limit can stop within a chunk. When the local replica restarts, as it does at every leader change, the channel closes the segment file and later tries to read the rest of the chunk from it. The channel crashes, which closes the connection with 541. From 4.2 on, a consumer reads 4 KiB ahead, so smaller chunks are not affected.
+  rabbit_stream_queue:handle_event/3 (stream_local_member_change), osiris_log:iterator_next/1 | observed
+S4-36 A later policy does not change a stream's segment size
+  A running replica only takes new size and age limits from a policy. Before 3.13, it takes the new segment size when it restarts. From 3.13 on, a stream keeps the size with which it was declared.
+  rabbit_stream_coordinator:update_config/2, osiris_log:update_retention/2 | observed
+S4-37 From 3.11.4 on, a stream checks its age limit every hour
+  While a replica with "max-age" has several segments, each retention check schedules another one an hour later. An idle stream therefore shrinks to its last segment.
+  osiris_retention:schedule/3
+S4-38 A channel keeps publishing to a deleted stream's writer
+  A channel knows a stream by name, and hears of its deletion only when every replica is deleted, which waits for nodes that are down. Until then, publishes for a new stream of that name go to the old writer. The channel then confirms them all. Before 3.11.22 and 3.12.4, it finds the new writer in the queue's record.
+  rabbit_queue_type:get_ctx_with/3, rabbit_stream_coordinator:inform_listeners_eol/2 | observed
 `;

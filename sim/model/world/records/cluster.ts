@@ -112,6 +112,10 @@ export const replicaRevived = record('replica_revived', 'queue node because');
 export const chosenByRevived = record('chosen_by_revived', 'queue node');
 /** A channel on `node` has resent publishes to a stream's new writer under other numbers than before (S4-26). */
 export const resendRenumbered = record('resend_renumbered', 'queue node');
+/** A channel on `node` publishes to the writer of a deleted stream, although its name is in use again (S4-38). */
+export const deletedWriterUsed = record('deleted_writer_used', 'queue node');
+/** A channel has crashed, because the stream's member on `node` restarted while it read a chunk (S4-35). */
+export const streamReaderCrashed = record('stream_reader_crashed', 'queue node because');
 /** A queue no longer serves its consumers on `node`, although they still exist and were not cancelled. */
 export const consumersLeftOut = record('consumers_left_out', 'queue node rule because');
 /** A queue with message priorities from 0 to `highest` was declared. */
@@ -140,6 +144,8 @@ export type QueueDeletion =
   | 'rival_leader'
   | 'node_down'
   | 'node_unreachable'
+  | 'node_silent'
+  | 'late_removal'
   | 'namesake_died'
   | 'home_away'
   | 'abandoned'

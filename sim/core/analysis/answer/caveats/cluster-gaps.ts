@@ -146,6 +146,13 @@ export function describeExpiredSegments({
   ];
 }
 
+export function describeMetadataTimeouts({ rules }: GapFacts): readonly string[] {
+  if (!rules.includes('K-3')) return [];
+  return [
+    "Not modelled: a Khepri change that times out can crash the node monitor, delay the removal of other queues, leave a stream's old leader in the metadata, or keep a deleted exchange from being redeclared.",
+  ];
+}
+
 export function describeHangingAutoheal({ explainer: { history } }: GapFacts): readonly string[] {
   const hangs = [...history.nodes.all].some(({ outage }) => outage?.how === 'autoheal');
   if (history.partitions.rounds.length === 0 || hangs) return [];

@@ -92,6 +92,10 @@ export const KNOWN_GAPS = {
     describe: replication.describeCrashedLeaders,
     topic: 'whether a crashed leader fails over',
   },
+  metadata_timeout: {
+    describe: cluster.describeMetadataTimeouts,
+    topic: 'side effects of metadata timeouts',
+  },
   flag_pause: { describe: cluster.describeFlagPause, topic: 'the pause for feature flags' },
   mailbox_memory: { describe: cluster.describeMailboxMemory, topic: 'the memory of waiting publishes' },
   library_buffer: { describe: connections.describeLibraryBuffers, topic: "a killed publisher's buffer" },

@@ -132,6 +132,7 @@ export interface OtherFact extends FactBase {
     | 'wedged'
     | 'revived'
     | 'renumbered'
+    | 'deleted_writer_used'
     | 'member_stopped'
     | 'left_out'
     | 'not_imported'

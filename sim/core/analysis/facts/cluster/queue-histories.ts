@@ -17,6 +17,14 @@ import { watchMembers, watchReplicaRoles } from './watch-replicas.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
 const NOT_WANTED = new Set(['auto_delete', 'expired', 'exclusive_owner_down']);
+/** Deletions that remove a queue's record without stopping its process. */
+const LEAVES_PROCESS: ReadonlySet<string> = new Set<records.QueueDeletion>([
+  'node_unreachable',
+  'node_silent',
+  'late_removal',
+  'home_away',
+  'abandoned',
+]);
 
 const PROMOTIONS_MAX = 10_000;
 const DELETIONS_MAX = 100;
@@ -319,6 +327,8 @@ export class QueueHistories implements QueueLookup {
       const end = history.ends.get(history.leader ?? '');
       history.endedInTeardown ||= this.isTearingDown && end === undefined;
       if (history.endedInTeardown) return;
+      if (LEAVES_PROCESS.has(journal.text(why)))
+        for (const name of history.runningOn) history.abandonedOn.add(name);
       // A queue that ended by itself keeps its reason, even if a node removes the records of the queue later.
       const deletion =
         end !== undefined && NOT_WANTED.has(end.how)

@@ -74,7 +74,7 @@ export class QueueHistory {
   held: Span | null = null;
   /** Nodes on which a replica of a classic queue runs. */
   readonly runningOn = new Set<string>();
-  /** Nodes that got a mirror while an earlier replica still ran there. Since then, nobody finds that replica. */
+  /** Nodes with a replica that nobody finds any more: a new mirror took its place, or its record was deleted. */
   readonly abandonedOn = new Set<string>();
   /** The queue ended because the run closed its clients. That is no deletion, and explains nothing. */
   endedInTeardown = false;
@@ -115,6 +115,8 @@ export class QueueHistory {
   chosenByRevived: OtherFact | null = null;
   /** The records in which a channel resent to a new writer under the wrong numbers (streams). */
   readonly renumberings: OtherFact[] = [];
+  /** The records in which a channel began to publish to the writer of a deleted predecessor (streams). */
+  readonly deletedWriterUses: OtherFact[] = [];
   /** The last record in which the queue lost sight of consumers for good; null if there is none. */
   leftOut: OtherFact | null = null;
   notImported: OtherFact | null = null;

@@ -109,6 +109,10 @@ export function watchMishaps(journal: Journal, queues: QueueLookup, log: FactLog
     const { renumberings, promotions } = getQueue(queue);
     renumberings.push(log.add('renumbered', timeUs, node, promotions.at(-1)?.number ?? 0));
   });
+  journal.on(records.deletedWriterUsed, ({ timeUs, queue, node }) => {
+    const { deletedWriterUses, deletions } = getQueue(queue);
+    deletedWriterUses.push(log.add('deleted_writer_used', timeUs, node, deletions.at(-1)?.number ?? 0));
+  });
   journal.on(records.consumersLeftOut, ({ timeUs, queue, node, rule, because }) => {
     getQueue(queue).leftOut = log.add('left_out', timeUs, node, because, rule);
   });

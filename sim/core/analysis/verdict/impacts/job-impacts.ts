@@ -66,8 +66,8 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
   misrouted: ({ share, were, queues, consumers, them }) =>
     `${share} ${were} misrouted from ${queues}, so ${consumers} never processed ${them}.`,
   expired: ({ share, queues, before }) => `${share} expired in ${queues}${before}.`,
-  dropped_by_limit: ({ share, were, queues, before }) =>
-    `${share} ${were} dropped by the length limit of ${queues}${before}.`,
+  dropped_by_limit: ({ share, were, queues, before, isOfStreams }) =>
+    `${share} ${were} dropped by the ${isOfStreams ? 'retention' : 'length'} limit of ${queues}${before}.`,
   dropped_by_delivery_limit: ({ share, were, queues, before }) =>
     `${share} ${were} dropped by the delivery limit of ${queues}${before}.`,
   purged: ({ share, were, queues, before, wentWithQueue }) =>
@@ -293,6 +293,7 @@ function createPhrases(
     ),
     // The accounts do not say which of the competing consumers of a queue repeated a job.
     isShared: groups.some((group) => group.consumers.length > 1 && group.by === undefined),
+    isOfStreams: queues.every((queue) => facts.explainer?.history.queue(queue).type === 'stream'),
     hasLink: groups.some(({ queue }) => facts.explainer?.history.queue(queue).link),
     size: formatDuplicateSize(findMostProcessed(groups), count),
     isCutOff: groups.every((group) => group.cut_off),

@@ -413,6 +413,12 @@ const reasons = {
       'S4-8',
       `A channel missed a leader change in stream "${queue}" and kept publishing to the old leader`,
     ),
+  deletedWriter: (queue: string) =>
+    cited(
+      'HAZ4-Q-60',
+      'S4-38',
+      `Stream "${queue}" was redeclared, but a channel kept publishing to the deleted leader`,
+    ),
   resendNeverConfirmed: (queue: string) =>
     cited(
       'HAZ4-Q-57',

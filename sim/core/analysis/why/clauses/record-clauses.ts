@@ -195,6 +195,12 @@ const RECORD_CLAUSES = new Map([
     text: `The replica of queue "${queue}" on ${node} stopped`,
     isDetail: true,
   })),
+  row(cluster.streamReaderCrashed, ({ queue, node }) => ({
+    actor: node,
+    text: `The replica of stream "${queue}" on ${node} restarted while a consumer was in the middle of a chunk, which crashed its channel`,
+    identity: queue,
+    rule: 'S4-35',
+  })),
   row(cluster.contentErased, ({ queue, node }) => ({
     actor: node,
     text: `${node} erased its stored messages of queue "${queue}"`,

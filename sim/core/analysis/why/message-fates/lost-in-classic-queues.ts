@@ -23,10 +23,16 @@ import {
   UNFLUSHED,
   wasDeleted,
 } from './lost-case.ts';
+import { unnoticedDeletions } from './lost-unroutable.ts';
 import { statements } from '../clauses/statements.ts';
 
 const atDeletion = (message: LostCase): DecisionMoment =>
   message.decision ?? gone(message.nextDeletion ?? message.queue?.deletions[0] ?? null) ?? atEnd(message);
+/** True if the message stayed in a queue process whose record was deleted for this reason. */
+const wasLeftBehindBy =
+  (why: string): Test =>
+  ({ decision, nextDeletion, queue }) =>
+    decision === null && (nextDeletion ?? queue?.deletions.at(-1))?.why === why;
 const inOutage =
   (...kinds: readonly OutageKind[]): Test =>
   (message) =>
@@ -496,6 +502,16 @@ export const inClassicQueues: LossCauseRows = [
   {
     ...classicWords.unused_queue_deleted,
     when: all(destroyed, cites('BRK-17')),
+  },
+  {
+    ...unnoticedDeletions.deleted_while_silent,
+    when: wasLeftBehindBy('node_silent'),
+    at: atDeletion,
+  },
+  {
+    ...unnoticedDeletions.deleted_by_late_removal,
+    when: wasLeftBehindBy('late_removal'),
+    at: atDeletion,
   },
   {
     kind: 'deleted_or_purged',

@@ -24,6 +24,7 @@ import {
   wasStored,
   whileLeaderWasLost,
 } from './lost-case.ts';
+import { statements } from '../clauses/statements.ts';
 import { capitalise } from '../../words/phrases.ts';
 
 const isStream: Test = ({ queue }) => queue?.type === 'stream';
@@ -67,6 +68,21 @@ export const inStreams: LossCauseRows = [
     rule: 'S4-25',
     text: ({ queue }) =>
       `Before RabbitMQ 3.12, a stream ignores at-most-once dead letters, so ${queue} never stored these messages`,
+  },
+  {
+    kind: 'sent_to_deleted_stream',
+    identity: ['queue'],
+    when: (message) =>
+      isStream(message) &&
+      message.queue!.deletedWriterUses.length > 0 &&
+      (neverArrived(message) ||
+        (confirmed(message) && message.decision?.kind !== 'unroutable' && !wasStored(message))),
+    at: ({ queue }) => queue!.deletedWriterUses[0]!,
+    hazard: 'HAZ4-Q-60',
+    rule: 'S4-38',
+    text: ({ queue }) =>
+      `${capitalise(queue)} was redeclared before a channel had heard of its deletion, which waits for every replica. The channel kept publishing to the deleted leader`,
+    restates: ({ queue }) => statements.deletion(queue),
   },
   {
     ...quorumWords.deleted_while_published,

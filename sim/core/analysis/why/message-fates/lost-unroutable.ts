@@ -10,6 +10,7 @@ import {
   not,
   type Test,
 } from './lost-case.ts';
+import { indexByKind } from './cause.ts';
 import { missingRouteTexts } from '../clauses/missing-route.ts';
 import { statements } from '../clauses/statements.ts';
 import { findRecords, listMainLine } from '../clauses/trace.ts';
@@ -63,6 +64,26 @@ const wasMissed = endedAs('unroutable');
 const whenNotImported = ({ history, decision }: LostCase) =>
   history.behind(decision!.because, 'not_imported');
 
+/** Deletions under a running queue process. They cost the messages in it, as well as later ones. */
+export const unnoticedDeletions = indexByKind({
+  deleted_while_silent: {
+    identity: ['queue'],
+    hazard: 'HAZ4-29',
+    rule: 'K-40',
+    text: ({ queue }) =>
+      `The non-durable ${queue} had been deleted, because its node did not answer the check that follows each new connection between nodes`,
+    restates: ({ queue }) => statements.deletion(queue),
+  },
+  deleted_by_late_removal: {
+    identity: ['queue'],
+    hazard: 'HAZ4-28',
+    rule: 'K-39',
+    text: ({ queue }) =>
+      `${capitalise(queue)} had been redeclared while its former node was still trying to delete the old queue, and that node deleted the new one`,
+    restates: ({ queue }) => statements.deletion(queue),
+  },
+});
+
 export const asUnroutable: LossCauseRows = [
   {
     kind: 'stale_bucket',
@@ -81,6 +102,14 @@ export const asUnroutable: LossCauseRows = [
     rule: 'V40-6',
     text: ({ queue }) =>
       `The majority deleted the non-durable ${queue} and its bindings while its node was unreachable, so new messages reached no queue`,
+  },
+  {
+    ...unnoticedDeletions.deleted_while_silent,
+    when: all(wasMissed, (message) => findDeletionReason(message) === 'node_silent'),
+  },
+  {
+    ...unnoticedDeletions.deleted_by_late_removal,
+    when: all(wasMissed, (message) => findDeletionReason(message) === 'late_removal'),
   },
   {
     kind: 'namesake_deleted',

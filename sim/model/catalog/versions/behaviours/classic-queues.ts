@@ -18,6 +18,51 @@ export const classicQueues = {
       '4.3': read(false, 'v4.3.5'),
     },
   }),
+  /** True: no operation is tried on a queue whose record says that it is stopped. */
+  skipsStoppedQueues: defineRow({
+    rules: ['C4-27'],
+    source: 'rabbit_amqqueue:with',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** The queues whose retried removal from Khepri also removes a successor of the same name. */
+  queuesRemovedByName: defineRow<'none' | 'non_exclusive' | 'all'>({
+    rules: ['K-39'],
+    source: 'rabbit_amqqueue_process:infinite_internal_delete, rabbit_amqqueue:internal_delete',
+    in: {
+      '3.10': read('none', 'v3.10.8'),
+      '3.11': read('none', 'v3.11.28'),
+      '3.12': read('none', 'v3.12.14'),
+      '3.13': read('none', 'v3.13.7'),
+      '4.0': read('none', 'v4.0.5'),
+      '4.1': read('none', 'v4.1.8'),
+      '4.2': read('non_exclusive', 'v4.2.9', { before: { patch: 3, value: 'all' } }),
+      '4.3': read('non_exclusive', 'v4.3.5'),
+    },
+  }),
+  /** True: when a peer is announced, its transient queues are deleted from Khepri unless it answers in time. */
+  deletesSilentTransientQueues: defineRow({
+    rules: ['K-40'],
+    source: 'rabbit_amqqueue:on_node_up',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
   /** True: policies of operators can mirror queues, too. */
   operatorsMirrorQueues: defineRow({
     rules: ['CLU-31'],

@@ -34,12 +34,13 @@ export const streams = {
   /** True: a stream consumer gets the rest of a chunk beyond its prefetch limit. */
   streamsSendWholeChunks: defineRow({
     rules: ['S4-23'],
+    source: 'rabbit_stream_queue:stream_entries',
     in: {
       '3.10': recorded(true, 'S4-23 commit'),
-      '3.11': assumed(true, '3.10'),
+      '3.11': read(true, 'v3.11.28'),
       '3.12': recorded(true, 'S4-23 commit'),
       '3.13': recorded(true, 'S4-23 commit'),
-      '4.0': assumed(false, '4.1'),
+      '4.0': read(false, 'v4.0.5'),
       '4.1': recorded(false, 'S4-23 commit'),
       '4.2': recorded(false, 'S4-23 commit'),
       '4.3': recorded(false, 'S4-23 commit'),
@@ -239,6 +240,66 @@ export const streams = {
       '4.3': recorded(true, 'BRK-81: the same age in another unit, and another age', {
         before: { patch: 6, value: false, bug: 'BRK-81' },
       }),
+    },
+  }),
+  /** How much of a chunk a reader keeps in memory, if that is more than one message. Null: all of it. */
+  streamReadAheadBytes: defineRow<number | null>({
+    rules: ['S4-35'],
+    source: 'rabbit_stream_queue:stream_entries, osiris_log:iter_read_ahead',
+    in: {
+      '3.10': read(null, 'v3.10.8'),
+      '3.11': read(null, 'v3.11.28'),
+      '3.12': read(null, 'v3.12.14'),
+      '3.13': read(null, 'v3.13.7'),
+      '4.0': read(0, 'v4.0.5'),
+      '4.1': read(0, 'v4.1.8'),
+      '4.2': read(4096, 'v4.2.9'),
+      '4.3': assumed(4096, '4.2'),
+    },
+  }),
+  /** True: a stream keeps its first segment size. False: a member takes that of a later policy when it restarts. */
+  fixesStreamSegmentSize: defineRow({
+    rules: ['S4-36'],
+    source: 'rabbit_stream_coordinator:policy_changed',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a stream applies `max-age` again an hour after it last did. */
+  checksStreamAgeHourly: defineRow({
+    rules: ['S4-37'],
+    source: 'osiris_retention:schedule',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 4, value: false } }),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': assumed(true, '4.2'),
+    },
+  }),
+  /** True: only the coordinator tells a channel of a new writer. False: it finds a redeclared stream's in the record. */
+  keepsDeletedStreamWriter: defineRow({
+    rules: ['S4-38'],
+    source: 'rabbit_stream_queue:update, rabbit_queue_type:get_ctx_with',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 22, value: false } }),
+      '3.12': read(true, 'v3.12.14', { before: { patch: 4, value: false } }),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
     },
   }),
 };

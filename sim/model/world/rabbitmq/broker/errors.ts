@@ -16,6 +16,8 @@ export interface ChannelError {
   readonly queue?: string;
   /** Likewise, the exchange that is missing. */
   readonly exchange?: string;
+  /** The record of its cause, for the journal. */
+  readonly because?: number;
   /** The node's settings that led to it. The channel cites them. */
   readonly settings?: CitedSettings;
   /** The method that the client is told has failed. Absent: whatever the channel is handling. */

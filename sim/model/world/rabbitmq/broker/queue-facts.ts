@@ -53,3 +53,8 @@ export function deleteQueues(
 export function getQueueType(context: NodeContext, record: QueueRecord): QueueType {
   return context.queueTypes.get(record.type) ?? fail(`no queue type ${record.type} on ${context.node}`);
 }
+
+/** True if the queue counts as absent without a call to its process (C4-27). */
+export function isSkippedAsStopped({ config }: NodeContext, { type, state }: QueueRecord): boolean {
+  return config.skipsStoppedQueues && type === 'classic' && state === 'stopped';
+}

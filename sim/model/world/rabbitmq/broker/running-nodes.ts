@@ -57,3 +57,9 @@ export function findRunningNodes(
     done([node, ...running]);
   });
 }
+
+/** Asks another node whether RabbitMQ runs there (`rabbit_nodes:is_running/1`). Silence means no (CLU-30). */
+export function askIfRunning(caller: ErlangProcess, node: string, done: (isRunning: boolean) => void): void {
+  const asked = caller.vm.netKernel.isConnected(node) ? [node] : [];
+  pollNodes(caller, asked, isRabbitRunning, RUNNING_TIMEOUT_US, (running) => done(running.length > 0));
+}

@@ -136,6 +136,15 @@ queues: [{ name: jobs, declare_on: b }]
 workloads: [{ name: shop, publish: { routing_key: jobs, via: a, messages: 10, body: 100kB, confirms: true } }]`,
     miss: ['1s', '60s'],
   },
+  metadata_timeout: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a, b, c]
+queues: [{ name: jobs }]
+workloads: [${SHOP}]
+chaos: [{ at: 1s, kill: [b, c], for: 40s }, { at: 2s, rabbitmqctl: add_vhost shop, on: a }]`,
+    miss: ['40s', '5s'],
+  },
   expired_segments: {
     scenario: `
 rabbitmq: "4.1"

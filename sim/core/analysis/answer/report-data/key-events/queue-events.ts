@@ -66,6 +66,14 @@ export function watchQueues(history: History, board: TimelineBoard): void {
           sentence: (which) =>
             `The cleanup after the dead node also deletes the redeclared ${chooseVerb(which, 'queue', 'queues')} (${quoteFew(which, 'queues')}); consumers are not notified`,
         };
+      case 'late_removal':
+        return {
+          kind: 'deleted',
+          name,
+          sentence: (which) =>
+            `A delayed deletion removes ${formatNounWithNames('redeclared queue', which)}; consumers are not notified`,
+        };
+      case 'node_silent':
       case 'node_unreachable':
         return {
           kind: 'deleted',

@@ -191,6 +191,7 @@ export class ClusterObstacles {
     );
     return [
       ...this.listRenumberedResends(period, servers),
+      ...this.listDeletedWriters(period, servers),
       ...this.listForgottenChannels(period, losses),
       ...this.listLostDeliveries(period, servers, leaders, losses),
       ...this.listUnansweringMirrors(period, servers),
@@ -317,6 +318,18 @@ export class ClusterObstacles {
     if (wants !== 'confirm' || resend === undefined) return [];
     const explain = (): Reason => createReason(history, reasonTexts.resendNeverConfirmed(queue), resend);
     return [since(history.behind(resend.number, 'step') ?? resend, explain)];
+  }
+
+  /** The writer of a deleted stream confirms nothing (S4-38). */
+  private listDeletedWriters(period: HeldPeriod, servers: readonly string[]): readonly WaitObstacle[] {
+    const { history } = this;
+    const use = history
+      .queue(period.queue)
+      .deletedWriterUses.find(
+        ({ node, timeUs }) => servers.includes(node) && timeUs >= period.fromUs - REJOINING_US,
+      );
+    if (period.wants !== 'confirm' || use === undefined) return [];
+    return [since(use, () => createReason(history, reasonTexts.deletedWriter(period.queue), use))];
   }
 
   /** A stream that has lost track of a channel. */

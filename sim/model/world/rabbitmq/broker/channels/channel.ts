@@ -326,14 +326,14 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
     });
   }
 
-  private noteRefusal({ code, queue, exchange = '', settings = {} }: ChannelError): number {
+  private noteRefusal({ code, queue, exchange = '', settings = {}, because = 0 }: ChannelError): number {
     const { simulation, why } = this.vm;
     const queueId = queue === undefined ? '' : this.context.queueId(queue);
     const refusal = simulation.journal.record(requestRefused, {
       node: this.node.nodeId,
       queue: queueId,
       code,
-      because: why.ended(this) || explainMissingExchange(this.context, exchange),
+      because: why.ended(this) || because || explainMissingExchange(this.context, exchange),
     });
     return cite(simulation.journal, refusal, 'node', this.vm.node, settings);
   }

@@ -5,6 +5,9 @@
  */
 import { defineTable, type Database } from '../../metadata/database.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
+import { rulesByName } from '../../../../catalog/rules/registry.ts';
+
+const { K_41 } = rulesByName;
 
 const rabbitNodeMaintenanceStates = defineTable<'draining'>('rabbit_node_maintenance_states', 'ram');
 
@@ -23,7 +26,7 @@ export function isBarelyEnough(database: Database, nodes: readonly string[]): bo
   return nodes.length > 0 && running.length <= Math.floor(nodes.length / 2) + 1;
 }
 
-/** Marks a node as under maintenance, or removes the mark. Calls `done` when all nodes know. */
+/** Marks a node as under maintenance, or removes the mark. Calls `done` when it is stored, or has timed out (K-41). */
 export function setDrained(
   database: Database,
   caller: ErlangProcess,
@@ -40,5 +43,9 @@ export function setDrained(
       else transaction.delete(rabbitNodeMaintenanceStates, node);
     },
     done,
+    () => {
+      caller.vm.markRule(K_41);
+      done();
+    },
   );
 }

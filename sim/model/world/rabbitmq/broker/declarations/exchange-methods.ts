@@ -47,9 +47,11 @@ import { checkExclusivity } from '../queue-facts.ts';
 import { expandQueueName } from './queue-methods.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../queue-record.ts';
 
-const { B4_18, BRK_12, BRK_14, K_4 } = rulesByName;
+const { B4_18, BRK_12, BRK_14, K_4, K_42 } = rulesByName;
 
 type BindingMethod = QueueBind | ExchangeBind | QueueUnbind | ExchangeUnbind;
+/** A transaction, or the node's own copy of the metadata. */
+type TableReader = Pick<Transaction, 'read'>;
 
 const DEFAULT_EXCHANGE_REFUSED = errors.accessRefused('operation not permitted on the default exchange');
 
@@ -159,6 +161,12 @@ export function changeBinding(operation: Operation, method: BindingMethod): void
   if (binding === null) return;
   const isNew = method.type === 'queue.bind' || method.type === 'exchange.bind';
   const { database, missingTopology } = operation.context;
+  const refusal =
+    isNew && database.group !== undefined ? checkNewBinding(operation, database, binding) : null;
+  if (refusal !== null) {
+    operation.context.vm.markRule(K_42);
+    return operation.refuse(refusal);
+  }
   if (!isNew) missingTopology?.formerRoutes.removeBinding(binding);
   const done = (): void => {
     const source = database.read(rabbitExchange, binding.source);
@@ -179,14 +187,22 @@ function bind(
   transaction: Transaction,
   binding: BindingRecord,
 ): errors.ChannelError | null {
-  const ends = readEnds(operation, transaction, binding);
-  if (ends === null) return checkBindingEnds(operation, transaction, binding);
-  if (ends.refusal !== null) return ends.refusal;
-  const complaint = checkBinding(ends.source, binding);
-  if (complaint !== null) return complaint;
+  const refusal = checkNewBinding(operation, transaction, binding);
+  if (refusal !== null) return refusal;
+  const ends = readEnds(operation, transaction, binding)!;
   if (transaction.read(rabbitRoute, toBindingKey(binding)) === undefined)
     writeBinding(transaction, binding, ends.source.durable, ends.destination.durable);
   return null;
+}
+
+function checkNewBinding(
+  operation: Operation,
+  tables: TableReader,
+  binding: BindingRecord,
+): errors.ChannelError | null {
+  const ends = readEnds(operation, tables, binding);
+  if (ends === null) return checkBindingEnds(operation, tables, binding);
+  return ends.refusal ?? checkBinding(ends.source, binding);
 }
 
 function checkBinding({ type }: ExchangeRecord, binding: BindingRecord): errors.ChannelError | null {
@@ -247,18 +263,14 @@ interface BindingEnds {
 }
 
 /** Reads both ends of a binding. Returns null if either is missing. */
-function readEnds(
-  operation: Operation,
-  transaction: Transaction,
-  binding: BindingRecord,
-): BindingEnds | null {
-  const source = transaction.read(rabbitExchange, binding.source);
+function readEnds(operation: Operation, tables: TableReader, binding: BindingRecord): BindingEnds | null {
+  const source = tables.read(rabbitExchange, binding.source);
   if (source === undefined) return null;
   if (binding.destinationKind === 'exchange') {
-    const exchange = transaction.read(rabbitExchange, binding.destination);
+    const exchange = tables.read(rabbitExchange, binding.destination);
     return exchange === undefined ? null : { source, destination: exchange, refusal: null };
   }
-  const queue = transaction.read(rabbitQueue, binding.destination);
+  const queue = tables.read(rabbitQueue, binding.destination);
   if (queue === undefined) return null;
   const refusal = checkExclusivity(operation.context.vm, queue, operation.connection);
   return { source, destination: queue, refusal };
@@ -267,23 +279,23 @@ function readEnds(
 /** The error for the missing end of a binding. The source is checked first. */
 function checkBindingEnds(
   operation: Operation,
-  transaction: Transaction,
+  tables: TableReader,
   binding: BindingRecord,
 ): errors.ChannelError {
   const { source, destination, destinationKind } = binding;
-  if (transaction.read(rabbitExchange, source) === undefined) return errors.exchangeNotFound(source);
+  if (tables.read(rabbitExchange, source) === undefined) return errors.exchangeNotFound(source);
   if (destinationKind === 'exchange') return errors.exchangeNotFound(destination);
-  return checkHomeNode(operation, transaction, binding) ?? errors.queueNotFound(destination);
+  return checkHomeNode(operation, tables, binding) ?? errors.queueNotFound(destination);
 }
 
 function checkHomeNode(
   operation: Operation,
-  transaction: Transaction,
+  tables: TableReader,
   binding: BindingRecord,
 ): errors.ChannelError | null {
   if (binding.destinationKind === 'exchange') return null;
-  if (transaction.read(rabbitQueue, binding.destination) !== undefined) return null;
-  const durable = transaction.read(rabbitDurableQueue, binding.destination);
+  if (tables.read(rabbitQueue, binding.destination) !== undefined) return null;
+  const durable = tables.read(rabbitDurableQueue, binding.destination);
   if (durable === undefined) return null;
   operation.context.vm.markRule(BRK_14);
   return errors.homeNodeDown(durable);

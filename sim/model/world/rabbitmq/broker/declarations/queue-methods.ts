@@ -18,7 +18,7 @@ import { isReserved, RESERVED_PREFIX } from '../routing/exchange.ts';
 import type { Operation } from './operation.ts';
 import { checkArguments, checkExchangeName } from '../policies/queue-arguments.ts';
 import { findPolicy } from '../policies/policies.ts';
-import { checkExclusivity, getQueueType } from '../queue-facts.ts';
+import { checkExclusivity, getQueueType, isSkippedAsStopped } from '../queue-facts.ts';
 import { rabbitQueue, type QueueRecord } from '../queue-record.ts';
 import { getDefaultQueueType } from '../access/virtual-hosts.ts';
 import { tryOnQueue, type QueueAttempt } from './with-queue.ts';
@@ -247,6 +247,9 @@ export function deleteQueue(operation: Operation, method: QueueDelete): void {
     });
   };
   tryOnQueue(operation, name, requireOwnership(operation, attempt), (failure, error) => {
+    const record = context.database.read(rabbitQueue, name);
+    if (record !== undefined && isSkippedAsStopped(context, record))
+      return attempt(record, () => operation.refuse(error));
     // Deleting a missing queue succeeds. Of a queue without a process, only the records are deleted.
     if (failure === 'not_found') deleted(0);
     else if (failure === 'stopped' || failure === 'crashed') {

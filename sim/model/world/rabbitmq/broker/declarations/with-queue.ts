@@ -6,7 +6,7 @@ import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import * as errors from '../errors.ts';
 import type { NodeContext } from '../node-context.ts';
 import type { Operation } from './operation.ts';
-import { isReplicated } from '../queue-facts.ts';
+import { isReplicated, isSkippedAsStopped } from '../queue-facts.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../queue-record.ts';
 
 const { BRK_14, MIR_45 } = rulesByName;
@@ -38,6 +38,7 @@ export function tryOnQueue(
     const record = context.database.read(rabbitQueue, name);
     if (record === undefined) unavailable(...explainAbsence(context, name));
     else if (record.state === 'crashed') unavailable('crashed', errors.queueCrashed(name));
+    else if (isSkippedAsStopped(context, record)) unavailable('stopped', errors.queueStopped(name));
     else if (retriesLeft > 0) attempt(record, () => retry(record, retriesLeft));
     else if (record.state === 'stopped') unavailable('stopped', errors.queueStopped(name));
     else unavailable('timeout', errors.operationTimedOut(name));

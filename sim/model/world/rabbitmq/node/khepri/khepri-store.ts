@@ -32,7 +32,12 @@ import { bootKhepri, type Formation } from './boot.ts';
 import { groupOn } from './discovery.ts';
 import { changeGroup } from './member-change.ts';
 import { PeerMonitor } from './peer-monitor.ts';
-import { deleteQueuesOfLostNode, deleteNodeTransientQueues, recoverRecords } from './recovery.ts';
+import {
+  deleteQueuesOfAnnouncedNode,
+  deleteQueuesOfLostNode,
+  deleteNodeTransientQueues,
+  recoverRecords,
+} from './recovery.ts';
 import { waitForLock } from '../silent-peers.ts';
 
 const { KB_64 } = rulesByName;
@@ -223,7 +228,8 @@ export class OpenKhepri implements OpenStore, PresentStore {
   }
 
   peerUp(context: NodeContext, caller: ErlangProcess, peer: string, done: () => void): void {
-    deleteNodeTransientQueues(context, caller, peer, done, done);
+    if (context.config.deletesSilentTransientQueues) deleteQueuesOfAnnouncedNode(context, caller, peer, done);
+    else deleteNodeTransientQueues(context, caller, peer, done, done);
   }
 
   stopBoot(): void {}

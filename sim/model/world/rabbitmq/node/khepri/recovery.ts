@@ -2,20 +2,21 @@
  * Repairs the records of a node with Khepri at its boot and when another node comes back: queues whose process is gone
  * for good are deleted (K-31). Older versions also delete the queues of a node that is only unreachable (V40-6).
  */
-import { deleteQueueRecords, rabbitRoute } from '../../broker/routing/binding.ts';
+import { deleteQueueRecords } from '../../broker/routing/binding.ts';
 import { PREDECLARED_EXCHANGES, rabbitExchange, writeExchange } from '../../broker/routing/exchange.ts';
-import type { MissingBinding } from '../../broker/routing/missing-topology.ts';
+import { isStillRunning, listBindings } from '../../broker/declarations/running-queues.ts';
+import { askIfRunning } from '../../broker/running-nodes.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { recoverQueues } from '../../broker/declarations/recovery.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { Pid } from '../../../erlang/message.ts';
 import type { Vm } from '../../../erlang/vm.ts';
-import { listRecords, type Transaction } from '../../metadata/database.ts';
+import { listRecords } from '../../metadata/database.ts';
 import { queueDeleted } from '../../../records/cluster.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 
-const { K_15, K_31, V40_6 } = rulesByName;
+const { K_15, K_31, K_40, V40_6 } = rulesByName;
 
 /** Repairs the records inside `caller`. Calls `done` when the queues of this node have recovered. */
 export function recoverRecords(context: NodeContext, caller: ErlangProcess, done: () => void): void {
@@ -37,6 +38,35 @@ export function deleteNodeTransientQueues(
     if (dead.length > 0) context.vm.markRule(K_31);
     deleteDeadQueueRecords(context, caller, dead, () => 0, done, timedOut);
   });
+}
+
+/** Checks the transient queues of an announced peer in turn. Each counts as dead unless the peer answers (K-40). */
+export function deleteQueuesOfAnnouncedNode(
+  context: NodeContext,
+  caller: ErlangProcess,
+  node: string,
+  done: () => void,
+): void {
+  const { vm } = context;
+  const transient = listTransientQueues(context, node);
+  let because = 0;
+  const remove = (dead: readonly QueueRecord[]): void => {
+    if (dead.length > 0) vm.markRule(dead.some(isStillRunning) ? K_40 : K_31);
+    deleteDeadQueueRecords(context, caller, dead, () => because || vm.why.apart(node), done, done);
+  };
+  const checkFrom = (first: number): void => {
+    if (first === transient.length || !vm.netKernel.isConnected(node)) return remove(transient);
+    askIfRunning(caller, node, (isRunning) => {
+      if (!isRunning) {
+        because ||= transient[first]!.pid!.process.vm.why.now.outage || vm.why.apart(node);
+        return checkFrom(first + 1);
+      }
+      const listDead = (peer: Vm): readonly QueueRecord[] =>
+        transient.filter(({ pid }, at) => at < first || !peer.isProcessAlive(pid!));
+      caller.callNode(node, listDead, (dead) => remove(dead ?? transient));
+    });
+  };
+  checkFrom(0);
 }
 
 /** Deletes the transient queues of a node that went down. A queue counts as dead if its node does not answer. */
@@ -61,12 +91,16 @@ function askAboutTransientQueues(
   node: string,
   then: (transient: readonly QueueRecord[], alive?: readonly boolean[] | null) => void,
 ): void {
-  const transient = listRecords(context.database, rabbitQueue).filter(
-    ({ pid, durable, type }) => type === 'classic' && !durable && pid?.node === node,
-  );
+  const transient = listTransientQueues(context, node);
   if (transient.length === 0) return then([]);
   const areAlive = (vm: Vm): readonly boolean[] => transient.map(({ pid }) => vm.isProcessAlive(pid!));
   caller.callNode(node, areAlive, (alive) => then(transient, alive));
+}
+
+function listTransientQueues({ database }: NodeContext, node: string): readonly QueueRecord[] {
+  return listRecords(database, rabbitQueue).filter(
+    ({ pid, durable, type }) => type === 'classic' && !durable && pid?.node === node,
+  );
 }
 
 function deleteDeadQueueRecords(
@@ -90,9 +124,10 @@ function deleteDeadQueueRecords(
     ({ deleted, bindings }) => {
       for (const missing of bindings) context.missingTopology?.missBinding(missing);
       const { journal } = context.vm.simulation;
+      const liveDeletion = context.config.deletesSilentTransientQueues ? 'node_silent' : 'node_unreachable';
       for (const record of deleted) {
         const { name, pid } = record;
-        const why = isStillRunning(record) ? 'node_unreachable' : 'node_down';
+        const why = isStillRunning(record) ? liveDeletion : 'node_down';
         journal.record(queueDeleted, {
           queue: context.queueId(name),
           node: pid!.node,
@@ -104,23 +139,6 @@ function deleteDeadQueueRecords(
     },
     timedOut,
   );
-}
-
-/** True if the queue's process lives, although its node cannot be reached. For records only. */
-function isStillRunning({ pid }: QueueRecord): boolean {
-  return pid !== null && pid.process.alive && pid.process.vm.isAlive;
-}
-
-/** The bindings of these queues, so that records can tell which queue a later message has missed. */
-function listBindings(transaction: Transaction, queues: readonly QueueRecord[]): readonly MissingBinding[] {
-  if (queues.length === 0) return [];
-  const names = new Set(queues.map(({ name }) => name));
-  return transaction.keys(rabbitRoute).flatMap((key) => {
-    const binding = transaction.read(rabbitRoute, key)!;
-    const exchangeType = transaction.read(rabbitExchange, binding.source)?.type;
-    const isOfQueue = binding.destinationKind === 'queue' && names.has(binding.destination);
-    return isOfQueue && exchangeType !== undefined ? [{ binding, exchangeType }] : [];
-  });
 }
 
 /** Adds the predeclared exchanges to a new store. All other exchanges are still in the store (K-1). */

@@ -7,6 +7,7 @@ import { deleteQueueRecords } from '../../broker/routing/binding.ts';
 import {
   declarationTimedOut,
   homeNodeDown,
+  CHANNEL_CRASHED,
   QUEUE_DELETION_TIMED_OUT,
   queueInUse,
   queueNotEmpty,
@@ -14,6 +15,7 @@ import {
   type ChannelError,
 } from '../../broker/errors.ts';
 import { castToAll } from '../../broker/delegates/fan-out.ts';
+import { isSkippedAsStopped } from '../../broker/queue-facts.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import type {
@@ -50,7 +52,7 @@ import { QueueSupervisor } from './queue-supervisor.ts';
 import { asksForVersion2, chooseStorage, readStorageVersion } from './storage.ts';
 import { getLeaderPid, getMirrors } from './mirror-lists.ts';
 
-const { C4_13, U_41, CLU_22, MIR_20, MIR_23, MIR_46 } = rulesByName;
+const { C4_13, C4_27, U_41, CLU_22, MIR_20, MIR_23, MIR_46 } = rulesByName;
 
 const DELETE_POLL_US = 100_000;
 
@@ -149,6 +151,8 @@ class ClassicQueueType implements QueueType {
     for (;;) {
       const record = context.database.read(rabbitQueue, name);
       if (record === undefined) return { messageCount: 0 };
+      if (isSkippedAsStopped(context, record))
+        return yield* wait<DeleteResult>((deleted) => this.deleteStopped(context, caller, record, deleted));
       const leaders = record.pid === null ? [] : [record.pid];
       const isLeaderAlive = yield* wait<boolean>((known) => anyAlive(context, caller, leaders, known));
       if (isLeaderAlive)
@@ -161,6 +165,21 @@ class ClassicQueueType implements QueueType {
     }
     if (options.ifEmpty) return queueNotEmpty(name);
     return yield* wait<DeleteResult>((deleted) => this.deleteAbandoned(context, caller, name, deleted));
+  }
+
+  /** Deletes a stopped queue unconditionally, if the VM of its node answers (C4-27). */
+  private deleteStopped(
+    context: NodeContext,
+    caller: ErlangProcess,
+    { name, pid }: QueueRecord,
+    done: (result: DeleteResult) => void,
+  ): void {
+    context.vm.markRule(C4_27);
+    const answered = (hasAnswered = false): void => {
+      if (hasAnswered) this.deleteAbandoned(context, caller, name, done);
+      else done({ ...CHANNEL_CRASHED, queue: name });
+    };
+    caller.callNode(pid!.node, () => true, answered);
   }
 
   purge(

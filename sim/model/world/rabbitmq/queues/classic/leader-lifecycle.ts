@@ -6,10 +6,8 @@
 import { deleteQueueRecords } from '../../broker/routing/binding.ts';
 import { haveSameSettings } from '../../broker/policies/queue-settings.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
-import type { NodeContext } from '../../broker/node-context.ts';
 import type { Transaction } from '../../metadata/database.ts';
 import type { CallFrom, ExitReason, Message } from '../../../erlang/message.ts';
-import { TaskProcess } from '../../../erlang/task-process.ts';
 import {
   formerPolicyApplied,
   queueDeclared,
@@ -18,7 +16,6 @@ import {
   queuePrioritised,
   queueRecovered,
   queueUp,
-  type QueueDeletion,
 } from '../../../records/cluster.ts';
 import type { CopyLoss } from '../../../records/messages.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
@@ -30,6 +27,7 @@ import type { InitAnswer, QueueCall } from './leader-messages.ts';
 import type { MirroredLeader, Promotion } from './mirroring.ts';
 import { QueueIndex } from './queue-index.ts';
 import { QueueLimits } from './queue-limits.ts';
+import { removeRecord } from './record-removal.ts';
 import { endReplica, type ReplicaEnd } from './replica-end.ts';
 import { cite, type CitedSettings } from '../../../records/reasons.ts';
 import type { RecordNumber } from '../../../../kernel/record-values.ts';
@@ -276,7 +274,7 @@ export class LeaderLifecycle {
         context.vm.markRule(C4_14);
         then();
         process.exit('normal');
-        return removeRecord(context, leader.declared.name, why, ended);
+        return removeRecord(context, leader.declared, why, ended);
       }
       context.database.transaction(
         process,
@@ -364,37 +362,4 @@ export class LeaderLifecycle {
     const down = journal.record(queueDown, { queue, node, why, because: context.vm.why.ended(process) });
     cite(journal, down, 'queue', journal.text(queue), { ...obstacles, type: 'classic' });
   }
-}
-
-/**
- * Removes the record of a queue whose process has ended without being deleted by a user. Tries again until there is a
- * majority. Publishes to the queue are refused meanwhile (C4-14). `ended` is the record that says how the process
- * ended.
- */
-function removeRecord(
-  context: NodeContext,
-  queue: string,
-  why: QueueDeletion,
-  ended: RecordNumber,
-  task = new TaskProcess(context.vm, 'queue_record_remover'),
-): void {
-  context.database.transaction(
-    task,
-    { locks: [`${rabbitQueue.name}/${queue}`] },
-    (transaction) => {
-      // The queue may have been deleted meanwhile, and a new one declared under the same name.
-      if (transaction.read(rabbitQueue, queue)?.pid?.process.alive === false)
-        deleteQueueRecords(transaction, queue);
-    },
-    () => {
-      context.vm.simulation.journal.record(queueDeleted, {
-        queue: context.queueId(queue),
-        node: context.node,
-        why,
-        because: ended,
-      });
-      task.finish();
-    },
-    () => removeRecord(context, queue, why, ended, task),
-  );
 }

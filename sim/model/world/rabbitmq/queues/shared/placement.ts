@@ -3,6 +3,7 @@
  */
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { PLACEMENT_TAG } from '../../../../catalog/versions/defaults.ts';
+import { excludeDrained } from '../../broker/connections/maintenance.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 
@@ -96,7 +97,10 @@ export function isBalanced(
   );
 }
 
-/** The running node that leads the fewest queues. `findLeader` gives the node that leads a queue of this type. */
+/**
+ * The running node that leads the fewest queues, if possible not one under maintenance. `findLeader` gives the node
+ * that leads a queue of this type.
+ */
 export function findLeastLeading(
   { node, database }: NodeContext,
   members: readonly string[],
@@ -104,8 +108,10 @@ export function findLeastLeading(
 ): string {
   const leaders = [...database.entries(rabbitQueue)].flatMap(([, record]) => findLeader(record) ?? []);
   const running = members.filter((name) => database.isRunning(name));
-  const counts = countFor(running, leaders);
-  return running.toSorted((a, b) => counts.get(a)! - counts.get(b)!)[0] ?? node;
+  const serving = excludeDrained(database, running);
+  const candidates = serving.length > 0 ? serving : running;
+  const counts = countFor(candidates, leaders);
+  return candidates.toSorted((a, b) => counts.get(a)! - counts.get(b)!)[0] ?? node;
 }
 
 function countFor(names: readonly string[], found: readonly string[]): ReadonlyMap<string, number> {

@@ -3,12 +3,18 @@
  * position of each consumer. It publishes to the last known writer. When it hears of a new writer, it sends unconfirmed
  * publishes again (S4-3). If it hears of none, they stay unconfirmed (S4-8).
  */
-import { preconditionFailed, formatQueue, type ChannelError } from '../../broker/errors.ts';
+import {
+  CHANNEL_CRASHED,
+  streamNotFound,
+  preconditionFailed,
+  formatQueue,
+  type ChannelError,
+} from '../../broker/errors.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 import type { ChannelPort, ConsumeRequest, Delivery, QueueDelivery } from '../../broker/queue-type.ts';
 import type { Pid } from '../../../erlang/message.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
-import { resendRenumbered } from '../../../records/cluster.ts';
+import { deletedWriterUsed, resendRenumbered, streamReaderCrashed } from '../../../records/cluster.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { findMemberPid, type MovedTo, type RegisterListener } from './coordinator-state.ts';
 import type { StreamCoordinator } from './coordinator.ts';
@@ -18,10 +24,12 @@ import { readStored } from './stored-message.ts';
 import { StreamCursor } from './stream-cursor.ts';
 import { getStreamIdentity } from './stream-identity.ts';
 
-const { S4_3, S4_4, S4_9, S4_10, S4_12, S4_22, S4_23, S4_26 } = rulesByName;
+const { S4_3, S4_4, S4_9, S4_10, S4_12, S4_22, S4_23, S4_26, S4_35, S4_38 } = rulesByName;
 
 /** Number of unconfirmed publishes at which the channel stops reading (`stream_messages_soft_limit`). */
 const SOFT_LIMIT = 256;
+
+type RegistrationFailure = 'coordinator_unavailable' | 'stream_not_found';
 
 export class ChannelStream implements LogReaders {
   readonly id: string;
@@ -34,6 +42,9 @@ export class ChannelStream implements LogReaders {
   /** Publishes that wait until the coordinator knows the channel; null afterwards. */
   private waiting: Delivery[] | null = [];
   private isRegistering = false;
+  /** The record of why the member on this node last restarted, or 0. */
+  private restartCause = 0;
+  private hasOutlivedStream = false;
   private nextSequence = 1;
   private readonly open = new Map<number, Delivery>();
   private readonly cursors = new Map<string, StreamCursor>();
@@ -61,16 +72,21 @@ export class ChannelStream implements LogReaders {
     return this.cursors.size > 0;
   }
 
-  /** Registers with the coordinator, before any publish or consumer. The result is false if it does not answer. */
-  register(then: (isKnown: boolean) => void): void {
-    if (this.waiting === null) return then(true);
+  get isRegistered(): boolean {
+    return this.waiting === null;
+  }
+
+  /** Registers with the coordinator, before any publish or consumer. The result is null on success. */
+  register(then: (failure: RegistrationFailure | null) => void): void {
+    if (this.waiting === null) return then(null);
     this.isRegistering = true;
     this.listen('writer', (answer) => {
       this.isRegistering = false;
       const waiting = this.waiting ?? [];
-      this.waiting = answer === null ? [] : null;
-      if (answer !== null) for (const delivery of waiting) this.publish(delivery);
-      then(answer !== null);
+      this.waiting = answer === 'ok' ? null : [];
+      if (answer !== 'ok') return then(answer === null ? 'coordinator_unavailable' : 'stream_not_found');
+      for (const delivery of waiting) this.publish(delivery);
+      then(null);
     });
   }
 
@@ -89,10 +105,11 @@ export class ChannelStream implements LogReaders {
 
   registerPublisher(): void {
     if (this.waiting === null || this.isRegistering) return;
-    this.register((isKnown) => {
-      // No member of the coordinator answers. This error closes the client's connection.
+    this.register((failure) => {
+      if (failure === null) return;
+      // Either error closes the client's connection.
       const text = `Stream coordinator unavailable for ${formatQueue(this.queue)}`;
-      if (!isKnown) this.port.failed?.({ code: 506, text });
+      this.port.failed?.(failure === 'stream_not_found' ? streamNotFound(this.queue) : { code: 506, text });
     });
   }
 
@@ -112,6 +129,16 @@ export class ChannelStream implements LogReaders {
     context.vm.why.noteSlowdown(process);
     this.isSlow = true;
     this.flowChanged();
+  }
+
+  /** Records the first publish that is routed to a successor of this stream, and still sent to its writer (S4-38). */
+  noteRoute(record: QueueRecord): void {
+    if (this.hasOutlivedStream || getStreamIdentity(record).id === this.id) return;
+    this.hasOutlivedStream = true;
+    const { context } = this.port;
+    context.vm.markRule(S4_38);
+    const queue = context.queueId(this.queue);
+    context.vm.simulation.journal.record(deletedWriterUsed, { queue, node: context.node });
   }
 
   private write(sequence: number, { message }: Delivery): void {
@@ -215,9 +242,11 @@ export class ChannelStream implements LogReaders {
     const { queue, port } = this;
     const { consumerTag } = cursor;
     const queuePid = port.process.pid;
-    const wholeChunks = port.context.config.streamsSendWholeChunks;
+    const { config } = port.context;
+    const wholeChunks = config.streamsSendWholeChunks;
     const deliveries: QueueDelivery[] = [];
-    for (let taken = cursor.take(wholeChunks); taken !== undefined; taken = cursor.take(wholeChunks)) {
+    for (let taken = cursor.take(config); taken !== undefined; taken = cursor.take(config)) {
+      if (taken === 'file_closed') return this.crash();
       const { entry, offset: messageId } = taken;
       const message = readStored(port.context, entry.message, messageId);
       deliveries.push({ queue, consumerTag, queuePid, messageId, redelivered: false, message });
@@ -228,10 +257,24 @@ export class ChannelStream implements LogReaders {
     if (cursor.credit > 0) this.awaitMore(cursor);
   }
 
+  private crash(): void {
+    const { context } = this.port;
+    context.vm.markRule(S4_35);
+    this.cursors.clear();
+    const because = context.vm.simulation.journal.record(streamReaderCrashed, {
+      queue: context.queueId(this.queue),
+      node: context.node,
+      because: this.restartCause,
+    });
+    this.port.failed?.({ ...CHANNEL_CRASHED, because });
+  }
+
   private awaitMore(cursor: StreamCursor): void {
     if (this.local === null || !cursor.isToListen()) return;
     const { process } = this.port;
-    const listen: Listen = { type: 'stream_listen', pid: process.pid, offset: cursor.next };
+    // A member knows a committed chunk by its first offset.
+    const offset = this.local.log.chunkAt(cursor.next)?.id ?? cursor.next;
+    const listen: Listen = { type: 'stream_listen', pid: process.pid, offset };
     process.send(this.local.pid, listen);
   }
 
@@ -243,6 +286,7 @@ export class ChannelStream implements LogReaders {
     const { process } = news.pid;
     if (!(process instanceof LogMember) || process === this.local) return;
     this.port.context.vm.markRule(S4_12);
+    this.restartCause = this.local?.explainEnd() ?? 0;
     this.local = process;
     process.readBy(this);
     for (const cursor of this.cursors.values()) {

@@ -108,7 +108,7 @@ export type StreamCommand = LogCommand & { readonly stream: string } & (
     | { readonly kind: 'delete_stream' }
     | { readonly kind: 'restart_stream'; readonly preferred: string | null }
     | { readonly kind: 'add_replica' | 'delete_replica'; readonly node: string }
-    | { readonly kind: 'update_config'; readonly retention: StreamRetention }
+    | { readonly kind: 'update_config'; readonly retention: Partial<StreamRetention> }
     | ({ readonly kind: 'member_started'; readonly pid: LogMemberPid } & ActionOf)
     | ({
         readonly kind: 'member_stopped';

@@ -3,6 +3,7 @@ import type { NodeContext } from '../../broker/node-context.ts';
 import type { ReplicaMetrics } from '../../broker/queue-type.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { CallFrom, ExitReason, Message, Pid } from '../../../erlang/message.ts';
+import { Priority } from '../../../../kernel/simulation.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { type Chunk, StreamLog } from './stream-log.ts';
 import type { Listen, LogMemberCall, LogSpec, StreamOffset } from './log-messages.ts';
@@ -11,7 +12,10 @@ import type { StreamCursor } from './stream-cursor.ts';
 import { StreamRecords } from './stream-records.ts';
 import { StreamSpace } from './stream-space.ts';
 
-const { S4_15 } = rulesByName;
+const { S4_15, S4_36, S4_37 } = rulesByName;
+
+/** `retention_eval_interval` */
+const AGE_CHECK_INTERVAL_US = 3_600_000_000;
 
 /** A channel on the same node whose consumers read the log. */
 export interface LogReaders {
@@ -32,6 +36,8 @@ export abstract class LogMember<in Own extends Message = never> extends ErlangPr
   committed = -1;
   retention: StreamRetention;
   protected readonly records: StreamRecords;
+  private readonly checksAgeHourly: boolean;
+  private ageTimer = 0;
   private listeners: Listen[] = [];
   private readonly channels = new Set<LogReaders>();
 
@@ -41,6 +47,7 @@ export abstract class LogMember<in Own extends Message = never> extends ErlangPr
     this.stream = stream;
     this.epoch = epoch;
     this.retention = retention;
+    this.checksAgeHourly = context.config.checksStreamAgeHourly;
     this.log = StreamLog.open(context.vm.disk, stream, queue);
     StreamSpace.watch(context.vm, this.log);
     this.records = new StreamRecords(context, queue, role === 'writer' ? '' : 'replicate');
@@ -48,12 +55,19 @@ export abstract class LogMember<in Own extends Message = never> extends ErlangPr
   }
 
   protected override onExit(_reason: ExitReason): void {
+    this.cancelTimer(this.ageTimer);
     this.records.memberEnded();
   }
 
   override perish(): void {
+    this.cancelTimer(this.ageTimer);
     this.records.memberEnded();
     super.perish();
+  }
+
+  /** The record of why this member has ended, or 0. */
+  explainEnd(): number {
+    return this.vm.why.acts(this);
   }
 
   /** Adds a channel to the readers that `metrics` counts. */
@@ -87,9 +101,27 @@ export abstract class LogMember<in Own extends Message = never> extends ErlangPr
   }
 
   protected append(chunk: Chunk): void {
+    const startsSegment = this.log.isSegmentFull(this.retention);
     const gone = this.log.append(chunk, this.retention, this.vm.systemTimeUs);
     this.records.stored(chunk);
     this.giveUp(gone);
+    if (startsSegment) this.scheduleAgeCheck();
+  }
+
+  protected applyRetention(): void {
+    this.giveUp(this.log.retain(this.retention, this.vm.systemTimeUs));
+    this.scheduleAgeCheck();
+  }
+
+  private scheduleAgeCheck(): void {
+    this.cancelTimer(this.ageTimer);
+    this.ageTimer = 0;
+    if (!this.checksAgeHourly || this.retention.maxAgeUs === null || this.log.segmentCount === 1) return;
+    this.ageTimer = this.vm.simulation.after(AGE_CHECK_INTERVAL_US, Priority.timer, () => {
+      this.ageTimer = 0;
+      this.vm.markRule(S4_37);
+      this.deliverUrgent(() => this.applyRetention());
+    });
   }
 
   private giveUp(gone: readonly Chunk[]): void {
@@ -116,8 +148,9 @@ export abstract class LogMember<in Own extends Message = never> extends ErlangPr
 
   protected override handleCall(request: LogMemberCall, from: CallFrom<LogMemberCall>): void {
     if (request.type === 'update_retention') {
-      this.retention = request.retention;
-      this.giveUp(this.log.retain(this.retention, this.vm.systemTimeUs));
+      this.vm.markRule(S4_36);
+      this.retention = { ...request.retention, segmentBytes: this.retention.segmentBytes };
+      this.applyRetention();
     }
     this.reply(from, 'ok');
   }

@@ -58,6 +58,17 @@ export class Replica extends LogMember<ReplicaMailbox> {
     this.startTimer(drawSchedulingUs(this.vm), BEGIN);
   }
 
+  /** A replica also ends with its writer. */
+  override explainEnd(): number {
+    const { why } = this.vm;
+    return (
+      super.explainEnd() ||
+      why.gone(this.writer) ||
+      why.acts(this.writer.process) ||
+      this.writer.process.vm.why.now.outage
+    );
+  }
+
   protected override costUs(message: Incoming<ReplicaMailbox, LogMemberCall>): number {
     if (message.type !== 'stream_chunk') return 0;
     return CHUNK_US + ENTRY_US * message.chunk.entries.length;

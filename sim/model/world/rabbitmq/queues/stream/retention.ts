@@ -1,6 +1,6 @@
 /**
- * Limits for the size and the age of a stream (S4-15). They are applied when a new segment begins. Only whole segments
- * are deleted, and the last segment always stays.
+ * Limits for the size and the age of a stream (S4-15). Only whole segments are deleted, and the last segment always
+ * stays.
  */
 import { parseAgeUs } from '../../../../catalog/versions/max-age.ts';
 import type { FieldValue } from '../../broker/amqp/basic-message.ts';

@@ -90,7 +90,7 @@ export function applyCommand(
     case 'delete_replica':
       return removeReplica(stream, command.node);
     case 'update_config':
-      return { ...stream, retention: command.retention };
+      return { ...stream, retention: { ...stream.retention, ...command.retention } };
     case 'member_started':
       return handleStarted(stream, command);
     case 'member_stopped':

@@ -11,12 +11,12 @@ import type { QueueRecord } from '../../broker/queue-record.ts';
 import type {
   ChannelPort,
   ConsumeRequest,
+  Delivery,
   NotForClient,
   QueueClient,
   SettleOperation,
 } from '../../broker/queue-type.ts';
 import type { Pid } from '../../../erlang/message.ts';
-import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { ChannelClient } from '../shared/channel-client.ts';
 import { ChannelStream } from './channel-stream.ts';
@@ -46,6 +46,14 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
     this.client(queue).registerPublisher();
   }
 
+  override deliver(queues: readonly QueueRecord[], delivery: Delivery): void {
+    for (const record of queues) {
+      const stream = this.client(record);
+      stream.noteRoute(record);
+      stream.publish(delivery);
+    }
+  }
+
   consume(
     queue: QueueRecord,
     spec: ConsumeRequest,
@@ -62,10 +70,10 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
       return done(refusal);
     }
     const stream = this.client(queue);
-    stream.register((isKnown) => {
-      if (isKnown) return stream.consume(spec, credit, done);
-      // No member of the coordinator answers. This error ends the channel's process.
-      done({ code: 541, text: `{coordinator_unavailable,${formatQueue(queue.name)}}` });
+    stream.register((failure) => {
+      if (failure === null) return stream.consume(spec, credit, done);
+      // This error ends the channel's process.
+      done({ code: 541, text: `{${failure},${formatQueue(queue.name)}}` });
     });
   }
 
@@ -117,10 +125,17 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
   }
 
   protected client(record: QueueRecord): ChannelStream {
-    const { port, coordinator } = this;
-    const create = (): ChannelStream =>
-      new ChannelStream(port, coordinator, record, () => this.flowChanged());
-    return getOrInsert(this.clients, getStreamIdentity(record).id, create);
+    const known = this.clients.get(getStreamIdentity(record).id) ?? this.findPredecessor(record);
+    if (known !== undefined) return known;
+    const stream = new ChannelStream(this.port, this.coordinator, record, () => this.flowChanged());
+    this.clients.set(stream.id, stream);
+    return stream;
+  }
+
+  /** The client of an earlier stream of this name, whose deletion the channel has not heard of (S4-38). */
+  private findPredecessor({ name }: QueueRecord): ChannelStream | undefined {
+    if (!this.port.context.config.keepsDeletedStreamWriter) return undefined;
+    return [...this.clients.values()].find(({ queue, isRegistered }) => queue === name && isRegistered);
   }
 }
 

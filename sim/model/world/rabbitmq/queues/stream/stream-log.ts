@@ -55,7 +55,7 @@ const PREFIX = 'stream/';
 /** Number of chunks at which a segment is full, whatever its size (`DEFAULT_MAX_SEGMENT_SIZE_C`). */
 const SEGMENT_CHUNKS = 256_000;
 
-class StreamSegment {
+export class StreamSegment {
   readonly chunks: Chunk[] = [];
   bytes = 0;
   bodyBytes = 0;
@@ -64,6 +64,12 @@ class StreamSegment {
     this.chunks.push(chunk);
     this.bytes += chunk.bytes;
     this.bodyBytes += chunk.bodyBytes;
+  }
+
+  /** The chunk that contains this offset. The first chunk for an earlier offset; undefined for a later one. */
+  chunkAt(offset: number): Chunk | undefined {
+    const chunk = findLastWhere(this.chunks, ({ id }) => id <= offset) ?? this.chunks[0];
+    return chunk !== undefined && offset < chunk.end ? chunk : undefined;
   }
 }
 
@@ -143,10 +149,13 @@ export class StreamLog implements SizedFile {
 
   /** The chunk that contains this offset. The first chunk if the offset was deleted; undefined after the end. */
   chunkAt(offset: number): Chunk | undefined {
+    return this.segmentAt(offset).chunkAt(offset);
+  }
+
+  /** The segment that contains this offset, or else the nearest one. */
+  segmentAt(offset: number): StreamSegment {
     const segment = findLastWhere(this.segments, ({ chunks }) => (chunks[0]?.id ?? Infinity) <= offset);
-    const { chunks } = segment ?? this.segments[0]!;
-    const chunk = findLastWhere(chunks, ({ id }) => id <= offset) ?? chunks[0];
-    return chunk !== undefined && offset < chunk.end ? chunk : undefined;
+    return segment ?? this.segments[0]!;
   }
 
   /** The first chunk that was written at or after this time. */
@@ -169,11 +178,17 @@ export class StreamLog implements SizedFile {
 
   // --- writing -----------------------------------------------------------------------------------------------
 
+  /** True if the next chunk starts a new segment. */
+  isSegmentFull({ segmentBytes }: StreamRetention): boolean {
+    const { bytes, chunks } = this.segments.at(-1)!;
+    return bytes >= segmentBytes || chunks.length >= SEGMENT_CHUNKS;
+  }
+
   /** Adds a chunk. If that starts a new segment, returns the chunks that the retention settings then delete (S4-15). */
   append(chunk: Chunk, retention: StreamRetention, nowUs: number): readonly Chunk[] {
     let segment = this.segments.at(-1)!;
     let gone: readonly Chunk[] = [];
-    if (segment.bytes >= retention.segmentBytes || segment.chunks.length >= SEGMENT_CHUNKS) {
+    if (this.isSegmentFull(retention)) {
       this.segments.push((segment = new StreamSegment()));
       gone = this.retain(retention, nowUs);
     }

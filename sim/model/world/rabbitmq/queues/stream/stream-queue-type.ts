@@ -25,6 +25,7 @@ import type {
   QueueType,
   StatisticsResult,
 } from '../../broker/queue-type.ts';
+import { findRunningNodes } from '../../broker/running-nodes.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { Pid } from '../../../erlang/message.ts';
 import type { Vm } from '../../../erlang/vm.ts';
@@ -110,10 +111,13 @@ class StreamQueueType implements QueueType {
     context.vm.markRule(S4_1);
     const refusal = checkStreamProperties(record);
     if (refusal !== null) return done(refusal);
-    const nodes = placeStream(context, record);
-    const id = `${record.name}_${context.vm.simulation.nowUs}_${this.safety.newCluster()}`;
-    const wanted: QueueRecord = { ...record, typeState: { id, nodes } };
-    createQueue(context, caller, wanted, () => this.begin(context, caller, wanted, done), done);
+    // A silent node that is not declared down yet delays the declaration (CLU-30).
+    findRunningNodes(context, caller, () => {
+      const nodes = placeStream(context, record);
+      const id = `${record.name}_${context.vm.simulation.nowUs}_${this.safety.newCluster()}`;
+      const wanted: QueueRecord = { ...record, typeState: { id, nodes } };
+      createQueue(context, caller, wanted, () => this.begin(context, caller, wanted, done), done);
+    });
   }
 
   /** Starts a declared stream. The declaration fails if the coordinator has no majority (S4-16). */
@@ -195,7 +199,9 @@ class StreamQueueType implements QueueType {
 
   policyChanged(context: NodeContext, _caller: ErlangProcess, record: QueueRecord, done: () => void): void {
     const { id: stream } = getStreamIdentity(record);
-    this.coordinator(context).tell({ kind: 'update_config', stream, retention: readRetention(record) });
+    const { segmentBytes, ...limits } = readRetention(record);
+    const retention = context.config.fixesStreamSegmentSize ? limits : { ...limits, segmentBytes };
+    this.coordinator(context).tell({ kind: 'update_config', stream, retention });
     done();
   }
 

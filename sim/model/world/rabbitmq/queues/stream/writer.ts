@@ -137,6 +137,12 @@ export class Writer extends LogMember<WriterMailbox> {
     this.depth.note(this.log.length, 0);
   }
 
+  protected override applyRetention(): void {
+    this.count();
+    super.applyRetention();
+    this.depth.note(this.log.length, 0);
+  }
+
   get liveReaders(): Pid<typeof MORE>[] {
     return this.readers.filter((reader) => this.vm.isProcessAlive(reader));
   }

@@ -1,0 +1,57 @@
+/** Removes a queue's record from Khepri after its process has ended without being deleted by a user. */
+import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../../kernel/record-values.ts';
+import { TaskProcess } from '../../../erlang/task-process.ts';
+import { queueDeleted, type QueueDeletion } from '../../../records/cluster.ts';
+import { isStillRunning, listBindings } from '../../broker/declarations/running-queues.ts';
+import type { NodeContext } from '../../broker/node-context.ts';
+import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
+import { deleteQueueRecords } from '../../broker/routing/binding.ts';
+import type { Transaction } from '../../metadata/database.ts';
+
+const { K_39 } = rulesByName;
+
+/**
+ * Tries until there is a majority. Publishes to the queue are refused meanwhile (C4-14), and another queue may have the
+ * name by then (K-39). `ended` is the record that says how the process ended.
+ */
+export function removeRecord(
+  context: NodeContext,
+  { name, exclusiveOwner }: QueueRecord,
+  why: QueueDeletion,
+  ended: RecordNumber,
+): void {
+  const { vm, config, database } = context;
+  const task = new TaskProcess(vm, 'queue_record_remover');
+  const goesByName =
+    exclusiveOwner === null ? config.queuesRemovedByName !== 'none' : config.queuesRemovedByName === 'all';
+  const noteDeletion = (node: string, how: QueueDeletion): void => {
+    vm.simulation.journal.record(queueDeleted, {
+      queue: context.queueId(name),
+      node,
+      why: how,
+      because: ended,
+    });
+  };
+  let hasMetSuccessor = false;
+  const remove = (transaction: Transaction): void => {
+    const present = transaction.read(rabbitQueue, name);
+    if (present === undefined) return;
+    if (present.pid === null || isStillRunning(present)) {
+      hasMetSuccessor = true;
+      if (!goesByName) return;
+      // Recorded here, because an attempt that has timed out can still be applied. Khepri runs each only once.
+      vm.markRule(K_39);
+      for (const missing of listBindings(transaction, [present]))
+        context.missingTopology?.missBinding(missing);
+      noteDeletion(present.pid?.node ?? context.node, 'late_removal');
+    }
+    deleteQueueRecords(transaction, name);
+  };
+  const removed = (): void => {
+    if (!hasMetSuccessor) noteDeletion(context.node, why);
+    task.finish();
+  };
+  const attempt = (): void => database.transaction(task, { locks: [] }, remove, removed, attempt);
+  attempt();
+}
