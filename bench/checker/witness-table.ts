@@ -187,6 +187,7 @@ export const WITNESSES = {
   transient_unroutable: 'test/checker/hard-cases/unrouted-beside-a-partition.yaml',
   queue_gone: 'scenarios/hazards/HAZ-24-queue-goes-with-its-user.yaml',
   not_heard_of: 'scenarios/hazards/HAZ4-03-other-node-has-not-heard.yaml',
+  queue_on_other_side: 'test/recordings/clauses/more/n8-leader-placed-across-a-split-brain.yaml',
   cut_off_from_metadata: 'scenarios/hazards/HAZ4-04-cut-off-node-routes-as-of-old.yaml',
   unbound: 'test/core/analysis/why/message-fates/witnesses/unbound.yaml',
   unroutable: 'scenarios/seeds/temporary-queue.yaml',

@@ -130,7 +130,7 @@ BRK-43 Transactions
   A commit routes the publishes in the transaction and replies once all replicas have confirmed them. It is not atomic across queues.
   rabbit_channel:handle_method/3 (tx.commit), rabbit_channel:maybe_complete_tx/1
 BRK-44 An alarm on one node blocks publishers on every node
-  A memory or disk alarm on any node blocks publishing connections on all nodes that it is connected to, until the alarm clears.
+  A memory or disk alarm on any node blocks publishing connections on all nodes that it is connected to, until the alarm clears. That includes the other side of a split-brain, once the network has healed.
   vm_memory_monitor, rabbit_disk_monitor, rabbit_alarm:handle_event/2
 BRK-45 The broker does not read from a blocked connection
   During an alarm, the broker stops reading from a connection as soon as it publishes. It then receives no acks or heartbeats from that connection either, but keeps delivering to it.

@@ -4,10 +4,10 @@ CLU-1 Members, running nodes and alive nodes
   A member is a node in the Mnesia schema. A running node shares a running Mnesia cluster with the node that is asking. An alive node only has a distribution connection to it. Placement and promotion consider running nodes; partition handling strategies consider alive nodes.
   rabbit_nodes:all_running/0, rabbit_node_monitor:alive_nodes/1
 CLU-2 A node loses its data when it joins a cluster
-  To join a cluster, the application must be stopped on the joining node and running on the target. The joining node loses its queues, messages and definitions, and copies the cluster's metadata.
+  To join a cluster, the application must be running on the target and stopped on the joining node; from 3.13 on, the command stops and restarts it. The joining node loses its queues, messages and definitions, and copies the cluster's metadata.
   rabbit_mnesia:join_cluster/2
 CLU-3 When a join fails
-  A join fails, each time with a different error, if the application is running on the node, the target is unreachable or has a different cookie, the node is the last disc node of another cluster, only one side lists the other as a member, or the versions are incompatible. Rejoining as an existing member succeeds, with a note that the node is already a member.
+  A join fails, each time with a different error, if the application is running on the node (before 3.13), the target is unreachable or has a different cookie, the node is the last disc node of another cluster, only one side lists the other as a member, or the versions are incompatible. Rejoining as an existing member succeeds, with a note that the node is already a member.
   rabbit_mnesia:join_cluster/2, rabbit_mnesia:check_consistency/5, rabbit_feature_flags
 CLU-4 A booting node checks that it is still a member
   A booting node queries the members that it can reach. If one of them is running Mnesia and does not list the node, the boot fails with "inconsistent_cluster".
@@ -16,7 +16,7 @@ CLU-5 Disc nodes and RAM nodes
   A RAM node keeps metadata in memory only and fetches it from a peer at boot, so it cannot start on its own. Both node types store messages on disk.
   rabbit_mnesia:init_db/3, rabbit_table:create_local_copy/2
 CLU-6 "reset" and "force_reset"
-  "reset" leaves the cluster and then wipes the node. "force_reset" wipes the node without notifying its peers, so they still list it as a member.
+  "reset" leaves the cluster, which moves or deletes the node's durable classic queues as forgetting it does, and then wipes the node. "force_reset" wipes the node without notifying its peers, so they still list it as a member.
   rabbit_mnesia:reset/0, rabbit_mnesia:force_reset/0
 CLU-7 Which metadata survives a full cluster shutdown
   Definitions are stored on disk and survive a full shutdown. The runtime records of queues, exchanges, bindings and ring membership are held in memory and rebuilt on boot. A durable queue can therefore be defined but absent.

@@ -37,7 +37,7 @@ BRK-73 Rejecting an unknown delivery crashes a classic queue with a dead-letter 
   A channel keeps its deliveries when their queue is deleted or fails over, and settles them with the new queue process once it has used that (MIR-39). If it rejects one without requeue, and no message of that number is unacknowledged, the queue crashes. It restarts with the messages on disk, and its consumers are cancelled or subscribe again.
   rabbit_variable_queue:ackfold/4, rabbit_variable_queue:lookup_pending_ack/2 | observed
 BRK-74 A channel keeps its state for a queue by name
-  A deleted quorum queue only notifies its publishers and present consumers. A channel that polled it, or has cancelled its consumer, keeps its state. If a queue of another type takes the name, the channel crashes when it next uses that queue, and the connection closes with error 541. Old deliveries are settled with whichever queue of that name the channel has used since.
+  A deleted quorum queue only notifies its publishers and present consumers. A channel that polled it, or has cancelled its consumer, keeps its state. So does a channel whose classic queue went down before it was deleted. If a queue of another type takes the name, the channel crashes when it next uses that queue, and the connection closes with error 541. Old deliveries are settled with whichever queue of that name the channel has used since.
   rabbit_queue_type:get_ctx_with/3, rabbit_queue_type:settle/5, rabbit_fifo:state_enter/2 | observed
 BRK-75 The watermark passes transient messages that were paged out
   From RabbitMQ 3.12 to 4.2, a transient message is written to the index if it has to wait behind another one. After a clean restart the queue drops it when it reads that entry, and the watermark (BRK-24) advances if it stands there. Storage version 1 reads a segment at once, backwards, and so passes one entry at most.
@@ -60,6 +60,15 @@ BRK-80 A classic queue checks for expiry when a consumer leaves
 BRK-81 From 4.3.6 on, a stream's maximum age is compared as a duration
   A stream that was declared with an "x-max-age" of "1D" can be redeclared with "24h", and the error for a different age gives milliseconds. Earlier releases compare the text.
   rabbit_amqqueue:assert_equivalence/5 | observed
+CLU-32 From 3.13 on, a queue is alive if its node says so
+  To learn whether a classic queue is alive, a node asks the queue's node if the two are connected, even while Mnesia stays partitioned. So a node that handles the loss of a peer only after a short partition has healed keeps that peer's exclusive and transient queues. Earlier versions take them for dead.
+  rabbit_process:is_process_alive/1, rabbit_amqqueue:filter_transient_queues_to_delete/1 | observed
+CLU-33 A removed node's queues lose their bindings, but not all routes
+  Queues that are deleted with a removed node lose their bindings, so declaring them again is not enough. With Mnesia, the exchanges are not notified: a consistent-hash exchange keeps the queue's buckets, and a topic exchange goes on routing to a queue of that name.
+  rabbit_amqqueue:forget_node_for_queue/3, rabbit_db_queue:internal_delete/3 | observed
+CLU-34 From 3.12 on, a new queue can land on the other side of a split-brain
+  Every locator but "client-local" chooses among the connected nodes that say they are running, even while Mnesia stays partitioned. The declaration succeeds, but only the side of the chosen node knows the classic queue. The side that declared it drops its messages as unroutable.
+  rabbit_queue_master_location_misc:all_nodes/1, rabbit_nodes:list_serving/0 | observed
 CLU-30 From 3.12 on, a member is running if it says so
   "rabbitmqctl cluster_status" asks every member whether RabbitMQ runs on it. So it lists the other side of a healed partition as running, although Mnesia stays partitioned. Earlier versions list only the nodes with which Mnesia runs. A silent member is left out after 10 s. With a connection or channel limit, each open waits for that; earlier versions wait until the member is declared down.
   rabbit_nodes:list_running/0 | observed

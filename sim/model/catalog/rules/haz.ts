@@ -82,14 +82,14 @@ HAZ-16 loss: A forced boot rolls back the cluster
   Follows from: CLU-14 MIR-23
 HAZ-17 loss: Joining or resetting deletes a node's data
   When: "join_cluster", "reset" or "force_reset" is run on a node with durable queues, or the node loses its disk
-  What: All data on the node is deleted
+  What: All data on the node is deleted. With Mnesia, a reset also removes its classic queues and their bindings from the cluster
   Prevented by: {quorum_queue}; {mirrors: replicas on other nodes}; {persistent_volumes}; draining the node's queues first
   Follows from: CLU-2 CLU-6
 HAZ-18 loss: Forgetting a node deletes its queues
   When: "forget_cluster_node" is run for a node that hosts durable classic queues
-  What: Each queue moves to a stopped mirror, or is deleted if it has none
+  What: Each queue moves to a stopped mirror, or is deleted with its bindings if it has none
   Prevented by: {quorum_queue}; {mirrors: mirroring} or moving the queues first
-  Follows from: CLU-19
+  Follows from: CLU-19 CLU-33
 HAZ-19 loss: Leadership moves to an unsynchronised mirror
   When: A policy change, rebalance or transfer moves the leader
   What: The backlog is lost

@@ -126,4 +126,7 @@ QQ-53 A leader resumes after a failed transfer
 QQ-54 Forgetting a node delivers nothing by itself
   The leader requeues the messages of consumers on a node that was removed from the cluster. It delivers them only with the next publish, ack or other command.
   rabbit_fifo:apply/3 (purge_nodes)
+QQ-55 A channel registers with one queue at a time
+  A publish goes to its quorum queues in turn. While the channel waits to register with an unavailable one, it handles nothing else, so its later messages do not reach the healthy queues either. Up to 32 queues are served in the order of their names: ascending from 3.13 on, and descending before.
+  rabbit_quorum_queue:deliver/3, rabbit_queue_type:deliver0/4, rabbit_exchange:route/3 | observed
 `;

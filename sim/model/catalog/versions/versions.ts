@@ -158,8 +158,11 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['BRK-76', ({ metadataStore }) => metadataStore === 'mnesia'],
   ['CLU-30', (version) => version.asksWhoIsRunning],
   ['CLU-31', () => true],
+  ['CLU-32', (version) => version.checksLivenessWhenConnected],
+  ['CLU-33', canUseMnesia],
+  ['CLU-34', (version) => canUseMnesia(version) && version.asksWhoIsRunning],
   ['BRK-78', (version) => version.lowestMaxPriority !== null],
-  ...['QQ-44', 'QQ-45', 'QQ-47', 'QQ-49', 'QQ-50', 'QQ-51', 'QQ-53', 'QQ-54'].map(
+  ...['QQ-44', 'QQ-45', 'QQ-47', 'QQ-49', 'QQ-50', 'QQ-51', 'QQ-53', 'QQ-54', 'QQ-55'].map(
     (rule) => [rule, () => true] as const,
   ),
   ['QQ-46', (version) => version.ticksWhenElected],

@@ -67,6 +67,11 @@ export abstract class ErlangProcess<
   readonly links = new Set<Pid>();
   private calls: Map<object, PendingCall> | undefined;
   private suspenders: Set<object> | undefined;
+  /** True during a blocking call or a sleep. */
+  private isCalling = false;
+  private deferredCalls: (() => void)[] | undefined;
+  /** The work that `whenFree` has put off. */
+  private interrupted: (() => void)[] | undefined;
 
   constructor(
     readonly vm: Vm,
@@ -207,13 +212,61 @@ export abstract class ErlangProcess<
    * wait. The argument of that function runs in this process before all messages in the mailbox.
    */
   blockUntil(start: (resumeWith: (then: () => void) => void) => void): void {
-    this.suspend();
+    if (this.isCalling) return this.deferCall(() => this.blockUntil(start));
+    this.beginBlocking();
     start((then) =>
       this.deliverUrgent(() => {
-        this.resume();
+        this.endBlocking();
         then();
       }),
     );
+  }
+
+  /**
+   * A process makes one blocking call at a time. Urgent work, such as a shutdown, also runs during a call, so its own
+   * calls wait their turn here.
+   */
+  private deferCall(begin: () => void): void {
+    (this.deferredCalls ??= []).push(begin);
+  }
+
+  private beginBlocking(): void {
+    this.isCalling = true;
+    this.suspend();
+  }
+
+  private endBlocking(): void {
+    this.isCalling = false;
+    const { deferredCalls } = this;
+    if (deferredCalls !== undefined && deferredCalls.length > 0)
+      this.deliverUrgent(() => {
+        // The code that got the answer may have made its next call.
+        if (!this.isCalling) deferredCalls.shift()?.();
+      });
+    this.resume();
+  }
+
+  override resume(): void {
+    if (this.isCalling) return;
+    super.resume();
+    const { interrupted } = this;
+    if (interrupted !== undefined && interrupted.length > 0)
+      this.deliverUrgent(() => this.continueInterrupted(interrupted));
+  }
+
+  /** Runs `rest` now, or after the call that the process waits for, ahead of everything in its mailbox. */
+  whenFree(rest: () => void): void {
+    if (this.isSuspended) (this.interrupted ??= []).push(rest);
+    else rest();
+  }
+
+  private continueInterrupted(interrupted: (() => void)[]): void {
+    while (this.alive && !this.isSuspended && interrupted.length > 0) {
+      // Work that is interrupted again stays ahead of the work that follows it.
+      const [next, ...later] = interrupted.splice(0);
+      next!();
+      interrupted.push(...later);
+    }
   }
 
   /** The process whose reply this one is blocked on, if there is one. */
@@ -228,7 +281,8 @@ export abstract class ErlangProcess<
     outcome: CallOutcome<NoInfer<CallAnswer<Accepted, Type>>>,
     bytes?: number,
   ): void {
-    this.suspend();
+    if (this.isCalling) return this.deferCall(() => this.call<Accepted, Type>(to, request, outcome, bytes));
+    this.beginBlocking();
     this.startCall(to, request, outcome, true, bytes);
   }
 
@@ -315,7 +369,7 @@ export abstract class ErlangProcess<
     this.receiveInTurn();
     this.cancelTimer(call.timeout);
     this.demonitor(call.monitor);
-    if (call.suspends) this.resume();
+    if (call.suspends) this.endBlocking();
     return call;
   }
 

@@ -148,6 +148,7 @@ export type QueueDeletion =
   | 'late_removal'
   | 'namesake_died'
   | 'home_away'
+  | 'home_reset'
   | 'abandoned'
   | 'forget_cluster_node';
 /** A queue was deleted. `because` is the record of the cause, such as the end of its last replica or user. */

@@ -17,6 +17,21 @@ describe('a call', () => {
     expect(caller.words).toEqual(['late answer', 'earlier']);
   });
 
+  test('a process makes one blocking call at a time, and its mailbox waits for all of them', () => {
+    const { world, caller, callee, toCallee } = pair();
+    caller.callOut(toCallee, 'later');
+    caller.deliverUrgent(() => caller.callOut(toCallee, 'now'));
+    caller.deliverUrgent(() => caller.nap(1000));
+    caller.whenFree(() => caller.tell('free'));
+    caller.deliver({ type: 'earlier' });
+    caller.resume();
+    world.runUntil(2);
+    expect(caller.words).toEqual([]);
+    callee.answerAll();
+    world.runUntil(3);
+    expect(caller.words).toEqual(['late answer', 'answer', 'awake', 'free', 'earlier']);
+  });
+
   test('ask does not suspend the caller, which handles other messages before the answer', () => {
     const { world, caller, callee, toCallee } = pair();
     caller.askOut(toCallee, 'later');

@@ -11,6 +11,7 @@ import * as cluster from './cluster-gaps.ts';
 import * as connections from './connection-gaps.ts';
 import * as deadLetters from './dead-letter-gaps.ts';
 import * as replication from './replication-gaps.ts';
+import * as topology from './topology-gaps.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
 
@@ -66,6 +67,9 @@ export const KNOWN_GAPS = {
   exceeded_hops: { describe: cluster.describeExceededHops },
   slow_fragments: { describe: cluster.describeSlowFragments },
   expired_segments: { describe: cluster.describeExpiredSegments },
+  binding_cleanup_race: { describe: topology.describeBindingCleanupRace },
+  forgotten_bucket: { describe: topology.describeForgottenBuckets },
+  removed_subscriber: { describe: topology.describeRemovedSubscribers },
   false_cycle: { describe: deadLetters.describeFalseCycles },
   slow_catch_up: { describe: replication.describeSlowCatchUp, topic: CATCH_UP },
   raft_resends: { describe: replication.describeRaftResends, topic: CATCH_UP },

@@ -239,6 +239,12 @@ const reasons = {
       'QQ-10',
       `${node} looks for a quorum queue's leader on the node where it last saw it, and ${refuses} publishes while that node is unavailable`,
     ),
+  registersElsewhere: (publisher: string, channel: string, awaited: string, queue: string) =>
+    cited(
+      '',
+      'QQ-55',
+      `The ${channel} of "${publisher}" was blocked until it could register with ${nameQueue(awaited, 'quorum')}, which also held up its messages for "${queue}"`,
+    ),
   lettersInCircle: (queue: string, before: string) =>
     cited(
       'HAZ-74',

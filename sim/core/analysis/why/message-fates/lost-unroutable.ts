@@ -54,6 +54,16 @@ const hasNeverJoined: Test = ({ history, decision }) => {
   const leaders = history.queue(queue).replicas.claimants.all;
   return !history.node(node).hasHadPeer && leaders.length > 0 && leaders.every((each) => each.node !== node);
 };
+/** True if the queue has only ever run on nodes from which this one was partitioned before the declaration. */
+const isOnOtherSide: Test = ({ history, decision }) => {
+  const { node, queue, timeUs } = decision!;
+  const { lastingPartitions } = history.node(node);
+  const leaders = history.queue(queue).replicas.claimants.all.filter(({ fromUs }) => fromUs <= timeUs);
+  return (
+    leaders.length > 0 &&
+    leaders.every((each) => (lastingPartitions.get(each.node)?.timeUs ?? Infinity) < each.fromUs)
+  );
+};
 const wasDeletedByLink: Test = ({ history, decision }) =>
   listMainLine(findRecords(history, decision!.because)).some(({ type }) => type === linkCleanedUp);
 const wasUnboundByDuplicateLink: Test = ({ history, decision }) =>
@@ -237,6 +247,15 @@ export const asUnroutable: LossCauseRows = [
     rule: 'K-32',
     text: ({ node }) =>
       `${node} missed the queues and bindings that the other nodes created in the meantime, so it dropped new messages as unroutable`,
+  },
+  {
+    kind: 'queue_on_other_side',
+    identity: ['node', 'queue'],
+    when: all(wasMissed, isOnOtherSide),
+    hazard: 'HAZ-1',
+    rule: citedOr('BRK-10'),
+    text: ({ node, queue }) =>
+      `${capitalise(queue)} was created on the other side of the split-brain, so ${node} did not know it and dropped its messages as unroutable`,
   },
   {
     kind: 'unbound_by_duplicate_link',

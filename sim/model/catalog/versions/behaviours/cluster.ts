@@ -79,6 +79,36 @@ export const cluster = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** True: a queue's process can count as alive on any connected member. False: only where Mnesia runs together. */
+  checksLivenessWhenConnected: defineRow({
+    rules: ['CLU-32'],
+    source: 'rabbit_amqqueue:is_dead_exclusive',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.9'),
+      '4.1': read(true, 'v4.1.4'),
+      '4.2': read(true, 'v4.2.5'),
+      '4.3': read(true, 'v4.3.0'),
+    },
+  }),
+  /** True: `join_cluster` stops a running application, and starts it again. False: it refuses. */
+  joinsWhileRunning: defineRow({
+    rules: ['CLU-2', 'CLU-3'],
+    source: 'rabbit_db_cluster:join',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.9'),
+      '4.1': read(true, 'v4.1.4'),
+      '4.2': read(true, 'v4.2.5'),
+      '4.3': read(true, 'v4.3.0'),
+    },
+  }),
   /** True: after losing a peer, the node monitor tries to connect to every member before it reacts. */
   dialsLostNodes: defineRow({
     rules: ['V40-4'],

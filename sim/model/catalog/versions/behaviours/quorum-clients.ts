@@ -21,6 +21,22 @@ export const quorumClients = {
       '4.3': read(false, 'v4.3.5'),
     },
   }),
+  /** True: a publish goes to its queues in descending order of their names. False: in ascending order. */
+  servesLastQueueFirst: defineRow({
+    rules: ['QQ-55'],
+    step: 'publish',
+    source: 'rabbit_exchange:route',
+    in: {
+      '3.10': read(true, 'v3.10.8'),
+      '3.11': read(true, 'v3.11.28'),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.9'),
+      '4.1': read(false, 'v4.1.4'),
+      '4.2': read(false, 'v4.2.5'),
+      '4.3': read(false, 'v4.3.0'),
+    },
+  }),
   /** Time after which a slow channel looks for the leader; null: it waits for news of the leader. */
   resendAfterUs: defineRow<number | null>({
     rules: ['QQ-12', 'QQ-30'],

@@ -7,7 +7,7 @@ import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { isRabbitRunning } from '../metadata/partitions/port.ts';
 import type { NodeContext } from './node-context.ts';
 
-const { CLU_30 } = rulesByName;
+const { CLU_30, CLU_32 } = rulesByName;
 
 const RUNNING_TIMEOUT_US = 10_000_000;
 
@@ -62,4 +62,17 @@ export function findRunningNodes(
 export function askIfRunning(caller: ErlangProcess, node: string, done: (isRunning: boolean) => void): void {
   const asked = caller.vm.netKernel.isConnected(node) ? [node] : [];
   pollNodes(caller, asked, isRabbitRunning, RUNNING_TIMEOUT_US, (running) => done(running.length > 0));
+}
+
+/** Returns whether a check of liveness asks this node. Otherwise its processes count as dead (CLU-32). */
+export function mayHaveLiveProcesses({ vm, database, config }: NodeContext, node: string): boolean {
+  if (database.isRunning(node)) return true;
+  if (
+    !config.checksLivenessWhenConnected ||
+    !vm.netKernel.isConnected(node) ||
+    !database.members().includes(node)
+  )
+    return false;
+  vm.markRule(CLU_32);
+  return true;
 }

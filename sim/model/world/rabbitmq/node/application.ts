@@ -191,10 +191,12 @@ export class ApplicationMaster {
       members: () => database.members(),
       runningNodes: () => database.runningNodes(),
       deadRabbit: (caller, peer, done) => {
-        this.broker.alarms.nodeDown(peer);
         this.forgetQueueCounts();
         this.surroundingsChanged();
-        this.store.peerDown(context, caller, peer, done);
+        this.store.peerDown(context, caller, peer, () => {
+          this.broker.alarms.nodeDown(peer);
+          done();
+        });
       },
       liveRabbit: (caller, peer, done) => {
         this.broker.alarms.nodeUp(peer);

@@ -44,6 +44,7 @@ export interface MemberNode {
   /** The application while it runs or boots. */
   readonly application: { readonly context: NodeContext; readonly isUp: boolean } | null;
   readonly journal: Journal;
+  readonly everyNode: StoreOwner['everyNode'];
   stopApplication(why: 'stop_app', done: () => void, because: number): void;
   startApplication(why: 'start_app', done: () => void, because: number): void;
   /** Deletes everything on the disk, by the rule of the command that asked for it. */

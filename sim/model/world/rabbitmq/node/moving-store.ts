@@ -4,6 +4,7 @@
  * Then the tables are copied, become read-only for a moment, and are written to the new store. Without an answer from
  * every member, all members stay with Mnesia (U-28).
  */
+import { staleTopicRoute } from '../broker/routing/binding.ts';
 import { defineTable, type Transaction } from '../metadata/database.ts';
 import { KhepriChange } from '../metadata/khepri/change.ts';
 import { request, METADATA_GROUP } from '../metadata/khepri/request.ts';
@@ -258,12 +259,12 @@ const PATIENCE_US = 15_000_000;
 /** The time after which Mnesia stops on a node that has moved to Khepri. */
 const MNESIA_STOPS_US = 500_000;
 
-/** Writes all tables of Mnesia, except its own schema. */
+/** Writes all tables of Mnesia, except its own schema and the topic index, which Khepri derives from the bindings. */
 function copyTables({ disc, ram }: TableSnapshot): (transaction: Transaction) => void {
   return (transaction) => {
     for (const [storage, tables] of [['disc', disc] as const, ['ram', ram] as const])
       for (const [name, rows] of tables)
-        if (name !== schemaTable.name)
+        if (name !== schemaTable.name && name !== staleTopicRoute.name)
           for (const [key, value] of rows) transaction.write(defineTable(name, storage), key, value);
   };
 }

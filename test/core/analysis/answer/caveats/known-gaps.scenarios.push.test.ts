@@ -207,6 +207,36 @@ nodes: [a]
 workloads: [{ name: shop, publish: { exchange: amq.fanout, rate: 11000/s, messages: 12000 } }]`,
     miss: ['12000', '100'],
   },
+  binding_cleanup_race: {
+    scenario: `
+rabbitmq: "3.13"
+nodes: [a, b, c]
+exchanges: [{ name: prices, type: topic }]
+workloads:
+  - { name: feed, publish: { exchange: prices, routing_key: gold, via: c, rate: 1/s, start: 1s, stop: 12s } }
+  - { name: board, count: 4, consume: { queue: "board-{n}", via: [a, b], reconnect: 1s, declare: { durable: false }, bind: [{ exchange: prices, routing_key: gold }] } }
+chaos: [{ at: 3s, restart: a }]`,
+    miss: ['type: topic', 'type: direct'],
+  },
+  forgotten_bucket: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a, b, c]
+exchanges: [{ name: jobs, type: x-consistent-hash }]
+queues: [{ name: shard, declare_on: b }]
+bindings: [{ source: jobs, destination: shard, routing_key: "1" }]
+chaos: [{ at: 1s, kill: b }, { at: 5s, rabbitmqctl: forget_cluster_node rabbit@b, on: a }]`,
+    miss: ['x-consistent-hash', 'direct'],
+  },
+  removed_subscriber: {
+    scenario: `
+nodes: [a, b]
+queues: [{ name: bills, declare_on: a }, { name: mails, declare_on: b }]
+bindings: [{ source: amq.fanout, destination: bills }, { source: amq.fanout, destination: mails }]
+workloads: [{ name: shop, publish: { exchange: amq.fanout, via: a, start: 15s, messages: 5 } }]
+chaos: [{ at: 1s, rabbitmqctl: stop_app, on: b }, { at: 8s, rabbitmqctl: reset, on: b }]`,
+    miss: ['rabbitmqctl: reset', 'rabbitmqctl: start_app'],
+  },
   false_cycle: {
     scenario: `
 rabbitmq: "3.13.2"

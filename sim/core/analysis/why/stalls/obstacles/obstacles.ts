@@ -193,6 +193,10 @@ export class Obstacles {
       ...queues.listHeldPublishes(period),
       // A confirm waits for every queue of its message.
       ...(period.wants === 'confirm' ? this.listTargetOutages(period) : []),
+      ...(period.wants === 'confirm' ? period.workloads : senders).flatMap((each) =>
+        queues.listOtherRegistrations(period, each, this.paths.listTargets([each])),
+      ),
+      ...(period.wants === 'confirm' ? this.listLostTargetQuorums(period) : []),
       ...likely,
       ...upstream.queues.flatMap((queue) => (period.wants === 'relief' ? [] : queues.listOutages(queue))),
       ...this.listTargetOutages(period),
@@ -219,6 +223,12 @@ export class Obstacles {
         .map(({ name }) => name)
         .filter((queue) => identity.admits(period, { queue })),
     };
+  }
+
+  private listLostTargetQuorums(period: HeldPeriod): readonly WaitObstacle[] {
+    return [...new Set(this.paths.listTargets(period.workloads))].flatMap((queue) =>
+      this.queues.listLostQuorum({ ...period, queue }),
+    );
   }
 
   /** The outages of the queues to which the clients publish. A service that went on during one did not wait for it. */

@@ -187,6 +187,33 @@ export class QueueObstacles {
     });
   }
 
+  /** A channel that waits to register with one of its `targets` sends nothing to the others (QQ-55). */
+  listOtherRegistrations(
+    { queue }: HeldPeriod,
+    publisher: HeldPeriod['workloads'][number],
+    targets: readonly string[],
+  ): readonly WaitObstacle[] {
+    const { history } = this;
+    const { channel } = findVocabulary([publisher]);
+    if (!targets.includes(queue)) return [];
+    return [...new Set(targets)].flatMap((target) => {
+      if (target === queue) return [];
+      const text = reasonTexts.registersElsewhere(publisher.name, channel, target, queue);
+      return getWorkloadClients(publisher).flatMap(({ name }) =>
+        history.waits.listFor('queue', target, name).map(({ fromUs, untilUs, record }) => {
+          // A channel that dies does not end its wait.
+          const loss = history.waits
+            .list('client', name)
+            .find((wait) => wait.kind === 'reconnect' && wait.fromUs >= fromUs);
+          return {
+            spans: [{ fromUs, untilUs: Math.min(untilUs, loss?.fromUs ?? Infinity) }],
+            explain: () => createReason(history, text, { fromUs, because: record.causes[0]?.number }),
+          };
+        }),
+      );
+    });
+  }
+
   /** A publish that was lost on its way to the leader holds up the later ones of its channel (QQ-13). */
   listHeldPublishes({ queue, workloads, untilUs, fromUs }: HeldPeriod): readonly WaitObstacle[] {
     const { channel } = findVocabulary(workloads);

@@ -1,7 +1,7 @@
 /**
  * Memory and disk alarms (`rabbit_alarm`, BRK-44). Each node tells the other nodes of its own alarms, and tells its
  * connections of all alarms that it knows. In RabbitMQ, nodes first register with each other to receive alarms. The
- * simulator leaves the registration out (OVR-5): a node without an alarm sends nothing.
+ * simulator only sends a registration that could bring an alarm back (OVR-5): a cluster without alarms sends nothing.
  */
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { defineName, type Message, type Pid } from '../../../erlang/message.ts';
@@ -15,7 +15,7 @@ import { cite, type CitedSettings } from '../../../records/reasons.ts';
 
 const { BRK_44 } = rulesByName;
 
-const NAME = defineName<RemoteAlarm>('rabbit_alarm');
+const NAME = defineName<AlarmMessage>('rabbit_alarm');
 
 export type { Resource };
 
@@ -28,10 +28,19 @@ interface RemoteAlarm extends Message {
   readonly alarm: number;
 }
 
-export class Alarms extends ErlangProcess<RemoteAlarm> {
+/** Asks a node for its alarms. */
+interface AlarmRegistration extends Message<'register'> {
+  readonly node: string;
+}
+
+type AlarmMessage = RemoteAlarm | AlarmRegistration;
+
+export class Alarms extends ErlangProcess<AlarmMessage> {
   /** The records of the alarms of each node. */
   private readonly alarmed = new Map<string, Map<Resource, number>>();
   private readonly connections = new Set<Pid<ConserveResources>>();
+  /** The peers that the node monitor has seen come up. After a partition, Mnesia may not list them as running. */
+  private readonly peers = new Set<string>();
 
   constructor(private readonly context: NodeContext) {
     super(context.vm, NAME);
@@ -95,22 +104,33 @@ export class Alarms extends ErlangProcess<RemoteAlarm> {
       );
     else journal.record(alarmCleared, { node: nodeId, resource: resourceId });
     this.note(context.node, resource, alarm);
-    for (const node of context.database.runningNodes())
+    const connected = [...this.peers].filter((peer) => this.vm.netKernel.isConnected(peer));
+    for (const node of new Set([...context.database.runningNodes(), ...connected]))
       if (node !== context.node) this.tell(node, resource, alarm);
   }
 
-  /** Notifies a node whose application has started of this node's alarms. */
+  /** Exchanges alarms with a node whose application has started, or is reachable again. */
   nodeUp(node: string): void {
-    for (const [resource, alarm] of this.alarmed.get(this.context.node) ?? [])
-      this.tell(node, resource, alarm);
+    this.peers.add(node);
+    this.tellAll(node);
+    // A busy node monitor may have cleared an alarm that the peer had already sent again.
+    if (this.alarmed.has(node))
+      this.send({ node, name: NAME }, { type: 'register', node: this.context.node });
   }
 
   nodeDown(node: string): void {
+    this.peers.delete(node);
     for (const [resource] of [...(this.alarmed.get(node) ?? [])]) this.note(node, resource, 0);
   }
 
-  protected handleMessage({ node, resource, alarm }: RemoteAlarm): void {
-    this.note(node, resource, alarm);
+  protected handleMessage(message: AlarmMessage): void {
+    if (message.type === 'register') this.tellAll(message.node);
+    else this.note(message.node, message.resource, message.alarm);
+  }
+
+  private tellAll(node: string): void {
+    for (const [resource, alarm] of this.alarmed.get(this.context.node) ?? [])
+      this.tell(node, resource, alarm);
   }
 
   private tell(node: string, resource: Resource, alarm: number): void {

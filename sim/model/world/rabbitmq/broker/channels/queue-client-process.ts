@@ -31,8 +31,6 @@ export abstract class QueueClientProcess<Mailbox extends Message> extends Erlang
   private operating = false;
   /** Operations that were requested while another one was running. */
   private readonly pending = new RingQueue<() => void>();
-  /** The rest of a publish or commit that has to wait until the process has registered with a queue. */
-  private readonly interrupted: (() => void)[] = [];
   private exitAfterOperation: ExitReason | undefined;
 
   constructor(
@@ -69,23 +67,7 @@ export abstract class QueueClientProcess<Mailbox extends Message> extends Erlang
   override resume(): void {
     if (this.operating) return;
     super.resume();
-    if (this.interrupted.length > 0) this.deliverUrgent(() => this.continueInterrupted());
     if (this.exitAfterOperation !== undefined) this.shutdown(this.exitAfterOperation);
-  }
-
-  /** Runs `rest` now, or after the call that the process waits for, ahead of everything in its mailbox. */
-  whenFree(rest: () => void): void {
-    if (this.isSuspended) this.interrupted.push(rest);
-    else rest();
-  }
-
-  private continueInterrupted(): void {
-    while (!this.isSuspended && this.interrupted.length > 0) {
-      // Work that is interrupted again stays ahead of the work that follows it.
-      const [next, ...later] = this.interrupted.splice(0);
-      next!();
-      this.interrupted.push(...later);
-    }
   }
 
   /** Ends the present operation. */

@@ -19,6 +19,7 @@ import { rabbitRoute, removeBindingsTo } from '../routing/binding.ts';
 import type { NodeContext } from '../node-context.ts';
 import { isReplicated } from '../queue-facts.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../queue-record.ts';
+import { mayHaveLiveProcesses } from '../running-nodes.ts';
 import type { Vm } from '../../../erlang/vm.ts';
 import { cite } from '../../../records/reasons.ts';
 
@@ -77,7 +78,7 @@ function keepDead(
   candidates: readonly DeadQueueCandidate[],
   then: (dead: readonly DeadQueueCandidate[]) => void,
 ): void {
-  if (candidates.length === 0 || (node !== context.node && !context.database.isRunning(node)))
+  if (candidates.length === 0 || (node !== context.node && !mayHaveLiveProcesses(context, node)))
     return then(candidates);
   const areAlive = (vm: Vm): readonly boolean[] => candidates.map(({ pid }) => vm.isProcessAlive(pid));
   caller.callNode(node, areAlive, (alive) =>

@@ -26,6 +26,8 @@ export const rabbitRoute = defineTable<BindingRecord>('rabbit_route', 'ram');
 export const rabbitDurableRoute = defineTable<BindingRecord>('rabbit_durable_route', 'disc');
 /** Bindings from any exchange to a durable destination. */
 export const rabbitSemiDurableRoute = defineTable<BindingRecord>('rabbit_semi_durable_route', 'ram');
+/** Deleted bindings by which a topic exchange still routes, because it was not notified (CLU-33). Mnesia only. */
+export const staleTopicRoute = defineTable<BindingRecord>('rabbit_topic_trie_binding', 'ram');
 
 /** The key of a binding in its tables. It contains every field in which two bindings can differ. */
 export function toBindingKey(binding: BindingRecord): string {
@@ -46,6 +48,7 @@ export function writeBinding(
     transaction.write(rabbitSemiDurableRoute, key, binding);
   }
   transaction.write(rabbitRoute, key, binding);
+  dropStaleRoute(transaction, key);
   addToRing(transaction, binding);
 }
 
@@ -90,7 +93,7 @@ export function removeBindingsTo(
 }
 
 function removeBindingsFrom(transaction: Transaction, source: string): void {
-  for (const table of [rabbitRoute, rabbitSemiDurableRoute]) {
+  for (const table of [rabbitRoute, rabbitSemiDurableRoute, staleTopicRoute]) {
     for (const key of transaction.keys(table)) {
       if (transaction.read(table, key)?.source === source) deleteEverywhere(transaction, key);
     }
@@ -101,6 +104,11 @@ function deleteEverywhere(transaction: Transaction, key: string): void {
   transaction.delete(rabbitRoute, key);
   transaction.delete(rabbitSemiDurableRoute, key);
   transaction.delete(rabbitDurableRoute, key);
+  dropStaleRoute(transaction, key);
+}
+
+function dropStaleRoute(transaction: Transaction, key: string): void {
+  if (transaction.read(staleTopicRoute, key) !== undefined) transaction.delete(staleTopicRoute, key);
 }
 
 /** Returns whether an exchange is the source of a binding. Bindings that wait for an absent destination count, too. */
@@ -128,4 +136,24 @@ export function deleteQueueRecords(transaction: Transaction, name: string): void
   transaction.delete(rabbitQueue, name);
   transaction.delete(rabbitDurableQueue, name);
   removeBindingsTo(transaction, 'queue', [name], 'for good');
+}
+
+/** Removes the records and bindings of durable queues from Mnesia, without notifying their exchanges (CLU-33). */
+export function forgetQueueRecords(transaction: Transaction, names: ReadonlySet<string>): void {
+  for (const name of names) {
+    transaction.delete(rabbitQueue, name);
+    transaction.delete(rabbitDurableQueue, name);
+  }
+  const sources = new Set<string>();
+  for (const table of [rabbitSemiDurableRoute, rabbitDurableRoute])
+    for (const key of transaction.keys(table)) {
+      const binding = transaction.read(table, key);
+      if (binding?.destinationKind !== 'queue' || !names.has(binding.destination)) continue;
+      const wasLive = transaction.read(rabbitRoute, key) !== undefined;
+      deleteEverywhere(transaction, key);
+      if (wasLive && transaction.read(rabbitExchange, binding.source)?.type === 'topic')
+        transaction.write(staleTopicRoute, key, binding);
+      sources.add(binding.source);
+    }
+  for (const source of sources) autoDeleteExchange(transaction, source);
 }

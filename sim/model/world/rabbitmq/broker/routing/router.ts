@@ -14,7 +14,7 @@ import type { Vm } from '../../../erlang/vm.ts';
 import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import type { QueueId } from '../../../records/names.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
-import { rabbitRoute, type BindingRecord } from './binding.ts';
+import { rabbitRoute, staleTopicRoute, type BindingRecord } from './binding.ts';
 import {
   findAlternateExchange,
   CONSISTENT_HASH,
@@ -140,7 +140,7 @@ export class Router {
     if (changes === this.changes) return;
     this.changes = changes;
     const queueVersion = database.version(rabbitQueue);
-    const routeVersion = database.version(rabbitRoute);
+    const routeVersion = database.version(rabbitRoute) + database.version(staleTopicRoute);
     const exchangeVersion = database.version(rabbitExchange);
     const sameBindings = routeVersion === this.routeVersion && exchangeVersion === this.exchangeVersion;
     if (sameBindings && queueVersion === this.queueVersion) return;
@@ -270,6 +270,8 @@ export class Router {
       if (source.exchange.type === 'topic') source.trie.add(binding.routingKey, binding);
       getOrInsert(source.byKey, binding.routingKey, () => []).push(binding);
     }
+    for (const [, binding] of this.database.entries(staleTopicRoute))
+      sources.get(binding.source)?.trie.add(binding.routingKey, binding);
     return sources;
   }
 }

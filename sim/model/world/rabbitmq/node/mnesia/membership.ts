@@ -23,7 +23,7 @@ import type { MnesiaStore } from './mnesia-store.ts';
 const { CLU_2, CLU_3, CLU_4, CLU_6, CLU_19, CLU_20 } = rulesByName;
 
 export class MnesiaMembership extends Membership<MnesiaStore> implements MembershipCommands {
-  readonly joinsWhileRunning = false;
+  readonly joinsWhileRunning = this.node.settings.config.joinsWhileRunning;
   readonly forgetsEarlyStarts = false;
 
   /** The reason why this node cannot change its own membership, or null: its VM must run, its application must not. */
@@ -52,7 +52,7 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
 
   join(target: string, type: NodeType, done: Answered<boolean>): void {
     const { node } = this;
-    const refusal = this.refusalToChange();
+    const refusal = this.joinsWhileRunning && node.vm !== null ? null : this.refusalToChange();
     if (refusal !== null) return done(refusal, false);
     if (target === node.name) return done({ reason: 'cannot_cluster_node_with_itself' }, false);
     this.by.markRule(CLU_3);
@@ -69,14 +69,24 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
           `but rabbit@${node.name} disagrees`;
         return done({ reason: 'inconsistent_cluster', detail }, false);
       }
-      this.by.markRule(CLU_2);
-      this.wipe('joined', CLU_2);
-      this.changeSchema(target, { type: 'add_member', member: { name: node.name, type } }, (schema) => {
-        if (schema === null) return done({ reason: 'cannot_reach_node', detail: target }, false);
-        this.store.saveMembers(schema);
-        done(null, false);
-      });
+      perform(this.joinCluster(target, type), (refusal) => done(refusal, false));
     });
+  }
+
+  private *joinCluster(target: string, type: NodeType): Task<Refusal | null> {
+    const { node, by } = this;
+    const { vm } = node;
+    const wasRunning = node.application !== null;
+    if (wasRunning) yield* wait((stopped) => node.stopApplication('stop_app', stopped, by.because));
+    if (node.vm !== vm) return { reason: 'nodedown' };
+    by.markRule(CLU_2);
+    this.wipe('joined', CLU_2);
+    const schema = yield* wait<readonly SchemaNode[] | null>((changed) =>
+      this.changeSchema(target, { type: 'add_member', member: { name: node.name, type } }, changed),
+    );
+    if (schema !== null) this.store.saveMembers(schema);
+    if (wasRunning) yield* wait((started) => node.startApplication('start_app', started, by.because));
+    return schema === null ? { reason: 'cannot_reach_node', detail: target } : null;
   }
 
   /** Leaves the cluster, if the node is in one, and wipes the disk. */
@@ -87,10 +97,22 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
     if (others.length === 0) return this.forceReset(done);
     this.by.markRule(CLU_6);
     if (this.isOnlyDiscNode()) return done({ reason: 'resetting_only_disc_node' });
-    this.askRunning(others, { type: 'remove_member', node: this.node.name }, (schema) => {
+    this.askRunning(others, { type: 'remove_member', node: this.node.name }, (schema, member) => {
       if (schema === null) return done({ reason: 'no_online_cluster_nodes' });
+      this.abandonQueues(member);
       this.wipe('reset', CLU_6);
       done(null);
+    });
+  }
+
+  /** The member that has removed this node goes on to move or delete its queues (CLU-19). */
+  private abandonQueues(member: string | undefined): void {
+    const { node, by } = this;
+    const context = node.everyNode().find(({ name }) => name === member)?.application?.context;
+    if (context === undefined) return;
+    TaskProcess.start(context.vm, 'leave_cluster', (steps) => {
+      context.vm.why.noteRequest(steps, by.because);
+      rehomeDurableQueues(context, steps, node.name, () => steps.finish(), 'home_reset');
     });
   }
 
@@ -165,12 +187,12 @@ export class MnesiaMembership extends Membership<MnesiaStore> implements Members
   private askRunning(
     [member, ...others]: readonly string[],
     request: AddMember | RemoveMember,
-    answer: (schema: readonly SchemaNode[] | null) => void,
+    answer: (schema: readonly SchemaNode[] | null, member?: string) => void,
   ): void {
     if (member === undefined) return answer(null);
     this.changeSchema(member, request, (schema) => {
       if (schema === null) this.askRunning(others, request, answer);
-      else answer(schema);
+      else answer(schema, member);
     });
   }
 

@@ -1,6 +1,7 @@
 /** Calls to leaders of classic queues, and to the queue supervisors. */
 import type { NodeContext } from '../../broker/node-context.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
+import { mayHaveLiveProcesses } from '../../broker/running-nodes.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import {
   defineName,
@@ -47,9 +48,8 @@ export function askLeader<Type extends QueueRequest['type']>(
 }
 
 /**
- * Asks whether any of these replicas is alive, in RabbitMQ's way (`rabbit_mnesia:is_process_alive`). A node that is not
- * running has no live process. Any other node is asked; a node that cannot answer counts as having none. The caller is
- * blocked until `done` is called.
+ * Asks whether any of these replicas is alive (`rabbit_process:is_process_alive`). A node that cannot answer counts as
+ * having none. The caller is blocked until `done` is called.
  */
 export function anyAlive(
   context: NodeContext,
@@ -60,7 +60,7 @@ export function anyAlive(
   const [pid, ...rest] = pids;
   if (pid === undefined) return done(false);
   const next = (): void => anyAlive(context, caller, rest, done);
-  if (!context.database.isRunning(pid.node)) return next();
+  if (!mayHaveLiveProcesses(context, pid.node)) return next();
   const answered = (alive: boolean): void => (alive ? done(true) : next());
   callSupervisor(caller, pid.node, { type: 'is_process_alive', pid }, answered, next);
 }

@@ -71,6 +71,8 @@ class QueueState {
   mirrors: readonly KnownReplica[] = [];
   bits = 0;
   usedBits = 0;
+  /** The leader whose normal exit showed that the queue was deleted. The state outlives any other exit (BRK-74). */
+  deletedLeader: QueuePid | undefined;
 
   constructor(readonly name: string) {}
 }
@@ -312,6 +314,7 @@ export class ClassicQueueClient implements QueueClient {
     port.context.vm.markRule(MIR_32);
     if (isLeader && reason === 'normal') {
       port.context.vm.markRule(BRK_52);
+      state.deletedLeader = replica.pid;
       const open = state.unconfirmed.takeAll();
       if (open.length > 0) port.deleted(state.name, open);
     } else if (isBenign(reason)) {
@@ -322,7 +325,8 @@ export class ClassicQueueClient implements QueueClient {
       state.consumerTags.clear();
       port.consumersLost(state.name, reason, port.context.vm.why.gone(replica.pid));
     }
-    if (state.usedBits === 0 && state.unconfirmed.isEmpty) this.queues.delete(state.name);
+    if (state.leader === state.deletedLeader && state.usedBits === 0 && state.unconfirmed.isEmpty)
+      this.queues.delete(state.name);
     return true;
   }
 

@@ -7,7 +7,7 @@ import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { isBalanced, findLeastLeading } from '../shared/placement.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 
-const { BRK_16, MIR_7 } = rulesByName;
+const { BRK_16, CLU_34, MIR_7 } = rulesByName;
 
 /**
  * Finds the node for the leader, in `caller`. `eligible` lists the nodes that a mirroring policy allows; null allows
@@ -26,11 +26,15 @@ export function locateLeader(
     return done(node);
   }
   vm.markRule(MIR_7);
+  const place = (chosen: string): void => {
+    if (!database.isRunning(chosen)) vm.markRule(CLU_34);
+    done(chosen);
+  };
   if (!config.queueOptions.classic.queueArguments.includes('x-queue-leader-locator'))
-    return done(applyMasterLocator(context, record, eligible));
+    return applyMasterLocator(context, caller, record, eligible, place);
   if (!isBalanced(context, record)) return done(node);
   findRunningNodes(context, caller, (running) =>
-    done(findLeastLeading(context, excludeDrained(database, running).toSorted(), getLeaderNode)),
+    place(findLeastLeading(context, excludeDrained(database, running).toSorted(), getLeaderNode)),
   );
 }
 
@@ -40,22 +44,24 @@ function getLeaderNode({ type, pid }: QueueRecord): string | undefined {
 
 function applyMasterLocator(
   context: NodeContext,
+  caller: ErlangProcess,
   record: QueueRecord,
   eligible: readonly string[] | null,
-): string {
-  const { vm, node } = context;
-  const nodes = eligible === null || eligible.length === 0 ? context.database.runningNodes() : eligible;
-  switch (readLocator(context, record)) {
-    case 'random': {
-      const candidates = excludeDrained(context.database, nodes);
-      if (candidates.length === 0) return node;
-      return vm.simulation.random.stream(`queue-master-locator/${node}`).pick(candidates);
-    }
-    case 'min-masters':
-      return findNodeWithFewestLeaders(context, excludeDrained(context.database, nodes));
-    default:
-      return node;
-  }
+  done: (node: string) => void,
+): void {
+  const { vm, node, database } = context;
+  const locator = readLocator(context, record);
+  if (locator === 'client-local') return done(node);
+  const choose = (nodes: readonly string[]): void => {
+    const candidates = excludeDrained(database, nodes);
+    if (candidates.length === 0) done(node);
+    else if (locator === 'min-masters') done(findNodeWithFewestLeaders(context, candidates));
+    else done(vm.simulation.random.stream(`queue-master-locator/${node}`).pick(candidates));
+  };
+  if (eligible !== null && eligible.length > 0) return choose(eligible);
+  findRunningNodes(context, caller, (running) =>
+    choose(database.members().filter((member) => running.includes(member))),
+  );
 }
 
 /**

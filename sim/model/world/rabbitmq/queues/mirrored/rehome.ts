@@ -1,18 +1,19 @@
 /**
- * Finds a new home for durable queues whose leader's node is forgotten (CLU-19, CLU-20). The new home is the stopped
- * node with the oldest mirror: it recovers the queue from its own disk when it boots. Without such a node the queue is
- * deleted.
+ * Finds a new home for durable queues whose leader's node is forgotten or reset (CLU-19, CLU-20). The new home is the
+ * stopped node with the oldest mirror: it recovers the queue from its own disk when it boots. Without such a node the
+ * queue is deleted.
  */
 import { Pid } from '../../../erlang/message.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { Transaction } from '../../metadata/database.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitDurableQueue, rabbitQueue } from '../../broker/queue-record.ts';
+import { forgetQueueRecords } from '../../broker/routing/binding.ts';
 import { listRecoverableSlaves } from '../classic/mirror-lists.ts';
 import { queueDeleted } from '../../../records/cluster.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 
-const { CLU_19 } = rulesByName;
+const { CLU_19, CLU_33 } = rulesByName;
 
 /** A creation number that no VM ever has. A pid with this number names a node, not a process. */
 const NO_CREATION = -1;
@@ -26,6 +27,7 @@ export function rehomeDurableQueues(
   caller: ErlangProcess,
   deadNode: string,
   done: () => void,
+  why: 'forget_cluster_node' | 'home_reset' = 'forget_cluster_node',
 ): void {
   const { database, vm } = context;
   vm.markRule(CLU_19);
@@ -37,12 +39,13 @@ export function rehomeDurableQueues(
     (transaction) => rehomeWithin(transaction, deadNode, qualifies),
     (deleted) => {
       for (const name of deleted) {
+        vm.markRule(CLU_33);
         const queue = context.queueId(name);
         const { journal } = vm.simulation;
         journal.record(queueDeleted, {
           queue,
           node: context.node,
-          why: 'forget_cluster_node',
+          why,
           because: vm.why.acts(caller),
         });
       }
@@ -66,14 +69,12 @@ export function rehomeWithin(
     const { pid } = record;
     if (record.type !== 'classic' || pid === null || pid.node !== deadNode) continue;
     const home = listRecoverableSlaves(record).find((node) => node !== deadNode && qualifies(node));
-    if (home === undefined) {
-      transaction.delete(rabbitDurableQueue, name);
-      transaction.delete(rabbitQueue, name);
-      deleted.push(name);
-    } else {
+    if (home === undefined) deleted.push(name);
+    else {
       const next = { ...record, pid: new Pid(home, NO_CREATION, pid.process) };
       transaction.write(rabbitDurableQueue, name, next);
     }
   }
+  forgetQueueRecords(transaction, new Set(deleted));
   return deleted;
 }

@@ -152,7 +152,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
         const { from, items } = message;
         // Messages of a former leader on another node are ignored.
         if (from !== this.node) return;
-        for (const item of items) this.forward(item);
+        for (const item of items) this.whenFree(() => this.forward(item));
         break;
       }
       case 'look_up_topology':
@@ -167,8 +167,10 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
         if (message.type === 'DOWN' && message.ref === this.leader) return this.exit('normal');
         for (const client of this.clients.values()) if (client.handleMessage(message)) break;
     }
-    this.settleDone();
-    this.watch();
+    this.whenFree(() => {
+      this.settleDone();
+      this.watch();
+    });
   }
 
   /** Asks the member on this node for dead letters. If that member no longer leads, the worker crashes. */
@@ -231,7 +233,9 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     sendDeadLetter(context, letter, reason, this.queue, queues, (group) => {
       const type = getQueueType(context, group[0]!);
       const client = getOrInsert(clients, type.name, () => type.client(port));
-      client.deliver(group, { message: letter, confirmNumber: number, mandatory: false });
+      this.whenFree(() =>
+        client.deliver(group, { message: letter, confirmNumber: number, mandatory: false }),
+      );
     });
   }
 
@@ -242,7 +246,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     for (const [number, pending] of [...this.pending]) {
       const { publishedAtUs } = pending;
       if (publishedAtUs === null || publishedAtUs + this.confirmTimeoutUs <= nowUs)
-        this.redeliverOne(number, pending, target);
+        this.whenFree(() => this.redeliverOne(number, pending, target));
     }
   }
 

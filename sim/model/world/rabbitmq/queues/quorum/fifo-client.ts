@@ -73,8 +73,6 @@ export class FifoClient {
   leader: string | null = null;
   /** Null until the channel has registered as a publisher. */
   private status: 'go' | 'reject_publish' | null = null;
-  /** Publishes that wait until the channel has registered. */
-  private waiting: Delivery[] = [];
   private nextCommandNumber = 0;
   private nextEnqueueNumber = 1;
   /** Number of the last command up to which delayed publishes have been recorded. */
@@ -129,10 +127,8 @@ export class FifoClient {
 
   /** Sends a publish of the channel to the leader, as a numbered command. The first one waits for `register`. */
   publish(delivery: Delivery): void {
-    if (this.status === null || this.waiting.length > 0) {
-      this.waiting.push(delivery);
-      if (this.waiting.length === 1) this.register();
-    } else if (this.status === 'reject_publish') this.reject(delivery, QQ_15);
+    if (this.status === null) this.register(delivery);
+    else if (this.status === 'reject_publish') this.reject(delivery, QQ_15);
     else {
       const { message, confirmNumber } = delivery;
       const command: FifoCommand = {
@@ -149,38 +145,41 @@ export class FifoClient {
   }
 
   /** Registers the channel as a publisher, at its first publish. The channel waits for the answer (QQ-10). */
-  private register(): void {
+  private register(first: Delivery): void {
     const { process, context } = this.port;
+    const { simulation, why, netKernel } = context.vm;
     context.vm.markRule(QQ_10);
+    const blocked = new Wait(
+      simulation.journal,
+      'queue',
+      simulation.journal.text(context.queueId(this.queue)),
+    );
+    const apart = this.port.keepsPublishes === true ? 0 : why.apartFromAny(this.members);
+    if (apart !== 0) blocked.begin('registration', apart, simulation.journal.text(first.message.publisher));
+    const registered = (status: FifoClient['status']): void => {
+      blocked.end();
+      this.status = status;
+      // Without an answer, the message is refused. The next one starts another attempt.
+      if (status === null) this.reject(first, QQ_10, why.apartFromAny(this.members));
+      else this.publish(first);
+    };
     const command: FifoCommand = { kind: 'register_enqueuer', pid: process.pid };
     const register = (): void =>
       processCommand<FifoReply>(this.leaderCall(), command, (answer) => {
-        if ('error' in answer) return this.registered(null);
+        if ('error' in answer) return registered(null);
         this.leader = answer.leader;
-        this.registered(answer.value === 'reject_publish' ? 'reject_publish' : 'go');
+        registered(answer.value === 'reject_publish' ? 'reject_publish' : 'go');
       });
     if (!this.parts.asksLeadersVersion) return register();
     const isUp = (): boolean => true;
-    const { simulation, why, netKernel } = context.vm;
     const silence = netKernel.isConnected(this.target) ? why.apart(this.target) : 0;
     const wait = new Wait(simulation.journal, 'node', context.node);
     if (silence !== 0) wait.begin('registration', silence, this.target);
     process.callNode(this.target, isUp, (answer) => {
       wait.end();
       if (answer === true) register();
-      else this.registered(null);
+      else registered(null);
     });
-  }
-
-  private registered(status: 'go' | 'reject_publish' | null): void {
-    this.status = status;
-    const { waiting } = this;
-    this.waiting = [];
-    const [first, ...later] = waiting;
-    // Without an answer, the first message is refused. The later messages start another attempt.
-    if (status === null) this.reject(first!, QQ_10, this.port.context.vm.why.apartFromAny(this.members));
-    else this.publish(first!);
-    for (const delivery of later) this.publish(delivery);
   }
 
   private reject({ message, confirmNumber }: Delivery, decidedBy: Rule, because = 0): void {

@@ -3,7 +3,7 @@ import type { QueueRecord } from '../../broker/queue-record.ts';
 import type { ChannelPort, Delivery } from '../../broker/queue-type.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 
-const { BRK_52 } = rulesByName;
+const { BRK_52, QQ_55 } = rulesByName;
 
 /** The client of one queue in a channel. */
 interface ClientOfQueue {
@@ -25,7 +25,22 @@ export abstract class ChannelClient<One extends ClientOfQueue> {
   protected abstract client(record: QueueRecord): One;
 
   deliver(queues: readonly QueueRecord[], delivery: Delivery): void {
-    for (const record of queues) this.client(record).publish(delivery);
+    if (queues.length === 1) return this.client(queues[0]!).publish(delivery);
+    this.deliverInTurn(
+      this.port.context.config.servesLastQueueFirst ? queues.toReversed() : queues,
+      delivery,
+    );
+  }
+
+  /** While the channel registers with one queue, the queues after it get nothing (QQ-55). */
+  private deliverInTurn(queues: readonly QueueRecord[], delivery: Delivery): void {
+    const { process, context } = this.port;
+    for (let i = 0; i < queues.length; i += 1) {
+      this.client(queues[i]!).publish(delivery);
+      if (!process.isSuspended || i + 1 === queues.length) continue;
+      context.vm.markRule(QQ_55);
+      return process.whenFree(() => this.deliverInTurn(queues.slice(i + 1), delivery));
+    }
   }
 
   hasState(queue: string): boolean {

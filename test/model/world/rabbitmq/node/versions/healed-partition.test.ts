@@ -1,4 +1,4 @@
-// What a healed partition leaves behind in versions that still have Mnesia. All were observed on a real 4.1.3 cluster.
+// What a healed partition leaves behind in versions that still have Mnesia.
 import { expect, test } from 'vitest';
 import { selectEvents, simulateResult } from '../../../../../language/one-run.ts';
 
@@ -53,4 +53,36 @@ settle: 3s
   expect(['b', 'c']).toContain(onMajority);
   expect(onFormer).toBe(isOutdated ? 'a' : onMajority);
   expect(result.queues['q']).toMatchObject({ leader: onFormer });
+});
+
+const runSplit = (version: string, home: string, step: string, queue = 'q') =>
+  simulateResult(`rabbitmq: "${version}"
+nodes: [a, b]
+net_ticktime: 4s
+queues: [{ name: q, declare_on: ${home} }]
+workloads: [{ name: p, publish: { routing_key: ${queue}, via: a, rate: 5/s, start: 30s, messages: 10, confirms: true } }]
+chaos: [{ at: 1s, partition: [[a], [b]], for: 12s }, { at: 25s, ${step} }]
+settle: 10s
+`);
+
+test.for(['3.10', '3.13'])('BRK-44: on %s, an alarm blocks the other side of a split-brain', (version) => {
+  const result = runSplit(version, 'a', 'rabbitmqctl: set_vm_memory_high_watermark 0.0001, on: b');
+  expect(selectEvents(result, 'connection_blocked')).toHaveLength(1);
+});
+
+test.for([
+  { version: '3.12', code: 406 },
+  { version: '3.13', code: 200 },
+])('CLU-32: on $version, deleting an empty queue of the other side gives $code', ({ version, code }) => {
+  const result = runSplit(version, 'b', 'amqp: { queue.delete: { queue: q, if_empty: true } }, via: a');
+  expect(selectEvents(result, 'amqp_reply')).toMatchObject([{ code }]);
+});
+
+test.for([
+  { version: '3.11', lost: 0 },
+  { version: '3.12', lost: 10 },
+])('CLU-34: on $version, a queue that min-masters places misses $lost messages', ({ version, lost }) => {
+  const declare = '{ queue: r, durable: true, arguments: { x-queue-master-locator: min-masters } }';
+  const result = runSplit(version, 'a', `amqp: { queue.declare: ${declare} }, via: a`, 'r');
+  expect(result.messages.confirmed_lost).toBe(lost);
 });
