@@ -59,6 +59,11 @@ const TASKS = {
     usage: 'SEED COUNT [--file SCENARIO] [--results FILE]',
     purpose: 'Check that variations find the losses that a dense sweep of fault lengths finds.',
   },
+  outages: {
+    entry: 'outages/main.ts',
+    usage: 'SECONDS [PATTERN]',
+    purpose: 'Stop the only path of many setups for that long, and check the outage.',
+  },
   maps: {
     entry: 'maps/main.ts',
     usage: 'SEED COUNT [names]',

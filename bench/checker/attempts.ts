@@ -1,7 +1,6 @@
 /** Replays what consumers did with each copy, and where each copy moved. Independent of the ledger of jobs. */
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Journal } from '../../sim/model/kernel/journal.ts';
-import { handlersOccupied } from '../../sim/model/world/records/announcements.ts';
 import * as applications from '../../sim/model/world/records/applications.ts';
 import { bulkDelivered } from '../../sim/model/world/records/bulk.ts';
 import { linkRouted } from '../../sim/model/world/records/links.ts';
@@ -36,9 +35,6 @@ export interface Attempts {
   readonly poison: Set<TrackedCopy>;
   /** What happened to each call, and when. */
   readonly calls: Map<TrackedMessage, Map<string, number>>;
-  /** By client: the turns that a publisher skipped, and the periods in which a consumer had no free handler. */
-  readonly skippedUs: Map<string, number[]>;
-  readonly occupied: Map<string, [fromUs: number, untilUs: number][]>;
 }
 
 interface MessageId {
@@ -81,7 +77,6 @@ export function listenToAttempts(
   journal.on(applications.handlerFailed, (record) => {
     if (record.poison) attempts.poison.add(getCopy(record));
   });
-  listenToPace(journal, attempts);
 
   const move = ({
     timeUs,
@@ -132,19 +127,6 @@ export function listenToAttempts(
   });
 }
 
-function listenToPace(journal: Journal, { skippedUs, occupied }: Attempts): void {
-  journal.on(records.publishSkipped, ({ timeUs, workload, durationUs }) =>
-    getOrInsert(skippedUs, journal.text(workload), () => []).push(timeUs - durationUs),
-  );
-  journal.on(handlersOccupied, ({ timeUs, client, elapsedUs, durationUs }) =>
-    getOrInsert(occupied, journal.text(client), () => []).push([timeUs - elapsedUs, timeUs + durationUs]),
-  );
-  journal.on(applications.handlerInterrupted, ({ timeUs, workload }) => {
-    const last = occupied.get(journal.text(workload))?.at(-1);
-    if (last !== undefined) last[1] = Math.min(last[1], timeUs);
-  });
-}
-
 export function createAttempts(): Attempts {
   return {
     steps: new Map(),
@@ -153,7 +135,5 @@ export function createAttempts(): Attempts {
     causes: new Map(),
     poison: new Set(),
     calls: new Map(),
-    skippedUs: new Map(),
-    occupied: new Map(),
   };
 }

@@ -5,7 +5,6 @@
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Journal } from '../../sim/model/kernel/journal.ts';
 import { type RenderedRecord, renderRecord } from '../../sim/model/kernel/journal-text.ts';
-import { ttlBegan } from '../../sim/model/world/records/announcements.ts';
 import * as bulk from '../../sim/model/world/records/bulk.ts';
 import { queueDepth } from '../../sim/model/world/records/cluster.ts';
 import { forwarded, linkRouted } from '../../sim/model/world/records/links.ts';
@@ -51,8 +50,6 @@ export interface TrackedCopy {
   /** When each node lost the copy, unless it has stored it again. */
   readonly destroyedOn: Map<string, number>;
   isDeadLetter: boolean;
-  /** When it arrived as a dead letter, and its TTL in the queue before; Infinity if it had none. */
-  readonly deaths: { readonly timeUs: number; readonly ttlUs: number }[];
   storedUs: number | null;
   /** The nodes whose replicas have the copy now, once for each instance. */
   readonly holders: string[];
@@ -318,13 +315,6 @@ function listenToReplicas(journal: Journal, getCopy: GetCopy): void {
   journal.on(records.routed, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).arrivals += 1));
   journal.on(records.deadLetterRouted, (record) => (getCopy(record).isDeadLetter = true));
-  const ttlsUs = new Map<TrackedCopy, number>();
-  journal.on(ttlBegan, (record) => ttlsUs.set(getCopy(record), record.durationUs));
-  journal.on(records.deadLetterRouted, (record) => {
-    const { timeUs, publisher, sequence, from } = record;
-    const ttlUs = ttlsUs.get(getCopy({ timeUs, publisher, sequence, queue: from })) ?? Infinity;
-    getCopy(record).deaths.push({ timeUs, ttlUs });
-  });
   journal.on(records.deadLetterKept, (record) => (getCopy(record).isKeptDeadLetter = true));
   journal.on(records.copyStored, (record) => {
     const copy = getCopy(record);
@@ -420,7 +410,6 @@ function newCopy(message: TrackedMessage, queue: string, routedUs: number): Trac
     destroyedUs: -1,
     destroyedOn: new Map(),
     isDeadLetter: false,
-    deaths: [],
     storedUs: null,
     holders: [],
     storedOn: [],

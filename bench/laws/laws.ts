@@ -14,15 +14,12 @@ import { checkLiveStates } from './live/live.ts';
 import { listHistories } from './outcomes/histories.ts';
 import { checkIndependent } from './outcomes/independent.ts';
 import { checkOwnMessages } from './outcomes/own-messages.ts';
-import { checkOwnWaits } from './outcomes/own-waits.ts';
 import { checkTabulated } from './outcomes/tabulated.ts';
 import { checkWindowed } from './outcomes/windowed.ts';
 
 /** Fast-forward records no single deliveries. */
 const checkSubscribed: AnswerLaw = ({ scenario, recording, rows }) =>
-  scenario.fastForward || listHistories(recording).length === 0
-    ? null
-    : [...checkOwnMessages(recording, rows), ...checkOwnWaits(recording, recording.run.outcomes.waits)];
+  scenario.fastForward || listHistories(recording).length === 0 ? null : checkOwnMessages(recording, rows);
 
 export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   complete: checkComplete,

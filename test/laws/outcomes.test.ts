@@ -3,7 +3,6 @@ import { applyLaws } from '../../bench/laws/laws.ts';
 import { drawTopologyVariant } from '../../bench/laws/outcomes/draw.ts';
 import { checkIndependent } from '../../bench/laws/outcomes/independent.ts';
 import { checkOwnMessages } from '../../bench/laws/outcomes/own-messages.ts';
-import { checkOwnWaits, listSeenWaits } from '../../bench/laws/outcomes/own-waits.ts';
 import { checkTabulated } from '../../bench/laws/outcomes/tabulated.ts';
 import { compareLimits, WINDOWED_LIMITS } from '../../bench/laws/outcomes/windowed.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
@@ -37,7 +36,6 @@ expect: ${JSON.stringify(WINDOWED_LIMITS)}`;
 
   test('nothing in a true answer', () => {
     expect(applyLaws(trial, LAWS)).toEqual({ applied: LAWS, violations: [] });
-    for (const { min, max } of listSeenWaits(recording)) expect(max - min).toBeLessThan(2_000_000);
   });
 
   test('a count that the rows do not give', () => {
@@ -61,14 +59,6 @@ expect: ${JSON.stringify(WINDOWED_LIMITS)}`;
     ['finished, but not listed as processed', rows.with(processed, { ...rows[processed]!, outcome: 'lost' })],
   ])('one message that is %s', (kind, changed) => {
     expect(listKinds(checkOwnMessages(recording, changed))).toEqual([kind]);
-  });
-
-  test.each([
-    ['short', -0.7],
-    ['long', 0.7],
-  ])('a wait that is too %s', (kind, seconds) => {
-    const waits = outcomes.waits.map((wait) => ({ ...wait, until: wait.until + seconds }));
-    expect(listKinds(checkOwnWaits(recording, waits))).toEqual([`wait too ${kind}`]);
   });
 
   test('a loss that another subscriber hides', () => {

@@ -21,8 +21,6 @@ export interface SubscriberHistory {
   /** The first delivery of each message. */
   readonly received: ReadonlyMap<TrackedMessage, TrackedDelivery>;
   readonly finished: ReadonlySet<TrackedMessage>;
-  /** When its clients got, finished or gave up anything, in order. */
-  readonly activeUs: readonly number[];
   /** For each route that it got in full before the first step: the messages from its first one until it stops. */
   readonly wanted: readonly (readonly TrackedMessage[])[];
 }
@@ -34,7 +32,6 @@ export const listHistories = perRecording((recording): readonly SubscriberHistor
     recording.deliveries.filter(({ client }) => isConsumer(recording.clients.get(client))),
     ({ client, copy: { queue } }) => (streams.has(queue) ? `${queue}\n${client}` : queue),
   );
-  const allSteps = [...recording.attempts.steps.values()].flat();
   return [...bySubscriber.values()].map((deliveries) => {
     const { queue } = deliveries[0]!.copy;
     const clients = new Map(deliveries.map(({ client }) => [client, recording.clients.get(client)!]));
@@ -56,9 +53,6 @@ export const listHistories = perRecording((recording): readonly SubscriberHistor
       clients,
       received,
       finished: new Set(finished.map(({ copy }) => copy.message)),
-      activeUs: allSteps
-        .flatMap(({ client, timeUs }) => (clients.has(client) ? timeUs : []))
-        .toSorted((a, b) => a - b),
       wanted: listWanted(recording, { queue, clients, received }),
     };
   });

@@ -191,7 +191,7 @@ export class OpenRun {
       history,
       outcomes: {
         series: outcomeSeries,
-        waits: listSubscriberWaits(history, why.metrics, answer.result),
+        waits: listSubscriberWaits(history, answer.result),
         [Symbol.iterator]: outcomes.listRows.bind(outcomes),
       },
       judgement,

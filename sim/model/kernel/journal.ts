@@ -125,15 +125,30 @@ export class Journal {
     type: RecordType<Heard, Written>,
     fields: NoInfer<Written> & Readonly<Record<string, number | string | RecordedMessage>>,
   ): void {
-    const timeUs = this.originUs === null ? 0 : this.clock.nowUs - this.originUs;
-    const [f0 = 0, f1 = 0, f2 = 0, f3 = 0, f4 = 0, f5 = 0, f6 = 0, f7 = 0] = type.keys.flatMap((key) => {
+    const slots = type.keys.flatMap((key) => {
       const value: number | string | RecordedMessage | undefined = fields[key];
       if (typeof value === 'string')
         return (
           this.ids.get(value) ?? getOrInsert(this.announcedIds, value, () => -this.announcedTexts.push(value))
         );
-      return typeof value === 'object' ? [value.publisher, value.sequence] : [value];
+      return typeof value === 'object' ? [value.publisher, value.sequence] : [value ?? 0];
     });
+    this.announceSlots(type, ...slots);
+  }
+
+  /** Only `world/records/message-path.ts` calls this from outside, for speed. */
+  private announceSlots(
+    type: RecordType,
+    f0 = 0,
+    f1 = 0,
+    f2 = 0,
+    f3 = 0,
+    f4 = 0,
+    f5 = 0,
+    f6 = 0,
+    f7 = 0,
+  ): void {
+    const timeUs = this.originUs === null ? 0 : this.clock.nowUs - this.originUs;
     for (const listener of this.listeners[type.id] ?? []) {
       showRecord(timeUs, this.written, f0, f1, f2, f3, f4, f5, f6, f7);
       listener(type.heard);

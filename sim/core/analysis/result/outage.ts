@@ -1,16 +1,20 @@
 /** Waits that results list. Times are in seconds. Types only. */
 
-/** A period in which messages for a queue were overdue, and its consumers got no new one. */
+/** A period in which a message was pending for the consumers of a queue, and they started none. */
 export interface QueueWait {
   readonly queue: string;
   /** The workloads that waited. */
   readonly consumers: readonly string[];
   /** The client that waited, if it is one of several readers of a stream. */
   readonly reader?: string;
+  /** The RPC clients that waited with their server. Absent if there are none. */
+  readonly callers?: readonly string[];
   readonly from: number;
   readonly until: number;
   /** Present if the consumers still cannot work when the run ends. `until` is then the end of the run. */
   readonly ongoing?: true;
+  /** Present if the wait was still going on when its consumers stopped or the run ended, and may yet have ended. */
+  readonly cut_short?: true;
 }
 
 /** The longest time that a message spent in the outbox of a publisher before it was first sent. */

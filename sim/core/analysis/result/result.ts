@@ -166,9 +166,9 @@ export interface WorstClients {
   readonly without_delivery: ClientOutage | null;
   /** The longest time for which an alarm blocked a connection. Absent if none was blocked. */
   readonly blocked?: ClientOutage;
-  /** The longest time in which a queue had messages and delivered none to its consumers. Absent below a second. */
+  /** The longest part of a wait in which the queue had messages and delivered none. Absent below a second. */
   readonly with_backlog?: ClientOutage;
-  /** The same including the time in which consumers were busy, as `conform` measures it. Absent unless longer. */
+  /** The same including busy consumers and planned delays, as `conform` measures it. Absent unless longer. */
   readonly backlog_gap?: ClientOutage;
 }
 

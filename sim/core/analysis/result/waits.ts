@@ -42,8 +42,11 @@ export function measureOutage(result: WaitedResult & Pick<RunResult, 'duration'>
   const cutShort = Math.max(
     confirm?.cut_short === true ? measureWait(confirm) : -1,
     ...stalls.flatMap((stall) => stall.waited_until_stop ?? []),
+    ...queueWaits.filter((wait) => wait.cut_short).map(measureWait),
   );
-  return cutShort >= seconds ? { seconds: cutShort, end: 'cut_short' } : { seconds, end: 'recovered' };
+  return Math.round((seconds - cutShort) * SECOND_US) <= 0
+    ? { seconds: cutShort, end: 'cut_short' }
+    : { seconds, end: 'recovered' };
 }
 
 /** The length of the outage in seconds, apart from stalls that last to the end of the run. */
@@ -83,7 +86,7 @@ export function getConfirmWaitSeconds(metrics: Readonly<Record<string, number | 
   return metrics['longest_confirm_wait'] ?? metrics['longest_without_confirm'] ?? 0;
 }
 
-/** A gap between deliveries is no wait unless messages were queued or overdue. */
+/** In stored results from before 2.7.0, `with_backlog` can be the longer one. */
 export function findDeliveryWait({
   worst_clients: worst,
   queue_waits: waits,
@@ -105,8 +108,8 @@ function findSharedWait(
 }
 
 /** Names the consumer that was idle for longest. */
-export function toClientOutage({ consumers, from, until }: QueueWait): ClientOutage {
-  return { client: consumers[0]!, from, until };
+export function toClientOutage({ consumers, from, until, cut_short: isCutShort }: QueueWait): ClientOutage {
+  return { client: consumers[0]!, from, until, ...(isCutShort && { cut_short: true }) };
 }
 
 /** The longer wait comes first, and one without end before all others. */

@@ -21,7 +21,9 @@ export function measureWorkloadOutage(
       ...(blocked && isOwn(blocked.client) && { blocked }),
       ...(backlog && isOwn(backlog.client) && { with_backlog: backlog }),
     },
-    queue_waits: result.queue_waits?.filter(({ consumers }) => consumers.some(isOwn)),
+    queue_waits: result.queue_waits?.filter(({ consumers, callers = [] }) =>
+      [...consumers, ...callers].some(isOwn),
+    ),
     standstills: result.standstills.flatMap((stall) => {
       const { clients, client_waits: waits } = stall;
       const own = clients.filter(isOwn);

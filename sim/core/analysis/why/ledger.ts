@@ -70,9 +70,13 @@ import type {
 import { resolveRuleId } from '../../../model/catalog/rules/registry.ts';
 import type { BrokerVersion } from '../../../model/catalog/versions/versions.ts';
 import { getConfirmWaitSeconds, measureWait, toClientOutage } from '../result/waits.ts';
-import { BusyPeriods } from '../facts/waits/busy-periods.ts';
-import { QueueWaits } from '../facts/waits/queue-waits.ts';
-import { describeQueueWaits } from './stalls/overdue.ts';
+import { BusyPeriods, listInstances } from '../facts/waits/busy-periods.ts';
+import { PublisherPace } from '../facts/waits/publisher-pace.ts';
+import { type MeasuredSubscriber, settleWaits } from '../facts/waits/settle-waits.ts';
+import { WaitMeter } from '../facts/waits/wait-meter.ts';
+import { compareByLength } from '../facts/messages/gap-meter.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { describeQueueWaits, findBacklogWait } from './stalls/overdue.ts';
 import type { OutboxWait, QueueWait } from '../result/outage.ts';
 import type { OutcomeSeries } from '../result/job-outcomes.ts';
 import { countOverTime } from '../facts/jobs/outcome-series.ts';
@@ -94,8 +98,7 @@ export interface LedgerMetrics
   /** The waits for deliveries, and the absences of consumers at the end, even if too short for a stall. */
   readonly deliveryWaits?: readonly ClientOutage[];
   readonly queueWaits: readonly QueueWait[];
-  /** The periods in which a queue had messages and idle consumers, and delivered nothing. */
-  readonly backlogWaits: readonly QueueWait[];
+  readonly subscribers: readonly MeasuredSubscriber[];
   readonly busy: Pick<BusyPeriods, 'listBusyParts'>;
   readonly outboxWaits: readonly OutboxWait[];
   readonly atStake?: readonly MessagesAtStake[];
@@ -177,7 +180,8 @@ export class Ledger {
   private readonly urgency: Urgency;
   private readonly series: MessageSeries;
   private readonly jobs: JobLedger;
-  private readonly queueWaits: QueueWaits;
+  private readonly meter: WaitMeter;
+  private readonly pace: PublisherPace;
   private onOneSide: readonly OneSidedMessages[] = [];
   private readonly atStake: readonly MessagesAtStake[];
   private metrics: LedgerMetrics | null = null;
@@ -196,7 +200,7 @@ export class Ledger {
     this.blocks = new BlockedPeriods(journal);
     this.stays = new Stays(this.history, scenario);
     this.busy = new BusyPeriods(journal);
-    this.consumers = new Consumers(this.stays, this.busy, scenario.chaos);
+    this.consumers = new Consumers(this.stays, scenario.chaos);
     this.reasons = isWhole(scenario)
       ? new Reasons(this.history, scenario, {
           listConsumers: (queue, timeUs) => this.consumers.of(queue, timeUs),
@@ -213,15 +217,6 @@ export class Ledger {
     this.accounts = new Accounts(journal, this.history, this.traffic);
     this.jobs = new JobLedger(journal, this.accounts, this.history, scenario, seriesEdgesUs);
     this.readers = new StreamReaders(journal, this.accounts);
-    this.queueWaits = new QueueWaits(
-      journal,
-      this.jobs.jobs,
-      this.stays,
-      this.jobs.roles,
-      this.busy,
-      this.readers,
-      scenario,
-    );
     this.series = new MessageSeries(
       journal,
       this.accounts,
@@ -260,9 +255,16 @@ export class Ledger {
         this.urgency.handled(copies, sequence, latencyUs);
       },
       repeatsDelivery: (copies, sequence) => this.jobs.jobs.repeatsDelivery(copies, sequence),
+      findFirstAttempt: (copies, sequence) => {
+        if (!this.jobs.jobs.getPublisherJobs(copies.publisher).continuations.has(sequence)) return undefined;
+        const first = this.jobs.jobs.findJob({ copies, sequence });
+        return { ...first, sentUs: this.meter.estimatePublishUs(first.copies.publisher, first.sequence) };
+      },
       tellsEndOfWork: (client) => autoAcked.has(client),
     });
     this.jobs.watch();
+    this.pace = new PublisherPace(journal, this.jobs.roles);
+    this.meter = new WaitMeter(journal, this.jobs.jobs, this.stays, this.jobs.roles, scenario.workloads);
   }
 
   /** Call when the clients are about to be closed. */
@@ -333,15 +335,11 @@ export class Ledger {
     const { byClient, waits, ...outages } = this.availability.close(endUs, openWaits, handled);
     const groups = tally.sorted();
     const blocked = this.blocks.longest(endUs);
-    const backlogWaits = consumers.listAllWaits(queues);
-    const deliveryWaits = backlogWaits.map(toClientOutage);
-    const [backlog] = deliveryWaits;
-    const [gap] = consumers.listAllWaits(queues, { includesWork: true }).map(toClientOutage);
-    const {
-      queueWaits: measured,
-      outboxWaits,
-      starvedReaders,
-    } = this.queueWaits.close(endUs, work.missedJobs, history.links.startedUs.values());
+    const { subscribers, measured, outboxWaits } = this.settleWaits(endUs, work);
+    const pauses = consumers.listDeliveryPauses(queues);
+    const deliveryPauses = groupBy(pauses, ({ queue }) => queue);
+    const backlog = findBacklogWait(measured, deliveryPauses);
+    const gap = pauses[0] && toClientOutage(pauses[0]);
     const countStuck = (queue: string, reader: string): number =>
       work.countMessages(
         work.work.groups.filter(
@@ -352,9 +350,10 @@ export class Ledger {
       {
         endUs,
         observation: brokenOff ? null : observation,
-        unserved: consumers.addStarvedReaders(unserved, starvedReaders, endUs, countStuck),
+        unserved: consumers.addStarvedReaders(unserved, subscribers, endUs, countStuck),
         unroutable: fates.unroutableSummaries,
         queueWaits: measured,
+        deliveryPauses,
       },
       waits,
       groups,
@@ -369,10 +368,10 @@ export class Ledger {
       ...work,
       ...closeServiceGraph(settled, (jobs) => fates.index.listKinds(jobs, work.workSources)),
       queueWaits,
-      backlogWaits,
+      subscribers,
       busy: this.busy,
       outboxWaits,
-      deliveryWaits: [...deliveryWaits, ...ofConsumers, ...this.listAbsences(endUs)],
+      deliveryWaits: [...ofConsumers, ...this.listAbsences(endUs)],
       worstClients: {
         ...outages.worstClients,
         ...(blocked && { blocked }),
@@ -415,9 +414,32 @@ export class Ledger {
     return this.metrics;
   }
 
+  private settleWaits(endUs: number, { missedJobs: missed, work: { groups } }: WorkMetrics) {
+    const { scenario, busy } = this;
+    const { pauses, outboxWaits } = this.pace.close(endUs);
+    const linkStartsUs = [...this.history.links.startedUs.values()];
+    const subscribers = settleWaits(this.meter, {
+      scenario,
+      endUs,
+      busy,
+      missed,
+      groups,
+      pauses,
+      linkStartsUs,
+    });
+    return {
+      subscribers,
+      measured: subscribers.flatMap(({ waits }) => waits).toSorted(compareByLength),
+      outboxWaits,
+    };
+  }
+
   /** Clusters, queues and clients that stalled. `waits` are those of publishers. */
   private stalls(
-    end: Pick<StallFacts, 'endUs' | 'observation' | 'unserved' | 'unroutable' | 'queueWaits'>,
+    end: Pick<
+      StallFacts,
+      'endUs' | 'observation' | 'unserved' | 'unroutable' | 'queueWaits' | 'deliveryPauses'
+    >,
     waits: AvailabilitySummary['waits'],
     groups: readonly CauseGroup[],
     countUnsent: WorkMetrics['countUnsent'],
@@ -439,6 +461,7 @@ export class Ledger {
       unserved,
       unroutable,
       queueWaits: end.queueWaits,
+      deliveryPauses: end.deliveryPauses,
       hasRouted: queues.some(({ counts }) => counts.published > 0),
       unansweredCalls: (workload) => this.applications.unansweredCalls(listClientNames(workload)),
       onOneSide: countBySide(this.onOneSide, ({ publisher, firstSequence }) =>
@@ -451,7 +474,6 @@ export class Ledger {
       getCounts: (queue) => byQueue.get(queue) ?? createZeroCounts(),
       waits: [
         ...listPublisherWaits(waits, endUs, findFirstQueue, countUnsent),
-        ...consumers.waits(queues),
         ...listDeclarationWaits(scenario.workloads, endUs, (client, fromUs, untilUs) =>
           this.applications.longestDeclaration(client, fromUs, untilUs),
         ),
@@ -474,13 +496,17 @@ export class Ledger {
   }
 
   /** A workload that shares a queue can be busy while the others wait. */
-  private listOwnWaits({ consumers, from, until, ongoing }: QueueWait): readonly ClientOutage[] {
-    if (ongoing || consumers.length === 1) return consumers.map((client) => ({ client, from, until }));
+  private listOwnWaits(shared: QueueWait): readonly ClientOutage[] {
+    const { consumers, callers = [], from, until, ongoing } = shared;
+    const names = [...consumers, ...callers];
+    const whole = toClientOutage(shared);
+    if (ongoing || consumers.length === 1) return names.map((client) => ({ ...whole, client }));
     const wait = { fromUs: Math.round(from * SECOND_US), untilUs: Math.round(until * SECOND_US) };
     return this.scenario.workloads
-      .filter(({ name }) => consumers.includes(name))
+      .filter(({ name }) => names.includes(name))
       .flatMap((workload) =>
-        this.busy.listIdleParts([workload], wait).map(({ fromUs, untilUs }) => ({
+        this.busy.listIdleParts(listInstances(workload), wait).map(({ fromUs, untilUs }) => ({
+          ...(untilUs === wait.untilUs && whole),
           client: workload.name,
           from: fromUs / SECOND_US,
           until: untilUs / SECOND_US,

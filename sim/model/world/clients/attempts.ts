@@ -15,6 +15,7 @@ import { type HandlerTask, type Job, type Lane, NO_WORK } from './lane.ts';
 import { HandlerOccupancy } from './occupancy.ts';
 import type { JobEnding, Settler } from './settler.ts';
 import type { ConsumeOptions } from './workload-options.ts';
+import { announceIfLate } from '../records/message-path.ts';
 
 const { CLI_10 } = rulesByName;
 
@@ -43,7 +44,7 @@ export class HandlerAttempts implements HandlingContext {
   private readonly detachedFailures: InjectedFailures;
   /** The planned time of all tasks so far. */
   private occupiedUs = 0;
-  private readonly occupancy: HandlerOccupancy;
+  readonly occupancy: HandlerOccupancy;
 
   constructor(
     private readonly owner: ConsumerHost,
@@ -87,6 +88,9 @@ export class HandlerAttempts implements HandlingContext {
   }
 
   private begin(job: Job): void {
+    // A retry in process starts nothing, unless the dependency that it waited for is back.
+    if (job.startedUs === -1 || (job.outage !== 0 && this.outage === 0)) this.occupancy.start(job);
+    job.startedUs = this.owner.simulation.nowUs;
     job.isRepeat ||=
       !remembersOnArrival(this.spec) && job.failedRecord === 0 && this.deduplicator.isRepeat(job);
     if (job.isRepeat) return;
@@ -94,6 +98,7 @@ export class HandlerAttempts implements HandlingContext {
       this.settler.acknowledge(job, 'early');
       job.isAcked = true;
     }
+    if (this.outage !== 0 && job.outage === 0) this.occupancy.stop(job);
     job.outage = this.outage;
     job.failure = undefined;
     job.handling = this.adjustDuration(job, this.spec.handle?.(job, this) ?? NO_WORK);
@@ -118,7 +123,7 @@ export class HandlerAttempts implements HandlingContext {
     );
     this.occupiedUs += durationUs;
     task.endUs = this.owner.simulation.nowUs + durationUs;
-    this.occupancy.update();
+    this.occupancy.update(lane);
     task.isBlocking = blocks && durationUs >= SHORTEST_HEARTBEAT_US;
     if (task.isBlocking) this.owner.blockHeartbeats(durationUs);
     task.timer = this.owner.after(durationUs, () => this.resume(lane, task));
@@ -195,6 +200,8 @@ export class HandlerAttempts implements HandlingContext {
     const { settle = 'ack', publish = [] } = job.handling;
     if (settle === 'crash') return this.die(job);
     const isCarriedOn = publish.some(({ role }) => role === 'copy');
+    if (job.failure !== null || isCarriedOn || settle !== 'ack') this.occupancy.stop(job);
+    else this.announceSuccess(job);
     if (job.failure !== null || isCarriedOn) {
       const reason: JobEnding['reason'] = isCarriedOn ? 'republished' : 'gave_up';
       return this.settler.end(job, {
@@ -212,6 +219,10 @@ export class HandlerAttempts implements HandlingContext {
     else this.settler.end(job, { settle, reason: 'done', publish });
   }
 
+  private announceSuccess({ message, queueId, startedUs }: Job): void {
+    announceIfLate(this.owner.simulation, this.owner.nameId, message, queueId, startedUs);
+  }
+
   /** Stores the effect of a handler that has succeeded. False if the unique key of a shared store rolls it back. */
   private commit(job: Job): boolean {
     if (this.spec.sharesDedupeStore === true && this.deduplicator.isRepeat(job)) return false;
@@ -221,6 +232,7 @@ export class HandlerAttempts implements HandlingContext {
 
   fail(job: Job): void {
     const { timeLimit, errorsNeedDependency } = this.spec;
+    this.occupancy.stop(job);
     if (job.isTimedOut && timeLimit?.settle !== undefined)
       return this.settler.end(job, giveUp(timeLimit.settle, { time_limit: { us: timeLimit.us } }));
     const ending = this.policy.decide(job, this.owner.simulation.nowUs);
@@ -245,6 +257,7 @@ export class HandlerAttempts implements HandlingContext {
   /** Ends the handler's process, as a lack of memory does. */
   private die(job: Job): void {
     const { lostHandler, prefetch } = this.spec;
+    this.occupancy.stop(job);
     if (lostHandler !== undefined)
       return this.settler.end(job, giveUp(lostHandler, this.owner.findCitation('lost_handler')));
     const because = this.owner.simulation.journal.record(consumerDied, {
@@ -253,6 +266,7 @@ export class HandlerAttempts implements HandlingContext {
       message: job.message,
       queue: job.queueId,
     });
+    this.occupancy.interrupt(job.lane);
     this.owner.cite(because, { refuse_with: 'crash', prefetch });
     if (job.isAcked) this.settler.forget(job, because);
     this.owner.crash(`the process died of message ${job.message.sequence}`, because);
@@ -271,7 +285,8 @@ export class HandlerAttempts implements HandlingContext {
     const fails = ({ message, outage, failure, handling }: Job): boolean =>
       handling.failed === true ||
       (failure === undefined ? this.detachedFailures.draw(message, outage) : failure) !== null;
-    if (jobs.some(fails)) return;
+    if (jobs.some(fails)) return jobs.forEach((job) => this.occupancy.stop(job));
+    for (const job of jobs) this.announceSuccess(job);
     // Without its output a job is not finished, so its ID is not remembered.
     for (const job of jobs)
       if (job.handling.publish?.length || this.commit(job)) this.settler.succeedDetached(job);
@@ -286,6 +301,8 @@ export class HandlerAttempts implements HandlingContext {
 
   interrupt({ jobs, timer, isResting }: HandlerTask, because: number): readonly Job[] {
     this.owner.simulation.cancel(timer);
+    this.occupancy.interrupt(jobs[0]!.lane);
+    for (const job of jobs) this.occupancy.stop(job);
     if (this.owner.isLive() && !isResting)
       for (const job of jobs)
         this.owner.simulation.journal.record(handlerInterrupted, { ...this.settler.identify(job), because });

@@ -118,6 +118,27 @@ export class Consumer extends Subscriber {
     return this.isLive;
   }
 
+  override freeze(frozen: boolean): void {
+    const { occupancy } = this.attempting;
+    for (const lane of frozen === this.isFrozen ? [] : this.lanes) {
+      const running = [...lane.running, ...lane.detached].flatMap(({ jobs }) => jobs);
+      for (const job of running) {
+        if (frozen) occupancy.stop(job);
+        else if (job.outage === 0) occupancy.start(job);
+      }
+      if (frozen) occupancy.interrupt(lane);
+      else occupancy.update(lane);
+      if (frozen) this.stopCollecting(lane);
+    }
+    super.freeze(frozen);
+  }
+
+  /** Collecting a batch counts as work on its messages. */
+  private stopCollecting({ waiting }: Lane): void {
+    if (this.spec.batch === undefined) return;
+    for (const job of waiting) this.attempting.occupancy.stop(job);
+  }
+
   /** Kills the handler that has run longest. Unless it runs in a pool, the whole process dies with it. */
   override killHandler(): boolean {
     const { lostHandler } = this.spec;
@@ -200,7 +221,10 @@ export class Consumer extends Subscriber {
     lane.pause.end();
     lane.outbox.reset();
     if (acksOnNewChannel === true && this.leave === null) return;
-    if (ack !== 'auto') this.intake.takeWaiting(lane);
+    if (ack !== 'auto') {
+      this.stopCollecting(lane);
+      this.intake.takeWaiting(lane);
+    }
     if (ack !== 'auto' && acksEarly !== true && finishesAfterDisconnect !== true)
       for (const task of lane.running.splice(0)) this.attempting.detach(lane, task, this.channelLoss.because);
     if (finishesAfterDisconnect === true) this.leaveIfIdle();
@@ -270,6 +294,7 @@ export class Consumer extends Subscriber {
     const limit = mode === 'immediate' || timeoutUs === null ? undefined : { us: timeoutUs };
     const settings = this.isTerminating ? { shutdown: mode, shutdown_timeout: limit } : {};
     for (const lane of this.lanes) {
+      this.stopCollecting(lane);
       const running = lane.running.splice(0).flatMap((task) => this.attempting.interrupt(task, because));
       for (const job of [...running, ...this.intake.takeWaiting(lane)])
         if (job.isAcked) this.settler.forget(job, because, settings);
@@ -285,6 +310,9 @@ export class Consumer extends Subscriber {
     const job = new Job(lane, message, deliveryTag, redelivered, queue.name, queue.id);
     job.isAcked = ack === 'auto';
     if (message.properties.headers !== undefined) job.number = countAttempts(retry, message);
+    const skipsHandler =
+      this.handle === null || (redelivered && (skipsRedelivered ?? failsRedelivered) === true);
+    if (skipsHandler || this.spec.batch !== undefined) this.attempting.occupancy.start(job);
     if (redelivered && skipsRedelivered === true) this.skip(job);
     else if (!remembersOnArrival(this.spec) || !this.deduplicator.remember(job)) {
       if (this.handle === null) this.settler.hold(job, { ack });

@@ -7,11 +7,17 @@ import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts
 import type { EventHandle } from '../../kernel/simulation.ts';
 import { pollingStarted } from '../records/applications.ts';
 import type { QueueId } from '../records/names.ts';
-import { recordAcked, recordDelivered } from '../records/message-path.ts';
+import {
+  announceIfLate,
+  announceWorkStarted,
+  recordAcked,
+  recordDelivered,
+} from '../records/message-path.ts';
 import type { ClientContext } from './connection.ts';
 import { Client } from './client.ts';
 import type { ClientOptions } from './client-process.ts';
 import type { GetOptions } from './workload-options.ts';
+import { pollPlanned } from '../records/announcements.ts';
 
 export class Getter extends Client {
   private queueId: QueueId;
@@ -47,6 +53,7 @@ export class Getter extends Client {
     this.nextTurn = this.after(this.spec.everyUs, () => this.turn());
     if (this.asking) return;
     this.asking = true;
+    this.journal.announce(pollPlanned, { client: this.nameId, durationUs: this.spec.everyUs });
     const { queue, ack } = this.spec;
     this.send({ type: 'basic.get', channel: this.channel, queue, noAck: ack === 'auto' });
   }
@@ -58,6 +65,8 @@ export class Getter extends Client {
     if (!this.isAnswered) journal.record(pollingStarted, { workload: nameId, queue: queueId });
     this.isAnswered = true;
     if (method.type === 'basic.get-empty') return;
+    announceWorkStarted(this.simulation, nameId, method.message, queueId, 0);
+    announceIfLate(this.simulation, nameId, method.message, queueId, this.simulation.nowUs);
     recordDelivered(journal, nameId, method.message, queueId, nodeId, method.redelivered);
     if (this.spec.ack !== 'manual') return;
     recordAcked(journal, nameId, method.message, queueId);

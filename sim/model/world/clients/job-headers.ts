@@ -34,7 +34,7 @@ export function formatId({ publisher, sequence }: MessageId): string {
   return `${publisher}/${sequence}`;
 }
 
-export function readNumber({ properties }: BasicMessage, header: string): number {
+export function readNumber({ properties }: Pick<BasicMessage, 'properties'>, header: string): number {
   const value = properties.headers?.[header];
   return typeof value === 'number' ? value : 0;
 }

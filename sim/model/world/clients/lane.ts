@@ -31,6 +31,9 @@ export class Lane {
   /** The number of batches so far, and the time at which the last one was closed. */
   batches = 0;
   lastBatchUs = 0;
+  /** The latest period in which it worked at full capacity. */
+  fullSinceUs = 0;
+  fullUntilUs = -Infinity;
 
   constructor(
     readonly channel: ClientChannel,
@@ -68,6 +71,10 @@ export class Job implements Attempt {
   /** The record of the latest failed attempt, or 0. */
   failedRecord = 0;
   handling: Handling = NO_WORK;
+  /** When the present attempt began; -1 before the first. */
+  startedUs = -1;
+  /** For how long it was due while the lane worked at full capacity. */
+  backlogUs = 0;
   readonly generation: number;
 
   constructor(

@@ -321,3 +321,11 @@ export function negotiateHeartbeatUs(
   if (negotiation === 'client' || (clientUs === 0 && negotiation === 'lower-or-off')) return clientUs;
   return serverUs === 0 || clientUs === 0 ? Math.max(serverUs, clientUs) : Math.min(serverUs, clientUs);
 }
+
+/** True if a publisher connects only when it has something to send (CLI-12). */
+export function connectsLazily(
+  { publishersConnectLazily }: Library,
+  { buffer, messages, ratePerSecond }: { readonly buffer?: unknown; readonly messages: number | null; readonly ratePerSecond: number | null },
+): boolean {
+  return publishersConnectLazily && buffer === undefined && messages === null && ratePerSecond !== null;
+}

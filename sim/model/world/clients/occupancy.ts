@@ -1,14 +1,18 @@
-/** Announces the periods in which a consumer could not start on another message, because its handlers are at work. */
-import { handlersOccupied } from '../records/announcements.ts';
+/** Announces what a consumer's handlers work on, and the periods in which they could not start on anything more. */
+import { SECOND_US } from '../../time.ts';
+import { handlersOccupied, workStopped } from '../records/announcements.ts';
+import { announceWorkStarted } from '../records/message-path.ts';
 import type { ConsumerHost } from './consumer-host.ts';
-import type { Lane } from './lane.ts';
+import type { Job, Lane } from './lane.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 
 /** Quick handlers are announced in steps of this length, instead of once for each message. */
 const STEP_US = 100_000;
+/** Allows for the way from an acknowledgement to the next delivery. */
+const ROUND_TRIP_MAX_US = SECOND_US;
 
 export class HandlerOccupancy {
-  /** The number of handlers that a lane can keep at work. */
+  /** The number of handlers that a lane can keep at work with the messages of one queue. */
   private readonly capacity: number;
   private untilUs = -1;
   private announcedUs = 0;
@@ -16,24 +20,53 @@ export class HandlerOccupancy {
   constructor(
     private readonly owner: ConsumerHost,
     private readonly lanes: readonly Lane[],
-    { prefetch, ack, acksEarly, otherQueues }: ConsumeOptions,
+    { prefetch, globalPrefetch, ack, acksEarly, batch }: ConsumeOptions,
     concurrency: number,
   ) {
-    const isLimited = prefetch > 0 && ack === 'manual' && acksEarly !== true && otherQueues === undefined;
-    this.capacity = isLimited ? Math.min(concurrency, prefetch) : concurrency;
+    const isLimited = ack === 'manual' && acksEarly !== true;
+    const deliveries = isLimited ? Math.min(prefetch || Infinity, globalPrefetch || Infinity) : Infinity;
+    this.capacity = Math.min(concurrency, Math.ceil(deliveries / (batch?.size ?? 1)));
   }
 
-  /** Call when a handler has begun. The back-off before a retry is no work. */
-  update(): void {
+  start(job: Job): void {
+    const { simulation, nameId } = this.owner;
+    const { nowUs } = simulation;
+    const { lane, message } = job;
+    const dueUs = message.due?.atUs ?? 0;
+    const hasQueued = dueUs < lane.fullUntilUs && nowUs - lane.fullUntilUs < ROUND_TRIP_MAX_US;
+    if (!hasQueued) lane.fullSinceUs = nowUs;
+    job.backlogUs = Math.max(0, nowUs - Math.max(lane.fullSinceUs, dueUs));
+    announceWorkStarted(simulation, nameId, message, job.queueId, nowUs - lane.fullSinceUs);
+  }
+
+  stop({ message, queueId: queue }: Job): void {
+    const { simulation, nameId: client } = this.owner;
+    simulation.journal.announce(workStopped, { client, message, queue });
+  }
+
+  /** Call when handlers end or freeze before their time. */
+  interrupt(lane: Lane): void {
+    const { simulation, nameId: client } = this.owner;
+    lane.fullUntilUs = -Infinity;
+    if (this.announcedUs > simulation.nowUs)
+      simulation.journal.announce(handlersOccupied, { client, elapsedUs: 0, durationUs: 0 });
+    this.announcedUs = 0;
+    this.untilUs = -1;
+  }
+
+  /** Call when a handler has begun. A planned backoff counts as work, unless it waits for a failed dependency. */
+  update(lane: Lane): void {
+    if (lane.running.length < this.capacity) return;
     let untilUs = Infinity;
-    for (const { running } of this.lanes) {
-      if (running.length < this.capacity) return;
-      for (const { endUs, isResting } of running) {
-        if (isResting) return;
-        untilUs = Math.min(untilUs, endUs);
-      }
+    for (const { endUs, jobs } of lane.running) {
+      if (jobs[0]!.outage !== 0) return;
+      untilUs = Math.min(untilUs, endUs);
     }
     const { nowUs, journal } = this.owner.simulation;
+    if (nowUs - lane.fullUntilUs >= ROUND_TRIP_MAX_US) lane.fullSinceUs = nowUs;
+    lane.fullUntilUs = untilUs;
+    for (const { fullUntilUs } of this.lanes) untilUs = Math.min(untilUs, fullUntilUs);
+    if (untilUs <= nowUs) return;
     if (nowUs !== this.untilUs) this.announcedUs = nowUs;
     this.untilUs = untilUs;
     if (untilUs - this.announcedUs < STEP_US) return;

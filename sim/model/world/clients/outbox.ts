@@ -19,8 +19,9 @@ import type { ClientId, NodeId } from '../records/names.ts';
 import { recordConfirmed, recordPublished } from '../records/message-path.ts';
 import { ConfirmWindow } from './confirm-window.ts';
 import type { Publication } from './handler.ts';
-import { findOrigin, formatId, ORIGIN, passIdOn, removeJobHeaders } from './job-headers.ts';
+import { DUE, findOrigin, formatId, ORIGIN, passIdOn, readNumber, removeJobHeaders } from './job-headers.ts';
 import { continueTrace } from './trace.ts';
+import type { DueTime } from '../records/due-time.ts';
 
 const { CLI_22 } = rulesByName;
 
@@ -44,6 +45,7 @@ export interface OutboxContext {
 interface NumberedPublish {
   readonly sequence: number;
   readonly attempt: number;
+  readonly due: DueTime | null;
 }
 
 /** `unsent`: the channel was lost before all messages were written. */
@@ -53,6 +55,8 @@ export type PublishOutcome = 'sent' | 'refused' | 'unsent';
 interface Parcel {
   readonly cause: BasicMessage;
   readonly publications: readonly Publication[];
+  /** That of its outputs. */
+  readonly due: DueTime | null;
   readonly done: (outcome: PublishOutcome) => void;
   /** Called when the client knows whether the broker has taken them. Without confirms, it assumes so at once. */
   readonly onAnswer: ((isTaken: boolean) => void) | undefined;
@@ -110,10 +114,20 @@ export class Outbox {
   send(
     cause: BasicMessage,
     publications: readonly Publication[],
+    due: DueTime | null,
     done: Parcel['done'],
     onAnswer?: Parcel['onAnswer'],
   ): void {
-    this.waiting.push({ cause, publications, done, onAnswer, written: 0, unconfirmed: 0, isRefused: false });
+    this.waiting.push({
+      cause,
+      publications,
+      due,
+      done,
+      onAnswer,
+      written: 0,
+      unconfirmed: 0,
+      isRefused: false,
+    });
     this.flush();
   }
 
@@ -229,14 +243,25 @@ export class Outbox {
     const keepsId = publication.role === 'copy' ? cause.properties.keptId !== undefined : sender.keepsId;
     const properties = keepsId ? { ...own, keptId: passIdOn(cause) } : own;
     const channel = this.channel.number;
+    const due = earlier?.due ?? planDueTime(parcel, publication);
     sender.send(
-      new BasicPublish(channel, exchange, routingKey, mandatory, nameId, sequence, properties, bodyBytes),
+      new BasicPublish(
+        channel,
+        exchange,
+        routingKey,
+        mandatory,
+        nameId,
+        sequence,
+        properties,
+        bodyBytes,
+        due,
+      ),
     );
     parcel.written += 1;
     if (sender.mode === 'plain') return;
     parcel.unconfirmed += 1;
     this.window.add(sequence, simulation.nowUs);
-    this.open.set(sequence, { parcel, place, sequence, attempt });
+    this.open.set(sequence, { parcel, place, sequence, attempt, due });
   }
 
   private readonly onConfirmed = (sequence: number): void => {
@@ -260,10 +285,10 @@ export class Outbox {
     const message = this.open.get(sequence);
     this.open.delete(sequence);
     if (message === undefined || this.sender.mode === 'transactions') return;
-    const { parcel, place, attempt } = message;
+    const { parcel, place, attempt, due } = message;
     if (!isSafe) {
       parcel.isRefused = true;
-      this.sender.refused.set(formatKey(parcel, place), { sequence, attempt });
+      this.sender.refused.set(formatKey(parcel, place), { sequence, attempt, due });
     }
     parcel.unconfirmed -= 1;
     if (parcel.unconfirmed === 0 && parcel !== this.waiting[0]) conclude(parcel);
@@ -273,6 +298,11 @@ export class Outbox {
 function conclude({ done, onAnswer, isRefused }: Parcel): void {
   onAnswer?.(!isRefused);
   done(isRefused ? 'refused' : 'sent');
+}
+
+function planDueTime({ cause, due }: Parcel, { role, properties }: Publication): DueTime | null {
+  if (role !== 'copy' || due === null) return due;
+  return (cause.due ?? due).postpone(Math.max(due.atUs, readNumber({ properties }, DUE)));
 }
 
 /** The next attempt may end otherwise, and a retry copy is not the output that was refused. */

@@ -27,6 +27,8 @@ import { beginTrace } from './trace.ts';
 import { Turns } from './turns.ts';
 import type { PublishOptions } from './workload-options.ts';
 import { confirmTimedOut } from '../records/reasons.ts';
+import { DueTime } from '../records/due-time.ts';
+import { connectsLazily } from './library.ts';
 
 /** The messages written before a pause of `BURST_INTERVAL_US`. Encoding a message takes about 10 µs. */
 const BURST = 100;
@@ -72,6 +74,8 @@ export class Publisher extends Client {
   private nack: Pick<BasicNack, 'because'> = { because: 0 };
   /** The number of publishes of each message that was published more than once. */
   private readonly publishCounts = new Map<number, number>();
+  /** Those of the unconfirmed messages that may be published again. */
+  private readonly dueTimes = new Map<number, DueTime>();
   /** Connects only to publish or republish, as `RabbitTemplate` does. Without a connection a publish fails (CLI-12). */
   private readonly isLazy: boolean;
   private uncommitted: number[] = [];
@@ -89,11 +93,7 @@ export class Publisher extends Client {
       spec.ratePerSecond !== null && (spec.buffer !== undefined || spec.buffersWhileDisconnected === true);
     this.inFlightLimit = spec.maxInFlight;
     this.propertiesPeriod = Math.max(1, spec.headers.length) * Math.max(1, spec.priorities.length);
-    this.isLazy =
-      this.library.publishersConnectLazily &&
-      spec.buffer === undefined &&
-      spec.messages === null &&
-      spec.ratePerSecond !== null;
+    this.isLazy = connectsLazily(this.library, spec);
     this.turns = new Turns(this.simulation, options.startUs, spec, () => {
       if (!this.isFrozen) this.pump();
     });
@@ -229,9 +229,14 @@ export class Publisher extends Client {
   }
 
   protected takeTurn(): void {
-    this.turns.owed -= 1;
+    const { transaction, confirms, countdownUs = 0 } = this.spec;
+    const turnsToCommit = transaction === undefined ? 0 : transaction.messages - 1 - this.uncommitted.length;
+    const dueUs = this.turns.take(turnsToCommit) + countdownUs;
+    const due = new DueTime(dueUs, dueUs, countdownUs);
     this.sequence += 1;
-    this.publish(this.sequence, 1);
+    if (this.resendsAfterReconnect && (confirms || transaction !== undefined))
+      this.dueTimes.set(this.sequence, due);
+    this.publish(this.sequence, 1, due);
   }
 
   private connectForTurn(): void {
@@ -313,7 +318,7 @@ export class Publisher extends Client {
 
   // --- publishing --------------------------------------------------------------------------------------------
 
-  private publish(sequence: number, attempt: number): void {
+  private publish(sequence: number, attempt: number, due: DueTime | null): void {
     const { spec } = this;
     const turn = sequence - 1;
     const routingKey = spec.routingKeys[turn % spec.routingKeys.length]!;
@@ -336,6 +341,7 @@ export class Publisher extends Client {
       sequence,
       this.stampProperties(turn),
       spec.bodyBytes,
+      due,
     );
     recordPublished(this.journal, this.nameId, sequence, this.nodeId, attempt);
     if (spec.confirms) {
@@ -360,7 +366,7 @@ export class Publisher extends Client {
       repeated,
       this.spec.buffer === 'outbox' ? { buffer: 'outbox' } : { republish_unconfirmed: true },
     );
-    this.publish(sequence, attempt);
+    this.publish(sequence, attempt, this.dueTimes.get(sequence) ?? null);
   }
 
   /** The properties of a message. The combinations repeat, so that messages can share their properties. */
@@ -469,6 +475,7 @@ export class Publisher extends Client {
 
   private readonly onConfirmed = (sequence: number): void => {
     if (this.publishCounts.size > 0) this.publishCounts.delete(sequence);
+    if (this.dueTimes.size > 0) this.dueTimes.delete(sequence);
     this.recovered();
     recordConfirmed(this.journal, this.nameId, sequence, this.nodeId);
   };

@@ -18,6 +18,7 @@ import type { ClientChannel } from './client.ts';
 import type { ClientOptions } from './client-process.ts';
 import { PLAIN_CONSUMER, type Received, Subscriber } from './subscriber.ts';
 import { Turns } from './turns.ts';
+import { DueTime } from '../records/due-time.ts';
 
 export interface RpcClientOptions {
   readonly queue: string;
@@ -42,6 +43,7 @@ export class RpcClient extends Subscriber {
   private readonly requests: RpcClientOptions;
   private replyTo: string | null = null;
   private calls = 0;
+  private lastCallEndUs: number | undefined;
   /** Calls that wait for their reply, by correlation id. */
   private readonly open = new Map<string, PendingRpc>();
 
@@ -83,7 +85,6 @@ export class RpcClient extends Subscriber {
       return;
     }
     const atOnce = ratePerSecond === null ? Math.min(this.turns.owed, 1 - this.open.size) : this.turns.owed;
-    this.turns.owed -= atOnce;
     for (let call = 0; call < atOnce; call += 1) this.request(this.replyTo);
   }
 
@@ -100,14 +101,16 @@ export class RpcClient extends Subscriber {
   private request(replyTo: string): void {
     this.calls += 1;
     const { calls: sequence, nameId, nodeId, journal } = this;
-    const { queue, timeoutUs, bodyBytes } = this.requests;
+    const { queue, timeoutUs, bodyBytes, ratePerSecond } = this.requests;
+    const turnUs = this.turns.take();
+    const due = new DueTime(ratePerSecond === null ? (this.lastCallEndUs ?? turnUs) : turnUs);
     const correlationId = `${this.name}-${sequence}`;
     const timer = timeoutUs === null ? 0 : this.after(timeoutUs, () => this.timeOut(correlationId));
     this.open.set(correlationId, { sequence, sentUs: this.simulation.nowUs, timer });
     journal.record(callMade, { workload: nameId, message: { publisher: nameId, sequence } });
     recordPublished(journal, nameId, sequence, nodeId, 1);
     const properties = { persistent: false, correlationId, replyTo };
-    this.send(new BasicPublish(this.channel, '', queue, false, nameId, sequence, properties, bodyBytes));
+    this.send(new BasicPublish(this.channel, '', queue, false, nameId, sequence, properties, bodyBytes, due));
   }
 
   protected override received({ message }: Received): void {
@@ -138,6 +141,7 @@ export class RpcClient extends Subscriber {
     const call = this.open.get(correlationId);
     if (call === undefined) return null;
     this.open.delete(correlationId);
+    this.lastCallEndUs = this.simulation.nowUs;
     this.simulation.cancel(call.timer);
     return call;
   }
@@ -152,6 +156,7 @@ export class RpcClient extends Subscriber {
     this.replyTo = null;
     for (const call of this.open.values()) {
       this.simulation.cancel(call.timer);
+      this.lastCallEndUs = this.simulation.nowUs;
       if (this.isLive)
         this.journal.record(callFailed, {
           workload: this.nameId,

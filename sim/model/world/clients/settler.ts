@@ -25,6 +25,8 @@ import type { Publication, Settlement } from './handler.ts';
 import type { Job, Lane } from './lane.ts';
 import type { OutboxContext, PublishOutcome } from './outbox.ts';
 import type { ConsumeOptions } from './workload-options.ts';
+import { DueTime } from '../records/due-time.ts';
+import { SECOND_US } from '../../time.ts';
 
 const { MIR_42 } = rulesByName;
 
@@ -87,7 +89,7 @@ export class Settler {
   /** Answers a delivery in a transaction of its own, after the commits that are under way. */
   transact({ lane, message }: Job, answer: () => void): void {
     let isLate = false;
-    lane.outbox.send(message, [], (outcome) => {
+    lane.outbox.send(message, [], null, (outcome) => {
       if (outcome !== 'sent') return;
       answer();
       if (isLate) this.owner.settledLater(lane);
@@ -111,7 +113,7 @@ export class Settler {
     let isLate = false;
     const done = (outcome: PublishOutcome): void => {
       const durationUs = this.owner.simulation.nowUs - readyUs;
-      if (isLate && outcome === 'sent' && reason === 'done' && this.owner.mode === 'transactions')
+      if (durationUs >= SECOND_US)
         this.journal.announce(outputDelayed, { workload: this.owner.nameId, queue: job.queueId, durationUs });
       if (outcome === 'sent') this.settle(job, ending);
       else if (outcome === 'unsent') this.abandon(job, ending, durationUs);
@@ -119,7 +121,9 @@ export class Settler {
       else this.reject(job, true, {});
       if (isLate && outcome !== 'unsent') this.owner.settledLater(lane);
     };
-    lane.outbox.send(message, publish, done, ending.onAnswer);
+    // An output is as late as its input was, apart from the backlog of a service that works at full capacity.
+    const lateUs = Math.max(0, job.startedUs - job.backlogUs - (message.due?.firstUs ?? Infinity));
+    lane.outbox.send(message, publish, new DueTime(readyUs, readyUs - lateUs), done, ending.onAnswer);
     isLate = true;
   }
 

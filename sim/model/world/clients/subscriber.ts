@@ -27,6 +27,7 @@ import { LIBRARIES } from './library.ts';
 import { StreamPosition } from './stream-position.ts';
 import { findTraceRoot } from './trace.ts';
 import type { ConsumeOptions } from './workload-options.ts';
+import { pollPlanned } from '../records/announcements.ts';
 
 const { CLI_5, CLI_7, CLI_11, CLI_27 } = rulesByName;
 
@@ -403,6 +404,7 @@ export abstract class Subscriber extends Client {
     subscription.polled = place;
     if (queue !== undefined)
       return this.send({ type: 'basic.get', channel: channel.number, queue, noAck: ack === 'auto' });
+    this.journal.announce(pollPlanned, { client: this.nameId, durationUs: pollUs });
     subscription.timer = this.after(pollUs, () => {
       if (channel.state === 'open' && subscription.polled === place) this.get(subscription, 0);
     });

@@ -18,6 +18,8 @@ export class Turns {
   private count: number;
   /** The number of turns that have come. */
   private past = 0;
+  private firstTakenUs: number | undefined;
+  private lastTakenUs = 0;
   private event: EventHandle = 0;
 
   constructor(
@@ -55,6 +57,21 @@ export class Turns {
   /** The virtual time at which the oldest owed turn was due. */
   get oldestUs(): number {
     return this.findDueUs(this.past - this.owed);
+  }
+
+  /**
+   * Takes the oldest owed turn, and returns when it was due, or the turn `ahead` of it. Without a rate, each follows
+   * the one before. None is due before the first, which waits for the application to connect.
+   */
+  take(ahead = 0): number {
+    const { nowUs } = this.simulation;
+    const plannedUs =
+      this.perSecond > 0
+        ? this.findDueUs(Math.min(this.past - this.owed + ahead, this.count - 1))
+        : this.lastTakenUs;
+    this.owed -= 1;
+    this.lastTakenUs = nowUs;
+    return Math.max(plannedUs, (this.firstTakenUs ??= nowUs));
   }
 
   /** Gives up the oldest owed turn, and returns for how long it has been due. */

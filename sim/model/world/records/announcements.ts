@@ -37,9 +37,18 @@ export const mirrorChanged = record(
 );
 /** Precedes the promotion of that mirror, or directly its `replica_ended`. */
 export const mirrorEnded = record('mirror_ended', 'queue node explains');
-/** All handlers of a consumer have been at work for `elapsed`, and will be for `duration` unless one is interrupted. */
+/** All of a consumer's handlers have worked for `elapsed`, and will for `duration` unless a later one says otherwise. */
 export const handlersOccupied = record('handlers_occupied', 'client elapsed duration');
 /** The node lists these peers as partitioned, separated by spaces, until the next list or its stop. */
 export const partitionsListed = record('partitions_listed', 'node members');
-/** A queue with a dead-letter exchange takes a message with this TTL. A later policy does not change it. */
-export const ttlBegan = record('ttl_began', 'message queue duration');
+/**
+ * A handler begins to work on a message, or goes on with it. The message has been due for `elapsed`, after a planned
+ * `delay`; both are -1 if it has no due time. For `duration`, the consumer had no free handler for it.
+ */
+export const workStarted = record('work_started', 'client message queue elapsed delay duration');
+/** No handler works on the unfinished message any more: it has failed, is frozen, or waits for a failed dependency. */
+export const workStopped = record('work_stopped', 'client message queue');
+/** Precedes a success whose attempt began `elapsed` ago, and `latency` after the first due time; -1 if there is none. */
+export const workLate = record('work_late', 'client message queue elapsed latency');
+/** A client that polls will not ask for a message for `duration`. */
+export const pollPlanned = record('poll_planned', 'client duration');

@@ -50,7 +50,7 @@ export const handlerInterrupted = record('handler_interrupted', 'workload messag
  * commit or a declaration, and `because` is why its channel was lost.
  */
 export const outputUnsent = record('output_unsent', 'workload message queue duration because');
-/** Announced when the output for a message of `queue` is published after it has waited for an earlier commit. */
+/** Announced when an output for `queue`'s message has waited a second or more for its confirm, or for a commit. */
 export const outputDelayed = record(
   'output_delayed',
   'workload queue duration',

@@ -7,6 +7,9 @@ import type { PlainNumber, RecordedMessage, TextId } from '../../kernel/record-v
 import * as records from './messages.ts';
 import type { CopyArrival, CopyRole, CopyStage } from './messages.ts';
 import type { ClientId, NodeId, QueueId } from './names.ts';
+import { SECOND_US } from '../../time.ts';
+import { workLate, workStarted } from './announcements.ts';
+import type { DueTime } from './due-time.ts';
 
 export function recordPublished(
   journal: Journal,
@@ -96,6 +99,38 @@ export function recordDelivered(
   redelivered: boolean,
 ): void {
   journal['writeSlots'](records.delivered, client, publisher, sequence, queue, node, redelivered ? 1 : 0);
+}
+
+export function announceWorkStarted(
+  { journal, nowUs }: { readonly journal: Journal; readonly nowUs: number },
+  client: ClientId,
+  { publisher, sequence, due }: RecordedMessage & { readonly due: DueTime | null },
+  queue: QueueId,
+  backlogUs: number,
+): void {
+  const elapsedUs = due === null ? -1 : Math.max(0, nowUs - due.atUs);
+  journal['announceSlots'](
+    workStarted,
+    client,
+    publisher,
+    sequence,
+    queue,
+    elapsedUs,
+    due?.delayUs ?? -1,
+    backlogUs,
+  );
+}
+
+export function announceIfLate(
+  { journal, nowUs }: { readonly journal: Journal; readonly nowUs: number },
+  client: ClientId,
+  { publisher, sequence, due }: RecordedMessage & { readonly due: DueTime | null },
+  queue: QueueId,
+  startedUs: number,
+): void {
+  const lateUs = due === null ? -1 : startedUs - due.firstUs;
+  if (due === null || lateUs >= SECOND_US)
+    journal['announceSlots'](workLate, client, publisher, sequence, queue, nowUs - startedUs, lateUs);
 }
 
 /** Takes the place of `recordAcked` for each message of a consumer that acknowledges automatically. */

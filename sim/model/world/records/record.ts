@@ -17,6 +17,7 @@ const fieldTypes = {
   cause: 'message',
   elapsed: 'us',
   duration: 'us',
+  delay: 'us',
   latency: 'us',
   autoAck: 'flag',
   durable: 'flag',

@@ -148,7 +148,7 @@ export class RunReportBuilder {
       clientLanes,
       timelines,
       listings,
-      subscriberWaits: listSubscriberWaits(history, metrics, result),
+      subscriberWaits: listSubscriberWaits(history, result),
       allLanes: parts.allLanes,
       confirmLatency: series.confirmLatency(),
       messageLives: parts.lives,

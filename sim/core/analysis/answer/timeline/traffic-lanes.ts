@@ -35,9 +35,7 @@ export function listTraffic(
 ): readonly TrafficSeries[] {
   const written = new Map(facts.scenario.workloads.map((each) => [each.name, each]));
   const waits = listWorkloadWaits(facts.scenario.workloads, facts.history, metrics, result);
-  const shared = listSubscriberWaits(facts.history, metrics, result).filter(
-    ({ consumers }) => consumers.length > 1,
-  );
+  const shared = listSubscriberWaits(facts.history, result).filter(({ consumers }) => consumers.length > 1);
   const findBusy = (workload: Workload | undefined): Pick<TrafficLane, 'busy'> => {
     const parts = workload === undefined ? [] : metrics.busy.listBusyParts(workload, facts.durationUs);
     const busy = parts.map(({ fromUs, untilUs }) => ({

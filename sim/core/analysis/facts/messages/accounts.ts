@@ -50,9 +50,9 @@ export class QueueAccount {
   lastTakenUs = -1;
   /** Deliveries still to come that refill prefetch windows after a computed backlog. Their order means nothing. */
   refills = 0;
-  /** The first `WAITS_MAX` outages: periods in which messages waited and no client received one. */
+  /** The first `WAITS_MAX` long periods in which messages waited and no client received one. */
   private readonly longPauses: BacklogWait[] = [];
-  /** The first `WAITS_MAX` such periods that were too short to be outages. */
+  /** The first `WAITS_MAX` short ones. */
   private readonly shortPauses: BacklogWait[] = [];
   /** Those that only a finished message has ended, and after which no unseen one has turned up. */
   private readonly unproven = new Set<BacklogWait>();
@@ -164,16 +164,11 @@ export class QueueAccount {
     if (!isNew && (this.isStream || (word & CopyFlag.acked) !== 0)) this.unproven.add(pause);
   }
 
-  get waits(): readonly BacklogWait[] {
-    return this.longPauses.filter((pause) => this.hadBacklog(pause));
-  }
-
-  get shortWaits(): readonly BacklogWait[] {
-    return this.shortPauses.filter((pause) => this.hadBacklog(pause));
-  }
-
-  private hadBacklog(pause: BacklogWait): boolean {
-    return this.left > 0 || !this.unproven.has(pause);
+  /** What an observer of real clients can measure (`backlog_gap`). They are no waits: a consumer may be busy. */
+  get pauses(): readonly BacklogWait[] {
+    return [...this.longPauses, ...this.shortPauses].filter(
+      (pause) => this.left > 0 || !this.unproven.has(pause),
+    );
   }
 
   /** Notes that a link has moved a message for good. One whose forwarding fails comes back, and still waits. */

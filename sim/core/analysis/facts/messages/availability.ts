@@ -187,6 +187,7 @@ class ClientAvailability {
   private confirmWait: GapSpan = { fromUs: 0, untilUs: 0 };
   private lastConfirmUs: number;
   private readonly patienceUs: number;
+  private readonly commitUs: number;
   private publishGap: GapSpan = { fromUs: 0, untilUs: 0 };
 
   constructor(
@@ -198,6 +199,7 @@ class ClientAvailability {
     this.lastConfirmUs = workload.startUs;
     this.lastPublishUs = workload.startUs;
     this.patienceUs = STALL_MIN_US + computeSlackUs(workload);
+    this.commitUs = computeCommitUs(workload);
     this.slow = isSlowPublisher(workload) ? new SlowPublisher(workload, computeTurnUs(workload)) : null;
     this.meters = new Meters(
       wantsConfirms(workload) ? [findActiveWindow(workload)] : [],
@@ -252,7 +254,7 @@ class ClientAvailability {
     if (timeUs > this.stopUs) this.meters.awaitConfirm({ fromUs: this.stopUs, untilUs: timeUs });
     this.meters.confirm(timeUs, latencyUs);
     const wait = this.slow?.confirm(timeUs, latencyUs);
-    this.awaitConfirm(wait?.fromUs ?? this.lastConfirmUs, wait?.untilUs ?? timeUs, false);
+    this.awaitConfirm((wait?.fromUs ?? this.lastConfirmUs) + this.commitUs, wait?.untilUs ?? timeUs, false);
     this.lastConfirmUs = timeUs;
   }
 
@@ -496,6 +498,12 @@ export function storesUnsent(workload: Workload): boolean {
 export function computeTurnUs(workload: Workload): number {
   const rate = 'ratePerSecond' in workload ? workload.ratePerSecond : null;
   return rate === null ? 0 : SECOND_US / rate;
+}
+
+/** The planned time from the first publish of a transaction to its commit. */
+export function computeCommitUs(workload: Workload): number {
+  const messages = isPublisher(workload) ? (workload.transaction?.messages ?? 1) : 1;
+  return Math.round((messages - 1) * computeTurnUs(workload));
 }
 
 /** True if the time between two messages is longer than a latency, and could be taken for a wait. */

@@ -16,6 +16,7 @@ import type { MessageMetric } from '../../../scenario/results.ts';
 import { type Accounts, type CopyAccount, type PublisherAccount } from './accounts.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 import type { StreamReaders } from './stream-readers.ts';
+import { settledUnprocessed } from '../../../../model/world/records/applications.ts';
 
 /** Receives each message that a client has handled, with the time from its publish to the end of its processing. */
 export type HandledListener = (
@@ -40,6 +41,11 @@ interface DeliveryListeners {
   readonly onHandled: HandledListener;
   /** True if the queue has delivered the message under another id. */
   readonly repeatsDelivery: (copies: CopyAccount, sequence: number) => boolean;
+  /** For a copy that a consumer has published for a retry: the original message, and its publish time. */
+  readonly findFirstAttempt: (
+    copies: CopyAccount,
+    sequence: number,
+  ) => { readonly copies: CopyAccount; readonly sequence: number; readonly sentUs: number } | undefined;
   /** True for clients with automatic acknowledgement that write `worked`. */
   readonly tellsEndOfWork: (client: string) => boolean;
 }
@@ -58,6 +64,9 @@ export function watchDeliveries(
   journal.on(delivered, ({ timeUs, workload, publisher, sequence, queue, redelivered }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'delivered');
     deliveries.deliver(timeUs, workload, copies, sequence, redelivered);
+  });
+  journal.on(settledUnprocessed, ({ reason }) => {
+    deliveries.acksFailure = ['republished', 'gave_up'].includes(journal.text(reason));
   });
   journal.on(acked, ({ timeUs, workload, publisher, sequence, queue }) =>
     deliveries.acknowledge(timeUs, workload, accounts.copies(publisher, sequence, queue, 'acked'), sequence),
@@ -90,6 +99,8 @@ interface FinishedWork {
 }
 
 class Deliveries {
+  /** True if the next acknowledgement ends a failed attempt, which has no latency. */
+  acksFailure = false;
   /** Publish times of messages that the broker has acknowledged by itself, and on which a client still works. */
   private readonly inWork = new Map<CopyAccount, Map<number, number>>();
   /** Messages whose handler has finished after losing its channel, until a later delivery is acknowledged. */
@@ -203,8 +214,9 @@ class Deliveries {
     copies.queue.counts.acked += 1;
     this.unacknowledged.get(copies)?.delete(sequence);
     // Each consumer of a stream handles the message for itself.
-    if ((word & CopyFlag.acked) === 0 || copies.queue.isStream)
+    if (!this.acksFailure && ((word & CopyFlag.acked) === 0 || copies.queue.isStream))
       this.handled(timeUs, client, copies, sequence);
+    this.acksFailure = false;
     if ((word & CopyFlag.acked) === 0) copies.flags.set(sequence, word | CopyFlag.acked);
   }
 
@@ -268,8 +280,10 @@ class Deliveries {
     sentUs = copies.publisher.sendTimes.of(sequence),
   ): void {
     if (sentUs === -1) return;
-    copies.queue.endToEnd.add(timeUs - sentUs);
-    this.listeners.onHandled(client, copies, sequence, timeUs - sentUs);
+    const first = this.listeners.findFirstAttempt(copies, sequence);
+    const latencyUs = timeUs - (first?.sentUs ?? sentUs);
+    copies.queue.endToEnd.add(latencyUs);
+    this.listeners.onHandled(client, first?.copies ?? copies, first?.sequence ?? sequence, latencyUs);
     const { sendTimes, copyAccounts } = copies.publisher;
     if (copyAccounts.length === 1 && !copies.queue.isStream) sendTimes.forget(sequence);
   }

@@ -1,13 +1,13 @@
-/** When consumers were busy with messages that they already had, which is no wait. */
-import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+/** When consumers were busy with messages that they already had, or paused between two polls, which is no wait. */
+import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
-import { handlersOccupied } from '../../../../model/world/records/announcements.ts';
-import { handlerInterrupted } from '../../../../model/world/records/applications.ts';
+import { handlersOccupied, pollPlanned } from '../../../../model/world/records/announcements.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { deriveSpans, measureOverlapUs, type Span, Spans } from '../cluster/spans.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../messages/accounts.ts';
 import { listClientNames } from '../messages/availability.ts';
 import type { GapSpan } from '../messages/gap-meter.ts';
+import type { PossibleConsumer } from '../messages/stays.ts';
 
 /** The round trip from an acknowledgement to the next delivery does not end a period. */
 const ROUND_TRIP_US = 10_000;
@@ -16,6 +16,7 @@ export class BusyPeriods {
   private readonly byClient = new Map<string, Spans<Span>>();
   /** Short periods that a wait may follow. They are kept apart, so that they do not displace the long ones. */
   private readonly shortByClient = new Map<string, Spans<Span>>();
+  private readonly pollPauses = new Map<string, Spans<Span>>();
 
   constructor(journal: Journal) {
     journal.on(handlersOccupied, ({ timeUs, client, elapsedUs, durationUs }) => {
@@ -31,38 +32,44 @@ export class BusyPeriods {
         Object.assign(latest, span);
       }
     });
-    journal.on(handlerInterrupted, ({ timeUs, workload }) => {
-      const latest = this.byClient.get(journal.text(workload))?.latest;
-      if (latest !== undefined) latest.untilUs = Math.min(latest.untilUs, timeUs);
+    journal.on(pollPlanned, ({ timeUs, client, durationUs }) => {
+      if (durationUs < SHORT_WAIT_US / 2) return;
+      const own = getOrInsert(this.pollPauses, journal.text(client), () => new Spans<Span>(Infinity));
+      own.begin({ fromUs: timeUs, untilUs: timeUs + durationUs });
     });
   }
 
-  /** When the latest period of the client ends; -1 if it had none. */
-  getLatestEndUs(client: string): number {
-    return this.byClient.get(client)?.latest?.untilUs ?? -1;
+  /** When the first of these clients would take a message that is due at this time. */
+  findNextPollUs(clients: readonly PossibleConsumer[], timeUs: number): number {
+    return clients.reduce((firstUs, { client }) => {
+      const pause = this.pollPauses.get(client)?.all.find(({ untilUs }) => untilUs > timeUs + ROUND_TRIP_US);
+      // The answer to the poll before the pause may have been on its way.
+      const isPausing = pause !== undefined && pause.fromUs - timeUs < SHORT_WAIT_US;
+      return Math.min(firstUs, isPausing ? pause.untilUs : timeUs);
+    }, Infinity);
   }
 
   /**
-   * The parts of a wait in which some client of these workloads had a free handler. A few duplicates in the middle of
-   * an outage do not make two shorter ones of it. With `reader`, only that client counts.
+   * The parts of a wait in which one of these clients had a free handler. A few duplicates in the middle of
+   * an outage do not make two shorter ones of it. The handlers of a consumer on standby are not free.
    */
   listIdleParts(
-    consumers: readonly Workload[],
+    clients: readonly PossibleConsumer[],
     { fromUs, untilUs }: GapSpan,
-    reader?: string,
+    hasSingleActive = false,
   ): readonly GapSpan[] {
     const wait = { fromUs, untilUs };
-    const ofClients = consumers.flatMap((workload) =>
-      (reader === undefined ? listClientNames(workload) : [reader]).map((client) => [
-        // A competitor that starts later has no free handler either.
-        ...(consumers.length > 1 && workload.startUs > fromUs ? [{ fromUs, untilUs: workload.startUs }] : []),
-        ...(this.byClient.get(client)?.between(fromUs, untilUs) ?? []),
-        ...(this.shortByClient.get(client)?.at(fromUs) ?? []),
-      ]),
-    );
-    if (ofClients.some(({ length }) => length === 0)) return [wait];
+    const ofClients = clients.map(({ client, workload: { startUs, stopUs } }) => [
+      // Nor are those of a competitor that starts later, or has stopped.
+      ...(!hasSingleActive && startUs > fromUs ? [{ fromUs, untilUs: startUs }] : []),
+      ...(!hasSingleActive && (stopUs ?? untilUs) < untilUs ? [{ fromUs: stopUs!, untilUs }] : []),
+      ...(this.byClient.get(client)?.between(fromUs, untilUs) ?? []),
+      ...(this.shortByClient.get(client)?.at(fromUs) ?? []),
+    ]);
+    const active = hasSingleActive ? 1 : clients.length;
+    if (ofClients.filter(({ length }) => length > 0).length < active) return [wait];
     const busy = deriveSpans({ spans: ofClients.flat() }, ({ spans }) =>
-      spans.length === ofClients.length ? {} : null,
+      spans.length >= active ? {} : null,
     ).filter((span) => {
       if (span.fromUs <= fromUs) return true;
       const isInside = span.fromUs > fromUs && span.untilUs + ROUND_TRIP_US < untilUs;
@@ -73,16 +80,27 @@ export class BusyPeriods {
 
   /** The long periods in which every handler of the workload was at work. */
   listBusyParts(workload: Workload, endUs: number): readonly GapSpan[] {
-    const run = { fromUs: 0, untilUs: endUs };
-    return deriveSpans({ run: [run], idle: this.listIdleParts([workload], run) }, (now) =>
+    const run = {
+      fromUs: workload.startUs,
+      untilUs: Math.max(workload.startUs, Math.min(endUs, workload.stopUs ?? endUs)),
+    };
+    return deriveSpans({ run: [run], idle: this.listIdleParts(listInstances(workload), run) }, (now) =>
       now.run.length > now.idle.length ? {} : null,
     ).filter(({ fromUs, untilUs }) => untilUs - fromUs >= LONG_WAIT_US);
   }
 
   /** Of the workloads that share a wait, those that were idle for longest come first. */
-  sortByIdleness(consumers: readonly Workload[], wait: GapSpan): readonly Workload[] {
+  sortByIdleness(clients: readonly PossibleConsumer[], wait: GapSpan): readonly Workload[] {
+    const byWorkload = groupBy(clients, ({ workload }) => workload);
     const measureIdleUs = (workload: Workload): number =>
-      this.listIdleParts([workload], wait).reduce((sum, part) => sum + part.untilUs - part.fromUs, 0);
-    return consumers.toSorted((a, b) => measureIdleUs(b) - measureIdleUs(a));
+      this.listIdleParts(byWorkload.get(workload)!, wait).reduce(
+        (sum, part) => sum + part.untilUs - part.fromUs,
+        0,
+      );
+    return [...byWorkload.keys()].toSorted((a, b) => measureIdleUs(b) - measureIdleUs(a));
   }
+}
+
+export function listInstances(workload: Workload): readonly PossibleConsumer[] {
+  return listClientNames(workload).map((client) => ({ client, workload }));
 }

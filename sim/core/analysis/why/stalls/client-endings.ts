@@ -13,6 +13,7 @@ import { listAncestors } from '../clauses/trace.ts';
 import type { ClientEnding } from '../../result/result.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 import { stallTexts as texts } from './stall-texts.ts';
+import { connectsLazily, LIBRARIES } from '../../../../model/world/clients/library.ts';
 
 /** After these, a client makes no further attempt. */
 const FINAL_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
@@ -92,6 +93,9 @@ export function listDetachedClients(workload: Workload, facts: EndingFacts): rea
       .toSorted((a, b) => b.untilUs - a.untilUs);
     const [last] = waits;
     if (last === undefined || isFrozenAtEnd(name, facts)) return [];
+    // Such a publisher tries again only when it has something to send.
+    const isLazy = isPublisher(workload) && connectsLazily(LIBRARIES[workload.library ?? 'default'], workload);
+    if (isLazy && ['reconnect', 'reopen'].includes(last.kind) && computeDueEndUs(workload) < endUs) return [];
     const isFinal = FINAL_WAITS.has(last.kind);
     if (last.untilUs < (isFinal ? closedUs : endUs)) {
       const lostUs = findLostSubscriptionUs(workload, waits, facts);

@@ -7,7 +7,8 @@ import type { Reason } from '../clauses/explanation.ts';
 import type { StallScenario } from '../clauses/create-reason.ts';
 import type { Reasons } from './reasons.ts';
 import type { ClientWait, IdleLink, QueueLeftBehind, SpinningQueue, UnservedQueue } from './waits.ts';
-import type { MeasuredQueueWait } from '../../facts/waits/queue-waits.ts';
+import type { MeasuredQueueWait } from '../../facts/waits/settle-waits.ts';
+import type { QueueWait } from '../../result/outage.ts';
 
 export interface StallFacts {
   readonly scenario: StallScenario;
@@ -24,6 +25,8 @@ export interface StallFacts {
   readonly spinning: readonly SpinningQueue[];
   readonly waits: readonly ClientWait[];
   readonly queueWaits: readonly MeasuredQueueWait[];
+  /** By queue: when it had messages, and delivered none. */
+  readonly deliveryPauses: ReadonlyMap<string, readonly QueueWait[]>;
   readonly idleLinks: readonly IdleLink[];
   readonly leftBehind: readonly QueueLeftBehind[];
   readonly unroutable: readonly UnroutableSummary[];

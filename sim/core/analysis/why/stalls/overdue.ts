@@ -4,37 +4,42 @@ import { SECOND_US } from '../../../../model/time.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { GapSpan } from '../../facts/messages/gap-meter.ts';
-import type { MeasuredQueueWait } from '../../facts/waits/queue-waits.ts';
+import type { MeasuredQueueWait } from '../../facts/waits/settle-waits.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
 import type { QueueWait } from '../../result/outage.ts';
-import type { Stall } from '../../result/result.ts';
+import type { ClientOutage, Stall } from '../../result/result.ts';
 import { measureWait, isEndlessOutage } from '../../result/waits.ts';
 import type { ClientWait } from './waits.ts';
-import type { StallDraft } from './facts.ts';
+import type { StallDraft, StallFacts } from './facts.ts';
 import { isFinalConsumer } from '../../../scenario/workload-roles.ts';
 
 /** True if the wait is only the beginning of one of these stalls, which last to the end. */
 function isOngoing(
-  { isLast, queue, consumers, reader }: MeasuredQueueWait,
+  { isLast, queue, consumers, reader, upstream }: MeasuredQueueWait,
   lasting: readonly Stall[],
 ): boolean {
   const concerns = ({ kind, queues, clients }: Stall): boolean => {
     const isNamed = consumers.some(({ name }) => clients.includes(name));
     const isOfOtherReaders = reader !== undefined && clients.length > 0 && !isNamed;
+    const isUpstream =
+      clients.length > 0
+        ? clients.some((name) => upstream.workloads.includes(name))
+        : queues.some((name) => upstream.queues.includes(name));
     return (
-      kind === 'cluster_down' || (queues.length > 0 ? queues.includes(queue) && !isOfOtherReaders : isNamed)
+      isUpstream ||
+      kind === 'cluster_down' ||
+      (queues.length > 0 ? queues.includes(queue) && !isOfOtherReaders : isNamed)
     );
   };
   return isLast && lasting.some(concerns);
 }
 
 /**
- * Adds the longest wait of each subscriber, in place of a shorter one of its consumers. A wait that only follows from
- * that of a publisher or service, or from an outage that never ends, is no stall of its own.
+ * Adds the longest wait of each subscriber. One without a backlog is no stall of its own if it only follows from that
+ * of a publisher or service. Nor is the beginning of an outage that never ends.
  */
 export function addQueueWaits(
-  waits: readonly ClientWait[],
-  queueWaits: readonly MeasuredQueueWait[],
+  { waits, queueWaits, deliveryPauses }: StallFacts,
   stalls: readonly StallDraft[],
 ): readonly ClientWait[] {
   const all = [...waits];
@@ -62,20 +67,30 @@ export function addQueueWaits(
       planned: 0,
       ...(reader !== undefined && { clients: new Set(alike.map((each) => each.reader)).size }),
     };
-    const own = all.findIndex(
-      (each) =>
-        each.wants === 'delivery' &&
-        each.queue === queue &&
-        (reader === undefined || each.workload === wait.workload),
-    );
     const covers = (other: GapSpan): boolean =>
       measureOverlapUs(other, wait) * 2 > measureUs(wait) &&
       measureUs(wait) - measureUs(other) < OUTAGE_MIN_SECONDS * SECOND_US;
     const upstream = all.filter(({ workload }) => !isFinalConsumer(workload));
-    if (own !== -1 && measureUs(wait) > measureUs(all[own]!)) all[own] = wait;
-    else if (own === -1 && !upstream.some(covers) && !stated.some(covers)) all.push(wait);
+    const hadBacklog = measureWait(findBacklogWait(alike, deliveryPauses)) * SECOND_US >= LONG_WAIT_US;
+    if (hadBacklog || (!upstream.some(covers) && !stated.some(covers))) all.push(wait);
   }
   return all;
+}
+
+/** The longest part of any of these waits in which its queue had messages, and delivered none. */
+export function findBacklogWait(
+  waits: readonly MeasuredQueueWait[],
+  pauses: ReadonlyMap<string, readonly QueueWait[]>,
+): ClientOutage | undefined {
+  let longest: ClientOutage | undefined;
+  for (const { queue, consumers, fromUs, untilUs } of waits)
+    for (const pause of pauses.get(queue) ?? []) {
+      const from = Math.max(pause.from, fromUs / SECOND_US);
+      const until = Math.min(pause.until, untilUs / SECOND_US);
+      if (until - from > Math.max(OUTAGE_MIN_SECONDS, measureWait(longest)))
+        longest = { client: consumers[0]!.name, from, until };
+    }
+  return longest;
 }
 
 /** The waits as results have them, the longest first. */
@@ -89,17 +104,24 @@ export function describeQueueWaits(
     waits.filter((wait) => isOngoing(wait, lasting)).toSorted((a, b) => a.fromUs - b.fromUs),
     nameSubscriber,
   );
-  const describe = ({ queue, consumers, reader, fromUs, untilUs }: MeasuredQueueWait): QueueWait => ({
+  const describe = ({
+    queue,
+    consumers,
+    reader,
+    callers,
+    fromUs, untilUs, isCutShort }: MeasuredQueueWait): QueueWait => ({
     queue,
     consumers: consumers.map(({ name }) => name),
     ...(reader !== undefined && { reader }),
+    ...(callers.length > 0 && { callers }),
     from: fromUs / SECOND_US,
     until: untilUs / SECOND_US,
+    ...(isCutShort && { cut_short: true }),
   });
   return [
     ...waits.filter((wait) => ongoing.get(nameSubscriber(wait))?.includes(wait) !== true).map(describe),
     ...[...ongoing.values()].map(([first]) => ({
-      ...describe({ ...first!, untilUs: endUs }),
+      ...describe({ ...first!, untilUs: endUs, isCutShort: false }),
       ongoing: true as const,
     })),
   ].toSorted((a, b) => measureWait(b) - measureWait(a));

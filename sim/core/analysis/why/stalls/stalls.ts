@@ -83,7 +83,7 @@ export function findStalls(facts: StallFacts): readonly FoundStall[] {
   ];
   const stalls = addClientStalls(facts, lasting, atEnd);
   // Only the other stalls show which waits of queues are news.
-  const waits = addQueueWaits(facts.waits, facts.queueWaits, stalls);
+  const waits = addQueueWaits(facts, stalls);
   const areSame = waits.every((wait, index) => wait === facts.waits[index]);
   return (areSame ? stalls : addClientStalls({ ...facts, waits }, lasting, atEnd))
     .map((draft) => finishStall(draft, facts.reasons))

@@ -17,7 +17,6 @@ export interface SubscriberWait extends Pick<LaneWait, 'from' | 'until' | 'end'>
 /** The longest comes first. A subscriber that never waited for a second is absent. */
 export function listSubscriberWaits(
   history: History,
-  { backlogWaits }: { readonly backlogWaits: readonly QueueWait[] },
   {
     queue_waits: overdue = [],
     standstills: stalls,
@@ -36,9 +35,9 @@ export function listSubscriberWaits(
   const shared = stalled.filter(
     (wait) => isStream(wait.queue) || !stalled.some((other) => outlasts(other, wait)),
   );
-  const waits = [...overdue, ...backlogWaits, ...shared]
-    .flatMap(({ queue, consumers, from, until, ongoing, reader }) => {
-      const end = until >= duration ? 'cut_short' : 'recovered';
+  const waits = [...overdue, ...shared]
+    .flatMap(({ queue, consumers, from, until, ongoing, reader, cut_short: isCutShort }) => {
+      const end = isCutShort || until >= duration ? 'cut_short' : 'recovered';
       const subscribers = isStream(queue) ? consumers.map((name) => [name]) : [consumers];
       return subscribers.map((own): SubscriberWait => ({
         queue,

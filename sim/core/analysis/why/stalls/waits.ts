@@ -16,9 +16,8 @@ import type { PossibleConsumer, Stays } from '../../facts/messages/stays.ts';
 import type { CauseGroup } from '../message-fates/cause-tally.ts';
 import type { Cause } from '../message-fates/cause.ts';
 import type { QueueWait } from '../../result/outage.ts';
-import type { StarvedReader } from '../../facts/waits/queue-waits.ts';
+import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import { skipStaging } from '../../facts/waits/staging.ts';
 
 /** A queue with messages that its consumers wait for, although the queue should hand them out. */
@@ -104,8 +103,7 @@ type ServedQueue = Pick<
   | 'returned'
   | 'waitingSinceUs'
   | 'lastDeliveredUs'
-  | 'waits'
-  | 'shortWaits'
+  | 'pauses'
   | 'spinning'
   | 'circling'
   | 'counts'
@@ -123,7 +121,6 @@ export class Consumers {
 
   constructor(
     private readonly stays: Stays,
-    private readonly busy: BusyPeriods,
     private readonly chaos: readonly ChaosRow[] = [],
   ) {}
 
@@ -162,17 +159,15 @@ export class Consumers {
   /** Judges each reader of a stream alone. `countStuck` counts the messages with which a workload makes no progress. */
   addStarvedReaders(
     unserved: readonly UnservedQueue[],
-    readers: readonly StarvedReader[],
+    subscribers: readonly MeasuredSubscriber[],
     endUs: number,
     countStuck: (queue: string, workload: string) => number,
   ): readonly UnservedQueue[] {
-    const isKnown = (stream: string): boolean =>
-      this.stays.possibleConsumers(stream).length === 1 && unserved.some(({ queue }) => queue === stream);
-    const starved = readers.flatMap((reader) => {
-      const { queue, workload } = reader;
-      if (isKnown(queue) || !this.of(queue, endUs).includes(workload)) return [];
-      const sinceUs = this.waitedSince(queue, reader.sinceUs, endUs, [workload]);
-      return sinceUs === null ? [] : { ...reader, sinceUs };
+    const starved = subscribers.flatMap(({ queue, isStream, clients, waits, lastStartUs: servedUs }) => {
+      const last = waits.at(-1);
+      if (!isStream || last?.untilUs !== endUs || endUs - last.fromUs < LONG_WAIT_US) return [];
+      if (last.reader === undefined && unserved.some((each) => each.queue === queue)) return [];
+      return { ...clients[0]!, queue, servedUs, sinceUs: last.fromUs };
     });
     const ofReaders = [...groupBy(starved, ({ queue, workload }) => `${queue}\n${workload.name}`).values()]
       .map((own): UnservedQueue => {
@@ -220,60 +215,33 @@ export class Consumers {
     });
   }
 
-  /**
-   * For each subscriber, the longest long period in which it was idle, and its queue handed out none of its messages.
-   */
-  waits(queues: readonly Pick<ServedQueue, 'name' | 'isStream' | 'waits'>[]): readonly ClientWait[] {
-    return queues.flatMap((queue) => {
-      const waits = this.toClientWaits(queue, queue.waits, LONG_WAIT_US)
-        .flatMap((wait) => this.omitWork(wait, LONG_WAIT_US))
-        .toSorted(compareByLength);
-      return [...groupBy(waits, ({ workload }) => queue.isStream && workload).values()].map(
-        ([first]) => first!,
-      );
-    });
-  }
-
-  /** All such periods, including those that are too short for a stall. The longest comes first. */
-  listAllWaits(queues: readonly ServedQueue[], { includesWork = false } = {}): readonly QueueWait[] {
+  /** The periods in which a queue had messages and consumers, and delivered nothing, the longest first. */
+  listDeliveryPauses(queues: readonly ServedQueue[]): readonly QueueWait[] {
     return queues
-      .flatMap((queue) => this.toClientWaits(queue, [...queue.waits, ...queue.shortWaits], SHORT_WAIT_US))
-      .flatMap((wait) => (includesWork ? wait : this.omitWork(wait, SHORT_WAIT_US)))
+      .flatMap(({ name, isStream, pauses }) =>
+        pauses.flatMap(({ fromUs, untilUs, sentUs, cameUs }) => {
+          const present = this.of(name, untilUs);
+          return (isStream ? present.map((each) => [each]) : [present]).flatMap((consumers) => {
+            // Consumers that moved away from a message do not wait for it until something brings it along.
+            const wasLeft = consumers.some((workload) => this.movedUs(workload, name) > sentUs);
+            const sinceUs = this.waitedSince(
+              name,
+              wasLeft ? cameUs : fromUs,
+              untilUs,
+              consumers,
+              SHORT_WAIT_US,
+            );
+            return sinceUs === null ? [] : { queue: name, consumers, fromUs: sinceUs, untilUs };
+          });
+        }),
+      )
       .toSorted(compareByLength)
       .map(({ queue, consumers, fromUs, untilUs }) => ({
-        queue: queue!,
-        consumers: consumers!.map(({ name }) => name),
+        queue,
+        consumers: consumers.map(({ name }) => name),
         from: fromUs / SECOND_US,
         until: untilUs / SECOND_US,
       }));
-  }
-
-  private omitWork(wait: ClientWait, leastUs: number): readonly ClientWait[] {
-    return this.busy
-      .listIdleParts(wait.consumers!, wait)
-      .filter(({ fromUs, untilUs }) => untilUs - fromUs >= leastUs)
-      .map((part) => {
-        const consumers = this.busy.sortByIdleness(wait.consumers!, part);
-        return { ...wait, ...part, consumers, workload: consumers[0]! };
-      });
-  }
-
-  private toClientWaits(
-    { name, isStream }: Pick<ServedQueue, 'name' | 'isStream'>,
-    waits: ServedQueue['waits'],
-    leastUs: number,
-  ): readonly ClientWait[] {
-    return waits.flatMap(({ fromUs, untilUs, sentUs, cameUs }): readonly ClientWait[] => {
-      const present = this.of(name, untilUs);
-      return (isStream ? present.map((each) => [each]) : [present]).flatMap((consumers) => {
-        // Consumers that moved away from a message do not wait for it until something brings it along.
-        const wasLeft = consumers.some((workload) => this.movedUs(workload, name) > sentUs);
-        const sinceUs = this.waitedSince(name, wasLeft ? cameUs : fromUs, untilUs, consumers, leastUs);
-        if (sinceUs === null) return [];
-        const wait = { wants: 'delivery', fromUs: sinceUs, untilUs, isLasting: false } as const;
-        return [{ workload: consumers[0]!, consumers, queue: name, unsent: 0, planned: 0, ...wait }];
-      });
-    });
   }
 
   /** Queues that hand out the same messages repeatedly. `groups` has the worst causes first. */

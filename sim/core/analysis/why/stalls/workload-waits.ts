@@ -74,7 +74,10 @@ function listMeasuredWaits(
     ...queueWaits
       .filter(({ ongoing }) => ongoing)
       .flatMap((wait) =>
-        wait.consumers.map((client) => ({ ...createWait(client, wait, true), end: 'never' as const })),
+        [...wait.consumers, ...(wait.callers ?? [])].map((client) => ({
+          ...createWait(client, wait, true),
+          end: 'never' as const,
+        })),
       ),
     ...confirmGaps.map(({ client, fromUs, untilUs, isLast, isAfterStop }) => ({
       ...createWait(client, { from: fromUs / SECOND_US, until: untilUs / SECOND_US }, isLast),
@@ -84,10 +87,10 @@ function listMeasuredWaits(
     ...(confirm && measureWait(confirm) >= OUTAGE_MIN_SECONDS
       ? [createWait(confirm.client, confirm, confirm.cut_short === true)]
       : []),
-    ...(delivery ? [createWait(delivery.client, delivery, delivery.until >= duration)] : []),
+    ...(delivery ? [createWait(delivery.client, delivery, delivery.cut_short === true)] : []),
     ...deliveryWaits.map((wait) => ({
-      ...createWait(wait.client, wait, wait.until >= duration),
-      isDue: wait.until < duration,
+      ...createWait(wait.client, wait, wait.cut_short ?? wait.until >= duration),
+      isDue: wait.cut_short ?? wait.until < duration,
     })),
   ];
   const equal = groupBy(waits, ({ client, from, until }) => `${client} ${from} ${until}`);

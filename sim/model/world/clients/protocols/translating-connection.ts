@@ -41,7 +41,18 @@ export abstract class TranslatingConnection<Received extends Packet, Sent extend
       case 'basic.publish': {
         const { publisher, sequence, exchange, routingKey, properties, bodyBytes } = method;
         return this.publish(
-          new BasicMessage(publisher, sequence, exchange, routingKey, properties, bodyBytes, 0),
+          new BasicMessage(
+            publisher,
+            sequence,
+            exchange,
+            routingKey,
+            properties,
+            bodyBytes,
+            0,
+            true,
+            0,
+            method.due,
+          ),
         );
       }
       case 'basic.ack':

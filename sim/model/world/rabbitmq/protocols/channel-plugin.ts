@@ -96,6 +96,7 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
         sequence,
         properties,
         bodyBytes,
+        message.due,
       ),
     );
   }

@@ -107,14 +107,14 @@ ${rest}`);
 
   test.each([
     ['restart_client: cutter, grace: 0s, downtime: 40s', 40],
-    ['freeze_client: cutter, for: 40s', 25],
+    ['freeze_client: cutter, for: 40s', 40],
   ])('is not busy through %s', (step, seconds) => {
     expect(measureWaits('prefetch: 1', `chaos: [{ at: 5s, ${step} }]`)).toEqual([seconds]);
   });
 
-  test('neither hides nor shares the wait of a quicker one', () => {
+  test('does not share the wait of a quicker one, which begins with its own last start', () => {
     const rest = `  - { name: helper, consume: { queue: films, prefetch: 1, processing_time: 10s } }
 chaos: [{ at: 5s, freeze: oak, for: 45s }]`;
-    expect(measureWaits('prefetch: 3', rest)).toEqual([0, 40]);
+    expect(measureWaits('prefetch: 3', rest)).toEqual([0, 10]);
   });
 });

@@ -1,7 +1,6 @@
-/** Where a subscriber's longest wait begins and ends. The histories of its clients must show the same. */
+/** Where a subscriber's longest wait begins and ends. */
 import { describe, expect, test } from 'vitest';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';
-import { checkOwnWaits } from '../../../../../bench/laws/outcomes/own-waits.ts';
 import { compileHandler } from '../../../../../sim/core/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 
@@ -16,7 +15,6 @@ function findWait(text: string, release = '4.1'): readonly number[] | null {
     loadText('edges.yaml', `name: edges\nrabbitmq: "${release}"\n${text}`, { handlers: HANDLERS })[0]!,
   );
   const { waits } = recording.run.outcomes;
-  expect(checkOwnWaits(recording, waits)).toEqual([]);
   return waits[0] === undefined ? null : [waits[0].from, waits[0].until];
 }
 

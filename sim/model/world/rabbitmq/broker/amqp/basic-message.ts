@@ -2,6 +2,7 @@
  * A published message, as all replicas of a queue share it. Each publish creates one object, which is never changed or
  * copied. State that differs between replicas (delivered, persisted) is kept by the replicas.
  */
+import type { DueTime } from '../../../records/due-time.ts';
 
 /** Values of headers and arguments: the part of AMQP's field tables that scenarios can write. */
 export type FieldValue = string | number | boolean | null | readonly FieldValue[] | FieldTable;
@@ -79,6 +80,8 @@ export class BasicMessage {
      * the number.
      */
     readonly failures = 0,
+    /** Null for the messages of real clients, of a starting backlog and of fast-forward. */
+    readonly due: DueTime | null = null,
   ) {}
 
   /** A copy that carries this number of failed deliveries along. */
@@ -95,13 +98,25 @@ export class BasicMessage {
       serial,
       flow,
       failures,
+      this.due,
     );
   }
 
   /** The broker's copy of a message that a client has written in another protocol. */
   copyForBroker(exchange: string, serial: number): BasicMessage {
     const { publisher, sequence, routingKey, properties, bodyBytes } = this;
-    return new BasicMessage(publisher, sequence, exchange, routingKey, properties, bodyBytes, serial);
+    return new BasicMessage(
+      publisher,
+      sequence,
+      exchange,
+      routingKey,
+      properties,
+      bodyBytes,
+      serial,
+      true,
+      0,
+      this.due,
+    );
   }
 
   /** A copy with more headers. */
@@ -121,6 +136,7 @@ export class BasicMessage {
       serial,
       flow,
       failures,
+      this.due,
     );
   }
 

@@ -4,6 +4,7 @@
  */
 import type { BasicMessage, BasicProperties } from './basic-message.ts';
 import type { QueueId } from '../../../records/names.ts';
+import type { DueTime } from '../../../records/due-time.ts';
 
 /** A publish with its content. The broker turns it into a `BasicMessage` with a serial number. */
 export class BasicPublish {
@@ -19,6 +20,7 @@ export class BasicPublish {
     readonly sequence: number,
     readonly properties: BasicProperties,
     readonly bodyBytes: number,
+    readonly due: DueTime | null = null,
     /** For the journal only: the queue from which a link took the message, or -1. */
     readonly sourceQueueId: QueueId | -1 = -1,
   ) {

@@ -90,6 +90,9 @@ export class Publishing {
       toConsumerProperties(method.properties, channel.replies),
       method.bodyBytes,
       context.serials.next(),
+      true,
+      0,
+      method.due,
     );
     if (method.sourceQueueId !== -1)
       for (const queueId of route.nameIds)

@@ -26,6 +26,7 @@ import { getQueueType } from '../queue-facts.ts';
 import type { QueueRecord } from '../queue-record.ts';
 import type { DeadLetterTarget } from './queue-settings.ts';
 import { SECOND_US } from '../../../../time.ts';
+import { DueTime } from '../../../records/due-time.ts';
 
 const { B4_13, BRK_40, BRK_59, BRK_63, QQ_25, QQ_47 } = rulesByName;
 
@@ -191,7 +192,7 @@ export function readdressDeadLetter(
   const { properties, routingKey } = message;
   const keys = readDeaths(properties.headers ?? NO_HEADERS)[0]?.['routing-keys'];
   const original = Array.isArray(keys) && typeof keys[0] === 'string' ? keys[0] : routingKey;
-  return addressDeadLetter(context, message, target, original, properties);
+  return addressDeadLetter(context, message, target, original, message.due, properties);
 }
 
 /** Creates the dead letter of a message that has died in `queue`, addressed to `target`. */
@@ -216,7 +217,10 @@ export function createDeadLetter(
   };
   const replacesKeys = target.routingKey !== null;
   const removesHeader = replacesKeys && !context.config.hasMessageContainers;
-  return addressDeadLetter(context, message, target, routingKey, {
+  const { nowUs } = context.vm.simulation;
+  const due =
+    reason === 'expired' ? message.due?.expire(context.queueId(queue), nowUs) : message.due?.postpone(nowUs);
+  return addressDeadLetter(context, message, target, routingKey, due ?? new DueTime(nowUs, nowUs, Infinity), {
     ...others,
     ...(replacesKeys && others.senderKeys && { senderKeys: { ...others.senderKeys, active: [] } }),
     headers: {
@@ -245,12 +249,24 @@ function addressDeadLetter(
   { publisher, sequence, bodyBytes, failures }: BasicMessage,
   target: DeadLetterTarget,
   routingKey: string,
+  due: DueTime | null,
   properties: BasicProperties,
 ): BasicMessage {
   const exchange = toPlainName(target.exchange);
   const key = target.routingKey ?? routingKey;
   const serial = context.serials.next();
-  return new BasicMessage(publisher, sequence, exchange, key, properties, bodyBytes, serial, false, failures);
+  return new BasicMessage(
+    publisher,
+    sequence,
+    exchange,
+    key,
+    properties,
+    bodyBytes,
+    serial,
+    false,
+    failures,
+    due,
+  );
 }
 
 /** Headers about the first or the last death. */

@@ -442,6 +442,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
         sequence,
         properties,
         bodyBytes,
+        delivery.message.due,
         this.sourceQueueId,
       ),
     );

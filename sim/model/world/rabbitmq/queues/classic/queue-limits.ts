@@ -14,7 +14,6 @@ import {
   type QueueSettings,
 } from '../../broker/policies/queue-settings.ts';
 import type { EventHandle } from '../../../../kernel/simulation.ts';
-import { ttlBegan } from '../../../records/announcements.ts';
 import type { DeathReason } from '../../../records/messages.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
 import type { BackingQueue } from './backing-queue.ts';
@@ -84,8 +83,7 @@ export class QueueLimits {
   startTtl(message: BasicMessage): number {
     const ttlUs = computeTtlUs(this.settings.messageTtlUs, message);
     if (ttlUs === Infinity) return 0;
-    const { journal, queue } = this.limited.records;
-    if (this.settings.deadLetter !== null) journal.announce(ttlBegan, { message, queue, durationUs: ttlUs });
+    if (this.settings.deadLetter !== null) message.due?.startTtl(this.limited.records.queue, ttlUs);
     return this.limited.process.vm.systemTimeUs + ttlUs;
   }
 

@@ -6,7 +6,6 @@ import type { ExitReason, Pid } from '../../../erlang/message.ts';
 import type { Journal } from '../../../../kernel/journal.ts';
 import type { LogEntry } from '../../../raft/raft-messages.ts';
 import { bulkStored } from '../../../records/bulk.ts';
-import { ttlBegan } from '../../../records/announcements.ts';
 import * as events from '../../../records/cluster.ts';
 import {
   copyDestroyed,
@@ -104,7 +103,7 @@ export class QuorumRecords {
   }
 
   ttlBegan(message: BasicMessage, durationUs: number): void {
-    if (this.isFirst) this.journal.announce(ttlBegan, { message, queue: this.queue, durationUs });
+    if (this.isFirst) message.due?.startTtl(this.queue, durationUs);
   }
 
   backlogStored(backlog: Backlog): void {

@@ -1,0 +1,345 @@
+/**
+ * A subscriber waits while a message is pending and it starts none, unless it works at full capacity.
+ *
+ * The meter knows the messages that came. One that is still held somewhere at the end stays pending. Lost and unsent
+ * ones are pending while their path is unavailable: from when the first was due until the last was. The outputs of a
+ * service are pending while the service waits.
+ */
+import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { omitCluster } from '../../../../model/world/records/queue-key.ts';
+import type { Scenario, Workload } from '../../../scenario/model.ts';
+import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
+import {
+  computeLongestWorkUs,
+  describeRole,
+  isCaller,
+  isPoller,
+  isSubscriber,
+} from '../../../scenario/workload-roles.ts';
+import type { JobGroup, JobReason } from '../../result/work.ts';
+import { measureOverlapUs } from '../cluster/spans.ts';
+import type { MissedJobs } from '../jobs/missed-jobs.ts';
+import type { WorkScenario } from '../jobs/queue-purposes.ts';
+import { LONG_WAIT_US, type PublisherAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
+import { computeTurnUs } from '../messages/availability.ts';
+import { type GapSpan, mergeWindows } from '../messages/gap-meter.ts';
+import type { PossibleConsumer } from '../messages/stays.ts';
+import type { BusyPeriods } from './busy-periods.ts';
+import { skipStaging } from './staging.ts';
+import type { Feed, SubscriberLog } from './subscriber-log.ts';
+import type { WaitMeter } from './wait-meter.ts';
+
+export interface MeasuredQueueWait extends GapSpan {
+  readonly queue: string;
+  readonly consumers: readonly Workload[];
+  /** The client, if it is one of several readers of a stream. */
+  readonly reader?: string | undefined;
+  /** The RPC clients that wait with their server. */
+  readonly callers: readonly string[];
+  /** The workloads and queues through which its messages come. */
+  readonly upstream: { readonly workloads: readonly string[]; readonly queues: readonly string[] };
+  /** The subscriber started no message after it. */
+  readonly isLast: boolean;
+  /** It was still going on when the consumers stopped, or the run ended. */
+  readonly isCutShort: boolean;
+}
+
+export interface MeasuredSubscriber {
+  readonly queue: string;
+  readonly isStream: boolean;
+  readonly clients: readonly PossibleConsumer[];
+  readonly lastStartUs: number;
+  /** In order of time. */
+  readonly waits: readonly MeasuredQueueWait[];
+  /** From the first due time of its latest message to the start of the attempt that succeeded. Null below a second. */
+  readonly lateness: GapSpan | null;
+}
+
+/** What only the end of a run shows. */
+interface WaitSources {
+  readonly scenario: WorkScenario;
+  readonly endUs: number;
+  readonly busy: BusyPeriods;
+  readonly missed: readonly MissedJobs[];
+  readonly groups: readonly JobGroup[];
+  /** By client: when messages were due, and it sent none. */
+  readonly pauses: ReadonlyMap<string, readonly GapSpan[]>;
+  readonly linkStartsUs: readonly number[];
+}
+
+const STUCK: ReadonlySet<JobReason> = new Set(['stalled', 'unreachable']);
+/** Such messages have reached a handler, or are still on their way. */
+const NOT_MISSING: ReadonlySet<JobReason> = new Set([
+  'discarded',
+  'rejected',
+  'circling',
+  'draining',
+  'growing',
+]);
+
+export function settleWaits(meter: WaitMeter, sources: WaitSources): readonly MeasuredSubscriber[] {
+  const logs = meter.listSubscribers().filter(({ clients }) => clients.length > 0);
+  const settlement = new WaitSettlement(meter, logs, sources);
+  return logs.map((log) => ({
+    queue: log.queue.name,
+    isStream: log.queue.isStream,
+    clients: log.clients,
+    lastStartUs: log.lastStartUs,
+    waits: settlement.listWaits(log),
+    lateness: findLateness(log),
+  }));
+}
+
+function findLateness({ greatestLateness: span, consumers }: SubscriberLog): GapSpan | null {
+  if (span === null) return null;
+  const findPollUs = (each: Workload): number =>
+    isPoller(each) ? each.everyUs : ((isSubscriber(each) ? each.pollUs : 0) ?? 0);
+  const fromUs = span.fromUs + Math.min(...consumers.map(findPollUs));
+  return span.untilUs - fromUs < SHORT_WAIT_US ? null : { fromUs, untilUs: span.untilUs };
+}
+
+class WaitSettlement {
+  private readonly waits = new Map<SubscriberLog, readonly MeasuredQueueWait[]>();
+  private readonly byClient = new Map<string, SubscriberLog[]>();
+  private readonly missed: ReadonlyMap<PublisherAccount, readonly MissedJobs[]>;
+  private settings: ScenarioQueueSettings | undefined;
+
+  constructor(
+    private readonly meter: WaitMeter,
+    logs: readonly SubscriberLog[],
+    private readonly sources: WaitSources,
+  ) {
+    for (const log of logs)
+      for (const { client } of log.clients) getOrInsert(this.byClient, client, () => []).push(log);
+    // Only its group shows whether a backlog moves.
+    const nameBacklog = ({ queue, consumers }: MissedJobs['job']): string => [queue, ...consumers].join('\n');
+    const stalled = new Set(sources.groups.filter(({ reason }) => reason === 'stalled').map(nameBacklog));
+    const missed = sources.missed.map((each): MissedJobs =>
+      each.job.reason === 'draining' && stalled.has(nameBacklog(each.job))
+        ? { ...each, job: { ...each.job, reason: 'stalled' } }
+        : each,
+    );
+    this.missed = groupBy(
+      missed.filter(({ job }) => !NOT_MISSING.has(job.reason)),
+      ({ publisher }) => publisher,
+    );
+  }
+
+  listWaits(log: SubscriberLog): readonly MeasuredQueueWait[] {
+    return getOrInsert(this.waits, log, () => {
+      // Services can feed each other in a circle.
+      this.waits.set(log, []);
+      return this.measure(log);
+    });
+  }
+
+  private measure(log: SubscriberLog): readonly MeasuredQueueWait[] {
+    const { scenario, endUs, busy } = this.sources;
+    const { queue, clients, consumers, reader } = log;
+    const pending = mergeWindows([...log.pending, ...this.listHeld(log)]);
+    const missing = mergeWindows(
+      this.listFeeds(log).flatMap((feed) => this.listMissing(log, feed)),
+      SHORT_WAIT_US,
+    );
+    if (pending.length + missing.length === 0) return [];
+    const { intervalUs, ...upstream } = this.traceUpstream(log, new Set());
+    const callers = this.listFeeds(log)
+      .flatMap((feed) => this.findSender(feed) ?? [])
+      .filter(isCaller);
+    const presence = this.listPresence(log);
+    const listPresent = (span: GapSpan) =>
+      clients.filter(({ workload }) => measureOverlapUs(findLifetime(workload), span) > 0);
+    const listOverdue = (gap: GapSpan): readonly GapSpan[] => {
+      const lost = intersect(missing, gap);
+      // Losses are separate waits only if the traffic paused between them.
+      return mergeWindows(
+        [...intersect(pending, gap), ...lost],
+        lost.length > 0 ? LONG_WAIT_US + intervalUs : 0,
+      );
+    };
+    return [...log.gaps, { fromUs: log.lastStartUs, untilUs: endUs }]
+      .flatMap(listOverdue)
+      .flatMap((span) => intersect(presence, span))
+      .map((span) => ({ ...span, fromUs: skipStaging(scenario.chaos ?? [], consumers, span.fromUs) }))
+      .filter(isLong)
+      .flatMap((span) => busy.listIdleParts(listPresent(span), span, this.hasSingleActive(log)))
+      .map((span) => ({ ...span, fromUs: busy.findNextPollUs(listPresent(span), span.fromUs) }))
+      .filter(isLong)
+      .map((span) => ({
+        ...span,
+        queue: queue.name,
+        consumers: busy.sortByIdleness(listPresent(span), span),
+        reader,
+        // Any server of a stream can answer.
+        callers:
+          reader === undefined
+            ? [...new Set(callers.filter(({ startUs }) => startUs < span.untilUs).map(({ name }) => name))]
+            : [],
+        upstream,
+        isLast: span.fromUs >= log.lastStartUs,
+        isCutShort: span.untilUs === endUs || consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs),
+      }));
+  }
+
+  /** The messages that are still pending at the end, and those that a reader of a stream has skipped. */
+  private listHeld(log: SubscriberLog): readonly GapSpan[] {
+    const { queue, lastStartUs, lastReleaseUs } = log;
+    const untilUs = this.sources.endUs;
+    const queuedUs =
+      queue.left === 0 || queue.isStream
+        ? []
+        : [queue.waitingSinceUs, ...this.listFeeds(log).map((feed) => this.meter.findNextQueuedUs(feed))];
+    const queued = queuedUs.map((fromUs) => ({ fromUs, untilUs }));
+    const held = this.listFeeds(log).flatMap((feed) =>
+      this.listMissed(log, feed).flatMap(({ job, spans }) => {
+        if (job.reason === 'skipped')
+          return log.gaps.flatMap((gap) =>
+            intersect(spans, gap)
+              .slice(0, 1)
+              .map(({ fromUs }) => ({ ...gap, fromUs })),
+          );
+        const isInHand = job.queue === queue.name && feed.takenCount >= feed.copies.routedCopies;
+        if (!STUCK.has(job.reason) || isInHand) return [];
+        return spans.map(({ fromUs }) => ({
+          fromUs: fromUs > lastStartUs ? fromUs : Math.max(lastStartUs, lastReleaseUs),
+          untilUs,
+        }));
+      }),
+    );
+    return [...queued, ...held].filter((span) => span.fromUs < span.untilUs);
+  }
+
+  /** When the messages were due that a client has lost on their way, or could not publish. */
+  private listMissing(log: SubscriberLog, feed: Feed): readonly GapSpan[] {
+    const { publisher } = feed.copies;
+    const { spec, repeatsOutputs } = this.meter.roles.get(publisher.workload.nameId);
+    const delayUs = this.meter.estimateDelayUs(feed);
+    const inherited = this.listInputs(feed)
+      .flatMap((input) => this.listWaits(input))
+      .map((wait) => shift(wait, computeLongestWorkUs(spec!) + delayUs))
+      // Only its late outputs show what a handler module would have published.
+      .flatMap((wait) => (repeatsOutputs ? wait : intersect(log.late, wait)));
+    return [
+      ...this.listMissed(log, feed).flatMap(({ spans }) => spans),
+      ...(this.sources.pauses.get(publisher.name) ?? []).map((span) => shift(span, delayUs)),
+      ...inherited,
+    ];
+  }
+
+  /** The jobs of a feed that were not processed, with their due times. */
+  private listMissed(log: SubscriberLog, feed: Feed): readonly MissedJobs[] {
+    const delayUs = this.meter.estimateDelayUs(feed);
+    return (this.missed.get(feed.copies.publisher) ?? [])
+      .filter(({ job }) => this.isMeantFor(job, log))
+      .map((each) => ({ ...each, spans: each.spans.map((span) => shift(span, delayUs)) }));
+  }
+
+  /** A message that was lost before it was routed may have been meant for any queue of its publisher. */
+  private isMeantFor(job: MissedJobs['job'], { queue: { name }, consumers, reader }: SubscriberLog): boolean {
+    const owesJob = (consumer: Workload): boolean => job.consumers.includes(consumer.name);
+    if (job.queue === name) return reader === undefined || consumers.some(owesJob);
+    if (job.consumers.length === 0)
+      return job.queue === '' && (job.hadRoute === true || !['unroutable', 'returned'].includes(job.reason));
+    // The queue of the same name in another cluster can be the source of a shovel.
+    const isOfOtherQueue =
+      job.queue !== '' &&
+      omitCluster(job.queue) !== omitCluster(name) &&
+      this.meter.stays.possibleConsumers(job.queue).some(({ workload }) => owesJob(workload));
+    return !isOfOtherQueue && consumers.some(owesJob);
+  }
+
+  /** Those that bring messages as planned, and not only after failures. */
+  private listFeeds({ feeds }: SubscriberLog): readonly Feed[] {
+    return [...feeds.values()].filter((feed) => this.meter.estimateDelayUs(feed) !== Infinity);
+  }
+
+  /** The subscribers whose messages a service turns into those of the feed. */
+  private listInputs({ copies }: Feed): readonly SubscriberLog[] {
+    return this.byClient.get(copies.publisher.name) ?? [];
+  }
+
+  private findSender({ copies }: Feed): Workload | null {
+    return this.meter.roles.get(copies.publisher.workload.nameId).spec;
+  }
+
+  /** `intervalUs` is the longest planned time between two messages of any publisher upstream. */
+  private traceUpstream(
+    log: SubscriberLog,
+    seen: Set<SubscriberLog>,
+  ): MeasuredQueueWait['upstream'] & { readonly intervalUs: number } {
+    const workloads = new Set<string>();
+    const queues = new Set([log.queue.name]);
+    let intervalUs = 0;
+    seen.add(log);
+    for (const queue of queues)
+      for (const [from, targets] of this.meter.jobs.routes) if (targets.has(queue)) queues.add(from);
+    for (const feed of this.listFeeds(log)) {
+      const sender = this.findSender(feed);
+      if (sender === null) continue;
+      const earlier = this.listInputs(feed).flatMap((input) =>
+        seen.has(input) ? [] : this.traceUpstream(input, seen),
+      );
+      for (const name of [sender.name, ...earlier.flatMap((each) => each.workloads)]) workloads.add(name);
+      for (const name of earlier.flatMap((each) => each.queues)) queues.add(name);
+      const routes = describeRole(sender).publishes?.routingKeys.length ?? 1;
+      intervalUs = Math.max(
+        intervalUs,
+        routes * Math.max(computeTurnUs(sender), ...earlier.map((each) => each.intervalUs)),
+      );
+    }
+    return { workloads: [...workloads], queues: [...queues], intervalUs };
+  }
+
+  /** The periods in which the scenario gives the subscriber a consumer, once that and the links have connected. */
+  private listPresence({ queue, clients }: SubscriberLog): readonly GapSpan[] {
+    const { jobs, stays, firstFaultUs } = this.meter;
+    const linksUpUs = Math.max(0, ...this.sources.linkStartsUs.filter((timeUs) => timeUs < LONG_WAIT_US));
+    const isPrivate = stays.possibleConsumers(queue.name).length === 0;
+    const spans = clients.flatMap(({ client, workload }) => {
+      const { fromUs, untilUs } = findLifetime(workload);
+      const subscribedUs = jobs.getSubscription(queue.nameId).subscribedUs.get(workload.name) ?? Infinity;
+      const readyUs = subscribedUs < Math.min(fromUs + LONG_WAIT_US, firstFaultUs) ? subscribedUs : fromUs;
+      const here = stays
+        .of(client)
+        .flatMap(({ queues, move }, index, all) =>
+          isPrivate || queues.includes(queue.name)
+            ? { fromUs: move?.timeUs ?? 0, untilUs: all[index + 1]?.move?.timeUs ?? Infinity }
+            : [],
+        );
+      return intersect(here, { fromUs: Math.max(readyUs, Math.min(linksUpUs, firstFaultUs)), untilUs });
+    });
+    return mergeWindows(spans);
+  }
+
+  private hasSingleActive({ queue, clients, consumers }: SubscriberLog): boolean {
+    const { scenario } = this.sources;
+    if (clients.length === 1 || scenario.topology === undefined) return false;
+    this.settings ??= new ScenarioQueueSettings(scenario as Scenario);
+    return (
+      consumers.some((each) => isSubscriber(each) && each.exclusive) ||
+      this.settings.of(omitCluster(queue.name), 'single-active-consumer').some(({ value }) => value === true)
+    );
+  }
+}
+
+function isLong({ fromUs, untilUs }: GapSpan): boolean {
+  return untilUs - fromUs >= SHORT_WAIT_US;
+}
+
+function findLifetime({ startUs, stopUs }: Workload): GapSpan {
+  return { fromUs: startUs, untilUs: stopUs ?? Infinity };
+}
+
+function shift({ fromUs, untilUs }: GapSpan, byUs: number): GapSpan {
+  return { fromUs: fromUs + byUs, untilUs: untilUs + byUs };
+}
+
+/** The parts of the spans within the period, including single moments. */
+function intersect(spans: readonly GapSpan[], period: GapSpan): readonly GapSpan[] {
+  return spans
+    .filter((span) => measureOverlapUs(span, period) >= 0)
+    .map(({ fromUs, untilUs }) => ({
+      fromUs: Math.max(fromUs, period.fromUs),
+      untilUs: Math.min(untilUs, period.untilUs),
+    }));
+}

@@ -1,0 +1,102 @@
+/** What the meter keeps about a subscriber: competing consumers, one reader of a stream, or a private queue's owner. */
+import type { Workload } from '../../../scenario/model.ts';
+import type { Span } from '../cluster/spans.ts';
+import { type CopyAccount, type QueueAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
+import { compareByLength } from '../messages/gap-meter.ts';
+import { type PagePool, StateTable } from '../messages/state-table.ts';
+import type { PossibleConsumer } from '../messages/stays.ts';
+
+/** So many of the longest periods of each kind are kept. */
+const SPANS_MAX = 500;
+/** A message that starts within this time has not been pending. */
+const PROMPT_US = 100_000;
+
+/** The messages of one publisher for one subscriber. */
+export class Feed {
+  /** 1 for each message that a working handler has, or has finished. */
+  readonly taken: StateTable;
+  takenCount = 0;
+  highestTaken = 0;
+  /** Since when a message is pending, if that is later than its due time. */
+  readonly releasedUs = new Map<number, number>();
+  /** The shortest planned delay of the messages that were started. Undefined before the first. */
+  delayUs: number | undefined;
+
+  constructor(
+    readonly copies: CopyAccount,
+    pool: PagePool,
+  ) {
+    this.taken = new StateTable(pool);
+  }
+}
+
+export class SubscriberLog {
+  readonly consumers: readonly Workload[];
+  readonly feeds = new Map<CopyAccount, Feed>();
+  /** The periods of a second or more in which it started no pending message, before `lastStartUs`. */
+  readonly gaps: Span[] = [];
+  /** The periods in which a message was pending, as far as they touch a gap. */
+  readonly pending: Span[] = [];
+  /** The periods by which messages were late. */
+  readonly late: Span[] = [];
+  /** That of the latest message of all. */
+  greatestLateness: Span | null = null;
+  lastStartUs = 0;
+  lastReleaseUs = 0;
+  private startBeforeUs = 0;
+
+  constructor(
+    /** For an owner of private queues, the latest. */
+    public queue: QueueAccount,
+    readonly clients: readonly PossibleConsumer[],
+    /** The client, if it is one of several readers of a stream. */
+    readonly reader?: string,
+  ) {
+    this.consumers = [...new Set(clients.map(({ workload }) => workload))];
+  }
+
+  /** For the last `backlogUs`, the consumer that starts the message has worked at full capacity. */
+  start(timeUs: number, backlogUs: number): void {
+    const untilUs = timeUs - backlogUs;
+    if (untilUs - this.lastStartUs >= SHORT_WAIT_US) append(this.gaps, this.lastStartUs, untilUs);
+    this.startBeforeUs = this.lastStartUs;
+    this.lastStartUs = timeUs;
+  }
+
+  /** A start that kills its process ends no wait. */
+  revokeStart(): void {
+    if (this.gaps.at(-1)?.fromUs === this.startBeforeUs) this.gaps.pop();
+    this.lastStartUs = this.startBeforeUs;
+  }
+
+  /** Notes that a message has been pending up to now. */
+  addPending(fromUs: number, nowUs: number): void {
+    if (nowUs - fromUs < PROMPT_US) return;
+    if (nowUs > this.lastStartUs || fromUs < (this.gaps.at(-1)?.untilUs ?? 0))
+      merge(this.pending, fromUs, nowUs);
+  }
+
+  addLateness(fromUs: number, untilUs: number): void {
+    if (untilUs - fromUs < SHORT_WAIT_US) return;
+    merge(this.late, fromUs, untilUs);
+    const known = this.greatestLateness;
+    if (known === null || untilUs - fromUs > known.untilUs - known.fromUs)
+      this.greatestLateness = { fromUs, untilUs };
+  }
+}
+
+/** Appends a period, together with the last ones that it overlaps. */
+function merge(spans: Span[], fromUs: number, untilUs: number): void {
+  let sinceUs = fromUs;
+  while (spans.length > 0 && spans.at(-1)!.untilUs >= sinceUs)
+    sinceUs = Math.min(sinceUs, spans.pop()!.fromUs);
+  append(spans, sinceUs, untilUs);
+}
+
+function append(spans: Span[], fromUs: number, untilUs: number): void {
+  if (spans.length === 2 * SPANS_MAX) {
+    const longest = new Set(spans.toSorted(compareByLength).slice(0, SPANS_MAX));
+    spans.splice(0, Infinity, ...spans.filter((span) => longest.has(span)));
+  }
+  spans.push({ fromUs, untilUs });
+}

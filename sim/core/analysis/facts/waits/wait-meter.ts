@@ -1,0 +1,291 @@
+/**
+ * Watches when each subscriber starts messages, and when they were pending: due, unfinished, and with no working
+ * handler. A message shows that in hindsight, when it starts or ends. `settle-waits.ts` adds those that never do.
+ */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import type { Journal } from '../../../../model/kernel/journal.ts';
+import { workLate, workStarted, workStopped } from '../../../../model/world/records/announcements.ts';
+import { consumerDied, outputDelayed, outputUnsent } from '../../../../model/world/records/applications.ts';
+import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
+import { faultBegan } from '../../../../model/world/records/cluster.ts';
+import { linkRouted } from '../../../../model/world/records/links.ts';
+import {
+  copyDestroyed,
+  copyEnded,
+  deadLetterRouted,
+  streamJumped,
+} from '../../../../model/world/records/messages.ts';
+import { omitCluster, toQueueKey } from '../../../../model/world/records/queue-key.ts';
+import type { HeardRecord } from '../../../../model/world/records/record.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import { isPublisher } from '../../../scenario/workload-roles.ts';
+import { isFinished, type JobAccounts, JobFlag } from '../jobs/job-accounts.ts';
+import type { Roles } from '../jobs/roles.ts';
+import {
+  type CopyAccount,
+  type PublisherAccount,
+  type QueueAccount,
+  SHORT_WAIT_US,
+} from '../messages/accounts.ts';
+import { computeCommitUs } from '../messages/availability.ts';
+import { CopyFlag } from '../messages/message-flags.ts';
+import type { Stays } from '../messages/stays.ts';
+import { Feed, SubscriberLog } from './subscriber-log.ts';
+
+type CopyEvent = HeardRecord<'message queue'>;
+
+export class WaitMeter {
+  firstFaultUs = Infinity;
+  private readonly byQueue = new Map<QueueAccount, readonly SubscriberLog[]>();
+  /** By the interned name of the client. */
+  private readonly privateLogs = new Map<number, SubscriberLog>();
+  /** For copies that come from a delay queue: the least time that one took. Infinity for other dead letters. */
+  private readonly detoursUs = new Map<CopyAccount, number>();
+
+  /** Subscribe after the other watchers of the ledger. */
+  constructor(
+    private readonly journal: Journal,
+    readonly jobs: JobAccounts,
+    readonly stays: Stays,
+    readonly roles: Roles,
+    private readonly workloads: readonly Workload[],
+  ) {
+    journal.on(faultBegan, ({ timeUs }) => (this.firstFaultUs = Math.min(this.firstFaultUs, timeUs)));
+    this.watchHandlers();
+    this.watchQueues();
+  }
+
+  listSubscribers(): readonly SubscriberLog[] {
+    const { queues, publishers } = this.jobs.accounts;
+    for (const copies of publishers.flatMap(({ copyAccounts }) => copyAccounts))
+      for (const log of this.listLogs(copies.queue)) this.getFeed(log, copies);
+    return [...queues.flatMap((queue) => this.listLogs(queue)), ...this.privateLogs.values()];
+  }
+
+  /** How long after its publish a message is due that cannot show it. Infinity if nobody has planned for it to come. */
+  estimateDelayUs({ copies, delayUs }: Feed): number {
+    const detourUs = this.detoursUs.get(copies);
+    if (detourUs === Infinity) return Infinity;
+    const { spec } = this.roles.get(copies.publisher.workload.nameId);
+    if (spec === null || !isPublisher(spec)) return delayUs ?? detourUs ?? 0;
+    return computeCommitUs(spec) + (delayUs ?? detourUs ?? spec.countdownUs ?? 0);
+  }
+
+  estimatePublishUs(publisher: PublisherAccount, sequence: number): number {
+    const exactUs = publisher.sendTimes.of(sequence);
+    return exactUs === -1 ? this.jobs.getPublisherJobs(publisher).clock.estimateUs(sequence) : exactUs;
+  }
+
+  /** When the next message of a feed was due, if its queue still had it at the end; otherwise Infinity. */
+  findNextQueuedUs(feed: Feed): number {
+    const sequence = this.findNext(feed);
+    return (feed.copies.flags.get(sequence) & CopyFlag.drained) === 0
+      ? Infinity
+      : this.estimateDueUs(feed, sequence);
+  }
+
+  /** The first message after those that were started, passing over the publisher's other routing keys. */
+  private findNext({ copies: { publisher, flags }, highestTaken }: Feed): number {
+    const last = highestTaken + (this.roles.get(publisher.workload.nameId).routes ?? 1);
+    let sequence = highestTaken + 1;
+    while (sequence < last && flags.get(sequence) === 0) sequence += 1;
+    return sequence;
+  }
+
+  private estimateDueUs(feed: Feed, sequence: number): number {
+    return this.estimatePublishUs(feed.copies.publisher, sequence) + this.estimateDelayUs(feed);
+  }
+
+  private watchHandlers(): void {
+    const { journal } = this;
+    journal.on(workStarted, (record) => this.start(record));
+    journal.on(workStopped, (record) => {
+      if (!isFinished(this.readJob(record, record.client))) this.release(record, record.client);
+    });
+    journal.on(outputUnsent, (record) => {
+      if ((this.readJob(record, record.workload) & JobFlag.finishedBefore) === 0)
+        this.release(record, record.workload);
+    });
+    journal.on(outputDelayed, ({ timeUs, workload, queue, durationUs }) =>
+      this.findLog(queue, workload)?.addPending(timeUs - durationUs, timeUs),
+    );
+    journal.on(consumerDied, ({ client, queue }) => this.findLog(queue, client)?.revokeStart());
+    journal.on(workLate, (record) => {
+      const { timeUs, client, queue, sequence, elapsedUs, latencyUs } = record;
+      const log = this.findLog(queue, client);
+      if (log === undefined || this.isRepeatedSuccess(record)) return;
+      const feed = this.getFeed(log, this.findCopies(record));
+      const startedUs = timeUs - elapsedUs;
+      log.addLateness(
+        latencyUs === -1 ? this.estimateDueUs(feed, sequence) : startedUs - latencyUs,
+        startedUs,
+      );
+    });
+    journal.on(bulkDelivered, (record) => {
+      const { timeUs, workload, queue, sequence, messages, stride, latencyUs } = record;
+      const log = this.findLog(queue, workload);
+      if (log === undefined) return;
+      const feed = this.getFeed(log, this.findCopies(record));
+      feed.takenCount += feed.taken.addBits({ sequence, messages, stride }, 1);
+      feed.highestTaken = sequence + (messages - 1) * stride;
+      log.start(timeUs, Infinity);
+      if (latencyUs === -1) log.addLateness(this.estimateDueUs(feed, feed.highestTaken), timeUs);
+    });
+  }
+
+  private start(record: HeardRecord<'client message queue elapsed delay duration'>): void {
+    const { timeUs, client, queue, sequence, elapsedUs, delayUs, durationUs: backlogUs } = record;
+    const log = this.findLog(queue, client);
+    if (log === undefined) return;
+    const feed = this.getFeed(log, this.findCopies(record));
+    if (feed.taken.get(sequence) !== 0) return;
+    // The outputs of a service for one input are one message, which was due with the first.
+    const outputs = this.jobs.repeatedOutputs.findAll(feed.copies.publisher, sequence);
+    const isRepeat = outputs?.some(
+      (each) => log.feeds.get(each.publisher.copies[queue]!)?.taken.get(each.sequence) === 1,
+    );
+    feed.taken.set(sequence, 1);
+    feed.takenCount += 1;
+    feed.highestTaken = Math.max(feed.highestTaken, sequence);
+    if (delayUs !== -1) feed.delayUs = Math.min(feed.delayUs ?? Infinity, delayUs);
+    if (isRepeat === true) return;
+    let sinceUs = elapsedUs === -1 ? this.estimateDueUs(feed, sequence) : timeUs - elapsedUs;
+    if (outputs !== undefined)
+      sinceUs = Math.min(
+        sinceUs,
+        this.estimatePublishUs(outputs[0]!.publisher, outputs[0]!.sequence) + delayUs,
+      );
+    if (feed.releasedUs.size > 0) {
+      sinceUs = Math.max(sinceUs, feed.releasedUs.get(sequence) ?? 0);
+      feed.releasedUs.delete(sequence);
+    }
+    log.start(timeUs, backlogUs);
+    log.addPending(sinceUs, timeUs);
+    if (timeUs - sinceUs >= SHORT_WAIT_US) this.addPendingBeforeMove(feed.copies, sinceUs, timeUs);
+  }
+
+  private release(record: CopyEvent, client: number): void {
+    const { timeUs, queue, sequence } = record;
+    const log = this.findLog(queue, client);
+    const feed = log?.feeds.get(this.findCopies(record));
+    if (feed?.taken.get(sequence) !== 1) return;
+    feed.taken.set(sequence, 0);
+    feed.takenCount -= 1;
+    feed.releasedUs.set(sequence, timeUs);
+    log!.lastReleaseUs = timeUs;
+  }
+
+  private isRepeatedSuccess(record: HeardRecord<'client message queue'>): boolean {
+    const { client, queue, sequence } = record;
+    const { publisher } = this.findCopies(record);
+    return (this.jobs.repeatedOutputs.findAll(publisher, sequence) ?? [{ publisher, sequence }]).some(
+      (each) => {
+        const copies = each.publisher.copies[queue];
+        return copies !== undefined && isFinished(this.jobs.getBook(copies, client).flags.get(each.sequence));
+      },
+    );
+  }
+
+  /** A message that its publisher has brought along from another cluster was pending there. */
+  private addPendingBeforeMove({ publisher, queue }: CopyAccount, fromUs: number, nowUs: number): void {
+    if ((this.stays.of(publisher.name).at(-1)?.move?.timeUs ?? -1) < fromUs) return;
+    const name = toQueueKey(this.stays.at(publisher.name, fromUs)!.cluster, omitCluster(queue.name));
+    const former = this.jobs.accounts.queues.find((each) => each.name === name && each !== queue);
+    for (const log of former ? this.listLogs(former) : []) log.addPending(fromUs, nowUs);
+  }
+
+  private watchQueues(): void {
+    const { journal } = this;
+    journal.on(copyEnded, (record) => this.drop(record, CopyFlag.deliveries));
+    // A replica may lose its copy before it hears that the leader is done with it.
+    const isOver = CopyFlag.deliveries | CopyFlag.finished | CopyFlag.ended | CopyFlag.passedOn;
+    journal.on(copyDestroyed, (record) => {
+      // What a booting node erases was lost when its replica ended.
+      if (journal.text(record.why) !== 'erased') this.drop(record, isOver);
+    });
+    journal.on(deadLetterRouted, (record) => this.move(record, true));
+    journal.on(linkRouted, (record) => this.move(record, false));
+    journal.on(streamJumped, ({ timeUs, workload, queue, expected, offset }) => {
+      const log = offset > expected ? this.findLog(queue, workload) : undefined;
+      for (const feed of log?.feeds.values() ?? [])
+        if ((feed.copies.flags.get(this.findNext(feed)) & CopyFlag.stored) !== 0)
+          log!.addPending(this.estimateDueUs(feed, this.findNext(feed)), timeUs);
+    });
+  }
+
+  /** A message that a queue drops or loses has been pending until now, unless it has one of these flags. */
+  private drop(record: CopyEvent, flags: number): void {
+    const { timeUs, sequence } = record;
+    const copies = this.findCopies(record);
+    if (this.jobs.isAfterEnd || copies.queue.isStream || (copies.flags.get(sequence) & flags) !== 0) return;
+    for (const log of this.listLogs(copies.queue))
+      log.addPending(this.estimateDueUs(this.getFeed(log, copies), sequence), timeUs);
+  }
+
+  /** Only a queue without consumers is a delay queue. A dead letter from any other is due when it arrives. */
+  private move(record: HeardRecord<'message queue from'>, isDeadLetter: boolean): void {
+    const { timeUs, publisher, sequence, from } = record;
+    const { accounts } = this.jobs;
+    const source = accounts.copies(publisher, sequence, from, 'a move');
+    const target = accounts.routedTo(source.publisher, record.queue);
+    const beforeUs = this.detoursUs.get(source);
+    if (!isDeadLetter && beforeUs === undefined) return;
+    const isFailure = isDeadLetter && this.listLogs(source.queue).length > 0;
+    if (isFailure)
+      for (const log of this.listLogs(target.queue))
+        this.getFeed(log, target).releasedUs.set(sequence, timeUs);
+    if ((this.jobs.getCopyJobs(target).flags.get(sequence) & JobFlag.movedIn) === 0) return;
+    const detourUs =
+      isFailure || beforeUs === Infinity
+        ? Infinity
+        : timeUs - this.estimatePublishUs(source.publisher, sequence);
+    this.detoursUs.set(target, Math.min(this.detoursUs.get(target) ?? Infinity, detourUs));
+  }
+
+  private findCopies({ publisher, sequence, queue }: CopyEvent): CopyAccount {
+    return this.jobs.accounts.copies(publisher, sequence, queue, 'a record');
+  }
+
+  private readJob(record: CopyEvent, client: number): number {
+    return this.jobs.getBook(this.findCopies(record), client).flags.get(record.sequence);
+  }
+
+  private getFeed({ feeds }: SubscriberLog, copies: CopyAccount): Feed {
+    return feeds.get(copies) ?? getOrInsert(feeds, copies, () => new Feed(copies, this.jobs.accounts.pool));
+  }
+
+  /** Both names are interned. Nobody waits once the workloads have ended. */
+  private findLog(queueId: number, client: number): SubscriberLog | undefined {
+    if (this.jobs.isAfterEnd) return undefined;
+    const queue = this.jobs.accounts.queue(queueId);
+    const logs = this.listLogs(queue);
+    if (logs.length === 1) return logs[0];
+    const name = this.journal.text(client);
+    if (logs.length > 1) return logs.find(({ reader }) => reader === name);
+    const log = getOrInsert(this.privateLogs, client, () => {
+      const workload = this.workloads.find((each) => each.name === this.roles.get(client).workload);
+      return new SubscriberLog(queue, workload ? [{ client: name, workload }] : []);
+    });
+    log.queue = queue;
+    return log;
+  }
+
+  /** A queue can be declared again as a stream, whose readers then go on from their shared past. */
+  private listLogs(queue: QueueAccount): readonly SubscriberLog[] {
+    const known = this.byQueue.get(queue);
+    const shared = known?.[0];
+    if (known !== undefined && !(queue.isStream && (shared?.clients.length ?? 0) > 1)) return known;
+    const clients = this.stays.possibleConsumers(queue.name);
+    const logs =
+      queue.isStream && clients.length > 1
+        ? clients.map((each) => new SubscriberLog(queue, [each], each.client))
+        : clients.slice(0, 1).map(() => new SubscriberLog(queue, clients));
+    for (const log of shared ? logs : []) {
+      log.gaps.push(...shared!.gaps);
+      log.pending.push(...shared!.pending);
+      log.lastStartUs = shared!.lastStartUs;
+    }
+    this.byQueue.set(queue, logs);
+    return logs;
+  }
+}

@@ -1,0 +1,34 @@
+/**
+ * When a message should reach a handler. It travels with the message, and whatever plans a delay advances it. It only
+ * serves to measure waits: nothing in the model decides by it. Times are those of the simulation.
+ */
+import type { QueueId } from './names.ts';
+
+export class DueTime {
+  /** The TTL with which each queue took the message. A later policy does not change it. */
+  private ttlsUs: Map<QueueId, number> | null = null;
+
+  constructor(
+    readonly atUs: number,
+    /** When it was first due: before any retry, and if no service on its way had been late. */
+    readonly firstUs = atUs,
+    /** The countdown and the TTLs that `atUs` includes. Infinity after a failure, which nobody has planned. */
+    readonly delayUs = 0,
+  ) {}
+
+  startTtl(queue: QueueId, ttlUs: number): void {
+    (this.ttlsUs ??= new Map()).set(queue, ttlUs);
+  }
+
+  /** For the dead letter of a message that has expired in `queue`. */
+  expire(queue: QueueId, nowUs: number): DueTime {
+    const ttlUs = this.ttlsUs?.get(queue) ?? nowUs - this.atUs;
+    const firstUs = this.firstUs + (this.delayUs === Infinity ? 0 : ttlUs);
+    return new DueTime(this.atUs + ttlUs, firstUs, this.delayUs + ttlUs);
+  }
+
+  /** For a retry, and for any other dead letter. */
+  postpone(untilUs: number): DueTime {
+    return new DueTime(untilUs, this.firstUs, Infinity);
+  }
+}

@@ -1,0 +1,69 @@
+/** A message is pending until it is finished, and a wait that has not ended is not shown as ended. */
+import { expect, test } from 'vitest';
+import { checkOutage, listOutageExperiments } from '../../../../../bench/outages/experiments.ts';
+import { run } from '../jobs/run-jobs.ts';
+
+const SAMPLE = /^(classic burst 200|rpc burst 1 crash|(poller|transaction|delay-and-shovel) steady 1 none)/;
+
+test.each(listOutageExperiments(20).filter(({ name }) => SAMPLE.test(name)))('$name', (experiment) => {
+  expect(checkOutage(experiment)).toBeNull();
+});
+
+const near = (seconds: number): unknown => expect.closeTo(seconds, 0);
+const runWith = (step: string, ...workloads: readonly string[]) =>
+  run(`nodes: [oak]
+queues: [{ name: jobs }, { name: mails }]
+workloads: [${workloads.join(', ')}]
+chaos: [{ ${step} }]`);
+const SHOP = '{ name: shop, publish: { routing_key: jobs, rate: 4/s, stop: 20s, confirms: true } }';
+
+test('a consumer still waits if the service before it does', () => {
+  const { queue_waits: waits } = runWith(
+    'at: 5s, kill_client: packer',
+    SHOP,
+    '{ name: packer, service: { queue: jobs, reconnect: never, publish: { routing_key: mails } } }',
+    '{ name: mailer, consume: { queue: mails } }',
+  );
+  expect(waits).toMatchObject(['jobs', 'mails'].map((queue) => ({ queue, from: near(5), ongoing: true })));
+});
+
+test('a consumer that stops while it waits has not recovered from the wait', () => {
+  const { scorecard } = runWith('at: 5s, crash: packer, for: 30s', SHOP, '{ name: packer, consume: { queue: jobs, stop: 18s } }');
+  expect(scorecard.outage).toEqual({ seconds: near(13), end: 'cut_short' });
+});
+
+test('a consumer that freezes for good waits, although it has received everything', () => {
+  const { scorecard, queue_waits: waits } = runWith(
+    'at: 2s, freeze_client: packer',
+    '{ name: shop, publish: { routing_key: jobs, messages: 20, confirms: true } }',
+    '{ name: packer, consume: { queue: jobs, prefetch: 50, processing_time: 300ms, heartbeat: 0 } }',
+  );
+  expect(waits).toMatchObject([{ from: near(2) }]);
+  expect(scorecard.outage.end).not.toBe('recovered');
+});
+
+test('the owner of a private queue waits alone', () => {
+  const { queue_waits: waits } = runWith(
+    'at: 5s, crash: screen.2, for: 8s',
+    '{ name: shop, publish: { exchange: amq.fanout, rate: 4/s, start: 1s, stop: 20s } }',
+    '{ name: screen, count: 2, consume: { queue: "", declare: { exclusive: true }, bind: [{ exchange: amq.fanout }] } }',
+  );
+  expect(waits).toMatchObject([{ consumers: ['screen'], from: near(5), until: near(13) }]);
+});
+
+test('a publisher that connects on demand, and has nothing more to send, has not failed to recover', () => {
+  const { scorecard } = runWith(
+    'at: 5s, power_off: oak, for: 40s',
+    '{ name: shop, publish: { routing_key: jobs, rate: 2/s, stop: 20s, client: spring-boot } }',
+  );
+  expect(scorecard.not_recovered).toBe(0);
+});
+
+test.each(['in_process', 'delay_queue', 'countdown'])('latency runs across retries (%s)', (mode) => {
+  const { availability } = runWith(
+    'at: 1s, rabbitmqctl: list_queues',
+    '{ name: shop, publish: { routing_key: jobs, messages: 1, confirms: true } }',
+    `{ name: packer, consume: { queue: jobs, fail_first: 3, retry: { mode: ${mode}, delay: 4s, attempts: 9 } } }`,
+  );
+  expect(availability).toMatchObject({ end_to_end_latency_p50: near(12), end_to_end_latency_max: near(12) });
+});
