@@ -27,13 +27,27 @@ const SITES = {
 const SHOVEL = {
   ...SITES,
   parameters: [
-    { component: 'shovel', name: 'link', value: { 'src-uri': 'amqp://', 'src-queue': 'work', 'dest-uri': 'amqp://far', 'dest-queue': 'work' } },
+    {
+      component: 'shovel',
+      name: 'link',
+      value: { 'src-uri': 'amqp://', 'src-queue': 'work', 'dest-uri': 'amqp://far', 'dest-queue': 'work' },
+    },
   ],
 };
 const FEDERATION = {
   ...SITES,
-  parameters: [{ component: 'federation-upstream', name: 'one', cluster: 'two', value: { uri: 'amqp://near' } }],
-  policies: [{ name: 'link', cluster: 'two', pattern: '^work$', 'apply-to': 'queues', definition: { 'federation-upstream': 'one' } }],
+  parameters: [
+    { component: 'federation-upstream', name: 'one', cluster: 'two', value: { uri: 'amqp://near' } },
+  ],
+  policies: [
+    {
+      name: 'link',
+      cluster: 'two',
+      pattern: '^work$',
+      'apply-to': 'queues',
+      definition: { 'federation-upstream': 'one' },
+    },
+  ],
 };
 
 function retry(mode: string): OutageSetup {
@@ -62,7 +76,17 @@ const SETUPS: Readonly<Record<string, OutageSetup>> = {
   chain: {
     scenario: { queues: [{ name: 'work' }, { name: 'input' }] },
     publish: { routing_key: 'input' },
-    services: [{ name: 'stage', service: { queue: 'input', prefetch: 5, processing_time: '2s', publish: { routing_key: 'work', confirms: true } } }],
+    services: [
+      {
+        name: 'stage',
+        service: {
+          queue: 'input',
+          prefetch: 5,
+          processing_time: '2s',
+          publish: { routing_key: 'work', confirms: true },
+        },
+      },
+    ],
     slackS: 4,
   },
   delay: { publish: { routing_key: 'delay' } },
@@ -90,7 +114,11 @@ const SETUPS: Readonly<Record<string, OutageSetup>> = {
     publish: { protocol: 'mqtt', topic: 'work', routing_key: undefined, confirms: undefined, start: '1s' },
     consume: { protocol: 'mqtt', topic: 'work', clean_session: false, queue: undefined, prefetch: undefined },
   },
-  'fast-forward': { scenario: { fast_forward: true }, publish: { rate: '200/s', messages: undefined, stop: '10m' }, consume: { processing_time: '1ms' } },
+  'fast-forward': {
+    scenario: { fast_forward: true },
+    publish: { rate: '200/s', messages: undefined, stop: '10m' },
+    consume: { processing_time: '1ms' },
+  },
 };
 
 const FAULT_AT_S = 17.2;
@@ -114,7 +142,8 @@ export function listOutageExperiments(seconds: number): readonly OutageExperimen
       [1, 200].flatMap((prefetch) =>
         ['none', 'crash', 'freeze_client', 'kill'].map((fault) => {
           const target = fault === 'kill' ? (setup.consume?.via ?? 'near') : 'worker';
-          const steps = fault === 'none' ? [] : [{ at: `${FAULT_AT_S}s`, [fault]: target, for: `${seconds}s` }];
+          const steps =
+            fault === 'none' ? [] : [{ at: `${FAULT_AT_S}s`, [fault]: target, for: `${seconds}s` }];
           return {
             name: `${name} ${traffic} ${prefetch} ${fault}`,
             text: writeScenario(setup, pace, prefetch, steps),
@@ -140,7 +169,11 @@ function writeScenario(setup: OutageSetup, pace: object, prefetch: number, steps
     nodes: ['near'],
     queues: [DELAY_QUEUE, { name: 'work' }],
     ...setup.scenario,
-    workloads: [{ name: 'source', ...source }, ...(setup.services ?? []), { name: 'worker', count: setup.count, ...worker }],
+    workloads: [
+      { name: 'source', ...source },
+      ...(setup.services ?? []),
+      { name: 'worker', count: setup.count, ...worker },
+    ],
     chaos: [...(setup.steps ?? []), ...steps],
   });
 }
@@ -150,7 +183,8 @@ export function checkOutage({ text, seconds, slackS }: OutageExperiment): string
   const { scorecard, queue_waits: waits = [], lanes } = simulate(parseScenario(text)).result;
   const { outage } = scorecard;
   const wait = waits.find(({ consumers }) => consumers.includes('worker'));
-  const isAsLong = (length: number): boolean => length >= seconds - slackS - EARLY_S && length <= seconds + slackS + RECOVERY_S;
+  const isAsLong = (length: number): boolean =>
+    length >= seconds - slackS - EARLY_S && length <= seconds + slackS + RECOVERY_S;
   const isRight =
     seconds === 0
       ? outage.seconds < 1 && lanes!.traffic.every((lane) => lane.wait === null)

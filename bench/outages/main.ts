@@ -6,7 +6,9 @@ import process, { argv, stdout } from 'node:process';
 import { checkOutage, listOutageExperiments } from './experiments.ts';
 
 const [seconds = '30', pattern = ''] = argv.slice(2);
-const experiments = listOutageExperiments(Number(seconds)).filter(({ name }) => new RegExp(pattern).test(name));
+const experiments = listOutageExperiments(Number(seconds)).filter(({ name }) =>
+  new RegExp(pattern).test(name),
+);
 let wrong = 0;
 for (const experiment of experiments) {
   const problem = checkOutage(experiment);

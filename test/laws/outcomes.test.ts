@@ -30,7 +30,7 @@ chaos: [{ at: 5200ms, crash: ticker, for: 15s }]
 expect: ${JSON.stringify(WINDOWED_LIMITS)}`;
   const trial = new AnswerTrial(text);
   const { recording, rows } = trial;
-  const { result, outcomes, judgement } = recording.run;
+  const { result, judgement } = recording.run;
   const lost = rows.findIndex(({ outcome }) => outcome === 'lost');
   const processed = rows.findIndex(({ outcome }) => outcome === 'processed once');
 

@@ -80,8 +80,8 @@ function measure({ from, until }: ArrivalGap): number {
 }
 
 /**
- * Each silence at its shortest. The records leave room: a retry or a repeated output may count as new, a consumer may
- * still have been busy, and the traffic may have ended.
+ * Each silence at its shortest. The records leave room: a retry, a redelivery or a repeated output may be pending, a
+ * consumer may still have been busy, and the traffic may have ended.
  */
 function listCertainSilences(
   run: RunRecording,
@@ -90,10 +90,7 @@ function listCertainSilences(
 ): readonly ArrivalGap[] {
   const lastDue = due.at(-1)!;
   const busy = listBusyPeriods(run, queue);
-  return listGaps(
-    due[0]!,
-    listArrivals(run, queue, (message) => message),
-  ).map((gap) => {
+  return listGaps(due[0]!, listPossibleStarts(run, queue)).map((gap) => {
     // The message that begins the gap may have come a moment later in the control run.
     const firstDue = due.find((time) => time > gap.from + LATENCY_S) ?? Infinity;
     const { from, until } = trimGap(gap, busy);
@@ -156,6 +153,17 @@ function listArrivals(
   return [...groupBy(own, ({ copy }) => identify(copy.message)).values()].map(
     ([first]) => first!.timeUs / SECOND_US,
   );
+}
+
+/** When a consumer of the queue got a message that none had acknowledged, in seconds. */
+function listPossibleStarts({ deliveries, attempts }: RunRecording, queue: string): readonly number[] {
+  return deliveries
+    .filter(
+      ({ copy, timeUs }) =>
+        copy.queue === queue &&
+        !attempts.steps.get(copy)!.some((each) => each.step === 'acked' && each.timeUs < timeUs),
+    )
+    .map(({ timeUs }) => timeUs / SECOND_US);
 }
 
 function listGaps(firstDue: number, arrivals: readonly number[]): readonly ArrivalGap[] {

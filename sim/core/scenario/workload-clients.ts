@@ -1,9 +1,9 @@
 /** Makes the clients of a workload: `shop.1` and so on. `{n}` in names stands for the number of each client. */
-import { LIBRARIES } from '../../model/world/clients/library.ts';
+import { connectsLazily, LIBRARIES } from '../../model/world/clients/library.ts';
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { QueueDeclaration } from '../../model/world/clients/workload-options.ts';
 import type { Workload } from './workload-model.ts';
-import { describeRole } from './workload-roles.ts';
+import { describeRole, isPublisher } from './workload-roles.ts';
 
 export const CLIENT_NUMBER = '{n}';
 
@@ -106,4 +106,8 @@ export function findTemporaryQueues(workloads: readonly Workload[]): ReadonlySet
 /** True if the workload's library leaves reconnecting and subscribing again to the application. */
 export function needsRecoveryCode({ library }: Workload): boolean {
   return LIBRARIES[library ?? 'amqplib'].needsRecoveryCode === true;
+}
+
+export function isLazyPublisher(workload: Workload): boolean {
+  return isPublisher(workload) && connectsLazily(LIBRARIES[workload.library ?? 'default'], workload);
 }

@@ -81,6 +81,8 @@ import type { OutboxWait, QueueWait } from '../result/outage.ts';
 import type { OutcomeSeries } from '../result/job-outcomes.ts';
 import { countOverTime } from '../facts/jobs/outcome-series.ts';
 import { ExplainedTable } from './message-fates/explained-table.ts';
+import { addServiceWaits } from './stalls/service-waits.ts';
+import { listWorkloadWaits } from './stalls/workload-waits.ts';
 
 /** Metrics of a workload; null if a metric was not measured. */
 type WorkloadMetrics = MessageMetrics &
@@ -98,7 +100,6 @@ export interface LedgerMetrics
   /** The waits for deliveries, and the absences of consumers at the end, even if too short for a stall. */
   readonly deliveryWaits?: readonly ClientOutage[];
   readonly queueWaits: readonly QueueWait[];
-  readonly subscribers: readonly MeasuredSubscriber[];
   readonly busy: Pick<BusyPeriods, 'listBusyParts'>;
   readonly outboxWaits: readonly OutboxWait[];
   readonly atStake?: readonly MessagesAtStake[];
@@ -362,13 +363,12 @@ export class Ledger {
     const queueWaits = describeQueueWaits(measured, stalls, endUs);
     const ofConsumers = queueWaits.flatMap((wait) => this.listOwnWaits(wait));
     const messages = accounts.totals();
-    this.metrics = {
+    const metrics: LedgerMetrics = {
       ...outages,
       ...series,
       ...work,
       ...closeServiceGraph(settled, (jobs) => fates.index.listKinds(jobs, work.workSources)),
       queueWaits,
-      subscribers,
       busy: this.busy,
       outboxWaits,
       deliveryWaits: [...ofConsumers, ...this.listAbsences(endUs)],
@@ -411,7 +411,19 @@ export class Ledger {
         ]),
       ),
     };
+    this.metrics = { ...metrics, services: this.addServiceWaits(metrics, subscribers, endUs) };
     return this.metrics;
+  }
+
+  private addServiceWaits(metrics: LedgerMetrics, subscribers: readonly MeasuredSubscriber[], endUs: number) {
+    const { workloads } = this.scenario;
+    const waits = listWorkloadWaits(workloads, this.history, metrics, {
+      worst_clients: metrics.worstClients,
+      standstills: metrics.stalls,
+      queue_waits: metrics.queueWaits,
+      duration: endUs / SECOND_US,
+    });
+    return addServiceWaits(metrics.services, workloads, subscribers, waits);
   }
 
   private settleWaits(endUs: number, { missedJobs: missed, work: { groups } }: WorkMetrics) {

@@ -325,7 +325,11 @@ export function negotiateHeartbeatUs(
 /** True if a publisher connects only when it has something to send (CLI-12). */
 export function connectsLazily(
   { publishersConnectLazily }: Library,
-  { buffer, messages, ratePerSecond }: { readonly buffer?: unknown; readonly messages: number | null; readonly ratePerSecond: number | null },
+  {
+    buffer,
+    messages,
+    ratePerSecond,
+  }: { readonly buffer?: unknown; readonly messages: number | null; readonly ratePerSecond: number | null },
 ): boolean {
   return publishersConnectLazily && buffer === undefined && messages === null && ratePerSecond !== null;
 }

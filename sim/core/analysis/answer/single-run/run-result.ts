@@ -68,6 +68,7 @@ import { listStepCaveats } from '../caveats/step-caveats.ts';
 import { fitAnswer, fitToRelease } from '../../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease, listSeries, listSeriesAssumptions } from '../../../scenario/series.ts';
 import { markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
+import { weighLateness } from '../../why/stalls/service-waits.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -260,7 +261,7 @@ export function buildRunResult(parts: ResultParts): {
     duration: parts.durationUs / 1_000_000,
     ...(parts.unsettled && { unsettled: parts.unsettled }),
     work: metrics.work,
-    services: metrics.services,
+    services: weighLateness(metrics.services, judgement.checked),
     messages: { ...metrics.messages },
     series: metrics.series,
     ...(parts.handlerLog?.[0] && { handler_log: parts.handlerLog }),

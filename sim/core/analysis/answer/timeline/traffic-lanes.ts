@@ -9,19 +9,13 @@ import {
   type WorkloadTraffic,
 } from '../../facts/messages/traffic.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
-import type { LaneWait, TrafficLane, TrafficMeasure } from '../../result/lanes.ts';
-import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
-import { compareWaits, measureWait } from '../../result/waits.ts';
+import type { TrafficLane, TrafficMeasure } from '../../result/lanes.ts';
+import { compareWaits } from '../../result/waits.ts';
 import type { RunResult } from '../../result/result.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
-import { listWorkloadWaits, type WorkloadWait } from '../../why/stalls/workload-waits.ts';
-import { listSubscriberWaits, type SubscriberWait } from '../../why/stalls/subscriber-waits.ts';
+import { findLongestWait, listWorkloadWaits } from '../../why/stalls/workload-waits.ts';
+import { listSubscriberWaits } from '../../why/stalls/subscriber-waits.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-
-/** A wait begins with the last confirm before a block, and ends with the first one after it. */
-const BLOCKED_SHARE_MIN = 0.75;
-/** Any more of a wait has another reason. */
-const UNBLOCKED_SECONDS_MAX = 5;
 
 export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' | 'wait' | 'busy'> {
   readonly series: CountsOverTime;
@@ -51,7 +45,7 @@ export function listTraffic(
         measure,
         series: traffic[measure],
         ...findBusy(written.get(workload)),
-        wait: findLongest(
+        wait: findLongestWait(
           waits.get(workload) ?? [],
           shared.find(({ consumers }) => consumers.includes(workload)),
         ),
@@ -77,27 +71,4 @@ function chooseMeasures(workload: Workload | undefined, traffic: WorkloadTraffic
   }
   if (isOriginator(workload)) return [chooseSentMeasure(workload, traffic)];
   return [isReceiver(workload) ? 'received' : 'declared'];
-}
-
-/** `shared` is the longest wait that the workload shares with competing consumers. */
-function findLongest(waits: readonly WorkloadWait[], shared: SubscriberWait | undefined): LaneWait | null {
-  const [longest] = waits.filter((wait) => wait.isDue && isNotable(wait)).toSorted(compareWaits);
-  if (longest === undefined) return null;
-  if (shared !== undefined && (shared.end === 'never' || compareWaits(shared, longest) <= 0))
-    return { from: shared.from, until: shared.until, end: shared.end, queue: shared.queue };
-  const { from, until, end } = longest;
-  return { from, until, end, ...(isBlocked(longest, waits) && { is_blocked: true }) };
-}
-
-function isNotable(wait: LaneWait): boolean {
-  return wait.end === 'never' || measureWait(wait) >= OUTAGE_MIN_SECONDS;
-}
-
-function isBlocked(wait: LaneWait, waits: readonly WorkloadWait[]): boolean {
-  return waits.some(
-    ({ kind, from, until }) =>
-      kind === 'blocked' &&
-      Math.min(until, wait.until) - Math.max(from, wait.from) >=
-        Math.max(measureWait(wait) * BLOCKED_SHARE_MIN, measureWait(wait) - UNBLOCKED_SECONDS_MAX),
-  );
 }

@@ -55,12 +55,6 @@ export class QueuePurposes {
     return new Set(bound.map(({ vhost, destination }) => formatDisplayName(vhost, destination)));
   }
 
-  /** Infinity if the scenario gives the queue no message TTL. */
-  findTtlUs(queue: string): number {
-    const ttlMs = this.read(queue, 'message-ttl');
-    return typeof ttlMs === 'number' ? ttlMs * 1_000 : Infinity;
-  }
-
   private hasTtl(queue: string): boolean {
     return (
       this.read(queue, 'message-ttl') !== undefined ||

@@ -95,10 +95,6 @@ export class StreamReaders {
     return { reader, read };
   }
 
-  hasRead(client: number, copies: CopyAccount, sequence: number): boolean {
-    return (this.read(client, copies).read.words.get(sequence) & Read.had) !== 0;
-  }
-
   /** The names of the clients that have read as far as any other. */
   listForemost(stream: QueueAccount): ReadonlySet<string> {
     const { publishers, journal } = this.accounts;

@@ -23,10 +23,11 @@ import type { WorkScenario } from '../jobs/queue-purposes.ts';
 import { LONG_WAIT_US, type PublisherAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
 import { computeTurnUs } from '../messages/availability.ts';
 import { type GapSpan, mergeWindows } from '../messages/gap-meter.ts';
+import { IdFlag } from '../messages/message-flags.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
 import type { BusyPeriods } from './busy-periods.ts';
 import { skipStaging } from './staging.ts';
-import type { Feed, SubscriberLog } from './subscriber-log.ts';
+import type { MessageFeed, SubscriberLog } from './subscriber-log.ts';
 import type { WaitMeter } from './wait-meter.ts';
 
 export interface MeasuredQueueWait extends GapSpan {
@@ -53,6 +54,8 @@ export interface MeasuredSubscriber {
   readonly waits: readonly MeasuredQueueWait[];
   /** From the first due time of its latest message to the start of the attempt that succeeded. Null below a second. */
   readonly lateness: GapSpan | null;
+  /** A fault has delayed its messages for long, here or upstream, beyond any backlog and planned retries. */
+  readonly isDelayedByFault: boolean;
 }
 
 /** What only the end of a run shows. */
@@ -87,15 +90,20 @@ export function settleWaits(meter: WaitMeter, sources: WaitSources): readonly Me
     lastStartUs: log.lastStartUs,
     waits: settlement.listWaits(log),
     lateness: findLateness(log),
+    isDelayedByFault: log.greatestLateness !== null && settlement.isDelayedByFault(log, new Set()),
   }));
 }
 
+/** The time until the next poll is planned. */
 function findLateness({ greatestLateness: span, consumers }: SubscriberLog): GapSpan | null {
   if (span === null) return null;
-  const findPollUs = (each: Workload): number =>
-    isPoller(each) ? each.everyUs : ((isSubscriber(each) ? each.pollUs : 0) ?? 0);
-  const fromUs = span.fromUs + Math.min(...consumers.map(findPollUs));
-  return span.untilUs - fromUs < SHORT_WAIT_US ? null : { fromUs, untilUs: span.untilUs };
+  const late = { ...span, fromUs: span.fromUs + findPollUs(consumers) };
+  return isLong(late) ? late : null;
+}
+
+function findPollUs(consumers: readonly Workload[]): number {
+  const findOwnUs = (each: Workload): number => (isSubscriber(each) ? (each.pollUs ?? 0) : 0);
+  return Math.min(...consumers.map((each) => (isPoller(each) ? each.everyUs : findOwnUs(each))));
 }
 
 class WaitSettlement {
@@ -131,6 +139,23 @@ class WaitSettlement {
       this.waits.set(log, []);
       return this.measure(log);
     });
+  }
+
+  isDelayedByFault(log: SubscriberLog, seen: Set<SubscriberLog>): boolean {
+    const { firstFaultUs } = this.meter;
+    if (firstFaultUs === Infinity || seen.has(log)) return false;
+    seen.add(log);
+    const { beforeFault, sinceFault } = log.heldUs;
+    return (
+      log.hasLostWork ||
+      sinceFault - Math.max(beforeFault, findPollUs(log.consumers)) >= LONG_WAIT_US ||
+      this.listWaits(log).some(
+        ({ fromUs, untilUs }) => untilUs - Math.max(fromUs, firstFaultUs) >= LONG_WAIT_US,
+      ) ||
+      this.listFeeds(log).some((feed) =>
+        this.listInputs(feed).some((input) => this.isDelayedByFault(input, seen)),
+      )
+    );
   }
 
   private measure(log: SubscriberLog): readonly MeasuredQueueWait[] {
@@ -177,7 +202,8 @@ class WaitSettlement {
             : [],
         upstream,
         isLast: span.fromUs >= log.lastStartUs,
-        isCutShort: span.untilUs === endUs || consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs),
+        isCutShort:
+          span.untilUs === endUs || consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs),
       }));
   }
 
@@ -210,10 +236,15 @@ class WaitSettlement {
   }
 
   /** When the messages were due that a client has lost on their way, or could not publish. */
-  private listMissing(log: SubscriberLog, feed: Feed): readonly GapSpan[] {
+  private listMissing(log: SubscriberLog, feed: MessageFeed): readonly GapSpan[] {
     const { publisher } = feed.copies;
     const { spec, repeatsOutputs } = this.meter.roles.get(publisher.workload.nameId);
     const delayUs = this.meter.estimateDelayUs(feed);
+    // A lost output that another one replaces is no lost job, but it was due.
+    const replaced = this.meter.jobs.repeatedOutputs
+      .listReplaced(publisher)
+      .filter((sequence) => (publisher.ids.get(sequence) & IdFlag.delivered) === 0)
+      .map((sequence) => this.meter.estimatePublishUs(publisher, sequence) + delayUs);
     const inherited = this.listInputs(feed)
       .flatMap((input) => this.listWaits(input))
       .map((wait) => shift(wait, computeLongestWorkUs(spec!) + delayUs))
@@ -222,12 +253,14 @@ class WaitSettlement {
     return [
       ...this.listMissed(log, feed).flatMap(({ spans }) => spans),
       ...(this.sources.pauses.get(publisher.name) ?? []).map((span) => shift(span, delayUs)),
+      ...replaced.map((dueUs) => ({ fromUs: dueUs, untilUs: dueUs })),
       ...inherited,
+      ...this.listInputs(feed).flatMap(({ owed }) => owed.map((span) => shift(span, delayUs))),
     ];
   }
 
   /** The jobs of a feed that were not processed, with their due times. */
-  private listMissed(log: SubscriberLog, feed: Feed): readonly MissedJobs[] {
+  private listMissed(log: SubscriberLog, feed: MessageFeed): readonly MissedJobs[] {
     const delayUs = this.meter.estimateDelayUs(feed);
     return (this.missed.get(feed.copies.publisher) ?? [])
       .filter(({ job }) => this.isMeantFor(job, log))
@@ -249,16 +282,16 @@ class WaitSettlement {
   }
 
   /** Those that bring messages as planned, and not only after failures. */
-  private listFeeds({ feeds }: SubscriberLog): readonly Feed[] {
+  private listFeeds({ feeds }: SubscriberLog): readonly MessageFeed[] {
     return [...feeds.values()].filter((feed) => this.meter.estimateDelayUs(feed) !== Infinity);
   }
 
   /** The subscribers whose messages a service turns into those of the feed. */
-  private listInputs({ copies }: Feed): readonly SubscriberLog[] {
+  private listInputs({ copies }: MessageFeed): readonly SubscriberLog[] {
     return this.byClient.get(copies.publisher.name) ?? [];
   }
 
-  private findSender({ copies }: Feed): Workload | null {
+  private findSender({ copies }: MessageFeed): Workload | null {
     return this.meter.roles.get(copies.publisher.workload.nameId).spec;
   }
 

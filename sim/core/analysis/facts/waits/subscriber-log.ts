@@ -12,13 +12,15 @@ const SPANS_MAX = 500;
 const PROMPT_US = 100_000;
 
 /** The messages of one publisher for one subscriber. */
-export class Feed {
+export class MessageFeed {
   /** 1 for each message that a working handler has, or has finished. */
   readonly taken: StateTable;
   takenCount = 0;
   highestTaken = 0;
   /** Since when a message is pending, if that is later than its due time. */
   readonly releasedUs = new Map<number, number>();
+  /** For the inputs on which a service's work was in vain: when their outputs were due. */
+  readonly outputsDueUs = new Map<number, number>();
   /** The shortest planned delay of the messages that were started. Undefined before the first. */
   delayUs: number | undefined;
 
@@ -32,7 +34,7 @@ export class Feed {
 
 export class SubscriberLog {
   readonly consumers: readonly Workload[];
-  readonly feeds = new Map<CopyAccount, Feed>();
+  readonly feeds = new Map<CopyAccount, MessageFeed>();
   /** The periods of a second or more in which it started no pending message, before `lastStartUs`. */
   readonly gaps: Span[] = [];
   /** The periods in which a message was pending, as far as they touch a gap. */
@@ -41,9 +43,17 @@ export class SubscriberLog {
   readonly late: Span[] = [];
   /** That of the latest message of all. */
   greatestLateness: Span | null = null;
+  /** For a service: when outputs were overdue because its work was in vain. */
+  readonly owed: Span[] = [];
+  /** The longest that a message was pending beside a free handler, before the first fault and since. */
+  readonly heldUs = { beforeFault: 0, sinceFault: 0 };
+  /** A fault has made an attempt fail, or has interrupted a long one. */
+  hasLostWork = false;
   lastStartUs = 0;
   lastReleaseUs = 0;
   private startBeforeUs = 0;
+  /** The `start` of its first workload, before which nothing is late. */
+  private readonly startUs: number;
 
   constructor(
     /** For an owner of private queues, the latest. */
@@ -53,6 +63,7 @@ export class SubscriberLog {
     readonly reader?: string,
   ) {
     this.consumers = [...new Set(clients.map(({ workload }) => workload))];
+    this.startUs = Math.min(...this.consumers.map(({ startUs }) => startUs));
   }
 
   /** For the last `backlogUs`, the consumer that starts the message has worked at full capacity. */
@@ -76,7 +87,15 @@ export class SubscriberLog {
       merge(this.pending, fromUs, nowUs);
   }
 
-  addLateness(fromUs: number, untilUs: number): void {
+  addHold(pendingUs: number, untilUs: number, firstFaultUs: number): void {
+    const fromUs = Math.max(pendingUs, this.startUs);
+    const { heldUs } = this;
+    if (untilUs < firstFaultUs) heldUs.beforeFault = Math.max(heldUs.beforeFault, untilUs - fromUs);
+    else heldUs.sinceFault = Math.max(heldUs.sinceFault, untilUs - Math.max(fromUs, firstFaultUs));
+  }
+
+  addLateness(dueUs: number, untilUs: number): void {
+    const fromUs = Math.max(dueUs, this.startUs);
     if (untilUs - fromUs < SHORT_WAIT_US) return;
     merge(this.late, fromUs, untilUs);
     const known = this.greatestLateness;

@@ -5,7 +5,13 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { workLate, workStarted, workStopped } from '../../../../model/world/records/announcements.ts';
-import { consumerDied, outputDelayed, outputUnsent } from '../../../../model/world/records/applications.ts';
+import {
+  consumerDied,
+  handlerFailed,
+  handlerInterrupted,
+  outputDelayed,
+  outputUnsent,
+} from '../../../../model/world/records/applications.ts';
 import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
 import { faultBegan } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
@@ -13,24 +19,27 @@ import {
   copyDestroyed,
   copyEnded,
   deadLetterRouted,
+  forgotten,
   streamJumped,
 } from '../../../../model/world/records/messages.ts';
 import { omitCluster, toQueueKey } from '../../../../model/world/records/queue-key.ts';
 import type { HeardRecord } from '../../../../model/world/records/record.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { isPublisher } from '../../../scenario/workload-roles.ts';
+import { computeLongestWorkUs, isPublisher } from '../../../scenario/workload-roles.ts';
 import { isFinished, type JobAccounts, JobFlag } from '../jobs/job-accounts.ts';
 import type { Roles } from '../jobs/roles.ts';
 import {
   type CopyAccount,
   type PublisherAccount,
   type QueueAccount,
+  LONG_WAIT_US,
   SHORT_WAIT_US,
 } from '../messages/accounts.ts';
 import { computeCommitUs } from '../messages/availability.ts';
 import { CopyFlag } from '../messages/message-flags.ts';
 import type { Stays } from '../messages/stays.ts';
-import { Feed, SubscriberLog } from './subscriber-log.ts';
+import { MessageFeed, SubscriberLog } from './subscriber-log.ts';
+import { extendSpans } from '../cluster/spans.ts';
 
 type CopyEvent = HeardRecord<'message queue'>;
 
@@ -52,6 +61,7 @@ export class WaitMeter {
   ) {
     journal.on(faultBegan, ({ timeUs }) => (this.firstFaultUs = Math.min(this.firstFaultUs, timeUs)));
     this.watchHandlers();
+    this.watchLostWork();
     this.watchQueues();
   }
 
@@ -63,7 +73,7 @@ export class WaitMeter {
   }
 
   /** How long after its publish a message is due that cannot show it. Infinity if nobody has planned for it to come. */
-  estimateDelayUs({ copies, delayUs }: Feed): number {
+  estimateDelayUs({ copies, delayUs }: MessageFeed): number {
     const detourUs = this.detoursUs.get(copies);
     if (detourUs === Infinity) return Infinity;
     const { spec } = this.roles.get(copies.publisher.workload.nameId);
@@ -77,7 +87,7 @@ export class WaitMeter {
   }
 
   /** When the next message of a feed was due, if its queue still had it at the end; otherwise Infinity. */
-  findNextQueuedUs(feed: Feed): number {
+  findNextQueuedUs(feed: MessageFeed): number {
     const sequence = this.findNext(feed);
     return (feed.copies.flags.get(sequence) & CopyFlag.drained) === 0
       ? Infinity
@@ -85,14 +95,14 @@ export class WaitMeter {
   }
 
   /** The first message after those that were started, passing over the publisher's other routing keys. */
-  private findNext({ copies: { publisher, flags }, highestTaken }: Feed): number {
+  private findNext({ copies: { publisher, flags }, highestTaken }: MessageFeed): number {
     const last = highestTaken + (this.roles.get(publisher.workload.nameId).routes ?? 1);
     let sequence = highestTaken + 1;
     while (sequence < last && flags.get(sequence) === 0) sequence += 1;
     return sequence;
   }
 
-  private estimateDueUs(feed: Feed, sequence: number): number {
+  private estimateDueUs(feed: MessageFeed, sequence: number): number {
     return this.estimatePublishUs(feed.copies.publisher, sequence) + this.estimateDelayUs(feed);
   }
 
@@ -133,6 +143,38 @@ export class WaitMeter {
     });
   }
 
+  private watchLostWork(): void {
+    const { journal } = this;
+    const oweOutput = (record: HeardRecord<'workload message queue'>, readyUs?: number): void => {
+      const { timeUs, workload, queue, sequence } = record;
+      const log = this.findLog(queue, workload);
+      if (log === undefined || !this.roles.get(workload).repeatsOutputs) return;
+      const feed = this.getFeed(log, this.findCopies(record));
+      const plannedUs = Math.min(timeUs, this.estimateDueUs(feed, sequence)) + this.findWorkUs(workload);
+      const dueUs = readyUs ?? Math.max(timeUs, plannedUs);
+      feed.outputsDueUs.set(sequence, dueUs);
+      extendSpans(log.owed, { fromUs: dueUs, untilUs: dueUs }, SHORT_WAIT_US);
+    };
+    const blameFault = ({ workload, queue, because }: HeardRecord<'workload queue because'>): void => {
+      const log = this.findLog(queue, workload);
+      if (log !== undefined && because !== 0) log.hasLostWork = true;
+    };
+    journal.on(outputUnsent, (record) => oweOutput(record, record.timeUs - record.durationUs));
+    journal.on(forgotten, (record) => {
+      if ((this.readJob(record, record.workload) & JobFlag.failures) === 0) oweOutput(record, record.timeUs);
+    });
+    journal.on(handlerFailed, blameFault);
+    journal.on(handlerInterrupted, (record) => {
+      oweOutput(record);
+      if (this.findWorkUs(record.workload) >= LONG_WAIT_US) blameFault(record);
+    });
+  }
+
+  private findWorkUs(client: number): number {
+    const { spec } = this.roles.get(client);
+    return spec === null ? 0 : computeLongestWorkUs(spec);
+  }
+
   private start(record: HeardRecord<'client message queue elapsed delay duration'>): void {
     const { timeUs, client, queue, sequence, elapsedUs, delayUs, durationUs: backlogUs } = record;
     const log = this.findLog(queue, client);
@@ -158,10 +200,15 @@ export class WaitMeter {
     if (feed.releasedUs.size > 0) {
       sinceUs = Math.max(sinceUs, feed.releasedUs.get(sequence) ?? 0);
       feed.releasedUs.delete(sequence);
+      const fromUs = feed.outputsDueUs.get(sequence);
+      if (fromUs !== undefined) extendSpans(log.owed, { fromUs, untilUs: timeUs + this.findWorkUs(client) });
+      feed.outputsDueUs.delete(sequence);
     }
     log.start(timeUs, backlogUs);
     log.addPending(sinceUs, timeUs);
-    if (timeUs - sinceUs >= SHORT_WAIT_US) this.addPendingBeforeMove(feed.copies, sinceUs, timeUs);
+    if (timeUs - sinceUs < SHORT_WAIT_US) return;
+    log.addHold(sinceUs, timeUs - backlogUs, this.firstFaultUs);
+    this.addPendingBeforeMove(feed.copies, sinceUs, timeUs);
   }
 
   private release(record: CopyEvent, client: number): void {
@@ -250,8 +297,10 @@ export class WaitMeter {
     return this.jobs.getBook(this.findCopies(record), client).flags.get(record.sequence);
   }
 
-  private getFeed({ feeds }: SubscriberLog, copies: CopyAccount): Feed {
-    return feeds.get(copies) ?? getOrInsert(feeds, copies, () => new Feed(copies, this.jobs.accounts.pool));
+  private getFeed({ feeds }: SubscriberLog, copies: CopyAccount): MessageFeed {
+    return (
+      feeds.get(copies) ?? getOrInsert(feeds, copies, () => new MessageFeed(copies, this.jobs.accounts.pool))
+    );
   }
 
   /** Both names are interned. Nobody waits once the workloads have ended. */

@@ -3,7 +3,7 @@ import { SECOND_US } from '../../../../model/time.ts';
 import { consumerDied } from '../../../../model/world/records/applications.ts';
 import type { RecordedWaitKind } from '../../../../model/world/records/reasons.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import { getWorkloadClients, isLazyPublisher } from '../../../scenario/workload-clients.ts';
 import { isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -13,7 +13,6 @@ import { listAncestors } from '../clauses/trace.ts';
 import type { ClientEnding } from '../../result/result.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 import { stallTexts as texts } from './stall-texts.ts';
-import { connectsLazily, LIBRARIES } from '../../../../model/world/clients/library.ts';
 
 /** After these, a client makes no further attempt. */
 const FINAL_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
@@ -94,8 +93,12 @@ export function listDetachedClients(workload: Workload, facts: EndingFacts): rea
     const [last] = waits;
     if (last === undefined || isFrozenAtEnd(name, facts)) return [];
     // Such a publisher tries again only when it has something to send.
-    const isLazy = isPublisher(workload) && connectsLazily(LIBRARIES[workload.library ?? 'default'], workload);
-    if (isLazy && ['reconnect', 'reopen'].includes(last.kind) && computeDueEndUs(workload) < endUs) return [];
+    if (
+      isLazyPublisher(workload) &&
+      ['reconnect', 'reopen'].includes(last.kind) &&
+      computeDueEndUs(workload) < endUs
+    )
+      return [];
     const isFinal = FINAL_WAITS.has(last.kind);
     if (last.untilUs < (isFinal ? closedUs : endUs)) {
       const lostUs = findLostSubscriptionUs(workload, waits, facts);

@@ -109,7 +109,10 @@ export function describeQueueWaits(
     consumers,
     reader,
     callers,
-    fromUs, untilUs, isCutShort }: MeasuredQueueWait): QueueWait => ({
+    fromUs,
+    untilUs,
+    isCutShort,
+  }: MeasuredQueueWait): QueueWait => ({
     queue,
     consumers: consumers.map(({ name }) => name),
     ...(reader !== undefined && { reader }),

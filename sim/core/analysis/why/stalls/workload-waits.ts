@@ -8,7 +8,20 @@ import { listClientNames, type WaitSpan } from '../../facts/messages/availabilit
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
 import type { ClientOutage, RunResult, Stall } from '../../result/result.ts';
-import { findConfirmWait, findDeliveryWait, isEndlessOutage, measureWait } from '../../result/waits.ts';
+import {
+  compareWaits,
+  type WaitedResult,
+  findConfirmWait,
+  findDeliveryWait,
+  isEndlessOutage,
+  measureWait,
+} from '../../result/waits.ts';
+import type { SubscriberWait } from './subscriber-waits.ts';
+
+/** A wait begins with the last confirm before a block, and ends with the first one after it. */
+const BLOCKED_SHARE_MIN = 0.75;
+/** Any more of a wait has another reason. */
+const UNBLOCKED_SECONDS_MAX = 5;
 
 export interface WorkloadWait extends LaneWait, ClientOutage {
   readonly kind: 'stalled' | 'blocked' | 'awaiting confirms';
@@ -26,7 +39,7 @@ export function listWorkloadWaits(
   workloads: readonly Workload[],
   history: History,
   measurements: WaitMeasurements,
-  result: RunResult,
+  result: WaitedResult & Pick<RunResult, 'duration'>,
 ): ReadonlyMap<string, readonly WorkloadWait[]> {
   const owners = new Map(
     workloads.flatMap((each) => [each.name, ...listClientNames(each)].map((name) => [name, each])),
@@ -65,7 +78,7 @@ function createWait(client: string, { from, until }: LanePeriod, isCutShort: boo
 
 function listMeasuredWaits(
   { confirmGaps, deliveryWaits = [] }: WaitMeasurements,
-  result: RunResult,
+  result: WaitedResult & Pick<RunResult, 'duration'>,
 ): readonly WorkloadWait[] {
   const { duration, queue_waits: queueWaits = [] } = result;
   const confirm = findConfirmWait(result);
@@ -117,4 +130,27 @@ function findShare(stall: Stall, client: string, duration: number): WorkloadWait
   if (until === null || (kind !== 'long_wait' && kind !== 'not_published')) return { ...whole, isDue: false };
   const period = { from, until: from + (own?.[client] ?? longest ?? until - from) };
   return createWait(client, period, period.until >= duration);
+}
+
+/** `shared` is the longest wait that the workload shares with competing consumers. */
+export function findLongestWait(waits: readonly WorkloadWait[], shared?: SubscriberWait): LaneWait | null {
+  const [longest] = waits.filter((wait) => wait.isDue && isNotable(wait)).toSorted(compareWaits);
+  if (longest === undefined) return null;
+  if (shared !== undefined && (shared.end === 'never' || compareWaits(shared, longest) <= 0))
+    return { from: shared.from, until: shared.until, end: shared.end, queue: shared.queue };
+  const { from, until, end } = longest;
+  return { from, until, end, ...(isBlocked(longest, waits) && { is_blocked: true }) };
+}
+
+function isNotable(wait: LaneWait): boolean {
+  return wait.end === 'never' || measureWait(wait) >= OUTAGE_MIN_SECONDS;
+}
+
+function isBlocked(wait: LaneWait, waits: readonly WorkloadWait[]): boolean {
+  return waits.some(
+    ({ kind, from, until }) =>
+      kind === 'blocked' &&
+      Math.min(until, wait.until) - Math.max(from, wait.from) >=
+        Math.max(measureWait(wait) * BLOCKED_SHARE_MIN, measureWait(wait) - UNBLOCKED_SECONDS_MAX),
+  );
 }

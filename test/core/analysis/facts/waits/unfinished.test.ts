@@ -28,7 +28,11 @@ test('a consumer still waits if the service before it does', () => {
 });
 
 test('a consumer that stops while it waits has not recovered from the wait', () => {
-  const { scorecard } = runWith('at: 5s, crash: packer, for: 30s', SHOP, '{ name: packer, consume: { queue: jobs, stop: 18s } }');
+  const { scorecard } = runWith(
+    'at: 5s, crash: packer, for: 30s',
+    SHOP,
+    '{ name: packer, consume: { queue: jobs, stop: 18s } }',
+  );
   expect(scorecard.outage).toEqual({ seconds: near(13), end: 'cut_short' });
 });
 
@@ -43,12 +47,13 @@ test('a consumer that freezes for good waits, although it has received everythin
 });
 
 test('the owner of a private queue waits alone', () => {
-  const { queue_waits: waits } = runWith(
+  const { queue_waits: waits, services } = runWith(
     'at: 5s, crash: screen.2, for: 8s',
     '{ name: shop, publish: { exchange: amq.fanout, rate: 4/s, start: 1s, stop: 20s } }',
-    '{ name: screen, count: 2, consume: { queue: "", declare: { exclusive: true }, bind: [{ exchange: amq.fanout }] } }',
+    '{ name: screen, count: 2, consume: { queue: "inbox-{n}", declare: { exclusive: true }, bind: [{ exchange: amq.fanout }] } }',
   );
   expect(waits).toMatchObject([{ consumers: ['screen'], from: near(5), until: near(13) }]);
+  expect(services!.nodes.map(({ wait }) => wait?.instances)).toEqual([undefined, 1]);
 });
 
 test('a publisher that connects on demand, and has nothing more to send, has not failed to recover', () => {
@@ -67,3 +72,40 @@ test.each(['in_process', 'delay_queue', 'countdown'])('latency runs across retri
   );
   expect(availability).toMatchObject({ end_to_end_latency_p50: near(12), end_to_end_latency_max: near(12) });
 });
+
+const CHAIN = [
+  SHOP,
+  '{ name: packer, service: { queue: jobs, prefetch: 1, processing_time: 50ms, publish: { routing_key: mails } } }',
+  '{ name: mailer, consume: { queue: mails } }',
+];
+
+test.each([
+  ['at: 5s, freeze: oak, for: 12s', ['recovered', 'recovered', 'recovered']],
+  ['at: 5s, freeze_client: packer', [undefined, 'never', 'never']],
+  ['at: 0s, freeze_client: packer', [undefined, 'never', 'never']],
+  ['at: 5s, freeze_client: shop', ['never', 'never', 'never']],
+])('the service graph has the waits after { %s }', (step, ends) => {
+  expect(runWith(step, ...CHAIN).services!.nodes.map(({ wait }) => wait?.end)).toEqual(ends);
+});
+
+test('a requeue loop is no wait, but makes the whole chain late', () => {
+  const chain = CHAIN.map((each) => each.replace('prefetch: 1', 'prefetch: 1, requeue: true'));
+  const { services } = runWith('at: 5s, dependency_down: packer, for: 12s', ...chain);
+  const late = { wait: null, lateness: { seconds: near(12), at: near(17), substantial: true } };
+  expect(services!.nodes).toMatchObject([{ lateness: null }, late, late]);
+});
+
+test.each([
+  ['{}', false],
+  ['{ availability: { end_to_end_latency_max: "< 5s" } }', true],
+])(
+  'a backlog that no fault has caused is substantial only if latency matters (%s)',
+  (expected, substantial) => {
+    const { services } = run(`nodes: [oak]
+queues: [{ name: jobs }]
+workloads: [${SHOP}, { name: packer, consume: { queue: jobs, prefetch: 1, processing_time: 500ms } }]
+chaos: [{ at: 5s, kill_client: shop }]
+${substantial ? `expect: ${expected}` : ''}`);
+    expect(services!.nodes[1]!.lateness).toMatchObject({ seconds: expect.closeTo(19, -1), substantial });
+  },
+);

@@ -1,0 +1,95 @@
+/** Gives each node of the service graph its longest wait and its lateness. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import { compareByLength } from '../../facts/messages/gap-meter.ts';
+import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
+import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
+import type { ServiceGraph, ServiceNode } from '../../result/services.ts';
+import { compareWaits, measureWait } from '../../result/waits.ts';
+import { findLongestWait, type WorkloadWait } from './workload-waits.ts';
+import type { CheckedExpectation } from '../../result/checked-expectation.ts';
+
+export function addServiceWaits(
+  graph: ServiceGraph,
+  workloads: readonly Workload[],
+  subscribers: readonly MeasuredSubscriber[],
+  byWorkload: ReadonlyMap<string, readonly WorkloadWait[]>,
+): ServiceGraph {
+  const counts = new Map(workloads.map(({ name, count }) => [name, count]));
+  const byQueue = groupBy(subscribers, ({ queue }) => queue);
+  const settled = new Map<string, LaneWait | null>();
+  const nodes = graph.nodes.map((node): ServiceNode => {
+    const own = [...new Set(node.sources.flatMap(({ queues }) => queues))]
+      .flatMap((queue) => byQueue.get(queue) ?? [])
+      .filter(({ clients }) => clients.some(({ workload }) => node.workloads.includes(workload.name)));
+    const waits = node.workloads.flatMap((name) => byWorkload.get(name) ?? []);
+    // The meter cannot know a subscriber to which nothing ever came.
+    const [upstream = null] = node.inherited
+      .flatMap(({ outcome, origin }) =>
+        node.processed === 0 && outcome !== 'duplicates' ? (settled.get(origin) ?? []) : [],
+      )
+      .map(({ from, until, end }) => ({ from, until, end }))
+      .toSorted(compareWaits);
+    const wait = findLongestWait(waits) ?? upstream;
+    settled.set(node.name, wait);
+    const instances = wait === null ? 0 : countInstances(node, wait, own, waits);
+    const isPartial =
+      instances > 0 && instances < node.workloads.reduce((sum, name) => sum + (counts.get(name) ?? 1), 0);
+    return {
+      ...node,
+      wait: wait && { ...wait, ...(isPartial && { instances }) },
+      lateness: describeLateness(own),
+    };
+  });
+  return { ...graph, nodes };
+}
+
+/** The clients that had a wait of their own during this one, other than a brief one. 0 if that is not known. */
+function countInstances(
+  { kind, name }: ServiceNode,
+  longest: LanePeriod,
+  subscribers: readonly MeasuredSubscriber[],
+  waits: readonly WorkloadWait[],
+): number {
+  const leastSeconds = Math.min(measureWait(longest) / 2, LONG_WAIT_US / SECOND_US);
+  const isAlike = ({ from, until }: LanePeriod): boolean =>
+    Math.min(until, longest.until) - Math.max(from, longest.from) >= leastSeconds;
+  const waiting =
+    kind === 'publisher'
+      ? waits.filter((wait) => wait.client !== name && isAlike(wait))
+      : subscribers
+          .filter((each) =>
+            each.waits.some(({ fromUs, untilUs }) =>
+              isAlike({ from: fromUs / SECOND_US, until: untilUs / SECOND_US }),
+            ),
+          )
+          .flatMap(({ clients }) => clients);
+  return new Set(waiting.map(({ client }) => client)).size;
+}
+
+function describeLateness(subscribers: readonly MeasuredSubscriber[]): ServiceNode['lateness'] {
+  const [greatest] = subscribers.flatMap(({ lateness }) => lateness ?? []).toSorted(compareByLength);
+  if (greatest === undefined) return null;
+  const lateUs = greatest.untilUs - greatest.fromUs;
+  return {
+    seconds: lateUs / SECOND_US,
+    at: greatest.untilUs / SECOND_US,
+    substantial: lateUs >= LONG_WAIT_US && subscribers.some(({ isDelayedByFault }) => isDelayedByFault),
+  };
+}
+
+/** If an expectation on latency has failed, long lateness is substantial whatever has caused it. */
+export function weighLateness(graph: ServiceGraph, checks: readonly CheckedExpectation[]): ServiceGraph {
+  const failed = checks.filter(
+    ({ held, path }) => !held && String(path.at(-1)).startsWith('end_to_end_latency'),
+  );
+  if (failed.length === 0) return graph;
+  const nodes = graph.nodes.map((node) =>
+    node.lateness !== null && node.lateness.seconds * SECOND_US >= LONG_WAIT_US
+      ? { ...node, lateness: { ...node.lateness, substantial: true } }
+      : node,
+  );
+  return { ...graph, nodes };
+}
