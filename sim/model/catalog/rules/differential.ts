@@ -61,7 +61,7 @@ BRK-81 From 4.3.6 on, a stream's maximum age is compared as a duration
   A stream that was declared with an "x-max-age" of "1D" can be redeclared with "24h", and the error for a different age gives milliseconds. Earlier releases compare the text.
   rabbit_amqqueue:assert_equivalence/5 | observed
 CLU-32 From 3.13 on, a queue is alive if its node says so
-  To learn whether a classic queue is alive, a node asks the queue's node if the two are connected, even while Mnesia stays partitioned. So a node that handles the loss of a peer only after a short partition has healed keeps that peer's exclusive and transient queues. Earlier versions take them for dead.
+  To learn whether a classic queue is alive, a node asks the queue's node if the two are connected, even while Mnesia stays partitioned. So a node that handles the loss of a peer only after a short partition has healed keeps that peer's exclusive and transient queues. Earlier versions take them for dead. A node that is silent for 10 s has no live queues, so a deletion is then forced.
   rabbit_process:is_process_alive/1, rabbit_amqqueue:filter_transient_queues_to_delete/1 | observed
 CLU-33 A removed node's queues lose their bindings, but not all routes
   Queues that are deleted with a removed node lose their bindings, so declaring them again is not enough. With Mnesia, the exchanges are not notified: a consistent-hash exchange keeps the queue's buckets, and a topic exchange goes on routing to a queue of that name.

@@ -1,7 +1,7 @@
 /** Calls to leaders of classic queues, and to the queue supervisors. */
 import type { NodeContext } from '../../broker/node-context.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
-import { mayHaveLiveProcesses } from '../../broker/running-nodes.ts';
+import { askIfRunning, mayHaveLiveProcesses } from '../../broker/running-nodes.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import {
   defineName,
@@ -62,5 +62,7 @@ export function anyAlive(
   const next = (): void => anyAlive(context, caller, rest, done);
   if (!mayHaveLiveProcesses(context, pid.node)) return next();
   const answered = (alive: boolean): void => (alive ? done(true) : next());
-  callSupervisor(caller, pid.node, { type: 'is_process_alive', pid }, answered, next);
+  const ask = (): void => callSupervisor(caller, pid.node, { type: 'is_process_alive', pid }, answered, next);
+  if (!context.config.checksLivenessWhenConnected || pid.node === context.node) ask();
+  else askIfRunning(caller, pid.node, (isRunning) => (isRunning ? ask() : next()));
 }

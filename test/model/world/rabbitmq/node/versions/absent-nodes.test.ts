@@ -94,6 +94,21 @@ test('messages in a deleted queue that still runs are lost when it is redeclared
   expect(causes).toMatchObject([{ hazard: 'HAZ4-29' }]);
 });
 
+test.each([
+  { frozenFor: '8s', deletion: 'deleted' },
+  { frozenFor: '20s', deletion: 'home_away' },
+])(
+  'a deletion during a freeze of $frozenFor is forced only after 10 s (CLU-32)',
+  ({ frozenFor, deletion }) => {
+    const { deletions } = run([
+      { at: '2s', freeze: 'b', for: frozenFor },
+      send('3s', 'queue.delete', { queue: 'scans' }),
+      { ...send('30s', 'queue.declare', { queue: 'scans', durable: true }), via: 'b' },
+    ]);
+    expect(deletions).toEqual([deletion]);
+  },
+);
+
 test('a drain without a majority closes connections after the timeout (K-41)', () => {
   const chaos = [
     { at: '2s', kill: ['b', 'c'] },
