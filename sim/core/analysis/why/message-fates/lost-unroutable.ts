@@ -252,6 +252,11 @@ export const asUnroutable: LossCauseRows = [
     kind: 'queue_on_other_side',
     identity: ['node', 'queue'],
     when: all(wasMissed, isOnOtherSide),
+    at: ({ history, decision }) => {
+      const { node, queue, timeUs } = decision!;
+      const home = history.queue(queue).replicas.claimants.all[0]!.node;
+      return { timeUs, because: history.node(node).lastingPartitions.get(home)!.number };
+    },
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
