@@ -24,8 +24,8 @@
 - rule: CLU-6
   breaks: 'leaves the cluster by a reset but keeps what it has'
   file: sim/model/world/rabbitmq/node/mnesia/membership.ts
-  original: "if (schema === null) return done({ reason: 'no_online_cluster_nodes' }); this.wipe('reset', CLU_6);"
-  replacement: "if (schema === null) return done({ reason: 'no_online_cluster_nodes' });"
+  original: "this.abandonQueues(member); this.wipe('reset', CLU_6);"
+  replacement: "this.abandonQueues(member);"
   noticed_by: { file: test/model/world/rules-at-work.test.ts, test: 'CLU-6: reset empties a node, and only reset removes it from the members of the other nodes' }
 
 - rule: CLU-7
