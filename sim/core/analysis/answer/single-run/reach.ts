@@ -4,7 +4,7 @@ import { countUnprocessed, listSubscribers, type ServiceGraph } from '../../resu
 import { isSubstantial } from '../../result/substantial.ts';
 import type { ImpactRow } from '../../verdict/impacts/impact-rows.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
-import { formatCounted, formatNumber } from '../../words/phrases.ts';
+import { formatCounted, formatNumber, formatSubject } from '../../words/phrases.ts';
 
 /** A total that exceeds the headline's count by less than this share would only distract from it. */
 const FURTHER_SHARE_MIN = 0.1;
@@ -32,6 +32,14 @@ export function describeReach(
     ...(row && isShortfall ? describeTotal(row) : []),
     ...(others.length > 0 ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit.`] : []),
   ];
+}
+
+/** For a run without any known damage, which is no all-clear for these subscribers. */
+export function describeDoubts(graph: ServiceGraph | undefined): readonly string[] {
+  const names = graph?.nodes.flatMap((node) => (node.may_have_missed_more ? node.workloads : [])) ?? [];
+  return names.length === 0
+    ? []
+    : [`${formatSubject('consumer', [...new Set(names)])} may have missed messages.`];
 }
 
 function describeTotal({ node, count }: Pick<ImpactRow, 'node' | 'count'>): readonly string[] {

@@ -33,7 +33,7 @@ import { stateAll } from '../../words/headline.ts';
 import { hasFanOut } from '../../words/job-table.ts';
 import { describeWholeLoss } from '../../verdict/impacts/job-impacts.ts';
 import { listImpactRows } from '../../verdict/impacts/impact-rows.ts';
-import { describeReach } from './reach.ts';
+import { describeDoubts, describeReach } from './reach.ts';
 
 export interface SummaryFacts extends ImpactFacts {
   readonly headline: Headline;
@@ -220,7 +220,9 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
     describeUnroutable(unroutable),
   ];
   const [first = 'No message was meant for a consumer.', ...rest] = sentences.filter((text) => text !== '');
-  const statements = [first, ...rest].map((text) => ({ text }));
+  const statements = [[first, ...describeDoubts(facts.services)].join(' '), ...rest].map((text) => ({
+    text,
+  }));
   return { ...none, ...stateAll(statements), what_happened: 'Nothing was lost.' };
 }
 

@@ -187,11 +187,12 @@ describe('a missing output is not guessed', () => {
 
 test('a subscriber that takes two stages with one ID for repeats does not look complete', () => {
   const clerk = { publish: { exchange: 'bus', routing_key: 'billed', keep_id: true } };
-  const { get } = runShape({
+  const { result, get } = runShape({
     queues: { a: ['#'] },
     workloads: [consume('post', 'a', { dedupe: 'shared' })],
     clerk,
   });
+  expect(result.answer.statements![0]!.text).toMatch(/"post" may have missed messages/);
   expect(get('post')).toMatchObject({ due: 42, completions: 21, may_have_missed_more: true });
 });
 
