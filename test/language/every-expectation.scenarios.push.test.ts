@@ -6,6 +6,7 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import {
   expectedCounts,
+  serviceMeasures,
   workMetrics,
   coverageGapKinds,
   proofGapKinds,
@@ -20,6 +21,7 @@ import { toQueueKey } from '../../sim/model/world/records/queue-key.ts';
 import { METRIC_EXAMPLES, OTHER_KEYS } from './expectation-examples.ts';
 import { readExample } from './one-run.ts';
 import { getVersion } from '../../sim/model/catalog/versions/versions.ts';
+import { isSubscriber } from '../../sim/core/scenario/workload-roles.ts';
 
 function listKeys(...path: Path): readonly string[] {
   return [...LanguageSection.at(['expect', ...path]).keys];
@@ -29,6 +31,7 @@ const COLUMNS = [...expectedCounts, 'outage'];
 /** The sections whose keys are bounds, and that have one kind of subject. */
 const SECTIONS = {
   scorecard: COLUMNS,
+  services: serviceMeasures,
   work: workMetrics,
   by_consumer: workMetrics,
   resources: listKeys('resources', 'NODE'),
@@ -63,7 +66,8 @@ function judgeAll(example: string, chooseLimit: (cases: readonly string[]) => nu
   add(['series', 0], ['series'], SECTIONS.series);
   add(['resources', plain.nodes[0]!.name], ['resources']);
   for (const workload of plain.workloads) {
-    add(['workloads', workload.name], listSubjects(workload));
+    add(['workloads', workload.name], listSubjects(workload), Object.keys(TRAFFIC_METRICS));
+    if (isSubscriber(workload)) add(['workloads', workload.name], ['services'], SECTIONS.services);
     add(['work', 'by_consumer', workload.name], ['by_consumer']);
   }
   for (const { cluster, name } of collectDeclarations(plain).queues) {

@@ -93,6 +93,17 @@ export type {
   Verdict,
   WorstClients,
 } from '../../core/analysis/result/result.ts';
+export type { HitServices } from '../../core/analysis/result/hit-services.ts';
+export type {
+  InheritedDamage,
+  OwnDamage,
+  ServiceDamage,
+  ServiceGraph,
+  ServiceNode,
+  ServiceOutcome,
+  ServiceQueue,
+  ServiceSource,
+} from '../../core/analysis/result/services.ts';
 export type { StepOutcome } from '../../core/analysis/result/step-outcome.ts';
 export type { ProofGap, RunProof } from '../../core/analysis/result/proof.ts';
 export type { Judgement, SeedsExpectation } from '../../core/analysis/verdict/index.ts';

@@ -1,15 +1,17 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
 import type { Answer } from '../analysis/result/answer.ts';
 import { listWhyLines } from '../analysis/words/why-lines.ts';
-import { type Blocks, caveat, field } from './blocks.ts';
+import { type Blocks, caveat, field, paragraph } from './blocks.ts';
 import type { Block, Tone, VerdictBlock } from './document.ts';
 import { describeAdvice } from './advice.ts';
 import { describeAssumed } from './assumed.ts';
+import { listHitLines } from '../analysis/words/hit-lines.ts';
 
 /** The verdict, its caveats, why it happened, and what to do. A single run has `describeOutcome` instead. */
 export function describeAnswer(answer: Answer, { tone }: { readonly tone?: Tone } = {}): Blocks {
   return [
     describeVerdict(answer, tone),
+    answer.hit_services && field('Hit', '', listHitLines(answer.hit_services).map(paragraph)),
     describeAssumed(answer),
     answer.caveats.map(caveat),
     describeLimits(answer),

@@ -13,6 +13,7 @@ import type {
   MessageMetric,
   MessageOutcome,
   ProofGapKind,
+  ServiceMeasure,
   UnavoidableHazardName,
   WorkMetric,
 } from './results.ts';
@@ -48,7 +49,7 @@ export interface SurvivalExpectation {
   readonly accepted?: readonly UnavoidableHazardName[];
 }
 
-export type ColumnLimits = Pick<Expectations, 'scorecard' | 'openColumns'>;
+export type ColumnLimits = Pick<Expectations, 'scorecard' | 'openColumns' | 'services'>;
 
 export interface AllowedCoverageGap {
   readonly kind: CoverageGapKind;
@@ -86,6 +87,16 @@ export interface ExpectBlock {
   readonly work?: readonly WorkExpectation[];
   readonly guarantee?: { readonly name: Guarantee; readonly line: number };
   readonly scorecard?: readonly ColumnExpectation[];
+  readonly services?: readonly ServiceExpectation[];
+}
+
+/** A condition on a workload's rows in the service graph. An outage is in seconds. */
+export interface ServiceExpectation {
+  readonly workload: string;
+  readonly measure: ServiceMeasure;
+  /** Empty for `any`, which only `under_faults` keeps, to lift a wider limit. */
+  readonly bounds: readonly Bound[];
+  readonly line: number;
 }
 
 /** A condition on one column of the run's scorecard. An outage is in seconds. */

@@ -228,3 +228,7 @@ export interface FastForwardFigures {
 
 // The library released this type under the name on the left. The rest of the code uses the one on the right.
 export type { FastForwardFigures as FastForwardSummary };
+
+/** The keys of a workload's expectations that the service graph answers. */
+export const serviceMeasures = ['unprocessed', 'duplicates', 'outage'] as const;
+export type ServiceMeasure = (typeof serviceMeasures)[number];

@@ -1684,6 +1684,12 @@ interface DefinedExpectWorkloads {
   readonly declarations?: number | string | DefinedExpectLost;
   /** the longest wait for such a reply, in seconds */
   readonly longest_declaration?: number | string | DefinedExpectLost;
+  /** messages that were due to this consumer and that it did not process, including those that never arrived */
+  readonly unprocessed?: number | string | DefinedExpectLost;
+  /** messages whose work this consumer did more than once, including repeats from upstream */
+  readonly duplicates?: number | string | DefinedExpectLost;
+  /** the longest wait of this workload, such as `"< 30s"` */
+  readonly outage?: number | string | DefinedExpectLost;
 }
 
 interface DefinedExpectQueues {
@@ -1910,6 +1916,15 @@ interface DefinedExpectCauses {
   readonly never?: true;
 }
 
+interface DefinedExpectUnderFaultsWorkloads {
+  /** messages that were due to this consumer and that it did not process, including those that never arrived */
+  readonly unprocessed?: number | string | DefinedExpectLost;
+  /** messages whose work this consumer did more than once, including repeats from upstream */
+  readonly duplicates?: number | string | DefinedExpectLost;
+  /** the longest wait of this workload, such as `"< 30s"` */
+  readonly outage?: number | string | DefinedExpectLost;
+}
+
 interface DefinedExpectUnderFaultsKill {
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
@@ -1933,6 +1948,8 @@ interface DefinedExpectUnderFaultsKill {
   readonly outage?: number | string | DefinedExpectLost;
   /** the state of the cluster when the run ends, or its worst if several apply; a list allows any of its states */
   readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
+  /** the limits of single workloads, by name */
+  readonly workloads?: { readonly [key: string]: DefinedExpectUnderFaultsWorkloads };
 }
 
 interface DefinedExpectUnderFaults {
@@ -1958,6 +1975,8 @@ interface DefinedExpectUnderFaults {
   readonly outage?: number | string | DefinedExpectLost;
   /** the limit on `ends` for every added fault */
   readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
+  /** the limits of single workloads, by name */
+  readonly workloads?: { readonly [key: string]: DefinedExpectUnderFaultsWorkloads };
   /** the limits for `kill` alone */
   readonly kill?: DefinedExpectUnderFaultsKill;
   /** the limits for `power_off` alone */

@@ -15,6 +15,7 @@ import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { StepTable } from './advice-steps.ts';
 import type { DamageCause } from './damage-cause.ts';
+import type { HitServices } from './hit-services.ts';
 
 /** What happened, why, and what to do. Its fields are part of the output of `--json`. */
 export interface Answer {
@@ -42,6 +43,8 @@ export interface Answer {
   readonly explains?: number | null;
   /** Effects on the service that the sentences above do not state. Absent if there are none. */
   readonly service_effects?: readonly ServiceEffect[];
+  /** For a system of several subscribers: who was hit over all seeds, or on each side of `compare`. */
+  readonly hit_services?: readonly HitServices[];
   /** Why it happened; empty if there is nothing to explain. */
   readonly why: string;
   /** Present if nothing in the run needs a cause, so that `why` only lists its faults. People do not see it then. */

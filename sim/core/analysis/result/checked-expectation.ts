@@ -1,10 +1,10 @@
 /** Expectations of a scenario, compared with a run. */
 import type { Path } from '../../scenario/text/document.ts';
-import type { ColumnExpectation } from '../../scenario/expect-model.ts';
+import type { ColumnExpectation, ServiceExpectation } from '../../scenario/expect-model.ts';
 import type { Failure, MessageOutcome, Scalar } from './result.ts';
 
 /** An expectation with its result. Expectations keep the order of the file. */
-export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap'> {
+export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'origins'> {
   /** The line in the scenario file, counted from 1. */
   readonly line: number;
   /** The path of the expectation in the scenario, such as `expect`, `messages`, `confirmed_lost`. */
@@ -18,10 +18,30 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap'> {
   readonly figure?: string;
   /** The column of the scorecard that the expectation is about. */
   readonly column?: ColumnExpectation['column'];
+  /** Present for a workload's `unprocessed`, `duplicates` and `outage`. */
+  readonly service?: MeasuredService;
   /** For a guarantee that failed: the metrics that broke it. */
   readonly brokenMetrics?: readonly string[];
   /** The impact on messages that the expectation is about; absent if there is none. */
   readonly harm?: readonly ImpactExpected[];
+}
+
+export interface MeasuredService extends Pick<ServiceExpectation, 'workload' | 'measure'> {
+  /** Messages, or seconds. */
+  readonly size: number;
+  /** False if the run shows only a lower bound. */
+  readonly isExact: boolean;
+  /** The columns in which its damage counts where it began, the worst first. Empty if there is none. */
+  readonly columns: readonly ColumnExpectation['column'][];
+}
+
+/** The columns of the scorecard that have the damage which a check is about. */
+export function listCheckedColumns({ column, service }: CheckedExpectation): MeasuredService['columns'] {
+  return column === undefined ? (service?.columns ?? []) : [column];
+}
+
+export function listFailedServices(checked: readonly CheckedExpectation[]): readonly MeasuredService[] {
+  return checked.flatMap(({ held, service }) => (held ? [] : (service ?? [])));
 }
 
 /** Impact on messages, as an expectation describes it. Null stands for any value. */

@@ -44,8 +44,10 @@ export interface Failure {
   /** The expectation as the scenario wrote it, on one line. */
   readonly expected: string;
   readonly observed: Scalar;
-  /** Under `strict`: the reason as a sentence, unless the answer's "Why" gives it. */
+  /** Under `strict`, and for a workload's limit: the reason as a sentence, unless the answer's "Why" gives it. */
   readonly cause?: string;
+  /** For a workload's `unprocessed` or `duplicates`: the nodes of the service graph at which that damage began. */
+  readonly origins?: readonly string[];
   /** Under `strict`: what the run did not test, if this is the failure. */
   readonly gap?: ProofGapKind;
   /** The limit that ended the run early, if this is the failure. */

@@ -131,12 +131,20 @@ export function listShortfall({ kind, own, inherited }: ServiceNode): readonly S
   );
 }
 
-export function countUnprocessed(node: ServiceNode): number {
-  return sumDamage(listShortfall(node).filter(isServiceDamage));
+export function listUnprocessed(node: ServiceNode): readonly ServiceDamage[] {
+  return listShortfall(node).filter(isServiceDamage);
 }
 
-export function countDuplicates({ own, inherited }: ServiceNode): number {
-  return sumDamage([...own, ...inherited].filter(({ outcome }) => outcome === 'duplicates'));
+export function countUnprocessed(node: ServiceNode): number {
+  return sumDamage(listUnprocessed(node));
+}
+
+export function listDuplicates({ own, inherited }: ServiceNode): readonly ServiceDamage[] {
+  return [...own, ...inherited].filter(({ outcome }) => outcome === 'duplicates');
+}
+
+export function countDuplicates(node: ServiceNode): number {
+  return sumDamage(listDuplicates(node));
 }
 
 export function listSubscribers({ nodes }: ServiceGraph): readonly ServiceNode[] {

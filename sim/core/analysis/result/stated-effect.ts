@@ -21,6 +21,8 @@ export interface StatedEffect extends EffectMetrics {
   /** For jobs: their state, and their reasons in `work.groups`. */
   readonly state?: JobState;
   readonly reasons?: readonly JobReason[];
+  /** For jobs that have broken the limit of a workload. Those elsewhere are another effect. */
+  readonly scope?: { readonly queues: readonly string[]; readonly publishers: readonly string[] };
   /** For a stall: its index in `standstills`. */
   readonly stall?: number;
   /** For a stall that has ended: the longest wait of a client. */

@@ -1,5 +1,6 @@
 /** How bad is it, and does it pass? All that code outside the analysis may use of this stage. */
 export {
+  acceptServices,
   chooseLimit,
   type ExpectChange,
   formatAcceptingLine,
@@ -23,6 +24,7 @@ export {
   adviseOnHazard,
   describeWayOut,
   findColumnHazards,
+  findHazardsOfColumns,
   unavoidableHazards,
 } from './impacts/unavoidable-hazards.ts';
 export { findUnawarePublishers } from './impacts/unaware-publishers.ts';

@@ -14,6 +14,7 @@ import type { Comparison } from './differences.ts';
 import type { ComparedRun, RunPair } from './sides.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { readTraits } from '../../experiments/read-traits.ts';
+import { tallyHits } from '../../analysis/result/hit-services.ts';
 
 export interface SeedsVerdict {
   readonly answer: Answer;
@@ -47,6 +48,10 @@ export function judgeSeeds(pair: RunPair, compared: readonly ComparedPair[]): Se
     outcomes.set(kind, (outcomes.get(kind) ?? 0) + 1);
   const answer = {
     ...buildSweepAnswer({ cells, recommendations, outcomes, worst: null }),
+    ...tallyHits(
+      compared.map(({ runs }) => runs!.a.hits),
+      compared.map(({ runs }) => runs!.b.hits),
+    ),
     ...collectAssumed(comparisons.map((each) => each.answer)),
   };
   const better = answer.do_this === null ? null : recommendations[0]!.cell;

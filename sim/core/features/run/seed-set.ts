@@ -192,6 +192,6 @@ const impactMetrics = [
 
 export function listSurvivalFailures({ survival }: SeedSet): readonly Failure[] {
   return (survival?.listFailures() ?? []).map(
-    ({ run: _run, sentence: _sentence, subject: _subject, ...failure }) => failure,
+    ({ run: _run, sentence: _sentence, subject: _subject, workload: _workload, ...failure }) => failure,
   );
 }

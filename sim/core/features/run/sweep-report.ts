@@ -30,6 +30,7 @@ import { setNames, listValues } from './set-names.ts';
 import type { KeptRun, WorstRuns } from './worst-runs.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { readTraits } from '../../experiments/read-traits.ts';
+import { tallyHits } from '../../analysis/result/hit-services.ts';
 
 /** Most seeds in a chart. More points would be indistinguishable. */
 const pointsMax = 2_000;
@@ -93,6 +94,7 @@ function answerSweep(
   );
   return {
     ...answer,
+    ...(sets.length === 1 && tallyHits(sets[0]!.runs.toSorted(compareRuns).map(({ hits }) => hits))),
     ...collectAssumed(sets.map(({ plan }) => plan.scenario)),
     caveats: [...new Set([...answer.caveats, ...listExtraFailures(sets), ...ofRuns])],
   };

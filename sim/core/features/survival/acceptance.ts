@@ -1,5 +1,6 @@
 /** The `Accept` line of a file, with what `survives` and the flows add to it. */
 import {
+  acceptServices,
   chooseLimit,
   type ExpectChange,
   formatAcceptingLine,
@@ -77,13 +78,21 @@ function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChan
       .filter((each) => each.kind === kind)
       .flatMap(({ scorecard }) => scorecard ?? []);
     const limits = scorecardColumns
-      .filter((column) => own.some((each) => each.column === column))
+      .filter((column) => own.some((each) => each.column === column && each.service === undefined))
       .map((column) => [column, chooseLimit(column, scorecards)]);
+    const ofServices = acceptServices(
+      toMap(written[kind]),
+      own.flatMap(({ service }) => service ?? []),
+    );
     const waitsForReturn = own.some(({ isBeyondExpect, lacksFailover }) => isBeyondExpect && lacksFailover);
     return [
       [
         kind,
-        { ...toMap(written[kind]), ...Object.fromEntries(limits), ...(waitsForReturn && { outage: 'any' }) },
+        {
+          ...toMap(written[kind]),
+          ...Object.fromEntries([...limits, ...ofServices]),
+          ...(waitsForReturn && { outage: 'any' }),
+        },
       ] as const,
     ];
   });
@@ -106,12 +115,19 @@ export function warnOfAcceptance({ strictRuns, checks }: Omit<FileEvidence, 'flo
     ...strictRuns.flatMap(({ failedColumns, scorecard }) =>
       failedColumns.map((column) => ({ column, scorecard })),
     ),
-    ...ofCells,
+    ...ofCells.filter(({ service }) => service === undefined),
+  ];
+  const services = [
+    ...strictRuns.flatMap((run) => run.failedServices),
+    ...ofCells.flatMap(({ service }) => service ?? []),
   ];
   const damage = new Set([
     ...(['lost', 'unconfirmed', 'dropped', 'unroutable', 'stuck', 'not_recovered'] as const)
       .filter((grave) => allowed.some(({ column, scorecard }) => column === grave && scorecard[grave] > 0))
       .map((column) => (column === 'not_recovered' ? 'clients that never recover' : `${column} messages`)),
+    ...(services.some(({ measure, size }) => measure === 'unprocessed' && size > 0)
+      ? ['unprocessed messages']
+      : []),
     ...(ofCells.some(({ lacksFailover }) => lacksFailover === true) ? ['the lack of a failover'] : []),
     ...allowed
       .flatMap(({ column, scorecard }) => (column === 'ends' ? scorecard.ends.slice(0, 1) : []))

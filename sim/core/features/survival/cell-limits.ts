@@ -1,7 +1,12 @@
 /** What a run with an added fault has to meet. */
 import { SECOND_US } from '../../../model/time.ts';
 import type { ColumnExpectation, ColumnLimits, FieldTable, Scenario } from '../../scenario/model.ts';
-import { type AddedFaultKind, findFaultScope, proofGapKinds } from '../../scenario/results.ts';
+import {
+  type AddedFaultKind,
+  findFaultScope,
+  proofGapKinds,
+  type ServiceMeasure,
+} from '../../scenario/results.ts';
 import {
   type AllowedDamage,
   failoverCosts,
@@ -9,6 +14,8 @@ import {
   scorecardColumns,
 } from '../../analysis/verdict/index.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { Bound, ServiceExpectation } from '../../scenario/expect-model.ts';
 
 /** The limits that the file has for its own steps hold under the added faults, too. */
 const INHERITED: readonly ScorecardColumn[] = [
@@ -103,21 +110,27 @@ function findWrittenLimit(scenario: Scenario, kind: AddedFaultKind, column: Scor
   return { limit, isInherited: false };
 }
 
+/** The limits of workloads. One for the kind of fault replaces that for all faults. */
+export function listServiceLimits({ expect }: Scenario, kind: AddedFaultKind): readonly ServiceExpectation[] {
+  const { limits } = expect!.survival!;
+  const written = [limits.all, limits[kind]].flatMap((each) => each?.services ?? []);
+  return [...new Map(written.map((each) => [`${each.measure} ${each.workload}`, each])).values()];
+}
+
 /** The `expect` of a cell. `GridCell` judges its proof gaps, because those of the written run are not its own. */
 export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffic: CellTraffic): FieldTable {
   const write = (column: ScorecardColumn, extra = 0): FieldTable[string] => {
     const { limit, isInherited } = findCellLimit(scenario, kind, column);
     if (limit?.column === 'ends') return [...new Set(['healthy', ...limit.anyOf])];
-    const bound = limit?.bounds.find(({ comparison }) => !comparison.startsWith('>'));
-    if (bound === undefined) return 'any';
-    const isBelow = bound.comparison === '<';
-    const than = Number(bound.than);
-    if (column === 'outage') return than === 0 ? 0 : `${isBelow ? '<' : '<='} ${than}s`;
     const growth = isInherited && GROWS_WITH_TRAFFIC.includes(column) ? traffic.growth : 1;
-    const most = Math.ceil((than - Number(isBelow)) * growth) + extra;
-    if (most === 0) return 0;
-    return isBelow ? `< ${most + 1}` : `<= ${most}`;
+    return writeUpperLimit(column, limit?.bounds ?? [], growth, extra);
   };
+  const workloads = [...groupBy(listServiceLimits(scenario, kind), ({ workload }) => workload)].map(
+    ([name, own]) => [
+      name,
+      Object.fromEntries(own.map(({ measure, bounds }) => [measure, writeUpperLimit(measure, bounds)])),
+    ],
+  );
   // Poison messages are parked with and without a fault.
   const parked = write('parked', traffic.parkedProbes);
   return {
@@ -128,5 +141,22 @@ export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffi
     // The clients in a zone wait as long as it is away, so `checkFailover` applies the limit to the others.
     ...(findFaultScope(kind) === 'any_zone' && { outage: 'any' }),
     ...(parked !== 'any' && { work: { parked_healthy: parked } }),
+    ...(workloads.length > 0 && { workloads: Object.fromEntries(workloads) }),
   };
+}
+
+function writeUpperLimit(
+  key: ScorecardColumn | ServiceMeasure,
+  bounds: readonly Bound[],
+  growth = 1,
+  extra = 0,
+): string | 0 {
+  const bound = bounds.find(({ comparison }) => !comparison.startsWith('>'));
+  if (bound === undefined) return 'any';
+  const isBelow = bound.comparison === '<';
+  const than = Number(bound.than);
+  if (key === 'outage') return than === 0 ? 0 : `${isBelow ? '<' : '<='} ${than}s`;
+  const most = Math.ceil((than - Number(isBelow)) * growth) + extra;
+  if (most === 0) return 0;
+  return isBelow ? `< ${most + 1}` : `<= ${most}`;
 }

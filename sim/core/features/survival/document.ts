@@ -15,6 +15,7 @@ import type { Inline, TextSpan } from '../../document/document.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { CellOutcome } from './grid-cell.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
 
 export const addedFaultNames: Readonly<Record<AddedFaultKind, string>> = {
   kill: 'kill',
@@ -112,11 +113,27 @@ function markCell(cell: CellOutcome): TextSpan {
   if (state === 'not_applied') return tint('unsure', '? not applied');
   if (state === 'accepted') return tint('unsure', appendWorst('~', scorecard, cell.acceptedColumns));
   const share = showsShare(cell) ? ` (${seeds.failed}/${seeds.tried})` : '';
+  if (cell.failedService) return tint('bad', `✗ ${formatFailedService(cell.failedService)}${share}`);
   const isFailoverWorst = cell.lacksFailover && cell.failedColumns[0] === 'outage';
   const mark = isFailoverWorst
     ? '✗ no failover'
     : appendWorst('✗', scorecard, cell.failedColumns.slice(0, 1));
   return tint('bad', mark + share);
+}
+
+function formatFailedService({
+  workload,
+  measure,
+  size,
+  isExact,
+}: NonNullable<CellOutcome['failedService']>): string {
+  if (!isExact && size === 0) return `${workload}: unknown`;
+  const amount = {
+    unprocessed: `${formatNumber(size)} unprocessed`,
+    duplicates: formatCounted(size, 'duplicate'),
+    outage: `${formatSeconds(size)} outage`,
+  }[measure];
+  return `${workload}: ${isExact ? '' : '≥ '}${amount}`;
 }
 
 function appendWorst(mark: string, scorecard: Scorecard | null, columns: readonly ScorecardColumn[]): string {

@@ -8,7 +8,7 @@ import {
 } from '../../analysis/verdict/index.ts';
 import type { CellFailure } from './judge-cell.ts';
 
-type RankedFailure = Pick<CellFailure, 'column' | 'hazards' | 'scorecard'> & {
+type RankedFailure = Pick<CellFailure, 'column' | 'hazards' | 'scorecard' | 'service'> & {
   /** Its cell was tried with several seeds, and failed with each. */
   readonly isCertain?: boolean;
 };
@@ -42,7 +42,8 @@ function isSameKind(a: ScorecardColumn, b: ScorecardColumn): boolean {
   return a === b || (areCounts && findTier(a) === findTier(b));
 }
 
-function measureDamage({ column, scorecard }: RankedFailure): number {
+function measureDamage({ column, scorecard, service }: RankedFailure): number {
+  if (service) return service.size;
   if (column === null) return 0;
   // A wait that is too short for an impact can still break a limit.
   return Math.max(measureImpact(scorecard, column), column === 'outage' ? scorecard.outage.seconds : 0);

@@ -7,7 +7,7 @@ import { capitalise, formatCounted, list } from '../../analysis/words/phrases.ts
 import type { Scenario } from '../../scenario/model.ts';
 import type { CoverageGapKind } from '../../scenario/results.ts';
 import { type AddedFault, formatFaultId } from '../../faults/selections/survives.ts';
-import { findCellLimit } from './cell-limits.ts';
+import { findCellLimit, listServiceLimits } from './cell-limits.ts';
 import type { GridCell } from './grid-cell.ts';
 import type { CellFailure } from './judge-cell.ts';
 import { compareFailures } from './failure-order.ts';
@@ -19,6 +19,8 @@ export interface SurvivalFailure extends Failure {
   readonly sentence?: string;
   /** For a gap in the coverage: its name in `allow`. */
   readonly subject?: string;
+  /** The workload whose own limit has failed. */
+  readonly workload?: string;
   /** The run that shows it, for `run --fault`; null for a gap in the coverage. */
   readonly run: { readonly fault: string; readonly seed: number } | null;
 }
@@ -43,7 +45,7 @@ export function listGapFailures(gaps: readonly CoverageGap[], line: number): rea
   }));
 }
 
-/** One for each column that failed, with the worst cell that shows it. `told` is what the reader has been told. */
+/** One for each column or limit of a workload that failed, with the worst cell that shows it. `told` is what the reader has been told. */
 export function listCellFailures(
   scenario: Scenario,
   cells: readonly GridCell[],
@@ -58,11 +60,13 @@ export function listCellFailures(
     )
     .toSorted((a, b) => compareFailures(a.failure, b.failure));
   const groups = [
-    ...groupBy(all, ({ failure }) => JSON.stringify([failure.column, failure.hazards])).values(),
+    ...groupBy(all, ({ failure: { service, column, hazards } }) =>
+      JSON.stringify([service?.workload, service?.measure ?? column, hazards]),
+    ).values(),
   ];
   return groups.map((alike, nth) => {
     const { added, failure } = alike[0]!;
-    const { column, seed, expected, observed, limit, cause, hazards } = failure;
+    const { seed, expected, observed, limit, cause, hazards } = failure;
     const others = new Set(alike.map((each) => each.added)).size - 1;
     const remarks = [
       ...(others === 0 ? [] : [`also with ${formatCounted(others, 'other fault')}`]),
@@ -77,16 +81,28 @@ export function listCellFailures(
       remarks.length === 0 ? '' : ` (${remarks.join('; ')})`,
       isNewCause ? `. ${cause}` : '.',
     ].join('');
-    const written = column === null ? null : findCellLimit(scenario, added.kind, column).limit;
     return {
-      line: written?.line ?? scenario.expect!.survival!.line,
+      line: findLimitLine(scenario, added, failure) ?? scenario.expect!.survival!.line,
       expected: `${expected} when ${added.fault.words}`,
       observed,
       ...(limit === undefined ? { sentence } : { limit }),
       ...(cause !== undefined && { cause }),
+      ...(failure.service && { workload: failure.service.workload }),
       run: { fault: formatFaultId(added), seed },
     };
   });
+}
+
+function findLimitLine(
+  scenario: Scenario,
+  { kind }: AddedFault,
+  { service, column }: CellFailure,
+): number | undefined {
+  if (service === undefined)
+    return column === null ? undefined : findCellLimit(scenario, kind, column).limit?.line;
+  return listServiceLimits(scenario, kind).find(
+    ({ workload, measure }) => workload === service.workload && measure === service.measure,
+  )?.line;
 }
 
 export function describeCellDamage({ fault }: AddedFault, failure: CellFailure): string {
@@ -94,9 +110,10 @@ export function describeCellDamage({ fault }: AddedFault, failure: CellFailure):
 }
 
 function describeDamage(
-  { column, scorecard, lacksFailover, expected, observed, cause }: CellFailure,
+  { column, service, scorecard, lacksFailover, expected, observed, cause }: CellFailure,
   faultUs: number,
 ): string {
+  if (service) return `expected ${expected}, observed ${observed}`;
   if (column === null)
     return cause === undefined ? `expected ${expected}, observed ${observed}` : 'nothing was proved';
   const { text } = formatScorecardCell([scorecard], column);

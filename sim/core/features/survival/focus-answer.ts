@@ -17,7 +17,8 @@ export function focusAnswer(
   added: AddedFault,
   failure: CellFailure | undefined,
 ): Answer {
-  if (!failure?.column) return result.answer;
+  // The run itself leads with the damage that has broken the limit of a workload.
+  if (!failure?.column || failure.service) return result.answer;
   const { column, isBeyondExpect, cause = '' } = failure;
   // The answer's effects are the impacts that no other one implies.
   const rank = impacts

@@ -9,6 +9,7 @@ import type { CellFailure, JudgedCellRun } from './judge-cell.ts';
 import { formatColumnCause } from '../../analysis/words/why-lines.ts';
 import { takesClientsDown } from './failover.ts';
 import { compareFailures, findWorstFailure } from './failure-order.ts';
+import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
 
 /** A cell as the grid shows it. */
 export interface CellOutcome extends GridPlace {
@@ -18,6 +19,8 @@ export interface CellOutcome extends GridPlace {
   readonly scorecard: Scorecard | null;
   /** The worst first. */
   readonly failedColumns: readonly ScorecardColumn[];
+  /** Present if the worst failure is that of a workload's limit. */
+  readonly failedService?: Omit<MeasuredService, 'columns'> | undefined;
   /** The outage failed because clients had to wait until the node was back. */
   readonly lacksFailover: boolean;
   readonly acceptedColumns: readonly ScorecardColumn[];
@@ -71,6 +74,7 @@ export class GridCell {
       failedColumns: [
         ...new Set(this.failures.toSorted(compareFailures).flatMap(({ column }) => column ?? [])),
       ],
+      failedService: findWorstFailure(this.failures)?.service,
       lacksFailover: this.failures.some(({ lacksFailover }) => lacksFailover === true),
       acceptedColumns: [...this.acceptedColumns],
       acceptedHazards: [...this.acceptedHazards],

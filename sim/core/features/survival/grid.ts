@@ -60,7 +60,8 @@ export class SurvivalGrid {
   /** The scenario must expect `survives`. Throws ScenarioError, as `stageFault` does, if it cannot be changed so. */
   constructor(readonly scenario: Scenario) {
     const { scenario: whole, omittedLines } = removeFaults(scenario);
-    const groups = groupQueues(whole);
+    const limited = Object.values(scenario.expect!.survival!.limits).flatMap(({ services = [] }) => services);
+    const groups = groupQueues(whole, { keptWorkloads: limited.map(({ workload }) => workload) });
     const setup = groups?.scenario ?? whole;
     const startsUs = setup.workloads.map(({ startUs }) => startUs);
     this.hangAtUs = Math.max(computeReadyUs(setup), ...startsUs) + WARM_UP_US;

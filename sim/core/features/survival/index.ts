@@ -21,5 +21,4 @@ export { repeatFailedCells, runGrids } from './run-grids.ts';
 export { listPodSafeguards, listSafeguards, type Safeguard, safeguardEffects } from './safeguards.ts';
 export { SurvivalCheck } from './survival-check.ts';
 export { announceRisks, abridgeRisks, listLeadingRisks, toLeadingRisk } from './leading-risks.ts';
-export { findColumnHazards } from '../../analysis/verdict/index.ts';
 export { compareFailures } from './failure-order.ts';

@@ -3,7 +3,7 @@ import type { MeasuredFailover, FaultEffect } from '../../analysis/result/flows.
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import {
-  findColumnHazards,
+  findHazardsOfColumns,
   hasImpact,
   judgeDamage,
   type Scorecard,
@@ -25,10 +25,13 @@ import {
   takesClientsDown,
 } from './failover.ts';
 import { measureWorkloadOutage } from '../../analysis/result/workload-outage.ts';
+import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */
   readonly column: ScorecardColumn | null;
+  /** Present if it is the limit of a workload. `column` is then that of its worst damage. */
+  readonly service?: MeasuredService;
   /** Clients waited until the node was back. */
   readonly lacksFailover?: boolean;
   /** No expectation of the cell's scenario expresses it, so the run's own result lacks it. */
@@ -51,6 +54,8 @@ export interface JudgedCellRun {
   readonly failures: readonly CellFailure[];
   /** What would have failed without `accept`. */
   readonly waived: readonly CellFailure[];
+  /** The limits on the outage of workloads that went down with their zone. */
+  readonly exempt: readonly CellFailure[];
   /** The damage that a name or a limit allows. */
   readonly acceptedColumns: readonly ScorecardColumn[];
 }
@@ -92,10 +97,14 @@ export function judgeCellRun(
     ...listBrokenLimits(grid, added, run, scorecard),
     ...ofFailover.filter((each) => !(each.lacksFailover && isOutageOpen(scenario, added.kind))),
   ].map(toFailure);
+  const exempt = broken.filter(
+    ({ service }) =>
+      service?.measure === 'outage' && takesClientsDown(added) && !outages.has(service.workload),
+  );
   const waived = broken.filter(
     ({ hazards }) => hazards.length > 0 && hazards.every((name) => accepted.includes(name)),
   );
-  const failures = broken.filter((each) => !waived.includes(each));
+  const failures = broken.filter((each) => !waived.includes(each) && !exempt.includes(each));
   const lacksFailover =
     ofFailover.some((each) => each.lacksFailover) ||
     (added.kind === 'kill' && outlastsFault(scorecard, added));
@@ -104,7 +113,7 @@ export function judgeCellRun(
   const acceptedColumns = judgeDamage({ scorecard }, allowed)
     .filter((column) => column === 'outage' || hasImpact(scorecard, column))
     .filter((column) => !failures.some((each) => each.column === column));
-  const judged = { scorecard, outages, failures, waived, acceptedColumns };
+  const judged = { scorecard, outages, failures, waived, exempt, acceptedColumns };
   if (verdict === 'unknown') return { ...judged, state: 'not_applied' };
   if (failures.length > 0) return { ...judged, state: 'failed' };
   const doubt = findDoubt(added, effects, gaps[0]?.sentence ?? explainMissingTraffic(scenario, added));
@@ -124,14 +133,14 @@ function findDoubt(
 }
 
 function findHazards(
-  { column, lacksFailover }: CellProblem,
+  { column, service, lacksFailover }: CellProblem,
   { clusterSize, fault }: AddedFault,
   run: ScenarioRun,
 ): readonly UnavoidableHazardName[] {
   const hasEnded = run.result.scorecard.outage.end !== 'never';
   const lacksNodes = clusterSize < MAJORITY_NODES_MIN && fault.kind !== 'proxy_outage';
   if (lacksFailover === true && hasEnded && lacksNodes) return ['too_few_nodes'];
-  return column === null ? [] : findColumnHazards(run, column);
+  return column === null ? [] : findHazardsOfColumns(run, service?.columns ?? [column]);
 }
 
 function listBrokenLimits(
@@ -145,6 +154,8 @@ function listBrokenLimits(
     .map((failure) => {
       const check = judgement.checked.find(({ expected }) => expected === failure.expected);
       if (check === undefined) return { ...failure, column: null };
+      const { service } = check;
+      if (service) return { ...failure, service, column: service.columns[0] ?? null };
       const column = check.column ?? 'parked';
       const cause = result.answer.columns?.find((each) => each.column === column)?.cause?.text ?? check.cause;
       return {

@@ -26,7 +26,7 @@ function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun
   if (verdict === 'unknown') return run;
   const answer = focusAnswer(run, added, findWorstFailure(cell.failures));
   const isInForce = ({ expected }: { readonly expected: string }): boolean =>
-    !cell.waived.some((each) => each.expected === expected);
+    ![...cell.waived, ...cell.exempt].some((each) => each.expected === expected);
   const further = cell.failures
     .filter(({ isBeyondExpect }) => isBeyondExpect)
     .map(({ expected, observed, cause = '' }) => ({ line, expected, observed, cause }));

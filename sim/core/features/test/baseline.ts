@@ -38,7 +38,7 @@ import { isToleratedMove, listRegressions, listSetupRegressions } from './regres
 import { listResilienceShortfalls } from './resilience-changes.ts';
 import { computeAllowedRange, baselineMetrics, hasWork, type Tolerances } from './tolerance.ts';
 import { describeUnmatchedCases } from './unmatched-cases.ts';
-import { correctEntry, METRICS_REVISION, OVERSTATED_COLUMNS } from './corrections.ts';
+import { correctEntry, listOverstatedColumns, METRICS_REVISION } from './corrections.ts';
 import { hasSameSeeds, listGridMoves, storeCells } from './grid-moves.ts';
 import { addChangesSince } from './failure-opening.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
@@ -165,7 +165,7 @@ export class Baseline {
     const comparison = compareWithBaseline(pairs, isOnlyRenamed(entry.fingerprint, report.fingerprint), {
       shortfalls: this.compareSetups(entry, report),
       grid,
-      doubtfulGains: isOutdated ? OVERSTATED_COLUMNS : [],
+      doubtfulGains: isOutdated ? listOverstatedColumns(report) : [],
       allowsForRates: entry.resilience !== undefined && report.survival !== undefined,
       excusesPoison: entry.resilience?.routes !== undefined && report.survival !== undefined,
     });

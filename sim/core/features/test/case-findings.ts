@@ -19,7 +19,7 @@ export class CaseFindings {
 
   /** In the order of the file, together with the failures of `survives`. */
   list(gridFailures: ReturnType<SurvivalCheck['listFailures']> = []): TestFinding[] {
-    const ofGrid = gridFailures.map(({ run, sentence, subject, ...failure }): TestFinding => ({
+    const ofGrid = gridFailures.map(({ run, sentence, subject, workload, ...failure }): TestFinding => ({
       kind: 'expectation',
       line: failure.line,
       column: this.getPlaces().findColumn(failure.line, []),
@@ -27,6 +27,7 @@ export class CaseFindings {
       message: sentence?.replace(/\.$/, '') ?? formatFailureMessage(failure),
       ...(subject !== undefined && { subject }),
       ...(run && { fault: run.fault }),
+      ...(workload !== undefined && { workload }),
       seed: null,
       seeds: 1,
       replay: run && this.replay(run.seed, run.fault),

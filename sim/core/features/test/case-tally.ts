@@ -66,7 +66,7 @@ import {
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { measureLatencies, reportCoverage, reportSurvival } from './survival-report.ts';
-import { summariseRun, toHeadline, toReportedAnswer } from './run-summary.ts';
+import { nameWhySubject, summariseRun, toHeadline, toReportedAnswer } from './run-summary.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
@@ -75,6 +75,7 @@ import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
 import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
+import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -230,7 +231,8 @@ export class CaseTally {
       ...(suggestion && { suggestion: suggestion.note }),
       ...(suggestion?.declaresFlows && { flows_note: notes.length }),
       ...(causes.length > 0 && { column_causes: causes }),
-      ...(isEmpty(expect) && this.worstRun && { headline: toHeadline(this.worstRun) }),
+      ...(isEmpty(expect) &&
+        this.worstRun && { headline: toHeadline(this.worstRun, this.worstRun.ranked.hits) }),
     });
   }
 
@@ -274,16 +276,16 @@ export class CaseTally {
   /** Null unless a cell says more than the runs as written. */
   private summariseWorstCell(): RunSummary | null {
     if (!this.survival?.outweighs(this.listFailedColumns())) return null;
-    const { run, cell } = this.survival.shown!;
+    const { run, cell, failure } = this.survival.shown!;
     const fault = formatFaultId(cell.added);
     // The notes of a cell are about steps and clients that the file does not have.
-    const { why_remark: _, ...summary } = summariseRun(run);
+    const { why_remark: _, ...summary } = summariseRun(failure.isBeyondExpect ? run : nameWhySubject(run));
     return { ...summary, remarks: [], fault, replay: this.replay(summary.seed, undefined, fault) };
   }
 
   private listFailedColumns(): readonly ScorecardColumn[] {
     const checked = this.failed?.run.judgement.checked ?? [];
-    return checked.flatMap(({ held, column }) => (held ? [] : (column ?? [])));
+    return checked.filter(({ held }) => !held).flatMap(listCheckedColumns);
   }
 
   /** Returns the report with the share of seeds in which each failed cell fails, which can make another the worst. */

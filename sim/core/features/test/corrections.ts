@@ -32,6 +32,12 @@ export const OVERSTATED_COLUMNS: readonly ScorecardColumn[] = [
   'not_recovered',
 ];
 
+/** Up to 2.6.0, the surplus outputs of a service could also count as lost or as not published. */
+export function listOverstatedColumns({ runs }: CaseReport): readonly ScorecardColumn[] {
+  const hasOutputs = runs.some(({ corrections }) => corrections?.outputs);
+  return hasOutputs ? [...OVERSTATED_COLUMNS, 'lost', 'unconfirmed', 'refused'] : OVERSTATED_COLUMNS;
+}
+
 /** The verbs that 2.3.0 corrected. No later verb belongs here. */
 const CORRECTED_VERBS: ReadonlySet<ChaosVerb> = new Set(['rolling_restart', 'kubectl', 'amqp']);
 
@@ -64,6 +70,7 @@ export function buildCorrectionsField(
   const corrections: RunMetrics['corrections'] = {
     ...(addedSeconds > 0 && { outage_seconds: addedSeconds }),
     ...((hasService || result.work.time_to_drain > 0) && { jobs: true }),
+    ...(hasService && { outputs: true }),
     ...(chaos.some(isCorrectedStep) && { steps: true }),
     ...(usesCorrectedModel(scenario) && { model: true }),
     ...(formerFingerprint !== undefined && { former_fingerprint: formerFingerprint }),

@@ -43,6 +43,7 @@ import {
 import { listAssumedLines } from '../../analysis/words/assumed.ts';
 import { describeAssumed } from '../../document/assumed.ts';
 import { describeMoves, describeOpening, isAmongMoves, listFurtherFindings } from './failure-opening.ts';
+import { formatHitNames } from '../../analysis/words/hit-lines.ts';
 
 /** The rest are only counted. */
 const FINDINGS_MAX = 12;
@@ -73,6 +74,7 @@ function describeUnchecked(file: string, report: CaseReport): Blocks {
   return section(
     { title: [tint('unsure', ' UNCHECKED '), ` ${nameCase(file, report)}${which}`] },
     { kind: 'verdict', label, text, tone: rating },
+    field('Hit', formatHitNames(headline.hit_services)),
     describeAssumed(report),
   );
 }
@@ -245,6 +247,7 @@ export function describeRunSummary(
         ? field('Outcome', text)
         : { kind: 'verdict', label, text, tone: chooseTone({ ...answer, gravity: 'good' }) },
     ),
+    field('Hit', formatHitNames(summary.hit_services)),
     field('Why', answer.why),
     field('Do this', asFields ? stressFirstSentence(advice) : advice),
     listRemarks(summary).map(paragraph),

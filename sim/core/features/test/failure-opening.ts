@@ -45,8 +45,12 @@ export function describeMoves({ comparison }: CaseReport): Blocks {
   return field('Moved', '', only(['brief', 'page'], first), only('full', code(lines)));
 }
 
-/** True if `Moved` has all the damage of the finding's cell. Only the finding names the limit of an outage. */
-export function isAmongMoves({ fault }: TestFinding, { comparison, survival }: CaseReport): boolean {
+/** True if `Moved` has all the damage of the finding's cell. Only the finding names the limit of an outage or a workload. */
+export function isAmongMoves(
+  { fault, workload }: TestFinding,
+  { comparison, survival }: CaseReport,
+): boolean {
+  if (workload !== undefined) return false;
   const shown = comparison?.grid?.slice(0, CHANGES_MAX).filter(({ cell }) => cell.fault === fault) ?? [];
   const failed =
     survival?.cells.find(({ fault: kind, node }) => formatFaultId({ kind, node }) === fault)

@@ -49,11 +49,12 @@ const run = z.strictObject({
   /** Absent in reports of earlier versions. */
   scorecard: storedScorecard.optional(),
   faults: storedFaults.optional(),
-  /** How releases before 2.3.0 may have measured or performed this run differently. */
+  /** How earlier releases may have measured or performed this run differently. */
   corrections: z
     .strictObject({
       outage_seconds: z.number(),
       jobs: z.literal(true),
+      outputs: z.literal(true),
       steps: z.literal(true),
       model: z.literal(true),
       nemesis: z.literal(true),
@@ -90,6 +91,8 @@ const finding = z.strictObject({
   subject: z.string().optional(),
   /** For a cell of `survives`: its fault, as for `--fault`. */
   fault: z.string().optional(),
+  /** For such a cell: the workload whose own limit has failed. */
+  workload: z.string().optional(),
   /** First seed that shows the finding; null if only the whole set shows it. */
   seed: z.int().nullable(),
   seeds: z.int().min(1),
@@ -166,6 +169,9 @@ const comparison = z.strictObject({
   replay: z.string().optional(),
 });
 
+/** In a system of several subscribers: those with substantial damage, the worst first. Absent if there are none. */
+const hitServices = z.array(z.string()).readonly().optional();
+
 const runSummary = z.strictObject({
   seed: z.int(),
   /** The answer of the run, as `watership run` prints it. Absent in reports of earlier versions. */
@@ -184,6 +190,7 @@ const runSummary = z.strictObject({
       advice_kind: z.enum(['mitigation', 'choice']).optional(),
     })
     .optional(),
+  hit_services: hitServices,
   sentence: z.string(),
   causes: z.array(z.string()),
   /** Remarks on parts of the file that explain the impact, with their lines. Absent in reports of earlier versions. */
@@ -290,6 +297,7 @@ const caseReport = z.strictObject({
       label: z.string(),
       gravity: z.enum(['good', 'unsure', 'bad']),
       in_short: z.string(),
+      hit_services: hitServices,
     })
     .optional(),
   /** Absent without a baseline, and if nothing moved. */

@@ -4,13 +4,38 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { formatAdvice, classifyAdvice } from './advice-text.ts';
 import type { CaseReport, ReportedAnswer, RunSummary } from './report.ts';
+import { findRunHits, type RunHits } from '../../analysis/result/hit-services.ts';
+import { isSystem } from '../../analysis/result/service-tree.ts';
+import { formatNounWithNames } from '../../analysis/words/phrases.ts';
 
 const KEY_EVENTS_MAX = 15;
 const timelineRemarks = 3;
 
-export function toHeadline({ seed, answer }: Pick<RunResult, 'seed' | 'answer'>): CaseReport['headline'] {
+export function toHeadline(
+  { seed, answer }: Pick<RunResult, 'seed' | 'answer'>,
+  hits: RunHits | undefined,
+): CaseReport['headline'] {
   const { verdict, label = verdict, gravity: rating, in_short } = answer;
-  return { seed, label, gravity: rating, in_short };
+  return { seed, label, gravity: rating, in_short, ...storeHits(hits) };
+}
+
+function storeHits(hits: RunHits | undefined): Pick<RunSummary, 'hit_services'> {
+  return hits?.isSystem && hits.names.length > 0 ? { hit_services: hits.names } : {};
+}
+
+/** A cell shows no headline, so in a system its "Why" has to say whose messages it is about. */
+export function nameWhySubject(run: ScenarioRun): ScenarioRun {
+  const { result, impacts } = run;
+  const { explains = 0, why } = result.answer;
+  if (!isSystem(result.services) || explains === null || why === '') return run;
+  const { groups = [] } = impacts.filter(({ isImplied }) => isImplied !== true)[explains] ?? {};
+  const role = groups.some(({ state, consumers }) => state === 'refused' || consumers.length === 0)
+    ? 'publisher'
+    : 'consumer';
+  const names = [...new Set(groups.flatMap((group) => group[`${role}s`]))];
+  if (names.length === 0) return run;
+  const answer = { ...result.answer, why: `For ${formatNounWithNames(role, names)}: ${why}` };
+  return { ...run, result: { ...result, answer } };
 }
 
 export function toReportedAnswer(
@@ -44,6 +69,7 @@ export function summariseRun({
   return {
     seed: result.seed,
     answer: toReportedAnswer(result.answer, judgement),
+    ...storeHits(findRunHits(result.services)),
     sentence: verdictSentence,
     causes: causeSentences,
     remarks: notes.map(({ line, sentence }) => (line === undefined ? sentence : `line ${line}: ${sentence}`)),

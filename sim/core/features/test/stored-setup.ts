@@ -1,7 +1,12 @@
 /** What test reports and baselines store about a setup: who gets what, its coverage, and how it survives faults. */
 import * as z from 'zod';
 import { scorecardColumns } from '../../analysis/verdict/index.ts';
-import { addedFaultKinds, coverageGapKinds, unavoidableHazardNames } from '../../scenario/results.ts';
+import {
+  addedFaultKinds,
+  serviceMeasures,
+  coverageGapKinds,
+  unavoidableHazardNames,
+} from '../../scenario/results.ts';
 import { cellStates } from '../survival/index.ts';
 import { storedScorecard } from './stored-scorecard.ts';
 
@@ -155,6 +160,15 @@ export const storedSurvival = z.strictObject({
       /** For a cell that passed: the rules that know a risk for its fault. */
       open_risks: names.optional(),
       failed_columns: z.array(z.enum(scorecardColumns)).readonly(),
+      /** Present if the worst failure is that of a workload's limit. `size` is in messages or seconds. */
+      failed_workload: z
+        .strictObject({
+          name: z.string(),
+          measure: z.enum(serviceMeasures),
+          size: z.number(),
+          is_exact: z.boolean(),
+        })
+        .optional(),
       /** Present if the outage failed because clients had to wait until the node was back. */
       lacks_failover: z.literal(true).optional(),
       first_failure: z.strictObject({ seed: z.int(), trace_hash: z.string() }).optional(),

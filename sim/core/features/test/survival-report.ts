@@ -49,6 +49,7 @@ export function reportSurvival(
       gaps: storeSeconds(gaps),
       ...(outcome.openRisks.length > 0 && { open_risks: outcome.openRisks }),
       failed_columns: outcome.failedColumns,
+      ...storeFailedService(outcome),
       ...(outcome.lacksFailover && { lacks_failover: true as const }),
       ...(firstFailure && { first_failure: firstFailure }),
       ...(shownRun && { shown_run: shownRun }),
@@ -172,13 +173,28 @@ export function describeSurvival({ survival }: CaseReport, toQuery?: (cell: Cell
   return describeGrid((survival?.cells ?? []).map(readCellOutcome), toQuery);
 }
 
+function storeFailedService({
+  failedService,
+}: CellOutcome): Pick<SurvivalReport['cells'][number], 'failed_workload'> {
+  if (failedService === undefined) return {};
+  const { workload: name, measure, size, isExact } = failedService;
+  return { failed_workload: { name, measure, size, is_exact: isExact } };
+}
+
 export function readCellOutcome(cell: SurvivalReport['cells'][number]): CellOutcome {
+  const { failed_workload: failed } = cell;
   return {
     kind: cell.fault,
     node: cell.node,
     state: readCellState(cell),
     scorecard: cell.scorecard === undefined ? null : readScorecard(cell),
     failedColumns: cell.failed_columns,
+    failedService: failed && {
+      workload: failed.name,
+      measure: failed.measure,
+      size: failed.size,
+      isExact: failed.is_exact,
+    },
     lacksFailover: cell.lacks_failover === true,
     acceptedColumns: cell.accepted?.columns ?? [],
     acceptedHazards: cell.accepted?.hazards ?? [],

@@ -29,6 +29,7 @@ import type {
   VariedRunReport,
   ReportedAnswer,
 } from './report.ts';
+import { formatHitNames } from '../../analysis/words/hit-lines.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);
@@ -92,6 +93,7 @@ export function formatExplanationLines(summary: RunSummary): readonly string[] {
   const { verdict, label = verdict, in_short: inShort, why } = answer;
   const parts = Object.entries({
     [label]: inShort,
+    Hit: formatHitNames(summary.hit_services),
     Why: why,
     'Do this': formatReportedAdvice(answer),
     Accept: summary.accept ?? '',

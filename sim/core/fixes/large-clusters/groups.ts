@@ -39,14 +39,22 @@ export function groupQueues(
   scenario: Scenario,
   {
     needsExpectations = false,
+    keptWorkloads = [],
     onObstacle,
-  }: { needsExpectations?: boolean; onObstacle?: (reason: string) => void } = {},
+  }: {
+    needsExpectations?: boolean;
+    keptWorkloads?: readonly string[];
+    onObstacle?: (reason: string) => void;
+  } = {},
 ): Groups | null {
   const flows = findFlows(scenario);
   const queueCount = flows.flatMap(({ queues }) => queues).length;
   if (queueCount < QUEUES_MIN) return null;
   const kinds = [...groupBy(flows, (flow) => flow.signature ?? flow).values()];
-  const kept = includeEarlierClients(new Set(kinds.map(([first]) => first!)), flows);
+  const named = flows.filter(({ clients }) =>
+    clients.some(({ workload }) => keptWorkloads.includes(workload.name)),
+  );
+  const kept = includeEarlierClients(new Set([...kinds.map(([first]) => first!), ...named]), flows);
   const testedCount = [...kept].flatMap(({ queues }) => queues).length;
   if (testedCount > queueCount * KEPT_SHARE_MAX) return null;
   const obstacle = findObstacle(scenario);

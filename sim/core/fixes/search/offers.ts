@@ -30,7 +30,7 @@ import {
 } from '../edits/edit.ts';
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { Trials, TriedRun } from '../trials/trials.ts';
-import { type GoalMeasure, failureMeasures } from './compare.ts';
+import { type GoalMeasure, failureMeasures, goalMeasures } from './compare.ts';
 import type { FixCandidate, FixDisruption } from './search-terms.ts';
 import { findCauseKind, toScorecardColumn } from './sizes.ts';
 import { vetoes, type OfferedMove } from './vetoes.ts';
@@ -79,6 +79,13 @@ export const LAST_RESORTS: Readonly<Partial<Record<GoalMeasure, PreventionKind>>
 
 /** Large topologies offer dozens of values for a key such as `routing_key`. */
 const VALUES_MAX = 4;
+
+/** The limit of a workload needs the cure of the damage that has broken it. */
+export function findOfferMeasure(measure: GoalMeasure, { impacts }: TriedRun): GoalMeasure {
+  if (measure !== 'expectations') return measure;
+  const { column } = impacts.find(({ failsWorkload }) => failsWorkload) ?? {};
+  return goalMeasures.find((each) => each === column) ?? measure;
+}
 
 export function offerCandidates(context: OfferContext): readonly FixCandidate<Edits>[] {
   const { scenario, kinds } = context;

@@ -18,7 +18,7 @@ import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
 import { type DamageSizes, type GoalMeasure, NO_DAMAGE, failureMeasures } from './compare.ts';
 import { type CureStep, type FixCase, type FixGoal, createFailureCase, listNeededMoves } from './fix-case.ts';
-import { type OfferKind, offerCandidates, rateDisruption } from './offers.ts';
+import { type OfferKind, findOfferMeasure, offerCandidates, rateDisruption } from './offers.ts';
 import { disruptions, type DamageInCase, type FixCandidate, type FixDisruption } from './search-terms.ts';
 import { search } from './search.ts';
 import { findCauseKind, hasLostRace, measureSizes } from './sizes.ts';
@@ -211,7 +211,15 @@ export class FixSearcher {
     const parts = this.meetsFailovers ? this.completer.parts : null;
     return [
       ...proposed.map((moves) => ({ moves, disruption: rateDisruption(moves.flat()), isCited: true })),
-      ...offerCandidates({ trials, scenario, taken, run, measure, parts, kinds: allow(measure) }),
+      ...offerCandidates({
+        trials,
+        scenario,
+        taken,
+        run,
+        measure: findOfferMeasure(measure, run),
+        parts,
+        kinds: allow(measure),
+      }),
     ].filter(
       ({ moves, disruption }) =>
         isWorthTrying(moves.flat(), measure) &&

@@ -41,9 +41,10 @@ export function measureSizes(result: RunResult, asWritten = result): DamageSizes
     unconfirmed,
     parked: Math.max(0, work.parked_healthy - unread),
     shortages: listShortages(result).length + Number(crashes),
-    expectations: failures.filter(({ expected }) =>
-      asWritten.failures.some((own) => own.expected === expected),
-    ).length,
+    // Each place at which the damage of a workload began may need a change of its own.
+    expectations: failures
+      .filter(({ expected }) => asWritten.failures.some((own) => own.expected === expected))
+      .reduce((sum, { origins }) => sum + (origins?.length ?? 1), 0),
     outage: outage.end === 'never' ? ENDLESS_S : outage.seconds,
     refused,
     // A message that waits out an outage is not late as well.

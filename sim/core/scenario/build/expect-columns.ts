@@ -37,7 +37,7 @@ export function listOpenColumns(written: WrittenLimits): readonly ColumnExpectat
   );
 }
 
-function buildCount(at: Checker, written: WrittenBound): readonly Bound[] {
+export function buildCount(at: Checker, written: WrittenBound): readonly Bound[] {
   const bounds = buildBounds(at, written, [], COUNT_FORMS);
   if (bounds.some(({ than }) => !Number.isInteger(than) || Number(than) < 0))
     at.problem('expected a whole number, 0 or more', COUNT_FORMS);
@@ -45,7 +45,7 @@ function buildCount(at: Checker, written: WrittenBound): readonly Bound[] {
   return bounds;
 }
 
-function buildOutage(at: Checker, written: WrittenBound): readonly Bound[] {
+export function buildOutage(at: Checker, written: WrittenBound): readonly Bound[] {
   // The scorecard shows no outage as "none".
   const bounds = buildTimeBounds(at, written === 'none' ? 0 : written, [], OUTAGE_FORMS);
   const texts = typeof written === 'object' ? [written.min, written.max] : [written];

@@ -2,6 +2,7 @@
 import type { Checker } from '../checks/checker.ts';
 import type {
   AllowedCoverageGap,
+  Bound,
   ColumnLimits,
   Expectations,
   FlowExpectation,
@@ -12,11 +13,17 @@ import type { WrittenExpect, WrittenLimits } from '../schema/expect.ts';
 import { buildColumns, listOpenColumns } from './expect-columns.ts';
 import type { Written } from '../schema/scenario.ts';
 import type { NodeSpec } from '../model-parts.ts';
+import type { Workload } from '../workload-model.ts';
+import { buildServiceLimits } from './expect-services.ts';
 
 /** How the management UI and permissions name the exchange without a name. */
 export const DEFAULT_EXCHANGE = 'amq.default';
 
-export function buildSurvival(at: Checker, written: WrittenExpect): Pick<Expectations, 'survival'> {
+export function buildSurvival(
+  at: Checker,
+  written: WrittenExpect,
+  workloads: readonly Workload[],
+): Pick<Expectations, 'survival'> {
   const { survives, accept, under_faults: limits } = written;
   const place = at.in('under_faults');
   if (survives === undefined) {
@@ -28,11 +35,13 @@ export function buildSurvival(at: Checker, written: WrittenExpect): Pick<Expecta
   const kinds = addedFaultKinds.filter(
     (kind) => survives.includes(findFaultScope(kind)) || limits?.[kind] !== undefined,
   );
-  const byKind = Object.fromEntries(kinds.map((kind) => [kind, buildLimits(place.in(kind), limits?.[kind])]));
+  const byKind = Object.fromEntries(
+    kinds.map((kind) => [kind, buildLimits(place.in(kind), workloads, limits?.[kind])]),
+  );
   return {
     survival: {
       line: Math.max(at.line, at.in('survives').line),
-      limits: { all: buildLimits(place, limits), ...byKind },
+      limits: { all: buildLimits(place, workloads, limits), ...byKind },
       ...(survives.some((scope) => scope !== 'any_node') && { scopes: survives }),
       ...(accept && { accepted: accept }),
     },
@@ -63,12 +72,21 @@ export function checkSurvivalScopes(checker: Checker, { expect }: Written, nodes
     at.problem('any_zone needs nodes in at least two zones', hint);
 }
 
-function buildLimits(at: Checker, written: WrittenLimits = {}): ColumnLimits {
+function buildLimits(at: Checker, workloads: readonly Workload[], written: WrittenLimits = {}): ColumnLimits {
   const scorecard = buildColumns(at, written);
   for (const limit of scorecard)
-    if (limit.column !== 'ends' && limit.bounds.some(({ comparison }) => comparison.startsWith('>')))
-      at.in(limit.column).problem('under_faults takes only upper limits', 'write "< 10", or "any"');
-  return { scorecard, openColumns: listOpenColumns(written) };
+    if (limit.column !== 'ends') checkUpperLimit(at.in(limit.column), limit.bounds);
+  for (const name of Object.keys(written.workloads ?? {}))
+    at.in('workloads', name).key.known(name, 'workload', 'client');
+  const services = buildServiceLimits(at, written, workloads);
+  for (const { workload, measure, bounds } of services)
+    checkUpperLimit(at.in('workloads', workload, measure), bounds);
+  return { scorecard, openColumns: listOpenColumns(written), ...(services.length > 0 && { services }) };
+}
+
+function checkUpperLimit(at: Checker, bounds: readonly Bound[]): void {
+  if (bounds.some(({ comparison }) => comparison.startsWith('>')))
+    at.problem('under_faults takes only upper limits', 'write "< 10", or "any"');
 }
 
 export function buildAllowances({

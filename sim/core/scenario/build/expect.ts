@@ -38,12 +38,19 @@ import type { Checker } from '../checks/checker.ts';
 import { checkEventFields } from '../checks/events.ts';
 import type { NameKind } from '../checks/names.ts';
 import { answerCodes, sayingFields, timelineEvents } from '../events/event-table.ts';
+import type { Workload } from '../workload-model.ts';
+import { buildServiceLimits } from './expect-services.ts';
 
-/** Builds `expect`. `endUs` is the end of the run, if it is known in advance. */
+interface ExpectedSetup {
+  /** The end of the run, if it is known in advance. */
+  readonly endUs: number | null;
+  readonly workloads: readonly Workload[];
+}
+
 export function buildExpect(
   checker: Checker,
   written: WrittenExpect,
-  endUs: number | null,
+  setup: ExpectedSetup,
   cell: MatrixCell,
 ): Expectations {
   const at = checker.in('expect');
@@ -51,22 +58,22 @@ export function buildExpect(
   if (allReached && !written.any_of)
     at.in('all_reached').key.problem('all_reached has no effect without any_of');
   const [sometimes = null, ...others] = blocks.map((each, index) =>
-    buildBlock(blocks.length > 1 ? at.in('sometimes', index) : at.in('sometimes'), each, endUs),
+    buildBlock(blocks.length > 1 ? at.in('sometimes', index) : at.in('sometimes'), each, setup),
   );
   const openColumns = listOpenColumns(written);
   return {
-    ...buildBlock(at, written, endUs),
+    ...buildBlock(at, written, setup),
     ...((written.strict || written.survives !== undefined) && { strictness: { written: readWritten(at) } }),
     ...(openColumns.length > 0 && { openColumns }),
     ...buildAllowances(written),
-    ...buildSurvival(at, written),
+    ...buildSurvival(at, written, setup.workloads),
     ...buildFlows(at, written),
-    anyOf: anyOf.map((each, index) => buildBlock(at.in('any_of', index), each, endUs)),
+    anyOf: anyOf.map((each, index) => buildBlock(at.in('any_of', index), each, setup)),
     allReached,
     sometimes,
     ...(others.length > 0 && { otherSometimes: others }),
     ...(hazard && {
-      hazard: buildHazard(at.in('hazard'), hazard, cell, (place, shows) => buildBlock(place, shows, endUs)),
+      hazard: buildHazard(at.in('hazard'), hazard, cell, (place, shows) => buildBlock(place, shows, setup)),
     }),
   };
 }
@@ -76,9 +83,11 @@ function readWritten({ file: { document } }: Checker): FieldTable {
   return (document.yaml.get('expect', true) as Node | undefined)?.toJS(document.yaml) ?? {};
 }
 
-function buildBlock(at: Checker, written: WrittenBlock, endUs: number | null): ExpectBlock {
+function buildBlock(at: Checker, written: WrittenBlock, setup: ExpectedSetup): ExpectBlock {
+  const { endUs } = setup;
   const { messages, availability, workloads, queues, at: moments, timeline, causes, series } = written;
   const scorecard = buildColumns(at, written);
+  const services = buildServiceLimits(at, written, setup.workloads).filter(({ bounds }) => bounds.length > 0);
   return {
     line: at.line,
     messages: buildMetrics(at.in('messages'), messages, messageMetrics),
@@ -95,6 +104,7 @@ function buildBlock(at: Checker, written: WrittenBlock, endUs: number | null): E
     ...(written.work && { work: buildWork(at.in('work'), written.work) }),
     ...(written.guarantee && { guarantee: { name: written.guarantee, line: at.in('guarantee').line } }),
     ...(scorecard.length > 0 && { scorecard }),
+    ...(services.length > 0 && { services }),
   };
 }
 

@@ -128,7 +128,12 @@ export function buildScenario(
     limits: buildLimits(written),
     timings: buildTimings(checker, written),
     expect: written.expect
-      ? buildExpect(checker, written.expect, endUs, { values: matrix, axes: written.matrix ?? {} })
+      ? buildExpect(
+          checker,
+          written.expect,
+          { endUs, workloads },
+          { values: matrix, axes: written.matrix ?? {} },
+        )
       : null,
   };
 }

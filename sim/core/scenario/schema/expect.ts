@@ -58,10 +58,22 @@ function metrics<Metric extends keyof typeof metricLabels>(names: readonly Metri
   return z.strictObject(Object.fromEntries(entries) as Record<Metric, z.ZodOptional<typeof bound>>);
 }
 
+const serviceKeys = {
+  unprocessed: bound
+    .optional()
+    .describe(
+      'messages that were due to this consumer and that it did not process, including those that never arrived',
+    ),
+  duplicates: bound
+    .optional()
+    .describe('messages whose work this consumer did more than once, including repeats from upstream'),
+  outage: bound.optional().describe('the longest wait of this workload, such as `"< 30s"`'),
+};
+
 const ofQueue = z.record(name, metrics([...messageMetrics, ...availabilityMetrics]));
 const ofWorkload = z.record(
   name,
-  metrics([...messageMetrics, ...availabilityMetrics, ...applicationMetrics]),
+  metrics([...messageMetrics, ...availabilityMetrics, ...applicationMetrics]).extend(serviceKeys),
 );
 const ofNode = z.strictObject({
   peak_memory_bytes: bound.optional().describe('the highest resident memory'),
@@ -245,7 +257,12 @@ const hazard = z.strictObject({
   sometimes: flag(false, 'the hazard is timing-dependent, so only one seed per matrix cell has to show it'),
 });
 
-const limits = z.strictObject(columnKeys).meta({ title: 'columns' });
+const workloadLimits = z
+  .record(name, z.strictObject(serviceKeys))
+  .optional()
+  .describe('the limits of single workloads, by name');
+
+const limits = z.strictObject({ ...columnKeys, workloads: workloadLimits }).meta({ title: 'columns' });
 
 const underFaults = z.strictObject({
   ...(Object.fromEntries(
@@ -254,6 +271,7 @@ const underFaults = z.strictObject({
       schema.describe(`the limit on \`${column}\` for every added fault`),
     ]),
   ) as typeof columnKeys),
+  workloads: workloadLimits,
   ...(Object.fromEntries(
     addedFaultKinds.map((kind) => [kind, limits.optional().describe(`the limits for \`${kind}\` alone`)]),
   ) as Record<AddedFaultKind, z.ZodOptional<typeof limits>>),

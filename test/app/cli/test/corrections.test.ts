@@ -99,3 +99,24 @@ test.each([
     expect((await check('version-2.yaml', 'changed', scenario, baseline)).code).toBe(code);
   },
 );
+
+test.each([
+  ['prefetched.yaml', /outage none → \d+ s/],
+  ['retries.yaml', /end_to_end_latency_max 10\.\d+ → 30/],
+  ['surplus.yaml', /lost 10 → 0, work/],
+  ['routing-keys.yaml', /work.refused 33 → 50/],
+])('what 2.6.0 miscounted in %s gets a note, unless the scenario was edited', async (name, change) => {
+  const [scenario, baseline] = [read(name, '2.6.0'), read('baseline.json', '2.6.0')];
+  for (const failOn of ['worse', 'changed']) {
+    const { code, out } = await check(name, failOn, scenario, baseline);
+    expect([code, out]).toEqual([0, expect.stringContaining(NOTE)]);
+    expect(out).toMatch(change);
+  }
+  expect((await check(name, 'changed', scenario.replace(/for: \d+s/, 'for: 45s'), baseline)).code).toBe(1);
+});
+
+test('a loss that 2.6.0 overstated does not pay for a regression', async () => {
+  const edited = `${read('surplus.yaml', '2.6.0')}  - { at: 1s, freeze_client: packer, for: 45s }\n`;
+  const { code, out } = await check('surplus.yaml', 'worse', edited, read('baseline.json', '2.6.0'));
+  expect([code, out]).toEqual([1, expect.stringContaining('WORSE')]);
+});

@@ -28,6 +28,7 @@ import { tallyResult } from '../released-json/tally.ts';
 import { compareTallies } from '../released-json/tally-tables.ts';
 import { collectAssumed } from '../../words/assumed.ts';
 import { describeBugsOfResults } from '../../words/known-bugs.ts';
+import { findRunHits, tallyHits } from '../../result/hit-services.ts';
 
 /** What the scenario of each side shows. Saved results do not have it. */
 export type PairTraits = Readonly<Record<'a' | 'b', Pick<Contender, 'liabilities' | 'fault'>>>;
@@ -71,6 +72,7 @@ export function buildPairAnswer(
     what_happened: outcomes,
     in_short: outcomes,
     table: isSame ? null : createTable(a, b),
+    ...tallyHits([findRunHits(a.services)], [findRunHits(b.services)]),
     ...collectAssumed([a.answer, b.answer]),
     caveats: [...listCaveats(a, b), ...describeBugsOfResults([a, b])],
   });

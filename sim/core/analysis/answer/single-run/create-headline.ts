@@ -5,6 +5,7 @@ import { getRating } from '../../result/headlines.ts';
 import type { Headline, Rating, RunOutcome } from '../../result/result.ts';
 import type { StatedEffect } from '../../result/stated-effect.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
+import type { JobGroup } from '../../result/work.ts';
 
 const STALLS_IN_HEADLINE = 2;
 const RATINGS: readonly Rating[] = ['bad', 'unsure', 'good'];
@@ -49,8 +50,16 @@ export function stateEffects(
       ...(of !== undefined && { of }),
       ...(column && { column }),
       ...(groups && { state: groups[0]!.state, reasons: [...new Set(groups.map(({ reason }) => reason))] }),
+      ...(groups && impact.failsWorkload && { scope: findScope(groups) }),
       ...(stall && { stall: stalls.indexOf(stall) }),
       ...(stall && stall.until !== null && { seconds: stall.longest_wait ?? measureStallS(stall) }),
     };
   });
+}
+
+function findScope(groups: readonly JobGroup[]): NonNullable<StatedEffect['scope']> {
+  return {
+    queues: [...new Set(groups.map(({ queue }) => queue))],
+    publishers: [...new Set(groups.flatMap(({ publishers }) => publishers))],
+  };
 }

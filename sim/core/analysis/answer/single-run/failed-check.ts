@@ -1,6 +1,6 @@
 /** Finds what a failed expectation is about, so that "Why" can explain that instead of a larger impact beside it. */
 import type { JobState } from '../../../scenario/results.ts';
-import type { CheckedExpectation } from '../../result/checked-expectation.ts';
+import { type CheckedExpectation, listCheckedColumns } from '../../result/checked-expectation.ts';
 import type { TracedCause } from '../../why/chain/cause-list.ts';
 import type { ScorecardColumn } from '../../verdict/scorecard/scorecard.ts';
 import type { FoundImpact, Impact } from '../../verdict/impacts/impact.ts';
@@ -34,8 +34,8 @@ export type FailureSubject =
   | { readonly kind: 'impact'; readonly rank: number }
   | { readonly kind: 'cause'; readonly cause: TracedCause };
 
-function listMetrics({ brokenMetrics, path }: CheckedExpectation): readonly string[] {
-  return brokenMetrics ?? [String(path.at(-1))];
+function listMetrics({ brokenMetrics, service, path }: CheckedExpectation): readonly string[] {
+  return brokenMetrics ?? service?.columns ?? [String(path.at(-1))];
 }
 
 /** True if an expectation has failed because messages are still waiting. */
@@ -56,7 +56,11 @@ export function failsOn(
     metric === measure ||
     groups.some(({ state, reason }) => metric === reason || STATES[metric]?.includes(state));
   return checked.some(
-    (check) => !check.held && (check.column ? check.column === measure : listMetrics(check).some(counts)),
+    (check) =>
+      !check.held &&
+      ((check.column ?? check.service)
+        ? listCheckedColumns(check).some((column) => column === measure)
+        : listMetrics(check).some(counts)),
   );
 }
 
@@ -74,7 +78,7 @@ export function listImpactColumns({
 }
 
 function findCheckedColumn(check: CheckedExpectation): ScorecardColumn | undefined {
-  return check.column ?? (check.path.at(-1) === 'parked_healthy' ? 'parked' : undefined);
+  return listCheckedColumns(check)[0] ?? (check.path.at(-1) === 'parked_healthy' ? 'parked' : undefined);
 }
 
 /** The worst thing that made an expectation fail. Null if none failed, or nothing in the run matches it. */
@@ -83,9 +87,12 @@ export function findFailureSubject(
   impacts: readonly FoundImpact[],
   causes: readonly TracedCause[],
 ): FailureSubject | null {
-  const failed = checked.filter(({ held }) => !held);
-  const ofColumn = impacts.findIndex((impact) =>
-    listImpactColumns(impact).some((column) => failed.some((check) => findCheckedColumn(check) === column)),
+  // The same kind of damage elsewhere is no reason for a workload's failure.
+  const failed = checked.filter(({ held, service }) => !held && service === undefined);
+  const ofColumn = impacts.findIndex(
+    (impact) =>
+      impact.failsWorkload === true ||
+      listImpactColumns(impact).some((column) => failed.some((check) => findCheckedColumn(check) === column)),
   );
   if (ofColumn >= 0) return { kind: 'impact', rank: ofColumn };
   const metrics = failed.flatMap(listMetrics);

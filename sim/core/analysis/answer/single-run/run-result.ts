@@ -69,6 +69,7 @@ import { fitAnswer, fitToRelease } from '../../../../model/catalog/versions/old-
 import { findRelease, listSeries, listSeriesAssumptions } from '../../../scenario/series.ts';
 import { markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { weighLateness } from '../../why/stalls/service-waits.ts';
+import { findCheckedDamage } from '../../verdict/impacts/checked-damage.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -150,6 +151,7 @@ export function buildRunResult(parts: ResultParts): {
     durationUs: parts.durationUs,
     lateBacklog: parts.lateBacklog,
     publishingUs: Math.min(parts.durationUs, Math.max(0, ...stopsUs) || Infinity),
+    checkedDamage: findCheckedDamage(parts.isChanged ? [] : judgement.checked, metrics),
     mindsLeftovers: failsOnWaiting(judgement.checked),
   };
   const impacts = rankImpacts(impactFacts);

@@ -127,6 +127,7 @@ export function findWholeLoss(
   impacts: readonly FoundImpact[],
 ): readonly JobGroup[] | undefined {
   const losses = impacts.filter(({ column }) => column === 'lost');
+  if (losses.some(({ failsWorkload }) => failsWorkload !== lead.failsWorkload)) return undefined;
   return losses.length > 1 && losses.includes(lead) ? losses.flatMap(({ groups = [] }) => groups) : undefined;
 }
 

@@ -10,6 +10,9 @@ import { toPrintable } from '../../words/printable.ts';
 import { getEnding } from './expect-columns.ts';
 import { isFlowCheck } from './expect-flows.ts';
 import type { Judgement } from './expectations.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { toMap } from '../../../scenario/text/document.ts';
+import { listFailedServices, type MeasuredService } from '../../result/checked-expectation.ts';
 
 /** Another seed or a renamed client shifts the timing, so a limit at the observed value would soon fail. */
 const HEADROOM = 1.25;
@@ -19,6 +22,9 @@ const ROUND_LIMITS = [1, 1.5, 2, 3, 4, 5, 6, 8];
 export interface StrictRun {
   readonly scorecard: Scorecard;
   readonly failedColumns: readonly ScorecardColumn[];
+  /** The limits of workloads: all of them, and those that a higher limit would accept. */
+  readonly services: readonly MeasuredService[];
+  readonly failedServices: readonly MeasuredService[];
   readonly gaps: readonly ProofGapKind[];
   readonly breaksGuarantee: boolean;
   /** `receives` or `receives_only` has failed. */
@@ -33,9 +39,21 @@ export function toStrictRun({ scorecard, failures }: RunResult, { checked }: Jud
   const gaps = failed.flatMap(({ gap }) => gap ?? []);
   const breaksGuarantee = failed.some(({ brokenMetrics }) => brokenMetrics !== undefined);
   const flows = failed.filter(isFlowCheck).length;
+  const services = checked.flatMap(({ service }) => service ?? []);
+  const failedServices = listFailedServices(checked).filter(({ isExact, size }) => isExact || size > 0);
   const failsOtherwise =
-    failures.length > failedColumns.length + gaps.length + flows + Number(breaksGuarantee);
-  return { scorecard, failedColumns, gaps, breaksGuarantee, breaksFlows: flows > 0, failsOtherwise };
+    failures.length >
+    failedColumns.length + failedServices.length + gaps.length + flows + Number(breaksGuarantee);
+  return {
+    scorecard,
+    failedColumns,
+    services,
+    failedServices,
+    gaps,
+    breaksGuarantee,
+    breaksFlows: flows > 0,
+    failsOtherwise,
+  };
 }
 
 /** What `survives` and the flows of the runs add to the line. */
@@ -96,6 +114,11 @@ function listChanges(
     ...scorecardColumns
       .filter((column) => runs.some(({ failedColumns }) => failedColumns.includes(column)))
       .map((column) => [column, chooseLimit(column, scorecards)] as const),
+    ...acceptServices(
+      written,
+      runs.flatMap((run) => run.failedServices),
+      runs.flatMap((run) => run.services),
+    ),
     ...(gaps.length > 0 ? [['allow', unwrapSingle([...new Set([...allowedGaps, ...gaps])])] as const] : []),
   ];
 }
@@ -112,6 +135,32 @@ export function chooseLimit(
   // An outage whose end nobody saw meets no upper limit.
   if (runs.some(({ outage }) => isNoticeable(outage) && outage.end !== 'recovered')) return 'any';
   return `< ${roundUp(worst.outage.seconds)}s`;
+}
+
+/** The `workloads` of a block, with limits in place of the failed ones that all `measured` values meet. */
+export function acceptServices(
+  block: FieldTable,
+  failed: readonly MeasuredService[],
+  measured = failed,
+): readonly ExpectChange[] {
+  const workloads = new Map<string, object>(
+    Object.entries(toMap(block['workloads'])).map(([name, limits]) => [name, toMap(limits)]),
+  );
+  const identify = ({ workload, measure }: MeasuredService): string => `${measure} ${workload}`;
+  const failedIds = new Set(failed.map(identify));
+  for (const [id, own] of groupBy(measured, identify)) {
+    const { workload, measure } = own[0]!;
+    if (failedIds.has(id))
+      workloads.set(workload, { ...workloads.get(workload), [measure]: chooseServiceLimit(own) });
+  }
+  return failed.length === 0 ? [] : [['workloads', Object.fromEntries(workloads)]];
+}
+
+function chooseServiceLimit(runs: readonly MeasuredService[]): string | 0 {
+  if (runs.some(({ isExact }) => !isExact)) return 'any';
+  const worst = runs.reduce((most, { size }) => Math.max(most, size), 0);
+  if (worst === 0) return 0;
+  return runs[0]!.measure === 'outage' ? `< ${roundUp(worst)}s` : `< ${roundUp(worst + 1)}`;
 }
 
 function roundUp(observed: number): number {

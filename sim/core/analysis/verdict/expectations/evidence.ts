@@ -25,6 +25,7 @@ export function collectEvidence(
     causes: metrics.causes,
     listSeries: () => (series ??= listWindowSeries(metrics)),
     work: metrics.work,
+    services: metrics.services,
     scorecard: measureLedger(metrics, atEnd, seen.durationUs, 'passed'),
     ...seen,
   };

@@ -67,7 +67,7 @@ function checkEnding(anyOf: readonly ClusterEnding[], scorecard: Scorecard): Col
 }
 
 /** An outage whose end nobody saw may have any greater length, so it meets no upper limit. */
-function checkOutage(bounds: readonly Bound[], outage: Scorecard['outage']): ColumnCheck {
+export function checkOutage(bounds: readonly Bound[], outage: Scorecard['outage']): ColumnCheck {
   const { seconds, end } = outage;
   const isSeen = isNoticeable(outage);
   const holds = (bound: Bound): boolean => {
@@ -83,6 +83,6 @@ function checkOutage(bounds: readonly Bound[], outage: Scorecard['outage']): Col
   return { expected: `outage ${formatBounds(bounds, ' s')}`, observed, held: bounds.every(holds) };
 }
 
-function formatBounds(bounds: readonly Bound[], unit: string): string {
+export function formatBounds(bounds: readonly Bound[], unit: string): string {
   return bounds.map(({ comparison, than }) => `${comparison} ${Number(than)}${unit}`).join(' and ');
 }

@@ -26,6 +26,7 @@ import {
   type ImpactExpected,
 } from '../../result/checked-expectation.ts';
 import type { KeptEvent } from './timeline.ts';
+import { checkServices } from './expect-services.ts';
 
 /** All observations of a run that expectations can refer to. */
 export interface RunEvidence {
@@ -41,6 +42,7 @@ export interface RunEvidence {
   readonly listSeries: () => WindowSeries;
   readonly work: Work;
   readonly scorecard: Scorecard;
+  readonly services?: RunResult['services'];
   readonly gaps?: readonly ProofGap[];
   readonly flows?: RunFlows;
   readonly resources?: RunResult['resources'];
@@ -86,11 +88,12 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
   const failures = checked.filter(({ held }) => !held);
   return {
     checked,
-    failures: failures.map(({ line, expected, observed, gap, cause }) => ({
+    failures: failures.map(({ line, expected, observed, gap, cause, origins }) => ({
       line,
       expected,
       observed,
       ...(gap && { gap }),
+      ...(origins && { origins }),
       ...(cause !== undefined && { cause }),
     })),
     anyOf,
@@ -148,6 +151,7 @@ function checkOnce(block: ExpectBlock, evidence: RunEvidence): CheckedExpectatio
       const own = evidence.byWorkload.get(name) ?? {};
       return prefixPaths(['workloads', name], checkMetrics(expectations, own, { of: 'workload', name }));
     }),
+    ...checkServices(block.services ?? [], evidence.services),
     ...block.queues.flatMap(({ name, figures: expectations }) => {
       const own = evidence.byQueue.get(name) ?? {};
       return prefixPaths(['queues', name], checkMetrics(expectations, own, { of: 'queue', name }));

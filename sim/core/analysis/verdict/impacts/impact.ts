@@ -22,6 +22,8 @@ export interface Impact extends EffectMetrics {
   readonly laggingQueue?: string;
   /** True if it needs no sentence, because that of another one says it, or because the scenario asks for it. */
   readonly isImplied?: boolean;
+  /** Present if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */
+  readonly failsWorkload?: true;
 
   readonly queues: readonly string[];
   /** The publishers of the messages, or the clients that waited. */

@@ -22,10 +22,13 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { listImpactRows } from './impact-rows.ts';
 import { findMostProcessed, formatDuplicateSize } from '../../words/duplicate-size.ts';
+import type { CheckedDamage } from './checked-damage.ts';
 
 export interface JobFacts
   extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
   readonly byQueue?: LedgerMetrics['byQueue'];
+  /** It gets impacts of its own, so that the answer can be about it alone. */
+  readonly checkedDamage?: CheckedDamage;
   readonly confirmedCopies?: number;
   readonly measureFlow?: LedgerMetrics['measureFlow'];
   readonly byWorkload: ReadonlyMap<
@@ -121,7 +124,7 @@ export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): read
   const byEnding = groupBy(adverse, (group) => {
     const reason = classify(group, facts);
     const isPromise = reason === 'lost' || reason === 'unreachable';
-    return `${reason} ${rateGroup(group)} ${isPromise && group.confirmed}`;
+    return `${reason} ${rateGroup(group)} ${isPromise && group.confirmed} ${facts.checkedDamage?.groups.has(group)}`;
   });
   return [...byEnding.values()].map((own) => describeEnding(own, facts));
 }

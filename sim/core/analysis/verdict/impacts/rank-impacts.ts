@@ -31,7 +31,18 @@ const MUCH_LONGER = 3;
 
 /** The worst comes first. Empty if every message was processed once, or soon would be, and nobody waited long. */
 export function rankImpacts(facts: ImpactFacts): readonly FoundImpact[] {
-  return attachCauses(rankDrafts(facts), facts);
+  return attachCauses(rankDrafts(facts), facts).map((impact) =>
+    failsWorkload(impact, facts) ? { ...impact, failsWorkload: true } : impact,
+  );
+}
+
+function failsWorkload(
+  { groups = [], stall }: ImpactDraft,
+  { checkedDamage: checked }: ImpactFacts,
+): boolean {
+  if (checked === undefined) return false;
+  if (stall === undefined) return groups.some((group) => checked.groups.has(group));
+  return checked.stalls.has(stall) || [...checked.groups].some((group) => covers(stall, group));
 }
 
 function rankDrafts(facts: ImpactFacts): readonly ImpactDraft[] {

@@ -110,6 +110,15 @@ export function findColumnHazards(
   return names.every((name) => name !== undefined) ? [...new Set(names)] : [];
 }
 
+/** Empty unless hazards explain each of the columns. */
+export function findHazardsOfColumns(
+  run: RunWithImpacts,
+  columns: readonly ScorecardColumn[],
+): readonly UnavoidableHazardName[] {
+  const names = columns.map((column) => findColumnHazards(run, column));
+  return names.every((own) => own.length > 0) ? [...new Set(names.flat())] : [];
+}
+
 /** The name for each cause of lost messages. Empty unless the recorded causes account for all of them. */
 function nameLosses({ impacts, result }: RunWithImpacts): readonly (UnavoidableHazardName | undefined)[] {
   const losses = impacts.filter(({ column }) => column === 'lost');

@@ -97,12 +97,15 @@ function createTrafficView(
 /** Infinity if queues hold messages to the end. Dead letters that were set aside are no traffic. */
 function findEndOfTrafficUs(
   { workloads }: Scenario,
-  { work, workCells, lastProgressUs }: LedgerMetrics,
+  { work, workCells, lastProgressUs, causes }: LedgerMetrics,
 ): number {
   const isQueued = ({ state, reason }: JobGroup): boolean =>
     state === 'waiting' || (state === 'parked' && reason !== 'set_aside');
   // A message may have waited for a long time before it was lost, and not every loss has an exact time.
   if (work.groups.some((group) => isQueued(group) || group.reason === 'lost')) return Infinity;
+  // A surplus output of a service is no job, but it is traffic.
+  if (work.end_to_end && causes.some(({ outcome, confirmed }) => outcome === 'lost' && confirmed > 0))
+    return Infinity;
   const failedUs = workCells
     .filter(({ kind }) => kind !== 'repeated')
     .reduce((lastUs, { atUs }) => Math.max(lastUs, findBinEndUs(atUs)), 0);

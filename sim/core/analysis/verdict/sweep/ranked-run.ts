@@ -11,6 +11,7 @@ import type { Damage } from '../../result/damage.ts';
 import { findPublisherWords, storeVocabulary, type StoredVocabulary } from '../../words/vocabulary.ts';
 import { measureLongestWait, findConfirmWait, findDeliveryWait, measureWait } from '../../result/waits.ts';
 import { findExplainedEffect } from '../../result/stated-effect.ts';
+import { findRunHits, type RunHits } from '../../result/hit-services.ts';
 
 export interface RankedRun extends StoredVocabulary {
   readonly seed: number;
@@ -32,6 +33,8 @@ export interface RankedRun extends StoredVocabulary {
   /** A run can do all its work and still be no all-clear, as when it risks an OOM kill. */
   readonly isGreen: boolean;
   readonly failedExpectations: number;
+  /** Undefined for a stored result without a service graph. */
+  readonly hits?: RunHits | undefined;
 }
 
 export function rankRun(result: RunResult): RankedRun {
@@ -57,6 +60,7 @@ export function rankRun(result: RunResult): RankedRun {
     hasReacted: result.timeline.some(({ event }) => event === 'nodedown' || event === 'queue_promoted'),
     isGreen: answer.gravity === 'good',
     failedExpectations: expectations.failed,
+    hits: findRunHits(result.services),
     ...storeVocabulary(findPublisherWords(result)),
   };
 }

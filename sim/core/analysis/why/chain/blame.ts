@@ -47,8 +47,10 @@ export function listClaims(result: RunResult, workloads: readonly Workload[]): r
 
 /** The stall or the cause that the headline is about; null if it is about jobs for which the ledger has no cause. */
 export function findHeadlineEntry({ answer, causes, standstills: stalls }: RunResult): BlameClaim['entry'] {
-  const { stall, reasons = [] } = findExplainedEffect(answer) ?? {};
+  const { stall, scope, reasons = [] } = findExplainedEffect(answer) ?? {};
   if (stall !== undefined) return stalls[stall]!;
+  // A cause counts the messages of all services.
+  if (scope !== undefined) return null;
   if (answer.chain?.column !== undefined || !reasons.every((reason) => DECIDED_BY_LEDGER.has(reason)))
     return null;
   return causes.find(({ hazard, rule }) => hazard === answer.hazard && rule === answer.rule) ?? null;
@@ -59,12 +61,15 @@ function chooseMeasures(
   original: RunResult,
   workloads: readonly Workload[],
 ): Pick<BlameClaim, 'measure' | 'measureAlike'> {
-  const reasons = findExplainedEffect(original.answer)?.reasons ?? [];
+  const { reasons = [], scope } = findExplainedEffect(original.answer) ?? {};
+  const isInScope = ({ queue, publishers }: JobGroup): boolean =>
+    scope === undefined ||
+    (scope.queues.includes(queue) && publishers.some((name) => scope.publishers.includes(name)));
   const column = original.answer.chain?.column;
   if (entry === null && column !== undefined) return measureColumn(column);
   if (entry === null && original.answer.explains === null)
     return { measure: countRedeliveries, measureAlike: countRedeliveries };
-  if (entry === null) return measureJobs(({ reason }) => reasons.includes(reason));
+  if (entry === null) return measureJobs((group) => reasons.includes(group.reason) && isInScope(group));
   if ('outcome' in entry)
     return {
       measure: (result) =>

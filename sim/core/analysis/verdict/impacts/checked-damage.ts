@@ -1,0 +1,46 @@
+/** The damage that has broken the limit of a workload. It may have begun upstream, and beside larger damage. */
+import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
+import { type CheckedExpectation, listFailedServices } from '../../result/checked-expectation.ts';
+import { listWorkloadNodes, type ServiceGraph } from '../../result/services.ts';
+import type { JobGroup } from '../../result/work.ts';
+import type { FoundStall } from '../../why/stalls/stalls.ts';
+import { findLongestWait, listCountedDamage } from '../expectations/expect-services.ts';
+
+export interface CheckedDamage {
+  readonly groups: ReadonlySet<JobGroup>;
+  readonly stalls: ReadonlySet<FoundStall>;
+}
+
+export function findCheckedDamage(
+  checked: readonly CheckedExpectation[],
+  { services, damagedWork, stalls }: ServiceMetrics & { readonly stalls: readonly FoundStall[] },
+): CheckedDamage {
+  const failed = listFailedServices(checked);
+  const damage = failed.flatMap((service) => listCountedDamage(services, service));
+  const waiters = failed.filter(({ measure }) => measure === 'outage');
+  return {
+    groups: new Set(damage.flatMap((entry) => damagedWork.get(entry)!.map(({ group }) => group))),
+    stalls: new Set(waiters.flatMap(({ workload }) => listStallsBehind(workload, services, stalls))),
+  };
+}
+
+/** The stalls during the workload's longest wait: its own, or else those of the nearest source that has any. */
+function listStallsBehind(
+  workload: string,
+  graph: ServiceGraph,
+  stalls: readonly FoundStall[],
+): readonly FoundStall[] {
+  const reached = new Set(listWorkloadNodes(graph, workload));
+  const wait = findLongestWait([...reached]);
+  if (wait === null) return [];
+  const meanwhile = stalls.filter(({ from, until }) => from < wait.until && (until ?? Infinity) > wait.from);
+  // The set grows while it is read.
+  for (const { workloads, sources } of reached) {
+    const own = meanwhile.filter(({ clients }) =>
+      clients.some((name) => workloads.includes(name) || workloads.includes(name.replace(/\.\d+$/, ''))),
+    );
+    if (own.length > 0) return own;
+    for (const node of graph.nodes) if (sources.some(({ name }) => name === node.name)) reached.add(node);
+  }
+  return [];
+}
