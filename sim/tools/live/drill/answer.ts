@@ -80,7 +80,7 @@ function restartText(failovers: readonly FailoverResult[]): string {
 }
 
 /** The tested fixes for the application's library, or else the pattern that works with every library. */
-function describeFix({ failovers, consumes, mqtt }: DrillFacts): string {
+function describeFix({ failovers, consumes, publishes, mqtt }: DrillFacts): string {
   const fixes = [...new Set(failovers.flatMap(({ remedy }) => remedy ?? []))];
   if (fixes.length > 0) return fixes.map((fix) => `${capitalise(fix)}.`).join(' ');
   if (mqtt !== undefined && consumes.length === 0) {
@@ -89,7 +89,7 @@ function describeFix({ failovers, consumes, mqtt }: DrillFacts): string {
   }
   return consumes.length === 0
     ? 'Reconnect and open a new channel whenever the connection or channel closes.'
-    : 'Reconnect and resubscribe whenever the connection or channel closes, or the consumer is cancelled.';
+    : `Reconnect and resubscribe whenever the connection or channel closes, or the consumer is cancelled.${publishes ? ' Replace the publishing channel too.' : ''}`;
 }
 
 function buildRow({

@@ -1,10 +1,10 @@
 /** What a drill did not test, or had to assume. */
-import type { DrillResult, FailoverResult } from './drill.ts';
+import type { DrillBaseline, FailoverResult } from './drill.ts';
 
-export function listCaveats({
-  failovers,
-  library,
-}: Pick<DrillResult, 'failovers' | 'library'>): readonly string[] {
+export function listCaveats(
+  failovers: readonly FailoverResult[],
+  { library, work }: DrillBaseline,
+): readonly string[] {
   const named = (outcome: FailoverResult['outcome']): string =>
     failovers.flatMap((each) => (each.outcome === outcome ? [`"${each.name}"`] : [])).join(', ');
   const skipped = named('skipped');
@@ -16,6 +16,11 @@ export function listCaveats({
     ...(inconclusive === ''
       ? []
       : [`Inconclusive because the cluster itself did not recover: ${inconclusive}.`]),
+    ...(work.hasUncheckedOutput
+      ? [
+          'Publishing was not checked: the application published after the first test message, but not after the second.',
+        ]
+      : []),
     ...listLibraryCaveats(library.name, failovers),
   ];
 }

@@ -18,7 +18,14 @@ import { listCaveats } from './caveats.ts';
 import { DrilledCluster, type DrillMessage } from './drilled-cluster.ts';
 import type { Failover } from './failovers.ts';
 import { InvalidDrill } from './invalid-drill.ts';
-import { type Judged, type ObservedWork, observeWork, SUBSCRIPTIONS, worksWithin } from './judge.ts';
+import {
+  awaitWork,
+  type Judged,
+  type ObservedWork,
+  observeResponse,
+  observeWork,
+  SUBSCRIPTIONS,
+} from './judge.ts';
 import { createIdleError, NotWorking, createStuckError } from './not-working.ts';
 import { failAndWait } from './one-failover.ts';
 
@@ -181,7 +188,7 @@ async function runFailovers(
   signal.throwIfAborted();
   const facts = {
     verdict: decideVerdict(failovers),
-    caveats: [...listCaveats({ failovers, library: baseline.library }), ...options.caveats],
+    caveats: [...listCaveats(failovers, baseline), ...options.caveats],
     library: baseline.library,
     consumes: baseline.work.queues.map(({ name }) => name),
     publishes: baseline.work.publishes,
@@ -226,12 +233,12 @@ async function observeBaseline({
         work.queues.map((queue) => [queue.name, message ?? drilled.copyFrom(queue) ?? ANY_MESSAGE]),
       );
       if (work.subscriptions > 0) messages.set(SUBSCRIPTIONS, message ?? ANY_MESSAGE);
-      const startMs = drilled.nowMs;
-      if (!(await worksWithin(BASELINE_MS, { drilled, application, messages, work })))
+      const probed = await observeResponse(BASELINE_MS, { drilled, application, messages, work });
+      if (probed === null)
         throw createStuckError(application, drilled, [...messages.values()][0] ?? ANY_MESSAGE);
       const [first] = drilled.connections();
       baseline = {
-        work: { ...work, answerMs: drilled.nowMs - startMs },
+        work: probed,
         messages,
         speaksMqtt: drilled.connections().some((connection) => connection instanceof MqttGateway),
         node: first?.node ?? cluster.scenario.nodes[0]!.name,
@@ -274,7 +281,7 @@ async function drillOne(
       for (const queue of work.queues) await drilled.declare(queue, drilled.runningNode(node));
     try {
       await application.start(...addresses);
-      if (!(await worksWithin(READY_MS, judged)))
+      if ((await awaitWork(READY_MS, judged)) !== 'works')
         throw new NotWorking(
           'stuck',
           `the application worked on its first start, but not when started again for failover "${name}"`,

@@ -75,6 +75,8 @@ export class DrilledCluster {
   private readonly settlers = new Map<number, Set<string>>();
   /** For each MQTT client, the value of `published` after its last publish. */
   private readonly lastMqttPublishes = new Map<string, number>();
+  /** The same for each exchange with a routing key. */
+  private readonly lastRoutePublishes = new Map<string, number>();
   /** The last message of others in each queue, by the key of the queue. */
   private readonly lastMessages = new Map<string, BasicMessage>();
   private lastSequence = 0;
@@ -88,6 +90,10 @@ export class DrilledCluster {
     const { broker, scenario } = cluster;
     cluster.onDelivery = (queueKey, message) => {
       if (broker.getPublisher(message) !== DRILL) this.lastMessages.set(queueKey, message);
+    };
+    cluster.onPublish = (connection, exchange, routingKey) => {
+      if (connection.name !== DRILL && this.connections().includes(connection))
+        this.lastRoutePublishes.set(JSON.stringify([exchange, routingKey]), this.published);
     };
     const simulated = new Set(scenario.workloads.flatMap(getWorkloadClients).map(({ name }) => name));
     broker.onTrafficEvent((event) => {
@@ -123,6 +129,11 @@ export class DrilledCluster {
   /** The number of MQTT clients that have published since `published` had this value. */
   countMqttPublishers(publishedBefore: number): number {
     return [...this.lastMqttPublishes.values()].filter((last) => last > publishedBefore).length;
+  }
+
+  /** The routes to which the application has published since `published` had this value. */
+  listRoutes(publishedBefore: number): readonly string[] {
+    return [...this.lastRoutePublishes].flatMap(([route, last]) => (last > publishedBefore ? route : []));
   }
 
   /** True if the application has connected at least once. */

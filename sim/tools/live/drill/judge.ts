@@ -12,6 +12,10 @@ export interface ObservedWork {
   /** The number of its MQTT subscriptions. Their topics may differ from one start to the next. */
   readonly subscriptions: number;
   readonly publishes: boolean;
+  /** The number of routes to which it publishes whenever it gets messages. They may differ between starts. */
+  readonly outputRoutes: number;
+  /** True if it published for the first message of the drill, but not for the second. */
+  readonly hasUncheckedOutput: boolean;
   /** The number of its MQTT clients that publish. Their IDs may differ from one start to the next. */
   readonly mqttPublishers: number;
   /** The number of its MQTT connections, since a device may publish too seldom to be observed. */
@@ -64,8 +68,11 @@ export async function probe(
   return sequences;
 }
 
-/** Resolves with true as soon as the application works, and with false if it does not within `limitMs`. */
-export async function worksWithin(limitMs: number, judged: Judged): Promise<boolean> {
+/** `no_output`: the application takes its messages, but does not publish all that it did without a fault. */
+type WorkState = 'works' | 'no_output' | 'no_intake';
+
+/** Resolves as soon as the application works, or else with what it lacks after `limitMs`. */
+export async function awaitWork(limitMs: number, judged: Judged): Promise<WorkState> {
   const { drilled, application, work } = judged;
   const endMs = drilled.nowMs + limitMs;
   /** The messages of this call, by their inlet. */
@@ -81,7 +88,12 @@ export async function worksWithin(limitMs: number, judged: Judged): Promise<bool
     const silent = inlets.filter(
       (inlet) => !getProbes(inlet).sequences.some((sequence) => drilled.isSettled(sequence, inlet.client)),
     );
-    const due = silent.filter((inlet) => {
+    const hasOutput =
+      (!work.publishes || drilled.published > publishedBefore) &&
+      drilled.listRoutes(publishedBefore).length >= work.outputRoutes &&
+      drilled.countMqttPublishers(publishedBefore) >= work.mqttPublishers;
+    // A worker may only notice its dead channel by publishing on it, and then needs another message.
+    const due = (hasOutput ? silent : inlets).filter((inlet) => {
       const { sequences, sinceMs } = getProbes(inlet);
       return sequences.length === 0 || drilled.nowMs - sinceMs > patienceMs;
     });
@@ -94,16 +106,13 @@ export async function worksWithin(limitMs: number, judged: Judged): Promise<bool
       pokedMs = drilled.nowMs;
       await application.poke();
     }
-    if (
+    const hasIntake =
       silent.length === 0 &&
       inlets.length >= work.queues.length + work.subscriptions &&
       drilled.consumed().length >= work.consumes &&
-      (!work.publishes || drilled.published > publishedBefore) &&
-      drilled.countMqttPublishers(publishedBefore) >= work.mqttPublishers &&
-      drilled.countMqttClients() >= work.mqttClients
-    )
-      return true;
-    if (drilled.nowMs > endMs) return false;
+      drilled.countMqttClients() >= work.mqttClients;
+    if (hasIntake && hasOutput) return 'works';
+    if (drilled.nowMs > endMs) return hasIntake ? 'no_output' : 'no_intake';
     await drilled.wait(LOOK_MS);
   }
 }
@@ -171,8 +180,38 @@ export async function observeWork(
     consumes: queues.length,
     subscriptions: drilled.subscriptions().length,
     publishes: drilled.published > publishedBefore,
+    outputRoutes: 0,
+    hasUncheckedOutput: false,
     mqttPublishers: drilled.countMqttPublishers(publishedBefore),
     mqttClients: drilled.countMqttClients(),
     answerMs: 0,
+  };
+}
+
+/**
+ * Adds what the application does with messages of the drill. Null if it does not settle them within `limitMs`. Output
+ * only counts if a second message causes it again, because an idempotent worker ignores the same message from then on.
+ */
+export async function observeResponse(limitMs: number, judged: Judged): Promise<ObservedWork | null> {
+  const { drilled, work } = judged;
+  const hasInlets = listInlets(judged).length > 0;
+  const observeRound = async () => {
+    const { nowMs: startMs, published } = drilled;
+    if ((await awaitWork(limitMs, judged)) !== 'works') return null;
+    const answerMs = drilled.nowMs - startMs;
+    // A worker may acknowledge first, and publish afterwards.
+    if (hasInlets) await drilled.wait(STABLE_MS);
+    return { answerMs, publishes: drilled.published > published, routes: drilled.listRoutes(published) };
+  };
+  const first = await observeRound();
+  if (first === null) return null;
+  const second = hasInlets && first.publishes ? await observeRound() : null;
+  const publishes = work.publishes || second?.publishes === true;
+  return {
+    ...work,
+    answerMs: first.answerMs,
+    publishes,
+    outputRoutes: first.routes.filter((route) => second?.routes.includes(route)).length,
+    hasUncheckedOutput: first.publishes && !publishes,
   };
 }

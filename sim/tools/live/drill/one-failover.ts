@@ -1,7 +1,7 @@
 /** Causes a failover, and waits for the application to recover. */
 import type { FailoverResult } from './drill.ts';
 import type { Failover } from './failovers.ts';
-import { type Judged, probe, worksWithin } from './judge.ts';
+import { awaitWork, type Judged, probe } from './judge.ts';
 import { findReason, findRemedy } from './reasons.ts';
 
 type AttemptResult = Pick<FailoverResult, 'outcome' | 'back_s' | 'reason' | 'remedy' | 'restarts' | 'rounds'>;
@@ -55,14 +55,20 @@ async function attemptOnce(
   const limitMs = drilled.nowMs + HEALTHY_MS;
   while (!(await drilled.isHealthy().catch(() => false)) && drilled.nowMs < limitMs) await drilled.wait(100);
   const healthyMs = drilled.nowMs;
-  let isBack = await worksWithin(waitMs, judged);
+  let state = await awaitWork(waitMs, judged);
   // A silent node is noticed after two heartbeats that are missing. The application may have asked for long ones.
   const noticeMs = 2_500 * heartbeatS;
   let waitedMs = waitMs;
-  if (!isBack && drilled.hasDeadConnection() && heartbeatS <= MOST_HEARTBEAT_S && noticeMs > waitMs) {
-    isBack = await worksWithin(noticeMs, judged);
+  if (
+    state !== 'works' &&
+    drilled.hasDeadConnection() &&
+    heartbeatS <= MOST_HEARTBEAT_S &&
+    noticeMs > waitMs
+  ) {
+    state = await awaitWork(noticeMs, judged);
     waitedMs += noticeMs;
   }
+  const isBack = state === 'works';
   const ended = application.ends.slice(ends);
   const restarts = application.isSupervised ? ended : [];
   const since = (ms: number): number => Math.round((ms - originMs) / 100) / 10;
@@ -97,6 +103,7 @@ async function attemptOnce(
     lastEnd: ended.at(-1),
     isSupervised: application.isSupervised,
     consumes: work.consumes > 0,
+    takesMessages: state === 'no_output',
   });
   return {
     outcome: 'not_recovered',

@@ -37,6 +37,8 @@ export interface FinalState {
   /** True if the application is started again when it ends. */
   readonly isSupervised: boolean;
   readonly consumes: boolean;
+  /** True if it settles the messages of the drill. */
+  readonly takesMessages: boolean;
 }
 
 export function findReason(state: FinalState): FailoverReason {
@@ -60,6 +62,8 @@ export function findReason(state: FinalState): FailoverReason {
   }
   if (connections > 0 && state.lacksMqttClient)
     return { because: 'not-connected', sentence: 'reconnected only some of its clients' };
+  if (consumes && state.takesMessages)
+    return { because: 'does-not-publish', sentence: 'consumes again, but no longer publishes its output' };
   if (connections > 0 && isSubscribed)
     return consumes
       ? { because: 'stuck', sentence: 'resubscribed, but does not acknowledge messages' }
@@ -118,6 +122,7 @@ const JAVA =
  */
 const REMEDIES: Readonly<Record<string, Remedies>> = {
   amqplib: {
+    'does-not-publish': 'create the publishing channel again after each reconnect',
     cancelled: 'when the consume() callback receives null, close the connection and reconnect',
     'not-connected': "reconnect and open a new channel in connection.on('close', ...)",
   },

@@ -98,6 +98,7 @@ export class LiveCluster implements GatewayHost {
   readonly statistics: Statistics;
   readonly accepts: (login: Login) => boolean;
   onDelivery: ((queueKey: string, message: BasicMessage) => void) | undefined;
+  onPublish: GatewayHost['onPublish'];
   private readonly recorder: SessionRecording | undefined;
   private readonly clock: LiveClock | null;
   private readonly withOutput = new Set<ClientGateway>();

@@ -1,7 +1,7 @@
 /** Small services with different libraries. Some have a common bug. They know nothing of the drill. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AMQPClient } from '@cloudamqp/amqp-client';
-import { type ChannelModel, connect } from 'amqplib';
+import { type Channel, type ChannelModel, connect } from 'amqplib';
 import { Connection } from 'rabbitmq-client';
 import type { DrillBroker } from '../../../../sim/app/api/index.ts';
 
@@ -140,4 +140,45 @@ export async function listensToNoError({ url }: DrillBroker): Promise<void> {
   const channel = await (await connect(url)).createChannel();
   await channel.assertQueue('orders');
   await channel.consume('orders', (message) => message && channel.ack(message));
+}
+
+interface RelayOptions {
+  /** When it replaces its publishing channel after a reconnect. */
+  readonly reopens: 'at once' | 'after an error' | 'never';
+  readonly delayMs?: number;
+  /** It also publishes by itself, on its consuming channel. */
+  readonly reportsStatus?: boolean;
+  readonly isIdempotent?: boolean;
+}
+
+/** Acknowledges each order, and then publishes an invoice. */
+export async function relay({ url }: DrillBroker, options: RelayOptions): Promise<void> {
+  const { reopens, delayMs = 0, reportsStatus = false, isIdempotent = false } = options;
+  const seen = new Set<string>();
+  let output: Channel | undefined;
+  for (;;) {
+    const connection = await connect(url);
+    connection.on('error', () => {});
+    const input = await connection.createChannel();
+    if (output === undefined || reopens === 'at once') output = await connection.createChannel();
+    for (const queue of ['orders', 'invoices', 'status']) await input.assertQueue(queue);
+    await input.consume('orders', async (message) => {
+      input.ack(message!);
+      const { content } = message!;
+      if (isIdempotent && seen.has(String(content))) return;
+      seen.add(String(content));
+      await sleep(delayMs);
+      try {
+        output!.sendToQueue('invoices', content);
+      } catch {
+        if (reopens === 'after an error') output = await connection.createChannel().catch(() => output);
+      }
+    });
+    const timer = setInterval(() => reportsStatus && input.sendToQueue('status', Buffer.from('up')), 700);
+    await new Promise((resolve) => {
+      connection.once('close', resolve);
+    });
+    clearInterval(timer);
+    await sleep(1_000);
+  }
 }

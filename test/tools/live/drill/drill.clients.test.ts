@@ -8,6 +8,7 @@ import {
   ignoresCancel,
   keepsItsChannel,
   listensToNoError,
+  relay,
   takesEvents,
   worksSlowly,
 } from './applications.ts';
@@ -61,6 +62,25 @@ test('a drill finds that a publisher does not reconnect after a lost connection'
     'node-killed': 'did not reconnect after losing the connection',
     'connection-closed': 'did not reconnect after losing the connection (320 Closed via management plugin)',
   });
+});
+
+const drillRelay = (options: Parameters<typeof relay>[1]) =>
+  drill((broker) => relay(broker, options), { only: ['connection-closed'] });
+
+test.each([{}, { delayMs: 2_000 }, { reportsStatus: true }])(
+  'a worker with %j has only recovered once its messages cause output again',
+  async (options) => {
+    expect(failures(await drillRelay({ ...options, reopens: 'never' }))).toEqual({
+      'connection-closed': 'consumes again, but no longer publishes its output',
+    });
+    for (const reopens of ['at once', 'after an error'] as const)
+      expect(await drillRelay({ ...options, reopens })).toMatchObject({ verdict: 'back', publishes: true });
+  },
+);
+
+test('a worker that ignores a repeated message is not blamed for it', async () => {
+  const { verdict, caveats } = await drillRelay({ reopens: 'at once', isIdempotent: true });
+  expect([verdict, caveats[0]]).toEqual(['back', expect.stringContaining('Publishing was not checked')]);
 });
 
 test('an uncaught error ends the application of a drill, and not the test', async () => {

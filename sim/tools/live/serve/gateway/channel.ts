@@ -168,6 +168,7 @@ export class GatewayChannel {
       complaint ?? undefined,
     );
     const { exchange, routingKey, mandatory } = method;
+    this.connection.reportPublish(exchange, routingKey);
     const properties = { ...broker, content };
     this.connection.toBroker(
       new BasicPublish(

@@ -25,6 +25,10 @@ export interface GatewayHost extends NegotiationHost {
   readonly maxMessageBytes: number;
   /** Called with each message that a client gets, and the key of its queue. */
   readonly onDelivery: ((queueKey: string, message: BasicMessage) => void) | undefined;
+  /** Called with each message that a client publishes over AMQP 0-9-1. */
+  readonly onPublish?:
+    | ((connection: ClientGateway, exchange: string, routingKey: string) => void)
+    | undefined;
   /** Asks for a call of the connection's `flush` after this turn of the engine. */
   hasOutput(connection: ClientGateway): void;
   /** Forgets a connection that is over. Its last output is still flushed. */
@@ -142,6 +146,10 @@ export abstract class ClientGateway {
   /** The simulator's name for a queue in the connection's virtual host. */
   getQueueKey(queue: string): string {
     return this.target.getQueueKey(this.vhost, queue);
+  }
+
+  reportPublish(exchange: string, routingKey: string): void {
+    this.cluster.onPublish?.(this, exchange, routingKey);
   }
 
   delivers(queueKey: string, message: BasicMessage): void {
