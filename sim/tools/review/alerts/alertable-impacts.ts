@@ -33,22 +33,31 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
     const kind = groups?.[0]?.reason === 'rejected' ? 'refused' : impact.kind;
     return period === null ? [] : [{ kind, sentence: stall?.sentence ?? sentence, queues, ...period }];
   });
-  return keepWorstOfEachFailure([...worstFirst, ...listUnroutable(run)]).toSorted(
-    (a, b) => a.fromS - b.fromS,
-  );
+  const alertable = [...worstFirst, ...listUnroutable(run)];
+  // A stall that is too short to need an alert may still be how a failure began.
+  const periods = [
+    ...alertable,
+    ...run.impacts.flatMap(({ stall }) => (stall ? findStallPeriod(stall) : [])),
+  ];
+  return keepWorstOfEachFailure(alertable, periods).toSorted((a, b) => a.fromS - b.fromS);
 }
 
-function keepWorstOfEachFailure(worstFirst: readonly AlertableImpact[]): readonly AlertableImpact[] {
-  const distinct: AlertableImpact[] = [];
+/** A failure starts with its first impact: a split-brain begins long before autoheal discards the messages. */
+function keepWorstOfEachFailure(
+  worstFirst: readonly AlertableImpact[],
+  periods: readonly Period[],
+): readonly AlertableImpact[] {
+  const latestFirst = periods.toSorted((a, b) => b.fromS - a.fromS);
+  const failures: AlertableImpact[] = [];
   for (const impact of worstFirst) {
-    const nth = distinct.findIndex((worse) => areClose(worse, impact));
-    const worse = distinct[nth];
-    if (worse === undefined) distinct.push(impact);
-    // Clients may stall before the cluster counts as partitioned. For an operator, the failure starts with them.
-    else if (isStall(worse) && isStall(impact) && impact.fromS < worse.fromS)
-      distinct[nth] = { ...worse, fromS: impact.fromS };
+    if (failures.some((worse) => areClose(worse, impact))) continue;
+    let failure = impact;
+    for (const period of latestFirst)
+      if (period.fromS < failure.fromS && areClose(period, failure))
+        failure = { ...impact, fromS: period.fromS };
+    failures.push(failure);
   }
-  return distinct;
+  return failures;
 }
 
 /** A run accepts messages to which nobody subscribes. But a lost binding looks the same, and needs an alert. */
@@ -64,14 +73,10 @@ function toPeriod({ fromUs, untilUs }: { readonly fromUs: number; readonly until
   return { fromS: fromUs / 1_000_000, untilS: untilUs / 1_000_000 };
 }
 
-function areClose(a: AlertableImpact, b: AlertableImpact): boolean {
+function areClose(a: Period, b: Period): boolean {
   return (
     a.fromS - SAME_FAILURE_S <= (b.untilS ?? Infinity) && b.fromS - SAME_FAILURE_S <= (a.untilS ?? Infinity)
   );
-}
-
-function isStall({ kind }: AlertableImpact): boolean {
-  return !['confirmed_lost', 'unconfirmed_lost', 'lost_from_queue', 'dropped', 'refused'].includes(kind);
 }
 
 type Period = Pick<AlertableImpact, 'fromS' | 'untilS'>;
@@ -82,7 +87,8 @@ const DROPS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_
 /** Null if the impact needs no alert. A publisher that was refused knows it, and can republish. */
 function findPeriod(impact: Impact, { result, drops }: ClosedRun, { chaos }: Scenario): Period | null {
   const { kind, column, stall, groups: [group] = [], isImplied = false } = impact;
-  if (stall !== undefined) return findStallPeriod(stall);
+  if (stall !== undefined)
+    return (stall.until ?? Infinity) - stall.from < ALERTABLE_STALL_S ? null : findStallPeriod(stall);
   if (column === 'lost') return findLossPeriod(impact, result) ?? findFaultPeriod(chaos);
   if (!isImplied && (kind === 'held_back' || kind === 'confirmed_unreachable'))
     return { fromS: listLongestWaits(result).at(-1)?.from ?? result.duration, untilS: null };
@@ -109,8 +115,7 @@ function findFaultPeriod(chaos: Scenario['chaos']): Period {
     : { fromS: Math.min(...times), untilS: Math.max(...times) };
 }
 
-function findStallPeriod({ from, until, fault }: NonNullable<Impact['stall']>): Period | null {
-  if ((until ?? Infinity) - from < ALERTABLE_STALL_S) return null;
+function findStallPeriod({ from, until, fault }: NonNullable<Impact['stall']>): Period {
   // The first client notices the fault only with its next message.
   const faultS = fault?.time ?? from;
   return { fromS: faultS < from && from - faultS < SAME_FAILURE_S ? faultS : from, untilS: until };

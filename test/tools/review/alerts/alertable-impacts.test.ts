@@ -28,3 +28,17 @@ workloads:
 chaos: [{ at: 4s, kill: rabbit2 }, { at: 6s, start: rabbit2 }]`);
   expect(impacts).toMatchObject([{ kind: 'lost_from_queue', queues: ['audit'], fromS: 4, untilS: 6 }]);
 });
+
+test.each([90, 200])('the loss after a split-brain of %i s dates from the partition', (seconds) => {
+  const impacts = alertable(`
+nodes: [mq1, mq2, mq3]
+cluster_partition_handling: autoheal
+queues: [{ name: orders, declare_on: mq1 }]
+policies: [{ name: ha, pattern: ".*", definition: { ha-mode: all, ha-sync-mode: automatic } }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: mq1, rate: 1/s, stop: 4m, confirms: true } }
+  - { name: desk, count: 2, consume: { queue: orders, via: mq2 } }
+chaos: [{ at: 20s, partition: [mq1], for: ${seconds}s }]`);
+  expect(impacts).toMatchObject([{ kind: 'confirmed_lost', fromS: expect.closeTo(20, -0.5) }]);
+  expect(impacts[0]!.untilS).toBeGreaterThan(20 + seconds);
+});
