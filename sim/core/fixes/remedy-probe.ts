@@ -6,6 +6,7 @@ import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
 import type { Representatives } from './edits/representatives.ts';
 import { needsFix } from './measures/needs-fix.ts';
+import { toEffort } from './trials/trials.ts';
 import { addRemediesInSteps } from './with-remedies.ts';
 import type { FixSearchOptions } from './search-request.ts';
 
@@ -16,26 +17,31 @@ interface RemedyRequest extends FixSearchOptions {
   /** Nothing is tried unless the headline of the run has this hazard. */
   readonly hazard?: string;
   readonly representatives?: Representatives;
-  /** After this time by the clock of this machine, the search gives up, and the answer has no advice. */
+  /** The search tries fewer changes to end within this real time. If it does not, the answer has no advice. */
   readonly withinMs?: number;
 }
 
 /** These commands make many runs before they ask for advice, and some ask several times. */
 const VARIATIONS_MAX = 3;
+/** The share of a time limit that is planned for trials. One run only gives a rough idea of their speed. */
+const PLANNED_SHARE = 0.6;
 
 const remedyProbe = defineProbe<RemedyRequest, Answer>(
   'remedies',
   async (scenario, { seed, file = null, hazard, withinMs = Infinity, ...options }, context) => {
-    const endMs = context.nowMs() + withinMs;
+    const startMs = context.nowMs();
+    const endMs = startMs + withinMs;
     const run = await context.simulate(scenario, { seed });
     if (hazard !== undefined && run.result.answer.hazard !== hazard)
       return { ...run.result.answer, do_this: null };
+    const repeats = (PLANNED_SHARE * withinMs) / Math.max(1, context.nowMs() - startMs);
     const { allowUnmodelled = false } = scenario.source;
     const steps = addRemediesInSteps(scenario, run, {
       command: (changes, own = seed) =>
         file === null ? '' : formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled }),
       variationsMax: needsFix(run.result) ? VARIATIONS_MAX : 0,
       goal: 'damage',
+      effort: toEffort(repeats, run),
       ...options,
       onProgress: context.onProgress,
     });

@@ -53,7 +53,7 @@ describe('find', () => {
     expect(out).toMatch(/Rerun {3}npx watership find \S*weak.yaml --budget 4 --set /);
   });
 
-  test('`find` prints its findings when it is interrupted', async () => {
+  test('`find` prints and saves its findings when it is interrupted', async () => {
     let interrupt: (signal: 'SIGINT') => void = () => undefined;
     let out = '';
     let runs = 0;
@@ -69,8 +69,11 @@ describe('find', () => {
         return Promise.resolve();
       },
     };
-    expect(await watership(['find', weak], terminal)).toBe(130);
+    expect(await watership(['find', weak, '--out', inFolder('so-far')], terminal)).toBe(130);
     expect(out).toMatch(/^Found before the search was interrupted:\n1\. {2}\S.*rabbit2/);
+    expect(out).toContain('cluster-1.yaml');
+    expect(readFileSync(inFolder('so-far/cluster-1.yaml'), 'utf8')).toMatch(/^expect:[^]*lost/m);
+    expect((await perform(['test', inFolder('so-far')])).code).toBe(0);
   });
 
   test('`find --out` writes scenarios of its findings that pass `test`', async () => {

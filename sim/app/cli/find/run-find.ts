@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { BrokenRun, FeatureOptions } from '../../../core/experiments/runner.ts';
 import { describeInterruptedSearch, describeSearch } from '../../../core/features/find/document.ts';
 import { find, findInShard, type FindResult, runSearch } from '../../../core/features/find/find.ts';
+import type { FindingFile } from '../../../core/features/find/search.ts';
 import type { Weakness } from '../../../core/features/find/weaknesses.ts';
 import type { SearchHooks, SearchRequest } from '../../../core/features/find/search-plan.ts';
 import { toPrintable } from '../../../core/analysis/words/printable.ts';
@@ -26,6 +27,13 @@ type NoteListener = (note: string) => void;
 interface FindOutput extends OutputOptions {
   /** The folder for the scenarios of findings. */
   readonly out: string | null;
+  /** The files that no scenario may replace. */
+  readonly inputs: readonly string[];
+}
+
+interface Drafts {
+  /** The scenarios of the findings before they are minimised. */
+  readonly draftFiles: (() => readonly FindingFile[]) | undefined;
 }
 
 /** `readRequest` decides what the operands can name. By default, the only operand is a scenario file. */
@@ -85,44 +93,55 @@ export async function mergeFind(given: ParsedArguments, context: CommandContext)
 function readOutput({ operands, options }: ParsedArguments): FindOutput {
   const output = readOutputOptions(options);
   checkResultFile(output.report, operands);
-  return { ...output, out: readTextOption(options, 'out') };
+  return { ...output, out: readTextOption(options, 'out'), inputs: operands };
 }
 
-/** Reports broken experiments, and prints the findings so far if the user interrupts the search. */
+/** Reports broken experiments, and prints and saves the findings so far if the user interrupts the search. */
 async function callSearch<Result extends { readonly brokenRuns: readonly BrokenRun[] }>(
   search: (hooks: SearchHooks, options: FeatureOptions) => Promise<Result>,
   memoryOf: SearchHooks['memoryOf'],
   output: FindOutput,
   context: CommandContext,
-): Promise<Result> {
+): Promise<Result & Drafts> {
   const { terminal } = context;
   let known: (() => readonly Weakness[]) | undefined;
-  const hooks: SearchHooks = { memoryOf, onFindings: (findings) => void (known = findings) };
+  let draftFiles: Drafts['draftFiles'];
+  const hooks: SearchHooks = { memoryOf, onFindings: (...latest) => void ([known, draftFiles] = latest) };
   try {
     const result = await callFeature((run) => search(hooks, run), output, context);
     reportBrokenExperiments(result.brokenRuns, output.out ?? '.', context);
-    return result;
+    return { ...result, draftFiles };
   } catch (error) {
-    const found = error instanceof Interrupted && !output.json ? (known?.() ?? []) : [];
-    if (found.length > 0) printOut(terminal, describeInterruptedSearch(found));
+    if (!(error instanceof Interrupted)) throw error;
+    const files = writeFiles(() => draftFiles?.() ?? [], output);
+    const found = output.json ? [] : (known?.() ?? []);
+    if (found.length > 0) printOut(terminal, describeInterruptedSearch(found, files));
     throw error;
   }
 }
 
+/** Returns their paths. */
+function writeFiles(listFiles: () => readonly FindingFile[], { out, inputs }: FindOutput): readonly string[] {
+  if (out === null) return [];
+  return listFiles().map(
+    ({ name, text }) => writeWhole(path.join(out, `${name}.yaml`), 'editable', text, inputs).path,
+  );
+}
+
 async function presentFindings(
-  result: FindResult,
+  result: FindResult & Drafts,
   output: FindOutput,
   terminal: Terminal,
 ): Promise<ExitCode> {
   const { answer, data, internal } = result;
   const { found } = internal;
   const { name } = internal.plan;
-  const { out, report } = output;
-  const files = found.findings.map(({ file }) =>
-    file === null || out === null
-      ? null
-      : writeWhole(path.join(out, `${file.name}.yaml`), 'editable', file.text, [name]).path,
-  );
+  const { report } = output;
+  const listFiles = (): readonly FindingFile[] => {
+    const drafts = found.unfinished.includes('files') ? result.draftFiles?.() : undefined;
+    return found.findings.flatMap(({ file }, nth) => file ?? drafts?.[nth] ?? []);
+  };
+  const files = writeFiles(listFiles, { ...output, inputs: [name] });
   await present(
     {
       data,

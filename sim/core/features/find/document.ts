@@ -126,10 +126,10 @@ export function describeSearch(
 }
 
 /** Files and fixes come at the end of a search, so an interrupted one has neither. */
-export function describeInterruptedSearch(findings: readonly Weakness[]): Blocks {
+export function describeInterruptedSearch(findings: readonly Weakness[], files: readonly string[]): Blocks {
   return section(
     'Found before the search was interrupted:',
-    findings.map((each, nth) => describeWeakness(each, nth)),
+    findings.map((each, nth) => describeWeakness(each, nth, pointToFile('File', files[nth] ?? null))),
   );
 }
 

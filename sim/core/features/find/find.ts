@@ -23,7 +23,14 @@ import { formatChange, tryIfValid } from '../../fixes/edits/change.ts';
 import { answerWithRemedies } from '../../fixes/remedy-probe.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { type SearchRequest, planSearch, type SearchHooks, type SearchPlan } from './search-plan.ts';
-import { DEADLINES, explore, search, type SearchOptions, type SearchResult } from './search.ts';
+import {
+  draftUnminimisedFiles,
+  examine,
+  type Exploration,
+  explore,
+  type SearchOptions,
+  type SearchResult,
+} from './search.ts';
 import { Stage } from './stage.ts';
 import { listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
@@ -37,6 +44,8 @@ import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
 /** The work on the findings gets this share of a time budget, but rarely needs more than three minutes. */
 const FOLLOW_UP_SHARE = 0.6;
 const FOLLOW_UP_MS_MAX = 180_000;
+/** The rest of that time is for the answer and its page. */
+const WORK_SHARE = 0.95;
 /** Even the shortest budget leaves time to report a mistake in an ordinary file. */
 const READING_MS_MIN = 1_000;
 /** The seed of a scenario that names none. */
@@ -111,7 +120,7 @@ function startSearchDeadline(
   { budget }: Session,
   options?: FeatureOptions,
 ): Deadline | undefined {
-  const leftMs = budget.leftMs(toBudgetShare(plan, DEADLINES.advice));
+  const leftMs = budget.leftMs(toBudgetShare(plan, WORK_SHARE));
   return leftMs === Infinity ? undefined : startDeadline(Math.max(0, leftMs), options);
 }
 
@@ -165,14 +174,20 @@ async function* searchAndAdvise(
 ): AsyncFeature<FindResult> {
   const { scenario, name, commandWords, groups } = plan;
   const options = await buildSearchOptions(plan, hooks, session, deadline);
-  const tested = yield* guardRuns(search(getSearchedCluster(plan), options), deadline);
-  const expanded = groups === null ? tested : expandResult(groups.representatives, tested);
+  const explored = yield* guardRuns(explore(getSearchedCluster(plan), options), deadline);
   session.announce({ total: 0, status: 'testing fixes' });
-  const adviceShare = toBudgetShare(plan, DEADLINES.advice);
-  const isLate = (): boolean => options.isLate?.(DEADLINES.advice) === true;
-  const advising = findAdviceForWorst(expanded, plan, session.budget.leftMs(adviceShare));
+  // The fix for the worst finding comes first. The other work shares the time that it leaves.
+  const measureLeftMs = (): number => session.budget.leftMs(toBudgetShare(plan, WORK_SHARE));
+  const isLate = (): boolean => deadline?.hasExpired === true || measureLeftMs() <= 0;
+  const advising = findAdviceForWorst(explored, plan, measureLeftMs());
   const advice = yield* guardRuns(runUntil(guardPlanning(advising, deadline), isLate), deadline);
-  const isAdviceLate = advice === null && expanded.findings.length > 0 && isLate();
+  const isAdviceLate = advice === null && explored.findings.length > 0 && isLate();
+  const leftMs = measureLeftMs();
+  const limit = leftMs < Infinity && {
+    isLate: (share: number) => isLate() || measureLeftMs() <= (1 - share) * leftMs,
+  };
+  const tested = yield* guardRuns(examine(explored, { ...options, ...limit }), deadline);
+  const expanded = groups === null ? tested : expandResult(groups.representatives, tested);
   const found: SearchResult = isAdviceLate
     ? { ...expanded, unfinished: [...expanded.unfinished, 'advice'] }
     : expanded;
@@ -232,21 +247,22 @@ async function buildSearchOptions(
     ownFaults,
     ...(memoryOf && { memory: memoryOf(plan) }),
     // Without a finding, there is no work to keep time for.
-    isOver: () => isLate(countFindings() === 0 ? DEADLINES.advice : 0),
-    ...('ms' in plan.budget && { isLate }),
+    isOver: () => isLate(countFindings() === 0 ? WORK_SHARE : 0),
     listen: (baseline, onJournal) =>
       runWithin(
         baseline,
-        () => budget.leftMs(toBudgetShare(plan, DEADLINES.advice)),
+        () => budget.leftMs(toBudgetShare(plan, WORK_SHARE)),
         (onProgress) => simulate(baseline, { seed: baseline.seed, onJournal, onProgress }),
       ),
     onProgress: (total, findings) => {
       countFindings = () => findings.count;
       announce({ total, status: () => `${findings.count} found` });
-      onFindings?.(() =>
-        findings
-          .ranked()
-          .map((each) => (groups === null ? each : expandWeakness(groups.representatives, each))),
+      onFindings?.(
+        () =>
+          findings
+            .ranked()
+            .map((each) => (groups === null ? each : expandWeakness(groups.representatives, each))),
+        () => draftUnminimisedFiles(getSearchedCluster(plan), findings.ranked()),
       );
     },
   };
@@ -254,7 +270,7 @@ async function buildSearchOptions(
 
 /** The advice that `run` gives for a scenario with the worst failure; null if no tested fix is about that finding. */
 function* findAdviceForWorst(
-  { findings: [worst] }: SearchResult,
+  { findings: [worst] }: Exploration,
   plan: SearchPlan,
   withinMs: number,
 ): Rounds<Advice | null, unknown> {

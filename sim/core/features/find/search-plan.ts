@@ -9,6 +9,7 @@ import { didYouMean } from '../../scenario/text/suggest.ts';
 import { describeRole, isOriginator } from '../../scenario/workload-roles.ts';
 import type { Weakness } from './weaknesses.ts';
 import { type Groups, groupQueues } from '../../fixes/large-clusters/groups.ts';
+import type { FindingFile } from './search.ts';
 import type { Memory } from './memory.ts';
 import { separateOwnFaults } from './own-faults.ts';
 import type { Racks } from '../../faults/racks.ts';
@@ -56,8 +57,8 @@ export interface SearchHooks {
   readonly memoryOf?: ((plan: SearchPlan) => Memory) | undefined;
   /** True if the store has results of experiments on the whole cluster, which grouping would not match. */
   readonly resumesUngrouped?: boolean;
-  /** Called before each round with a function that returns the findings so far, the worst first. */
-  readonly onFindings?: (ranked: () => readonly Weakness[]) => void;
+  /** Called before each round with functions that return the findings so far, the worst first, and their files. */
+  readonly onFindings?: (ranked: () => readonly Weakness[], draftFiles: () => readonly FindingFile[]) => void;
 }
 
 export interface SearchPlan {

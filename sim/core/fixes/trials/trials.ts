@@ -147,6 +147,11 @@ const BUDGET = {
   perMessageMax: 150,
 };
 
+/** The effort, up to the usual one, whose trials cost about as much as so many repeats of this run. */
+export function toEffort(repeats: number, { events }: TriedRun): number {
+  return Math.min(1, (repeats * (events + BUDGET.perRun)) / BUDGET.total);
+}
+
 /** The seeds of all cases but the user's own follow from this one, so that the advice does not depend on `--seed`. */
 export const CASE_SEED = 1;
 

@@ -1,7 +1,12 @@
 /** A restart of the only node loses a message, and also fails two expectations, of which no fix can meet the first. */
 import { beforeAll, expect, test } from 'vitest';
 import { parse, simulate } from '../../../../sim/app/api/index.ts';
-import { search, type SearchResult } from '../../../../sim/core/features/find/search.ts';
+import {
+  examine,
+  explore,
+  type SearchOptions,
+  type SearchResult,
+} from '../../../../sim/core/features/find/search.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 import { runAll } from './find-in.ts';
 
@@ -16,14 +21,13 @@ expect: { outage: "< 2s", refused: 0 }
 
 let found: SearchResult;
 beforeAll(() => {
-  found = runAll(
-    search(parse(TEXT)[0]!, {
-      experiments: 4,
-      maxOutage: null,
-      duplicates: false,
-      listen: (quiet, onJournal) => simulate(quiet, { onJournal }),
-    }),
-  );
+  const options: SearchOptions = {
+    experiments: 4,
+    maxOutage: null,
+    duplicates: false,
+    listen: (quiet, onJournal) => simulate(quiet, { onJournal }),
+  };
+  found = runAll(examine(runAll(explore(parse(TEXT)[0]!, options)), options));
 });
 
 test('the minimal scenario of a loss keeps the queue, without which every message would be lost', () => {
