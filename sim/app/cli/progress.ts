@@ -21,14 +21,16 @@ export class ProgressDisplay {
   private drawnMs: number;
   private isShown = false;
 
-  /** Callers must call `end`. */
+  /** Callers must call `end`. A log gets its first line after `firstLoggedMs`. */
   constructor(
     private readonly terminal: Terminal,
     private readonly quiet: boolean,
+    firstLoggedMs = loggedMs,
   ) {
     this.isLog = !terminal.errIsTerminal;
     // On a terminal, the first line is due after `delayMs`.
-    this.drawnMs = (quiet ? 0 : terminal.nowMs()) + (this.isLog ? 0 : delayMs - redrawMs);
+    this.drawnMs =
+      (quiet ? 0 : terminal.nowMs()) + (this.isLog ? firstLoggedMs - loggedMs : delayMs - redrawMs);
     this.stop = quiet ? () => undefined : terminal.periodically(() => this.draw());
   }
 
@@ -53,6 +55,11 @@ export class ProgressDisplay {
         this.draw();
       },
     };
+  }
+
+  showText(text: string): void {
+    this.latest = () => text;
+    this.draw();
   }
 
   clear(): void {

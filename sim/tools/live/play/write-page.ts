@@ -9,20 +9,25 @@ import { LAYOUT_STYLE } from './page/style.ts';
 
 /**
  * Writes the page. `scenarios` are other scenarios to choose from. `onProgress` is called with the virtual time of
- * the first run. Throws ScenarioError if the experiment cannot be run.
+ * the first run, and `onTrial` at each step of the search for a fix. Throws ScenarioError if the experiment cannot be
+ * run.
  */
 export function renderPlay(
   experiment: PlayExperiment,
   scenarios: readonly Omit<PlayExperiment, 'seed'>[],
   version: string,
   onProgress?: (timeUs: number) => void,
+  onTrial?: (trial: number) => void,
 ): string {
   const engine = new PlayEngine(version, onProgress);
   const ran = engine.answer({ ask: 'run', number: 0, before: null, experiment });
   if (ran.kind === 'refused') throw new ScenarioError(ran.problems);
   let remedies: EngineReply;
-  do remedies = engine.answer({ ask: 'remedies', number: 0, experiment });
-  while (remedies.kind === 'trying');
+  let trial = 0;
+  do {
+    remedies = engine.answer({ ask: 'remedies', number: 0, experiment });
+    if (remedies.kind === 'trying') onTrial?.(++trial);
+  } while (remedies.kind === 'trying');
   if (ran.kind !== 'ran' || remedies.kind !== 'remedies') return fail('the engine answered another question');
   const { reasons } = remedies;
   const details = engine.answer({ ask: 'details', number: 0, experiment });

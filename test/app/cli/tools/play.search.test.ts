@@ -87,3 +87,18 @@ test('each cell of a matrix has all imported files', () => {
   expect(cells).toHaveLength(2);
   for (const { source } of cells) expect(Object.keys(source.files ?? {})).toHaveLength(2);
 });
+
+test.each([true, false])(
+  '`play` shows the progress of its search for a fix (terminal: %s)',
+  async (errIsTerminal) => {
+    let nowMs = 0;
+    const lossy = `name: lossy
+nodes: [mq]
+queues: [{ name: orders }]
+workloads: [{ name: shop, publish: { routing_key: orders, messages: 3, confirms: true, persistent: false } }]
+chaos: [{ at: 3s, kill: mq, for: 1s }]`;
+    const words = ['play', fileWith('lossy.yaml', lossy), '--out', inFolder('lossy.html')];
+    const { err } = await perform(words, { errIsTerminal, errColumns: 200, nowMs: () => (nowMs += 10_000) });
+    expect(err).toMatch(/lossy\.yaml, [^]*Testing fixes, trial \d/);
+  },
+);

@@ -17,6 +17,9 @@ import { ProgressDisplay } from '../../progress.ts';
 import { listInputFiles } from '../../../../core/inputs/scenario-files.ts';
 import { redactScenarioText, redactSource } from '../../../../core/scenario/redaction/scenario-text.ts';
 
+/** Nobody expects that writing a page takes long, so a log soon says why. */
+const FIRST_LOGGED_MS = 5_000;
+
 export async function runPlayCommand(
   { operands, options }: ParsedArguments,
   { terminal }: CommandContext,
@@ -35,11 +38,18 @@ export async function runPlayCommand(
     'result',
     file === null ? [] : listInputFiles([file], load.overrides),
   );
-  const progress = new ProgressDisplay(terminal, false);
+  const progress = new ProgressDisplay(terminal, false, FIRST_LOGGED_MS);
   try {
     const { onProgress } = progress.begin(experiment.file);
+    const onTrial = (trial: number): void => progress.showText(`Testing fixes, trial ${trial}`);
     output.write(
-      renderPlay({ ...experiment, ...stored, text, seed }, scenarios, readPackageVersion(), onProgress),
+      renderPlay(
+        { ...experiment, ...stored, text, seed },
+        scenarios,
+        readPackageVersion(),
+        onProgress,
+        onTrial,
+      ),
     );
     output.commit();
   } finally {
