@@ -18,6 +18,7 @@ import {
   type VerificationStatus,
   VerifiedSet,
 } from '../../core/features/verify/verify-runs.ts';
+import { tryIfValid } from '../../core/fixes/edits/change.ts';
 import { checkOptionTypes } from '../../core/inputs/check-arguments.ts';
 import {
   applyStrict,
@@ -91,6 +92,10 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
       options.survives,
     ),
   ).map((subject) => new VerifiedSet(subject, { seed, seeds }));
+  const ignored =
+    expect === undefined || sets.some(({ subject }) => subject.scenario.expect?.survival)
+      ? []
+      : listIgnoredSurvival(scenario, { overrides, allowUnmodelled });
   const files = sets.filter((each) => each.subject.pipe === '').map((each) => each.subject.file);
   const inputs = report === null ? [] : listInputFiles([...new Set(files)], overrides);
   checkResultFile(report, inputs);
@@ -129,13 +134,25 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     status,
     refuted: sets.some(({ isRefuted }) => isRefuted),
     message: renderTerminal(describeVerification(set, sets, { answer, rerun, report })).trimEnd(),
-    warnings: listWarnings(sets),
+    warnings: [...ignored, ...listWarnings(sets)],
     runs: sets.reduce((sum, each) => sum + each.seeds.ended + (each.seeds.survival?.runCount ?? 0), 0),
     seed: first.seed,
     failures: listFailures(set),
     answer,
     rerun,
   };
+}
+
+/** An expectation that replaces `survives` also takes away its faults, which may be the only ones. */
+function listIgnoredSurvival(...written: Parameters<typeof readSubject>): readonly string[] {
+  // The scenario's own expectations need not fit the overrides.
+  const warnings = (tryIfValid(() => readSubject(...written)) ?? []).flatMap(
+    ({ scenario: { name, expect } }) =>
+      expect?.survival
+        ? `${name}: This check ignores the scenario's "survives", so those faults did not run. Add the option { survives: ${JSON.stringify(expect.survival.scopes ?? ['any_node'])} }.`
+        : [],
+  );
+  return [...new Set(warnings)];
 }
 
 function checkOptions(options: VerifyOptions): void {

@@ -1,7 +1,7 @@
 // `watership/vitest` and `verify`: a failure explains itself, and a check that proves nothing never passes.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   defineScenario,
   loadScenario,
@@ -101,6 +101,18 @@ test('each guarantee is stricter than the one before', async () => {
   await expect(file).not.toProcessAtLeastOnce(stuck);
   await expect(file).toProcessExactlyOnce({ ...sound, ...once });
 });
+
+test.each(['toLoseNoMessages', 'toProcessAtLeastOnce', 'toProcessExactlyOnce'] as const)(
+  '%s warns if it ignores `survives`',
+  async (matcher) => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    for (const subject of [file, defineScenario({ ...expiring, expect: { survives: 'any_node' } })])
+      // oxlint-disable-next-line vitest/valid-expect -- the rule does not see a computed matcher
+      await expect(subject)[matcher]({ ...sound, ...once });
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('{ survives: ["any_node"] }')]]);
+  },
+);
 
 test('a step that never started does not satisfy `.not`', async () => {
   const options = {

@@ -10,7 +10,8 @@ import {
   describeScenarios,
   findScenarios,
 } from '../../../core/features/explain/list-scenarios.ts';
-import { describeMatches } from '../../../core/features/explain/search.ts';
+import { describeNameEntry, findNameEntries } from './names.ts';
+import { describeMatches, isCatalogWord } from '../../../core/features/explain/search.ts';
 import { listHazardScenarioPaths, isNamedAfter } from '../../../core/features/gallery/hazard-demos.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
 import { galleryOptions } from '../shared-options.ts';
@@ -52,9 +53,20 @@ export async function explainCommand(given: ParsedArguments, context: CommandCon
           ? `did you mean ${error.suggestions.join(', ')}?`
           : 'rule ids look like MIR-16, hazard ids like HAZ-8',
       );
-    printOut(terminal, describeMatches(asked.split(/\s+/), options.all === true));
+    await printMatches(asked, options.all === true, terminal);
   }
   return ExitCode.held;
+}
+
+/** A name may be an ordinary word too, such as `memory`. It may have a subject, as in `no_confirms:shop`. */
+async function printMatches(asked: string, showsAll: boolean, terminal: Terminal): Promise<void> {
+  const name = asked.replace(/:\S+$/, '');
+  const entries = await findNameEntries(name);
+  const searches = entries.length === 0 || isCatalogWord(asked);
+  printOut(terminal, [
+    entries.map(describeNameEntry),
+    searches && describeMatches(asked.split(/\s+/), showsAll),
+  ]);
 }
 
 function checkCombination(options: ParsedArguments['options']): void {

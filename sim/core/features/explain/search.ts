@@ -40,6 +40,13 @@ const ruleEntries = rules.map(({ id, title, statement }): SearchEntry => ({
   body: statement,
 }));
 
+/** True if a hazard or a rule has exactly this word, such as the name of a setting. */
+export function isCatalogWord(word: string): boolean {
+  return [...hazardEntries, ...ruleEntries].some(({ title, body }) =>
+    `${title} ${body}`.toLowerCase().replaceAll('-', '_').split(/\W/).includes(word),
+  );
+}
+
 /** Throws UsageError if nothing matches. */
 export function describeMatches(words: readonly string[], showsAll: boolean): Blocks {
   const stems = words
