@@ -27,7 +27,10 @@ export interface EditChange extends Change {
 }
 
 /** The keys of a policy that would keep it from applying to a quorum queue, such as those of mirroring. */
-export function listClassicKeys({ rabbitmq }: Scenario, { definition }: Policy): readonly string[] {
+export function listClassicKeys(
+  { rabbitmq }: Scenario,
+  { definition }: Pick<Policy, 'definition'>,
+): readonly string[] {
   const { unsupportedPolicyKeys } = getVersion(rabbitmq).defaults.queueOptions.quorum;
   return Object.keys(definition).filter((key) => unsupportedPolicyKeys.includes(key) || isMirroringKey(key));
 }

@@ -22,7 +22,7 @@ export { listScenarioCaveats, mergePodFindings, type PodFinding } from './deploy
 export { toPodFinding } from './deployment/pod-finding.ts';
 export { listResourceWarnings } from './deployment/resource-warnings.ts';
 export { canPartition } from './messaging/partitions.ts';
-export { collectSetupRisks } from './setup-risks.ts';
+export { collectSetupRisks, findSetupRisks } from './setup-risks.ts';
 export { findRule, type Risk, RULE_SET } from './catalog/index.ts';
 export { applyRules, failsByDefault, findObstacles, type SkippedRules, temper } from './registry.ts';
 export { concernCluster, concernQueues } from './rule.ts';
@@ -66,3 +66,4 @@ export {
 } from './deciding-facts.ts';
 export { listUnjudged } from './cluster/unjudged.ts';
 export { addGuesses, describeDoubted } from './messaging/guesses.ts';
+export { listPolicyLines } from './upgrade/migration.ts';

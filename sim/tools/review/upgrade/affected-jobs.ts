@@ -23,11 +23,27 @@ export function listAffectedJobs(result: RunResult, control: RunResult | null): 
       0,
     );
   return result.work.groups.filter((group) => {
-    if (rateGroup(group) === 'none' || rateGroup(group) === 'contained') return false;
+    if (!isAdverse(group)) return false;
     if (control === null || !mayBeUsual(group, result)) return true;
     const expected = (countAlike(control, group) * result.work.total) / Math.max(1, control.work.total);
     return isClearlyMore(countAlike(result, group), expected);
   });
+}
+
+function isAdverse(group: JobGroup): boolean {
+  return rateGroup(group) !== 'none' && rateGroup(group) !== 'contained';
+}
+
+export type DamageCounts = Partial<Record<NonNullable<ReturnType<typeof classifyGroup>>, number>>;
+
+/** The messages of the adverse groups, by their outcome. */
+export function countDamage(groups: readonly JobGroup[], { messages }: RunResult): DamageCounts {
+  const counts: DamageCounts = {};
+  for (const group of groups.filter(isAdverse)) {
+    const outcome = classifyGroup(group, messages);
+    if (outcome !== null) counts[outcome] = (counts[outcome] ?? 0) + group.messages;
+  }
+  return counts;
 }
 
 /** Random failures scatter by about the square root of their number. */

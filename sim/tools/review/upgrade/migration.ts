@@ -2,7 +2,7 @@
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { type Scenario, getWorkloadClients } from '../../../core/public/scenario.ts';
 import { chooseVerb, formatNounWithNames } from '../../../core/public/wording.ts';
-import type { Cluster, UpgradeObstacle } from '../rules/index.ts';
+import { type Cluster, listPolicyLines, type UpgradeObstacle } from '../rules/index.ts';
 import { formatVhostCommand, type PlannedStep } from './steps.ts';
 
 /** Names of the queues that the fixes of these obstacles migrate. */
@@ -47,6 +47,7 @@ export function planMigrationSteps(
   const vhosts = new Set(
     cluster.definitions.queues.flatMap(({ shownName, vhost }) => (migrated.has(shownName) ? vhost : [])),
   );
+  const policies = obstacles.filter(({ migrates }) => migrates !== undefined).flatMap(listPolicyLines);
   return [
     {
       to,
@@ -58,6 +59,10 @@ export function planMigrationSteps(
           (vhost) => `rabbitmqctl ${formatVhostCommand('list_queues', vhost, 'name', 'type', 'messages')}`,
         ),
         '# delete the queue, then redeclare it as durable with x-queue-type: quorum, and restore its bindings',
+        ...(policies.length === 0
+          ? []
+          : ['# a quorum queue ignores a whole policy that has keys of classic queues, so it needs its own']),
+        ...policies.map(({ text }) => text),
         '# update every client that declares the queue, then restart the publishers',
       ],
       why: 'The type of a queue cannot be changed in place. A quorum queue stays available while one of three nodes restarts, and survives the loss of a disk.',

@@ -3,7 +3,7 @@ import type { AdviceLine } from '../../../core/public/results.ts';
 import { groupBy } from '../../../core/public/utilities.ts';
 import { chooseVerb, formatCounted, formatNumber, list, listFew } from '../../../core/public/wording.ts';
 import { quoteQueues } from './migration.ts';
-import { isBlocker, type UpgradeObstacle } from '../rules/index.ts';
+import { isBlocker, listPolicyLines, type UpgradeObstacle } from '../rules/index.ts';
 import type { UpgradePlan } from './plan.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import type { UpgradeStrategy } from './strategies.ts';
@@ -29,7 +29,10 @@ export function listPrerequisites(
     ({ kind, remedy }) => `${kind} ${remedy}`,
   );
   return [
-    ...migrations.map(({ remedy, copy }) => ({ instruction: remedy, lines: [copy ?? []].flat() })),
+    ...migrations.map((each) => ({
+      instruction: each.remedy,
+      lines: [each.copy ?? [], listPolicyLines(each)].flat(),
+    })),
     ...[...others.values()].map((group) => {
       const subjects = group.map(({ subject }) => subject);
       return {

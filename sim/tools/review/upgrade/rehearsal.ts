@@ -24,7 +24,13 @@ import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
 import { measureDowntimeSeconds, type ServicePeriod, collectServicePeriods } from './service-periods.ts';
 import { listVersionChanges, toProcedure, findStep } from './steps.ts';
 import type { UpgradeStrategy } from './strategies.ts';
-import { listAffectedJobs, listLeftBehind, needsControlRun } from './affected-jobs.ts';
+import {
+  countDamage,
+  type DamageCounts,
+  listAffectedJobs,
+  listLeftBehind,
+  needsControlRun,
+} from './affected-jobs.ts';
 import { SECOND_US } from '../../../core/public/utilities.ts';
 import { redactScenarioText } from '../../../core/public/parsing.ts';
 
@@ -73,6 +79,10 @@ export interface Rehearsal {
   readonly duplicated: number;
   /** Healthy messages that ended in a queue that nobody consumes. */
   readonly parked: number;
+  /** Messages that the upgrade kept from being processed in other ways, such as `never sent`. */
+  readonly other_damage: DamageCounts;
+  /** Messages that suffer about as often without an upgrade. */
+  readonly usual_damage: DamageCounts;
   /** The jobs of the whole run, including those that suffer without an upgrade, too. */
   readonly work: WorkCounts;
   /** Names of the queues that are mirrored today and have no replica at the end. */
@@ -122,11 +132,14 @@ export const rehearsalProbe = defineProbe<UpgradeStrategy, Rehearsal>(
 
 /** `baseline` is the cluster on its old version, without faults or expectations. */
 export function prepareRehearsal(baseline: Scenario, strategy: UpgradeStrategy): PreparedRehearsal {
-  const { steps, cluster = baseline } = strategy;
+  const { steps, cluster = baseline, unmigrated } = strategy;
   const procedure = toProcedure(steps);
   const beginsUs = computeSettledUs(baseline);
   const overUs = beginsUs + procedure.lastsUs;
-  return { ...stageProcedure(cluster, procedure, beginsUs), baseline, strategy, cluster, beginsUs, overUs };
+  const staged = stageProcedure(cluster, procedure, beginsUs);
+  // What the migration breaks must not pass for the cluster's usual behaviour.
+  const { control } = unmigrated ? stageProcedure(unmigrated, { ...procedure, steps: [] }, beginsUs) : staged;
+  return { ...staged, control, baseline, strategy, cluster, beginsUs, overUs };
 }
 
 export function measureRehearsal(
@@ -159,6 +172,7 @@ export function measureRehearsal(
     ...affected.filter(({ state, reason }) => state === 'gone' || MISSING_REASONS.has(reason)),
   ];
   const parked = affected.filter(({ state }) => state === 'parked');
+  const duplicated = affected.filter(({ state }) => state === 'processed_repeatedly');
   const losses = listCauses(impacts).filter(({ outcome }) => outcome === 'lost');
   const temporary = findTemporaryQueues(cluster.workloads);
   // Jobs that reached no queue have none to judge by, but their causes name the queue that was missing.
@@ -188,8 +202,16 @@ export function measureRehearsal(
     lost_because: leftBehind.length > 0 ? 'Messages stay behind in the old cluster' : (losses[0]?.text ?? ''),
     confirmed_lost: messages.confirmed_lost,
     unconfirmed_lost: messages.unconfirmed_lost,
-    duplicated: count(affected.filter(({ state }) => state === 'processed_repeatedly')),
+    duplicated: count(duplicated),
     parked: count(parked),
+    other_damage: countDamage(
+      affected.filter((group) => ![...missing, ...parked, ...duplicated].includes(group)),
+      result,
+    ),
+    usual_damage: countDamage(
+      result.work.groups.filter((group) => !affected.includes(group) && !leftBehind.includes(group)),
+      result,
+    ),
     work,
     without_replica: strategy.withoutReplica,
     longest_wait: findLongestClientWait(result),

@@ -32,6 +32,8 @@ export interface UpgradeStrategy {
    * move to a second cluster, or `never`.
    */
   readonly migration?: 'before' | 'during' | 'never';
+  /** The cluster of today, if the rehearsal starts after a migration. */
+  readonly unmigrated?: Scenario | undefined;
   /** The change to clients that the strategy relies on, as an instruction. */
   readonly clientChange?: string;
   /** Names of the queues that are mirrored today and have no replica at the end. */
@@ -68,7 +70,7 @@ export function listStrategies(
       const classic = new Set(selectStillClassic(mirrored, outline.cluster ?? baseline));
       return {
         ...outline,
-        ...(migrated.size > 0 && { migration }),
+        ...(migrated.size > 0 && { migration, unmigrated: migration === 'before' ? unmigrated : undefined }),
         withoutReplica: mirrored.filter(
           (name) => migration === 'never' || !migrated.has(name) || classic.has(name),
         ),

@@ -7,6 +7,7 @@ import {
   formatSeconds,
   list,
 } from '../../../core/public/wording.ts';
+import type { DamageCounts } from './affected-jobs.ts';
 import { describeCostWithout, listPrerequisites, describeReplicaLoss } from './prerequisites.ts';
 import { formatObstacle, isBlocker } from '../rules/index.ts';
 import { hasPublisher, type UpgradePlan } from './plan.ts';
@@ -29,7 +30,8 @@ export function decideVerdict(
 ): UpgradeConclusion {
   const route = `${describeUpgradePath(plan, strategy)}, ${strategy.how}`;
   const exposed = describeReplicaLoss({ without_replica: strategy.withoutReplica });
-  const price = exposed === '' ? '' : ` ${capitalise(exposed)}.`;
+  const other = trial?.works === false ? describeOtherDamage(trial) : '';
+  const price = other + (exposed === '' ? '' : ` ${capitalise(exposed)}.`);
   const verdict =
     trial === null || trial.works
       ? describeFeasible(plan, strategy, trial, trials)
@@ -51,7 +53,7 @@ function describeFeasible(
   const result =
     trial === null
       ? ''
-      : ` With ${needs === 1 ? 'the change' : 'the changes'}, the upgrade works ${strategy.how}.${describeLoss(plan, trial)}`;
+      : ` With ${needs === 1 ? 'the change' : 'the changes'}, the upgrade works ${strategy.how}.${describeDamage(plan, trial)}`;
   const changes = `needs ${formatCounted(needs, 'change')}.${without}${result}`;
   const withChanges = {
     what_happened: `The upgrade to ${to} ${changes}`,
@@ -84,8 +86,8 @@ function describeFeasible(
     ...(needs > 0
       ? withChanges
       : {
-          what_happened: `The upgrade to ${to} works ${strategy.how}.${describeLoss(plan, trial)}${without}`,
-          in_short: `${describeUpgradePath(plan, strategy)}, ${strategy.how}.${describeLoss(plan, trial)}${without}`,
+          what_happened: `The upgrade to ${to} works ${strategy.how}.${describeDamage(plan, trial)}${without}`,
+          in_short: `${describeUpgradePath(plan, strategy)}, ${strategy.how}.${describeDamage(plan, trial)}${without}`,
         }),
     ...noMetrics,
     why: obstacle === undefined ? describeDowntime(trial) : formatObstacle(obstacle),
@@ -142,12 +144,32 @@ function describeUpgradePath({ from, to, series }: UpgradePlan, strategy: Upgrad
   return series.length > 2 ? `${from} to ${to} in ${series.length} upgrades` : [from, ...series].join(' to ');
 }
 
-/** What a working strategy still loses, with a leading space. Without a publisher there is nothing to claim. */
-function describeLoss(
-  { baseline }: UpgradePlan,
-  { lost, lost_with_clients: withClients }: Rehearsal,
-): string {
-  if (lost === 0) return hasPublisher(baseline) ? ' Nothing was lost.' : '';
+/** What a working strategy still costs, with a leading space. Without a publisher there is nothing to claim. */
+function describeDamage({ baseline }: UpgradePlan, trial: Rehearsal): string {
+  if (!hasPublisher(baseline) && trial.lost === 0) return '';
+  const isLossless = trial.usual_damage.dropped === undefined;
+  const nothing = isLossless ? ' Nothing was lost.' : ' The upgrade itself lost nothing.';
+  return (trial.lost === 0 ? nothing : describeLoss(trial)) + describeOtherDamage(trial);
+}
+
+const OF_CALLS: Readonly<Record<string, string>> = { 'timed out': 'timed out', 'failed calls': 'failed' };
+
+/** What the rehearsal shows besides loss and duplicates, with a leading space. */
+function describeOtherDamage({ other_damage: other, usual_damage: usual, lost, parked }: Rehearsal): string {
+  const describe = (counts: DamageCounts, ending: string): string => {
+    const parts = Object.entries(counts).map(([outcome, count]) =>
+      outcome in OF_CALLS
+        ? `${formatCounted(count, 'call')} ${OF_CALLS[outcome]}`
+        : `${formatCounted(count, 'message was', 'messages were')} ${outcome}`,
+    );
+    return parts.length === 0 ? '' : ` ${list(parts)}${ending}.`;
+  };
+  // Without a loss, parked messages are the headline.
+  const own = { ...(lost > 0 && parked > 0 && { parked }), ...other };
+  return describe(own, '') + describe(usual, ', which also happens without an upgrade');
+}
+
+function describeLoss({ lost, lost_with_clients: withClients }: Rehearsal): string {
   const were = lost === 1 ? 'was' : 'were';
   const messages = `${formatCounted(lost, 'message')} ${were} lost`;
   if (lost === withClients) return ` ${messages} from exclusive or auto-delete queues.`;

@@ -3,6 +3,7 @@ import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { buildAnswer, type UpgradeAnswer } from '../../../../sim/tools/review/upgrade/answer.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/cluster/from-scenario.ts';
+import { needsControlRun } from '../../../../sim/tools/review/upgrade/affected-jobs.ts';
 import { planUpgrade } from '../../../../sim/tools/review/upgrade/plan.ts';
 import { measureRehearsal, prepareRehearsal } from '../../../../sim/tools/review/upgrade/rehearsal.ts';
 import { listNodeUptimes } from '../../../../sim/core/adapters/measurements/node-uptimes.ts';
@@ -49,7 +50,8 @@ export function upgraded(
     .map((strategy) => prepareRehearsal(plan.baseline, strategy))
     .map((trial) => {
       const run = simulate(trial.scenario);
-      return measureRehearsal(trial, run, listNodeUptimes(run));
+      const control = needsControlRun(run.result) ? simulate(trial.control).result : null;
+      return measureRehearsal(trial, run, listNodeUptimes(run), control);
     });
   return buildAnswer(plan, trials);
 }

@@ -1,12 +1,16 @@
 /** Which classic queues can become quorum queues, and the changes that do it. */
 import type { Change } from '../../../../core/public/fixes.ts';
 import { listRefusedArguments, toQuorumArguments } from '../../../../core/public/rabbitmq.ts';
+import { type AdviceLine, buildAdviceLines } from '../../../../core/public/results.ts';
 import { getVersion } from '../../../../core/public/versions.ts';
 import { type Scenario, getWorkloadClients } from '../../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
 import { chooseVerb, formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { QueueDefinition } from '../cluster/definitions.ts';
 import { type HopObstacle, toQueuePath } from './obstacle.ts';
+import { planQuorumPolicies } from './quorum-policies.ts';
+
+const NEW_POLICY = 'policies.+';
 
 const withGlobalPrefetch = new WeakMap<Scenario, ReadonlySet<string>>();
 
@@ -32,12 +36,20 @@ export function planMigration(
   const dropped = [...new Set(queues.flatMap((queue) => listRefusedArguments(queue.arguments, version)))];
   const without = dropped.length === 0 ? '' : ` without ${dropped.join(' or ')}`;
   const names = [...new Set(queues.map(({ shownName }) => shownName))];
+  const policies = planQuorumPolicies(queues, scenario).map((value) => ({ path: NEW_POLICY, value }));
+  const withPolicy =
+    policies.length === 0 ? '' : ', with a copy of the policy that leaves out the keys of classic queues';
   return {
-    remedy: `migrate ${formatNounWithNames('queue', names)} to ${chooseVerb(names, 'a quorum queue', 'quorum queues')}${without}`,
+    remedy: `migrate ${formatNounWithNames('queue', names)} to ${chooseVerb(names, 'a quorum queue', 'quorum queues')}${without}${withPolicy}`,
     copy: { place: 'queue', text: 'x-queue-type: quorum' },
-    changes: queues.flatMap((queue) => asQuorumQueue(queue, scenario)),
+    changes: [...queues.flatMap((queue) => asQuorumQueue(queue, scenario)), ...policies],
     migrates: names,
   };
+}
+
+/** The commands that set the policies of a migration. */
+export function listPolicyLines({ changes = [] }: Pick<HopObstacle, 'changes'>): readonly AdviceLine[] {
+  return buildAdviceLines(changes.filter(({ path }) => path === NEW_POLICY));
 }
 
 function asQuorumQueue(queue: QueueDefinition, { topology, rabbitmq }: Scenario): readonly Change[] {
