@@ -1,15 +1,16 @@
 /** Completes a generated scenario with its expectations. What only a guess could fail is left unchecked, and named. */
 import { predictFlows } from '../../../core/public/experiments.ts';
 import { listUnusedBindings, nameBinding } from '../../../core/public/files.ts';
+import { reread, tryIfValid } from '../../../core/public/fixes.ts';
 import { formatFlowValue, formatKey } from '../../../core/public/language.ts';
 import type { DataMap } from '../../../core/public/parsing.ts';
 import { BindingGraph, type Scenario } from '../../../core/public/scenario.ts';
 import { groupBy } from '../../../core/public/utilities.ts';
 import { getVersion } from '../../../core/public/versions.ts';
-import { formatCheck } from '../readers/cluster/write-scenario.ts';
+import { COLUMNS_OF_QUEUE_TYPE } from '../readers/cluster/write-scenario.ts';
 import type { ClusterFacts } from '../readers/management/facts.ts';
 import { formatScenarioData } from '../readers/management/format-scenario-data.ts';
-import { knows, type ModelledCluster } from '../rules/index.ts';
+import { findSetupRisks, knows, type ModelledCluster } from '../rules/index.ts';
 import { type CheckText, writeCheckText } from './check-text.ts';
 
 interface FirstCheck extends Omit<CheckText, 'scenario'> {
@@ -18,6 +19,14 @@ interface FirstCheck extends Omit<CheckText, 'scenario'> {
 }
 
 const MAY_STAY_PARTITIONED = { ends: ['healthy', 'partitioned'] };
+/** A consumer's crash costs the same with every type of queue. */
+const WITH_ANY_QUEUE_TYPE = {
+  outage: 'any',
+  not_recovered: 'any',
+  consumer_crash: Object.fromEntries(
+    [...COLUMNS_OF_QUEUE_TYPE, 'not_recovered'].map((column) => [column, 0]),
+  ),
+};
 
 export function writeFirstCheck(cluster: ModelledCluster, out: string | undefined): FirstCheck {
   const { model, runtime, deployment } = cluster;
@@ -28,18 +37,26 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
       unchecked: [],
     };
   const files = deployment!.scenario!;
-  const missing = files.withholdsChecks ? null : findMissingFact(cluster);
+  const missing = findMissingFact(cluster);
   const isStrategyGuessed = missing !== null;
   const { text, scenario, freshness } = writeCheckText(files, model.load(), out, isStrategyGuessed);
   const idle = new Set(listUnusedBindings(scenario, new BindingGraph(scenario)).map(nameBinding));
+  const risks = [
+    ...new Set([
+      ...(isStrategyGuessed ? ['partition_handling'] : []),
+      ...(files.withholdsChecks ? listRisksOfQueueType(scenario) : []),
+    ]),
+  ];
+  const underFaults = {
+    ...(files.withholdsChecks && WITH_ANY_QUEUE_TYPE),
+    ...(isStrategyGuessed && { freeze: MAY_STAY_PARTITIONED, isolate: MAY_STAY_PARTITIONED }),
+  };
   const allow = {
-    ...(isStrategyGuessed && { risk: 'partition_handling' }),
+    ...(risks.length > 0 && { risk: risks.length === 1 ? risks[0]! : risks }),
     ...(idle.size > 0 && { idle_binding: [...idle] }),
   };
   const waivers = {
-    ...(isStrategyGuessed && {
-      under_faults: { freeze: MAY_STAY_PARTITIONED, isolate: MAY_STAY_PARTITIONED },
-    }),
+    ...(Object.keys(underFaults).length > 0 && { under_faults: underFaults }),
     ...(Object.keys(allow).length > 0 && { allow }),
   };
   return {
@@ -51,6 +68,19 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
       idle.size > 0 && 'that the bindings under allow.idle_binding work: they get no messages',
     ].filter((entry) => entry !== false),
   };
+}
+
+/** The risks that fail `survives`, but would not if the queues without a type were quorum queues. */
+function listRisksOfQueueType(scenario: Scenario): readonly string[] {
+  const listRisks = (each: Scenario): readonly string[] =>
+    findSetupRisks(each)
+      .risks.flatMap(({ failsSurvives, gaps }) => (failsSurvives ? gaps : []))
+      .flatMap(({ kind, subject }) => (kind === 'risk' ? subject : []));
+  const changes = scenario.topology.queues.flatMap((queue, nth) =>
+    'x-queue-type' in queue.arguments ? [] : { path: `queues.${nth}.type`, value: 'quorum' },
+  );
+  const remaining = new Set(listRisks(tryIfValid(() => reread(scenario, changes)) ?? scenario));
+  return listRisks(scenario).filter((risk) => !remaining.has(risk));
 }
 
 /** What has to be known before the strategy `ignore` gets a verdict; null if nothing, or if the cluster has another. */
@@ -69,21 +99,22 @@ function findMissingFact(cluster: ModelledCluster): 'strategy' | 'version' | nul
 }
 
 /** More lines for `expect`, with which the text ends. */
-function writeFurtherChecks(scenario: Scenario, waivers: DataMap = {}, areWithheld = false): string {
+function writeFurtherChecks(scenario: Scenario, waivers: DataMap = {}, areTypesGuessed = false): string {
   const flows = Object.entries(predictFlows(scenario) ?? {});
   const waived = Object.entries(waivers).map(
     ([key, value]) => `${key}: ${formatFlowValue(value)} # see "assumed"`,
   );
-  const lines = [
-    ...(flows.length === 0
-      ? []
-      : ['receives: # the routing keys of which each consumer must get every message']),
+  const receives = [
+    'receives: # the routing keys of which each consumer must get every message',
     ...flows.map(([consumer, keys]) => `  ${formatKey(consumer)} ${formatFlowValue(keys)}`),
+  ];
+  const lines = [
+    ...(flows.length === 0 ? [] : receives.map((line) => (areTypesGuessed ? `# ${line}` : line))),
     `# Also kills, powers off, freezes and isolates each node in turn. To run only the steps above, remove ${waived.length > 0 ? 'these lines' : 'this line'}:`,
     'survives: any_node',
     ...waived,
   ];
-  return lines.map((line) => `${formatCheck(line, areWithheld)}\n`).join('');
+  return lines.map((line) => `  ${line}\n`).join('');
 }
 
 /** The first fault to try is the loss of the node that leads the most queues. */

@@ -59,7 +59,7 @@ export function listAssumed(cluster: ModelledCluster): readonly string[] {
   const unmodelled = findUnmodelledSeries(cluster);
   return [
     ...(withholdsChecks
-      ? ['that messages are safe: their checks are off until the queue types are known']
+      ? ['that messages survive the failure of a node: that check is off until the queue types are known']
       : []),
     // Every run names a series that was never compared.
     ...(unmodelled === null || isUncompared(unmodelled)

@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { parseScenario, simulate } from '../../../../sim/app/api/index.ts';
 import { check } from '../../../../sim/tools/review/check/check.ts';
 import { init } from '../../../../sim/tools/review/init/init.ts';
 import { upgrade } from '../../../../sim/tools/review/upgrade/upgrade.ts';
@@ -405,4 +406,35 @@ test('the policy of a README is a guess, and yields to that of a script', async 
   expect(assumed).toContain('README.md:2) was run');
   const scripted = await generate({ ...files, 'setup.sh': command('scripted') });
   expect(scripted.written.policies).toMatchObject([{ name: 'scripted' }]);
+});
+
+const useNest = (options: string): Files => ({
+  'main.ts': `NestFactory.createMicroservice(App, { transport: Transport.RMQ, options: { queue: 'tiles', ${options} } });`,
+});
+
+test.each([
+  ['', {}],
+  ['queueOptions: { durable: true }', {}],
+  [
+    "queueOptions: { messageTtl: 900000, arguments: { 'x-queue-type': 'quorum' } }",
+    { 'x-message-ttl': 900_000, 'x-queue-type': 'quorum' },
+  ],
+])('the queue of a NestJS server with the options {%s} is known', async (options, table) => {
+  const { written, assumed, scenario } = await generate({ ...deploy(), ...useNest(options) });
+  expect(assumed).not.toMatch(/type|properties/);
+  expect(written.expect.guarantee).toBe('at_least_once');
+  const loaded = parseScenario(scenario, { set: { chaos: [] } });
+  expect(loaded.topology.queues[0]!.arguments).toEqual(table);
+  expect(simulate(loaded).result.verdict).toBe('passed');
+});
+
+test.each([
+  '...rest',
+  'queueOptions: load()',
+  'queueOptions: { ...rest }',
+  'queueOptions: { arguments: load() }',
+])('the type of its queue is a guess with %s', async (options) => {
+  expect((await generate({ ...deploy(), ...useNest(options) })).assumed).toContain(
+    'until the queue types are known',
+  );
 });

@@ -1,7 +1,7 @@
 /** Finds out what a call passes, through variables, option objects and builders. */
 import type { AppQueue } from '../application-facts.ts';
 import type { Construction, Expression } from './expressions.ts';
-import { type Meaning, SPELLINGS } from './libraries.ts';
+import { type ClientLibrary, type Meaning, SPELLINGS } from './libraries.ts';
 import type { SourceFile } from './source-file.ts';
 
 /** Named values. If it is open, an absent one may still be set somewhere. */
@@ -93,6 +93,19 @@ function readChange(source: SourceFile, { name, positional }: Construction): Fie
   return key.kind === 'literal'
     ? { fields: new Map([[String(key.value), second]]), isOpen: false }
     : ANY_FIELDS;
+}
+
+/** The `arguments` of a declaration, with those that a library derives from options such as `messageTtl`. */
+export function addArgumentOptions(
+  table: FieldSet,
+  given: FieldSet,
+  { argumentOptions = {} }: ClientLibrary,
+): FieldSet {
+  const options = Object.entries(argumentOptions).flatMap(([option, key]) => {
+    const value = given.fields.get(option);
+    return value === undefined ? [] : [[key, value] as const];
+  });
+  return mergeFields(table, { fields: new Map(options), isOpen: given.isOpen });
 }
 
 /** The type of a queue may be literal, although another of its arguments is not. */

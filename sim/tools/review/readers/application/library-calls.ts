@@ -9,7 +9,15 @@ import type {
   QueueName,
   Stated,
 } from '../application-facts.ts';
-import { type FieldSet, findField, mergeFields, nameArguments, readFields, readTable } from './arguments.ts';
+import {
+  addArgumentOptions,
+  type FieldSet,
+  findField,
+  mergeFields,
+  nameArguments,
+  readFields,
+  readTable,
+} from './arguments.ts';
 import type { MissingEvidence } from '../value-origin.ts';
 import type { Codebase } from './codebase.ts';
 import { exempt } from './exemptions.ts';
@@ -175,14 +183,11 @@ class CallReader {
     return this.select('declare')
       .filter((each) => !this.isTemporary(each) && this.readFlag(each, 'passive', 'durable')?.value !== true)
       .map((each) => {
-        const options = Object.entries(this.library.argumentOptions ?? {}).flatMap(([option, key]) => {
-          const value = each.given.fields.get(option);
-          return value === undefined ? [] : [[key, value] as const];
-        });
-        const table = mergeFields(this.readFields(findField(each.given, 'arguments')), {
-          fields: new Map(options),
-          isOpen: each.given.isOpen,
-        });
+        const table = addArgumentOptions(
+          this.readFields(findField(each.given, 'arguments')),
+          each.given,
+          this.library,
+        );
         const name = this.readName(each, 'queue');
         const durable = this.readFlag(each, 'durable', 'durable');
         const isPerClient = !name.isLiteral && durable?.value === false && table.fields.has('x-expires');

@@ -104,7 +104,7 @@ export interface FirstScenario {
   readonly queueUses: readonly QueueUse[];
   /** The definitions, or their keys, that became comments because the broker or the simulator refuses them. */
   readonly refusedParts: readonly string[];
-  /** True if all its classic queues are guesses. It then expects nothing of messages, which only these could fail. */
+  /** True if all its classic queues are guesses. It then does not check what the failure of a node costs. */
   readonly withholdsChecks: boolean;
 }
 
@@ -489,17 +489,18 @@ const OPEN_ENDING = [
   '  ends: [healthy, partitioned]',
 ];
 
-const MESSAGE_CHECKS = [
-  'strict: true # whatever is not named here must be zero, and a run that proves nothing fails',
-  'guarantee: at_least_once # every message is processed, unless its publisher was told that it failed',
-  '# Replace "any" with your limits, such as "< 50", or "< 30s" for the outage:',
-  ...['unconfirmed', 'refused', 'duplicates', 'outage'].map((column) => `${column}: any`),
-];
+/** What the failure of a node does to messages, depending on the type of their queue. */
+export const COLUMNS_OF_QUEUE_TYPE = ['lost', 'dropped', 'unroutable', 'stuck'];
 
-/** A line under `expect`. */
-export function formatCheck(line: string, isWithheld: boolean): string {
-  return `  ${isWithheld ? '# ' : ''}${line}`;
-}
+const liftLimit = (column: string): string => `  ${column}: any`;
+
+const GUARANTEE =
+  '  guarantee: at_least_once # every message is processed, unless its publisher was told that it failed';
+const WITHHELD_GUARANTEE = [
+  '  # What the failure of a node costs depends on the queue types, which are guessed. Once they are yours, replace',
+  '  # these four lines with "guarantee: at_least_once", and remove under_faults and the allowed risks below:',
+  ...COLUMNS_OF_QUEUE_TYPE.map(liftLimit),
+];
 
 function formatFooter(
   nodes: readonly string[],
@@ -519,9 +520,9 @@ function formatFooter(
     '',
     'expect:',
     ...(isStrategyGuessed ? OPEN_ENDING : [HEALTHY_ENDING]),
-    ...(withholdsChecks
-      ? ['  # A queue of a guessed type could fail these checks. Correct its type, then enable them:']
-      : []),
-    ...MESSAGE_CHECKS.map((line) => formatCheck(line, withholdsChecks)),
+    '  strict: true # whatever is not named here must be zero, and a run that proves nothing fails',
+    ...(withholdsChecks ? WITHHELD_GUARANTEE : [GUARANTEE]),
+    '  # Replace "any" with your limits, such as "< 50", or "< 30s" for the outage:',
+    ...['unconfirmed', 'refused', 'duplicates', 'outage'].map(liftLimit),
   ];
 }

@@ -1,16 +1,18 @@
 /** Reads the options of NestJS's RabbitMQ transport, and the handlers of @golevelup/nestjs-rabbitmq. */
 import { getFrameworkSettings } from '../../../../../core/public/rabbitmq.ts';
 import type { Application, AppQueue, QueueName, Stated } from '../../application-facts.ts';
-import { type FieldSet, readFields } from '../arguments.ts';
+import { addArgumentOptions, type FieldSet, readFields, readTable } from '../arguments.ts';
 import type { Codebase } from '../codebase.ts';
 import { exempt } from '../exemptions.ts';
 import type { Construction, Expression } from '../expressions.ts';
+import { CLIENT_LIBRARIES } from '../libraries.ts';
 import { toQueueName } from '../library-calls.ts';
 import type { SourceFile } from '../source-file.ts';
 import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
 
 const nestjs = getFrameworkSettings('nestjs');
 const golevelup = getFrameworkSettings('golevelup');
+const amqplib = CLIENT_LIBRARIES.find(({ name }) => name === 'amqplib')!;
 const SERVER = /\b(?:createMicroservice|connectMicroservice)\b/;
 const CLIENT = /\b(?:ClientsModule|ClientProxyFactory|Client)\b/;
 /** Sockets and event emitters have a method of the same name. */
@@ -91,12 +93,24 @@ function readTransport(source: SourceFile, transport: Construction, codebase: Co
     return stateSetting(nestjs, lines, { key, safe, interpret, defaultAt })[0] ?? null;
   };
   const name = readQueueName(source, options);
+  // NestJS passes these options on to amqplib.
+  const declared = readOptions(source, options.fields.get('queueOptions'));
+  const table = addArgumentOptions(readOptions(source, declared.fields.get('arguments')), declared, amqplib);
+  const stateFlag = (key: 'durable' | 'autoDelete', usual: boolean): Stated<boolean> | null =>
+    declared.fields.has(key) || declared.isOpen || options.isOpen
+      ? state(`queueOptions.${key}`, usual, Boolean, false)
+      : {
+          value: usual,
+          location,
+          evidence: `Nothing sets queueOptions.${key}, which is ${usual} by default.`,
+          advice: nestjs.write(`queueOptions.${key}`, usual),
+        };
   const queue: AppQueue = {
     name,
     location,
-    durable: state('queueOptions.durable', true, Boolean, !options.fields.has('queueOptions')),
-    autoDelete: state('queueOptions.autoDelete', false, Boolean, false),
-    arguments: null,
+    durable: stateFlag('durable', true),
+    autoDelete: stateFlag('autoDelete', false),
+    ...readTable(source, { ...table, isOpen: table.isOpen || options.isOpen }),
   };
   const client = { name: source.file, location, queue: name };
   const noAck = state('noAck', false, Boolean, true);
