@@ -66,8 +66,11 @@ function listTraits(workload: Workload): Partial<WorkloadRole> {
       return { publishes: workload, originates: true };
     case 'consume':
       return subscribe(workload);
-    case 'service':
-      return { ...subscribe(workload), publishes: workload.publish };
+    case 'service': {
+      // Outputs and copies of failed messages share a channel, so either setting confirms both.
+      const confirms = workload.publish.confirms || workload.confirms === true;
+      return { ...subscribe(workload), publishes: { ...workload.publish, confirms } };
+    }
     case 'get': {
       const { queue, ack, everyUs } = workload;
       return { consumes: [queue], intake: { ack, prefetch: 0, pace: { everyUs } } };

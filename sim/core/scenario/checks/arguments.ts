@@ -363,6 +363,12 @@ export function checkPolicyDefinition(at: Checker, definition: FieldTable): Fiel
   return params === undefined ? definition : { ...definition, 'ha-params': params };
 }
 
+/** `ha-params` belongs to its `ha-mode`, and a policy can name its upstreams in only one way. */
+export function decidesPolicyKey(definition: FieldTable, key: string): boolean {
+  const groups: readonly (readonly string[])[] = [['ha-mode', 'ha-params'], FEDERATION_KEYS];
+  return (groups.find((keys) => keys.includes(key)) ?? [key]).some((each) => each in definition);
+}
+
 /** Checks the definition of an operator policy, which has fewer keys than a user's. */
 export function checkOperatorDefinition(at: Checker, definition: FieldTable): FieldTable {
   // Scenarios for older releases may have these two keys as well.

@@ -2,6 +2,7 @@
  * Notes on policies that are not in force although the scenario seems to want them, and on operator policies that set
  * other values than the policies of users.
  */
+import { decidesPolicyKey } from '../../../scenario/checks/arguments.ts';
 import { toPlainName } from '../../../../model/world/records/resource-name.ts';
 import { type Declarations, collectDeclarations, type DeclaredQueue } from '../../../scenario/declared.ts';
 import type { FieldTable, FieldValue, Policy, Scenario } from '../../../scenario/model.ts';
@@ -122,7 +123,9 @@ function noteOverridden(policy: Policy, met: readonly PolicyMatch[]): readonly N
 /** Keys that the policy defines and the queue would accept, but that the policy in force does not define. */
 function listMissedKeys({ definition }: Policy, { keysRefused, inForce }: PolicyMatch): readonly string[] {
   const defined = inForce?.definition ?? {};
-  return Object.keys(definition).filter((key) => !keysRefused.includes(key) && !(key in defined));
+  return Object.keys(definition).filter(
+    (key) => !keysRefused.includes(key) && !decidesPolicyKey(defined, key),
+  );
 }
 
 function listNames(queues: readonly { readonly name: string }[]): readonly string[] {

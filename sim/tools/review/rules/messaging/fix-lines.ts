@@ -34,8 +34,10 @@ export function buildSettingLines(
   if (entries.some(([key, value]) => resolved[key] !== value))
     return entries.map(([key, value]) => ({ place: 'queue', text: `x-${key}: ${formatFlowValue(value)}` }));
   const sharePolicy = queues.every((queue) => queue.policy?.name === policy?.name);
-
-  if (!isRunning(cluster) || !sharePolicy || (policy === null && queues.length > COMMANDS_MAX))
+  // The mirrors may come from an operator policy, and a policy without ha-mode takes no other key of mirroring.
+  const lacksMode =
+    entries.some(([key]) => key.startsWith('ha-')) && !('ha-mode' in { ...policy?.definition, ...keys });
+  if (!isRunning(cluster) || !sharePolicy || lacksMode || (policy === null && queues.length > COMMANDS_MAX))
     return entries.map(([key, value]) => ({ place: 'policy', text: `${key}: ${formatFlowValue(value)}` }));
   const row = {
     ...(vhost !== '/' && { vhost }),
