@@ -32,7 +32,7 @@ import {
   type SearchResult,
 } from './search.ts';
 import { Stage } from './stage.ts';
-import { listGaps } from './wording.ts';
+import { impactWords, listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
 import { createSkippedFinding, type Finding } from '../../analysis/result/finding.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
@@ -278,6 +278,9 @@ function* findAdviceForWorst(
   const cluster = getSearchedCluster(plan);
   const scenario = tryIfValid(() => reread(cluster, new Stage(cluster, []).changesFor(worst.placed)));
   if (scenario === null) return null;
+  const { kind, hazard, messages } = worst.impact;
+  // What a subscriber misses has no hazard in a finding, although the run may name one.
+  const isMissingWork = hazard === '' && messages > 0 && impactWords[kind].severity === 'critical';
   const { do_this: advice } = yield* answerWithRemedies(scenario, {
     seed: cluster.seed,
     // The file has clients that the smaller cluster lacks, so no command repeats a trial on representatives.
@@ -285,7 +288,7 @@ function* findAdviceForWorst(
     onlyPrevention: true,
     ...(withinMs < Infinity && { withinMs }),
     // A finding can be a lesser effect of its experiment, and the advice of a run is about its headline.
-    hazard: worst.impact.hazard,
+    ...(!isMissingWork && { hazard }),
   });
   return advice?.checks?.length ? advice : null;
 }

@@ -130,3 +130,20 @@ test('runs on workers are abandoned when the time is up', async () => {
   expect({ complete, brokenRuns }).toEqual({ complete: false, brokenRuns: [] });
   expect(answer.what_happened).toContain('No fault was tested');
 });
+
+test('the fix comes before the other work, also for what only one of two subscribers misses', async () => {
+  const { answer, internal } = await findInTime(`name: fanout
+rabbitmq: "4.2"
+nodes: [mq]
+exchanges: [{ name: events, type: fanout }]
+queues: [{ name: orders }, { name: audit }]
+bindings: [{ source: events, destination: orders }, { source: events, destination: audit }]
+workloads:
+  - { name: shop, publish: { exchange: events, messages: 3, confirms: true, persistent: false } }
+  - { name: desk, consume: { queue: orders } }
+  - { name: clerk, consume: { queue: audit, start: 8s } }
+chaos: [{ at: 3s, kill: mq, for: 1s }]`);
+  expect(internal.found.findings[0]!.impact.kind).toBe('lost_unprocessed');
+  expect(internal.found.unfinished).toContain('files');
+  expect(answer.do_this?.sentence).toContain('persistent');
+});
