@@ -36,6 +36,7 @@ export {
   describeRole,
   hasUnconfirmedCopies,
   isFinalConsumer,
+  isForwarder,
   isFireAndForget,
   isOriginator,
   isPublisher,

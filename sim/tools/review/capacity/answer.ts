@@ -1,10 +1,13 @@
 /** The answer of `watership capacity`. */
 import { type Advice, type Answer, createAnswer, collectAssumed } from '../../../core/public/results.ts';
+import { computeNodeSizes } from '../../../core/public/scenario.ts';
 import {
   capitalise,
   chooseVerb,
   formatCounted,
   formatNounWithNames,
+  list,
+  quote,
   quoteFew,
 } from '../../../core/public/wording.ts';
 import { buildAdvice, needsSentence, buildTable } from './advice.ts';
@@ -135,7 +138,7 @@ function adviseRoomAtRest({ resource, kind }: ReachedLimit): Advice {
 function buildNoAnswer(assessment: Assessment): CapacityAnswer {
   const { setup, inflows } = assessment;
   const names = inflows.map(({ queue }) => queue);
-  let why = `Only ${quoteFew(names, 'queues')} ${chooseVerb(names, 'receives', 'receive')} messages. A stream grows whether or not it is read, and an exclusive or auto-delete queue is deleted with its consumers.`;
+  let why = `Only ${quoteFew(names, 'queues')} ${chooseVerb(names, 'receives', 'receive')} messages from publishers. A stream grows whether or not it is read, and an exclusive or auto-delete queue is deleted with its consumers.`;
   let advice = "To size a stream, run the scenario with --details, and read its nodes' disk usage.";
   if (setup.publishers.length === 0) {
     why = 'No publisher has a steady rate.';
@@ -145,7 +148,10 @@ function buildNoAnswer(assessment: Assessment): CapacityAnswer {
     advice = 'Run the scenario to see why.';
   }
   const verdict = 'Not checked';
-  const sentence = 'No backlog builds up, so there is nothing to forecast.';
+  const sentence =
+    setup.outputs.size > 0 && inflows.length > 0
+      ? 'The publishers build no backlog, and what services pass on was not forecast.'
+      : 'No backlog builds up, so there is nothing to forecast.';
   const answer = createAnswer({
     verdict,
     gravity: RATINGS[verdict],
@@ -274,6 +280,8 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
   }
   if (short !== null) return short;
   if (reachedLimits[0] !== undefined) return buildHeadline(reachedLimits[0], 'Possible', outage);
+  const overflow = describeOverflow(assessment, outage);
+  if (overflow !== null) return { verdict: 'Possible', sentence: `${survives}, but ${overflow}.`, why };
   const greedy = findGreedyConsumers(assessment, outage);
   if (greedy.length === 0) return { verdict: 'Survives', sentence: `${survives}.`, why };
   return {
@@ -283,18 +291,37 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
   };
 }
 
-/** Consumers that never catch up, or miss a deadline that the user has set. */
-export function findLateCatchUp({ question }: Assessment, { catchUps }: ConsumerOutage): CatchUp | undefined {
-  return catchUps.find(({ seconds }) => seconds === null || seconds > (question.drainWithinS ?? Infinity));
+/** What the backlogs behind services may not fit into, as a clause; null if they fit. */
+function describeOverflow(
+  { setup: { scenario } }: Assessment,
+  { moved, sized }: ConsumerOutage,
+): string | null {
+  const limited = moved.find(({ exceeds }) => exceeds !== null);
+  if (limited !== undefined)
+    return `its backlog then moves on to queue ${quote(limited.queue)}, and is projected to exceed its ${limited.exceeds}`;
+  if (moved.length === 0) return null;
+  const bytes = moved.reduce((sum, each) => sum + each.bytes, sized?.needs.diskBytes ?? 0);
+  return scenario.nodes.some((node) => bytes > (computeNodeSizes(scenario, node).disk_bytes ?? Infinity))
+    ? `a disk alarm is possible when its backlog moves on to queue ${quote(moved[0]!.queue)}`
+    : null;
+}
+
+/** Consumers that never catch up, or miss a deadline that the user has set, the slowest first. */
+function listLateCatchUps({ question }: Assessment, { catchUps }: ConsumerOutage): readonly CatchUp[] {
+  return catchUps.filter(({ seconds }) => seconds === null || seconds > (question.drainWithinS ?? Infinity));
+}
+
+export function findLateCatchUp(assessment: Assessment, outage: ConsumerOutage): CatchUp | undefined {
+  return listLateCatchUps(assessment, outage)[0];
 }
 
 function adviseMoreConsumers(assessment: Assessment, outage: ConsumerOutage): Advice | null {
-  const late = findLateCatchUp(assessment, outage);
-  if (late === undefined || late.needed === null) return null;
-  const { consumers, seconds } = late.needed;
+  const late = listLateCatchUps(assessment, outage);
+  if (!late[0]?.needed) return null;
+  const grown = late.flatMap(({ needed, queues }) => (needed === null ? [] : { ...needed, queues }));
   return createPlainAdvice(
-    `Run ${consumers} consumers on ${quoteFew(late.queues, 'queues')}.`,
-    `At their simulated rate, they catch up in about ${words.formatForecast(seconds)}.`,
+    `Run ${list(grown.map(({ consumers, queues }) => `${consumers} consumers on ${quoteFew(queues, 'queues')}`))}.`,
+    `At their simulated rate, they catch up in about ${words.formatForecast(Math.max(...grown.map(({ seconds }) => seconds)))}.`,
   );
 }
 
@@ -334,19 +361,22 @@ function listOtherEffects(
 }
 
 function drainSentences(
-  { question, inflows }: Assessment,
-  { catchUps, pools, backlogS }: ConsumerOutage,
+  { question, inflows, setup }: Assessment,
+  { catchUps, pools, backlogS, moved }: ConsumerOutage,
 ): readonly string[] {
   const { untimed, unattended } = pools;
   const after = question.awayS === null ? `After ${words.formatForecast(backlogS)} away, ` : '';
   const measured = catchUps
     .filter(({ backlog }) => backlog > 0)
-    .map((each, nth) => words.describeCatchUp(each, inflows.length > 1, nth === 0 ? after : ''));
+    .map((each, nth) =>
+      words.describeCatchUp(each, inflows.length + setup.outputs.size > 1, nth === 0 ? after : ''),
+    );
   return [
     ...measured,
-    ...(measured.length > 0 && pools.measured.length > catchUps.length
+    ...(measured.length > 0 && pools.measured.length + pools.estimated.length > catchUps.length
       ? [`Other queues ${catchUps.at(-1)!.seconds === null ? 'may be late too' : 'catch up no later'}.`]
       : []),
+    ...moved.filter(({ exceeds }, nth) => nth === 0 || exceeds !== null).map(words.describeMovedBacklog),
     ...(untimed.length > 0
       ? [
           `The time to drain ${quoteFew(untimed, 'queues')} is not known: pass --processing-time and --consumers.`,

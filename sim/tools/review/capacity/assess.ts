@@ -2,6 +2,7 @@
 import type { Rounds } from '../../../core/public/experiments.ts';
 import {
   type CatchUp,
+  estimateBacklogs,
   measureCatchUps,
   measurePools,
   type Pools,
@@ -17,6 +18,8 @@ import {
   type OutageTrial,
   runTrials,
 } from './fixes.ts';
+import { measureForwarding } from './forwarding.ts';
+import { listMovedBacklogs, type MovedBacklog } from './moved-backlogs.ts';
 import { type OutagePlan, computeMaxSpeedUp } from './outage-plan.ts';
 import { endsGrowth, findQueueLimits, type QueueLimit } from './queue-limits.ts';
 import { DAY_S, HOUR_S, OUTAGE_MAX_S, type CapacityQuestion } from './request.ts';
@@ -48,9 +51,11 @@ export interface ConsumerOutage {
   /** The outage for which `measureCatchUps` are computed. */
   readonly backlogS: number;
   readonly catchUps: readonly CatchUp[];
+  readonly moved: readonly MovedBacklog[];
+  /** The queues behind services whose backlog is unknown. */
+  readonly unfollowed: readonly string[];
 }
 
-const DRAIN_TARGET_S = HOUR_S;
 /** Without a length in the question, the outage is as many days as fit into this time of a sped-up run. */
 const OPEN_RUN_S = 3 * HOUR_S;
 
@@ -59,7 +64,8 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
   if (!inflows.some(backsUp)) return { question, setup, inflows, outage: null };
   const clients = { ...setup.scenario, workloads: [...setup.consumers, ...setup.declarers] };
   const limits = findQueueLimits(clients, inflows.filter(backsUp));
-  const pools = yield* measurePools(setup, inflows);
+  const { flows, unfollowed } = yield* measureForwarding(setup);
+  const pools = yield* measurePools(setup, inflows, flows);
   const isOpen = question.awayS === null;
   const days = Math.max(1, Math.floor((computeMaxSpeedUp(inflows) * OPEN_RUN_S) / DAY_S));
   const awayS = question.awayS ?? Math.min(OUTAGE_MAX_S, days * DAY_S);
@@ -89,8 +95,12 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
 
   const toleratedS = Math.min(blockedS, firstLoss?.afterS ?? Infinity);
   const backlogS = question.awayS ?? (toleratedS <= awayS ? toleratedS : DAY_S);
-  const targetS = question.drainWithinS ?? DRAIN_TARGET_S;
-  const drained = yield* measureCatchUps(setup, pools.measured, { awayS: backlogS, limits, targetS });
+  const backlogs = estimateBacklogs(inflows, limits, backlogS);
+  const drained = yield* measureCatchUps(setup, pools.measured, {
+    backlogs,
+    flows,
+    deadlineS: question.drainWithinS,
+  });
   return {
     question,
     setup,
@@ -105,6 +115,14 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
       pools,
       backlogS,
       catchUps: drained,
+      moved: listMovedBacklogs({
+        scenario: clients,
+        direct: inflows,
+        flows,
+        backlogs,
+        pools: [...pools.measured, ...pools.estimated],
+      }),
+      unfollowed,
     },
   };
 }

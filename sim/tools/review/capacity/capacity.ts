@@ -76,6 +76,7 @@ function buildData(
       disk_bytes: sized.needs.diskBytes,
     },
     catch_up: catchUps,
+    moved_backlogs: outage?.moved ?? [],
     simulated_seconds: asItIs?.run.reachedS ?? 0,
     speed_up: asItIs?.run.speedUp ?? 1,
     resources: asItIs?.run.resources ?? {},

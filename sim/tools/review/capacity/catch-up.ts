@@ -3,9 +3,10 @@ import type { Rounds } from '../../../core/public/experiments.ts';
 import { measureConsumeRates, type TimedDrain } from '../../../core/public/measurements.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { type Duration, getWorkloadClients } from '../../../core/public/scenario.ts';
-import { type ConsumeWorkload, createDirectPublisher, makeInstant, LEAD_US } from './clients.ts';
+import { type ConsumeWorkload, countAtOnce, createDirectPublisher, makeInstant, LEAD_US } from './clients.ts';
+import { addForwarded, type ForwardedFlow, passOn } from './forwarding.ts';
 import { estimateBacklog, type QueueLimit, removeLimits } from './queue-limits.ts';
-import { CONSUMERS_MAX } from './request.ts';
+import { CONSUMERS_MAX, HOUR_S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { AMPLE_DISK, AMPLE_MEMORY, applySizes } from './sizes.ts';
 import { backsUp, listConsumedQueues, type Inflow, sumRates } from './traffic.ts';
@@ -25,6 +26,8 @@ export interface MeasuredPool extends ConsumerPool {
 export interface Pools {
   /** The pools that will take longest to catch up. */
   readonly measured: readonly MeasuredPool[];
+  /** The other pools with a processing time, at the rate that it suggests. */
+  readonly estimated: readonly MeasuredPool[];
   /** Queues whose consumers have no processing time, and queues without consumers. */
   readonly untimed: readonly string[];
   readonly unattended: readonly string[];
@@ -33,6 +36,7 @@ export interface Pools {
 /** Field names are those of `capacity --json`. */
 export interface CatchUp {
   readonly queues: readonly string[];
+  /** Includes what services have yet to pass on when the outage ends. */
   readonly backlog: number;
   readonly consumers: number;
   readonly published_per_second: number;
@@ -46,20 +50,27 @@ export interface CatchUp {
 
 const POOLS_MAX = 3;
 
-export function* measurePools(setup: Setup, inflows: readonly Inflow[]): Rounds<Pools, unknown> {
-  const pools = groupPools(setup, inflows.filter(backsUp));
+export function* measurePools(
+  setup: Setup,
+  direct: readonly Inflow[],
+  flows: readonly ForwardedFlow[],
+): Rounds<Pools, unknown> {
+  const pools = groupPools(setup, addForwarded(direct, flows).filter(backsUp));
   const isTimed = ({ consumers }: ConsumerPool): boolean =>
     consumers.length > 0 &&
     consumers.every((each) => each.ack === 'never' || getTypicalUs(each.processingTime) > 0);
-  const slowest = pools
-    .filter(isTimed)
-    .toSorted((a, b) => estimateUtilisation(b) - estimateUtilisation(a))
-    .slice(0, POOLS_MAX);
+  const timed = pools.filter(isTimed).toSorted((a, b) => estimateUtilisation(b) - estimateUtilisation(a));
+  // The run of the outage needs the rates of those that publishers feed.
+  const ofPublishers = timed.filter(({ inflows }) => inflows.some(({ publishers }) => publishers.length > 0));
+  const slowest = [...new Set([...timed.slice(0, POOLS_MAX), ...ofPublishers.slice(0, POOLS_MAX)])];
   const rates = yield* measureRates(setup, slowest);
   const listQueueNames = (some: readonly ConsumerPool[]): readonly string[] =>
     some.flatMap((pool) => pool.inflows.map(({ queue }) => queue));
   return {
     measured: slowest.map((pool, nth) => ({ ...pool, perSecond: rates[nth]! })),
+    estimated: timed
+      .filter((pool) => !slowest.includes(pool))
+      .map((pool) => ({ ...pool, perSecond: estimateRate(pool) })),
     untimed: listQueueNames(pools.filter((pool) => pool.consumers.length > 0 && !isTimed(pool))),
     unattended: listQueueNames(pools.filter(({ consumers }) => consumers.length === 0)),
   };
@@ -90,23 +101,36 @@ function getTypicalUs(duration: Duration): number {
 }
 
 /** A rough number that only decides which pools are measured. */
-function estimateUtilisation({ inflows, consumers }: ConsumerPool): number {
-  const rates = consumers.map(({ ack, count, processingTime }) =>
-    ack === 'never' ? 0 : (count * SECOND_US) / getTypicalUs(processingTime),
+function estimateUtilisation(pool: ConsumerPool): number {
+  return sumRates(pool.inflows, 'perSecond') / estimateRate(pool);
+}
+
+function estimateRate({ consumers }: ConsumerPool): number {
+  const rates = consumers.map((each) =>
+    each.ack === 'never' ? 0 : (countHandlers(each) * SECOND_US) / getTypicalUs(each.processingTime),
   );
-  return sumRates(inflows, 'perSecond') / rates.reduce((sum, rate) => sum + rate, Number.EPSILON);
+  return rates.reduce((sum, rate) => sum + rate, Number.EPSILON);
+}
+
+function countHandlers(consumer: ConsumeWorkload): number {
+  return consumer.count * (consumer.channels ?? 1) * countAtOnce(consumer);
 }
 
 function countConsumers({ consumers }: ConsumerPool): number {
   return consumers.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** The rate at which each queue's backlog is consumed, for pools that catch up. */
+/** The rate at which the publishers' backlog in each queue is consumed, for pools that catch up. */
 export function computeReturningRates({ measured }: Pools): ReadonlyMap<string, number> {
   return new Map(
     measured.flatMap(({ inflows, perSecond }) => {
       const ratio = perSecond / sumRates(inflows, 'perSecond');
-      return ratio > 1 ? inflows.map((inflow) => [inflow.queue, inflow.perSecond * ratio] as const) : [];
+      return ratio > 1
+        ? inflows.map(
+            (inflow) =>
+              [inflow.queue, ratio * inflow.feeds.reduce((sum, feed) => sum + feed.perSecond, 0)] as const,
+          )
+        : [];
     }),
   );
 }
@@ -114,21 +138,45 @@ export function computeReturningRates({ measured }: Pools): ReadonlyMap<string, 
 /** A factor for each attempt. The first estimate can be low, because each consumer adds less than the last. */
 const SPARE = [1, 1.05];
 
-/** For the slowest pool, and for any other that never catches up. */
+/** The messages that wait in each queue at the end of the outage. */
+export function estimateBacklogs(
+  direct: readonly Inflow[],
+  limits: readonly QueueLimit[],
+  awayS: number,
+): ReadonlyMap<string, number> {
+  return new Map(
+    direct.map((inflow) => [inflow.queue, inflow.isTemporary ? 0 : estimateBacklog(inflow, limits, awayS)]),
+  );
+}
+
+interface DrainTask {
+  readonly backlogs: ReadonlyMap<string, number>;
+  readonly flows: readonly ForwardedFlow[];
+  /** Null if the user has set none. */
+  readonly deadlineS: number | null;
+}
+
+const DRAIN_TARGET_S = HOUR_S;
+
+/**
+ * For the slowest pool, and for any other that is late. Each is judged as if the services before it were fast enough,
+ * because a chain has caught up when its slowest stage has.
+ */
 export function* measureCatchUps(
   setup: Setup,
   pools: readonly MeasuredPool[],
-  outage: { readonly awayS: number; readonly limits: readonly QueueLimit[]; readonly targetS: number },
+  { backlogs, flows, deadlineS }: DrainTask,
 ): Rounds<readonly CatchUp[], unknown> {
-  const { awayS, limits, targetS } = outage;
+  const targetS = deadlineS ?? DRAIN_TARGET_S;
+  const owed = passOn(flows, backlogs);
   const worst = pools
     .map((pool) => {
       const inPerSecond = sumRates(pool.inflows, 'perSecond');
-      const backlog = pool.inflows.reduce((sum, inflow) => sum + estimateBacklog(inflow, limits, awayS), 0);
+      const backlog = pool.inflows.reduce((sum, inflow) => sum + Math.round(owed.get(inflow.queue)!), 0);
       return { pool, inPerSecond, backlog, seconds: drainSeconds(backlog, pool.perSecond - inPerSecond) };
     })
     .toSorted((a, b) => (b.seconds ?? Number.MAX_VALUE) - (a.seconds ?? Number.MAX_VALUE))
-    .filter(({ seconds }, nth) => nth === 0 || seconds === null);
+    .filter(({ seconds }, nth) => nth === 0 || seconds === null || seconds > (deadlineS ?? Infinity));
   const all: CatchUp[] = [];
   for (const { pool, inPerSecond, backlog, seconds } of worst) {
     const larger = yield* growPool(setup, pool, inPerSecond + backlog / targetS);
@@ -189,7 +237,7 @@ function measureRates(setup: Setup, pools: readonly ConsumerPool[]): Rounds<read
 }
 
 function planDrain({ scenario, declarers }: Setup, pool: ConsumerPool): TimedDrain {
-  const count = countConsumers(pool);
+  const count = pool.consumers.reduce((sum, each) => sum + countHandlers(each), 0);
   const leastTimed = Math.max(...pool.consumers.map(({ processingTime }) => TIMED_MIN[processingTime.kind]));
   // Consumers that start together finish in waves, so whole waves are timed.
   const sample = { skipped: 4 * count, timed: count * Math.max(6, Math.ceil(leastTimed / count)) };
@@ -200,7 +248,10 @@ function planDrain({ scenario, declarers }: Setup, pool: ConsumerPool): TimedDra
     startUs: FILLED_US,
     stopUs: null,
     ack: each.ack === 'auto' ? 'manual' : each.ack,
-    prefetch: Math.min(each.prefetch || Infinity, prefetchMax),
+    prefetch: Math.min(
+      (each.ack !== 'auto' && each.prefetch) || Infinity,
+      (each.concurrency === 0 ? 1 : prefetchMax) * countAtOnce(each),
+    ),
   }));
   const messages = sample.skipped + sample.timed + count * prefetchMax;
   const used = new Set(consumers.flatMap(listConsumedQueues));

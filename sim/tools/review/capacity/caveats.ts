@@ -87,6 +87,21 @@ export function listCaveats(assessment: Assessment): readonly string[] {
     ...mergeCaveats(outage),
     ...runCaveats(outage),
     ...listConsumerCaveats(assessment, outage),
+    ...listServiceCaveats(outage),
+  ];
+}
+
+function listServiceCaveats({ moved, unfollowed }: ConsumerOutage): readonly string[] {
+  const queues = moved.map(({ queue }) => queue);
+  return [
+    ...(queues.length > 0
+      ? [
+          `Memory and disk were not simulated for the backlog that moves on to ${formatNounWithNames('queue', queues)}.`,
+        ]
+      : []),
+    ...(unfollowed.length > 0
+      ? [`What services publish to ${formatNounWithNames('queue', unfollowed)} is left out.`]
+      : []),
   ];
 }
 

@@ -119,16 +119,31 @@ export function toPlainConsumer(workload: Workload): ConsumeWorkload | null {
     processingTime,
   };
   if (!isSubscriber(workload)) return plain;
-  const { otherQueues, declare, bind, exclusive, globalPrefetch } = workload;
+  const { otherQueues, declare, bind, exclusive, globalPrefetch, concurrency, channels, batch } = workload;
   return {
     ...plain,
     declare,
     exclusive,
     arguments: workload.arguments,
     ...(globalPrefetch !== undefined && { globalPrefetch }),
+    ...(concurrency !== undefined && { concurrency }),
+    ...(channels !== undefined && { channels }),
+    ...(batch && { batch }),
     ...(otherQueues && { otherQueues }),
     ...(bind && { bind }),
   };
+}
+
+/** Stands in for a concurrency and a prefetch that are both unlimited. */
+const UNLIMITED_AT_ONCE = 100;
+
+/** The messages that a consumer works on at once, on each of its channels. */
+export function countAtOnce({ concurrency = 1, batch, prefetch, ack }: ConsumeWorkload): number {
+  const most = Math.min(
+    (concurrency || Infinity) * (batch?.size ?? 1),
+    (ack !== 'auto' && prefetch) || Infinity,
+  );
+  return most === Infinity ? UNLIMITED_AT_ONCE : most;
 }
 
 function createHelperConnection(scenario: Scenario, name: string, vhost: string | undefined) {
@@ -177,7 +192,8 @@ export function createDirectPublisher(
 /** The same consumer without delays or arguments, present from the start until `stopUs`. */
 export function makeInstant(consumer: ConsumeWorkload, stopUs: number | null): ConsumeWorkload {
   const { declare, count, numbered } = consumer;
-  return { ...consumer, ...CONSUMING, declare, count: numbered === true ? count : 1, startUs: 0, stopUs };
+  const { concurrency: _concurrency, channels: _channels, batch: _batch, ...single } = consumer;
+  return { ...single, ...CONSUMING, declare, count: numbered === true ? count : 1, startUs: 0, stopUs };
 }
 
 /** The rate that one consumer is given at most, so that its processing time stays well above the timer's slack. */

@@ -8,6 +8,8 @@ import {
   computeNodeSizes,
   getWorkloadQueues,
   isFinalConsumer,
+  isForwarder,
+  isSubscriber,
   isOriginator,
   isPublisher,
   listClusters,
@@ -38,6 +40,8 @@ export interface Setup {
   readonly scenario: Scenario;
   readonly publishers: readonly PublishWorkload[];
   readonly consumers: readonly ConsumeWorkload[];
+  /** What the services among them publish, by their names. */
+  readonly outputs: ReadonlyMap<string, Extract<Workload, { kind: 'service' }>['publish']>;
   /** Consumers that only declare the queues which publishers declare in the scenario. */
   readonly declarers: readonly ConsumeWorkload[];
   /** The inputs that neither the files nor the options give. */
@@ -87,6 +91,14 @@ export function buildSetup(cluster: ModelledCluster, question: CapacityQuestion)
       question.consumers,
       question.processingUs ?? (isRunning(cluster) ? 0 : null),
     ),
+    outputs: new Map(
+      given.workloads
+        .filter(isForwarder)
+        .map(({ name, publish }) => [
+          name,
+          { ...publish, bodyBytes: question.bodyBytes ?? publish.bodyBytes },
+        ]),
+    ),
     declarers: chosen.flatMap((publisher) =>
       listDeclaredTargets(publisher).map(({ name, declaration }) => ({
         ...createHelperConsumer(given, `${publisher.name} declaring ${name}`, publisher.vhost, name),
@@ -105,6 +117,9 @@ export function buildSetup(cluster: ModelledCluster, question: CapacityQuestion)
         ? [
             `${capitalise(formatNounWithNames('workload', names))} ${chooseVerb(names, 'is', 'are')} left out: only publishers with a steady rate count, at the scenario's busiest moment.`,
           ]
+        : []),
+      ...(given.workloads.some((each) => isSubscriber(each) && each.handlerModule !== undefined)
+        ? ['Handler modules are left out, and so is whatever they publish.']
         : []),
       ...(parameters.length > 0 || (shovels?.length ?? 0) > 0
         ? ['Shovels and federation links are left out: they neither add nor remove messages.']

@@ -2,7 +2,7 @@
 import type { Rounds } from '../../../core/public/experiments.ts';
 import { measureRoutes } from '../../../core/public/measurements.ts';
 import { DEFAULT_VHOST, formatDisplayName, type QueueTypeName } from '../../../core/public/rabbitmq.ts';
-import { getWorkloadClients, getWorkloadQueues } from '../../../core/public/scenario.ts';
+import { getWorkloadClients, getWorkloadQueues, type Scenario } from '../../../core/public/scenario.ts';
 import { type ConsumeWorkload, makeInstant, countLanes, LEAD_US, type PublishWorkload } from './clients.ts';
 import { removeLimits } from './queue-limits.ts';
 import type { Setup } from './setup.ts';
@@ -57,6 +57,13 @@ function sampleClients(publisher: PublishWorkload): readonly PublishWorkload[] {
   ];
 }
 
+/** The cluster with these clients, empty queues and no limits. */
+export function buildSampleScenario(scenario: Scenario, workloads: Scenario['workloads']): Scenario {
+  const queues = scenario.topology.queues.map(({ backlog: _backlog, ...queue }) => queue);
+  const empty = { ...scenario, workloads, topology: { ...scenario.topology, queues } };
+  return removeLimits(applySizes(empty, { ...AMPLE_DISK, ...AMPLE_MEMORY }));
+}
+
 export function* measureTraffic(setup: Setup): Rounds<MeasuredTraffic, unknown> {
   const { scenario, publishers, consumers, declarers } = setup;
   if (publishers.length === 0) return { inflows: [], restingBytes: {} };
@@ -65,10 +72,8 @@ export function* measureTraffic(setup: Setup): Rounds<MeasuredTraffic, unknown> 
     ...declaring.map((consumer) => makeInstant(consumer, null)),
     ...publishers.flatMap(sampleClients),
   ];
-  const queues = scenario.topology.queues.map(({ backlog: _backlog, ...queue }) => queue);
-  const empty = { ...scenario, workloads, topology: { ...scenario.topology, queues } };
   const { routes, restingBytes } = yield* measureRoutes(
-    removeLimits(applySizes(empty, { ...AMPLE_DISK, ...AMPLE_MEMORY })),
+    buildSampleScenario(scenario, workloads),
     LEAD_US + ROUTING_US,
   );
   const ofClient = new Map(

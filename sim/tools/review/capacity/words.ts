@@ -12,6 +12,7 @@ import {
   quoteFew,
 } from '../../../core/public/wording.ts';
 import type { CatchUp } from './catch-up.ts';
+import type { MovedBacklog } from './moved-backlogs.ts';
 import type { OutageTrial } from './fixes.ts';
 import { measureDiskGrowthPerSecond, type ReachedLimit } from './forecast.ts';
 import type { QueueLimit } from './queue-limits.ts';
@@ -228,4 +229,9 @@ export function describeCatchUp(catchUp: CatchUp, namesQueues: boolean, opening 
     return `${present} With ${formatCounted(needed.consumers, 'consumer')}, it takes about ${formatForecast(needed.seconds)}.`;
   if ((seconds ?? Infinity) <= targetS || outPerSecond === 0) return present;
   return `${present} No number of consumers up to ${formatNumber(CONSUMERS_MAX)} was found that catches up within ${formatLength(targetS)}.`;
+}
+
+export function describeMovedBacklog({ queue, messages, bytes, exceeds }: MovedBacklog): string {
+  const limit = exceeds === null ? '' : `, which is more than its ${exceeds} allows`;
+  return `While the services before it catch up, queue ${quote(queue)} grows to about ${formatRoughly(messages)} messages (${formatBytes(bytes)})${limit}.`;
 }
