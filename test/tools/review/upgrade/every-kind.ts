@@ -3,6 +3,7 @@ import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { buildAnswer, type UpgradeAnswer } from '../../../../sim/tools/review/upgrade/answer.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/cluster/from-scenario.ts';
+import type { Scenario } from '../../../../sim/core/scenario/model.ts';
 import { needsControlRun } from '../../../../sim/tools/review/upgrade/affected-jobs.ts';
 import { planUpgrade } from '../../../../sim/tools/review/upgrade/plan.ts';
 import { measureRehearsal, prepareRehearsal } from '../../../../sim/tools/review/upgrade/rehearsal.ts';
@@ -43,7 +44,17 @@ export function upgraded(
 ): UpgradeAnswer {
   const text = `name: shop\nrabbitmq: "${from}"\nnodes: ${nodes}\n${lines}`;
   const [scenario] = loadText('shop.yaml', text, { allowUnmodelled: true });
-  const plan = planUpgrade(describeScenario('shop', scenario!), from, to)!;
+  return rehearse(scenario!, from, to, name);
+}
+
+/** Rehearses only the named strategies, or else the default one. */
+export function rehearse(
+  scenario: Scenario,
+  from: string,
+  to: string,
+  name?: string | readonly string[],
+): UpgradeAnswer {
+  const plan = planUpgrade(describeScenario(scenario.name, scenario), from, to)!;
   const names = [name ?? plan.strategies[0]!.name].flat();
   const trials = plan.strategies
     .filter((strategy) => names.includes(strategy.name))

@@ -1,0 +1,87 @@
+// Promise: no command contradicts `run` about who was hit in a bundled system.
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { commands, loadScenario, parseScenario, simulate } from '../../sim/app/api/index.ts';
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { isServiceDamage, type ServiceNode } from '../../sim/core/analysis/result/services.ts';
+import { separateOwnFaults } from '../../sim/core/features/find/own-faults.ts';
+import { explore } from '../../sim/core/features/find/search.ts';
+import { observe } from '../../sim/tools/review/alerts/observed-run.ts';
+import { runAll } from '../core/features/find/find-in.ts';
+import { rehearse } from '../tools/review/upgrade/every-kind.ts';
+
+const FOLDER = path.join(import.meta.dirname, '../../scenarios/systems');
+const IN_PROCESS = { jobs: 1 };
+
+const listQueues = ({ sources }: ServiceNode): readonly string[] => sources.flatMap(({ queues }) => queues);
+
+describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s', (name) => {
+  const file = path.join(FOLDER, name);
+  const scenario = loadScenario(file);
+  let result: RunResult;
+  /** The queues of the subscribers without any damage, and those in which messages were lost or dropped. */
+  let spared: readonly string[];
+  let losing: readonly string[];
+  beforeAll(() => {
+    result = simulate(scenario).result;
+    const { nodes } = result.services!;
+    const hit = nodes
+      .filter(({ own, inherited }) => [...own, ...inherited].some(isServiceDamage))
+      .flatMap(listQueues);
+    spared = nodes.flatMap(listQueues).filter((queue) => !hit.includes(queue));
+    losing = nodes
+      .flatMap(({ own }) => own)
+      .flatMap(({ outcome, queue }) => (outcome === 'lost' || outcome === 'dropped' ? queue : []));
+  });
+
+  test('`find` sees the losses of its faults, and blames no other queue', () => {
+    const { scenario: cluster, written: ownFaults } = separateOwnFaults(scenario);
+    const { findings } = runAll(
+      explore(cluster, {
+        experiments: 0,
+        maxOutage: null,
+        duplicates: true,
+        ownFaults,
+        listen: (quiet, onJournal) => simulate(quiet, { onJournal }),
+      }),
+    );
+    const blamed = findings.flatMap(({ impact }) => (impact.messages > 0 ? impact.queues : []));
+    expect(blamed).toEqual(expect.arrayContaining([...losing]));
+    expect(blamed.filter((queue) => spared.includes(queue))).toEqual([]);
+  });
+
+  test('`alerts` asks for an alert where messages are gone', () => {
+    const { impacts } = observe(scenario, { requests: [], labels: {}, names: null, seed: null });
+    const blamed = impacts.flatMap(({ queues }) => queues);
+    expect(blamed.some((queue) => losing.includes(queue))).toBe(losing.length > 0);
+    expect(blamed.filter((queue) => spared.includes(queue))).toEqual([]);
+  });
+
+  test('`capacity` reaches every subscriber of a service, or says that it checked none', async () => {
+    const { internal, data } = await commands.capacity({ cluster: file, consumersAway: '1m' }, IN_PROCESS);
+    const { measured = [], estimated = [], untimed = [] } = internal.outage?.pools ?? {};
+    const followed = [...measured, ...estimated].flatMap(({ inflows }) => inflows.map(({ queue }) => queue));
+    const { nodes } = result.services!;
+    const services = new Set(
+      scenario.workloads.filter(({ kind }) => kind === 'service').map((each) => each.name),
+    );
+    const fed = nodes
+      .flatMap(({ sources }) => sources)
+      .flatMap((source) => (services.has(source.name) && !source.is_diverted ? source.queues : []));
+    const missed = fed.filter((queue) => !followed.includes(queue) && !untimed.includes(queue));
+    expect(missed).toEqual(data.answer.verdict === 'Not checked' ? fed : []);
+    expect(data.catch_up.filter(({ seconds }) => seconds === null)).toEqual([]);
+  });
+
+  test('`upgrade` reports the damage that a run of its saved rehearsal has', () => {
+    const from = scenario.rabbitmq!;
+    const trial = rehearse(scenario, from, from === '4.2' ? '4.3' : '4.2').trial!;
+    const { lost, dropped, refused, unconfirmed, duplicates } = simulate(parseScenario(trial.scenario)).result
+      .scorecard;
+    const others = Object.keys({ ...trial.other_damage, ...trial.usual_damage });
+    expect(trial.scorecard).toMatchObject({ lost, dropped, refused, unconfirmed, duplicates });
+    expect(trial.lost + others.length > 0).toBe(lost + dropped + refused + unconfirmed > 0);
+    expect(trial.duplicated > 0).toBe(duplicates > 0);
+  });
+});
