@@ -149,7 +149,7 @@ export function estimateBacklogs(
   );
 }
 
-interface DrainTask {
+interface CatchUpTask {
   readonly backlogs: ReadonlyMap<string, number>;
   readonly flows: readonly ForwardedFlow[];
   /** Null if the user has set none. */
@@ -165,7 +165,7 @@ const DRAIN_TARGET_S = HOUR_S;
 export function* measureCatchUps(
   setup: Setup,
   pools: readonly MeasuredPool[],
-  { backlogs, flows, deadlineS }: DrainTask,
+  { backlogs, flows, deadlineS }: CatchUpTask,
 ): Rounds<readonly CatchUp[], unknown> {
   const targetS = deadlineS ?? DRAIN_TARGET_S;
   const owed = passOn(flows, backlogs);

@@ -19,7 +19,7 @@ export interface ForwardedFlow {
   readonly bodyBytes: number;
 }
 
-export interface Forwarding {
+export interface ForwardedTraffic {
   /** Each comes after the flows into its own service. */
   readonly flows: readonly ForwardedFlow[];
   /** The queues of outputs that nobody consumes, that lead back to their service, or that are streams or temporary. */
@@ -40,7 +40,7 @@ const graphProbe = defineProbe<null, Pick<RunResult, 'services' | 'queues'>>(
   },
 );
 
-export function* measureForwarding(setup: Setup): Rounds<Forwarding, unknown> {
+export function* measureForwarding(setup: Setup): Rounds<ForwardedTraffic, unknown> {
   if (setup.outputs.size === 0) return { flows: [], unfollowed: [] };
   const [measured] = yield* measureAll(graphProbe, [{ scenario: planSample(setup), input: null }]);
   const { nodes = [], queues = [] } = measured!.services ?? {};
