@@ -403,11 +403,14 @@ class PublisherSettlement {
     return listUnroutedJobs(this.context, [root], 'gone', 'unroutable').map((job) => ({ ...job, queue }));
   }
 
-  private settleUnrouted(former: readonly CopyAccount[], from: number, to: number): void {
+  private settleUnrouted(usual: readonly CopyAccount[], from: number, to: number): void {
     const { context, publisher } = this;
-    const audience = former.filter(({ queue }) => !this.isAbandoned(queue.name, from));
     const id = publisher.ids.get(from);
     const end = context.jobs.accounts.decisions.at(publisher.ends.get(from));
+    // Without a known rotation, the message may have had another key than those that were routed.
+    const mayHaveOtherKey = this.role.routes === null && end?.kind === 'unroutable';
+    const former = mayHaveOtherKey ? usual.filter(({ queue }) => queue.name === end.queue) : usual;
+    const audience = former.filter(({ queue }) => !this.isAbandoned(queue.name, from));
     const isRolledBack = (id & IdFlag.ended) !== 0;
     const isDeserted = end?.kind === 'unroutable' && former.length > 0 && audience.length === 0;
     const isForNobody = isDeserted || wasForNobody(end, context.history);

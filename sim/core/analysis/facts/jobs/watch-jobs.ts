@@ -24,6 +24,7 @@ import {
   ONE_IN_HAND,
 } from './job-accounts.ts';
 import type { JobReason } from '../../result/work.ts';
+import type { MessageKey } from './message-map.ts';
 import type { ProcessedSeries } from './processed-series.ts';
 import type { Roles } from './roles.ts';
 import { proxySession } from '../../../../model/world/records/proxies.ts';
@@ -387,6 +388,22 @@ function watchEnds(journal: Journal, jobs: JobAccounts, history: History): void 
   });
 }
 
+/** A service that gets a message from several queues publishes for each copy. The record does not say for which. */
+function chooseInputCopy(
+  jobs: JobAccounts,
+  sources: readonly CopyAccount[],
+  input: MessageKey,
+  client: number,
+): CopyAccount | undefined {
+  const processed = sources.filter(
+    (copies) => (jobs.getBook(copies, client).flags.get(input.sequence) & JobFlag.succeeded) !== 0,
+  );
+  const withoutOutput = processed.findLast(
+    (copies) => !jobs.repeatedOutputs.hasOutput(jobs.getBook(copies, client).subscription, input),
+  );
+  return withoutOutput ?? processed.at(-1) ?? sources.at(-1);
+}
+
 /**
  * Notes messages that carry on the job of another. A client says so with `republished`. The output of a success does
  * so, too, if it returns to the same consumer, which only the end of the run shows. So it is kept unless it goes
@@ -403,11 +420,13 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
         publisher: accounts.publisher(causePublisher, causeSequence, type.name),
         sequence: causeSequence,
       };
-      const source = cause.publisher.copyAccounts.findLast(
+      const sources = cause.publisher.copyAccounts.filter(
         (copies) =>
           copies.flags.get(causeSequence) !== 0 &&
           jobs.getCopyJobs(copies).subscription.clients.has(workload),
       );
+      const isAmbiguous = followsSuccess && sources.length > 1 && roles.get(workload).repeatsOutputs;
+      const source = isAmbiguous ? chooseInputCopy(jobs, sources, cause, workload) : sources.at(-1);
       if (source === undefined) return;
       const publisher = accounts.publishing(name, workload);
       const { retriesOutputs, repeatsOutputs } = roles.get(workload);

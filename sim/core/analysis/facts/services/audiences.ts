@@ -1,6 +1,6 @@
 /** Who would have got a message that a workload never published, or that ended before it was routed. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import { omitCluster } from '../../../../model/world/records/queue-key.ts';
+import { omitCluster, toQueueKey } from '../../../../model/world/records/queue-key.ts';
 import {
   DEFAULT_VHOST,
   formatDisplayName,
@@ -8,13 +8,17 @@ import {
   toPlainName,
   toResourceName,
 } from '../../../../model/world/records/resource-name.ts';
+import { createHostClusterLookup } from '../../../scenario/declared.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { Routes } from '../../../scenario/predictions/routes.ts';
+import { BindingGraph } from '../../../scenario/queries/binding-graph.ts';
 import { hasOtherWays } from '../../../scenario/queries/routing.ts';
 import { listClientSpecs } from '../../../scenario/workload-clients.ts';
+import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { listPublishedFlows } from '../jobs/flows.ts';
 import type { WorkScenario } from '../jobs/queue-purposes.ts';
 import type { SettleContext } from '../jobs/settle-jobs.ts';
+import type { JobSubscriber } from '../jobs/subscribers.ts';
 import { addEdge, type OpenGraph, type OpenSender, type OpenSubscriber } from './open-graph.ts';
 
 /** The copies of each message that a subscriber gets; null if that depends on the message, or is not known. */
@@ -23,8 +27,15 @@ export type Audience = ReadonlyMap<OpenSubscriber, number | null>;
 /** The queues that one routing key reaches by the scenario's bindings; null if they do not decide that. */
 type PlannedRoute = readonly string[] | null;
 
+/** True for the queue of a link, or a delay queue, that has never passed a message on to a subscriber. */
+export function mayLeadToAnybody({ hasLink, isDelay, workloads }: JobSubscriber): boolean {
+  return (hasLink || isDelay) && workloads.length === 0;
+}
+
 export class Audiences {
   private routes: Routes | undefined;
+  /** By cluster. */
+  private readonly bindings = new Map<string, BindingGraph>();
   private readonly known = new Map<string, Audience>();
   private readonly workloads: ReadonlyMap<string, Workload>;
 
@@ -59,21 +70,31 @@ export class Audiences {
     isService: boolean,
     missing: ReadonlySet<string>,
   ): readonly OpenSubscriber[] {
-    const routes = this.listPlanned(sender);
     const observed = [...sender.edges.values()].flatMap(({ queues }) => [...queues]);
-    const hasVaryingRoutes = isService && routes.length !== 1;
-    return [...new Set([...routes.flatMap((route) => route ?? []), ...observed])]
-      .filter((queue) => missing.has(queue))
-      .flatMap((queue) => this.listOwners(queue))
-      .filter(
-        (each) => !sender.edges.has(each) || (hasVaryingRoutes && this.find(sender).get(each) === null),
-      );
+    const hasVaryingRoutes = isService && this.listPlanned(sender).length !== 1;
+    const queues = [...new Set([...this.listReachable(sender), ...observed])].filter((queue) =>
+      missing.has(queue),
+    );
+    const { jobs, subscribers } = this.context;
+    const isUnexplored = (queue: string): boolean =>
+      !jobs.routes.has(queue) && mayLeadToAnybody(subscribers.get(queue));
+    if (sender.messages > 0 && queues.some(isUnexplored)) return this.listOthers(sender);
+    return queues
+      .flatMap((queue) => this.context.inboxes.listOfQueue(queue))
+      .flatMap((inbox) => {
+        const owner = this.graph.getOwner(inbox);
+        const wasReached = sender.edges.get(owner)?.queues.has(inbox.queue) === true;
+        const isUntraced = wasReached
+          ? hasVaryingRoutes && this.find(sender).get(owner) === null
+          : sender.messages > 0;
+        return isUntraced ? owner : [];
+      });
   }
 
   /** A subscriber that was owed every message of a route is owed the missing ones too. */
   private observe(sender: OpenSender): Audience {
     const routes = this.listPlanned(sender);
-    const others = routes.length > 1 ? routes.flatMap((route) => route ?? []) : [];
+    const others = routes.length > 1 ? this.listReachable(sender) : [];
     const audience = new Map<OpenSubscriber, number | null>(
       others.flatMap((queue) => this.listOwners(queue)).map((subscriber) => [subscriber, null]),
     );
@@ -89,7 +110,7 @@ export class Audiences {
   }
 
   private predict(sender: OpenSender): Audience {
-    const { graph, context, scenario } = this;
+    const { context, scenario } = this;
     const routes = this.listPlanned(sender);
     const isPlain = (queue: string): boolean =>
       toPlainName(queue) !== '' && !context.subscribers.get(queue).isDelay;
@@ -98,12 +119,7 @@ export class Audiences {
       routes.every((route) => route?.every(isPlain)) &&
       !hasOtherWays(scenario as Scenario) &&
       context.history.queues.all.every(({ name }) => name === omitCluster(name));
-    if (!isCertain) {
-      const others = [...graph.subscribers.values()].filter(
-        ({ workloads }) => !workloads.includes(sender.workload),
-      );
-      return new Map(others.map((subscriber) => [subscriber, null]));
-    }
+    if (!isCertain) return new Map(this.listOthers(sender).map((subscriber) => [subscriber, null]));
     const owners = routes.map((route) => route!.flatMap((queue) => this.listOwners(queue)));
     return new Map(
       [...sender.edges.keys()].map((subscriber) => {
@@ -115,8 +131,34 @@ export class Audiences {
     );
   }
 
+  private listOthers({ workload }: OpenSender): readonly OpenSubscriber[] {
+    return [...this.graph.subscribers.values()].filter(({ workloads }) => !workloads.includes(workload));
+  }
+
   private listOwners(queue: string): readonly OpenSubscriber[] {
     return this.context.inboxes.listOfQueue(queue).map((inbox) => this.graph.getOwner(inbox));
+  }
+
+  /** The queues to which the scenario's bindings may lead its messages, through any type of exchange. */
+  private listReachable({ workload }: OpenSender): readonly string[] {
+    const written = this.workloads.get(workload);
+    if (written === undefined || this.scenario.topology === undefined) return [];
+    const scenario = this.scenario as Scenario;
+    const findCluster = createHostClusterLookup(scenario);
+    const queues = listClientSpecs(written).flatMap((spec) => {
+      const cluster = findCluster(spec.via[0]!.name);
+      const bindings = getOrInsert(this.bindings, cluster, () => new BindingGraph(scenario, cluster));
+      // A service copies the headers of its input, which may be any.
+      const tables = isPublisher(spec) && spec.headers.length > 0 ? spec.headers : [null];
+      return listPublishedFlows(spec)
+        .flatMap(({ vhost = DEFAULT_VHOST, exchange, key }) =>
+          tables.flatMap(
+            (headers) => bindings.follow({ exchange: toResourceName(vhost, exchange), key, headers }).queues,
+          ),
+        )
+        .map((queue) => toQueueKey(cluster, queue));
+    });
+    return [...new Set(queues)];
   }
 
   /** One for each routing key. Empty for a handler module or a real client, which may publish anything. */

@@ -5,11 +5,12 @@ import { classifyGroup } from '../../result/job-outcomes.ts';
 import { isServiceDamage, type ServiceOutcome } from '../../result/services.ts';
 import type { WorkStage } from '../../result/work.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { listConsumedQueues } from '../jobs/flows.ts';
 import type { JobLedger, WorkEnd, WorkMetrics } from '../jobs/job-ledger.ts';
 import type { WorkScenario } from '../jobs/queue-purposes.ts';
 import type { SettleContext } from '../jobs/settle-jobs.ts';
 import { chooseSentMeasure, type Traffic } from '../messages/traffic.ts';
-import { Audiences } from './audiences.ts';
+import { Audiences, mayLeadToAnybody } from './audiences.ts';
 import type { SettledServices } from './close-graph.ts';
 import { Inheritance } from './inheritance.ts';
 import type { OpenDamage, OpenGraph, OpenSubscriber } from './open-graph.ts';
@@ -44,7 +45,7 @@ export function settleServices(
   const audiences = new Audiences(graph, context, scenario);
   for (const name of services) graph.getSender(name);
   for (const sender of graph.senders.values()) audiences.addPlannedEdges(sender);
-  addIdleSubscribers(graph, scenario);
+  addIdleSubscribers(graph, context, scenario);
   const missing = findMissingQueues(context);
   const senders = missing.size === 0 ? [] : [...graph.senders.values()];
   for (const subscriber of [
@@ -76,11 +77,17 @@ function collectNames(workloads: readonly Workload[]): ReadonlySet<string> {
   return new Set(workloads.map(({ name }) => name));
 }
 
-function addIdleSubscribers(graph: OpenGraph, { workloads }: WorkScenario): void {
+/** Workloads that compete for a queue are one subscriber, even if it has had no message. */
+function addIdleSubscribers(graph: OpenGraph, { inboxes }: SettleContext, { workloads }: WorkScenario): void {
   const known = new Set([...graph.subscribers.values()].flatMap((each) => each.workloads));
-  for (const workload of workloads)
-    if (describeRole(workload).intake !== null && !known.has(workload.name))
-      graph.getSubscriber([workload.name]);
+  for (const workload of workloads) {
+    if (describeRole(workload).intake === null || known.has(workload.name)) continue;
+    const own = [...new Set(listConsumedQueues(workload))]
+      .flatMap((queue) => inboxes.listOfQueue(queue))
+      .filter((inbox) => inbox.workloads.includes(workload.name));
+    for (const inbox of own) graph.getOwner(inbox);
+    if (own.length === 0) graph.getSubscriber([workload.name]);
+  }
 }
 
 /** The queues that exchanges left out for a time. A replicated queue without a leader is still routed to. */
@@ -90,19 +97,20 @@ function findMissingQueues({ history, demand }: SettleContext): ReadonlySet<stri
       deletions.some((each) => !demand.endedWith(name, each, each.timeUs)) ||
       (type === 'classic' && outages.length + sightLosses.length > 0),
   );
-  return new Set(missing.map(({ name }) => name));
+  return new Set([
+    ...missing.map(({ name }) => name),
+    ...history.removals.unbindings.map(({ queue }) => queue),
+  ]);
 }
 
-/** A link or a delay queue that has never passed a message on may lead to anybody. */
 function hasDamageOnTheWay(
   { unowned }: OpenGraph,
   { subscribers }: SettleContext,
   isDamage: (damage: OpenDamage) => boolean,
 ): boolean {
-  return [...unowned].some(([queue, damage]) => {
-    const { hasLink, isDelay, workloads } = subscribers.get(queue);
-    return (hasLink || isDelay) && workloads.length === 0 && damage.list().some(isDamage);
-  });
+  return [...unowned].some(
+    ([queue, damage]) => mayLeadToAnybody(subscribers.get(queue)) && damage.list().some(isDamage),
+  );
 }
 
 /** The released `work.end_to_end.stages`. */

@@ -47,6 +47,10 @@ const SHAPES: Readonly<Record<string, SystemShape>> = {
     queues: { a: ['billed'], b: ['billed'], c: ['booked'] },
     workloads: [serve('books', 'a', 'booked'), serve('tax', 'b', 'booked'), consume('post', 'c')],
   },
+  'a service with two copies of each input': {
+    queues: { ...CHAIN.queues, c: ['billed'] },
+    workloads: [serve('books', 'a', 'booked', { queue: ['a', 'c'] }), consume('post', 'b')],
+  },
   'competing services': { ...CHAIN, workloads: [...CHAIN.workloads, serve('spare', 'a', 'booked')] },
   retries: { ...CHAIN, clerk: { fail_first: 1, retry: { mode: 'delay_queue', delay: '1s', attempts: 3 } } },
   'readers of a stream': {
@@ -183,6 +187,58 @@ describe('a missing output is not guessed', () => {
       inherited: [],
     });
   });
+});
+
+describe.each([
+  { 'queue.delete': { queue: 'b' } },
+  { 'queue.unbind': { queue: 'b', exchange: 'bus', routing_key: 'billed' } },
+])('after %j before the first message', (amqp) => {
+  const damage = { chaos: [{ at: '0.5s', amqp }] };
+  const fanOut = SHAPES['fan-out']!;
+
+  test.each<[string, SystemShape]>([
+    ['in a fan-out', fanOut],
+    ['with a second queue', { ...fanOut, workloads: [consume('post', 'b', { queue: ['a', 'b'] })] }],
+    [
+      'of an auto-delete exchange',
+      { ...fanOut, more: { exchanges: [{ name: 'bus', type: 'topic', auto_delete: true }] } },
+    ],
+  ])('a subscriber %s does not look complete', (_, shape) => {
+    const { nodes } = runShape(shape, damage);
+    expect(nodes.filter((node) => node.may_have_missed_more)).toMatchObject([{ name: 'post' }]);
+  });
+
+  test('a subscriber behind a delay queue does not look complete, even in the headline', () => {
+    const { result } = runShape(
+      {
+        queues: { a: ['billed'], b: ['billed', { arguments: DELAYED }], c: ['late'] },
+        workloads: [consume('books', 'a'), consume('post', 'c')],
+      },
+      damage,
+    );
+    expect(result.answer.statements![0]!.text).toMatch(/"post".* may have missed/);
+  });
+
+  test('the subscriber of another key is not charged with the loss', () => {
+    const { get } = runShape(
+      { ...fanOut, queues: { a: ['credited'], b: ['billed'] }, keys: ['credited', 'billed'] },
+      damage,
+    );
+    expect(get('books')).toMatchObject({ due: 11, processed: 11 });
+    expect(get('post').may_have_missed_more).toBe(true);
+  });
+});
+
+test('competing consumers whose key never had its turn are one subscriber, which may have missed messages', () => {
+  const shape: SystemShape = {
+    queues: { a: ['billed'], b: ['credited'] },
+    workloads: [consume('books', 'a'), consume('post', 'b'), consume('spare', 'b')],
+    keys: ['billed', 'credited'],
+  };
+  const { nodes } = runShape(shape, { clerk: { stop: '1.8s' } });
+  expect(nodes.filter(({ due }) => due === 0)).toMatchObject([
+    { name: 'post + spare', may_have_missed_more: true },
+  ]);
 });
 
 test('a subscriber that takes two stages with one ID for repeats does not look complete', () => {

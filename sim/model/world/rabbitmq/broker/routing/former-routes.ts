@@ -90,6 +90,6 @@ function listMatching(
     case CONSISTENT_HASH:
       return flatten(byKey.values());
     case 'x-federation-upstream':
-      return [];
+      return hasTravelled(headers) ? [] : flatten(byKey.values());
   }
 }

@@ -80,6 +80,12 @@ test('HAZ-91: the deleted queue explains all that an edit loses, and keeping it 
   ).toBe(0);
 });
 
+test('HAZ-91: the deleted queue also explains a loss if no message has used its route yet', () => {
+  const { causes, messages } = publish(federate('4.2', ctl(1, 'b', 'stop_app')), 'start: 4s, messages: 2');
+  expect(messages.confirmed_lost).toBe(2);
+  expect(causes).toMatchObject([{ hazard: 'HAZ-91' }]);
+});
+
 test('BRK-91: a link starts where its policy is set, and stays there when its upstream changes', () => {
   const text = federate(
     '4.2',
