@@ -84,7 +84,7 @@ export interface ServiceNode {
   readonly may_have_repeated_more?: true;
 }
 
-export interface ServiceQueue {
+export interface QueueNode {
   readonly name: string;
   /** The nodes that published to it, retries included, and those that consume it. */
   readonly publishers: readonly string[];
@@ -100,7 +100,7 @@ export interface ServiceGraph {
   /** Each comes after its sources, except in a loop. */
   readonly nodes: readonly ServiceNode[];
   /** The queues that got messages. */
-  readonly queues: readonly ServiceQueue[];
+  readonly queues: readonly QueueNode[];
 }
 
 export function isServiceDamage({ outcome }: Pick<ServiceDamage, 'outcome'>): boolean {

@@ -11,7 +11,7 @@ import {
   type ServiceGraph,
   type ServiceNode,
   type ServiceOutcome,
-  type ServiceQueue,
+  type QueueNode,
   type ServiceSource,
   sumDamage,
 } from '../../result/services.ts';
@@ -219,7 +219,7 @@ class GraphWriter {
       .toSorted(compareServiceDamage);
   }
 
-  private writeQueues(): readonly ServiceQueue[] {
+  private writeQueues(): readonly QueueNode[] {
     const { graph, context } = this.settled;
     const { jobs, roles, inboxes } = context;
     const publishers = new Map<string, Set<string>>();
