@@ -19,6 +19,11 @@ const TASKS = {
     usage: 'SEED COUNT | FILE... [--from N] [--law NAME]... [--no-reruns] [--keep FOLDER] [--keys]',
     purpose: 'Judge the answers to drawn incidents by running changed scenarios.',
   },
+  'fan-outs': {
+    entry: 'fan-outs/main.ts',
+    usage: 'SEED COUNT',
+    purpose: 'Check that Why names the one unavailable or full queue of a fan-out.',
+  },
   systems: {
     entry: 'systems/main.ts',
     usage: 'SEED COUNT',

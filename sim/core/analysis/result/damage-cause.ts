@@ -1,8 +1,20 @@
-/** The table of outcomes by outcome and cause, as `answer.damages` has it. Types only. */
+/** The table of outcomes by outcome and cause, as `answer.damages` has it. */
 import type { ChainSetting } from './chain.ts';
 import type { JobOutcome } from './job-outcomes.ts';
 
 export type DamageOutcome = JobOutcome | 'unroutable' | 'interrupted' | 'redelivered';
+
+/** The part of a service's own damage that has one cause, counted as in the service graph. */
+export interface DamagedService {
+  readonly name: string;
+  readonly count: number;
+  /** All its own damage with this outcome. */
+  readonly of: number;
+  /** Present if the chain of "Why" explains these messages. */
+  readonly in_chain?: true;
+  /** Present if an expectation fails on them. */
+  readonly fails?: true;
+}
 
 /** Messages with one outcome and one cause. A message counts under the cause of each of its subscribers. */
 export interface DamageCause {
@@ -25,6 +37,10 @@ export interface DamageCause {
   readonly hazard: string;
   readonly rule: string;
   readonly queues: readonly string[];
+  /** With several subscribers: where this damage began. Empty if it is all inherited; absent if it has no service. */
+  readonly services?: readonly DamagedService[];
+  /** With `services`: equal for entries whose causes differ only in their queue. */
+  readonly cause_number?: number;
   /** True if the outcome is substantial in this run. */
   readonly substantial: boolean;
   /**
@@ -34,4 +50,8 @@ export interface DamageCause {
   readonly in_chain?: 'messages' | 'some' | 'cause';
   /** With `some`: a step outside the chain to which the records trace others. */
   readonly other_step?: { readonly time: number; readonly text: string };
+}
+
+export function sumCounts(items: readonly { readonly count: number }[]): number {
+  return items.reduce((sum, { count }) => sum + count, 0);
 }

@@ -1,21 +1,37 @@
 /** Damage by cause in words: the short entries below the chain of "Why", and the list of `--details`. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Answer } from '../result/answer.ts';
-import type { DamageCause, DamageOutcome } from '../result/damage-cause.ts';
+import { type DamageCause, type DamageOutcome, sumCounts } from '../result/damage-cause.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
-import { formatCounted, formatMoment, formatNumber } from './phrases.ts';
+import { formatCounted, formatMoment, formatNumber, list } from './phrases.ts';
 import { nameOutcome, type Vocabulary } from './vocabulary.ts';
 import { appendSettings } from './why-lines.ts';
+import { chooseDamagePlaces } from './damage-places.ts';
 
 const ENTRIES_MAX = 3;
 
-/** The substantial damage that the chain leaves unexplained. A first screen has no room for the `rest`. */
-export function listDamageEntries(
-  { damages = [] }: Answer,
-  words: Vocabulary,
-): { readonly main: readonly string[]; readonly rest: readonly string[] } {
-  const open = listUnexplained(damages).filter(({ substantial, text }) => substantial && text !== '');
+interface WhyEntries {
+  readonly main: readonly string[];
+  /** A first screen has no room for these. */
+  readonly rest: readonly string[];
+}
+
+/** The substantial damage that the chain leaves unexplained. */
+export function listDamageEntries({ damages = [] }: Answer, words: Vocabulary): WhyEntries {
+  const isSystem = damages.some(({ services }) => services !== undefined);
+  const open = (isSystem ? damages : listUnexplained(damages)).filter(
+    ({ substantial, text }) => substantial && text !== '',
+  );
+  const harmful = open.filter(({ outcome }) => outcome !== 'redelivered');
+  const harmless = open.filter(({ outcome }) => outcome === 'redelivered');
+  const { main, rest } = isSystem ? listByPlace(harmful, words) : listByOutcome(harmful, words);
+  const isWorthALine =
+    !isSystem || (main.length < ENTRIES_MAX && isSubstantial('redelivered', sumCounts(harmless)));
+  return { main: [...main, ...(isWorthALine ? describeRedeliveries(harmless, words) : [])], rest };
+}
+
+function listByOutcome(open: readonly DamageCause[], words: Vocabulary): WhyEntries {
   const byOutcome = [...groupBy(open, (each) => weigh(each).outcome).values()].map((own) =>
     own.toSorted((a, b) => weigh(b).count - weigh(a).count),
   );
@@ -32,6 +48,25 @@ export function listDamageEntries(
     main,
     rest: open.filter((each) => !chosen.includes(each)).map((each) => describeDamage(each, words)),
   };
+}
+
+function listByPlace(open: readonly DamageCause[], words: Vocabulary): WhyEntries {
+  const { main, rest } = chooseDamagePlaces(open);
+  const describe = (damage: DamageCause): string => describeDamage(damage, words);
+  return { main: main.map(describe), rest: rest.map(describe) };
+}
+
+/** Redeliveries that made no duplicate share one entry. */
+function describeRedeliveries(all: readonly DamageCause[], words: Vocabulary): readonly string[] {
+  if (all.length <= 1) return all.map((each) => formatEntry(each, words));
+  const [largest] = all.toSorted((a, b) => b.count - a.count);
+  const whole = { ...largest!, count: sumCounts(all), is_mixed: true } as const;
+  const isAbove = whole.in_chain === 'cause' || whole.in_chain === 'messages';
+  return [
+    isAbove
+      ? `${formatDamage(whole, words)}, most often for the reason above.`
+      : describeDamage(whole, words),
+  ];
 }
 
 /** A cause of a few duplicates can still be the main one of the redeliveries. */
@@ -75,14 +110,37 @@ const COUNTED: Readonly<Partial<Record<DamageOutcome, (count: number) => string>
   interrupted: (count) => `${formatCounted(count, 'handler')} interrupted`,
 };
 
+const SERVICES_NAMED_MAX = 3;
+
+/** Such as `101 lost at "stock", 40 of the 52 at "mailer"`. */
 function formatDamage(damage: DamageCause, words: Vocabulary): string {
+  const { outcome, services = [] } = damage;
+  if (services.length === 0) return formatOutcome(damage, words);
+  const named = services.slice(0, SERVICES_NAMED_MAX);
+  const alike = [...groupBy(named, ({ count, of }) => `${count} ${of}`).values()];
+  const places = alike.map((own, nth) => {
+    const { count, of } = own[0]!;
+    const total = nth === 0 ? formatOutcome({ outcome, count: of }, words) : formatNumber(of);
+    const names = list(own.map(({ name }) => `"${name}"`));
+    return `${count < of ? `${formatNumber(count)} of the ` : ''}${total} at ${own.length > 1 ? 'each of ' : ''}${names}`;
+  });
+  const others = services.length - named.length;
+  return [...places, ...(others > 0 ? [`more at ${formatCounted(others, 'other service')}`] : [])].join(', ');
+}
+
+type DamageSize = Pick<
+  DamageCause,
+  'outcome' | 'count' | 'without_confirms' | 'redeliveries' | 'processed_max'
+>;
+
+function formatOutcome(damage: DamageSize, words: Vocabulary): string {
   const { outcome, count } = damage;
   if (outcome === 'duplicates') return formatDuplicates(damage);
   const counted = COUNTED[outcome]?.(count) ?? `${formatNumber(count)} ${nameOutcome(outcome, words)}`;
   return damage.without_confirms ? `${counted}, sent without ${words.confirms}` : counted;
 }
 
-function formatDuplicates({ count, redeliveries = 0, processed_max: most = 0 }: DamageCause): string {
+function formatDuplicates({ count, redeliveries = 0, processed_max: most = 0 }: DamageSize): string {
   const size = formatDuplicateSize(most, count);
   const duplicates = formatCounted(count, 'duplicate') + (size && ` (processed ${size})`);
   if (redeliveries === 0) return duplicates;

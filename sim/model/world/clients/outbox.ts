@@ -14,7 +14,7 @@ import type { BasicMessage, BasicProperties } from '../rabbitmq/broker/amqp/basi
 import { BasicPublish } from '../rabbitmq/broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer, ClientMethod } from '../rabbitmq/broker/amqp/methods.ts';
 import { followed, republished } from '../records/applications.ts';
-import { nacked, publishRepeated, returned } from '../records/messages.ts';
+import { publishRepeated, returned } from '../records/messages.ts';
 import type { ClientId, NodeId } from '../records/names.ts';
 import { recordConfirmed, recordPublished } from '../records/message-path.ts';
 import { ConfirmWindow } from './confirm-window.ts';
@@ -22,6 +22,7 @@ import type { Publication } from './handler.ts';
 import { DUE, findOrigin, formatId, ORIGIN, passIdOn, readNumber, removeJobHeaders } from './job-headers.ts';
 import { continueTrace } from './trace.ts';
 import type { DueTime } from '../records/due-time.ts';
+import { type NackCause, recordNack } from './record-nack.ts';
 
 const { CLI_22 } = rulesByName;
 
@@ -78,7 +79,7 @@ export class Outbox {
   >();
   private readonly returnedSequences = new Set<number>();
   /** The cause of the broker's latest `basic.nack`. */
-  private nackCause = 0;
+  private nackCause: NackCause = { because: 0 };
 
   constructor(
     private readonly sender: OutboxContext,
@@ -148,7 +149,7 @@ export class Outbox {
         this.window.settle(method.deliveryTag, method.multiple, this.onConfirmed);
         return true;
       case 'basic.nack':
-        this.nackCause = method.because;
+        this.nackCause = method;
         this.window.settle(method.deliveryTag, method.multiple, this.onNacked);
         return true;
       case 'basic.return': {
@@ -234,7 +235,10 @@ export class Outbox {
       });
     } else {
       sender.refused.delete(formatKey(parcel, place));
-      journal.record(publishRepeated, { message: { publisher: nameId, sequence }, because: this.nackCause });
+      journal.record(publishRepeated, {
+        message: { publisher: nameId, sequence },
+        because: this.nackCause.because,
+      });
     }
     recordPublished(journal, nameId, sequence, sender.nodeId(), attempt);
     const { exchange, mandatory, bodyBytes } = publication;
@@ -272,12 +276,7 @@ export class Outbox {
 
   private readonly onNacked = (sequence: number): void => {
     const { simulation, nameId } = this.sender;
-    simulation.journal.record(nacked, {
-      workload: nameId,
-      message: { publisher: nameId, sequence },
-      node: this.sender.nodeId(),
-      because: this.nackCause,
-    });
+    recordNack(simulation.journal, nameId, sequence, this.sender.nodeId(), this.nackCause);
     this.answered(sequence, false);
   };
 

@@ -29,6 +29,7 @@ import type { PublishOptions } from './workload-options.ts';
 import { confirmTimedOut } from '../records/reasons.ts';
 import { DueTime } from '../records/due-time.ts';
 import { connectsLazily } from './library.ts';
+import { recordNack } from './record-nack.ts';
 
 /** The messages written before a pause of `BURST_INTERVAL_US`. Encoding a message takes about 10 µs. */
 const BURST = 100;
@@ -488,12 +489,7 @@ export class Publisher extends Client {
   /** Records a nack. After the confirm timeout it causes no publish, because the message was already repeated. */
   private readonly onNackedLate = (sequence: number): void => {
     const { journal, nameId, nodeId, nack } = this;
-    const nacked = journal.record(records.nacked, {
-      workload: nameId,
-      message: { publisher: nameId, sequence },
-      node: nodeId,
-      because: nack.because,
-    });
+    const nacked = recordNack(journal, nameId, sequence, nodeId, nack);
     if (!this.reliable) this.citeOnce(nacked, { republish_unconfirmed: false });
   };
 

@@ -3,6 +3,10 @@ import { record, takes } from './record.ts';
 
 /** Follows the `queue_promoted` record of an election. The `term` of a stream is its epoch. */
 export const leaderElected = record('leader_elected', 'queue node term');
+/** Directly precedes the `nacked` or `publish_dropped` record of a publish that this queue has refused. */
+export const refusedByQueue = record('refused_by_queue', 'queue');
+/** Directly precedes a `publish_dropped` record: this queue has held the channel in flow control for `elapsed`. */
+export const heldByQueue = record('held_by_queue', 'queue elapsed');
 /** The scenario is over after this time. The simulator now closes clients and links, and drains the queues. */
 export const teardownBegan = record('teardown_began', 'elapsed');
 /**

@@ -24,6 +24,7 @@ import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
 import { getCaveatText, markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { collectAssumed } from '../../words/assumed.ts';
 import { chooseLead } from './choose-lead.ts';
+import { countWithinRow, narrowToRow } from './explained-row.ts';
 
 export interface AnswerFacts extends SummaryFacts, TracingFacts {
   readonly steps: readonly PerformedStep[];
@@ -54,16 +55,17 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
   const rank = subject.kind === 'impact' ? subject.rank : null;
   const isAboutWorst = rank === 0;
   const impact = rank === null ? undefined : impacts[rank];
+  const stated = narrowToRow(impact, impacts, facts);
   const { cause, chain: traced } =
     subject.kind === 'impact'
-      ? traceImpact(facts, impact ?? {})
+      ? traceImpact(facts, stated ?? {})
       : { cause: subject.cause, chain: explainer?.explainCause(subject.cause) };
   const { label, statesCrash = false, minor = [], ...summary } = summarise(facts, impact);
   const note = isAboutWorst ? findExplainingNote(facts, traced) : undefined;
   // The explanation of a shortage includes slow or absent consumers, but not what got past the alarm.
   const reason = cause?.shortage === undefined || note?.kind === 'link_passes_alarm' ? note : undefined;
   const noted = traced && reason ? appendNote(traced, reason) : traced;
-  const chain = noted && listSuspects(widenShare(noted, impact, facts), explainer?.listFaults() ?? []);
+  const chain = noted && listSuspects(matchShare(noted, stated, facts), explainer?.listFaults() ?? []);
   const serviceEffects = chooseServiceEffects(facts, impact ?? impacts[0], minor, chain, reason);
   const why = chain ? formatWhy(chain) : (reason?.sentence ?? describeDisconnects(facts).join(' '));
   const isUneventful = why === '' && headline.gravity === 'good';
@@ -110,7 +112,8 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
 }
 
 /** A headline of loss counts all lost messages, so its chain is measured against them too. */
-function widenShare(chain: Chain, impact: FoundImpact | undefined, facts: AnswerFacts): Chain {
+function matchShare(chain: Chain, impact: FoundImpact | undefined, facts: AnswerFacts): Chain {
+  if (impact?.row) return countWithinRow(chain, impact.row);
   const groups = impact && findWholeLoss(impact, facts.impacts);
   if (!groups || !chain.share) return chain;
   return { ...chain, share: { ...chain.share, of: facts.countMessages(groups) } };

@@ -4,7 +4,12 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { Answer } from '../../result/answer.ts';
 import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
-import type { DamageCause, DamageOutcome } from '../../result/damage-cause.ts';
+import {
+  type DamageCause,
+  type DamagedService,
+  type DamageOutcome,
+  sumCounts,
+} from '../../result/damage-cause.ts';
 import { countJobOutcomes, refusalOutcomes } from '../../result/job-outcomes.ts';
 import type { RunResult } from '../../result/result.ts';
 import { type DamageMeasure, isSubstantial } from '../../result/substantial.ts';
@@ -14,13 +19,14 @@ import {
   type DamageFacts,
   type DamagePart,
   listDamageParts,
-  sumCounts,
   traceRedeliveries,
 } from '../../why/chain/damage-parts.ts';
 import { loopsInQueue } from '../../why/chain/impact-tracer.ts';
 import { FEW_SHARE } from '../../words/brief.ts';
 import { formatWhy } from '../../words/why-lines.ts';
 import { failsOn } from './failed-check.ts';
+import { addServices } from '../../why/chain/damaged-services.ts';
+import { narrowToRow } from './explained-row.ts';
 
 /** Worst first. */
 const OUTCOMES: ReadonlySet<DamageOutcome> = new Set([
@@ -60,13 +66,14 @@ export function listDamages(
   checked: readonly CheckedExpectation[],
 ): Pick<Answer, 'damages' | 'damages_omitted'> {
   const { answer, messages } = result;
-  const parts = [...listDamageParts(facts), ...listUnroutable(answer, impacts)];
+  const parts = [...addServices(listDamageParts(facts), facts), ...listUnroutable(answer, impacts)];
   const byOutcome = groupBy(parts, ({ outcome }) => outcome);
   const totals: Partial<Record<DamageOutcome, number>> = {
     ...countJobOutcomes(result, 'messages'),
     redelivered: messages.redelivered,
   };
-  const lead = answer.explains === null ? undefined : impacts[answer.explains ?? 0];
+  const lead =
+    answer.explains === null ? undefined : narrowToRow(impacts[answer.explains ?? 0], impacts, facts);
   const isSubstantialOutcome = (outcome: DamageOutcome): boolean => {
     const own = byOutcome.get(outcome) ?? [];
     const measure = toMeasure(outcome);
@@ -85,16 +92,25 @@ export function listDamages(
   const faults = facts.explainer.listFaults();
   const damages = [...OUTCOMES].flatMap((outcome) =>
     (byOutcome.get(outcome) ?? [])
-      .toSorted((a, b) => b.count - a.count)
+      .toSorted((a, b) => Number(isInherited(a)) - Number(isInherited(b)) || b.count - a.count)
       .slice(0, CAUSES_PER_OUTCOME_MAX)
       .map((part): DamageCause => {
-        const { groups: _groups, causeKeys: _keys, origins: _origins, state, ...counts } = part;
+        const {
+          groups: _groups,
+          causeKeys: _keys,
+          origins: _origins,
+          ranges: _ranges,
+          publisher: _publisher,
+          state,
+          ...counts
+        } = part;
         const cause = state();
         const inChain = compareWithChain(part, cause, answer, lead, faults);
         const step = inChain === 'some' ? findOtherStep(part, cause, answer.chain!, faults) : undefined;
         return {
           ...counts,
           ...cause,
+          ...(part.services && { services: markServices(part, inChain === 'messages', lead, checked) }),
           substantial:
             substantial.has(outcome) || (part.redeliveries !== undefined && substantial.has('redelivered')),
           ...(inChain && { in_chain: inChain }),
@@ -104,6 +120,29 @@ export function listDamages(
   );
   const omitted = parts.length - damages.length;
   return { ...(damages.length > 0 && { damages }), ...(omitted > 0 && { damages_omitted: omitted }) };
+}
+
+function isInherited({ services }: DamagePart): boolean {
+  return services?.length === 0;
+}
+
+function markServices(
+  { services = [], outcome, groups }: DamagePart,
+  isInChain: boolean,
+  lead: FoundImpact | undefined,
+  checked: readonly CheckedExpectation[],
+): readonly DamagedService[] {
+  // A caller and its server both count a failed call.
+  const isOfCalls = outcome === 'timed out' || outcome === 'failed calls';
+  return services.map((service) => {
+    const isExplained = isInChain && (isOfCalls || (lead?.row?.node.name ?? service.name) === service.name);
+    const own = checked.filter(({ path }) => !path.includes('workloads') || path.includes(service.name));
+    return {
+      ...service,
+      ...(isExplained && { in_chain: true }),
+      ...(failsOn(own, toMeasure(outcome), groups) && { fails: true }),
+    };
+  });
 }
 
 function toMeasure(outcome: DamageOutcome): DamageMeasure {
@@ -153,6 +192,14 @@ function compareWithChain(
   if (stall && outcome === 'circling' && queues.every((queue) => loopsInQueue(stall, queue)))
     return 'messages';
   if (!links.some((link) => link.text === text)) return undefined;
+  // The chain also cites the settings of its own publishers.
+  const isOfOthers =
+    lead?.groups !== undefined &&
+    groups.some(
+      ({ state, publishers }) =>
+        state === 'refused' && publishers.some((name) => !lead.clients.includes(name)),
+    );
+  if (isOfOthers) return undefined;
   return measure === 'stuck' && queues.every((queue) => stall?.queues.includes(queue)) ? 'messages' : 'cause';
 }
 

@@ -6,6 +6,11 @@ import { Replicas } from './replicas.ts';
 import { type Span, Spans } from './spans.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
+export interface FailedAttempt extends DecisionMoment {
+  /** The queue that nacked the output of a service, if that is why it failed. */
+  readonly refusedBy?: string | undefined;
+}
+
 const SYNCHRONISATIONS_MAX = 100;
 
 /** A period in which nobody led the queue. `gone` is the record that explains why. */
@@ -99,7 +104,7 @@ export class QueueHistory {
   /** The first `CONSUMERS_LOST_MAX` consumers that the queue lost although they had not cancelled. */
   readonly consumersLost: OtherFact[] = [];
   /** When the cause of failed attempts changed, and that of answers on the wrong channel. The broker knows neither. */
-  readonly failedAttempts: DecisionMoment[] = [];
+  readonly failedAttempts: FailedAttempt[] = [];
   readonly staleAnswers: DecisionMoment[] = [];
   /** If workloads compete for the queue: those that had held the messages, by the record of their requeue. */
   readonly requeuedFrom = new Map<number, Set<string>>();

@@ -4,8 +4,9 @@ import * as records from '../../../../model/world/records/cluster.ts';
 import { answeredStale, handlerFailed } from '../../../../model/world/records/applications.ts';
 import { nacked, rejectSent } from '../../../../model/world/records/messages.ts';
 import type { DecisionMoment, FactLog } from './fact.ts';
-import type { QueueHistory, QueueLookup } from './queue-history.ts';
+import type { FailedAttempt, QueueHistory, QueueLookup } from './queue-history.ts';
 import type { Span } from './spans.ts';
+import { watchRefusingQueues } from './refusing-queues.ts';
 
 const HELD_LONG_US = 10_000_000;
 const CONSUMERS_LOST_MAX = 1_000;
@@ -78,17 +79,28 @@ export function watchMishaps(journal: Journal, queues: QueueLookup, log: FactLog
     if (consumersLost.length >= CONSUMERS_LOST_MAX) return;
     consumersLost.push(log.add('consumer_lost', timeUs, node, because));
   });
-  const noteCause = (moments: DecisionMoment[], { timeUs, because }: DecisionMoment): void => {
-    if (because !== (moments.at(-1)?.because ?? 0)) moments.push({ timeUs, because });
+  const noteCause = (
+    moments: FailedAttempt[],
+    { timeUs, because }: DecisionMoment,
+    refusedBy?: string,
+  ): void => {
+    const last = moments.at(-1);
+    if (because !== (last?.because ?? 0) || refusedBy !== last?.refusedBy)
+      moments.push({ timeUs, because, refusedBy });
     if (moments.length > CAUSE_CHANGES_MAX) moments.shift();
   };
   journal.on(handlerFailed, (record) => noteCause(getQueue(record.queue).failedAttempts, record));
   // A service also fails an attempt if the broker nacks its output: the rejection is then the next record.
-  let lastNack = { number: -1, workload: 0, because: 0 };
-  journal.on(nacked, ({ number, workload, because }) => (lastNack = { number, workload, because }));
+  const findRefusingQueue = watchRefusingQueues(journal);
+  let lastNack: { number: number; workload: number; because: number; target: number | undefined } | undefined;
+  journal.on(nacked, ({ number, workload, because }) => {
+    lastNack = { number, workload, because, target: findRefusingQueue() };
+  });
   journal.on(rejectSent, ({ number, timeUs, workload, queue }) => {
-    if (number === lastNack.number + 1 && workload === lastNack.workload)
-      noteCause(getQueue(queue).failedAttempts, { timeUs, because: lastNack.because });
+    if (lastNack?.number !== number - 1 || workload !== lastNack.workload) return;
+    const { because, target } = lastNack;
+    const refusedBy = target === undefined ? undefined : journal.text(target);
+    noteCause(getQueue(queue).failedAttempts, { timeUs, because }, refusedBy);
   });
   journal.on(answeredStale, (record) => noteCause(getQueue(record.queue).staleAnswers, record));
   const noted = [

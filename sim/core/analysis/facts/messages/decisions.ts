@@ -53,7 +53,10 @@ interface DecisionDetails {
   readonly offset: string;
   /** `sent_again`: the queue that keeps the dead letter. */
   readonly source: string;
-  /** `letter_unrouted`: a queue to which the dead letter would have gone. `published_again`: one that refused it. */
+  /**
+   * `letter_unrouted`: a queue to which the dead letter would have gone. `nacked`, `publish_dropped` and
+   * `published_again`: the queue that refused the publish, or held it up.
+   */
   readonly target: string;
   /** `taken_again`: the node whose leader had handed out the copy before. */
   readonly earlierNode: string;

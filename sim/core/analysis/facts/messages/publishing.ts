@@ -30,6 +30,7 @@ import type { Accounts, PublisherAccount } from './accounts.ts';
 import { CopyFlag, IdFlag } from './message-flags.ts';
 import { confirmTimedOut } from '../../../../model/world/records/reasons.ts';
 import type { Decision } from './decisions.ts';
+import { watchRefusingQueues } from '../cluster/refusing-queues.ts';
 
 const { K_6, K_32, B4_18, BRK_8, BRK_37, QQ_15 } = rulesByName;
 
@@ -108,7 +109,7 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
         because: behind,
         state,
         basis: refusal?.index,
-        details: { target: isPartlyRefused ? findLackingQueue(publisher, sequence) : undefined },
+        details: { target: isPartlyRefused ? findRefuser(accounts, publisher, sequence) : undefined },
       });
       repeats.set(sequence, decision);
       if (refusal) linkToRefusal(history, decisions.at(decision)!);
@@ -130,6 +131,19 @@ function findRefusal(
   return [...copyAccounts.map(({ endDecisions }) => endDecisions), ends]
     .flatMap((numbers) => decisions.at(numbers.get(sequence)) ?? [])
     .find(({ kind, rule }) => kind === 'refused' || rule === QQ_15.id);
+}
+
+/** Only a nack of AMQP 0-9-1 has a record of its queue. */
+function findRefuser(
+  { decisions }: Accounts,
+  publisher: PublisherAccount,
+  sequence: number,
+): number | undefined {
+  const target = decisions.at(publisher.ends.get(sequence))?.target;
+  const recorded = publisher.copyAccounts.find(
+    ({ queue, flags }) => queue.name === target && flags.get(sequence) !== 0,
+  );
+  return recorded?.queue.nameId ?? findLackingQueue(publisher, sequence);
 }
 
 /** The first of the queues to which the message was routed, and that have not stored it. */
@@ -168,6 +182,7 @@ function watchAnswers(
     accounts.traffic.getClient(publisher.workload.nameId).confirmed.add(timeUs, 1);
   });
 
+  const findRefusingQueue = watchRefusingQueues(journal);
   journal.on(nacked, ({ timeUs, publisher: name, sequence, node, because }) => {
     const publisher = accounts.publisher(name, sequence, 'nacked');
     const word = requireKnown(publisher, sequence, 'nacked');
@@ -175,7 +190,12 @@ function watchAnswers(
     publisher.times.take(sequence);
     if (publisher.ends.get(sequence) === 0) {
       const at = resolveBroker(history, publisher, node);
-      const end = decisions.add('nacked', { timeUs, node: at, because });
+      const end = decisions.add('nacked', {
+        timeUs,
+        node: at,
+        because,
+        details: { target: findRefusingQueue() },
+      });
       publisher.ends.set(sequence, end);
     }
     if ((word & IdFlag.nacked) !== 0) return;
@@ -295,6 +315,7 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
   const refusals = new Map<number, number>();
   journal.on(requestRefused, ({ number, node }) => refusals.set(node, number));
 
+  const findRefusingQueue = watchRefusingQueues(journal);
   journal.on(publishDropped, ({ timeUs, publisher: name, sequence, node, rule, because }) => {
     const publisher = accounts.publisher(name, sequence, 'publish_dropped');
     const word = requireKnown(publisher, sequence, 'publish_dropped');
@@ -304,7 +325,11 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
     const refusal = rule === BRK_8.index ? history.records.get(refusals.get(node) ?? 0) : null;
     const closer = refusal !== null && timeUs - refusal.timeUs < SECOND_US ? refusal.causes[0] : undefined;
     const behind = because || ((history.node(journal.text(node)).outage ?? closer)?.number ?? 0);
-    publisher.ends.set(sequence, decisions.add('publish_dropped', { timeUs, node, rule, because: behind }));
+    const details = { target: findRefusingQueue() };
+    publisher.ends.set(
+      sequence,
+      decisions.add('publish_dropped', { timeUs, node, rule, because: behind, details }),
+    );
   });
 
   journal.on(connectionLost, ({ timeUs, node, client, because }) => {

@@ -46,11 +46,13 @@ function listGroupCauses(
   listOfQueue: (queue: string) => readonly TracedCause[],
 ): readonly TracedCause[] {
   const shares = facts.causeIndex?.listShares(group, facts.workSources?.get(group)?.ranges ?? []) ?? [];
-  const recorded = shares.flatMap(({ cause: { outcome, rule, ofAnyQueue }, queue }) =>
-    listOfQueue(queue).filter(
-      (each) => each.outcome === outcome && each.rule === rule && each.ofAnyQueue === ofAnyQueue,
-    ),
-  );
+  const recorded = shares.flatMap(({ cause: { outcome, rule, ofAnyQueue }, queue }) => {
+    const isSame = (each: TracedCause): boolean =>
+      each.outcome === outcome && each.rule === rule && each.ofAnyQueue === ofAnyQueue;
+    const own = listOfQueue(queue).filter(isSame);
+    // A message that all its queues lost is listed under only one of them.
+    return own.length > 0 ? own : (facts.causes.find(isSame) ?? []);
+  });
   if (recorded.length > 0) return recorded;
   const held = findPublisherStall(facts, group)?.reason;
   if (held) return facts.causes.filter(({ key }) => key === held.key);

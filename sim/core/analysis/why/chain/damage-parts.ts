@@ -1,14 +1,14 @@
 /** Splits the messages of each outcome by their recorded cause. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
-import type { DamageCause } from '../../result/damage-cause.ts';
+import { type DamageCause, sumCounts } from '../../result/damage-cause.ts';
 import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { findMostProcessed } from '../../words/duplicate-size.ts';
 import { formatSubject, formatNounWithNames, QUEUES_NAMED_MAX } from '../../words/phrases.ts';
 import { listShownSettings } from '../../words/why-lines.ts';
 import type { LedgerMetrics } from '../ledger.ts';
-import { type CauseShare, countDistinct } from '../message-fates/cause-index.ts';
+import { type CauseShare, countDistinct, type IdRange } from '../message-fates/cause-index.ts';
 import type { Cause } from '../message-fates/cause.ts';
 import { describeShares, formatOtherQueues } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
@@ -27,6 +27,10 @@ export interface DamagePart extends Omit<DamageCause, keyof StatedCause | 'subst
   readonly groups: readonly JobGroup[];
   /** The keys of the ledger's causes, if it has any for these messages. */
   readonly causeKeys?: readonly string[];
+  /** Its messages, if the ledger has a cause for them. */
+  readonly ranges?: readonly IdRange[];
+  /** For messages that were never sent. */
+  readonly publisher?: string;
   /** One cause can follow from several steps of the scenario, of which a chain shows one. */
   readonly origins?: readonly DamageOrigin[];
   /** Builds a chain, which is too slow to do for thousands of parts. */
@@ -90,6 +94,7 @@ function splitJobs(
     const own = [...new Set(alike.map((share) => share.group))];
     return {
       ...create(own, messages, trace),
+      ranges: alike.flatMap(({ ranges }) => ranges),
       causeKeys: alike.map(({ cause }) => cause.key),
       origins: alike.map(({ cause, messages: count }) => ({ cause, count })),
     };
@@ -141,7 +146,7 @@ function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly 
         );
         return { ...stateCause(traced), ...(traced.messages < count && { is_mixed: true }) };
       };
-      return { outcome: 'never sent', count, groups: own, queues: [], state };
+      return { outcome: 'never sent', count, groups: own, queues: [], publisher, state };
     });
   });
 }
@@ -191,10 +196,6 @@ export function traceRedeliveries(
   const queues = all.length > QUEUES_NAMED_MAX ? all : all.slice(0, 1);
   const explanation = { ...cause, sentence: cause.sentence + formatOtherQueues(queues) };
   return { cause, chain: explainer.explainCause({ explanation, queues, messages: sumCounts(alike) }) };
-}
-
-export function sumCounts(items: readonly { readonly count: number }[]): number {
-  return items.reduce((sum, { count }) => sum + count, 0);
 }
 
 function listInterruptions({ interruptions, explainer }: DamageFacts): readonly DamagePart[] {

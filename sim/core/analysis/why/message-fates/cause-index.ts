@@ -164,7 +164,7 @@ export function countDistinct(ranges: readonly IdRange[]): number {
   return count;
 }
 
-function subtractRanges(ranges: readonly IdRange[], taken: readonly IdRange[]): readonly IdRange[] {
+export function subtractRanges(ranges: readonly IdRange[], taken: readonly IdRange[]): readonly IdRange[] {
   const takenByPublisher = groupBy(
     taken.toSorted((a, b) => a.from - b.from),
     ({ publisher }) => publisher,

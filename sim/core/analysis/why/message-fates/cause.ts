@@ -69,6 +69,8 @@ export interface CauseNames {
   readonly target: string;
   /** Why it missed that queue, or found none, as a clause. */
   readonly missingRoute: string;
+  /** The queue that nacked the output of a service. */
+  readonly refusedBy: string;
   /** The exchange that found no queue; empty for the default exchange. */
   readonly exchange: string;
   /** The deleted exchange to which a hash ring led. */
@@ -132,6 +134,7 @@ const NO_NAMES: CauseNames = {
   offset: '',
   target: '',
   missingRoute: '',
+  refusedBy: '',
   exchange: '',
   deletedExchange: '',
   reply: '',

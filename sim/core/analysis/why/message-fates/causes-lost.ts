@@ -115,9 +115,27 @@ export class LossCauses {
     // An attempt that no queue stored does not explain the loss of a later one that found no queue.
     const isUnroutable = this.decisions.at(publishEnd)?.kind === 'unroutable' && !range.copies.some(isStored);
     if (range.copies.length === 0 || isUnroutable) return this.judgePublish(range, publishEnd);
+    const refused = range.isConfirmed ? undefined : this.findRefusedCopy(range);
+    if (refused !== undefined) return this.judgeCopy(refused, range, publishEnd);
     return range.copies
       .map((copy) => this.judgeCopy(copy, range, publishEnd))
       .reduce((deciding, loss) => (decidesOver(loss, deciding) ? loss : deciding));
+  }
+
+  /** The copy whose queue refused the publish. That decides its fate, whatever became of the other copies. */
+  private findRefusedCopy({ copies, publishEnd }: MessageRange): RangeCopies | undefined {
+    const target = this.decisions.at(publishEnd)?.target;
+    return copies.find(({ account }) => account.queue.name === target);
+  }
+
+  /** A refusal says nothing about other queues, unless they are of its type and on its nodes, and so failed with it. */
+  private wasRefusedElsewhere(copy: RangeCopies, range: MessageRange): boolean {
+    const refused = this.findRefusedCopy(range) ?? copy;
+    const [own, other] = [copy, refused].map(({ account }) => this.history.queue(account.queue.name));
+    return (
+      own !== other &&
+      (own!.type !== other!.type || (own!.type === 'classic' && own!.leader !== other!.leader))
+    );
   }
 
   /** The loss of one copy. `publishEnd` is the decision that ended the publish. */
@@ -128,7 +146,8 @@ export class LossCauses {
     const endDecision = this.lastDecision(copy, range, forwarded || publishEnd);
     const words = findClientWords(this.history, range.publisher.name);
     const publishedUs = range.publisher.sendTimes.of(range.from);
-    const sentUs = isStored(copy) ? -1 : publishedUs;
+    const knownUs = publishedUs === -1 ? this.estimatePublishUs(range.publisher, range.from) : publishedUs;
+    const sentUs = isStored(copy) ? -1 : knownUs;
     const outageFromUs =
       sentUs === -1
         ? undefined
@@ -184,6 +203,13 @@ export class LossCauses {
     // A dead letter that was sent and has arrived did not end by being sent.
     const hasArrived = isStored(copy) && this.decisions.at(copy.endDecision)?.kind === 'letter_sent';
     if (copy.endDecision !== 0 && !hasArrived) return copy.endDecision;
+    if (
+      !isStored(copy) &&
+      onItsWay === range.publishEnd &&
+      !range.isConfirmed &&
+      this.wasRefusedElsewhere(copy, range)
+    )
+      return 0;
     // A stored copy cannot be lost with a connection.
     return isStored(copy) ? range.publishEnd : onItsWay;
   }

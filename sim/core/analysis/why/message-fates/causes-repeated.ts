@@ -75,10 +75,13 @@ const words = indexByKind({
       `${capitalise(queue)} delivered further copies of messages that a publisher had republished for lack of ${words.aConfirm}`,
   },
   refused_with_requeue: {
-    identity: ['queue'],
+    identity: ['queue', 'refusedBy'],
     chain: { follows: 'rejections' },
     hazard: 'HAZ-34',
-    text: ({ queue }) => `A consumer of ${queue} rejected messages and requeued them`,
+    text: ({ queue, refusedBy }) =>
+      refusedBy === ''
+        ? `A consumer of ${queue} rejected messages and requeued them`
+        : `Queue "${refusedBy}" did not accept a service's output, so the service requeued its input in ${queue}`,
     restates: () => statements.setting('requeue'),
   },
   dead_letter_returned: {
@@ -486,6 +489,8 @@ export function findRepeatCause(message: RepeatedCase): Cause {
       other: findGivenUp(message)?.node ?? findUnreachableHost(message) ?? again?.earlierNode ?? '',
       holders: again === null ? [] : [again.earlierNode, again.node].toSorted(),
       target: message.republished?.target ?? '',
+      refusedBy:
+        (back && queue.failedAttempts.findLast(({ timeUs }) => timeUs <= back.timeUs)?.refusedBy) ?? '',
       client: again?.consumer ?? '',
       offset: again?.offset ?? '',
       words: chooseVocabulary([message.publisherProtocol]),

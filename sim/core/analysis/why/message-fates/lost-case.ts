@@ -145,11 +145,10 @@ export const whileLeaderWasLost = (message: LostCase): DecisionMoment => {
   const lost = message.history.peers.of(node, timeUs).find(({ peer }) => leaders.includes(peer));
   return lost === undefined ? atEnd(message) : { timeUs, because: lost.number };
 };
-/**
- * The queue that is gone for the same reason for which the broker stopped reading a connection; null if there is none.
- */
+/** The queue that kept the broker from reading a connection, or else one that is gone for the same reason. */
 export const holdingUp = ({ decision, history, endUs, awaited = null }: LostCase): QueueHistory | null => {
   if (decision?.kind !== 'publish_dropped') return null;
+  if (decision.target !== '') return history.queue(decision.target);
   const gone = decision.because === 0 ? null : history.queues.goneThrough(decision.because);
   return gone ?? (decision.timeUs > endUs ? awaited : null);
 };

@@ -81,7 +81,8 @@ const whileHomeWasDown = (message: LostCase): DecisionMoment => {
   const outages = queue!.outages.filter(
     ({ fromUs, untilUs }) => fromUs < timeUs && untilUs > (connection?.fromUs ?? timeUs),
   );
-  const outage = outages.find(({ fromUs }) => fromUs === message.outageFromUs) ?? outages.at(-1);
+  const outage =
+    queue!.outages.find(({ fromUs }) => fromUs === message.outageFromUs && fromUs < timeUs) ?? outages.at(-1);
   return gone(outage?.gone ?? null) ?? whileAway(message);
 };
 
@@ -140,7 +141,7 @@ const whenConnectionEnded = ({ decision, history, publisher }: LostCase): Decisi
 };
 
 const isMirrored: Test = ({ queue }) => queue?.mirrored === true;
-const isAlone: Test = ({ queue }) => queue?.mirrored === false;
+const isAlone: Test = ({ queue }) => queue?.type === 'classic' && !queue.mirrored;
 
 /** Words for causes that several rows have. */
 const preventionTexts = indexByKind({
@@ -424,14 +425,16 @@ export const onTheWay: LossCauseRows = [
   },
   {
     kind: 'connection_ended',
-    identity: ['node'],
+    identity: ['node', 'target'],
     chain: { mayFollowAlarm: true },
     when: endedAs('publish_dropped'),
     at: whenConnectionEnded,
     hazard: 'HAZ-23',
     rule: citedOr('BRK-37'),
-    text: ({ node }) =>
-      `A connection closed, and ${node} dropped the publishes from it that it had not yet processed`,
+    text: ({ node, target }) =>
+      target === ''
+        ? `A connection closed, and ${node} dropped the publishes from it that it had not yet processed`
+        : `Queue "${target}" held a connection in flow control until it closed, so ${node} dropped its unread publishes`,
   },
   {
     kind: 'queue_went_with_user',
@@ -527,7 +530,7 @@ export const onTheWay: LossCauseRows = [
     kind: 'never_reached_home',
     identity: ['queue'],
     chain: { condition: 'bottleneck' },
-    when: all(neverArrived, isAlone, ({ queue }) => queue!.type === 'classic'),
+    when: all(neverArrived, isAlone),
     at: whileHomeWasDown,
     hazard: 'HAZ-21',
     rule: 'MIR-8',

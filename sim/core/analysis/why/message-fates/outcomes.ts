@@ -7,7 +7,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { fail } from '../../../../model/kernel/invariant.ts';
 import { CHANNEL_LOSS_WAITS } from '../../../../model/world/records/reasons.ts';
-import { CauseIndex } from './cause-index.ts';
+import { CauseIndex, type IdRange } from './cause-index.ts';
 import { CauseTally } from './cause-tally.ts';
 import { findMoveCause, findRepeatCause } from './causes-repeated.ts';
 import {
@@ -18,7 +18,7 @@ import {
   findSynchronisingCause,
   findWaitingCause,
 } from './causes-stuck.ts';
-import type { Cause } from './cause.ts';
+import { type Cause, UNEXPLAINED } from './cause.ts';
 import { LossClock } from '../../facts/jobs/loss-clock.ts';
 import { LossCauses } from './causes-lost.ts';
 import type { UnroutableSummary } from '../../result/result.ts';
@@ -181,6 +181,7 @@ export class Outcomes {
         : found;
       counts[metric] += range.to - range.from;
       const group = this.groups.add(cause, queue, range, isConfirmed);
+      if (!isAfterEnd) this.indexOtherCopies(stretch, fates, queue, range);
       for (const part of this.series.settleLoss(group, cause, range, isConfirmed))
         this.lossClock.add(publisher, {
           from: part.from,
@@ -191,6 +192,21 @@ export class Outcomes {
       if (isConfirmed) continue;
       if ((flags & IdFlag.nacked) !== 0) group.nacked += range.to - range.from;
       else if (this.wasNeverRead(stretch, cause)) group.unread += range.to - range.from;
+    }
+  }
+
+  /** A message that all its queues lost counts under the `deciding` one, but each subscriber needs its own queue's cause. */
+  private indexOtherCopies(
+    stretch: MessageRange,
+    fates: readonly CopyFate[],
+    deciding: string,
+    range: IdRange,
+  ): void {
+    if (deciding === '' || (!stretch.isConfirmed && stretch.publisher.hasConfirms)) return;
+    for (const [nth, copy] of stretch.copies.entries()) {
+      if (fates[nth] !== 'lost' || copy.account.queue.name === deciding) continue;
+      const { cause, queue, hasGoneOn } = this.losses.judgeCopy(copy, stretch, stretch.publishEnd);
+      if (!hasGoneOn && cause.hazard !== UNEXPLAINED) this.index.add(cause, queue, range);
     }
   }
 

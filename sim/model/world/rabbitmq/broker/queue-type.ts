@@ -107,8 +107,8 @@ export interface ChannelPort {
   consumerTimedOut(queue: string, consumerTag: string): void;
   /** Closes the channel, because the queue cannot serve its request. Absent: the error is not reported. */
   failed?(error: ChannelError): void;
-  /** `blocked`: a replica has no credit left. Otherwise all credit is back (MIR-47). */
-  flow(blocked: boolean): void;
+  /** Names a queue for which no credit is left. Without one, all credit is back (MIR-47). */
+  flow(queue: string | undefined): void;
   /** True if the latest deliveries wait for the channel's blocked writer. `writerGoesOn` is called later. */
   readonly isWriterStalled: boolean;
 }

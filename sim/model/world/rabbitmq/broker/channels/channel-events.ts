@@ -20,8 +20,8 @@ export class ChannelEvents implements QueueEvents {
     this.channel.publishing.confirms.confirmed(queue, confirmNumbers);
   }
 
-  rejected(_queue: string, confirmNumbers: readonly number[], because: number): void {
-    this.channel.publishing.rejected(confirmNumbers, because);
+  rejected(queue: string, confirmNumbers: readonly number[], because: number): void {
+    this.channel.publishing.rejected(queue, confirmNumbers, because);
   }
 
   deliver({ type, client }: QueuePort, noAck: boolean, deliveries: readonly QueueDelivery[]): void {

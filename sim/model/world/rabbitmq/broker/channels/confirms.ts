@@ -16,7 +16,7 @@ export class Confirms {
   private readonly acked = new NumberBatch();
   private readonly nacked = new NumberBatch();
   /** The latest refusal of publishes by a queue. */
-  readonly refusal = { because: 0 };
+  readonly refusal: { because: number; queueId?: number | undefined } = { because: 0 };
 
   get unconfirmed(): number {
     return this.outstanding.size;
@@ -58,9 +58,13 @@ export class Confirms {
   }
 
   /** Notes that a queue has refused these publishes. One refusal is enough for a nack, whatever other queues answer. */
-  reject(numbers: readonly number[], because = 0): void {
+  reject(numbers: readonly number[], because = 0, queueId?: number): void {
     this.refusal.because = because;
-    for (const number of numbers) if (this.outstanding.delete(number)) this.nacked.add(number);
+    for (const number of numbers) {
+      if (!this.outstanding.delete(number)) continue;
+      this.nacked.add(number);
+      this.refusal.queueId = queueId;
+    }
   }
 
   /**

@@ -220,8 +220,8 @@ export class Publishing {
 
   // --- confirms ---------------------------------------------------------------------------------------------
 
-  rejected(confirmNumbers: readonly number[], because: number): void {
-    this.confirms.reject(confirmNumbers, because);
+  rejected(queue: string, confirmNumbers: readonly number[], because: number): void {
+    this.confirms.reject(confirmNumbers, because, this.channel.context.queueId(queue));
     this.channel.counters?.refused(confirmNumbers);
     this.transaction?.fail();
   }
@@ -260,10 +260,11 @@ export class Publishing {
 
   private readonly tell = (number: number, multiple: boolean, refused: boolean): void => {
     const { channel: channelNumber, owner, node } = this.channel;
+    const { refusal } = this.confirms;
     if (multiple) node.context.vm.markRule(BRK_42);
     owner.write(
       refused
-        ? new BasicNack(channelNumber, number, multiple, false, this.confirms.refusal.because)
+        ? new BasicNack(channelNumber, number, multiple, false, refusal.because, refusal.queueId)
         : new BasicAck(channelNumber, number, multiple),
       METHOD_BYTES,
     );

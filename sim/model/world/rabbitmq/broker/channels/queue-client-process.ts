@@ -19,6 +19,7 @@ import { QueuePort, type QueueEvents } from './queue-port.ts';
 import type { QueueRecord } from '../queue-record.ts';
 import type { Delivery, FromQueue, QueueClient } from '../queue-type.ts';
 import type { Route } from '../routing/router.ts';
+import { heldByQueue } from '../../../records/announcements.ts';
 
 const { BRK_74 } = rulesByName;
 
@@ -43,7 +44,18 @@ export abstract class QueueClientProcess<Mailbox extends Message> extends Erlang
 
   /** Returns whether a queue has run out of credit. */
   get slowedDown(): boolean {
-    return this.ports.some((port) => port.blocked);
+    return this.ports.some((port) => port.hold !== null);
+  }
+
+  /** Names the queue that has been out of credit for longest, if there is one. */
+  announceHold(): void {
+    const [first] = this.ports.flatMap(({ hold }) => hold ?? []).toSorted((a, b) => a.sinceUs - b.sinceUs);
+    if (first === undefined) return;
+    const { journal, nowUs } = this.vm.simulation;
+    journal.announce(heldByQueue, {
+      queue: this.context.queueId(first.queue),
+      elapsedUs: nowUs - first.sinceUs,
+    });
   }
 
   get usesClassicQueue(): boolean {

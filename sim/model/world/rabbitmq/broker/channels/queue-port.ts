@@ -23,8 +23,8 @@ export interface QueueEvents {
 
 export class QueuePort implements ChannelPort {
   readonly client: QueueClient;
-  /** True if a replica of this type's queues has no credit left. */
-  blocked = false;
+  /** One of this type's queues for which no credit is left, and since when. */
+  hold: { readonly queue: string; readonly sinceUs: number } | null = null;
 
   constructor(
     readonly context: NodeContext,
@@ -72,9 +72,10 @@ export class QueuePort implements ChannelPort {
     return this.events.isWriterStalled;
   }
 
-  flow(blocked: boolean): void {
-    if (this.blocked === blocked) return;
-    this.blocked = blocked;
-    this.events.flowChanged();
+  flow(queue: string | undefined): void {
+    const before = this.hold?.queue;
+    if (queue === before) return;
+    this.hold = queue === undefined ? null : { queue, sinceUs: this.context.vm.simulation.nowUs };
+    if (before === undefined || queue === undefined) this.events.flowChanged();
   }
 }

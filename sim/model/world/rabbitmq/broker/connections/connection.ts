@@ -506,6 +506,7 @@ export class Connection
     // A slow channel keeps the whole connection from reading. The cause of the slow channel is then the cause of the
     // loss.
     const because = why.ended(this) || (channel === undefined ? 0 : why.acts(channel));
+    channel?.announceHold();
     journal.record(publishDropped, { message: method, node: node.nodeId, rule: BRK_37, because });
   }
 

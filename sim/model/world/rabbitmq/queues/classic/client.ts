@@ -380,12 +380,14 @@ export class ClassicQueueClient implements QueueClient {
     if (!replica.account.spend() || !this.port.context.config.classicQueuesGrantCredit) return;
     this.port.context.vm.markRule(MIR_47);
     this.blockedReplicas += 1;
-    if (this.blockedReplicas === 1) this.port.flow(true);
+    if (this.blockedReplicas === 1) this.port.flow(replica.queue.name);
   }
 
   private unblocked(): void {
     if (!this.port.context.config.classicQueuesGrantCredit) return;
     this.blockedReplicas -= 1;
-    if (this.blockedReplicas === 0) this.port.flow(false);
+    if (this.blockedReplicas === 0) return this.port.flow(undefined);
+    for (const { account, queue } of this.replicas.values())
+      if (account.isBlocked) return this.port.flow(queue.name);
   }
 }

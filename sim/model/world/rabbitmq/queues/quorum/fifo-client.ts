@@ -31,6 +31,7 @@ import type { ClientParts } from './quorum-parts.ts';
 import { LimitCitations } from '../../broker/policies/limit-citations.ts';
 import { readQueueSettings } from '../../broker/policies/queue-settings.ts';
 import { rabbitQueue } from '../../broker/queue-record.ts';
+import { refusedByQueue } from '../../../records/announcements.ts';
 
 const { QQ_10, QQ_11, QQ_12, QQ_13, QQ_14, QQ_15, QQ_30 } = rulesByName;
 
@@ -188,6 +189,7 @@ export class FifoClient {
     context.vm.markRule(decidedBy);
     if (this.port.keepsPublishes !== true) {
       const node = context.intern(context.node);
+      journal.announce(refusedByQueue, { queue: context.queueId(this.queue) });
       const dropped = journal.record(publishDropped, { message, node, rule: decidedBy, because });
       if (decidedBy === QQ_15 && !this.hasCitedLimit) this.citeLimit(dropped, message);
     }

@@ -49,7 +49,7 @@ export abstract class ChannelClient<One extends ClientOfQueue> {
   }
 
   protected flowChanged(): void {
-    this.port.flow([...this.clients.values()].some(({ isSlow }) => isSlow));
+    this.port.flow([...this.clients.values()].find(({ isSlow }) => isSlow)?.queue);
   }
 
   /** Handles the deletion of a queue, whose client is removed. Pending publishes are not rejected (BRK-52). */

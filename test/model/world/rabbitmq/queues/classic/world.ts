@@ -160,7 +160,8 @@ export class TestChannel extends ErlangProcess<FromQueue> implements ChannelPort
     this.lost.push(`${consumerTag} timed out`);
   }
 
-  flow(blocked: boolean): void {
+  flow(queue: string | undefined): void {
+    const blocked = queue !== undefined;
     this.flows.push(blocked);
   }
 

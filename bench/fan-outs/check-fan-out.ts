@@ -1,0 +1,28 @@
+/** Reads "Why" of a drawn fan-out as an operator would: which queues does it name? */
+import { parse, simulate } from '../../sim/app/api/index.ts';
+import { listDamageEntries } from '../../sim/core/analysis/words/damage-lines.ts';
+import { findPublisherWords } from '../../sim/core/analysis/words/vocabulary.ts';
+import { listWhyLines } from '../../sim/core/analysis/words/why-lines.ts';
+import { drawFanOut } from './draw-fan-out.ts';
+
+/** A healthy queue may be named as a victim: after the culprit, in the same line. */
+export function checkFanOut(seed: number): {
+  readonly why: readonly string[];
+  readonly problems: readonly string[];
+} {
+  const { scenario, culprit, healthy } = drawFanOut(seed);
+  const { result } = simulate(parse(JSON.stringify(scenario))[0]!);
+  const { answer } = result;
+  const why = [
+    ...(answer.chain ? listWhyLines(answer.chain).map(({ text }) => text) : []),
+    ...listDamageEntries(answer, findPublisherWords(result)).main,
+  ];
+  const blamed = healthy.filter((name) =>
+    why.some((line) => line.split(`"${culprit}"`)[0]!.includes(`"${name}"`)),
+  );
+  const problems = [
+    ...(why.some((line) => line.includes(`"${culprit}"`)) ? [] : [`does not name "${culprit}"`]),
+    ...blamed.map((name) => `blames "${name}" instead of "${culprit}"`),
+  ];
+  return { why, problems };
+}

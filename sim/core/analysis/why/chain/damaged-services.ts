@@ -1,0 +1,86 @@
+/** Shares out the damage that began at each service among its causes, so that "Why" counts as the service graph does. */
+import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import type { DamagedWork, ServiceMetrics } from '../../facts/services/close-graph.ts';
+import { type DamagedService, sumCounts } from '../../result/damage-cause.ts';
+import { jobOutcomes } from '../../result/job-outcomes.ts';
+import { isSystem } from '../../result/service-tree.ts';
+import { type ServiceNode, sumDamage } from '../../result/services.ts';
+import { countDistinct, type IdRange, subtractRanges } from '../message-fates/cause-index.ts';
+import type { DamagePart } from './damage-parts.ts';
+
+const OF_SERVICES: ReadonlySet<string> = new Set(jobOutcomes);
+
+export function addServices(
+  parts: readonly DamagePart[],
+  { services: graph, damagedWork }: ServiceMetrics,
+): readonly DamagePart[] {
+  if (!isSystem(graph)) return parts;
+  const byGroup = groupBy(
+    parts
+      .toSorted((a, b) => b.count - a.count)
+      .flatMap((part) => part.groups.map((group) => ({ part, group }))),
+    ({ group }) => group,
+  );
+  const services = new Map<DamagePart, DamagedService[]>();
+  for (const node of graph.nodes)
+    for (const [outcome, own] of groupBy(node.own, (damage) => damage.outcome)) {
+      const shares = own
+        .flatMap((damage) => damagedWork.get(damage)!)
+        .flatMap((work) => {
+          const candidates = (byGroup.get(work.group) ?? []).map(({ part }) => part);
+          return shareOut(
+            work,
+            candidates.filter((part) => part.outcome === outcome && mayBeOf(part, node)),
+          );
+        });
+      for (const [part, alike] of groupBy(shares, (share) => share.part)) {
+        const count = sumCounts(alike);
+        if (count > 0)
+          getOrInsert(services, part, () => []).push({ name: node.name, count, of: sumDamage(own) });
+      }
+    }
+  const unowned = new Set(
+    graph.queues
+      .flatMap(({ own }) => own.flatMap((damage) => damagedWork.get(damage)!))
+      .map(({ group }) => group),
+  );
+  const numbers = new Map<string | DamagePart, number>();
+  return parts.map((part) => {
+    if (
+      !services.has(part) &&
+      (!OF_SERVICES.has(part.outcome) || part.groups.some((group) => unowned.has(group)))
+    )
+      return part;
+    const number = getOrInsert(numbers, part.origins?.[0]?.cause?.ofAnyQueue ?? part, () => numbers.size + 1);
+    return { ...part, services: services.get(part) ?? [], cause_number: number };
+  });
+}
+
+function mayBeOf({ publisher }: DamagePart, { workloads }: ServiceNode): boolean {
+  return publisher === undefined || workloads.includes(publisher);
+}
+
+/** The ledger knows a retried message by its last copy, so what its IDs do not settle is shared out by size. */
+function shareOut(
+  { work }: DamagedWork,
+  parts: readonly DamagePart[],
+): readonly { readonly part: DamagePart; readonly count: number }[] {
+  if (parts.length <= 1) return parts.map((part) => ({ part, count: work.count }));
+  let open: readonly IdRange[] = (work.ranges ?? []).flatMap(({ client, from, to }) =>
+    typeof client === 'string' ? [] : { publisher: client, from, to },
+  );
+  // Each instance with a queue of its own counts the same message.
+  const copies = open.length === 0 ? 1 : Math.floor(work.count / countDistinct(open));
+  const shares = parts.map((part) => {
+    const before = countDistinct(open);
+    open = subtractRanges(open, part.ranges ?? []);
+    return { part, count: (before - countDistinct(open)) * copies };
+  });
+  let rest = work.count - sumCounts(shares);
+  for (const share of shares.toSorted((a, b) => Number('ranges' in a.part) - Number('ranges' in b.part))) {
+    const more = Math.max(0, Math.min(rest, share.part.count * copies - share.count));
+    share.count += more;
+    rest -= more;
+  }
+  return shares;
+}

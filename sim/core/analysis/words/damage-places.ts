@@ -1,0 +1,66 @@
+/** Chooses the entries of "Why" for a system of services: the places where damage began, the worst first. */
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { type DamageCause, type DamagedService, sumCounts } from '../result/damage-cause.ts';
+import { isSubstantial } from '../result/substantial.ts';
+import { formatCounted } from './phrases.ts';
+
+const PLACES_MAX = 3;
+
+/** `damages` has the worst outcome first. Inherited damage gets no entry, and places with one cause share theirs. */
+export function chooseDamagePlaces(damages: readonly DamageCause[]): {
+  readonly main: readonly DamageCause[];
+  readonly rest: readonly DamageCause[];
+} {
+  const open = damages.flatMap((damage) => {
+    if (damage.services === undefined) return damage.in_chain === 'messages' ? [] : damage;
+    const services = damage.services.filter((service) => !service.in_chain && deservesCause(service, damage));
+    return services.length === 0 ? [] : { ...damage, services };
+  });
+  const entries = [...groupBy(open, ({ outcome }) => outcome).values()].flatMap((own) =>
+    [...groupBy(own, (damage) => damage.cause_number ?? damage).values()]
+      .map(joinPlaces)
+      .toSorted((a, b) => b.count - a.count),
+  );
+  // Each service gets its main cause before any gets a second.
+  const named = new Set(
+    damages.flatMap(({ services = [] }) => services.flatMap((each) => (each.in_chain ? each.name : []))),
+  );
+  const firsts = entries.filter(({ services }) => {
+    const isNew = services?.some(({ name }) => !named.has(name)) ?? true;
+    for (const { name } of services ?? []) named.add(name);
+    return isNew;
+  });
+  const failing = entries.filter(({ services }) => services?.some(({ fails }) => fails));
+  const seconds = entries.filter(({ count }) => isSubstantial('dropped', count));
+  const chosen = [
+    ...new Set([...failing.filter((each) => firsts.includes(each)), ...failing, ...firsts, ...seconds]),
+  ].slice(0, PLACES_MAX);
+  return {
+    main: entries.filter((each) => chosen.includes(each)),
+    rest: entries.filter((each) => !chosen.includes(each)),
+  };
+}
+
+function deservesCause({ of, fails }: DamagedService, { outcome }: DamageCause): boolean {
+  return isSubstantial(outcome === 'lost' || outcome === 'stuck' ? outcome : 'dropped', of, fails);
+}
+
+function joinPlaces(alike: readonly DamageCause[]): DamageCause {
+  const first = alike[0]!;
+  if (first.services === undefined) return first;
+  const services = [
+    ...groupBy(
+      alike.flatMap((each) => each.services!),
+      ({ name }) => name,
+    ).values(),
+  ]
+    .map((own) => ({ ...own[0]!, count: sumCounts(own) }))
+    .toSorted((a, b) => Number(b.fails ?? false) - Number(a.fails ?? false) || b.count - a.count);
+  const joined = { ...first, services, count: sumCounts(services) };
+  if (alike.length === 1) return joined;
+  return {
+    ...joined,
+    settings: [],
+    text: `${first.text.slice(0, -1)} (likewise in ${formatCounted(alike.length - 1, 'other queue')}).`,
+  };
+}
