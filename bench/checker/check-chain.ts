@@ -4,6 +4,10 @@ import type { JournalEvent, RunRecording } from './recording.ts';
 import type { Violation } from './violation.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
+import { sumCounts } from '../../sim/core/analysis/result/damage-cause.ts';
+import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
+import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
+import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
 
 const KEY_LINKS_MAX = 5;
 
@@ -33,18 +37,47 @@ export function checkChain({ links }: Chain, recording: RunRecording): readonly 
 }
 
 /** The last line of "Why" counts a part of the very messages that its headline counts. */
-export function checkShare(answer: Answer): readonly Violation[] {
+export function checkShare(answer: Answer, services?: ServiceGraph): readonly Violation[] {
   const share = answer.chain?.share;
   const effect = findExplainedEffect(answer);
+  // With several subscribers, the headline counts one of them. That of a short outage counts nothing.
+  const ofRow = /([\d,]+) (?:of [\d,]+|poison) /.exec(answer.statements?.[0]?.text ?? '')?.[1];
   const count =
-    effect?.column === 'lost'
-      ? answer.columns?.find(({ column }) => column === 'lost')?.count
-      : effect?.count;
+    isSystem(services) && effect
+      ? ofRow === undefined
+        ? undefined
+        : Number(ofRow.replaceAll(',', ''))
+      : effect?.column === 'lost'
+        ? answer.columns?.find(({ column }) => column === 'lost')?.count
+        : effect?.count;
   if (share === undefined || count === undefined || (share.of === count && share.messages <= count))
     return [];
   return [
     { kind: 'false share', claim: `${share.messages} of ${share.of}`, problem: `the effect has ${count}` },
   ];
+}
+
+/** The causes of a service's damage add up to no more than its row of the tree has, and to no less if all are listed. */
+export function checkPlaces(
+  { damages = [], damages_omitted: omitted }: Answer,
+  services: ServiceGraph | undefined,
+): readonly Violation[] {
+  if (!isSystem(services)) return [];
+  const stated = damages.flatMap(({ outcome, services: own = [] }) =>
+    own.map((each) => ({ ...each, outcome })),
+  );
+  return services.nodes.flatMap(({ name, own }) =>
+    jobOutcomes.flatMap((outcome) => {
+      const count = sumCounts(stated.filter((each) => each.name === name && each.outcome === outcome));
+      const ofRow = sumCounts(own.filter((each) => each.outcome === outcome));
+      if (count === ofRow || (count < ofRow && omitted !== undefined)) return [];
+      return {
+        kind: 'false place',
+        claim: `${count} ${outcome} at "${name}"`,
+        problem: `its row has ${ofRow}`,
+      };
+    }),
+  );
 }
 
 function findRecordProblem(link: ChainLink, recording: RunRecording): string | null {

@@ -21,7 +21,7 @@ import { checkPictures } from './pictures.ts';
 import type { RunRecording } from './recording.ts';
 import { splitSentences } from './sentences.ts';
 import type { Violation } from './violation.ts';
-import { checkChain, checkShare, isRecorded } from './check-chain.ts';
+import { checkChain, checkPlaces, checkShare, isRecorded } from './check-chain.ts';
 import { checkSteps } from './check-steps.ts';
 
 /** The checks that need further runs. */
@@ -95,7 +95,8 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
   return [
     ...distinct.values(),
     ...(chain ? checkChain(chain, recording) : []),
-    ...checkShare(answer),
+    ...checkShare(answer, recording.run.result.services),
+    ...checkPlaces(answer, recording.run.result.services),
     ...checkJobEffects(answer, recording),
     ...checkFlow(answer, recording),
     ...checkImpact(answer, recording),

@@ -17,7 +17,7 @@ export function drawFanOut(seed: number): DrawnFanOut {
   const dice = new SetupDice(`fan-out/${seed}`);
   const names = QUEUES.slice(0, dice.between(2, QUEUES.length));
   const culprit = dice.pick(names);
-  const fault = dice.pick(['full', 'full', 'kill', 'stop', 'power_off', 'partition']);
+  const fault = dice.pick(['full', 'full', 'kill', 'freeze', 'power_off', 'partition']);
   const weakness =
     fault === 'full'
       ? { ...dice.pick([{}, REPLICATED]), arguments: LIMIT }

@@ -29,6 +29,7 @@ import type { Impact } from '../verdict/impacts/impact.ts';
 import type { ChainLink } from '../result/chain.ts';
 import { addFactors } from './single-run/add-factors.ts';
 import { findUnstatedFailure } from './single-run/failed-check.ts';
+import { listDelays } from './single-run/list-delays.ts';
 import { explainRedeliveries, listDamages } from './single-run/list-damages.ts';
 import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
 import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
@@ -166,6 +167,7 @@ function buildExplainedResult(
     ...explained,
     answer: {
       ...addFactors({ ...explained.answer, ...damages }, impacts, scenario, explainer.history),
+      ...listDelays(explained, impacts, damageFacts, verdict.judgement.checked),
       ...(atEnd.length > 0 && { at_end: atEnd }),
     },
     lanes: buildRunLanes(

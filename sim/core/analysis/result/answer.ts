@@ -14,8 +14,8 @@ import type { Gravity, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { StepTable } from './advice-steps.ts';
-import type { DamageCause } from './damage-cause.ts';
 import type { HitServices } from './hit-services.ts';
+import type { DamageCause, DelayCause } from './damage-cause.ts';
 
 /** What happened, why, and what to do. Its fields are part of the output of `--json`. */
 export interface Answer {
@@ -57,6 +57,8 @@ export interface Answer {
   readonly columns?: readonly ExplainedColumn[];
   /** For one run: each outcome of its messages by recorded cause, the worst first. Absent if there is no damage. */
   readonly damages?: readonly DamageCause[];
+  /** The worst first. */
+  readonly delays?: readonly DelayCause[];
   /** The further causes of outcomes that have more than ten. */
   readonly damages_omitted?: number;
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */

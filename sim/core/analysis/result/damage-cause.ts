@@ -52,6 +52,18 @@ export interface DamageCause {
   readonly other_step?: { readonly time: number; readonly text: string };
 }
 
+/** Clients that did not recover, waited long or got their messages late, for a reason that the chain does not give. */
+export interface DelayCause {
+  readonly outcome: 'not_recovered' | 'waited' | 'late';
+  readonly clients: readonly string[];
+  /** The greatest lateness. */
+  readonly seconds?: number;
+  /** That of the last link behind it. `kind` and `text` are empty if no record shows a cause. */
+  readonly kind: string;
+  readonly text: string;
+  readonly settings: readonly ChainSetting[];
+}
+
 export function sumCounts(items: readonly { readonly count: number }[]): number {
   return items.reduce((sum, { count }) => sum + count, 0);
 }

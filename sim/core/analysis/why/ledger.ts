@@ -100,7 +100,8 @@ export interface LedgerMetrics
   /** The waits for deliveries, and the absences of consumers at the end, even if too short for a stall. */
   readonly deliveryWaits?: readonly ClientOutage[];
   readonly queueWaits: readonly QueueWait[];
-  readonly busy: Pick<BusyPeriods, 'listBusyParts'>;
+  readonly subscribers: readonly MeasuredSubscriber[];
+  readonly busy: Pick<BusyPeriods, 'listBusyParts' | 'listIdleParts'>;
   readonly outboxWaits: readonly OutboxWait[];
   readonly atStake?: readonly MessagesAtStake[];
   /** The alarms and crashes that the workload caused. */
@@ -369,6 +370,7 @@ export class Ledger {
       ...work,
       ...closeServiceGraph(settled, (jobs) => fates.index.listKinds(jobs, work.workSources)),
       queueWaits,
+      subscribers,
       busy: this.busy,
       outboxWaits,
       deliveryWaits: [...ofConsumers, ...this.listAbsences(endUs)],

@@ -1,10 +1,18 @@
 /** Damage by cause in words: the short entries below the chain of "Why", and the list of `--details`. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Answer } from '../result/answer.ts';
-import { type DamageCause, type DamageOutcome, sumCounts } from '../result/damage-cause.ts';
+import { type DamageCause, type DamageOutcome, type DelayCause, sumCounts } from '../result/damage-cause.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
-import { formatCounted, formatMoment, formatNumber, list } from './phrases.ts';
+import {
+  formatCounted,
+  formatMoment,
+  formatNounWithNames,
+  formatNumber,
+  formatSeconds,
+  formatSubject,
+  list,
+} from './phrases.ts';
 import { nameOutcome, type Vocabulary } from './vocabulary.ts';
 import { appendSettings } from './why-lines.ts';
 import { chooseDamagePlaces } from './damage-places.ts';
@@ -18,7 +26,7 @@ interface WhyEntries {
 }
 
 /** The substantial damage that the chain leaves unexplained. */
-export function listDamageEntries({ damages = [] }: Answer, words: Vocabulary): WhyEntries {
+export function listDamageEntries({ damages = [], delays = [] }: Answer, words: Vocabulary): WhyEntries {
   const isSystem = damages.some(({ services }) => services !== undefined);
   const open = (isSystem ? damages : listUnexplained(damages)).filter(
     ({ substantial, text }) => substantial && text !== '',
@@ -26,9 +34,34 @@ export function listDamageEntries({ damages = [] }: Answer, words: Vocabulary): 
   const harmful = open.filter(({ outcome }) => outcome !== 'redelivered');
   const harmless = open.filter(({ outcome }) => outcome === 'redelivered');
   const { main, rest } = isSystem ? listByPlace(harmful, words) : listByOutcome(harmful, words);
-  const isWorthALine =
-    !isSystem || (main.length < ENTRIES_MAX && isSubstantial('redelivered', sumCounts(harmless)));
-  return { main: [...main, ...(isWorthALine ? describeRedeliveries(harmless, words) : [])], rest };
+  // A wait that has ended matters least, and often follows from the damage.
+  const needed = delays.filter(({ outcome }) => outcome !== 'waited');
+  const firsts = [...groupBy(needed, ({ outcome }) => outcome).values()].map(([first]) => first!);
+  const shown = [...new Set([...firsts, ...delays])].slice(
+    0,
+    Math.max(1, firsts.length, ENTRIES_MAX - main.length),
+  );
+  const entries = [...main, ...shown.map(describeDelay)];
+  const hasRoom =
+    !isSystem || (entries.length < ENTRIES_MAX && isSubstantial('redelivered', sumCounts(harmless)));
+  return {
+    main: [...entries, ...(hasRoom ? describeRedeliveries(harmless, words) : [])],
+    rest: [...rest, ...delays.filter((each) => !shown.includes(each)).map(describeDelay)],
+  };
+}
+
+export function describeDelay(delay: DelayCause): string {
+  const { outcome, clients, seconds = 0 } = delay;
+  const subject = {
+    not_recovered: `${formatSubject('client', clients)} did not recover`,
+    waited: `${formatSubject('client', clients)} waited`,
+    late: `Messages for ${formatNounWithNames('consumer', clients)} were up to ${formatSeconds(seconds)} late`,
+  }[outcome];
+  return `${subject}: ${formatCause(delay)}`;
+}
+
+function formatCause(cause: Pick<DamageCause, 'text' | 'settings'>): string {
+  return cause.text === '' ? 'No record shows the cause.' : appendSettings(cause, cause.settings);
 }
 
 function listByOutcome(open: readonly DamageCause[], words: Vocabulary): WhyEntries {
@@ -100,8 +133,7 @@ function listUnexplained(damages: readonly DamageCause[]): readonly DamageCause[
 }
 
 export function describeDamage(damage: DamageCause, words: Vocabulary): string {
-  const cause = damage.text === '' ? 'No record shows the cause.' : appendSettings(damage, damage.settings);
-  return `${formatDamage(damage, words)}${damage.is_mixed ? ', most often' : ''}: ${cause}`;
+  return `${formatDamage(damage, words)}${damage.is_mixed ? ', most often' : ''}: ${formatCause(damage)}`;
 }
 
 const COUNTED: Readonly<Partial<Record<DamageOutcome, (count: number) => string>>> = {

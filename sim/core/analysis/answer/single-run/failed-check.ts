@@ -64,6 +64,18 @@ export function failsOn(
   );
 }
 
+export function failsOnLatency(checked: readonly CheckedExpectation[]): boolean {
+  return checked.some(
+    (check) => !check.held && listMetrics(check).some((name) => name.startsWith('end_to_end_latency')),
+  );
+}
+
+export function failsOnWait(checked: readonly CheckedExpectation[]): boolean {
+  return checked.some(
+    (check) => !check.held && (check.column === 'outage' || listMetrics(check).some(isWaitMetric)),
+  );
+}
+
 /** The columns of the scorecard in which an impact counts. */
 export function listImpactColumns({
   column,

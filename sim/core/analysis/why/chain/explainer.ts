@@ -28,6 +28,10 @@ import { findRefusedSubscription } from './refused-subscriber.ts';
 import { withholdTimers } from './timers.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
 import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
+import { explainFailingHandlers, explainUnevenLoad } from './lateness.ts';
+import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
+import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
+import { measureSpansUs } from '../stalls/obstacles/obstacle.ts';
 
 /** The chain of an impact about which the journal has nothing. */
 const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };
@@ -91,7 +95,15 @@ export class Explainer {
     { kind, reason, queues, clients, from, until }: FoundStall,
     conditions: readonly FoundStall[] = [],
   ): Chain {
-    if (reason === null) return this.buildFrom(this.jobs.findCompetingQueues(clients, from), queues);
+    if (reason === null) {
+      const workloads = this.scenario.workloads.filter(({ name }) => clients.includes(name));
+      const period = { fromUs: from * SECOND_US, untilUs: (until ?? from) * SECOND_US };
+      return this.buildFrom(
+        explainFailingHandlers(this.history, workloads, period) ??
+          this.jobs.findCompetingQueues(clients, from),
+        queues,
+      );
+    }
     const escape =
       until === null ? [] : this.conditions.findEscape(clients, from * SECOND_US, until * SECOND_US);
     const ends: readonly Explanation[] = [
@@ -252,6 +264,30 @@ export class Explainer {
   explainWait(wait: ClientOutage, queue: string | null): Chain {
     const end = this.jobs.findWait(wait, queue);
     return withholdTimers(this.buildFrom(end, end?.queue ? [end.queue] : []));
+  }
+
+  /** The chain behind the subscriber's greatest lateness. */
+  explainLateness(subscriber: MeasuredSubscriber, busy: Pick<BusyPeriods, 'listIdleParts'>): Chain {
+    const { queue, clients, lateness: period } = subscriber;
+    if (period === null) return NO_CHAIN;
+    const workloads = [...new Set(clients.map(({ workload }) => workload))];
+    const singleActive = this.context.locate({
+      scope: 'queue',
+      subject: queue,
+      key: 'x-single-active-consumer',
+      value: '',
+    });
+    const wasBusy = measureSpansUs(busy.listIdleParts(clients, period)) < measureSpansUs([period]) / 2;
+    const end =
+      explainFailingHandlers(this.history, workloads, period) ??
+      explainUnevenLoad(this.history, subscriber, period, busy, singleActive.line !== null) ??
+      this.jobs.findDelay(
+        workloads.map(({ name }) => name),
+        queue,
+        period,
+        wasBusy,
+      );
+    return withholdTimers(this.buildFrom(end, [queue]));
   }
 
   explainLag(queue: string): Chain {

@@ -20,7 +20,12 @@ import { SECOND_US } from '../../../../model/time.ts';
 export interface TracingFacts
   extends
     Pick<LedgerMetrics, 'stalls' | 'work' | 'countMessages'>,
-    Partial<Pick<LedgerMetrics, 'workSources' | 'workCells' | 'causeIndex' | 'queuesByPublisher'>> {
+    Partial<
+      Pick<
+        LedgerMetrics,
+        'workSources' | 'workCells' | 'causeIndex' | 'queuesByPublisher' | 'subscribers' | 'busy'
+      >
+    > {
   /** The causes of all effects, the worst first. */
   readonly causes: readonly TracedCause[];
   /** Absent without the journal of the run. */
@@ -55,11 +60,18 @@ export function traceImpact(facts: TracingFacts, subject: ImpactSubject): Traced
   const { explainer } = facts;
   const { kind, groups = [], stall, laggingQueue } = subject;
   if (stall !== undefined) return traceStall(facts, stall);
-  if (laggingQueue !== undefined) return { cause: undefined, chain: explainer?.explainLag(laggingQueue) };
+  if (laggingQueue !== undefined) return { cause: undefined, chain: traceLag(facts, laggingQueue) };
   if (groups.length > 0) return traceGroups(facts, groups);
   const cause = facts.causes.find(({ effect }) => kind === 'undecided' || effect === kind);
   if (cause !== undefined) return { cause, chain: explainer?.explainCause(cause) };
   return { cause, chain: kind === 'duplicated' ? explainer?.explainRepublishing() : undefined };
+}
+
+/** The pace of all consumers is not to blame if some of them got nothing. */
+function traceLag({ explainer, subscribers, busy }: TracingFacts, queue: string): Chain | undefined {
+  const subscriber = subscribers?.find((each) => each.queue === queue);
+  const chain = subscriber && busy && explainer?.explainLateness(subscriber, busy);
+  return chain?.links.some(({ kind }) => kind === 'found_uneven_load') ? chain : explainer?.explainLag(queue);
 }
 
 /** The chain behind the largest part of these jobs, with the number of messages that it explains. */

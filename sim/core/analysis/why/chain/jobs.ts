@@ -208,6 +208,20 @@ export class JobTracer {
     return this.findHoldUp(consumers, queue, 'relief', 0, this.endUs) ?? this.blamePace(subject);
   }
 
+  /** What held up a message during this period. `wasBusy` is true if the consumers worked through most of it. */
+  findDelay(
+    consumers: readonly string[],
+    queue: string,
+    { fromUs, untilUs }: Span,
+    wasBusy: boolean,
+  ): Explanation | null {
+    if (wasBusy) return this.blamePace({ reason: 'draining', queue, consumers, from: fromUs / SECOND_US });
+    return (
+      this.findHoldUp(consumers, queue, 'relief', fromUs, untilUs) ??
+      this.findHoldUp(consumers, queue, 'delivery', fromUs, untilUs)
+    );
+  }
+
   /** The queues of one channel share its prefetch and its handlers, which no record shows as a wait. */
   findCompetingQueues(clients: readonly string[], from: number): Explanation | null {
     const consumer = this.workloads.find(

@@ -32,7 +32,7 @@ export function shortenChain(links: readonly ChainLink[]): readonly ChainLink[] 
 }
 
 /** The nearest key link among the main causes of the impact. */
-function findDecidingLink(links: readonly ChainLink[]): ChainLink | undefined {
+export function findDecidingLink(links: readonly ChainLink[]): ChainLink | undefined {
   const line = new Set(findImpactLink(links)?.because.slice(0, 1));
   for (const index of line) for (const cause of links[index]!.because.slice(0, 1)) line.add(cause);
   return [...line].map((index) => links[index]!).find(({ key }) => key);

@@ -126,7 +126,7 @@ export const stallTexts = {
     const who =
       sinceUs.length === workload.count
         ? formatSubject(noun, [workload.name])
-        : `${formatNumber(sinceUs.length)} of ${formatNumber(workload.count)} instances of ${noun} "${workload.name}"`;
+        : formatInstances(noun, { clients: sinceUs.length, workload });
     if (!hasConnected) return `${who} was never able to connect.`;
     const moments = sinceUs.toSorted((a, b) => a - b).map(formatMomentUs);
     const when =
@@ -149,9 +149,10 @@ export const stallTexts = {
     const words = findWords(waits);
     const unsent = formatUnsent(waits);
     const longest = waits.toSorted(compareByLength)[0]!;
+    const part = findWaitingPart(waits);
     const hasStopped = longest.untilUs === longest.workload.stopUs;
     const lasting = hasStopped
-      ? `from ${formatMomentUs(longest.fromUs)} until ${chooseVerb(names, 'it', 'they')} stopped publishing`
+      ? `from ${formatMomentUs(longest.fromUs)} until ${(part?.clients ?? names.length) === 1 ? 'it' : 'they'} stopped publishing`
       : formatUntilTheEnd(longest.fromUs);
     const period = longest.isLasting
       ? lasting
@@ -159,8 +160,8 @@ export const stallTexts = {
     if (how === 'stalled' && areCallers(waits))
       return `${formatSubject('RPC client', names)} stalled ${period}${unsent === undefined ? '' : `, and could not send ${unsent}`}.`;
     if (unsent === undefined)
-      return `${how === 'stalled' ? `${formatSubject('publisher', names)} got no ${words.confirms}` : describeHeldUp(names, how, words)} ${period}.`;
-    return `${describeHeldUp(names, how, words)} ${period}, and could not send ${unsent}.`;
+      return `${how === 'stalled' ? `${formatPublishers(names, part)} got no ${words.confirms}` : describeHeldUp(names, how, words, part)} ${period}.`;
+    return `${describeHeldUp(names, how, words, part)} ${period}, and could not send ${unsent}.`;
   },
   neverConfirmed: (waits: readonly ClientWait[]) => {
     const names = listWorkloadNames(waits);
@@ -168,12 +169,12 @@ export const stallTexts = {
   },
   blocked: (publisher: string, fromUs: number, untilUs: number | null) =>
     `${describeHeldUp([publisher], 'blocked')} ${untilUs === null ? formatUntilTheEnd(fromUs) : `for ${formatLength({ fromUs, untilUs })}`}.`,
-  /** A further sentence if only some clients of a publisher waited; else empty. */
+  /** A further sentence if only some instances of one of several publishers waited; else empty. */
   share: (waits: readonly ClientWait[]) => {
     const partial = waits.filter(({ clients = Infinity, workload }) => clients < workload.count);
-    if (partial.length !== 1) return '';
+    if (partial.length !== 1 || findWaitingPart(waits) !== undefined) return '';
     const { clients = 0, workload } = partial[0]!;
-    return `Only ${formatNumber(clients)} of the ${formatNumber(workload.count)} clients of "${workload.name}" waited that long.`;
+    return `Only ${formatNumber(clients)} of the ${formatNumber(workload.count)} instances of "${workload.name}" waited that long.`;
   },
   /** Clients that waited for the same thing share a sentence. The first can be a headline. */
   waited: (waits: readonly ClientWait[], how: HeldUp): readonly string[] => {
@@ -186,9 +187,9 @@ export const stallTexts = {
         `${capitalise(list(clients))} waited up to ${formatLength(waits.toSorted(compareByLength)[0]!)}.`,
       ];
     }
-    const clauses = groups.map(({ noun, names, subject, symptom, length, words }) =>
+    const clauses = groups.map(({ noun, names, subject, symptom, length, words, part }) =>
       noun === 'publisher' && how !== 'stalled'
-        ? `${describeHeldUp(names, how, words)} for ${length}`
+        ? `${describeHeldUp(names, how, words, part)} for ${length}`
         : `${subject} ${symptom} for ${length}`,
     );
     return clauses.map((clause) => `${capitalise(clause)}.`);
@@ -227,13 +228,36 @@ function findWords(waits: readonly ClientWait[]): Vocabulary {
   return findVocabulary(waits.map(({ workload }) => workload));
 }
 
-function describeHeldUp(names: readonly string[], how: HeldUp, words = AMQP_091_WORDS): string {
+type WaitingPart = Required<Pick<ClientWait, 'clients' | 'workload'>>;
+
+/** Undefined unless one publisher waited, and only with some of its instances. */
+function findWaitingPart(waits: readonly ClientWait[]): WaitingPart | undefined {
+  const own = waits.filter(({ wants }) => wants === 'confirm' || wants === 'publish');
+  if (listWorkloadNames(own).length !== 1 || areCallers(own)) return undefined;
+  const { workload, clients = 0 } = own.toSorted(compareByLength)[0]!;
+  return clients > 0 && clients < workload.count ? { workload, clients } : undefined;
+}
+
+function formatInstances(noun: string, { clients, workload }: WaitingPart): string {
+  return `${formatNumber(clients)} of ${formatNumber(workload.count)} instances of ${noun} "${workload.name}"`;
+}
+
+function formatPublishers(names: readonly string[], part: WaitingPart | undefined): string {
+  return part ? formatInstances('publisher', part) : formatSubject('publisher', names);
+}
+
+function describeHeldUp(
+  names: readonly string[],
+  how: HeldUp,
+  words = AMQP_091_WORDS,
+  part?: WaitingPart,
+): string {
   const what = {
-    blocked: `${chooseVerb(names, 'was', 'were')} blocked`,
+    blocked: `${(part?.clients ?? names.length) === 1 ? 'was' : 'were'} blocked`,
     nacked: words.gotNacks,
     stalled: 'stalled',
   }[how];
-  return `${formatSubject('publisher', names)} ${what}`;
+  return `${formatPublishers(names, part)} ${what}`;
 }
 
 const listSymptoms = ({ confirms }: Vocabulary) =>
@@ -248,6 +272,7 @@ const listSymptoms = ({ confirms }: Vocabulary) =>
 interface WaitingGroup {
   readonly noun: string;
   readonly names: readonly string[];
+  readonly part: WaitingPart | undefined;
   readonly subject: string;
   readonly symptom: string;
   readonly length: string;
@@ -264,6 +289,7 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
       ? ['RPC client', 'got no reply in time']
       : listSymptoms(words)[wants];
   const names = listWorkloadNames(waits);
+  const part = findWaitingPart(waits);
   const namesQueue =
     wants === 'delivery' &&
     names.length === 1 &&
@@ -272,7 +298,8 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
   return {
     noun,
     names,
-    subject: nameWaiting(noun, waits),
+    part,
+    subject: part ? formatInstances(noun, part) : nameWaiting(noun, waits),
     words,
     symptom: namesQueue ? `${symptom} from queue "${queue}"` : symptom,
     length: `${names.length === 1 && (waits.length === 1 || !waits.some(isShared)) ? '' : 'up to '}${formatLength(longest)}`,

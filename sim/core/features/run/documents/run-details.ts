@@ -23,7 +23,7 @@ import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { formatCell } from '../../../experiments/plan.ts';
 import { DEFAULT_VERSION } from '../../../../model/catalog/versions/versions.ts';
 import { describeCommands } from './command-output.ts';
-import { describeDamage } from '../../../analysis/words/damage-lines.ts';
+import { describeDamage, describeDelay } from '../../../analysis/words/damage-lines.ts';
 import { findPublisherWords } from '../../../analysis/words/vocabulary.ts';
 
 const CAUSES_MAX = 6;
@@ -68,7 +68,7 @@ export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting
 
 /** Each outcome by cause, and then what changed no outcome: waits, and the order of messages. */
 function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
-  const { damages = [], damages_omitted: omitted = 0 } = result.answer;
+  const { damages = [], delays = [], damages_omitted: omitted = 0 } = result.answer;
   const ofOutcomes = damages.map((damage) => {
     const codes = [damage.hazard, damage.rule].filter((code) => code !== '' && code !== 'unexplained');
     const text = toExcerpt(describeDamage(damage, findPublisherWords(result)), SENTENCE_CHARACTERS_MAX);
@@ -79,7 +79,7 @@ function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
   );
   return section(
     'Causes',
-    bullets(ofOutcomes),
+    bullets([...ofOutcomes, ...delays.filter(({ outcome }) => outcome === 'late').map(describeDelay)]),
     countRest(omitted, '(see export --format messages)'),
     listFirst(
       others.map(({ sentence }) => sentence),

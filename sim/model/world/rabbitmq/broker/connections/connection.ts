@@ -92,6 +92,8 @@ export class Connection
   expected: ClientMethod['type'] = 'protocol-header';
   protected readonly byNumber: (Channel | undefined)[] = [];
   private readonly channels = new Set<Channel>();
+  /** The last channel that ended without credit, and so left publishes unread. */
+  private endedSlowChannel: Channel | undefined;
   readonly gate = new ReadThrottle(this);
   /** True for a link of this node that connects without a socket. */
   isDirect = false;
@@ -359,7 +361,9 @@ export class Connection
   released(number: number): void {
     const channel = this.byNumber[number];
     this.byNumber[number] = undefined;
-    if (channel !== undefined && channel.credit <= 0) this.gate.channelKeepsUp();
+    if (channel === undefined || channel.credit > 0) return;
+    this.endedSlowChannel = channel;
+    this.gate.channelKeepsUp();
   }
 
   private refill(number: number): void {
@@ -506,7 +510,7 @@ export class Connection
     // A slow channel keeps the whole connection from reading. The cause of the slow channel is then the cause of the
     // loss.
     const because = why.ended(this) || (channel === undefined ? 0 : why.acts(channel));
-    channel?.announceHold();
+    (channel ?? this.endedSlowChannel)?.announceHold();
     journal.record(publishDropped, { message: method, node: node.nodeId, rule: BRK_37, because });
   }
 

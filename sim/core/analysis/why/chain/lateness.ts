@@ -1,0 +1,77 @@
+/** Reasons for late messages that no client records as a wait. */
+import { handlerFailed } from '../../../../model/world/records/applications.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import { isSubscriber } from '../../../scenario/workload-roles.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { Span } from '../../facts/cluster/spans.ts';
+import { listClientNames } from '../../facts/messages/availability.ts';
+import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
+import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
+import { formatNumber } from '../../words/phrases.ts';
+import type { Explanation } from '../clauses/explanation.ts';
+import { measureSpansUs, subtractSpans } from '../stalls/obstacles/obstacle.ts';
+import { listKeys } from './jobs.ts';
+
+/** Null unless a fault made the handlers of one of these workloads fail during the period. */
+export function explainFailingHandlers(
+  { records }: History,
+  workloads: readonly Workload[],
+  { fromUs, untilUs }: Span,
+): Explanation | null {
+  for (const record of records.listSeries(handlerFailed)) {
+    if (record.causes.length === 0 || record.timeUs > untilUs || record.untilUs < fromUs) continue;
+    const client = records.read(record, handlerFailed).workload;
+    const workload = workloads
+      .filter(isSubscriber)
+      .find((each) => [each.name, ...listClientNames(each)].includes(client));
+    if (workload === undefined) continue;
+    return {
+      kind: 'failing_handlers',
+      sentence: `The handlers of "${workload.name}" kept failing${workload.retry ? ' and retrying' : ''}`,
+      timeUs: record.timeUs,
+      actor: workload.name,
+      rule: '',
+      record: null,
+      causes: record.causes,
+    };
+  }
+  return null;
+}
+
+/** Null unless some competing consumers were busy for most of the period, while others were connected and idle. */
+export function explainUnevenLoad(
+  { waits }: History,
+  { queue, clients }: MeasuredSubscriber,
+  period: Span,
+  busy: Pick<BusyPeriods, 'listIdleParts'>,
+  hasSingleActive: boolean,
+): Explanation | null {
+  const isMost = (spans: readonly Span[]): boolean => measureSpansUs(spans) > measureSpansUs([period]) / 2;
+  const present = clients.filter(({ workload: { startUs, stopUs } }) =>
+    isMost([
+      { fromUs: Math.max(startUs, period.fromUs), untilUs: Math.min(stopUs ?? Infinity, period.untilUs) },
+    ]),
+  );
+  const working = present.filter((each) => !isMost(busy.listIdleParts([each], period)));
+  const idle = present.filter((each) =>
+    isMost(subtractSpans(busy.listIdleParts([each], period), waits.list('client', each.client))),
+  );
+  if (working.length === 0 || idle.length === 0) return null;
+  const { workload } = working[0]!;
+  const isUnlimited = isSubscriber(workload) && workload.prefetch === 0 && !workload.globalPrefetch;
+  const reason = hasSingleActive
+    ? ' as its single active consumer'
+    : isUnlimited
+      ? ' for lack of a prefetch limit'
+      : '';
+  return {
+    kind: 'uneven_load',
+    sentence: `${formatNumber(working.length)} of the ${formatNumber(present.length)} consumers of queue "${queue}" took the whole backlog${reason}, while ${formatNumber(idle.length)} stayed idle`,
+    timeUs: period.fromUs,
+    actor: queue,
+    rule: '',
+    record: null,
+    causes: [],
+    written: hasSingleActive ? [] : listKeys([workload.name], ['prefetch', 'global_prefetch']),
+  };
+}
