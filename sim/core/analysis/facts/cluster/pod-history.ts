@@ -39,6 +39,8 @@ export class PodHistories {
   awaited: string | null = null;
   /** True: no pod is ready, and so none has a name that others could look up (KB-9). */
   areNameless = false;
+  /** The records of the steps whose rolling update has replaced a pod. */
+  readonly rollouts = new Set<number>();
 
   constructor(journal: Journal) {
     const getPod = (name: number): PodHistory => this.get(journal.text(name));
@@ -47,6 +49,7 @@ export class PodHistories {
       pod.state = journal.text(state) as records.PodState;
       pod.deletion = pod.state === 'terminating' ? (journal.text(why) as records.PodDeletion) : null;
       pod.because = because || pod.because;
+      if (pod.deletion === 'rolling update') this.rollouts.add(pod.because);
       if (pod.state !== 'unready') pod.volume = null;
       if (pod.state === 'ready') pod.awaitsTables = false;
       if (pod.state === 'terminating') pod.isSurplus = pod.deletion === 'scaled down';

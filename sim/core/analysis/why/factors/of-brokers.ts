@@ -45,6 +45,21 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     if (new ScenarioQueueSettings(scenario).of(queue, 'dead-letter-exchange').length > 0) return null;
     return { text: `Queue "${queue}" has no dead-letter exchange.`, settings: [] };
   },
+  no_readiness_probe: ({ scenario, history, links }) => {
+    if (scenario.statefulSet?.template.readinessProbe !== null) return null;
+    const rollout = [...history.pods.rollouts]
+      .map((record) => history.behind(record, 'step'))
+      .find((step) => step && links.some(({ fault }) => fault?.line === step.line));
+    const outages = [...history.nodes.all].flatMap((node) => node.outages.all).filter(({ number }) => history.behind(number, 'step') === rollout);
+    const countDown = (timeUs: number): number =>
+      new Set(outages.flatMap(({ node, fromUs, untilUs }) => (fromUs <= timeUs && timeUs < untilUs ? node : []))).size;
+    const most = Math.max(0, ...outages.map(({ fromUs }) => countDown(fromUs)));
+    if (most < 2) return null;
+    return {
+      text: `The pods have no readiness probe, so the rollout had ${most} of ${history.pods.all.length} nodes down at once.`,
+      settings: [],
+    };
+  },
   empty_dir: ({ scenario, history, impact }) => {
     const hasLostDisk = [...history.nodes.all].some((node) =>
       node.listOutages('disk_lost').some(({ fromUs }) => fromUs / SECOND_US <= impact.time),
