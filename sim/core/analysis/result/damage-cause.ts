@@ -56,6 +56,8 @@ export interface DamageCause {
 export interface DelayCause {
   readonly outcome: 'not_recovered' | 'waited' | 'late';
   readonly clients: readonly string[];
+  /** Present if the client did not recover although it had reconnected. */
+  readonly reconnected?: true;
   /** The greatest lateness. */
   readonly seconds?: number;
   /** That of the last link behind it. `kind` and `text` are empty if no record shows a cause. */

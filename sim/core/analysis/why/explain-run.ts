@@ -4,6 +4,7 @@ import { describeCauses, type TracedCause } from './chain/cause-list.ts';
 import { Explainer } from './chain/explainer.ts';
 import { explainShortage } from './chain/explain-shortage.ts';
 import type { RunFacts } from '../facts/gather-facts.ts';
+import { weighLatenessByCause } from './chain/late-services.ts';
 
 export interface RunCauses {
   /** The settled accounts: each message with its fate, and each stall with its reason. */
@@ -24,16 +25,17 @@ export function explainRun(facts: RunFacts, { ledger }: { readonly ledger: Ledge
     brokenOff: facts.brokenOff !== null,
     pendingWork: facts.pendingWork,
   });
+  const explainer = new Explainer(
+    history,
+    ledger.reasons,
+    scenario,
+    facts,
+    (shortage) => explainShortage(shortage, { scenario, resources, shortages: history.shortages.all }).text,
+    (publisher) => metrics.byWorkload.get(publisher)?.confirm_latency_p50,
+  );
   return {
-    metrics,
+    metrics: { ...metrics, services: weighLatenessByCause(metrics, explainer) },
     causes: describeCauses(metrics.groups, metrics.stalls, metrics.work.groups),
-    explainer: new Explainer(
-      history,
-      ledger.reasons,
-      scenario,
-      facts,
-      (shortage) => explainShortage(shortage, { scenario, resources, shortages: history.shortages.all }).text,
-      (publisher) => metrics.byWorkload.get(publisher)?.confirm_latency_p50,
-    ),
+    explainer,
   };
 }

@@ -44,8 +44,16 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
   const entries = [...main, ...shown.map(describeDelay)];
   const hasRoom =
     !isSystem || (entries.length < ENTRIES_MAX && isSubstantial('redelivered', sumCounts(harmless)));
+  const redeliveries = hasRoom ? describeRedeliveries(harmless, words) : [];
+  // An entry that refers to the chain has to follow it.
+  const isOfChain = harmless.some(({ in_chain: inChain }) => inChain !== undefined);
+  const referring = isSystem
+    ? 0
+    : Math.min(main.length, harmful.filter(({ in_chain: inChain }) => inChain !== undefined).length);
   return {
-    main: [...entries, ...(hasRoom ? describeRedeliveries(harmless, words) : [])],
+    main: isOfChain
+      ? [...main.slice(0, referring), ...redeliveries, ...entries.slice(referring)]
+      : [...entries, ...redeliveries],
     rest: [...rest, ...delays.filter((each) => !shown.includes(each)).map(describeDelay)],
   };
 }
@@ -53,7 +61,7 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
 export function describeDelay(delay: DelayCause): string {
   const { outcome, clients, seconds = 0 } = delay;
   const subject = {
-    not_recovered: `${formatSubject('client', clients)} did not recover`,
+    not_recovered: `${formatSubject('client', clients)} ${delay.reconnected ? 'reconnected, but ' : ''}did not recover`,
     waited: `${formatSubject('client', clients)} waited`,
     late: `Messages for ${formatNounWithNames('consumer', clients)} were up to ${formatSeconds(seconds)} late`,
   }[outcome];

@@ -13,9 +13,8 @@ test('redeliveries "for the reason above" are counted in every queue of the chai
   const { entries, messages } = run(`queues: [{ name: bills }, { name: mails }]
 workloads:
   - { name: shop, publish: { routing_key: [bills, mails], messages: 60, confirms: true } }
-  - { name: biller, consume: { queue: bills, prefetch: 20, concurrency: 5, processing_time: 2s } }
-  - { name: mailer, consume: { queue: mails, prefetch: 6, concurrency: 5, processing_time: 2s } }
-chaos: [{ at: 1s, reset: [biller, mailer] }]`);
+  - { name: biller, consume: { queue: [bills, mails], prefetch: 13, concurrency: 5, processing_time: 2s } }
+chaos: [{ at: 1s, reset: [biller] }]`);
   expect(messages.redelivered).toBe(26);
   expect(entries).toEqual(['26 redelivered, for the reason above.']);
 });

@@ -1,27 +1,30 @@
 /** The entries of `answer.delays`: the causes of waits and lateness that the chain is not about. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { compareByLength } from '../../facts/messages/gap-meter.ts';
+import { SECOND_US } from '../../../../model/time.ts';
 import type { Answer } from '../../result/answer.ts';
 import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { DelayCause } from '../../result/damage-cause.ts';
 import type { RunResult } from '../../result/result.ts';
 import { isSystem } from '../../result/service-tree.ts';
-import type { ServiceNode } from '../../result/services.ts';
+import { isServiceDamage, type ServiceNode } from '../../result/services.ts';
 import { isBacklog } from '../../result/stated-effect.ts';
+import { isSubstantial } from '../../result/substantial.ts';
 import { measureWait } from '../../result/waits.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { traceImpact } from '../../why/chain/impact-tracer.ts';
 import { findDecidingLink, findStatedLink } from '../../why/chain/shorten.ts';
+import { findLatestSubscriber } from '../../why/chain/late-services.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
+import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { listShownSettings } from '../../words/why-lines.ts';
 import { failsOnLatency, failsOnWait } from './failed-check.ts';
 
 /** Each needs a chain, and thousands of clients can wait. */
 const TRACED_MAX = 5;
 
-type TracedDelay = Pick<DelayCause, 'outcome' | 'clients' | 'seconds'> & {
+type TracedDelay = Pick<DelayCause, 'outcome' | 'clients' | 'seconds' | 'reconnected'> & {
   readonly chain: Chain | undefined;
 };
 
@@ -37,14 +40,26 @@ export function listDelays(
     stall && stall !== lead?.stall && !isImplied && stall.clients.length > 0 ? stall : [],
   );
   const endless = stalls.filter((stall) => outlastsClients(stall, stall.until === null));
-  const ended =
-    isSystem(result.services) || failsOnWait(checked)
-      ? stalls.filter((stall) => !endless.includes(stall))
-      : [];
-  const trace = (outcome: DelayCause['outcome'], own: typeof stalls): readonly TracedDelay[] =>
+  // The cause of a service's own damage is usually that of its wait too.
+  const damaged = new Set(
+    result.services?.nodes.flatMap((node) =>
+      node.own.some(({ outcome, count }) => isServiceDamage({ outcome }) && isSubstantial('dropped', count))
+        ? node.workloads
+        : [],
+    ),
+  );
+  const needsCause = ({ clients }: FoundStall): boolean =>
+    failsOnWait(checked) || (isSystem(result.services) && !clients.some((name) => damaged.has(name)));
+  const ended = stalls.filter((stall) => !endless.includes(stall) && needsCause(stall));
+  const trace = (outcome: DelayCause['outcome'], own: readonly FoundStall[]): readonly TracedDelay[] =>
     own
       .slice(0, TRACED_MAX)
-      .map((stall) => ({ outcome, clients: stall.clients, chain: traceImpact(facts, { stall }).chain }));
+      .map((stall) => ({
+        outcome,
+        clients: stall.clients,
+        ...(outcome === 'not_recovered' && hasReconnected(stall, facts) && { reconnected: true }),
+        chain: traceImpact(facts, { stall }).chain,
+      }));
   const stated = [
     ...trace('not_recovered', endless),
     ...traceLateness(result, lead, facts, failsOnLatency(checked)),
@@ -55,6 +70,13 @@ export function listDelays(
     clients: [...new Set(alike.flatMap(({ clients }) => clients))],
   }));
   return delays.length === 0 ? {} : { delays };
+}
+
+/** True for a single client whose stall began just after it had replaced a lost connection. */
+function hasReconnected({ clients, reason }: FoundStall, { explainer }: DamageFacts): boolean {
+  const [lost, last] = explainer.history.client(clients[0]!).connections.all.slice(-2);
+  if (clients.length > 1 || !lost || !last || reason === null) return false;
+  return lost.untilUs <= last.fromUs && Math.abs(reason.timeUs - last.fromUs) < SECOND_US;
 }
 
 /** Only where it began: a message that is late for a service is late for all that follow it. */
@@ -79,12 +101,9 @@ function traceLateness(
     .filter(isOwn)
     .toSorted((a, b) => b.lateness!.seconds - a.lateness!.seconds)
     .slice(0, TRACED_MAX)
-    .flatMap(({ workloads, lateness }): TracedDelay | [] => {
-      const [latest] = subscribers
-        .filter(
-          (each) => each.lateness && each.clients.some(({ workload }) => workloads.includes(workload.name)),
-        )
-        .toSorted((a, b) => compareByLength(a.lateness!, b.lateness!));
+    .flatMap((node): TracedDelay | [] => {
+      const { workloads, lateness } = node;
+      const latest = findLatestSubscriber(node, subscribers);
       if (latest === undefined || (lead && isBacklog(lead) && lead.queues.includes(latest.queue))) return [];
       return {
         outcome: 'late',

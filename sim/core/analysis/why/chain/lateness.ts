@@ -65,7 +65,7 @@ export function explainUnevenLoad(
       ? ' for lack of a prefetch limit'
       : '';
   return {
-    kind: 'uneven_load',
+    kind: hasSingleActive ? 'single_active' : 'uneven_load',
     sentence: `${formatNumber(working.length)} of the ${formatNumber(present.length)} consumers of queue "${queue}" took the whole backlog${reason}, while ${formatNumber(idle.length)} stayed idle`,
     timeUs: period.fromUs,
     actor: queue,

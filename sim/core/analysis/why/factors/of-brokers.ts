@@ -50,9 +50,13 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     const rollout = [...history.pods.rollouts]
       .map((record) => history.behind(record, 'step'))
       .find((step) => step && links.some(({ fault }) => fault?.line === step.line));
-    const outages = [...history.nodes.all].flatMap((node) => node.outages.all).filter(({ number }) => history.behind(number, 'step') === rollout);
+    const outages = [...history.nodes.all]
+      .flatMap((node) => node.outages.all)
+      .filter(({ number }) => history.behind(number, 'step') === rollout);
     const countDown = (timeUs: number): number =>
-      new Set(outages.flatMap(({ node, fromUs, untilUs }) => (fromUs <= timeUs && timeUs < untilUs ? node : []))).size;
+      new Set(
+        outages.flatMap(({ node, fromUs, untilUs }) => (fromUs <= timeUs && timeUs < untilUs ? node : [])),
+      ).size;
     const most = Math.max(0, ...outages.map(({ fromUs }) => countDown(fromUs)));
     if (most < 2) return null;
     return {

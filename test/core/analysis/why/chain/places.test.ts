@@ -95,10 +95,15 @@ describe('beside the headline', () => {
 exchanges: [{ name: sales, type: fanout }]
 workloads:
   - { name: till, publish: { exchange: sales, rate: 1/s, start: 2s, stop: 2m, confirms: true } }
-  - { name: clerk, consume: { client: java, queue: inbox, heartbeat: 20s, declare: { exclusive: true }, bind: [{ exchange: sales }] } }
-chaos: [{ at: 10s, partition: [[clerk], [elm]], for: 48s }]`);
+  - { name: clerk, consume: { client: java, queue: inbox, heartbeat: 20s, reconnect: 1s, declare: { exclusive: true }, bind: [{ exchange: sales }] } }
+chaos: [{ at: 10s, partition: [[clerk], [elm]], for: 45s }]`);
     expect(answer.delays).toMatchObject([
-      { outcome: 'not_recovered', kind: 'wait_no_reopen', text: expect.stringContaining('405') },
+      {
+        outcome: 'not_recovered',
+        reconnected: true,
+        kind: 'wait_no_reopen',
+        text: expect.stringContaining('405'),
+      },
     ]);
   });
 

@@ -86,7 +86,15 @@ const CASES: readonly (readonly [kinds: string, parts: Partial<typeof DEFAULTS>]
   ['no_delivery_limit', { version: '3.13', queue: 'type: quorum', clerk: LOOP }],
   ['uncounted_nacks', { version: '4.3', queue: 'type: quorum', clerk: `${LOOP}, refuse_with: nack` }],
   ['no_delivery_limit', { clerk: LOOP }],
-  ['no_readiness_probe', { nodes: '{ kind: StatefulSet, name: mq, replicas: 3 }', queue: 'type: quorum', till: 'confirms: true, republish_unconfirmed: true', step: 'kubectl: rollout restart statefulset/mq' }],
+  [
+    'no_readiness_probe',
+    {
+      nodes: '{ kind: StatefulSet, name: mq, replicas: 3 }',
+      queue: 'type: quorum',
+      till: 'confirms: true, republish_unconfirmed: true',
+      step: 'kubectl: rollout restart statefulset/mq',
+    },
+  ],
   [
     'empty_dir',
     {
