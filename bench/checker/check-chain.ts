@@ -40,21 +40,22 @@ export function checkChain({ links }: Chain, recording: RunRecording): readonly 
 export function checkShare(answer: Answer, services?: ServiceGraph): readonly Violation[] {
   const share = answer.chain?.share;
   const effect = findExplainedEffect(answer);
-  // With several subscribers, the headline counts one of them. That of a short outage counts nothing.
-  const ofRow = /([\d,]+) (?:of [\d,]+|poison) /.exec(answer.statements?.[0]?.text ?? '')?.[1];
-  const count =
-    isSystem(services) && effect
-      ? ofRow === undefined
-        ? undefined
-        : Number(ofRow.replaceAll(',', ''))
-      : effect?.column === 'lost'
-        ? answer.columns?.find(({ column }) => column === 'lost')?.count
-        : effect?.count;
+  const whole =
+    effect?.column === 'lost'
+      ? answer.columns?.find(({ column }) => column === 'lost')?.count
+      : effect?.count;
+  const count = isSystem(services) && effect ? readHeadlineCount(answer) : whole;
   if (share === undefined || count === undefined || (share.of === count && share.messages <= count))
     return [];
   return [
     { kind: 'false share', claim: `${share.messages} of ${share.of}`, problem: `the effect has ${count}` },
   ];
+}
+
+/** With several subscribers, the headline counts one of them. That of a short outage counts nothing. */
+function readHeadlineCount({ statements }: Answer): number | undefined {
+  const count = /([\d,]+) (?:of [\d,]+|poison) /.exec(statements?.[0]?.text ?? '')?.[1];
+  return count === undefined ? undefined : Number(count.replaceAll(',', ''));
 }
 
 /** The causes of a service's damage add up to no more than its row of the tree has, and to no less if all are listed. */

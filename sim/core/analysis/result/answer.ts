@@ -57,10 +57,10 @@ export interface Answer {
   readonly columns?: readonly ExplainedColumn[];
   /** For one run: each outcome of its messages by recorded cause, the worst first. Absent if there is no damage. */
   readonly damages?: readonly DamageCause[];
-  /** The worst first. */
-  readonly delays?: readonly DelayCause[];
   /** The further causes of outcomes that have more than ten. */
   readonly damages_omitted?: number;
+  /** For one run: the causes of waits and lateness that the chain is not about. */
+  readonly delays?: readonly DelayCause[];
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
   readonly hazard: string;
   /** The rule behind `why`, such as `PAR-26`; empty if none is known. */

@@ -34,13 +34,12 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
   const harmful = open.filter(({ outcome }) => outcome !== 'redelivered');
   const harmless = open.filter(({ outcome }) => outcome === 'redelivered');
   const { main, rest } = isSystem ? listByPlace(harmful, words) : listByOutcome(harmful, words);
-  // A wait that has ended matters least, and often follows from the damage.
-  const needed = delays.filter(({ outcome }) => outcome !== 'waited');
-  const firsts = [...groupBy(needed, ({ outcome }) => outcome).values()].map(([first]) => first!);
-  const shown = [...new Set([...firsts, ...delays])].slice(
-    0,
-    Math.max(1, firsts.length, ENTRIES_MAX - main.length),
+  const stated = rest.length === 0 ? harmful : [];
+  const unstated = delays.filter(
+    ({ kind, clients }) =>
+      !clients.every((name) => stated.some((damage) => damage.kind === kind && damage.actor === name)),
   );
+  const shown = chooseDelays(unstated, ENTRIES_MAX - main.length);
   const entries = [...main, ...shown.map(describeDelay)];
   const hasRoom =
     !isSystem || (entries.length < ENTRIES_MAX && isSubstantial('redelivered', sumCounts(harmless)));
@@ -54,8 +53,16 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
     main: isOfChain
       ? [...main.slice(0, referring), ...redeliveries, ...entries.slice(referring)]
       : [...entries, ...redeliveries],
-    rest: [...rest, ...delays.filter((each) => !shown.includes(each)).map(describeDelay)],
+    rest: [...rest, ...unstated.filter((each) => !shown.includes(each)).map(describeDelay)],
   };
+}
+
+/** The greatest lateness, and a client that did not recover, get an entry even if there is no `room`. */
+function chooseDelays(delays: readonly DelayCause[], room: number): readonly DelayCause[] {
+  const needed = ['not_recovered', 'late'].flatMap(
+    (each) => delays.find(({ outcome }) => outcome === each) ?? [],
+  );
+  return [...new Set([...needed, ...delays])].slice(0, Math.max(1, needed.length, room));
 }
 
 export function describeDelay(delay: DelayCause): string {

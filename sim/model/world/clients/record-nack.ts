@@ -3,14 +3,15 @@ import type { Journal } from '../../kernel/journal.ts';
 import type { BasicNack } from '../rabbitmq/broker/amqp/message-methods.ts';
 import { refusedByQueue } from '../records/announcements.ts';
 import { nacked } from '../records/messages.ts';
+import type { ClientId, NodeId } from '../records/names.ts';
 
 export type NackCause = Pick<BasicNack, 'because' | 'queueId'>;
 
 export function recordNack(
   journal: Journal,
-  publisher: number,
+  publisher: ClientId,
   sequence: number,
-  node: number,
+  node: NodeId,
   { because, queueId }: NackCause,
 ): number {
   if (queueId !== undefined) journal.announce(refusedByQueue, { queue: queueId });

@@ -72,7 +72,8 @@ export function failsOnLatency(checked: readonly CheckedExpectation[]): boolean 
 
 export function failsOnWait(checked: readonly CheckedExpectation[]): boolean {
   return checked.some(
-    (check) => !check.held && (check.column === 'outage' || listMetrics(check).some(isWaitMetric)),
+    (check) =>
+      !check.held && (findCheckedColumn(check) === 'outage' || listMetrics(check).some(isWaitMetric)),
   );
 }
 

@@ -52,14 +52,12 @@ export function listDelays(
     failsOnWait(checked) || (isSystem(result.services) && !clients.some((name) => damaged.has(name)));
   const ended = stalls.filter((stall) => !endless.includes(stall) && needsCause(stall));
   const trace = (outcome: DelayCause['outcome'], own: readonly FoundStall[]): readonly TracedDelay[] =>
-    own
-      .slice(0, TRACED_MAX)
-      .map((stall) => ({
-        outcome,
-        clients: stall.clients,
-        ...(outcome === 'not_recovered' && hasReconnected(stall, facts) && { reconnected: true }),
-        chain: traceImpact(facts, { stall }).chain,
-      }));
+    own.slice(0, TRACED_MAX).map((stall) => ({
+      outcome,
+      clients: stall.clients,
+      ...(outcome === 'not_recovered' && hasReconnected(stall, facts) && { reconnected: true }),
+      chain: traceImpact(facts, { stall }).chain,
+    }));
   const stated = [
     ...trace('not_recovered', endless),
     ...traceLateness(result, lead, facts, failsOnLatency(checked)),

@@ -30,7 +30,7 @@ export function addServices(
           const candidates = (byGroup.get(work.group) ?? []).map(({ part }) => part);
           return shareOut(
             work,
-            candidates.filter((part) => part.outcome === outcome && mayBeOf(part, node)),
+            candidates.filter((part) => part.outcome === outcome && canBelongTo(part, node)),
           );
         });
       for (const [part, alike] of groupBy(shares, (share) => share.part)) {
@@ -56,7 +56,7 @@ export function addServices(
   });
 }
 
-function mayBeOf({ publisher }: DamagePart, { workloads }: ServiceNode): boolean {
+function canBelongTo({ publisher }: DamagePart, { workloads }: ServiceNode): boolean {
   return publisher === undefined || workloads.includes(publisher);
 }
 

@@ -59,11 +59,8 @@ export function explainUnevenLoad(
   if (working.length === 0 || idle.length === 0) return null;
   const { workload } = working[0]!;
   const isUnlimited = isSubscriber(workload) && workload.prefetch === 0 && !workload.globalPrefetch;
-  const reason = hasSingleActive
-    ? ' as its single active consumer'
-    : isUnlimited
-      ? ' for lack of a prefetch limit'
-      : '';
+  const lack = isUnlimited ? ' for lack of a prefetch limit' : '';
+  const reason = hasSingleActive ? ' as its single active consumer' : lack;
   return {
     kind: hasSingleActive ? 'single_active' : 'uneven_load',
     sentence: `${formatNumber(working.length)} of the ${formatNumber(present.length)} consumers of queue "${queue}" took the whole backlog${reason}, while ${formatNumber(idle.length)} stayed idle`,

@@ -105,6 +105,19 @@ export class ClusterObstacles {
     };
   }
 
+  /** The periods in which the nodes of the clients could not reach the queue's leader. */
+  listSeparations(period: HeldPeriod): readonly Span[] {
+    const { waits, peers } = this.history;
+    const leaders = this.listLeaders(period);
+    return this.listServers(period).flatMap((node): readonly Span[] => [
+      ...leaders.flatMap((leader) => waits.listFor('host', node, leader)),
+      ...peers
+        .between(node, period)
+        .filter(({ peer }) => leaders.includes(peer))
+        .map((lost) => this.limitToLeadership(lost, period)),
+    ]);
+  }
+
   /** The periods in which an alarm at the destination blocked a shovel or a federation link. */
   listLinkBlocks(links: readonly string[]): readonly WaitObstacle[] {
     const { history } = this;

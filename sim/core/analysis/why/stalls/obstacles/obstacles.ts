@@ -44,7 +44,8 @@ export class Obstacles {
   }
 
   /** The reason for a period; null if no record shows it. */
-  explain(period: HeldPeriod): Reason | null {
+  explain(held: HeldPeriod): Reason | null {
+    const period = this.turnToAwaitedQueue(held);
     const direct = this.listDirect(period).filter(({ spans }) =>
       spans.some((span) => measureOverlapUs(span, period) > 0),
     );
@@ -72,6 +73,32 @@ export class Obstacles {
       course: [...new Set(phases.map((hold) => (hold === main ? reason : hold.reason).sentence))].join('. '),
       queue: period.queue,
     };
+  }
+
+  /** A confirm waits for every queue of its message. The period names the first, which may have been healthy. */
+  private turnToAwaitedQueue(period: HeldPeriod): HeldPeriod {
+    const targets = new Set(period.wants === 'confirm' ? this.paths.listTargets(period.workloads) : []);
+    if (targets.size < 2 || !targets.has(period.queue)) return period;
+    const { queues, cluster } = this;
+    // A channel that waits to register has recorded its queue itself.
+    const isRegistering = period.workloads
+      .flatMap((each) => queues.listOtherRegistrations(period, each, [...targets]))
+      .some(({ spans }) => spans.some((span) => measureOverlapUs(span, period) > 0));
+    if (isRegistering) return period;
+    const measureHeldUs = (queue: string): number => {
+      const own = { ...period, queue };
+      const obstacles = [
+        ...queues.listOutages(queue),
+        ...queues.listLostQuorum(own),
+        ...queues.listRefusals(own),
+      ];
+      const spans = [...obstacles.flatMap((each) => each.spans), ...cluster.listSeparations(own)];
+      return measureSpansUs([period]) - measureSpansUs(subtractSpans([period], spans));
+    };
+    const [longest] = [...targets]
+      .map((queue) => ({ queue, heldUs: measureHeldUs(queue) }))
+      .toSorted((a, b) => b.heldUs - a.heldUs);
+    return longest!.heldUs > 2 * measureHeldUs(period.queue) ? { ...period, queue: longest!.queue } : period;
   }
 
   /** What is over does not explain why a stall still lasts. */

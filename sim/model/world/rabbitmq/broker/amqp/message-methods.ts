@@ -67,8 +67,8 @@ export class BasicNack {
     readonly requeue: boolean,
     /** The record of the cause for which the server refused a publish. Used for records only. */
     readonly because = 0,
-    /** The interned name of the queue that refused it. Used for records only. */
-    readonly queueId?: number,
+    /** The queue that refused it. Used for records only. */
+    readonly queueId?: QueueId,
   ) {
     this.type = 'basic.nack';
   }

@@ -6,6 +6,7 @@
 
 import { NumberBatch } from '../../../../kernel/number-batch.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
+import type { QueueId } from '../../../records/names.ts';
 
 /** The queues that a publish waits for. One queue is stored as a plain string, because most publishes have one. */
 type QueueNames = string | string[];
@@ -16,7 +17,7 @@ export class Confirms {
   private readonly acked = new NumberBatch();
   private readonly nacked = new NumberBatch();
   /** The latest refusal of publishes by a queue. */
-  readonly refusal: { because: number; queueId?: number | undefined } = { because: 0 };
+  readonly refusal: { because: number; queueId?: QueueId | undefined } = { because: 0 };
 
   get unconfirmed(): number {
     return this.outstanding.size;
@@ -58,7 +59,7 @@ export class Confirms {
   }
 
   /** Notes that a queue has refused these publishes. One refusal is enough for a nack, whatever other queues answer. */
-  reject(numbers: readonly number[], because = 0, queueId?: number): void {
+  reject(numbers: readonly number[], because = 0, queueId?: QueueId): void {
     this.refusal.because = because;
     for (const number of numbers) {
       if (!this.outstanding.delete(number)) continue;

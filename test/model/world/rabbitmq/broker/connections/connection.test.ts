@@ -143,11 +143,11 @@ describe('flow (BRK-46)', () => {
     client.publish('', 'q');
     world.run(10_000);
     const { port } = world.queues.clients[0]!;
-    port.flow(true);
+    port.flow('q');
     for (let i = 0; i < 1000; i += 1) client.publish('', 'q');
     world.run(SECOND_US);
     expect(deliveredTo(world)).toHaveLength(400);
-    port.flow(false);
+    port.flow(undefined);
     world.run(SECOND_US);
     expect(deliveredTo(world)).toHaveLength(1001);
     expect(world.cited.has(getRule('BRK-46').index)).toBe(true);
@@ -168,7 +168,7 @@ describe('flow (BRK-46)', () => {
       client.declare('q');
       client.publish('', 'q');
       world.run(10_000);
-      world.queues.clients[0]!.port.flow(true);
+      world.queues.clients[0]!.port.flow('q');
       for (let i = 0; i < 1_000; i += 1) {
         client.publish('', 'q');
         world.run(1_000);
@@ -181,7 +181,7 @@ describe('flow (BRK-46)', () => {
         world.run(SECOND_US);
       }
       expect(connection.alive).toBe(isOpen);
-      world.queues.clients[0]!.port.flow(false);
+      world.queues.clients[0]!.port.flow(undefined);
       world.run(1_000);
       expect(world.records('publish_dropped')).toHaveLength(dropped);
     },
@@ -206,7 +206,7 @@ describe('flow (BRK-46)', () => {
       client.declare('q');
       client.publish('', 'q');
       world.run(10_000);
-      world.queues.clients[0]!.port.flow(true);
+      world.queues.clients[0]!.port.flow('q');
       for (let i = 0; i < 500; i += 1) client.publish('', 'q');
       world.run((atS - 6) * SECOND_US);
       client.end.isHalfClosed = close === 'half';
