@@ -26,6 +26,8 @@ export interface ServiceRemark {
 
 const FOLDED_NAMES_MAX = 20;
 const OTHER_NAMES_MAX = 8;
+const JOINED_NAMES_MAX = 4;
+const JOINS_MAX = 3;
 
 /** The substantial ones come first. */
 export function listServiceRemarks(node: ServiceNode): readonly ServiceRemark[] {
@@ -122,11 +124,16 @@ export function listTreeFootnotes({
   unaffected,
   idle,
 }: ServiceTree): readonly { readonly label: string; readonly text: string; readonly isAffected: boolean }[] {
-  const joins = rows
-    .filter((row) => listOtherSources(row).length > 0)
-    .map(({ node }) => `${node.name} ← ${joinNames(node.sources, 4)}`);
+  const joined = rows.filter((row) => listOtherSources(row).length > 0).map(({ node }) => node);
+  const joins = [...groupBy(joined, ({ sources }) => joinNames(sources, JOINED_NAMES_MAX))].map(
+    ([sources, nodes]) => `${joinNames(nodes, JOINED_NAMES_MAX)} ← ${sources}`,
+  );
   const footnotes = [
-    { label: '*', text: joins.slice(0, 3).join('; ') + (joins.length > 3 ? '; …' : ''), isAffected: false },
+    {
+      label: '*',
+      text: joins.slice(0, JOINS_MAX).join('; ') + (joins.length > JOINS_MAX ? '; …' : ''),
+      isAffected: false,
+    },
     { label: 'also affected:', text: joinNames(folded, FOLDED_NAMES_MAX), isAffected: true },
     { label: 'not affected:', text: joinNames(unaffected, OTHER_NAMES_MAX), isAffected: false },
     { label: 'no messages:', text: joinNames(idle, OTHER_NAMES_MAX), isAffected: false },

@@ -80,7 +80,7 @@ function drawSystem(lanes: RunLanes, services: ServiceGraph, columns: number): r
   const drawRow = (row: DrawnLane): readonly Inline[] => {
     const remarkColumns = room - scale.columns - 1;
     const [first, ...rest] = (row.remark?.(scale, remarkColumns) ?? []).flatMap((line) =>
-      measureText(line) > remarkColumns ? wrapSpan(line[0]!, remarkColumns) : [line],
+      measureText(line) > remarkColumns ? wrapRemark(line[0]!, remarkColumns) : [line],
     );
     // The branches of the next row pass the further lines of this one.
     const branches = (rows[rows.indexOf(row) + 1]?.indent ?? '').replace(/[├└].$/, '│');
@@ -109,6 +109,16 @@ function drawFootnotes(tree: ServiceTree, columns: number): readonly Inline[] {
     const span: TextSpan = { text: toPrintable(`${label} ${text}`), tone: isAffected ? undefined : 'muted' };
     return wrapSpan(span, columns - 2).map((line, nth) => (nth === 0 ? line : ['  ', ...line]));
   });
+}
+
+/** Breaks before the last figure, such as `2 min 31 s`, where that is enough. */
+function wrapRemark(span: TextSpan, columns: number): readonly (readonly TextSpan[])[] {
+  const parts = span.text
+    .split(/(?<=\p{L}{4}) (?=[≥\d])/u)
+    .map((text, nth) => (nth === 0 ? text : `  ${text}`));
+  return parts.flatMap((text) =>
+    text.length > columns ? wrapSpan({ ...span, text }, columns) : [[{ ...span, text }]],
+  );
 }
 
 function wrapSpan(span: TextSpan, columns: number): readonly (readonly TextSpan[])[] {

@@ -8,7 +8,7 @@ import type { TrafficSeries } from './traffic-lanes.ts';
 
 /** The rows below the time axis. */
 const ROWS_MAX = 13;
-const SYSTEM_LEADERS_MAX = 2;
+const SYSTEM_ROWS_MAX = { faults: 3, nodes: 3, leaders: 2 };
 
 /** The order in which the groups get their next row. */
 const GROUPS = ['faults', 'traffic', 'nodes', 'leaders'] as const;
@@ -49,8 +49,18 @@ export function chooseSystemLanes(all: LaneCandidates, { chain, damages = [] }: 
       substantial && outcome !== 'redelivered' ? queues : [],
     ),
   ]);
-  const leaders = all.leaders.filter(({ subject }) => explained.has(subject)).slice(0, SYSTEM_LEADERS_MAX);
-  return chooseLanes({ ...all, leaders });
+  const leaders = all.leaders
+    .filter(({ subject }) => explained.has(subject))
+    .slice(0, SYSTEM_ROWS_MAX.leaders);
+  const nodes = all.nodes.toSorted(
+    (a, b) => Number(explained.has(b.subject)) - Number(explained.has(a.subject)),
+  );
+  return {
+    ...chooseLanes(all),
+    faults: fitFaultLanes(all.faults, SYSTEM_ROWS_MAX.faults),
+    nodes: nodes.slice(0, SYSTEM_ROWS_MAX.nodes),
+    leaders,
+  };
 }
 
 /** A queue whose leaders were those of another gets a row only if nothing else needs it. */
