@@ -55,7 +55,14 @@ export function rateStall({ kind, until }: Pick<Stall, 'kind' | 'until'>): Damag
 
 export type RankedResult = Pick<
   RunResult,
-  'work' | 'standstills' | 'worst_clients' | 'queue_waits' | 'availability' | 'verdict' | 'duration'
+  | 'work'
+  | 'services'
+  | 'standstills'
+  | 'worst_clients'
+  | 'queue_waits'
+  | 'availability'
+  | 'verdict'
+  | 'duration'
 >;
 
 /** Below this share of the jobs, unsent messages are part of a short delay: even a quick reconnect skips a turn. */
@@ -87,7 +94,7 @@ export function measureDamage(result: RankedResult): Damage {
     repeated: work.processed_repeatedly,
     unconsumed,
     isDelayCutShort: hasOpenWait(result),
-    jobs: work.total,
+    jobs: countDistinctJobs(result),
     acknowledgedEarly: work.acknowledged_early,
     discarded: work.gone - sumJobs(work.groups.filter(hasVanished)),
     ...(confirmedLost > 0 && { confirmedLost }),
@@ -95,6 +102,14 @@ export function measureDamage(result: RankedResult): Damage {
     ...(backlog > 0 && { backlog }),
     isIncomplete: result.verdict === 'unknown',
   };
+}
+
+/** Without the outputs that services repeated. A run that avoids those does no less work. */
+export function countDistinctJobs({ work, services }: Pick<RunResult, 'work' | 'services'>): number {
+  if (services === undefined || work.end_to_end === undefined) return work.total;
+  const unowed = sumJobs(work.groups.filter(({ consumers }) => consumers.length === 0));
+  const due = services.nodes.reduce((sum, node) => sum + (node.kind === 'subscriber' ? node.due : 0), 0);
+  return Math.min(work.total, due + unowed);
 }
 
 /** The jobs that would never finish, although the scenario has not stopped their consumers. */

@@ -1,5 +1,6 @@
 /** What the search reads from a run besides its scorecard. */
 import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
+import { countDistinctJobs } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
 import { seriousColumns } from '../../analysis/verdict/index.ts';
@@ -32,7 +33,10 @@ export function measureConfirmWait({ worst_clients: { without_confirm: wait } }:
 export function countEvaded(result: RunResult, asWritten: RunResult): number {
   const [own, before] = [result.work, asWritten.work];
   // A cluster that recovers ends the run sooner, and with it every publisher without a `stop`.
-  const fewer = Math.min(before.total - own.total, result.duration < asWritten.duration ? 0 : Infinity);
+  const fewer = Math.min(
+    countDistinctJobs(asWritten) - countDistinctJobs(result),
+    result.duration < asWritten.duration ? 0 : Infinity,
+  );
   // Consumers that acknowledged early before do so more often once more messages reach them.
   const missed = before.refused + before.waiting + countJobs(asWritten, 'lost', 'unroutable');
   const handled = Math.max(before.acknowledged_early, before.total - missed);

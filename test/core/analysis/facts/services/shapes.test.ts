@@ -7,6 +7,7 @@ import {
   listSubscribers,
   type ServiceNode,
 } from '../../../../../sim/core/analysis/result/services.ts';
+import { measureDamage } from '../../../../../sim/core/analysis/result/ordering.ts';
 
 const consume = (name: string, queue: string, more = {}) => ({
   name,
@@ -278,7 +279,9 @@ test('repeats are inherited from the first service that repeated its work', () =
     queues: { ...CHAIN.queues, c: ['billed', full] as const },
     workloads: [...CHAIN.workloads, consume('tax', 'c', { start: '5s' })],
   };
-  const { get } = runShape(shape, { clerk: { processing_time: '100ms' } });
+  const { result, get } = runShape(shape, { clerk: { processing_time: '100ms' } });
+  // Otherwise a run without the repeats would seem to do less work.
+  expect(measureDamage(result).jobs).toBe(4 * 21);
   const count = countDuplicates(get('clerk'));
   for (const name of ['books', 'post'])
     expect(get(name)).toMatchObject({
