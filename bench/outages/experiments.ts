@@ -74,7 +74,8 @@ const SETUPS: Readonly<Record<string, OutageSetup>> = {
     count: 2,
   },
   chain: {
-    scenario: { queues: [{ name: 'work' }, { name: 'input' }] },
+    // After a kill, a classic queue would deliver finished inputs again, and the next stage would wait for those too.
+    scenario: { queues: [{ name: 'work' }, { name: 'input', type: 'quorum' }] },
     publish: { routing_key: 'input' },
     services: [
       {

@@ -46,7 +46,8 @@ type CopyEvent = HeardRecord<'message queue'>;
 export class WaitMeter {
   firstFaultUs = Infinity;
   private readonly byQueue = new Map<QueueAccount, readonly SubscriberLog[]>();
-  /** By the interned name of the client. */
+  private readonly readers = new Map<QueueAccount, ReadonlyMap<string, SubscriberLog>>();
+  /** For queues that the broker has named, by the interned name of the client. */
   private readonly privateLogs = new Map<number, SubscriberLog>();
   /** For copies that come from a delay queue: the least time that one took. Infinity for other dead letters. */
   private readonly detoursUs = new Map<CopyAccount, number>();
@@ -310,7 +311,8 @@ export class WaitMeter {
     const logs = this.listLogs(queue);
     if (logs.length === 1) return logs[0];
     const name = this.journal.text(client);
-    if (logs.length > 1) return logs.find(({ reader }) => reader === name);
+    if (logs.length > 1)
+      return getOrInsert(this.readers, queue, () => new Map(logs.map((log) => [log.reader!, log]))).get(name);
     const log = getOrInsert(this.privateLogs, client, () => {
       const workload = this.workloads.find((each) => each.name === this.roles.get(client).workload);
       return new SubscriberLog(queue, workload ? [{ client: name, workload }] : []);
