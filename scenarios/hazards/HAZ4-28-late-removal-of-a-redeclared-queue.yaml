@@ -2,9 +2,8 @@
 name: HAZ4-28-late-removal-of-a-redeclared-queue
 description: >-
   HAZ4-28. A partition separates an auto-delete queue from its consumer, and the queue's node cannot remove its record
-  without a majority. One link returns first, and the consumer redeclares the queue. When the node reaches the metadata
-  leader again, it removes the new queue (K-39). The consumer is not cancelled, and receives nothing more. A metadata
-  change during the partition keeps the returning node from becoming the leader itself.
+  without a majority. One link returns first, and the consumer redeclares the queue. When the last link returns, a node
+  that only knows the old queue removes the new one (K-39). The consumer is not cancelled, and receives nothing more.
 
 rabbitmq: "4.2"
 nodes: [rabbit1, rabbit2, rabbit3]
@@ -13,11 +12,10 @@ queues: [{ name: rates, declare_on: rabbit2, durable: false, auto_delete: true }
 
 workloads:
   - { name: dashboard, consume: { queue: rates, via: rabbit3, prefetch: 10, declare: { auto_delete: true } } }
-  - { name: feed, publish: { routing_key: rates, via: rabbit1, rate: 5/s, start: 30s, stop: 60s, confirms: true } }
+  - { name: feed, publish: { routing_key: rates, via: rabbit1, rate: 5/s, start: 42s, stop: 60s, confirms: true } }
 
 chaos:
   - { at: 4s, partition: [rabbit2] }
-  - { at: 16s, via: rabbit1, amqp: { exchange.declare: { exchange: audit, type: fanout, durable: true } } }
   - { at: 20s, heal: [[rabbit2, rabbit3]] }
   - { at: 38s, heal: all }
 

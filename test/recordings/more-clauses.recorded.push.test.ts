@@ -1,5 +1,5 @@
 // Each scenario in test/recordings/clauses/more/ aims at one branch of RabbitMQ's source, and `conform --out` recorded
-// it once on a real cluster. Its faults and commands act while clients work, so timing can shift a few messages.
+// it on a real cluster. Its faults and commands act while clients work, so timing can shift a few messages.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { simulate } from '../../sim/core/engine/simulate.ts';
@@ -11,7 +11,7 @@ const FOLDER = 'test/recordings/clauses/more';
 const TOLERANCE_MESSAGES = 2;
 const MOST_SEEDS = { seeds: 5, needed: 3 };
 const SOME_SEEDS = { seeds: 20, needed: 2 };
-const RACES = new Set(['k2-late-deletion-hits-new-queue.yaml', 'n5-returned-peer-keeps-its-queues.yaml']);
+const RACES = new Set(['n5-returned-peer-keeps-its-queues.yaml']);
 /** Timing decides the size of the damage, so only its kind is compared. */
 const SIZED_BY_TIMING = new Set([
   'k1-stream-failover-inside-a-chunk.yaml',
@@ -21,10 +21,10 @@ const SIZED_BY_TIMING = new Set([
 type Metrics = Readonly<Record<string, number>>;
 
 function compareCounts(metrics: Metrics, recording: ConformanceRecording): string[] {
-  return Object.entries(recording.workload_figures!).flatMap(([workload, figures]) =>
+  return Object.entries(recording.workload_figures!).flatMap(([workload, counts]) =>
     ['confirmed', 'delivered'].flatMap((count) => {
       const name = `${count} of workload ${workload}`;
-      const [simulated, real] = [metrics[name] ?? 0, figures[count]?.[0] ?? 0];
+      const [simulated, real] = [metrics[name] ?? 0, counts[count]?.[0] ?? 0];
       return Math.abs(simulated - real) <= TOLERANCE_MESSAGES ? [] : `${name}: ${simulated}, really ${real}`;
     }),
   );
@@ -50,5 +50,5 @@ test.each(files)('%s agrees with the real run', (name) => {
     compare(collectEvidence(simulate(scenario, { seed: index + 1 }).result).metrics, recording),
   );
   const agreeing = differences.filter((found) => found.length === 0);
-  expect(agreeing.length, differences.flat().join('\n')).toBeGreaterThanOrEqual(needed);
+  expect(agreeing.length >= needed ? [] : differences.flat()).toEqual([]);
 });

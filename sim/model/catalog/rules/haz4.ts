@@ -141,8 +141,8 @@ HAZ4-27 loss: A hash ring routes to a deleted exchange
   Prevented by: unbinding the exchange before deleting it; {mandatory}
   Follows from: B4-18 BRK-62 BRK-10
 HAZ4-28 loss: A returning node deletes a redeclared queue
-  When: From RabbitMQ 4.2 on, an auto-delete queue ends on a partitioned node, and a client redeclares it before that node reaches the metadata leader again
-  What: The node removes the new queue and its bindings. The consumer is not cancelled, and new messages are confirmed and dropped
+  When: From RabbitMQ 4.2 on, a non-durable or auto-delete queue ends on a partitioned node, and a client redeclares it before every node has reached the metadata leader again
+  What: A node that returns later removes the new queue and its bindings. The consumer is not cancelled, and new messages are confirmed and dropped
   Prevented by: {lasting_queue}; a new queue name per connection, such as a server-generated one
   Follows from: K-39
 HAZ4-29 loss: An unresponsive node loses a queue under its consumer

@@ -103,8 +103,8 @@ K-38 No node can start or stop while another is unresponsive
   Starting and stopping both take a lock that every node must grant, which an unresponsive node (power failure, partition, freeze) cannot do. A boot therefore stalls, and a stopping node keeps serving clients, until that node is back or "net_ticktime" expires. A killed node does not delay the others.
   rabbit_ff_controller:register_globally/0 | observed
 K-39 From 4.2 on, a late removal deletes a redeclared queue
-  When an auto-delete or expired queue ends, its node tries to remove the record until it reaches a majority. It removes whichever queue has that name by then, without notifying its process or its consumers. Before 4.2.3, this also holds for exclusive queues.
-  rabbit_amqqueue_process:infinite_internal_delete/3, rabbit_amqqueue:internal_delete/3 | observed
+  When an auto-delete or expired queue ends, its node tries to remove the record until it reaches a majority. It removes whichever queue has that name by then, without notifying its process or its consumers. Before 4.2.3, this also holds for exclusive queues. The cleanup after a reconnection does the same if a node's metadata still has the old queue, because a new record starts with the same version number.
+  rabbit_amqqueue_process:infinite_internal_delete/3, rabbit_amqqueue:internal_delete/3, rabbit_db_queue:delete_transient/1 | observed
 K-40 From 4.2 on, an unresponsive node can lose its transient queues
   Whenever a node connects to another, it checks the non-durable queues of all its connected peers, one after the other. A queue whose node does not answer within 10 s counts as dead, and is deleted with its bindings. Its process and its consumers are not notified.
   rabbit_amqqueue:on_node_up/1, rabbit_process:is_process_alive/1 | observed

@@ -1,4 +1,4 @@
-# The cut-off node retries the removal of its auto-delete queue by name, and so removes the successor.
+# A node that only knows the old auto-delete queue removes its successor: in five of six runs.
 name: k2-late-deletion-hits-new-queue
 rabbitmq: "4.2"
 nodes: [ash, elm, oak]

@@ -89,7 +89,7 @@ export const unnoticedDeletions = indexByKind({
     hazard: 'HAZ4-28',
     rule: 'K-39',
     text: ({ queue }) =>
-      `${capitalise(queue)} had been redeclared while its former node was still trying to delete the old queue, and that node deleted the new one`,
+      `${capitalise(queue)} had been redeclared while a node was still trying to delete the old queue, and that node deleted the new one`,
     restates: ({ queue }) => statements.deletion(queue),
   },
 });

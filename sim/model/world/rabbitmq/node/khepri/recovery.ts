@@ -4,7 +4,7 @@
  */
 import { deleteQueueRecords } from '../../broker/routing/binding.ts';
 import { PREDECLARED_EXCHANGES, rabbitExchange, writeExchange } from '../../broker/routing/exchange.ts';
-import { isStillRunning, listBindings } from '../../broker/declarations/running-queues.ts';
+import { deleteSuccessor, isStillRunning, listBindings } from '../../broker/declarations/running-queues.ts';
 import { askIfRunning } from '../../broker/running-nodes.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { recoverQueues } from '../../broker/declarations/recovery.ts';
@@ -119,6 +119,17 @@ function deleteDeadQueueRecords(
       const still = dead.filter(({ name, pid }) => transaction.read(rabbitQueue, name)?.pid === pid);
       const bindings = listBindings(transaction, still.filter(isStillRunning));
       for (const { name } of still) deleteQueueRecords(transaction, name);
+      if (context.config.queuesRemovedByName !== 'none')
+        for (const record of dead) {
+          const successor = transaction.read(rabbitQueue, record.name);
+          if (successor !== undefined && hasSamePayloadVersion(record, successor))
+            deleteSuccessor(
+              context,
+              transaction,
+              successor,
+              findCause(record.pid!) || context.vm.why.gone(record.pid!),
+            );
+        }
       return { deleted: still, bindings };
     },
     ({ deleted, bindings }) => {
@@ -139,6 +150,14 @@ function deleteDeadQueueRecords(
     },
     timedOut,
   );
+}
+
+/**
+ * The cleanup's only guard is Khepri's count of a record's changes, which starts again for a redeclared queue (K-39).
+ * The record of a classic queue changes with its policy and its state.
+ */
+function hasSamePayloadVersion(a: QueueRecord, b: QueueRecord): boolean {
+  return a.type === b.type && a.policyVersion === b.policyVersion && a.state === b.state;
 }
 
 /** Adds the predeclared exchanges to a new store. All other exchanges are still in the store (K-1). */

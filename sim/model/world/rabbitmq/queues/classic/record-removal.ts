@@ -1,15 +1,12 @@
 /** Removes a queue's record from Khepri after its process has ended without being deleted by a user. */
-import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import type { RecordNumber } from '../../../../kernel/record-values.ts';
 import { TaskProcess } from '../../../erlang/task-process.ts';
 import { queueDeleted, type QueueDeletion } from '../../../records/cluster.ts';
-import { isStillRunning, listBindings } from '../../broker/declarations/running-queues.ts';
+import { deleteSuccessor, isStillRunning } from '../../broker/declarations/running-queues.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import { deleteQueueRecords } from '../../broker/routing/binding.ts';
 import type { Transaction } from '../../metadata/database.ts';
-
-const { K_39 } = rulesByName;
 
 /**
  * Tries until there is a majority. Publishes to the queue are refused meanwhile (C4-14), and another queue may have the
@@ -25,31 +22,19 @@ export function removeRecord(
   const task = new TaskProcess(vm, 'queue_record_remover');
   const goesByName =
     exclusiveOwner === null ? config.queuesRemovedByName !== 'none' : config.queuesRemovedByName === 'all';
-  const noteDeletion = (node: string, how: QueueDeletion): void => {
-    vm.simulation.journal.record(queueDeleted, {
-      queue: context.queueId(name),
-      node,
-      why: how,
-      because: ended,
-    });
-  };
   let hasMetSuccessor = false;
   const remove = (transaction: Transaction): void => {
     const present = transaction.read(rabbitQueue, name);
     if (present === undefined) return;
-    if (present.pid === null || isStillRunning(present)) {
-      hasMetSuccessor = true;
-      if (!goesByName) return;
-      // Recorded here, because an attempt that has timed out can still be applied. Khepri runs each only once.
-      vm.markRule(K_39);
-      for (const missing of listBindings(transaction, [present]))
-        context.missingTopology?.missBinding(missing);
-      noteDeletion(present.pid?.node ?? context.node, 'late_removal');
-    }
-    deleteQueueRecords(transaction, name);
+    if (present.pid !== null && !isStillRunning(present)) return deleteQueueRecords(transaction, name);
+    hasMetSuccessor = true;
+    if (!goesByName) return;
+    deleteSuccessor(context, transaction, present, ended);
   };
   const removed = (): void => {
-    if (!hasMetSuccessor) noteDeletion(context.node, why);
+    const queue = context.queueId(name);
+    if (!hasMetSuccessor)
+      vm.simulation.journal.record(queueDeleted, { queue, node: context.node, why, because: ended });
     task.finish();
   };
   const attempt = (): void => database.transaction(task, { locks: [] }, remove, removed, attempt);
