@@ -361,7 +361,7 @@ export class Ledger {
       groups,
       work.countUnsent,
     );
-    const queueWaits = describeQueueWaits(measured, stalls, endUs);
+    const queueWaits = describeQueueWaits(measured, stalls, endUs, this.history.queues);
     const ofConsumers = queueWaits.flatMap((wait) => this.listOwnWaits(wait));
     const messages = accounts.totals();
     const metrics: LedgerMetrics = {

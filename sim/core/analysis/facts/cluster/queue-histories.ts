@@ -133,6 +133,14 @@ export class QueueHistories implements QueueLookup {
     return leadership === undefined || leadership.how === 'declared' ? 0 : leadership.number;
   }
 
+  /** True if the queue's record was deleted without stopping its process, and nobody has declared it since. */
+  isOrphaned(queue: string, atUs: number): boolean {
+    const history = this.find(queue);
+    const deletion = history?.findDeletion(atUs);
+    if (history === undefined || deletion === undefined || !LEAVES_PROCESS.has(deletion.why)) return false;
+    return [...history.leaderships.values()].every(({ timeUs }) => timeUs <= deletion.timeUs);
+  }
+
   /** True if the deletion was intended: by a command, or because the queue's only user did not need it anymore. */
   wasGivenUp({ why, because }: QueueGone): boolean {
     return why === 'deleted' || (NOT_WANTED.has(why) && this.log.at(because)?.because === 0);

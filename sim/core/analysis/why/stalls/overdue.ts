@@ -9,6 +9,7 @@ import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
 import type { QueueWait } from '../../result/outage.ts';
 import type { ClientOutage, Stall } from '../../result/result.ts';
 import { measureWait, isEndlessOutage } from '../../result/waits.ts';
+import type { QueueHistories } from '../../facts/cluster/queue-histories.ts';
 import type { ClientWait } from './waits.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 import { isFinalConsumer } from '../../../scenario/workload-roles.ts';
@@ -98,10 +99,16 @@ export function describeQueueWaits(
   waits: readonly MeasuredQueueWait[],
   stalls: readonly Stall[],
   endUs: number,
+  queues: QueueHistories,
 ): readonly QueueWait[] {
+  // Nothing is routed to such a queue any more, so no backlog shows that its consumers starve.
+  const isStarved = ({ isLast, isCutShort, queue, untilUs }: MeasuredQueueWait): boolean =>
+    isLast && !isCutShort && queues.isOrphaned(queue, untilUs);
   const lasting = stalls.filter(isEndlessOutage);
   const ongoing = groupBy(
-    waits.filter((wait) => isOngoing(wait, lasting)).toSorted((a, b) => a.fromUs - b.fromUs),
+    waits
+      .filter((wait) => isOngoing(wait, lasting) || isStarved(wait))
+      .toSorted((a, b) => a.fromUs - b.fromUs),
     nameSubscriber,
   );
   const describe = ({

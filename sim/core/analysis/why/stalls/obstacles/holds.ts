@@ -1,7 +1,7 @@
 /** Divides a wait among its obstacles. At each moment, the work waits for the first of them on which it depends. */
 import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
-import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
+import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { listRecords, type Reason } from '../../clauses/explanation.ts';
 import { findStep } from '../../clauses/trace.ts';
 import type { StepFact } from '../../../facts/cluster/fact.ts';
@@ -33,7 +33,9 @@ export function divideWait(
   }
   for (const hold of holds)
     holds
-      .find((other) => hasJoinedIn(hold, other) || isFirstPhase(hold, other))
+      .find(
+        (other) => (hasJoinedIn(hold, other) && !isIncidental(other, period)) || isFirstPhase(hold, other),
+      )
       ?.parts.push(...hold.parts.splice(0));
   const measureFaultUs = (hold: ObstacleHold): number =>
     measureSpansUs(
@@ -52,6 +54,14 @@ function isFirstPhase({ step, obstacle }: ObstacleHold, whole: ObstacleHold): bo
     step === whole.step &&
     obstacle.spans.every((span) => whole.obstacle.phases?.includes(span)) &&
     measureSpansUs(whole.parts) > SHORT_WAIT_US
+  );
+}
+
+/** Work went on in spite of the obstacle, which only covers the moment between the last success and the next hold. */
+function isIncidental({ obstacle, parts }: ObstacleHold, period: Span): boolean {
+  return (
+    measureSpansUs(parts) <= SHORT_WAIT_US &&
+    obstacle.spans.every(({ fromUs }) => fromUs < period.fromUs - LONG_WAIT_US)
   );
 }
 
