@@ -110,7 +110,7 @@
 - rule: S4-17
   breaks: 'has the first node write wherever a stream is declared'
   file: sim/model/world/rabbitmq/queues/stream/stream-queue-type.ts
-  original: 'isBalanced(context, record) ? findLeastLeading(context, members, getWriterNode) : context.node'
+  original: 'isBalanced(context, record) ? balance(members) : context.node'
   replacement: 'members[0]!'
   noticed_by: { file: test/model/world/rabbitmq/queues/stream/replicas.test.ts, test: 'the writer of a stream starts where the stream is declared' }
 

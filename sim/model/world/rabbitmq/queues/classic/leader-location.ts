@@ -34,7 +34,7 @@ export function locateLeader(
     return applyMasterLocator(context, caller, record, eligible, place);
   if (!isBalanced(context, record)) return done(node);
   findRunningNodes(context, caller, (running) =>
-    place(findLeastLeading(context, excludeDrained(database, running).toSorted(), getLeaderNode)),
+    place(findLeastLeading(context, running.toSorted(), getLeaderNode)),
   );
 }
 

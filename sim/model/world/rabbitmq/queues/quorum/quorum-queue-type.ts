@@ -369,7 +369,11 @@ function placeQueue(context: NodeContext, record: QueueRecord): string[] {
     quorum && (pid?.node ?? quorum.nodes[0]);
   const chooseLeader = (members: readonly string[]): string =>
     isBalanced(context, record) || !members.includes(context.node)
-      ? findLeastLeading(context, members.toSorted(), getLeaderNode)
+      ? findLeastLeading(
+          context,
+          members.filter((name) => context.database.isRunning(name)).toSorted(),
+          getLeaderNode,
+        )
       : context.node;
   return placeMembers(context, size, listMemberNodes, chooseLeader, findZones(context, record));
 }

@@ -103,11 +103,10 @@ export function isBalanced(
  */
 export function findLeastLeading(
   { node, database }: NodeContext,
-  members: readonly string[],
+  running: readonly string[],
   findLeader: (record: QueueRecord) => string | undefined,
 ): string {
   const leaders = [...database.entries(rabbitQueue)].flatMap(([, record]) => findLeader(record) ?? []);
-  const running = members.filter((name) => database.isRunning(name));
   const serving = excludeDrained(database, running);
   const candidates = serving.length > 0 ? serving : running;
   const counts = countFor(candidates, leaders);

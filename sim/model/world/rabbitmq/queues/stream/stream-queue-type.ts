@@ -112,8 +112,8 @@ class StreamQueueType implements QueueType {
     const refusal = checkStreamProperties(record);
     if (refusal !== null) return done(refusal);
     // A silent node that is not declared down yet delays the declaration (CLU-30).
-    findRunningNodes(context, caller, () => {
-      const nodes = placeStream(context, record);
+    findRunningNodes(context, caller, (running) => {
+      const nodes = placeStream(context, record, running);
       const id = `${record.name}_${context.vm.simulation.nowUs}_${this.safety.newCluster()}`;
       const wanted: QueueRecord = { ...record, typeState: { id, nodes } };
       createQueue(context, caller, wanted, () => this.begin(context, caller, wanted, done), done);
@@ -284,7 +284,11 @@ class StreamQueueType implements QueueType {
 }
 
 /** Nodes for a new stream: all, and the writer on the declaring node, unless configured otherwise (S4-17). */
-function placeStream(context: NodeContext, record: QueueRecord): readonly string[] {
+function placeStream(
+  context: NodeContext,
+  record: QueueRecord,
+  running: readonly string[],
+): readonly string[] {
   context.vm.markRule(S4_17);
   const asked = readSetting(record, 'initial-cluster-size');
   const size = typeof asked === 'number' ? asked : Infinity;
@@ -292,8 +296,10 @@ function placeStream(context: NodeContext, record: QueueRecord): readonly string
     isStream(other) ? getStreamIdentity(other).nodes : [];
   const getWriterNode = (other: QueueRecord): string | undefined =>
     isStream(other) ? other.pid?.node : undefined;
+  const balance = (members: readonly string[]): string =>
+    findLeastLeading(context, members.filter((name) => running.includes(name)).toSorted(), getWriterNode);
   return placeMembers(context, size, listMemberNodes, (members) =>
-    isBalanced(context, record) ? findLeastLeading(context, members, getWriterNode) : context.node,
+    isBalanced(context, record) ? balance(members) : context.node,
   );
 }
 

@@ -119,6 +119,43 @@ test('a drain without a majority closes connections after the timeout (K-41)', (
   expect(closed).toBeGreaterThan(35);
 });
 
+test('a publisher that worked without a majority is stalled by the drain (K-41)', () => {
+  const chaos = [
+    { at: '2s', kill: ['b', 'c'] },
+    { at: '5s', 'rabbitmq-upgrade': 'drain', on: 'a' },
+  ];
+  const workloads = [
+    { ...SHOP, publish: { routing_key: 'scans', via: 'a', rate: '2/s', stop: '60s', confirms: true } },
+  ];
+  const { standstills: stalls } = run(chaos, { queues: [{ name: 'scans' }], workloads, settle: '3s' });
+  expect(stalls.filter(({ clients }) => clients.includes('shop'))).toMatchObject([{ fault: { time: 5 } }]);
+});
+
+test('the consumer of a deleted queue that still runs waits without end (K-40)', () => {
+  const chaos = [
+    { at: '5s', freeze: 'b', for: '20s' },
+    { at: '6s', reset: ['a', 'c'] },
+  ];
+  const workloads = [
+    { ...SHOP, publish: { ...SHOP.publish, rate: '2/s', messages: 70 } },
+    { name: 'board', consume: { queue: 'scans', via: 'b' } },
+  ];
+  const result = run(chaos, { queues: [{ name: 'scans', declare_on: 'b', durable: false }], workloads });
+  expect(result.queue_waits?.[0]).toMatchObject({ consumers: ['board'], ongoing: true });
+});
+
+test('a stream gets no leader on a silent node (CLU-30)', () => {
+  const table = { 'x-queue-type': 'stream', 'x-queue-leader-locator': 'balanced' };
+  const declare = (at: string, queue: string) =>
+    send(at, 'queue.declare', { queue, durable: true, arguments: { ...table } });
+  const result = run([
+    declare('1s', 'first'),
+    { at: '5s', freeze: 'b', for: '25s' },
+    declare('6s', 'second'),
+  ]);
+  expect(result.declaredOn.slice(1)).toEqual(['a', 'c']);
+});
+
 test('a binding to a missing exchange is refused without a majority (K-42)', () => {
   const bind = send('5s', 'queue.bind', { queue: 'scans', exchange: 'missing' });
   expect(run([{ at: '2s', kill: ['b', 'c'] }, bind]).answer.caveats.join()).toContain('404 NOT_FOUND');

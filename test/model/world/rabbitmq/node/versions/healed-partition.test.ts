@@ -81,6 +81,7 @@ test.for([
 test.for([
   { version: '3.11', lost: 0 },
   { version: '3.12', lost: 10 },
+  { version: '4.1', lost: 10 },
 ])('CLU-34: on $version, a queue that min-masters places misses $lost messages', ({ version, lost }) => {
   const declare = '{ queue: r, durable: true, arguments: { x-queue-master-locator: min-masters } }';
   const result = runSplit(version, 'a', `amqp: { queue.declare: ${declare} }, via: a`, 'r');
