@@ -125,7 +125,7 @@ export function describeSearch(
   };
 }
 
-/** Files and fixes come at the end of a search, so an interrupted one has neither. */
+/** An interrupted search has no fixes, and its files are not minimised. */
 export function describeInterruptedSearch(findings: readonly Weakness[], files: readonly string[]): Blocks {
   return section(
     'Found before the search was interrupted:',

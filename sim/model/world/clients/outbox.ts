@@ -56,7 +56,7 @@ export type PublishOutcome = 'sent' | 'refused' | 'unsent';
 interface Parcel {
   readonly cause: BasicMessage;
   readonly publications: readonly Publication[];
-  /** That of its outputs. */
+  /** When its outputs are due. */
   readonly due: DueTime | null;
   readonly done: (outcome: PublishOutcome) => void;
   /** Called when the client knows whether the broker has taken them. Without confirms, it assumes so at once. */

@@ -75,7 +75,7 @@ export class Publisher extends Client {
   private nack: Pick<BasicNack, 'because'> = { because: 0 };
   /** The number of publishes of each message that was published more than once. */
   private readonly publishCounts = new Map<number, number>();
-  /** Those of the unconfirmed messages that may be published again. */
+  /** The due times of unconfirmed messages that may be published again. */
   private readonly dueTimes = new Map<number, DueTime>();
   /** Connects only to publish or republish, as `RabbitTemplate` does. Without a connection a publish fails (CLI-12). */
   private readonly isLazy: boolean;

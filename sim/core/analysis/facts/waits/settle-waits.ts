@@ -41,7 +41,7 @@ export interface MeasuredQueueWait extends GapSpan {
   readonly upstream: { readonly workloads: readonly string[]; readonly queues: readonly string[] };
   /** The subscriber started no message after it. */
   readonly isLast: boolean;
-  /** It was still going on when the consumers stopped, or the run ended. */
+  /** It was still going on when the consumers or a service before them stopped, or the run ended. */
   readonly isCutShort: boolean;
 }
 
@@ -203,8 +203,19 @@ class WaitSettlement {
         upstream,
         isLast: span.fromUs >= log.lastStartUs,
         isCutShort:
-          span.untilUs === endUs || consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs),
+          span.untilUs === endUs ||
+          consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs) ||
+          this.isCutShortUpstream(log, span),
       }));
+  }
+
+  /** A service that stops while it waits does not end the wait that it has passed on. */
+  private isCutShortUpstream(log: SubscriberLog, span: GapSpan): boolean {
+    if (span.fromUs < log.lastStartUs) return false;
+    return this.listFeeds(log)
+      .flatMap((feed) => this.listInputs(feed))
+      .flatMap((input) => this.listWaits(input))
+      .some((wait) => wait.isCutShort && measureOverlapUs(wait, span) > 0);
   }
 
   /** The messages that are still pending at the end, and those that a reader of a stream has skipped. */

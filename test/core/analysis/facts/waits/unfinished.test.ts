@@ -36,6 +36,16 @@ test('a consumer that stops while it waits has not recovered from the wait', () 
   expect(scorecard.outage).toEqual({ seconds: near(13), end: 'cut_short' });
 });
 
+test('a service that stops while it waits does not end the wait of the next consumer', () => {
+  const { services } = runWith(
+    'at: 5s, crash: packer, for: 30s',
+    SHOP,
+    '{ name: packer, service: { queue: jobs, stop: 18s, publish: { routing_key: mails } } }',
+    '{ name: mailer, consume: { queue: mails } }',
+  );
+  expect(services!.nodes.map(({ wait }) => wait?.end)).toEqual([undefined, 'cut_short', 'cut_short']);
+});
+
 test('a consumer that freezes for good waits, although it has received everything', () => {
   const { scorecard, queue_waits: waits } = runWith(
     'at: 2s, freeze_client: packer',
