@@ -39,7 +39,9 @@ export function measureOutage(result: WaitedResult & Pick<RunResult, 'duration'>
     return { seconds: duration - Math.min(...endless.map(({ from }) => from)), end: 'never' };
   const seconds = measureLongestWait(result);
   const confirm = findConfirmWait(result);
+  const { blocked } = result.worst_clients;
   const cutShort = Math.max(
+    blocked && blocked.until >= duration ? measureWait(blocked) : -1,
     confirm?.cut_short === true ? measureWait(confirm) : -1,
     ...stalls.flatMap((stall) => stall.waited_until_stop ?? []),
     ...queueWaits.filter((wait) => wait.cut_short).map(measureWait),

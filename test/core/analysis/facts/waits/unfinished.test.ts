@@ -46,6 +46,16 @@ test('a service that stops while it waits does not end the wait of the next cons
   expect(services!.nodes.map(({ wait }) => wait?.end)).toEqual([undefined, 'cut_short', 'cut_short']);
 });
 
+test('a service that an alarm blocks to the end has not recovered', () => {
+  const { scorecard } = runWith(
+    'at: 2s, fill_memory: oak',
+    '{ name: shop, publish: { routing_key: jobs, messages: 20, confirms: true } }',
+    '{ name: packer, service: { queue: jobs, prefetch: 50, concurrency: 50, processing_time: 5s, publish: { routing_key: mails, confirms: true } } }',
+    '{ name: mailer, consume: { queue: mails } }',
+  );
+  expect(scorecard.outage.end).not.toBe('recovered');
+});
+
 test('a consumer that freezes for good waits, although it has received everything', () => {
   const { scorecard, queue_waits: waits } = runWith(
     'at: 2s, freeze_client: packer',
