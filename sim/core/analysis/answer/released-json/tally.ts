@@ -42,7 +42,9 @@ export function tallyResult(result: RunResult): ResultTally {
   const { messages, causes, standstills: stalls } = result;
   const ends = countEnds(messages, causes, { duplicated: result.outcome.duplicated });
   const confirmedLost = ends.confirmedLost + ends.confirmedUnreachable;
-  const isEndless = stalls.some(({ kind, until }) => until === null && ENDLESS.includes(kind));
+  const isEndless =
+    stalls.some(({ kind, until }) => until === null && ENDLESS.includes(kind)) ||
+    (result.queue_waits ?? []).some(({ ongoing }) => ongoing);
   return {
     lost: confirmedLost + ends.unconfirmedLost,
     confirmedLost,
