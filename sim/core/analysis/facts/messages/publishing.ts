@@ -133,7 +133,7 @@ function findRefusal(
     .find(({ kind, rule }) => kind === 'refused' || rule === QQ_15.id);
 }
 
-/** Only a nack of AMQP 0-9-1 has a record of its queue. */
+/** Without a nack, as over STOMP, there may be no record of the queue. */
 function findRefuser(
   { decisions }: Accounts,
   publisher: PublisherAccount,

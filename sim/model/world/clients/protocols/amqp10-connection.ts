@@ -168,12 +168,13 @@ export class RheaConnection extends TranslatingConnection<FrameFromAmqp10Server,
   }
 
   /** `released` is a returned message, which the application does not send again. */
-  private answered({ id, outcome, because }: Amqp10Disposition): void {
+  private answered({ id, outcome, because, queueId }: Amqp10Disposition): void {
     const { owner, channel } = this;
     const message = this.unsettled.get(id);
     invariant(message !== undefined, 'the broker settles each unsettled transfer once');
     this.unsettled.delete(id);
-    if (outcome === 'rejected') return owner.channelMethod(new BasicNack(channel, id, false, false, because));
+    if (outcome === 'rejected')
+      return owner.channelMethod(new BasicNack(channel, id, false, false, because, queueId));
     if (outcome === 'released')
       owner.channelMethod({ type: 'basic.return', channel, code: NO_ROUTE, text: '', message });
     owner.channelMethod(new BasicAck(channel, id, false));

@@ -173,13 +173,13 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
     this.write({ type: 'PUBLISH', message, qos, packetId, retain });
   }
 
-  private acknowledged({ packetId, result, because }: MqttPuback): void {
+  private acknowledged({ packetId, result, because, queueId }: MqttPuback): void {
     const { owner, channel } = this;
     const message = this.sent.get(packetId);
     this.sent.delete(packetId);
     if (result !== 'success') this.context.markRule(MJ_5);
     if (result === 'refused')
-      return owner.channelMethod(new BasicNack(channel, packetId, false, false, because));
+      return owner.channelMethod(new BasicNack(channel, packetId, false, false, because, queueId));
     if (result === 'no_subscribers')
       owner.channelMethod({ type: 'basic.return', channel, code: NO_ROUTE, text: '', message: message! });
     owner.channelMethod(new BasicAck(channel, packetId, false));

@@ -2,6 +2,7 @@
  * The frames of AMQP 1.0. A simulated client has one session with one link at a time, so ATTACH also begins the
  * session, and frames need no channel or handle. Deliveries are numbered from 1 on each link.
  */
+import type { QueueId } from '../../../records/names.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { LinkCredit } from '../../broker/queue-type.ts';
 import type { PluginLogin } from '../channel-plugin.ts';
@@ -41,8 +42,9 @@ export interface Amqp10Disposition {
   readonly type: 'DISPOSITION';
   readonly id: number;
   readonly outcome: Amqp10Outcome;
-  /** For records only: the cause of a rejection. */
+  /** For records only: the cause of a rejection, and its queue. */
   readonly because?: number;
+  readonly queueId?: QueueId | undefined;
 }
 
 export interface Amqp10Flow extends LinkCredit {

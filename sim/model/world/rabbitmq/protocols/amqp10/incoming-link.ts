@@ -2,6 +2,7 @@
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
+import type { QueueId } from '../../../records/names.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
 import { Confirms } from '../../broker/channels/confirms.ts';
 import { exchangeNotFound } from '../../broker/errors.ts';
@@ -73,9 +74,11 @@ export class IncomingLink {
     this.renewCredit();
   }
 
-  rejected(numbers: readonly number[], because: number): void {
+  rejected(queue: string, numbers: readonly number[], because: number): void {
+    const queueId = this.session.context.queueId(queue);
     this.confirms.reject(numbers);
-    for (const number of this.confirms.takeRejected()) this.answer(this.take(number), 'rejected', because);
+    for (const number of this.confirms.takeRejected())
+      this.answer(this.take(number), 'rejected', because, queueId);
     this.renewCredit();
   }
 
@@ -86,11 +89,11 @@ export class IncomingLink {
     return id;
   }
 
-  private answer(id: number, outcome: Amqp10Outcome, because = 0): void {
+  private answer(id: number, outcome: Amqp10Outcome, because = 0, queueId?: QueueId): void {
     const { session } = this;
     session.vm.markRule(A1_2);
     if (!this.target.isSettled && !session.isEnding)
-      session.write({ type: 'DISPOSITION', id, outcome, because });
+      session.write({ type: 'DISPOSITION', id, outcome, because, queueId });
   }
 
   private renewCredit(): void {

@@ -42,7 +42,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     isWriterStalled: false,
     confirmed: (queue, numbers) => this.incoming?.confirmed(queue, numbers),
     rejected: (queue, numbers, because) =>
-      this.incoming?.rejected(numbers, this.explainRejection(queue, because)),
+      this.incoming?.rejected(queue, numbers, this.explainRejection(queue, because)),
     deliver: ({ client }, _noAck, deliveries) => {
       for (const delivery of deliveries) this.outgoing?.deliver(client, delivery);
     },

@@ -2,6 +2,7 @@
  * The packets of MQTT 3.1.1 and 5. Topics and filters are in the form of routing keys (MQ-1), and a message says by
  * `persistent` whether its QoS is above 0.
  */
+import type { QueueId } from '../../../records/names.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 
 export type Qos = 0 | 1 | 2;
@@ -106,8 +107,9 @@ export interface MqttPuback {
   readonly packetId: number;
   /** Only MQTT 5 has other results than success. */
   readonly result: 'success' | 'no_subscribers' | 'refused';
-  /** For records only: the cause of a refusal. */
+  /** For records only: the cause of a refusal, and its queue. */
   readonly because?: number;
+  readonly queueId?: QueueId | undefined;
 }
 
 export type PacketFromMqttClient =

@@ -3,7 +3,7 @@ import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import { recordPublished } from '../../../records/message-path.ts';
-import type { ClientId } from '../../../records/names.ts';
+import type { ClientId, QueueId } from '../../../records/names.ts';
 import { cite } from '../../../records/reasons.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
@@ -127,7 +127,8 @@ export class MqttPublishes {
       const message = this.open.get(packetId)!;
       this.open.delete(packetId);
       connection.vm.markRule(MQ_6);
-      if (client.version === 5) this.acknowledge(packetId, 'refused', because);
+      if (client.version === 5)
+        this.acknowledge(packetId, 'refused', because, connection.context.queueId(queue));
       else if (!connection.isEnding) {
         const dropped = connection.drop(message, MQ_6, because);
         client.pubackWithheld(because || dropped, packetId);
@@ -135,7 +136,8 @@ export class MqttPublishes {
     }
   }
 
-  private acknowledge(packetId: number, result: MqttPuback['result'], because = 0): void {
-    if (!this.connection.isEnding) this.connection.write({ type: 'PUBACK', packetId, result, because });
+  private acknowledge(packetId: number, result: MqttPuback['result'], because = 0, queueId?: QueueId): void {
+    if (!this.connection.isEnding)
+      this.connection.write({ type: 'PUBACK', packetId, result, because, queueId });
   }
 }
