@@ -12,6 +12,7 @@ import {
 } from '../../result/damage-cause.ts';
 import { countJobOutcomes, refusalOutcomes } from '../../result/job-outcomes.ts';
 import type { RunResult } from '../../result/result.ts';
+import type { ServiceNode } from '../../result/services.ts';
 import { type DamageMeasure, isSubstantial } from '../../result/substantial.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import { getColumn } from '../../verdict/scorecard/scorecard.ts';
@@ -90,6 +91,7 @@ export function listDamages(
   };
   const substantial = new Set([...OUTCOMES].filter(isSubstantialOutcome));
   const faults = facts.explainer.listFaults();
+  const failed = listFailedChecks(checked, result);
   const damages = [...OUTCOMES].flatMap((outcome) =>
     (byOutcome.get(outcome) ?? [])
       .toSorted((a, b) => Number(isInherited(a)) - Number(isInherited(b)) || b.count - a.count)
@@ -110,7 +112,7 @@ export function listDamages(
         return {
           ...counts,
           ...cause,
-          ...(part.services && { services: markServices(part, inChain === 'messages', lead, checked) }),
+          ...(part.services && { services: markServices(part, inChain === 'messages', lead, failed) }),
           substantial:
             substantial.has(outcome) || (part.redeliveries !== undefined && substantial.has('redelivered')),
           ...(inChain && { in_chain: inChain }),
@@ -126,17 +128,41 @@ function isInherited({ services }: DamagePart): boolean {
   return services?.length === 0;
 }
 
+interface FailedCheck {
+  readonly check: CheckedExpectation;
+  /** The service that it is about; undefined if it is about the whole run. */
+  readonly node: ServiceNode | undefined;
+}
+
+function listFailedChecks(
+  checked: readonly CheckedExpectation[],
+  { services }: RunResult,
+): readonly FailedCheck[] {
+  const nodes = new Map(
+    services?.nodes.flatMap((node) => node.workloads.map((name) => [name, node] as const)),
+  );
+  return checked
+    .filter(({ held }) => !held)
+    .map((check) => {
+      const at = check.path.indexOf('workloads');
+      return { check, node: at === -1 ? undefined : nodes.get(String(check.path[at + 1])) };
+    });
+}
+
 function markServices(
   { services = [], outcome, groups }: DamagePart,
   isInChain: boolean,
   lead: FoundImpact | undefined,
-  checked: readonly CheckedExpectation[],
+  failed: readonly FailedCheck[],
 ): readonly DamagedService[] {
   // A caller and its server both count a failed call.
   const isOfCalls = outcome === 'timed out' || outcome === 'failed calls';
   return services.map((service) => {
     const isExplained = isInChain && (isOfCalls || (lead?.row?.node.name ?? service.name) === service.name);
-    const own = checked.filter(({ path }) => !path.includes('workloads') || path.includes(service.name));
+    const reaches = ({ name, inherited }: ServiceNode): boolean =>
+      name === service.name ||
+      inherited.some((each) => each.origin === service.name && each.outcome === outcome);
+    const own = failed.filter(({ node }) => node === undefined || reaches(node)).map(({ check }) => check);
     return {
       ...service,
       ...(isExplained && { in_chain: true }),

@@ -63,7 +63,12 @@ export function listDelays(
     ...traceLateness(result, lead, facts, failsOnLatency(checked)),
     ...trace('waited', ended),
   ].flatMap((delay) => stateDelay(delay, chain?.links.filter(({ key }) => key) ?? []));
-  const delays = [...groupBy(stated, ({ outcome, text }) => `${outcome} ${text}`).values()].map((alike) => ({
+  const delays = [
+    ...groupBy(
+      stated,
+      ({ outcome, reconnected = false, text }) => `${outcome} ${reconnected} ${text}`,
+    ).values(),
+  ].map((alike) => ({
     ...alike[0]!,
     clients: [...new Set(alike.flatMap(({ clients }) => clients))],
   }));

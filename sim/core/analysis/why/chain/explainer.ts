@@ -277,9 +277,11 @@ export class Explainer {
       key: 'x-single-active-consumer',
       value: '',
     });
-    const wasBusy = measureSpansUs(busy.listIdleParts(clients, period)) < measureSpansUs([period]) / 2;
+    const halfUs = measureSpansUs([period]) / 2;
+    const wasBusy = measureSpansUs(busy.listIdleParts(clients, period)) < halfUs;
     const end =
-      explainFailingHandlers(this.history, workloads, period) ??
+      // Brief failures do not explain the backlog of consumers that kept working.
+      explainFailingHandlers(this.history, workloads, period, wasBusy ? halfUs : 0) ??
       explainUnevenLoad(this.history, subscriber, period, busy, singleActive.line !== null) ??
       this.jobs.findDelay(
         workloads.map(({ name }) => name),

@@ -12,14 +12,16 @@ import type { Explanation } from '../clauses/explanation.ts';
 import { measureSpansUs, subtractSpans } from '../stalls/obstacles/obstacle.ts';
 import { listKeys } from './jobs.ts';
 
-/** Null unless a fault made the handlers of one of these workloads fail during the period. */
+/** Null unless a fault made the handlers of one of these workloads fail during the period, for `leastUs` or longer. */
 export function explainFailingHandlers(
   { records }: History,
   workloads: readonly Workload[],
   { fromUs, untilUs }: Span,
+  leastUs = 0,
 ): Explanation | null {
   for (const record of records.listSeries(handlerFailed)) {
     if (record.causes.length === 0 || record.timeUs > untilUs || record.untilUs < fromUs) continue;
+    if (record.untilUs - record.timeUs < leastUs) continue;
     const client = records.read(record, handlerFailed).workload;
     const workload = workloads
       .filter(isSubscriber)
@@ -63,7 +65,7 @@ export function explainUnevenLoad(
   const reason = hasSingleActive ? ' as its single active consumer' : lack;
   return {
     kind: hasSingleActive ? 'single_active' : 'uneven_load',
-    sentence: `${formatNumber(working.length)} of the ${formatNumber(present.length)} consumers of queue "${queue}" took the whole backlog${reason}, while ${formatNumber(idle.length)} stayed idle`,
+    sentence: `${formatNumber(working.length)} of the ${formatNumber(present.length)} consumers of queue "${queue}" held the backlog${reason}, while ${formatNumber(idle.length)} stayed idle`,
     timeUs: period.fromUs,
     actor: queue,
     rule: '',

@@ -90,6 +90,36 @@ chaos: [{ at: 2s, freeze: oak, for: 20s }]`);
 });
 
 describe('beside the headline', () => {
+  test.each(['clerk', 'mailer'])(
+    'slight damage gets its cause if an expectation of %s fails on it',
+    (name) => {
+      const { entries } = run(`nodes: [elm]
+queues: [{ name: bills, arguments: { x-max-length: 1 } }, { name: carts, arguments: { x-max-length: 8 } }, { name: mails }]
+workloads:
+  - { name: till, publish: { routing_key: [bills, carts], messages: 20, confirms: true } }
+  - { name: biller, consume: { queue: bills, start: 2s } }
+  - { name: clerk, service: { queue: carts, start: 2s, publish: { routing_key: mails } } }
+  - { name: temp, service: { queue: carts, start: 2s, publish: { routing_key: mails } } }
+  - { name: mailer, consume: { queue: mails } }
+expect: { workloads: { biller: { unprocessed: 0 }, ${name}: { unprocessed: 0 } } }`);
+      expect(entries).toEqual([expect.stringMatching(/^2 dropped at "clerk \+ temp": Queue "carts"/)]);
+    },
+  );
+
+  test.each([
+    [2, 'found_draining'],
+    [60, 'found_failing_handlers'],
+  ])('a backlog of 30 s and failures for %i s have the longer as their cause', (seconds, kind) => {
+    const { answer } = run(`nodes: [elm]
+queues: [{ name: bills }]
+workloads:
+  - { name: till, publish: { routing_key: bills, messages: 30, confirms: true } }
+  - { name: biller, consume: { queue: bills, prefetch: 1, processing_time: 1s, requeue: true } }
+chaos: [{ at: 5s, dependency_down: biller, for: ${seconds}s }]
+expect: { availability: { end_to_end_latency_max: "<= 10" } }`);
+    expect(answer.delays).toMatchObject([{ outcome: 'late', kind }]);
+  });
+
   test('a client that never recovers gets its cause', () => {
     const { answer } = run(`nodes: [elm]
 exchanges: [{ name: sales, type: fanout }]
