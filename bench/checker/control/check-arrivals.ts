@@ -39,7 +39,7 @@ export function checkArrivals(
   };
 }
 
-/** Each stage has processed as many original messages as it says, and no total in the answer adds stages together. */
+/** Each stage has processed as many original messages as it says, and no sentence adds stages together. */
 export function checkStages({ run, control }: ControlPair, { work, answer }: RunResult): ControlFindings {
   if (listOutputs(run).length === 0) return { violations: [], checked: [] };
   const violations: Violation[] = [];
@@ -52,8 +52,16 @@ export function checkStages({ run, control }: ControlPair, { work, answer }: Run
       violations.push({ kind: 'wrong stage', claim: client, problem: `it processed ${size}, not ${stated}` });
   }
   const due = listOriginals(control).length;
-  for (const { of = 0, sentence } of answer.effects ?? [])
-    if (of > due) violations.push({ kind: 'stages added', claim: sentence, problem: `only ${due} were due` });
+  // The `count` and `of` of an effect both cover all its stages, and its sentence only one.
+  for (const { sentence } of answer.effects ?? []) {
+    const [count = 0, of = 0] =
+      /([\d,]+) of ([\d,]+)/
+        .exec(sentence)
+        ?.slice(1)
+        .map((digits) => Number(digits.replaceAll(',', ''))) ?? [];
+    if (of > due || count > of)
+      violations.push({ kind: 'stages added', claim: sentence, problem: `only ${due} were due` });
+  }
   return { violations, checked: ['stages'] };
 }
 

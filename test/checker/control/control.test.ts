@@ -59,7 +59,15 @@ chaos:
     ['wait too long', { queue_waits: waits.map((wait) => ({ ...wait, until: wait.until + 4 })) }],
     ['silence without wait', { queue_waits: [] }],
     ['wait without silence', { queue_waits: [...waits, { ...waits[0]!, from: 24, until: 30 }] }],
-    ['stages added', { answer: { ...answer, effects: [{ ...answer.effects![0]!, of: work.total }] } }],
+    [
+      'stages added',
+      {
+        answer: {
+          ...answer,
+          effects: [{ ...answer.effects![0]!, sentence: `2 of ${work.total} were lost.` }],
+        },
+      },
+    ],
   ])('finds: %s', (kind, mistake) => {
     expect(
       checkAgainstControl(pair, { ...result, ...mistake }).violations.map((each) => each.kind),

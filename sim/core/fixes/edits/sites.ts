@@ -1,4 +1,6 @@
 /** Lists the settings of a scenario, present or absent, by walking its data along the schema. */
+import { findSharedIds } from '../../scenario/queries/shared-ids.ts';
+import { isForwarder } from '../../scenario/workload-roles.ts';
 import type { z } from 'zod';
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type ReadDefinitions, redactDefinitions } from '../../scenario/imports/definitions-text.ts';
@@ -57,7 +59,8 @@ export function listSites(
   shortages: SettingContext['shortages'],
 ): readonly SettingSite[] {
   const value = toWrittenForm(scenario);
-  const context = { scenario, shortages, key: '', value, siblings: {}, entry: value };
+  const wouldShareIds = (): boolean => findSharedIds(scenario, isForwarder).size > 0;
+  const context = { scenario, shortages, wouldShareIds, key: '', value, siblings: {}, entry: value };
   const root = { context, path: '', numberedPath: '', entryName: '', readEffective: () => undefined };
   return [...visit(scenarioSchema, root)].filter(
     ({ setting, context: own, path }) =>

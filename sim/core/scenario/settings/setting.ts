@@ -16,6 +16,8 @@ export interface SettingContext {
   readonly scenario: Scenario;
   /** What the workload used up on some node in the run. */
   readonly shortages: readonly ('memory' | 'disk')[];
+  /** True if a subscriber would get different messages with one ID, once all services pass their IDs on. */
+  readonly wouldShareIds: () => boolean;
   readonly key: string;
   /** Undefined if the scenario leaves the key out. */
   readonly value: Data | undefined;

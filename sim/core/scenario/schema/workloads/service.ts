@@ -1,7 +1,6 @@
 /** The keys of a service: those of a consumer, and the message that it publishes. */
 import * as z from 'zod';
-import { findSharedIds } from '../../queries/shared-ids.ts';
-import { isForwarder, isIdempotent } from '../../workload-roles.ts';
+import { isIdempotent } from '../../workload-roles.ts';
 import { isWritten } from '../../settings/alternatives.ts';
 import { fact, IN_CLIENT, IN_CLIENT_CODE, setting, type SettingContext } from '../../settings/setting.ts';
 import { application } from '../application.ts';
@@ -10,10 +9,10 @@ import { ownQueue } from './client.ts';
 import { consumer } from './consume.ts';
 
 /** A kept ID only helps a consumer that deduplicates, and only if no other message has that ID. */
-function canUseKeptIds({ scenario, entry }: SettingContext): boolean {
+function canUseKeptIds({ scenario, entry, wouldShareIds }: SettingContext): boolean {
   return (
     scenario.workloads.some((other) => other.name !== entry['name'] && isIdempotent(other)) &&
-    findSharedIds(scenario, isForwarder).size === 0
+    !wouldShareIds()
   );
 }
 

@@ -77,7 +77,7 @@ function parts(more: Partial<ResultParts> = {}): ResultParts {
 describe('the result', () => {
   test('the result has the keys of the contract in order', () => {
     expect(Object.keys(buildRunResult(parts()).result).join(' ')).toBe(
-      'answer scenario rabbitmq seed matrix verdict failures headline outcome expectations scorecard proof duration work messages series availability worst_clients queue_waits by_workload by_queue causes unroutable standstills notes members ' +
+      'answer scenario rabbitmq seed matrix verdict failures headline outcome expectations scorecard proof duration work services messages series availability worst_clients queue_waits by_workload by_queue causes unroutable standstills notes members ' +
         'running nodes queues views timeline rules trace_hash',
     );
   });
