@@ -13,6 +13,9 @@ import { type PlayedAnswer, renderPlayedHeadline, renderPlayedReasons } from './
 import { type ChartData, buildChartData } from './views/chart-data.ts';
 import { frameWholeRun } from './views/scene.ts';
 import { describeHeadline } from '../sim/core/document/run-answer.ts';
+import { renderServiceGraph } from './services/graph-section.ts';
+
+const GRAPH_WIDTH = 900;
 
 export interface LiveOutcome {
   /** The headline of the answer. */
@@ -29,6 +32,8 @@ export interface LiveDetails {
   readonly description: string;
   /** The picture of the cluster over time. It takes too long for a drag. */
   readonly replay: Replay;
+  /** Empty unless the run has several subscribers. */
+  readonly services: string;
   readonly figures: string;
   readonly story: string;
   readonly rules: string;
@@ -56,6 +61,8 @@ export function drawDetails(run: RunReport, isChanged: boolean): LiveDetails {
   return {
     description: report.description,
     replay: buildReplay(report),
+    services:
+      html`${renderServiceGraph(report.result.services, { roomPx: GRAPH_WIDTH, isInteractive: false })}`.text,
     figures: renderMetricTiles(isChanged ? { ...report, expectations: [] } : report).text,
     story: renderKeyEvents(report, links).text,
     rules: renderRulesSection(report, links).text,

@@ -1,6 +1,7 @@
 /** The data that the script of a report reads. Program and script share these types. */
 import type { ClusterMoment, EventRows, NodeSnapshot, RunReport } from '../sim/core/analysis/answer/index.ts';
 import { type FlowHead, packIdRanges } from './data/flow.ts';
+import { buildServiceData, type ServiceData } from './services/service-data.ts';
 
 export interface PageData {
   readonly endUs: number;
@@ -8,6 +9,7 @@ export interface PageData {
   readonly events: EventRows;
   /** See `packIdRanges`. */
   readonly flow: FlowHead;
+  readonly services: ServiceData | null;
   readonly scenario: string;
   /** The command that writes the whole table of outcomes. */
   readonly exportCommand: string;
@@ -22,6 +24,7 @@ export function buildPageData(report: RunReport): PageData {
     moments: packMoments(nodes, clusterMoments, clusterMomentsTotal),
     events,
     flow: packIdRanges(head),
+    services: buildServiceData(report),
     scenario: report.result.scenario,
     exportCommand: `${rerun.replace(' run ', ' export ')} --format messages --out messages.csv`,
   };

@@ -37,6 +37,8 @@ import type { SweepReport } from '../sim/core/analysis/verdict/index.ts';
 import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
 import { nameChangedRun } from './sections/changed-run.ts';
 import { listRunFigures } from './sections/run-metrics.ts';
+import { renderServices } from './sections/services.ts';
+import { SERVICE_GRAPH_STYLE } from './services/graph-style.ts';
 
 /** The views that repeat the headline in a line above them. */
 const OTHER_VIEWS = 'charts life explorer scenario';
@@ -65,7 +67,9 @@ export async function renderReport(
   );
   const omission = typeof fixed === 'string' ? fixed : null;
   const { scenario, seed, matrix, answer } = report.result;
+  const changed = fixedRuns.find(({ title }) => title === fixTitle);
   const figures = {
+    services: renderServices({ report, data }, changed, links.scripted),
     timelines: renderRunTimelines(
       [{ report, data }, ...fixedRuns],
       omission,
@@ -84,6 +88,7 @@ export async function renderReport(
       OVERVIEW_STYLE +
       REPLAY_STYLE +
       RUN_TIMELINES_STYLE +
+      (figures.services === false ? '' : SERVICE_GRAPH_STYLE) +
       (figures.risk === false && seeds === null ? '' : RISK_MAP_STYLE) +
       (seeds === null ? '' : SEED_TALLY_STYLE) +
       (figures.queues === false ? '' : buildQueueTableStyle()),
@@ -114,10 +119,7 @@ export async function renderReport(
           ),
           renderJsonBlock('replay-data', packRows(replay)),
           renderJsonBlock('answer-text', formatAnswer(report)),
-          renderJsonBlock(
-            'picture-data',
-            describePicture(report, domain, fixedRuns.find(({ title }) => title === fixTitle)?.report),
-          ),
+          renderJsonBlock('picture-data', describePicture(report, domain, changed?.report)),
           renderJsonBlock('chart-data', packRows(data)),
           fixedRuns.map((each) => renderJsonBlock(each.id, packRows(each.data))),
           renderBytesBlock('flow-data', report.flow.bytes),

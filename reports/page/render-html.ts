@@ -246,9 +246,12 @@ export function renderInline(text: Inline): Html {
 
 function renderSpan({ text, style, tone, link, view }: TextSpan): HtmlContent {
   if (text === '') return null;
-  // Numbers stay on one line with their units.
+  // Numbers stay on one line with their units, and so does `2 min 1 s`.
   const prose = markUpNames(
-    text.replaceAll(/(?<=\d) (?=(?:ms|s|min|h|%|[kMGT]i?B)(?![\p{L}\d]))/gu, '\u00a0'),
+    text.replaceAll(
+      /(?<=\d) (?=(?:ms|s|min|h|%|[kMGT]i?B)(?![\p{L}\d]))|(?<=\d (?:h|min)) (?=\d+ (?:min|s)\b)/gu,
+      '\u00a0',
+    ),
   );
   let content = style === 'code' ? html`<code>${text}</code>` : prose;
   if (style === 'strong' || style === 'lead') content = html`<b>${content}</b>`;

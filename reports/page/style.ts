@@ -4,6 +4,7 @@ import { KEY_METRICS_STYLE } from './key-metrics.ts';
 import { SECTION_STYLE } from './section-style.ts';
 import { TABS } from './tab-names.ts';
 import { TRACE_STYLE } from './trace-style.ts';
+import { SERVICE_GRAPH_STYLE } from '../services/graph-style.ts';
 
 const BASE = `
 *,*::before,*::after{box-sizing:border-box}
@@ -77,8 +78,8 @@ button.opener,button.opener:hover{min-width:24px;min-height:24px;padding:0;borde
 .cause>b{flex:0 0 11rem;color:var(--fate)}.cause>span{flex:1 1 18rem;min-width:0;overflow-wrap:anywhere}.cause small{display:block}
 .row-title{display:flex;flex-wrap:wrap;align-content:center;align-items:center;justify-content:space-between;gap:0 8px;height:100%;padding:0 10px 0 8px;border-left:4px solid var(--tone);font-size:.82rem;line-height:1.25;font-weight:650;white-space:nowrap}.row-title i{font-style:normal}.row-title b{font-size:1rem;font-variant-numeric:tabular-nums}.row-title.is-empty{font-weight:400;color:var(--muted)}.row-title.is-empty b{font:inherit}
 .below-stack{display:flex;flex-wrap:wrap;align-items:center;justify-content:space-between;gap:0 1rem}.filters{display:flex;flex-wrap:wrap;gap:8px;margin:4px 0;min-width:0;max-width:100%}.filters>*{min-width:0;max-width:14rem;padding:2px 6px;border-color:var(--faultLine)}
-.moment-panel{position:fixed;left:50%;transform:translateX(-50%);width:min(1232px,100vw - 28px);pointer-events:none;bottom:0;z-index:5;max-height:42vh;overflow-y:auto;margin:0 0 .6rem;padding:.4rem .8rem .5rem;background:var(--surface);border:1px solid var(--muted);border-radius:6px;font-size:.86rem;line-height:1.4;font-variant-numeric:tabular-nums}
-.moment-panel.is-pinned,.moment-panel.is-empty{position:sticky;left:auto;transform:none;width:auto;pointer-events:auto}.moment-panel.is-empty{position:static;padding:0;border:0;background:none;color:var(--muted)}.moment-panel.is-empty b{font-weight:400}.moment-panel:not(.is-pinned) button{display:none}
+.moment-panel{position:sticky;bottom:0;z-index:5;max-height:42vh;overflow-y:auto;margin:0 0 .6rem;padding:.4rem .8rem .5rem;background:var(--surface);border:1px solid var(--muted);border-radius:6px;font-size:.86rem;line-height:1.4;font-variant-numeric:tabular-nums}
+.moment-panel.is-empty{position:static;padding:0;border:0;background:none;color:var(--muted)}.moment-panel.is-empty b{font-weight:400}.moment-panel:not(.is-pinned) button{display:none}
 :is(.row-faults,.row-workloads) .mark-text[font-weight="600"] text,.plot .mark-text[font-weight="700"] text,.row-faults .mark-text[font-style] text,.plot .role-axis-label text{paint-order:stroke;stroke:var(--surface);stroke-width:3px;stroke-linejoin:round}
 .when-tablet,.when-phone{display:none}
 .row{display:flex;margin:0;border-top:1px solid var(--hairline)}
@@ -88,7 +89,8 @@ button.opener,button.opener:hover{min-width:24px;min-height:24px;padding:0;borde
 .plot svg{display:block}
 .moment-panel p{display:flex;gap:.5rem;align-items:baseline;margin:0}.moment-panel p b{margin-right:auto}.moment-panel [hidden]{display:none}.moment-panel button{padding:0 .6em}
 .moment-values{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(11.5rem,44%),1fr));gap:.2rem 1.2rem}.moment-panel dl{margin:0;min-width:0}.moment-panel dt{color:var(--muted)}.moment-panel dd{margin:0;overflow-wrap:anywhere}.moment-panel dd span{font-weight:600}
-.moment-panel:not(.is-pinned,.is-empty){display:flex;gap:1em;margin:0;padding:.2rem .8rem;font-size:.82rem;line-height:1.3}.moment-panel:not(.is-pinned) p{flex:none}.moment-panel:not(.is-pinned) .moment-values{display:block}.moment-panel:not(.is-pinned) :is(dl,dt,dd){display:inline;margin-right:.5em}
+.moment-panel:not(.is-pinned,.is-empty){position:fixed;inset:var(--y) auto auto var(--x);z-index:7;width:min(27rem,100vw);max-height:100vh;margin:0;pointer-events:none;font-size:12px;line-height:1.3;border-color:var(--faultLine);box-shadow:0 4px 16px #0003}
+.moment-panel:not(.is-pinned) .moment-values{display:block}.moment-panel:not(.is-pinned) dl{display:grid;grid-template-columns:7rem minmax(0,1fr);margin-top:2px;padding-top:2px;border-top:1px solid var(--hairline)}.moment-panel:not(.is-pinned) dd{grid-column:2}
 .selection[hidden],.whole-run[hidden]{display:none}
 .selection{position:absolute;z-index:3;top:0;bottom:0;pointer-events:none;background:color-mix(in srgb,var(--accent) 16%,transparent);border:solid var(--accent);border-width:0 1px}
 .whole-run{position:absolute;z-index:2;top:2px;left:6px;padding:0 .45em;font-size:.82rem;line-height:1.4;color:var(--accent);border-color:var(--accent);white-space:nowrap}
@@ -235,4 +237,14 @@ export const REPORT_STYLE = joinSheets(
 );
 
 /** The playground has its own layout, and no sections, traces or key metrics. */
-export const PLAYGROUND_STYLE = joinSheets(BASE, HEAD, STACK, PARTS, VIEWS, NARROW, PRINT, ANSWER_STYLE);
+export const PLAYGROUND_STYLE = joinSheets(
+  BASE,
+  HEAD,
+  STACK,
+  PARTS,
+  VIEWS,
+  NARROW,
+  PRINT,
+  ANSWER_STYLE,
+  SERVICE_GRAPH_STYLE,
+);

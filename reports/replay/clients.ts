@@ -14,6 +14,11 @@ import type { ReplayClient } from './replay.ts';
 import { covers, findPeriods, joinSpans } from './periods.ts';
 import { findPublisherWords, storeVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 import { INSTANT_US } from '../../sim/core/analysis/result/bursts.ts';
+import {
+  compareServices,
+  isAffected as isServiceAffected,
+  isSystem,
+} from '../../sim/core/analysis/result/service-tree.ts';
 
 const CLIENTS_MAX = 4;
 /** Services that pass messages on differ from each other, so they get narrower boxes before they share one. */
@@ -43,7 +48,9 @@ export function buildClients(report: RunReport, boxes: readonly NodeBox[]): read
     redeliveries.map((each): ClientImpact => ({ ...each, kind: 'redelivered', client: name })),
   );
   const cellsOf = groupBy([...outcomes, ...redelivered], ({ client }) => client);
-  const isAffected = ({ name, waits }: ClientLane): boolean => waits.length > 0 || cellsOf.has(name);
+  const worst = listWorstWorkloads(report).slice(0, CHAIN_CLIENTS_MAX - 1);
+  const isAffected = ({ name, waits }: ClientLane): boolean =>
+    waits.length > 0 || cellsOf.has(name) || worst.includes(name);
   const rankLane = ({ kind }: ClientLane): number =>
     ['publisher', 'shovel', 'federation link', 'client', 'consumer'].indexOf(kind);
   const lanes = clientLanes.toSorted((a, b) => rankLane(a) - rankLane(b));
@@ -52,10 +59,12 @@ export function buildClients(report: RunReport, boxes: readonly NodeBox[]): read
     ({ kind, name }) => `${kind} ${name}`,
     (lane) => (isAffected(lane) ? `${lane.kind} ${lane.name}` : lane.kind),
     (lane) => (isAffected(lane) ? `${lane.kind} ${lane.name}` : ''),
+    ...(worst.length > 0 ? [({ name }: ClientLane) => (worst.includes(name) ? name : '')] : []),
     (lane) => `${isAffected(lane)} ${lane.kind}`,
     (lane) => `${isAffected(lane)} ${lane.kind === 'publisher'}`,
   ];
-  const clientsMax = lanes.some(({ kind }) => kind === 'client') ? CHAIN_CLIENTS_MAX : CLIENTS_MAX;
+  const clientsMax =
+    worst.length > 0 || lanes.some(({ kind }) => kind === 'client') ? CHAIN_CLIENTS_MAX : CLIENTS_MAX;
   const groups = keys
     .map((key) => [...groupBy(lanes, key).values()])
     .find(({ length }) => length <= clientsMax)!;
@@ -86,6 +95,12 @@ export function buildClients(report: RunReport, boxes: readonly NodeBox[]): read
       ),
     };
   });
+}
+
+/** The affected workloads of a system, the worst first. */
+function listWorstWorkloads({ result: { services } }: RunReport): readonly string[] {
+  const affected = isSystem(services) ? services.nodes.filter(isServiceAffected) : [];
+  return [...new Set(affected.toSorted(compareServices).flatMap(({ workloads }) => workloads))];
 }
 
 /** A group is only drawn as cut off from what none of its workloads reaches. */

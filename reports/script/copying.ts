@@ -52,6 +52,12 @@ export function addPictureButton(draw: () => string): void {
   addHeadlineButton('copy-image', 'Copy picture', () => copyPicture(draw()));
 }
 
+export function createPictureButton(label: string, draw: () => string): HTMLElement {
+  const copy = element('button', { type: 'button' }, label);
+  copyOnClick(copy, () => copyPicture(draw()));
+  return copy;
+}
+
 export function addAnswerButton(answer: string): void {
   addHeadlineButton('copy-answer', 'Copy the answer', () => copyText(answer));
 }

@@ -20,7 +20,9 @@ export class FilteredParts {
     role: 'status',
     'data-views': 'overview charts life',
   });
-  private readonly rows = [...document.querySelectorAll<HTMLElement>('.subscribers [data-filter]')];
+  private readonly rows = [
+    ...document.querySelectorAll<HTMLElement>(':is(.subscribers, .service-graph) [data-filter]'),
+  ];
   /** The key events that count no messages. Only their numbers change. */
   private readonly otherEvents = [...document.querySelectorAll('.story > [id]:not(.counts)')];
   private readonly eventsEnd = document.createTextNode('');
@@ -37,7 +39,7 @@ export class FilteredParts {
     [...document.querySelectorAll('.story > [id]')].at(-1)?.after(this.eventsEnd);
     for (const row of this.rows)
       row.addEventListener('click', ({ target }) => {
-        if ((target as Element).closest('[data-messages]') !== null) return;
+        if ((target as Element).closest('[data-messages], [data-damage]') !== null) return;
         const own = row.dataset['filter']!;
         choose(own === this.shown ? NO_FILTER : (JSON.parse(own) as ChartFilter));
         document.querySelector('.run-head')!.scrollIntoView({ block: 'nearest' });
@@ -60,7 +62,10 @@ export class FilteredParts {
       );
     }
     for (const row of this.rows)
-      row.querySelector('button')!.setAttribute('aria-pressed', String(row.dataset['filter'] === this.shown));
+      (row.querySelector('button') ?? row).setAttribute(
+        'aria-pressed',
+        String(row.dataset['filter'] === this.shown),
+      );
     fill(getById('affected'), renderAffected(data, filter, renderRuleLink, true));
     this.drawEvents(filterChartData(data, filter).story);
   }
@@ -80,7 +85,7 @@ export class FilteredParts {
     fill(
       this.note,
       html`${markUpNames(`Filtered by ${nameFilter(filter)}.`)}
-      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>The headline, "Why", the replay and the rates cover the whole run.</small>`}`,
+      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>The headline, "Why", ${document.querySelector('.service-graph') && 'the graph, '}the replay and the rates cover the whole run.</small>`}`,
       button(() => this.choose(NO_FILTER), {}, 'Show all'),
     );
   }

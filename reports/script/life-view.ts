@@ -7,7 +7,7 @@ import { type Html, html } from '../page/markup.ts';
 import { renderTableHead } from '../page/table.ts';
 import { findMessageById, formatMessageId, hasStepWithin, pickFirstMessage } from '../trace/find-messages.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
-import { getById, element, fill } from './dom.ts';
+import { type Child, getById, element, fill } from './dom.ts';
 import { formatChartsFragment, formatMessageFragment } from '../trace/place.ts';
 import { renderLegs } from './legs-view.ts';
 import {
@@ -22,6 +22,7 @@ import { type ListedTable, findRows } from '../outcomes/ranges.ts';
 import type { MessageLists } from './message-list.ts';
 import { nameKind } from '../outcomes/words.ts';
 import { renderSubscriberRows } from './trace-view.ts';
+import { renderRootTable } from '../services/root-table.ts';
 
 const LISTED_MAX = 100;
 
@@ -103,6 +104,7 @@ export class LifeView {
         return fill(
           this.trace,
           html`<p class="cut">${id}: The report has no steps of this message.</p>`,
+          renderRootTable(this.data.services, this.chartData, id),
           renderSubscriberRows(rows, this.chartData.timelines),
         );
       }
@@ -215,7 +217,7 @@ export class LifeView {
     </tr>`;
   }
 
-  private renderLife(message: number): readonly (Node | Html)[] {
+  private renderLife(message: number): readonly Child[] {
     const setting = { ...this.chartData, events: this.data.events };
     const neighbour = (by: number, label: string): Html | false => {
       const other = message + by;
@@ -228,6 +230,7 @@ export class LifeView {
         <h3 class="life-of">Trace of <code>${formatMessageId(this.flow, message)}</code></h3>
         ${neighbour(-1, '◀')} ${neighbour(1, '▶')}
       </div>`,
+      renderRootTable(this.data.services, this.chartData, formatMessageId(this.flow, message)),
       ...renderLegs(this.flow, message, setting),
     ];
   }

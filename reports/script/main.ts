@@ -41,6 +41,7 @@ import { type MessageSelection, nameFilter } from '../outcomes/words.ts';
 import type { RowListing } from '../../sim/core/analysis/answer/index.ts';
 import { filterFigures } from '../sections/counted-figures.ts';
 import { resolveFilter } from '../views/filter.ts';
+import { addGraphControls } from './graph-controls.ts';
 
 type ChartTab = 'overview' | 'charts';
 
@@ -112,6 +113,8 @@ class ReportPage {
       ),
     );
     addAnswerButton(readJson('answer-text') as string);
+    if (this.data.services)
+      addGraphControls(this.data.services, this.data, readJson('picture-data') as RunPictureWords);
     openRuleCards();
     addQueueTableControls();
     whenClicked(document.body, 'messages', (json) => this.openMessages(JSON.parse(json) as MessageSelection));

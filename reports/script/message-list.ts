@@ -21,7 +21,7 @@ import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/analysis/w
 import type { PageData } from '../page-data.ts';
 import { countText, formatBurstTitle, sumCells } from '../views/bursts.ts';
 import { formatCounted, formatNumber, formatShortList } from '../../sim/core/analysis/words/phrases.ts';
-import { formatMessageFragment } from '../trace/place.ts';
+import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { openCard } from './spot-card.ts';
 import { renderCauses } from '../sections/message-causes.ts';
@@ -31,7 +31,7 @@ import { type JoinedRange, joinIds } from '../outcomes/join-ids.ts';
 const SHOWN_RANGES_MAX = 500;
 const SUBSCRIBERS_MAX = 8;
 /** A browser builds the file in memory. */
-const SAVED_ROWS_MAX = 1_000_000;
+export const SAVED_ROWS_MAX = 1_000_000;
 
 export class MessageLists {
   constructor(
@@ -59,8 +59,9 @@ export class MessageLists {
     const parts =
       ranges === null
         ? [
-            this.renderCommand(
+            renderExportCommand(
               `A report lists up to ${formatNumber(LISTED_RANGES_MAX)} ranges of messages, and has no room for these.`,
+              this.page,
             ),
           ]
         : this.renderRanges(ranges, selection);
@@ -86,40 +87,54 @@ export class MessageLists {
       0,
     );
     if (rows === 0) return [html`<p class="cut">No message matches.</p>`];
-    const joined = joinIds(ranges);
     const unit = ranges.some(({ isFastForwarded }) => isFastForwarded)
       ? 'message or fast-forwarded range,'
       : 'message';
     const save = (): void =>
-      saveCsv(`${this.page.scenario}-${nameKind(kind, this.data)}.csv`.replaceAll(' ', '-'), ranges);
+      saveCsv(`${this.page.scenario}-${nameKind(kind, this.data)}`, [
+        OUTCOME_CSV_HEADER,
+        ...ranges.map((range) => Array.from(listRows(range), formatOutcomeLine).join('')),
+      ]);
     return [
       rows > SAVED_ROWS_MAX
-        ? this.renderCommand(`A report saves up to ${formatNumber(SAVED_ROWS_MAX)} rows.`)
+        ? renderExportCommand(`A report saves up to ${formatNumber(SAVED_ROWS_MAX)} rows.`, this.page)
         : element(
             'p',
             {},
             button(save, {}, 'Save as CSV'),
             html` <small>${formatCounted(rows, 'row')}, one for each ${unit} and subscriber</small>`,
           ),
-      html`<div class="scroll tall" tabindex="0" role="group" aria-label="Ranges of messages">
-          <table class="stacks">
-            ${renderTableHead('IDs', { numbers: 'messages' }, 'published', 'confirmed', 'outcome', 'subscribers')}
-            <tbody>
-              ${joined.slice(0, SHOWN_RANGES_MAX).map(renderRange)}
-            </tbody>
-          </table>
-        </div>
-        ${joined.length > SHOWN_RANGES_MAX && html`<p class="cut">These are the first ${SHOWN_RANGES_MAX} of ${formatNumber(joined.length)} ranges. The CSV has all.</p>`}
-        ${kind === 'redelivered' && renderOtherRedeliveries(ranges, selection)}`,
+      renderRangeTable(
+        renderTableHead('IDs', { numbers: 'messages' }, 'published', 'confirmed', 'outcome', 'subscribers'),
+        joinIds(ranges),
+        renderRange,
+      ),
+      kind === 'redelivered' && renderOtherRedeliveries(ranges, selection),
     ];
   }
+}
 
-  private renderCommand(reason: string): Html {
-    return html`<p>
-      ${reason} This command exports all messages of the run:
-      <code class="command">${this.page.exportCommand}</code>
-    </p>`;
-  }
+export function renderRangeTable<Range>(
+  head: Html,
+  ranges: readonly Range[],
+  render: (range: Range) => Html,
+): Html {
+  return html`<div class="scroll tall" tabindex="0" role="group" aria-label="Ranges of messages">
+      <table class="stacks">
+        ${head}
+        <tbody>
+          ${ranges.slice(0, SHOWN_RANGES_MAX).map(render)}
+        </tbody>
+      </table>
+    </div>
+    ${ranges.length > SHOWN_RANGES_MAX && html`<p class="cut">These are the first ${SHOWN_RANGES_MAX} of ${formatNumber(ranges.length)} ranges. The CSV has all.</p>`}`;
+}
+
+export function renderExportCommand(reason: string, { exportCommand }: PageData): Html {
+  return html`<p>
+    ${reason} This command exports all messages of the run:
+    <code class="command">${exportCommand}</code>
+  </p>`;
 }
 
 /** A row counts all redeliveries of its message, so the rows of a burst or a cause can add up to more than it has. */
@@ -146,10 +161,7 @@ function renderOtherRedeliveries(ranges: readonly ListedRange[], selection: Mess
 
 function renderRange(range: JoinedRange): Html {
   const { prefix, first, step, messages, subscribers } = range;
-  const renderId = (nth: number): Html => {
-    const id = `${prefix}${first + nth * step}`;
-    return html`<a href="${formatMessageFragment(id)}"><code>${id}</code></a>`;
-  };
+  const renderId = (nth: number): Html => renderTraceLink(`${prefix}${first + nth * step}`);
   const times = [range.published_s, range.last_published_s].map((seconds) =>
     formatTime(Math.max(0, roundToUs(seconds)), 1),
   );
@@ -165,9 +177,8 @@ function renderRange(range: JoinedRange): Html {
   </tr>`;
 }
 
-function saveCsv(name: string, ranges: readonly ListedRange[]): void {
-  const lines = ranges.map((range) => Array.from(listRows(range), formatOutcomeLine).join(''));
-  const href = URL.createObjectURL(new Blob([OUTCOME_CSV_HEADER, lines.join('')], { type: 'text/csv' }));
-  element('a', { href, download: name }).click();
+export function saveCsv(name: string, lines: readonly string[]): void {
+  const href = URL.createObjectURL(new Blob([lines.join('')], { type: 'text/csv' }));
+  element('a', { href, download: `${name}.csv`.replaceAll(' ', '-') }).click();
   URL.revokeObjectURL(href);
 }

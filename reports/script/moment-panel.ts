@@ -1,4 +1,4 @@
-/** The panel below the charts: all values of one moment. A pinned moment stays while the pointer moves on. */
+/** All values of one moment: beside the pointer, or below the charts while the moment is pinned. */
 import { formatTime } from '../page/format.ts';
 import { html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
@@ -6,6 +6,8 @@ import type { ChartData } from '../views/chart-data.ts';
 import { describeMoment } from '../views/moment.ts';
 import { copyAddress } from './copying.ts';
 import { button, element, fill } from './dom.ts';
+
+const POINTER_GAP_PX = 18;
 
 export class MomentPanel {
   readonly element = element('aside', { class: 'moment-panel', 'aria-label': 'Values at one moment' });
@@ -33,6 +35,7 @@ export class MomentPanel {
     );
     fill(this.element, element('p', {}, this.time, this.unpin, unpinned !== null && link), this.values);
     this.draw(null);
+    addEventListener('pointermove', (event) => this.follow(event));
   }
 
   /** Shows the moment under the pointer, unless another one is pinned. Null: the pointer has left the charts. */
@@ -47,11 +50,22 @@ export class MomentPanel {
     this.draw(us);
   }
 
+  /** The charts get the event first, so the panel already has its new size. */
+  private follow({ clientX, clientY }: PointerEvent): void {
+    if (this.element.matches('.is-empty, .is-pinned')) return;
+    const { offsetWidth, offsetHeight, style } = this.element;
+    const fitsRight = clientX + POINTER_GAP_PX + offsetWidth <= document.documentElement.clientWidth;
+    const x = fitsRight ? clientX + POINTER_GAP_PX : clientX - POINTER_GAP_PX - offsetWidth;
+    const y = Math.min(clientY + POINTER_GAP_PX, innerHeight - offsetHeight);
+    style.setProperty('--x', `${Math.max(0, x)}px`);
+    style.setProperty('--y', `${Math.max(0, y)}px`);
+  }
+
   private draw(us: number | null): void {
     this.element.classList.toggle('is-empty', us === null);
     this.element.classList.toggle('is-pinned', this.pinnedUs !== null);
     this.time.textContent = us === null ? this.hint : formatTime(Math.round(us));
-    const groups = us === null ? [] : describeMoment(this.data(), us);
+    const groups = us === null ? [] : describeMoment(this.data(), us, { isBrief: this.pinnedUs === null });
     fill(
       this.values,
       html`${groups.map(

@@ -28,6 +28,7 @@ import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { describeInheritedDamage } from '../../sim/core/analysis/words/inherited-damage.ts';
+import { describeInBrief } from './in-brief.ts';
 
 export const OVERVIEW_STYLE = `
 .halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
@@ -38,8 +39,8 @@ export const OVERVIEW_STYLE = `
 `.replaceAll('\n', '');
 
 /**
- * The headline, then the timelines with their explanation, then the folds. `figures` has `timelines`, `risk`, `queues`,
- * `cluster`, `commands` and `events`.
+ * The headline, the service graph, the timelines with their explanation, and the folds. `figures` has `services`,
+ * `timelines`, `risk`, `queues`, `cluster`, `commands` and `events`.
  */
 export function renderOverview(report: RunReport, isScripted: boolean, figures: HtmlScope['figures']): Html {
   const { answer } = report.result;
@@ -53,9 +54,9 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
     describeRest(report, isScripted),
   );
   return html`<div class="opening say">
-      ${render(describeFailedExpectations(report), describeHeadline(report.result))}
+      ${render(describeFailedExpectations(report), describeHeadline(report.result), describeInBrief(answer))}
     </div>
-    ${figures?.['timelines']} ${renderHtml(folds, { figures })}`;
+    ${figures?.['services']} ${figures?.['timelines']} ${renderHtml(folds, { figures })}`;
 }
 
 function render(...blocks: readonly Blocks[]): Html {

@@ -11,6 +11,7 @@ import { listRunFigures } from './run-metrics.ts';
 import { renderSummaryLegend } from './timelines.ts';
 import { RUN_CARD_STYLE, renderRunCard } from './run-card.ts';
 import { renderSubscribers } from './subscribers.ts';
+import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 
 export const RUN_TIMELINES_STYLE = `
 .run-timelines{margin-bottom:22px}.run-timelines>.halves{margin-top:14px}@media print{.zoom-hint{display:none}}
@@ -74,7 +75,11 @@ export function renderRunTimelines(
       };
       return [
         renderRunCard(card, isScripted),
-        nth === 0 && [renderSummaryLegend(aligned), renderSubscribers(aligned[0]!, isScripted), explanation],
+        nth === 0 && [
+          renderSummaryLegend(aligned),
+          !isSystem(report.result.services) && renderSubscribers(aligned[0]!, isScripted),
+          explanation,
+        ],
       ];
     })}
     ${omission !== null && html`<p class="cut">${OMISSIONS[omission]}</p>`}

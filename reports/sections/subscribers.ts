@@ -17,6 +17,9 @@ import { hasLane, type RowGroup } from '../../sim/core/analysis/answer/index.ts'
 import { nameKind, renderOpener } from '../outcomes/words.ts';
 import { renderTableHead } from '../page/table.ts';
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { type CardLine, CardWriter } from '../services/cards.ts';
+import { renderCardLine } from '../services/tree-list.ts';
 
 const ROWS_MAX = 200;
 const ALWAYS: readonly CountedKind[] = ['lost', 'duplicated', 'redelivered'];
@@ -59,8 +62,26 @@ function listSubscribers(data: ChartData, kinds: readonly CountedKind[]): readon
   return rows.toSorted((a, b) => compareDamage(a, b) || rankWait(b.wait) - rankWait(a.wait));
 }
 
+/** The inherited damage of each row. A subscriber of several queues has it in its first row. */
+function listInherited(
+  rows: readonly SubscriberRow[],
+  graph: ServiceGraph | undefined,
+): readonly (readonly CardLine[])[] {
+  if (graph === undefined) return [];
+  const writer = new CardWriter(graph);
+  const nodes = rows.map(({ consumers: [client = ''], filter }) =>
+    graph.nodes.find(
+      ({ workloads, sources }) =>
+        // The readers of a stream are `NAME.1` and so on.
+        [client, client.replace(/\.\d+$/, '')].some((name) => workloads.includes(name)) &&
+        sources.some(({ queues }) => queues.includes(filter.queue)),
+    ),
+  );
+  return nodes.map((node, nth) => (node && nodes.indexOf(node) === nth ? writer.writeInherited(node) : []));
+}
+
 /** False unless the run has several subscribers. */
-export function renderSubscribers(data: ChartData, isScripted: boolean): Html | false {
+export function renderSubscribers(data: ChartData, isScripted: boolean, graph?: ServiceGraph): Html | false {
   const present = listKinds(data.timelines.groups.filter(({ homes }) => homes.length > 0));
   const kinds = KINDS_WORST_FIRST.filter(
     (kind) => kind !== 'processed once' && (ALWAYS.includes(kind) || present.includes(kind)),
@@ -74,7 +95,9 @@ export function renderSubscribers(data: ChartData, isScripted: boolean): Html | 
       ${isDamage ? html`<b style="color:var(--${chooseTextColour(chooseTimelineTone(kind))})">${text}</b>` : text}
     </td>`;
   };
-  const renderRow = ({ consumers, filter, processed, counts, wait }: SubscriberRow): Html => {
+  const inherited = listInherited(rows.slice(0, ROWS_MAX), graph);
+  const hasInherited = inherited.some(({ length }) => length > 0);
+  const renderRow = ({ consumers, filter, processed, counts, wait }: SubscriberRow, place: number): Html => {
     const name = consumers.length === 0 ? 'no consumer' : listFew(consumers, 'consumers');
     return html`<tr ${isScripted && html`data-filter="${JSON.stringify(filter)}"`}>
       <th scope="row">
@@ -83,10 +106,16 @@ export function renderSubscribers(data: ChartData, isScripted: boolean): Html | 
       </th>
       ${renderCount('processed', processed, filter)}
       ${counts.map((count, nth) => renderCount(kinds[nth]!, count, filter))}
+      ${hasInherited && html`<td class="n inherited">${inherited[place]!.map((line) => html`<div>${renderCardLine(line, isScripted)}</div>`)}</td>`}
       <td class="n${!wait && ' is-zero'}" data-head="longest wait">${formatLongestWait(wait)}</td>
     </tr>`;
   };
-  const headings = ['processed', ...kinds.map((kind) => nameKind(kind, data)), 'longest wait'];
+  const headings = [
+    'processed',
+    ...kinds.map((kind) => nameKind(kind, data)),
+    ...(hasInherited ? ['inherited'] : []),
+    'longest wait',
+  ];
   const isShared = data.timelines.further !== undefined;
   return html`<div class="subscribers">
     <div class="scroll tall" tabindex="0" role="group" aria-label="Messages by subscriber">
@@ -100,6 +129,7 @@ export function renderSubscribers(data: ChartData, isScripted: boolean): Html | 
     <small>
       ${rows.length > ROWS_MAX ? `The worst ${ROWS_MAX} of ${formatNumber(rows.length)}` : `All ${rows.length}`}
       subscribers. ${isScripted && 'Select one to filter the page.'}
+      ${hasInherited && 'Inherited damage is that of all queues of a subscriber, and may also count in another column.'}
       ${isShared && 'A message counts here for each of its subscribers, but only once in the totals above. Redeliveries add up.'}
     </small>
   </div>`;

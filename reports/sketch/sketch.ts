@@ -10,6 +10,7 @@ import { buildReplay } from '../replay/build-replay.ts';
 import { type ChartData, buildChartData, keepSummary } from '../views/chart-data.ts';
 import { listRunFigures } from '../sections/run-metrics.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
+import { limitLanes, SUMMARY_LANES_MAX } from '../views/page-lanes.ts';
 
 export interface RunSketch {
   readonly cluster: ClusterState;
@@ -33,7 +34,8 @@ export function drawSketch(run: RunReport): RunSketch {
     scorecard: measureScorecard(report.result),
     timeline: {
       ...keepSummary(data),
-      allLanes: undefined,
+      lanes: data.lanes && limitLanes(data.lanes, SUMMARY_LANES_MAX),
+      allLeaders: undefined,
       usage: data.usage.filter(({ isProminent }) => isProminent),
     },
     figures: listRunFigures(report),

@@ -2,6 +2,7 @@
 import { type ChartData, findPeakDepth } from './chart-data.ts';
 import { frameEventfulPart, frameWholeRun } from './scene.ts';
 import { findIncident } from './incident.ts';
+import { matchLanes } from './page-lanes.ts';
 
 /** The runs with the same range, rows and scales. The first is the run as written. */
 export function alignRuns(runs: readonly ChartData[]): readonly ChartData[] {
@@ -9,6 +10,7 @@ export function alignRuns(runs: readonly ChartData[]): readonly ChartData[] {
   const frame = backlog === undefined ? frameEventfulPart : frameWholeRun;
   const sharedEndUs = Math.max(...runs.map((run) => frame(run).endUs));
   const incident = findIncident(runs, sharedEndUs);
+  const firstLanes = runs.length > 1 ? runs[0]!.lanes : undefined;
   return runs.map((run) => {
     const others = runs.filter((other) => other !== run);
     const usage = run.usage.map((own) => {
@@ -18,7 +20,8 @@ export function alignRuns(runs: readonly ChartData[]): readonly ChartData[] {
       return { ...own, beside, isProminent: [own, ...beside].some(({ isProminent }) => isProminent) };
     });
     const timelinesBeside = others.map(({ timelines }) => timelines);
-    return { ...run, sharedEndUs, incident, usage, timelinesBeside, ...(backlog && { backlog }) };
+    const matched = run.lanes && firstLanes && { lanes: matchLanes(run.lanes, firstLanes), firstLanes };
+    return { ...run, ...matched, sharedEndUs, incident, usage, timelinesBeside, ...(backlog && { backlog }) };
   });
 }
 

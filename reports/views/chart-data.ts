@@ -23,9 +23,8 @@ import {
   type StoredVocabulary,
   readVocabulary,
 } from '../../sim/core/analysis/words/vocabulary.ts';
-import type { RunLanes } from '../../sim/core/analysis/result/lanes.ts';
 import { listDatedLinks } from '../../sim/core/analysis/words/why-lines.ts';
-import { sumBins } from './steady-rates.ts';
+import { buildPageLanes, type PageLanes } from './page-lanes.ts';
 
 export interface TimeRange {
   readonly fromUs: number;
@@ -80,10 +79,12 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
   /** The steps of "Why". */
   readonly why: readonly TimelineLine[];
   readonly stalls: readonly ChartedStall[];
-  /** The timeline of the terminal. Absent for a served cluster, and for results of early versions. */
-  readonly lanes?: RunLanes | undefined;
-  /** The lanes from which a filter chooses. Absent if `lanes` has them all. */
-  readonly allLanes?: Pick<RunLanes, 'bin_seconds' | 'leaders' | 'traffic'> | undefined;
+  /** Absent for a served cluster, and for results of early versions. */
+  readonly lanes?: PageLanes | undefined;
+  /** The leaders from which a filter chooses. */
+  readonly allLeaders?: PageLanes['leaders'] | undefined;
+  /** The lanes of the first run on the page, which decide the order of the rows of all runs. */
+  readonly firstLanes?: PageLanes | undefined;
   /** True if the page can list the messages behind a count. */
   readonly opensMessages?: boolean;
   readonly usage: readonly ChartedUsage[];
@@ -110,8 +111,6 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
 const QUEUES_SINGLE_MAX = 4;
 const QUEUE_LANES_MAX = 12;
 const DEPTHS_MAX = 4;
-/** With more bins in the lanes of all workloads together, neighbours are joined. */
-const TRAFFIC_BINS_MAX = 60_000;
 
 /** `before` is the run to compare with. */
 export function buildChartData(report: RunReport, before: RunReport | null = null): ChartData {
@@ -133,9 +132,9 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
     timelines,
     ...words,
     stalls,
-    lanes: report.result.lanes,
+    lanes: buildPageLanes(report),
     subscriberWaits: report.subscriberWaits,
-    allLanes: selectAllLanes(report),
+    allLeaders: report.allLanes?.leaders,
     faults: report.faults.map(({ fromUs, toUs, past, line }) => ({ fromUs, toUs, label: past, line })),
     nodeLanes: buildNodeLanes(report),
     queueLanes: buildQueueLanes(report.queueLanes, affected),
@@ -167,19 +166,6 @@ export function recountKeyEvents(
   for (const fate of describeFates(run.timelines, readVocabulary([run])))
     events.splice(events.findLastIndex(({ timeUs }) => timeUs <= fate.timeUs) + 1, 0, fate);
   return events;
-}
-
-function selectAllLanes({ allLanes, result: { lanes } }: RunReport): ChartData['allLanes'] {
-  if (allLanes === undefined) return undefined;
-  const { leaders, traffic } = allLanes;
-  if (leaders.length === lanes?.leaders.length && traffic.length === lanes.traffic.length) return undefined;
-  const joined =
-    1 + Math.floor(traffic.reduce((sum, { counts }) => sum + counts.length, 0) / TRAFFIC_BINS_MAX);
-  return {
-    bin_seconds: allLanes.bin_seconds * joined,
-    leaders,
-    traffic: traffic.map((lane) => ({ ...lane, counts: sumBins(lane.counts, joined) })),
-  };
 }
 
 /** Only what a first screen draws, and without links into the other tabs of a report. */

@@ -53,7 +53,9 @@ export function filterChartData(data: ChartData, filter: ChartFilter): ChartData
     queueLanes: data.queueLanes
       .map((lane) => ({ ...lane, alike: lane.alike.filter(isQueue) }))
       .filter(({ queue, alike }) => isQueue(queue) || alike.length > 0),
-    lanes: data.lanes && filterLanes({ ...data.lanes, ...data.allLanes }, isQueue, isClient),
+    lanes:
+      data.lanes &&
+      filterLanes({ ...data.lanes, leaders: data.allLeaders ?? data.lanes.leaders }, isQueue, isClient),
     queues: data.queues.filter(isQueue),
     depth: data.depth.filter((series) => isQueue(series.queue)),
   };
@@ -91,7 +93,7 @@ export function rankWait(wait: LaneWait | null | undefined): number {
 /** That of the client, or else of the queue's consumers. Null if nobody waited, and undefined if nobody could. */
 export function findLongestWait(data: ChartData, filter: ChartFilter): LaneWait | null | undefined {
   const { clients } = listInvolved(data, filter);
-  const lanes = (data.allLanes ?? data.lanes)?.traffic.filter(({ workload }) => clients.has(workload)) ?? [];
+  const lanes = data.lanes?.traffic.filter(({ workload }) => clients.has(workload)) ?? [];
   // The lane of a consumer covers all of its queues.
   const waits = lanes.flatMap(({ workload, measure, wait }): readonly (LaneWait | null)[] => {
     if (filter.queue === '' || measure !== 'received' || data.subscriberWaits === undefined) return [wait];

@@ -14,18 +14,23 @@ interface MomentGroup {
   readonly values: readonly (readonly [name: string, value: string])[];
 }
 
-/** Largest number of values in a group. More values of a kind are only counted. */
+/** Further values of a group are only counted, if there are several. */
 const VALUES_MAX = 6;
+const BRIEF_VALUES_MAX = 3;
 /** Bursts within this time count as happening now. */
 const NEARBY_US = 500_000;
 
-/** Groups without values are left out. */
-export function describeMoment(data: ChartData, us: number): readonly MomentGroup[] {
+/** Groups without values are left out. `isBrief`: for the table beside the pointer, which covers the charts. */
+export function describeMoment(
+  data: ChartData,
+  us: number,
+  { isBrief = false } = {},
+): readonly MomentGroup[] {
   const line = data.story.findLast(({ timeUs }) => timeUs <= us);
   const groups: readonly MomentGroup[] = [
     {
       title: 'Last key event',
-      values: line === undefined ? [] : [[formatTime(line.timeUs), line.sentence]],
+      values: line === undefined || isBrief ? [] : [[formatTime(line.timeUs), line.sentence]],
     },
     { title: 'Faults and stalls', values: [...describeFaults(data, us), ...describeWaits(data, us)] },
     { title: 'Nodes', values: describeNodes(data, us) },
@@ -36,14 +41,17 @@ export function describeMoment(data: ChartData, us: number): readonly MomentGrou
   ];
   return groups
     .filter(({ values }) => values.length > 0)
-    .map(({ title, values }) => ({ title, values: truncateValues(values) }));
+    .map(({ title, values }) => ({
+      title,
+      values: truncateValues(values, isBrief ? BRIEF_VALUES_MAX : VALUES_MAX),
+    }));
 }
 
 type MomentValues = MomentGroup['values'];
 
-function truncateValues(values: MomentValues): MomentValues {
-  const rest = values.length - VALUES_MAX;
-  return rest <= 0 ? values : [...values.slice(0, VALUES_MAX), ['', `and ${rest} more`]];
+function truncateValues(values: MomentValues, most: number): MomentValues {
+  const rest = values.length - most;
+  return rest <= 1 ? values : [...values.slice(0, most), ['', `and ${rest} more`]];
 }
 
 function describeFaults({ faults }: ChartData, us: number): MomentValues {

@@ -12,6 +12,7 @@ import { buildStallsView } from './stalls.ts';
 import type { ChartRow, ChartView } from './time-row.ts';
 import { buildUsageView } from './usage.ts';
 import { buildLeadersView, buildWorkloadsView, listLaneFaults } from './run-lanes.ts';
+import { limitLanes, SUMMARY_LANES_MAX, TIMELINE_LANES_MAX } from './page-lanes.ts';
 
 /** With more height above them, the lanes of messages would leave the first screen of a laptop. */
 const CONTEXT_HEIGHT_MAX = 200;
@@ -21,25 +22,31 @@ export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
   const { lanes } = scene;
   // Without the lanes of workloads, only the stalls show who waited.
   if (lanes === undefined) return [...buildMainViews(scene), buildStallsView(scene)];
-  return buildMainViews({ ...scene, faults: listLaneFaults(scene, lanes) }, { drawsWaits: true });
+  return buildMainViews({ ...scene, faults: listLaneFaults(scene, lanes) }, { isSummary: true });
 }
 
-function buildMainViews(scene: ChartScene, { drawsWaits = false } = {}): readonly ChartView[] {
-  const { lanes } = scene;
-  const context = [
+function buildMainViews(scene: ChartScene, { isSummary = false } = {}): readonly ChartView[] {
+  const lanesMax = isSummary ? SUMMARY_LANES_MAX : TIMELINE_LANES_MAX;
+  const buildContext = (lanes: ChartScene['lanes']) => [
     buildNodesView(scene),
-    ...(lanes ? [buildLeadersView(scene, lanes), buildWorkloadsView(scene, lanes, drawsWaits)] : []),
+    lanes && buildLeadersView(scene, lanes),
+    lanes && buildWorkloadsView(scene, limitLanes(lanes, lanesMax), isSummary),
     ...buildUsageViews(scene, true),
     ...buildDepthViews({
       ...scene,
       depth: scene.depth.filter(({ queue }) => queue === scene.backlog?.queue),
     }),
-  ].filter((view) => view !== null);
+  ];
+  const context = buildContext(scene.lanes);
+  const measured = scene.firstLanes ? buildContext(scene.firstLanes) : context;
   const above: ChartView[] = [];
   const below: ChartView[] = [];
-  for (const view of context) {
-    const heightPx = above.reduce((sum, each) => sum + each.heightPx, view.heightPx);
-    (heightPx <= CONTEXT_HEIGHT_MAX ? above : below).push(view);
+  let roomPx = CONTEXT_HEIGHT_MAX;
+  for (const [nth, view] of context.entries()) {
+    const heightPx = measured[nth]?.heightPx ?? 0;
+    const fits = heightPx <= roomPx;
+    if (fits) roomPx -= heightPx;
+    if (view) (fits ? above : below).push(view);
   }
   return [buildFaultsView(scene), ...above, ...buildMessageViews(scene), ...below];
 }

@@ -29,6 +29,7 @@ import {
   type Spot,
 } from './time-row.ts';
 import { levelBars, sumBins } from './steady-rates.ts';
+import type { PageLanes } from './page-lanes.ts';
 
 export const LANE_HEIGHT = 26;
 export const BAR_BASE_Y = LANE_HEIGHT - 2;
@@ -123,7 +124,7 @@ function chooseBarUs({ fromUs, endUs }: ChartScene): number {
 }
 
 /** `drawsWaits` is false above a row of stalls, which has every wait with its cause. */
-export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes, drawsWaits = true): ChartView | null {
+export function buildWorkloadsView(scene: ChartScene, lanes: PageLanes, drawsWaits = true): ChartView | null {
   const { traffic, omitted } = lanes;
   if (traffic.length === 0) return null;
   const binUs = Math.round(lanes.bin_seconds * 1_000_000);
@@ -135,7 +136,7 @@ export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes, drawsWait
   ];
   const drawn = traffic.map((lane) => ({
     text: lane.workload,
-    measure: lane.measure,
+    measure: lane.isProcessed ? 'processed' : lane.measure,
     total: formatNumber(lane.total),
     marks: drawTraffic(
       scene,
@@ -152,9 +153,9 @@ export function buildWorkloadsView(scene: ChartScene, lanes: RunLanes, drawsWait
     measure: SHARED_WAIT_LANE,
     marks: drawWait(scene, wait, []),
   }));
-  const rows = traffic.map(({ workload, measure, total, wait }) => [
+  const rows = traffic.map(({ workload, total, wait }, nth) => [
     workload,
-    `${formatNumber(total)} ${measure}`,
+    `${formatNumber(total)} ${drawn[nth]!.measure}`,
     wait === null
       ? 'no wait'
       : `${wait.queue ? 'its queue ' : ''}${describeLaneWait(wait)} from ${formatTime(toRange(wait).fromUs)}`,

@@ -52,7 +52,7 @@ const READ_COUNTS = `(async () => {
     for (const spot of title.closest('.row').querySelectorAll('.spot'))
       await read('burst', title.children[0].textContent, spot.title, spot);
   }
-  for (const cell of all('.subscribers tr:has([aria-pressed=true]) td:not(:last-child)'))
+  for (const cell of all('.subscribers tr:has([aria-pressed=true]) td:not(:last-child, .inherited)'))
     await readBox('subscriber', cell.dataset.head, cell);
   for (const box of all('#affected .cause > b')) await readBox('cause', box.textContent.replace(/[\\d,]+/, ''), box);
   for (const box of all('.story .counts > :last-child'))

@@ -38,6 +38,7 @@ describe.skipIf(opener === null)('the counts of a report', () => {
 
   test('lead from the worst subscriber to its lanes, its CSV and a trace that names it', async () => {
     const { page, rows, complaints } = await openRun(FAN_OUT);
+    await page.getByText('Table of subscribers').click();
     await page.locator('.subscribers tbody th').first().click();
     expect(await page.locator('.summary .lane-measure bdi').allTextContents()).toEqual([
       'index:',

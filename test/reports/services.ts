@@ -61,3 +61,19 @@ chaos:
   - { at: 14s, crash: biller, for: 1s }
   - { at: 22s, kill: mq1, for: 2s }
 `;
+
+/** Orders are lost before "payment", so "shipping" never hears of them. "audit" gets both orders and payments. */
+export const ORDER_CHAIN = `${CLUSTER}exchanges: [{ name: sold, type: fanout }, { name: paid, type: fanout }]
+queues: [{ name: orders, declare_on: b, durable: false }, { name: parcels, declare_on: a }, { name: log, declare_on: a }]
+bindings:
+  - { source: sold, destination: orders }
+  - { source: sold, destination: log }
+  - { source: paid, destination: parcels }
+  - { source: paid, destination: log }
+workloads:
+  - { name: shop, publish: { exchange: sold, via: a, rate: 3/s, stop: 15s, confirms: true } }
+  - { name: payment, service: { queue: orders, via: a, publish: { exchange: paid } } }
+  - { name: shipping, consume: { queue: parcels, via: a } }
+  - { name: audit, consume: { queue: log, via: a } }
+chaos: [{ at: 5200ms, kill: b, for: 5s }]
+`;

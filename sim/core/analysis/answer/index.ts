@@ -26,6 +26,7 @@ export {
   type ClientLane,
   type ClientWaitSpan,
   type ClusterMoment,
+  type DamagedRoots,
   type DepthPoint,
   type DepthSeries,
   type EventRows,

@@ -120,6 +120,19 @@ export function findOutcomeMeasure(outcome: ServiceOutcome): DamageMeasure {
   return outcome === 'lost' || outcome === 'duplicates' ? outcome : 'dropped';
 }
 
+/** `owner` is the name of a node, or of a queue without a subscriber. */
+export function listGraphDamage({
+  nodes,
+  queues,
+}: ServiceGraph): readonly { readonly owner: string; readonly damage: ServiceDamage }[] {
+  return [
+    ...nodes.flatMap(({ name, own, inherited }) =>
+      [...own, ...inherited].map((damage) => ({ owner: name, damage })),
+    ),
+    ...queues.flatMap(({ name, own }) => own.map((damage) => ({ owner: name, damage }))),
+  ];
+}
+
 export function sumDamage(damage: readonly ServiceDamage[]): number {
   return damage.reduce((sum, { count }) => sum + count, 0);
 }

@@ -26,8 +26,8 @@ export function formatOutcomeLine(row: OutcomeRow): string {
 
 function formatCell(value: OutcomeRow[keyof OutcomeRow]): string {
   if (value === null) return '';
-  if (typeof value === 'object') return formatText(value.join(' '));
-  return typeof value === 'string' ? formatText(value) : String(value);
+  if (typeof value === 'object') return formatCsvText(value.join(' '));
+  return typeof value === 'string' ? formatCsvText(value) : String(value);
 }
 
 const MONTH =
@@ -40,7 +40,7 @@ const NOT_TEXT = new RegExp(
 );
 
 /** Semicolons and tabs are quoted too, because some spreadsheets split at them. */
-function formatText(text: string): string {
+export function formatCsvText(text: string): string {
   const plain = NOT_TEXT.test(text) ? `'${text}` : text;
   return /[",;\t\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
 }

@@ -49,6 +49,8 @@ import { listClusters } from '../../../scenario/clusters.ts';
 import { tabulateOutcomes } from './outcomes/tabulate-outcomes.ts';
 import type { RunLanes } from '../../result/lanes.ts';
 import { listSubscriberWaits } from '../../why/stalls/subscriber-waits.ts';
+import { isSystem } from '../../result/service-tree.ts';
+import { listDamagedRoots } from './outcomes/damaged-roots.ts';
 
 export interface ReportParts {
   readonly result: RunResult;
@@ -149,6 +151,7 @@ export class RunReportBuilder {
       timelines,
       listings,
       subscriberWaits: listSubscriberWaits(history, result),
+      ...(isSystem(metrics.services) && { damagedRoots: listDamagedRoots(metrics, metrics.table.ancestry) }),
       allLanes: parts.allLanes,
       confirmLatency: series.confirmLatency(),
       messageLives: parts.lives,

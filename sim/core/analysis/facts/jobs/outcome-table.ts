@@ -12,6 +12,7 @@ import type { TracedJob } from './job-state.ts';
 import type { OutcomeClock } from './outcome-clock.ts';
 import { type SettleContext, settleJobs } from './settle-jobs.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import type { Ancestry } from './ancestry.ts';
 
 /** `queued` jobs would be processed in a longer run. An `unroutable` message had no subscriber. */
 export type TableOutcome = JobOutcome | 'processed once' | 'queued' | 'intended' | 'surplus' | 'unroutable';
@@ -53,6 +54,10 @@ export interface TableSource {
 
 export class OutcomeTable {
   constructor(private readonly source: TableSource) {}
+
+  get ancestry(): Ancestry {
+    return this.source.context.jobs.ancestry;
+  }
 
   /** The queues from which the consumers of a job would take it. A delay queue or a shovel may come before them. */
   listHomes({ home }: TracedJob): readonly string[] {

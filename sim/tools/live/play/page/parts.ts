@@ -12,6 +12,7 @@ type OutcomePartName =
   | 'wrong'
   | 'why'
   | 'metrics'
+  | 'services'
   | 'keyEvents'
   | 'rules'
   | 'command';
@@ -72,6 +73,7 @@ export function createParts(root: HTMLElement): PageParts {
             ${renderHeading('Timeline', 'drag a fault to move or resize it; click to place the next one')}
             <section id="timeline" data-part="charts" data-plays aria-label="Timeline"></section>
           </div>
+          <div data-part="services"></div>
           <div class="text">
             <div class="reasons" data-part="why"></div>
             <section>

@@ -486,6 +486,7 @@ class PlayPage {
     );
     parts.about.hidden = description === '';
     this.picture.show(details);
+    putMarkup(parts.services, details.services);
     putMarkup(parts.metrics, details.figures);
     putMarkup(parts.keyEvents, details.story);
     // The list of rules is long, so it stays closed until a link leads into it.

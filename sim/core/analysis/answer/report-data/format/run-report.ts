@@ -275,6 +275,17 @@ export interface RowListing extends Pick<
   readonly redelivered?: readonly (readonly PackedRedelivery[])[];
 }
 
+/** The messages whose IDs are this prefix and a number in [from, to). */
+export type RootRange = readonly [prefix: string, from: number, to: number];
+
+/** The root messages behind the counts of the service graph. */
+export interface DamagedRoots {
+  /** For each entry of `listGraphDamage`: indexes into `sets`, and how often each message of that set counts. */
+  readonly parts: readonly (readonly (readonly [set: number, copies: number])[])[];
+  /** Null beyond `LISTED_RANGES_MAX`. */
+  readonly sets: readonly (readonly RootRange[] | null)[];
+}
+
 /** The table of outcomes over time. The cells of each kind are in order of time. */
 export interface MessageTimelines {
   readonly causes: readonly TimelineCause[];
@@ -538,6 +549,8 @@ export interface RunReport {
   readonly timelines: MessageTimelines;
   /** The rows themselves. Beyond `LISTED_RANGES_MAX`, some groups have none. */
   readonly listings: readonly RowListing[];
+  /** Absent unless the run has several subscribers. */
+  readonly damagedRoots?: DamagedRoots;
   /** The lanes of all queues and workloads, from which a filter chooses. */
   readonly allLanes?: RunLanes;
   readonly subscriberWaits?: readonly SubscriberWait[] | undefined;

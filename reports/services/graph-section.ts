@@ -1,0 +1,107 @@
+/** "Who was hit": the service graph with its switches and footnotes. */
+import {
+  buildServiceTree,
+  isAffected,
+  isSystem,
+  type ServiceTree,
+} from '../../sim/core/analysis/result/service-tree.ts';
+import { isServiceDamage, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { capitalise, formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { listTreeFootnotes } from '../../sim/core/analysis/words/service-remarks.ts';
+import { type Html, html, trusted } from '../page/markup.ts';
+import { CardWriter, GRAPH_KEY } from './cards.ts';
+import { drawGraph, type GraphOptions } from './draw-graph.ts';
+import { renderCardLine, renderTree } from './tree-list.ts';
+
+/** A larger system is only listed. */
+const DRAWN_MAX = 80;
+const LISTED_MAX = 500;
+/** If nobody was affected, folding leaves nothing to draw, and the cards are small. */
+const UNAFFECTED_MAX = 30;
+const FOLDED_QUEUES_MAX = 4;
+
+interface ChangedGraph {
+  readonly title: string;
+  readonly graph: ServiceGraph;
+}
+
+/** False unless the run has several subscribers. */
+export function renderServiceGraph(
+  graph: ServiceGraph | undefined,
+  options: GraphOptions,
+  changed?: ChangedGraph,
+): Html | false {
+  if (!isSystem(graph)) return false;
+  const includesAll = graph.nodes.length <= UNAFFECTED_MAX && !graph.nodes.some(isAffected);
+  const folded = buildServiceTree(graph, { includesAll });
+  const whole = buildServiceTree(graph, { includesAll: true });
+  const isFolded = folded.rows.length < whole.rows.length || listUnowned(graph).length > FOLDED_QUEUES_MAX;
+  const renderRuns = (tree: ServiceTree, queuesMax: number): Html =>
+    html`<div class="of-written">${renderView(graph, tree, queuesMax, options)}</div>
+      ${changed && html`<div class="of-fix">${renderView(changed.graph, keepRows(tree, changed.graph), queuesMax, { ...options, isInteractive: false })}</div>`}`;
+  return html`<div class="service-graph">
+    <div class="graph-head">
+      <h2>${graph.nodes.some(isAffected) ? 'Who was hit' : 'Services'}</h2>
+      ${changed && html`<label><input type="radio" name="graph-run" checked />As written</label> <label><input type="radio" name="graph-run" class="shows-fix" />${changed.title}</label>`}
+      ${isFolded && html`<label><input type="checkbox" class="shows-all" />Show all ${formatCounted(graph.nodes.length, 'service')}</label>`}
+      <span class="graph-key">
+        <span class="card-line is-major" style="--tone:var(--muted)">${GRAPH_KEY.own}</span>
+        <span>${GRAPH_KEY.inherited}</span><i>queue</i><i>${GRAPH_KEY.share}</i>
+      </span>
+    </div>
+    <div class="is-folded">${renderRuns(folded, FOLDED_QUEUES_MAX)}</div>
+    ${isFolded && html`<div class="is-unfolded">${renderRuns(whole, LISTED_MAX)}</div>`}
+  </div>`;
+}
+
+/** The rows of `tree` with the figures of another run, unless that run lacks one of the services. */
+function keepRows(tree: ServiceTree, graph: ServiceGraph): ServiceTree {
+  const byName = new Map(graph.nodes.map((node) => [node.name, node]));
+  if (tree.rows.some(({ node }) => !byName.has(node.name)))
+    return buildServiceTree(graph, { includesAll: tree.rows.length >= graph.nodes.length });
+  const rows = tree.rows.map(({ node, parent, branches }) => ({
+    node: byName.get(node.name)!,
+    parent: parent && byName.get(parent.name),
+    branches,
+  }));
+  const drawn = new Set(rows.map(({ node }) => node));
+  const others = graph.nodes.filter((node) => !drawn.has(node));
+  return {
+    rows,
+    folded: others.filter(isAffected),
+    unaffected: others.filter((node) => !isAffected(node) && node.due > 0),
+    idle: others.filter((node) => !isAffected(node) && node.due === 0),
+  };
+}
+
+function listUnowned({ queues }: ServiceGraph) {
+  return queues
+    .flatMap(({ name, own }) => own.filter(isServiceDamage).map((damage) => ({ name, damage })))
+    .toSorted((a, b) => b.damage.count - a.damage.count);
+}
+
+function renderView(graph: ServiceGraph, tree: ServiceTree, queuesMax: number, options: GraphOptions): Html {
+  const { isInteractive } = options;
+  const writer = new CardWriter(graph);
+  const cards = tree.rows.slice(0, LISTED_MAX).map((row) => writer.write(row));
+  const unowned = listUnowned(graph);
+  const ofQueues = unowned
+    .slice(0, queuesMax)
+    .map(
+      ({ name, damage }, nth) =>
+        html`${nth > 0 && ', '}${renderCardLine(writer.writeCount([damage]), isInteractive)} in ${name}`,
+    );
+  // The cards name their further sources themselves.
+  const notes = listTreeFootnotes({ ...tree, rows: [] }).map(
+    ({ label, text }) => html`<b>${capitalise(label)}</b> ${text}`,
+  );
+  if (unowned.length > 0)
+    notes.unshift(
+      html`<b>Without a subscriber:</b>
+        ${ofQueues}${unowned.length > queuesMax && ` and ${formatNumber(unowned.length - queuesMax)} more`}`,
+    );
+  if (tree.rows.length > LISTED_MAX)
+    notes.push(html`These are the first ${LISTED_MAX} services. <code>--json</code> has all.`);
+  return html`${cards.length > 0 && cards.length <= DRAWN_MAX && trusted(drawGraph(cards, options))}
+  ${renderTree(cards, isInteractive)} ${notes.map((note) => html`<p class="graph-note">${note}</p>`)}`;
+}

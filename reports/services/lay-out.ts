@@ -1,0 +1,119 @@
+/** Puts the tree of services on a grid: a chain runs to the right, and each further branch begins a row. */
+import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { Rectangle } from '../replay/svg.ts';
+import type { CardBox, CardLine, ServiceCard } from './cards.ts';
+import { type LabelFont, measureText } from './text-width.ts';
+
+export const NAME_FONT: LabelFont = { sizePx: 13, isBold: true };
+export const LINE_FONT: LabelFont = { sizePx: 12, isBold: false };
+export const PADDING_PX = 9;
+export const ROW_GAP_PX = 12;
+export const HEAD_PX = 26;
+export const BAR_PX = 7;
+/** Before a queue, and between it and its service. */
+export const EDGE_PX = 26;
+const ARROW_PX = 14;
+const SERVICE_PX = { min: 140, max: 250 };
+const INBOX_PX = { min: 70, max: 170 };
+/** A drawing may shrink to this scale before its chains wrap. */
+const SCALE_MIN = 0.85;
+
+interface CardCell {
+  readonly card: ServiceCard;
+  readonly row: number;
+  readonly column: number;
+}
+
+export interface PlacedCard extends CardCell {
+  readonly service: Rectangle;
+  readonly inbox: Rectangle;
+}
+
+export interface GraphLayout {
+  readonly cards: readonly PlacedCard[];
+  readonly width: number;
+  readonly height: number;
+}
+
+export function layOutCards(cards: readonly ServiceCard[], roomPx: number): GraphLayout {
+  for (let columns = Math.ceil(roomPx / SERVICE_PX.min); ; columns -= 1) {
+    const layout = measureGrid(assignCells(cards, columns));
+    if (layout.width * SCALE_MIN <= roomPx || columns <= 2) return layout;
+  }
+}
+
+export function chooseFont({ weight }: CardLine): LabelFont {
+  return { ...LINE_FONT, isBold: weight !== 'plain' };
+}
+
+export function measureLine({ weight }: CardLine): number {
+  return weight === 'major' ? 22 : 17;
+}
+
+/** A chain that reaches the last column continues in the second. The first has no room for queues. */
+function assignCells(cards: readonly ServiceCard[], columns: number): readonly CardCell[] {
+  const cells = new Map<ServiceCard['parent'], CardCell>();
+  let row = -1;
+  for (const [nth, card] of cards.entries()) {
+    const parent = cells.get(card.parent);
+    const next = parent ? parent.column + 1 : Number(card.inbox !== undefined);
+    if (parent === undefined || parent.card !== cards[nth - 1] || next === columns) row += 1;
+    cells.set(card.node, { card, row, column: next === columns ? 1 : next });
+  }
+  return [...cells.values()];
+}
+
+function measureGrid(cells: readonly CardCell[]): GraphLayout {
+  let x = 1;
+  const columns = Array.from({ length: Math.max(0, ...cells.map(({ column }) => column + 1)) }, (_, nth) => {
+    const cards = cells.filter(({ column }) => column === nth).map(({ card }) => card);
+    const inbox = { x: x + EDGE_PX, width: Math.max(0, ...cards.map(measureInbox)) };
+    const service = {
+      x: nth === 0 ? x : inbox.x + inbox.width + ARROW_PX,
+      width: Math.max(0, ...cards.map(measureService)),
+    };
+    x = service.x + service.width;
+    return { inbox, service };
+  });
+  let y = ROW_GAP_PX;
+  const cards = [...groupBy(cells, ({ row }) => row).values()].flatMap((row) => {
+    const placed = row.map((cell) => {
+      const { card, column } = cell;
+      const { inbox, service } = columns[column]!;
+      return {
+        ...cell,
+        inbox: { ...inbox, y, height: measureHeight(card.inbox) },
+        service: { ...service, y, height: measureHeight(card.service) + (card.isAffected ? BAR_PX : 0) },
+      };
+    });
+    y += Math.max(...placed.flatMap(({ inbox, service }) => [inbox.height, service.height])) + ROW_GAP_PX;
+    return placed;
+  });
+  return { cards, width: x + EDGE_PX / 2, height: y };
+}
+
+function measureHeight(box: CardBox | undefined): number {
+  const { lines = [] } = box ?? {};
+  const footPx = lines.length === 0 || lines.at(-1)!.weight === 'major' ? 0 : 3;
+  return lines.reduce((sum, line) => sum + measureLine(line), HEAD_PX + footPx);
+}
+
+function measureInbox({ inbox }: ServiceCard): number {
+  return inbox ? measureWidth(inbox, measureText(inbox.name, LINE_FONT), INBOX_PX) : 0;
+}
+
+function measureService({ service, share }: ServiceCard): number {
+  return measureWidth(
+    service,
+    measureText(service.name, NAME_FONT) + PADDING_PX + measureText(share, LINE_FONT),
+    SERVICE_PX,
+  );
+}
+
+/** Names may be shortened, but counts never are. */
+function measureWidth({ lines }: CardBox, headPx: number, { min, max }: typeof INBOX_PX): number {
+  const widths = lines.map((line) =>
+    Math.min(measureText(line.text, chooseFont(line)), line.entries.length > 0 ? Infinity : max),
+  );
+  return Math.max(min, Math.min(headPx, max), ...widths) + 2 * PADDING_PX;
+}

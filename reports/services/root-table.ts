@@ -1,0 +1,63 @@
+/** The table that opens a trace: how often each service processed the message, and where it stopped. */
+import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import type { ListedTable } from '../outcomes/ranges.ts';
+import { renderTraceLink } from '../trace/trace-link.ts';
+import { markUpNames } from '../page/mark-up-names.ts';
+import { type Html, html } from '../page/markup.ts';
+import { renderTableHead } from '../page/table.ts';
+import { chooseOutcomeColour, nameServiceOutcome } from './cards.ts';
+import { followRoot, type RootVisit } from './follow-root.ts';
+import { type ListedDamage, nameOrigin, type ServiceData } from './service-data.ts';
+
+const LINKS_MAX = 6;
+const INDENTS_MAX = 8;
+
+const renderLink = (id: string): Html => html`${renderTraceLink(id)} `;
+
+export function renderRootTable(data: ServiceData | null, table: ListedTable, id: string): Html | null {
+  const followed = data && followRoot(data, table, id);
+  return (
+    followed &&
+    html`<div class="message-list root-table">
+      <table class="stacks">
+        <caption>
+          ${renderLink(followed.root)} through all services
+        </caption>
+        ${renderTableHead('service', 'processed', 'what happened', 'messages for it')}
+        <tbody>
+          ${followed.visits.map(renderVisit)}
+        </tbody>
+      </table>
+    </div>`
+  );
+}
+
+function renderVisit({ node, branches, messages, processed, damage }: RootVisit): Html {
+  const times =
+    processed === null
+      ? 'not known'
+      : (['never', 'once', 'twice'][processed] ?? `${formatNumber(processed)} times`);
+  const isSubscriber = node.kind === 'subscriber';
+  const isBypassed = isSubscriber && processed === 0 && messages.length + damage.length === 0;
+  return html`<tr>
+    <th scope="row" class="breaks" style="padding-left:${Math.min(INDENTS_MAX, branches.length)}em">
+      ${node.name}
+    </th>
+    ${isSubscriber ? html`<td data-head="processed">${times}</td>` : html`<td></td>`}
+    <td>${damage.map(renderDamage)}${isBypassed && 'no message was routed to it'}</td>
+    <td>${messages.slice(0, LINKS_MAX).map(renderLink)}${messages.length > LINKS_MAX && '…'}</td>
+  </tr>`;
+}
+
+function renderDamage(entry: ListedDamage): Html {
+  const { damage } = entry;
+  const isRepeat = damage.outcome === 'duplicates';
+  const what = isRepeat ? 'repeated' : nameServiceOutcome(damage.outcome);
+  const where = markUpNames(`at ${nameOrigin(entry)}`);
+  if ('origin' in damage)
+    return html`<div>↳ ${isRepeat ? 'arrived again' : 'never arrived'}: ${what} ${where}</div>`;
+  return html`<div>
+    <b style="color:var(--${chooseOutcomeColour(damage.outcome)})">● ${what}</b>
+    ${damage.place === 'publish' ? 'on publishing' : where}
+  </div>`;
+}

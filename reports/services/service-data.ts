@@ -1,0 +1,75 @@
+/** What the script of a report knows of the service graph, and the messages behind its counts. */
+import type { DamagedRoots, RunReport } from '../../sim/core/analysis/answer/index.ts';
+import {
+  listGraphDamage,
+  type ServiceDamage,
+  type ServiceGraph,
+} from '../../sim/core/analysis/result/services.ts';
+import { quote } from '../../sim/core/analysis/words/phrases.ts';
+import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+
+export interface ServiceData {
+  readonly graph: ServiceGraph;
+  readonly roots: DamagedRoots;
+}
+
+/** The roots [from, to), each of which counts `copies` times. */
+export interface CountedRoots {
+  readonly prefix: string;
+  readonly from: number;
+  readonly to: number;
+  readonly copies: number;
+}
+
+export interface ListedDamage {
+  readonly owner: string;
+  readonly damage: ServiceDamage;
+  /** Null if the report has no room for them. */
+  readonly ranges: readonly CountedRoots[] | null;
+}
+
+/** Null unless the run has several subscribers. */
+export function buildServiceData({
+  result: { services },
+  damagedRoots: roots,
+}: RunReport): ServiceData | null {
+  if (services === undefined || roots === undefined) return null;
+  const nodes = services.nodes.map((node) => ({ ...node, processed_counts: [] }));
+  return {
+    graph: { ...services, nodes, queues: services.queues.filter(({ own }) => own.length > 0) },
+    roots,
+  };
+}
+
+/** In the order of `listGraphDamage`. */
+export function readDamage({ graph, roots: { parts, sets } }: ServiceData): readonly ListedDamage[] {
+  return listGraphDamage(graph).map((entry, nth) => ({
+    ...entry,
+    ranges: parts[nth]!.some(([set]) => sets[set] === null)
+      ? null
+      : parts[nth]!.flatMap(([set, copies]) =>
+          sets[set]!.map(([prefix, from, to]) => ({ prefix, from, to, copies })),
+        ),
+  }));
+}
+
+/** Sorts and joins ranges. They overlap where a root reaches a subscriber by several routes. */
+export function joinRoots(ranges: readonly CountedRoots[]): readonly CountedRoots[] {
+  return [...groupBy(ranges, ({ prefix }) => prefix)].flatMap(([prefix, own]) => {
+    const changes = new Map<number, number>();
+    for (const { from, to, copies } of own)
+      changes.set(from, (changes.get(from) ?? 0) + copies).set(to, (changes.get(to) ?? 0) - copies);
+    const steps = [...changes].filter(([, change]) => change !== 0).toSorted(([a], [b]) => a - b);
+    let copies = 0;
+    return steps.flatMap(([from, change], nth) => {
+      copies += change;
+      return copies === 0 ? [] : { prefix, from, to: steps[nth + 1]![0], copies };
+    });
+  });
+}
+
+/** `queue "orders"`, or `"billing"`. */
+export function nameOrigin({ owner, damage }: Omit<ListedDamage, 'ranges'>): string {
+  if ('origin' in damage) return quote(damage.origin);
+  return damage.place === 'queue' && damage.queue !== '' ? `queue ${quote(damage.queue)}` : quote(owner);
+}

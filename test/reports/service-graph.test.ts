@@ -1,0 +1,102 @@
+// A page follows each root as the exported rows do, and has room for systems of any size and shape.
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { CardWriter } from '../../reports/services/cards.ts';
+import { followRoot } from '../../reports/services/follow-root.ts';
+import { renderServiceGraph } from '../../reports/services/graph-section.ts';
+import { layOutCards } from '../../reports/services/lay-out.ts';
+import { buildServiceData, joinRoots } from '../../reports/services/service-data.ts';
+import { html } from '../../reports/page/markup.ts';
+import { buildPageLanes, matchLanes } from '../../reports/views/page-lanes.ts';
+import { parse, simulate } from '../../sim/app/api/index.ts';
+import { buildServiceTree } from '../../sim/core/analysis/result/service-tree.ts';
+import { listSubscribers, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { ORDER_CHAIN } from './services.ts';
+
+const runScenario = (text: string) => simulate(parse(text)[0]!, { forReport: true });
+const chain = runScenario(ORDER_CHAIN).report!('');
+
+test.each([ORDER_CHAIN, readFileSync('scenarios/systems/rolling-restart-rides.yaml', 'utf8')])(
+  'the traces of all roots add up to the graph: %#',
+  (text) => {
+    const run = runScenario(text);
+    const report = run.report!('');
+    const data = buildServiceData(report)!;
+    const lastMessages = new Map(Array.from(run.outcomes, ({ root, message }) => [root, message]));
+    const followed = [...lastMessages.values()].map((id) => followRoot(data, report, id)!);
+    expect(followed.map(({ root }) => root)).toEqual([...lastMessages.keys()]);
+    for (const { name, completions } of listSubscribers(data.graph)) {
+      const visits = followed.flatMap((each) => each.visits).filter(({ node }) => node.name === name);
+      expect(visits.reduce((sum, { processed }) => sum + processed!, 0)).toBe(completions);
+    }
+  },
+);
+
+test('a trace does not count what the report has no room for', () => {
+  const listings = chain.listings.filter(({ rootPrefix }) => rootPrefix === undefined);
+  const { visits } = followRoot(buildServiceData(chain)!, { ...chain, listings }, 'shop-1')!;
+  expect(Object.fromEntries(visits.map(({ node, processed }) => [node.name, processed]))).toMatchObject({
+    payment: 1,
+    shipping: null,
+    audit: null,
+  });
+});
+
+test('overlapping roots count once for each route', () => {
+  const range = (from: number, to: number, copies = 1) => ({ prefix: 'shop-', from, to, copies });
+  expect(joinRoots([range(9, 10), range(3, 6), range(1, 3), range(4, 6)])).toEqual([
+    range(1, 4),
+    range(4, 6, 2),
+    range(9, 10),
+  ]);
+});
+
+test('lanes have the order of the graph, also in another run', () => {
+  const lanes = buildPageLanes(chain)!;
+  const other = matchLanes({ ...lanes, traffic: lanes.traffic.toReversed() }, lanes);
+  expect(other.traffic.map(({ workload }) => workload)).toEqual(['shop', 'payment', 'shipping', 'audit']);
+});
+
+/** Damaged services, each of which is fed by an earlier one. */
+function growGraph(distances: readonly number[], queuesEach = 1): ServiceGraph {
+  const graph = chain.result.services!;
+  const payment = graph.nodes.find(({ name }) => name === 'payment')!;
+  const nodes = distances.map((distance, nth) => {
+    const queues = Array.from({ length: queuesEach }, (_, queue) => `q${nth}.${queue}`);
+    return {
+      ...structuredClone(payment),
+      name: `s${nth}`,
+      sources: nth < distance ? [] : [{ name: `s${nth - distance}`, queues, due: 1 }],
+    };
+  });
+  return { ...graph, nodes };
+}
+
+test('no two services share a cell, and a long chain wraps', () => {
+  fc.assert(
+    fc.property(fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 10, maxLength: 30 }), (distances) => {
+      const graph = growGraph(distances);
+      const writer = new CardWriter(graph);
+      const { rows } = buildServiceTree(graph, { includesAll: true });
+      const { cards, width } = layOutCards(
+        rows.map((row) => writer.write(row)),
+        1_000,
+      );
+      expect(new Set(cards.map(({ service: { x, y } }) => `${x} ${y}`)).size).toBe(distances.length);
+      expect(width).toBeLessThan(1_200);
+    }),
+    { numRuns: 20 },
+  );
+});
+
+test('fifty services with 3,000 queues fold as in the terminal', () => {
+  const graph = growGraph(
+    Array.from({ length: 51 }, (_, nth) => Math.max(1, nth)),
+    60,
+  );
+  const { text } = html`${renderServiceGraph(graph, { roomPx: 1_200, isInteractive: true })}`;
+  expect(text.split('is-unfolded').map((view) => view.match(/<g data-service/g)!.length)).toEqual([14, 51]);
+  expect(text).toContain('60 queues');
+  expect(text.length).toBeLessThan(250_000);
+});
