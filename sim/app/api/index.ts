@@ -101,7 +101,7 @@ export type {
   ServiceGraph,
   ServiceNode,
   ServiceOutcome,
-  QueueNode,
+  ServiceGraphQueue,
   ServiceSource,
 } from '../../core/analysis/result/services.ts';
 export type { StepOutcome } from '../../core/analysis/result/step-outcome.ts';

@@ -84,7 +84,7 @@ export interface ServiceNode {
   readonly may_have_repeated_more?: true;
 }
 
-export interface QueueNode {
+export interface ServiceGraphQueue {
   readonly name: string;
   /** The nodes that published to it, retries included, and those that consume it. */
   readonly publishers: readonly string[];
@@ -100,7 +100,7 @@ export interface ServiceGraph {
   /** Each comes after its sources, except in a loop. */
   readonly nodes: readonly ServiceNode[];
   /** The queues that got messages. */
-  readonly queues: readonly QueueNode[];
+  readonly queues: readonly ServiceGraphQueue[];
 }
 
 export function isServiceDamage({ outcome }: Pick<ServiceDamage, 'outcome'>): boolean {

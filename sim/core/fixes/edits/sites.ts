@@ -1,6 +1,5 @@
 /** Lists the settings of a scenario, present or absent, by walking its data along the schema. */
 import { findSharedIds } from '../../scenario/queries/shared-ids.ts';
-import { isForwarder } from '../../scenario/workload-roles.ts';
 import type { z } from 'zod';
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type ReadDefinitions, redactDefinitions } from '../../scenario/imports/definitions-text.ts';
@@ -27,7 +26,7 @@ import {
 import { formatDefault } from '../../scenario/generators/type-text.ts';
 import { toOverrides, toRereadOptions } from './change.ts';
 import { acceptsKey } from '../../scenario/protocol-keys.ts';
-import { DEAD_LETTER_PROBE } from '../../scenario/workload-roles.ts';
+import { DEAD_LETTER_PROBE, isForwarder } from '../../scenario/workload-roles.ts';
 
 /** One place in a scenario at which a setting stands, or could stand. */
 export interface SettingSite {

@@ -11,7 +11,7 @@ import {
   type ServiceGraph,
   type ServiceNode,
   type ServiceOutcome,
-  type QueueNode,
+  type ServiceGraphQueue,
   type ServiceSource,
   sumDamage,
 } from '../../result/services.ts';
@@ -219,7 +219,7 @@ class GraphWriter {
       .toSorted(compareServiceDamage);
   }
 
-  private writeQueues(): readonly QueueNode[] {
+  private writeQueues(): readonly ServiceGraphQueue[] {
     const { graph, context } = this.settled;
     const { jobs, roles, inboxes } = context;
     const publishers = new Map<string, Set<string>>();
