@@ -283,10 +283,16 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
   const overflow = describeOverflow(assessment, outage);
   if (overflow !== null) return { verdict: 'Possible', sentence: `${survives}, but ${overflow}.`, why };
   const greedy = findGreedyConsumers(assessment, outage);
-  if (greedy.length === 0) return { verdict: 'Survives', sentence: `${survives}.`, why };
+  if (greedy.length > 0)
+    return {
+      verdict: 'Possible',
+      sentence: `${survives}, but a memory alarm is possible when ${formatNounWithNames('consumer', greedy)} ${chooseVerb(greedy, 'returns', 'return')}.`,
+      why,
+    };
+  if (outage.unfollowed.length === 0) return { verdict: 'Survives', sentence: `${survives}.`, why };
   return {
-    verdict: 'Possible',
-    sentence: `${survives}, but a memory alarm is possible when ${formatNounWithNames('consumer', greedy)} ${chooseVerb(greedy, 'returns', 'return')}.`,
+    verdict: 'Not checked',
+    sentence: `${survives}, but the backlog that services pass on to ${formatNounWithNames('queue', outage.unfollowed)} was not forecast.`,
     why,
   };
 }

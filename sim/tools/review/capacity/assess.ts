@@ -54,6 +54,8 @@ export interface ConsumerOutage {
   readonly moved: readonly MovedBacklog[];
   /** The queues behind services whose backlog is unknown. */
   readonly unfollowed: readonly string[];
+  /** The delay queues through which outputs were followed. */
+  readonly delayQueues: readonly string[];
 }
 
 /** Without a length in the question, the outage is as many days as fit into this time of a sped-up run. */
@@ -123,6 +125,7 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
         pools: [...pools.measured, ...pools.estimated],
       }),
       unfollowed,
+      delayQueues: [...new Set(flows.flatMap(({ delays }) => delays.map(({ queue }) => queue)))],
     },
   };
 }

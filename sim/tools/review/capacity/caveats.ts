@@ -91,13 +91,16 @@ export function listCaveats(assessment: Assessment): readonly string[] {
   ];
 }
 
-function listServiceCaveats({ moved, unfollowed }: ConsumerOutage): readonly string[] {
+function listServiceCaveats({ moved, unfollowed, delayQueues }: ConsumerOutage): readonly string[] {
   const queues = moved.map(({ queue }) => queue);
   return [
     ...(queues.length > 0
       ? [
           `Memory and disk were not simulated for the backlog that moves on to ${formatNounWithNames('queue', queues)}.`,
         ]
+      : []),
+    ...(delayQueues.length > 0
+      ? [`The time to catch up does not include the delay in ${formatNounWithNames('queue', delayQueues)}.`]
       : []),
     ...(unfollowed.length > 0
       ? [`What services publish to ${formatNounWithNames('queue', unfollowed)} is left out.`]

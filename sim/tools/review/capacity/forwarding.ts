@@ -3,8 +3,9 @@ import { defineProbe, measureAll, type Rounds } from '../../../core/public/exper
 import { DEFAULT_VHOST, formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import type { RunResult } from '../../../core/public/results.ts';
 import { getWorkloadQueues, type Scenario, type Workload } from '../../../core/public/scenario.ts';
-import { SECOND_US } from '../../../core/public/utilities.ts';
+import { groupBy, SECOND_US } from '../../../core/public/utilities.ts';
 import { type ConsumeWorkload, createDirectPublisher, LEAD_US, makeInstant } from './clients.ts';
+import { type DelayQueue, findDelayQueues, shortenDelays } from './delay-queues.ts';
 import type { Setup } from './setup.ts';
 import { backsUp, buildSampleScenario, declaresTemporary, type Inflow } from './traffic.ts';
 
@@ -17,6 +18,8 @@ export interface ForwardedFlow {
   /** The messages that arrive for each one that the service processes. */
   readonly share: number;
   readonly bodyBytes: number;
+  /** The delay queues on the way. */
+  readonly delays: readonly DelayQueue[];
 }
 
 export interface ForwardedTraffic {
@@ -24,6 +27,11 @@ export interface ForwardedTraffic {
   readonly flows: readonly ForwardedFlow[];
   /** The queues of outputs that nobody consumes, that lead back to their service, or that are streams or temporary. */
   readonly unfollowed: readonly string[];
+}
+
+interface OutputRoute {
+  readonly queue: string;
+  readonly passed: readonly DelayQueue[];
 }
 
 /** The inputs for each routing key of a service. Those from other services may not divide evenly among its keys. */
@@ -42,13 +50,27 @@ const graphProbe = defineProbe<null, Pick<RunResult, 'services' | 'queues'>>(
 
 export function* measureForwarding(setup: Setup): Rounds<ForwardedTraffic, unknown> {
   if (setup.outputs.size === 0) return { flows: [], unfollowed: [] };
-  const [measured] = yield* measureAll(graphProbe, [{ scenario: planSample(setup), input: null }]);
+  const sample = planSample(setup);
+  let [measured] = yield* measureAll(graphProbe, [{ scenario: sample, input: null }]);
+  // A TTL may come from a policy for one type of queue, and the first run shows the types.
+  const delayQueues = findDelayQueues(setup, measured!.queues);
+  if (delayQueues.length > 0)
+    [measured] = yield* measureAll(graphProbe, [
+      { scenario: shortenDelays(sample, delayQueues), input: null },
+    ]);
   const { nodes = [], queues = [] } = measured!.services ?? {};
   const targets = new Map(
     setup.consumers
       .flatMap((each) => describeQueues(each, measured!.queues))
       .map((each) => [each.queue, each]),
   );
+  const follow = (queue: string, passed: readonly DelayQueue[]): readonly OutputRoute[] => {
+    const delay = delayQueues.find((each) => each.queue === queue && !passed.includes(each));
+    const next = queues.find(({ name }) => name === queue)?.moves_to ?? [];
+    return delay === undefined || next.length === 0
+      ? [{ queue, passed }]
+      : next.flatMap((each) => follow(each, [...passed, delay]));
+  };
   const flows: ForwardedFlow[] = [];
   const unfollowed = new Set<string>();
   for (const [nth, { name, workloads, processed }] of nodes.entries()) {
@@ -59,12 +81,22 @@ export function* measureForwarding(setup: Setup): Rounds<ForwardedTraffic, unkno
     const edges = nodes
       .slice(nth + 1)
       .flatMap(({ sources }) => sources.filter((source) => source.name === name));
-    for (const { name: queue } of queues.filter(({ publishers }) => publishers.includes(name))) {
+    const routes = queues
+      .filter(({ publishers }) => publishers.includes(name))
+      .flatMap((queue) => follow(queue.name, []));
+    for (const [queue, alike] of groupBy(routes, (route) => route.queue)) {
+      const delays = [...new Set(alike.flatMap(({ passed }) => passed))];
       const edge = edges.find((each) => each.queues.includes(queue));
       const to = targets.get(queue);
       if (edge === undefined || to === undefined || !backsUp(to)) unfollowed.add(queue);
       if (edge !== undefined && to !== undefined)
-        flows.push({ from, to, share: edge.due / edge.queues.length / Math.max(1, processed), bodyBytes });
+        flows.push({
+          from,
+          to,
+          share: edge.due / edge.queues.length / Math.max(1, processed),
+          bodyBytes,
+          delays,
+        });
     }
   }
   return { flows, unfollowed: [...unfollowed] };

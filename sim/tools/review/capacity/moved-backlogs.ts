@@ -1,5 +1,6 @@
 /** The backlogs that form behind services which catch up faster than the next consumers. They are computed, not run. */
 import type { Scenario } from '../../../core/public/scenario.ts';
+import { groupBy } from '../../../core/public/utilities.ts';
 import type { MeasuredPool } from './catch-up.ts';
 import { type ForwardedFlow, passOn } from './forwarding.ts';
 import { findQueueLimits, type QueueLimit } from './queue-limits.ts';
@@ -53,7 +54,18 @@ export function listMovedBacklogs({
       (queue, arrived) =>
         Math.min(arrived.get(queue) ?? 0, rates.has(queue) ? rates.get(queue)! * seconds : Infinity),
     );
-  return queues
+  // Services are fastest when they return, so a delay queue holds at most what they pass on within its first TTL.
+  const held = flows.flatMap(({ to, bodyBytes, delays }) =>
+    delays.map(({ queue, delayS }) => ({ queue, bodyBytes, count: countArrived(delayS).get(to.queue)! })),
+  );
+  const delayed = [...groupBy(held, ({ queue }) => queue)].flatMap(
+    ([queue, parts]): readonly MovedBacklog[] => {
+      const messages = Math.round(parts.reduce((sum, { count }) => sum + count, 0));
+      const bytes = messages * Math.max(...parts.map(({ bodyBytes }) => bodyBytes));
+      return messages === 0 ? [] : [{ queue, messages, bytes, exceeds: null }];
+    },
+  );
+  const waiting = queues
     .filter(({ inflow, outPerSecond }) => fed.has(inflow.queue) && outPerSecond > inflow.perSecond)
     .flatMap(({ inflow, outPerSecond }) => {
       const { queue, perSecond, bytesPerSecond } = inflow;
@@ -69,8 +81,8 @@ export function listMovedBacklogs({
       ]);
       const exceeds = limit !== undefined && limit.afterS < messages / outPerSecond ? limit.setting : null;
       return { queue, messages, bytes: Math.round(messages * bodyBytes), exceeds };
-    })
-    .toSorted((a, b) => b.bytes - a.bytes);
+    });
+  return [...waiting, ...delayed].toSorted((a, b) => b.bytes - a.bytes);
 }
 
 /** Services only slow down as their own backlogs end, so a queue grows and then shrinks. */

@@ -3,18 +3,24 @@ import { expect, test } from 'vitest';
 import { capacity, parseScenario, simulate } from '../../../../sim/app/api/index.ts';
 
 /** As written, the consumers are away for the first minute. */
-const buildChain = ({ van = 'processing_time: 100ms', output = 'routing_key: parcels', parcels = '' } = {}) =>
+const buildChain = ({
+  van = 'processing_time: 100ms',
+  output = 'routing_key: parcels',
+  parcels = '',
+  spare = '',
+} = {}) =>
   parseScenario(`name: depot
 rabbitmq: "4.2"
 nodes: [mq1]
 memory: 2GiB
 disk: 5GiB
-queues: [{ name: orders }, { name: boxes }, { name: parcels, ${parcels} }, { name: spare }]
+queues: [{ name: orders }, { name: boxes }, { name: parcels, ${parcels} }, { name: spare, ${spare} }, { name: letters }]
 workloads:
   - { name: shop, publish: { routing_key: orders, rate: 5/s, body: 1kB, stop: 150s, confirms: true } }
   - { name: picker, service: { queue: orders, start: 60s, prefetch: 10, processing_time: 50ms, publish: { routing_key: boxes } } }
   - { name: packer, service: { queue: boxes, prefetch: 10, processing_time: 10ms, publish: { ${output} } } }
-  - { name: van, consume: { queue: parcels, prefetch: 10, ${van} } }`);
+  - { name: van, consume: { queue: parcels, prefetch: 10, ${van} } }
+  - { name: bike, consume: { queue: letters, prefetch: 10, processing_time: 10ms } }`);
 
 const ask = (keys: Parameters<typeof buildChain>[0], drainWithin = '1h', consumersAway = '1m') =>
   capacity({ cluster: buildChain(keys), consumersAway, drainWithin }, { jobs: 1 });
@@ -22,7 +28,7 @@ const ask = (keys: Parameters<typeof buildChain>[0], drainWithin = '1h', consume
 test.each([
   {},
   { van: 'processing_time: 400ms, concurrency: 4' },
-  { van: 'processing_time: 200ms', output: 'routing_key: [parcels, spare]' },
+  { van: 'processing_time: 200ms', output: 'routing_key: [parcels, letters]' },
 ])('with %j, the last consumer catches up when it does in a plain run', async (keys) => {
   const { data, passed } = await ask(keys);
   const [last] = data.catch_up;
@@ -65,7 +71,28 @@ test('outputs that are larger than the disk are no all-clear', async () => {
   );
 });
 
-test.each(['spare', 'orders'])('outputs to "%s" cannot be followed, and a caveat says so', async (queue) => {
-  const { answer } = await ask({ output: `routing_key: ${queue}` });
+const delay = (limits: string, body = '1kB') => ({
+  output: `routing_key: spare, body: ${body}`,
+  spare: `arguments: { ${limits}, x-dead-letter-exchange: "", x-dead-letter-routing-key: parcels }`,
+});
+
+test.each([
+  ['x-message-ttl: 2000', '1s', 'Behind'],
+  ['x-message-ttl: 600000', '1s', 'Behind'],
+  ['x-message-ttl: 2000', '100ms', 'Survives'],
+])('behind a delay queue with %s, a consumer that takes %s gets "%s"', async (limits, time, verdict) => {
+  const { answer, data } = await ask({ ...delay(limits), van: `processing_time: ${time}` });
+  expect(answer.verdict).toBe(verdict);
+  expect(data.catch_up).toMatchObject([{ queues: ['parcels'], published_per_second: 5, backlog: 300 }]);
+});
+
+test('a delay queue that may overflow, or fill the disk, is no all-clear', async () => {
+  expect((await ask(delay('x-message-ttl: 2000, x-max-length: 20'))).answer.verdict).toBe('Not checked');
+  expect((await ask(delay('x-message-ttl: 3600000', '1MB'))).answer.verdict).toBe('Possible');
+});
+
+test.each(['spare', 'orders'])('outputs to "%s" cannot be followed, which is no all-clear', async (queue) => {
+  const { answer, passed } = await ask({ output: `routing_key: ${queue}` });
+  expect([answer.verdict, passed]).toEqual(['Not checked', false]);
   expect(answer.caveats).toContainEqual(expect.stringContaining('What services publish to'));
 });
