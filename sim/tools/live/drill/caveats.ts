@@ -18,7 +18,9 @@ export function listCaveats(
       : [`Inconclusive because the cluster itself did not recover: ${inconclusive}.`]),
     ...(work.hasUncheckedOutput
       ? [
-          'Publishing was not checked: the application published after the first test message, but not after the second.',
+          work.publishes
+            ? 'Publishing was only partly checked: the application used an exchange or routing key after the first test message, but not after the second. The loss of that output may go unnoticed.'
+            : 'Publishing was not checked: the application published after the first test message, but not after the second.',
         ]
       : []),
     ...listLibraryCaveats(library.name, failovers),

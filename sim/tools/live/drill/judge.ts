@@ -14,7 +14,7 @@ export interface ObservedWork {
   readonly publishes: boolean;
   /** The number of routes to which it publishes whenever it gets messages. They may differ between starts. */
   readonly outputRoutes: number;
-  /** True if it published for the first message of the drill, but not for the second. */
+  /** True if the second message of the drill did not cause output on every route that the first did. */
   readonly hasUncheckedOutput: boolean;
   /** The number of its MQTT clients that publish. Their IDs may differ from one start to the next. */
   readonly mqttPublishers: number;
@@ -207,11 +207,14 @@ export async function observeResponse(limitMs: number, judged: Judged): Promise<
   if (first === null) return null;
   const second = hasInlets && first.publishes ? await observeRound() : null;
   const publishes = work.publishes || second?.publishes === true;
+  const outputRoutes = first.routes.filter((route) => second?.routes.includes(route)).length;
+  // Whatever else it publishes, such as a status, would hide the loss of a route that does not recur.
+  const hasOneOffRoute = hasInlets && outputRoutes < first.routes.length;
   return {
     ...work,
     answerMs: first.answerMs,
     publishes,
-    outputRoutes: first.routes.filter((route) => second?.routes.includes(route)).length,
-    hasUncheckedOutput: first.publishes && !publishes,
+    outputRoutes,
+    hasUncheckedOutput: hasOneOffRoute || (first.publishes && !publishes),
   };
 }

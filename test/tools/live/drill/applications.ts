@@ -149,12 +149,14 @@ interface RelayOptions {
   /** It also publishes by itself, on its consuming channel. */
   readonly reportsStatus?: boolean;
   readonly isIdempotent?: boolean;
+  readonly variesKey?: boolean;
 }
 
 /** Acknowledges each order, and then publishes an invoice. */
 export async function relay({ url }: DrillBroker, options: RelayOptions): Promise<void> {
-  const { reopens, delayMs = 0, reportsStatus = false, isIdempotent = false } = options;
+  const { reopens, delayMs = 0, reportsStatus = false, isIdempotent = false, variesKey = false } = options;
   const seen = new Set<string>();
+  let invoices = 0;
   let output: Channel | undefined;
   for (;;) {
     const connection = await connect(url);
@@ -169,7 +171,9 @@ export async function relay({ url }: DrillBroker, options: RelayOptions): Promis
       seen.add(String(content));
       await sleep(delayMs);
       try {
-        output!.sendToQueue('invoices', content);
+        invoices += 1;
+        if (variesKey) output!.publish('amq.topic', `invoice.${invoices}`, content);
+        else output!.sendToQueue('invoices', content);
       } catch {
         if (reopens === 'after an error') output = await connection.createChannel().catch(() => output);
       }

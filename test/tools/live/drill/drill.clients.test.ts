@@ -83,6 +83,15 @@ test('a worker that ignores a repeated message is not blamed for it', async () =
   expect([verdict, caveats[0]]).toEqual(['back', expect.stringContaining('Publishing was not checked')]);
 });
 
+test.each([
+  [{ isIdempotent: true }, true],
+  [{ variesKey: true }, true],
+  [{}, false],
+])('a worker with a status and %j gets a caveat about its output: %s', async (options, isUnchecked) => {
+  const { caveats } = await drillRelay({ ...options, reportsStatus: true, reopens: 'never' });
+  expect(caveats.some((each) => each.startsWith('Publishing was only partly checked'))).toBe(isUnchecked);
+});
+
 test('an uncaught error ends the application of a drill, and not the test', async () => {
   const only = ['node-killed', 'channel-closed'] as const;
   const alone = await drill(listensToNoError, { only });
