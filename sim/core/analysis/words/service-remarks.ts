@@ -1,6 +1,6 @@
 /** What a row of the service graph says, in the terminal and on the page. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { isLongWait, type ServiceRow, type ServiceTree } from '../result/service-tree.ts';
+import { isLongWait, type ServiceRow, type ServiceTree, wasHit } from '../result/service-tree.ts';
 import {
   countDuplicates,
   findOutcomeMeasure,
@@ -134,7 +134,15 @@ export function listTreeFootnotes({
       text: joins.slice(0, JOINS_MAX).join('; ') + (joins.length > JOINS_MAX ? '; …' : ''),
       isAffected: false,
     },
-    { label: 'also affected:', text: joinNames(folded, FOLDED_NAMES_MAX), isAffected: true },
+    { label: 'also affected:', text: joinNames(folded.filter(wasHit), FOLDED_NAMES_MAX), isAffected: true },
+    {
+      label: 'slightly or possibly affected:',
+      text: joinNames(
+        folded.filter((node) => !wasHit(node)),
+        FOLDED_NAMES_MAX,
+      ),
+      isAffected: true,
+    },
     { label: 'not affected:', text: joinNames(unaffected, OTHER_NAMES_MAX), isAffected: false },
     { label: 'no messages:', text: joinNames(idle, OTHER_NAMES_MAX), isAffected: false },
   ];

@@ -11,7 +11,7 @@ test.each([
   [[PURGE_AUDIT, PURGE_POST], /^40 of 40 .* "audit" processed them\. 1 other service was hit\.$/],
   [
     ['{ at: 5.5s, crash: till, for: 6s }', PURGE_POST],
-    /^14 of 20 .* In all, 20 of 20 went unprocessed\. 3 other services were hit\.$/,
+    /^14 of 20 .* In all, "post" missed 20 of 20\. 3 other services were hit\.$/,
   ],
 ])('%j', (chaos, headline) => {
   const { answer } = run(`nodes: [oak]

@@ -4,7 +4,7 @@ import { countUnprocessed, listSubscribers, type ServiceGraph } from '../../resu
 import { isSubstantial } from '../../result/substantial.ts';
 import type { ImpactRow } from '../../verdict/impacts/impact-rows.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
-import { formatCounted, formatNumber, formatSubject } from '../../words/phrases.ts';
+import { formatCounted, formatNumber, formatSubject, quote } from '../../words/phrases.ts';
 
 /** A total that exceeds the headline's count by less than this share would only distract from it. */
 const FURTHER_SHARE_MIN = 0.1;
@@ -23,14 +23,17 @@ export function describeReach(
       groups.every(({ jobs, messages, consumers }) => jobs === messages && consumers.length > 0);
     return node && isComparable ? describeTotal({ node, count: count! }) : [];
   }
-  const named = row?.node.workloads ?? stall?.clients ?? [];
+  // The sentence of a stall with several clients need not name them all.
+  const named = row?.node.workloads ?? (stall?.clients.length === 1 ? stall.clients : []);
   const others = graph.nodes.filter(
     (node) => wasHit(node) && !node.workloads.some((name) => named.includes(name)),
   );
   const services = formatCounted(others.length, named.length > 0 ? 'other service' : 'service');
   return [
     ...(row && isShortfall ? describeTotal(row) : []),
-    ...(others.length > 0 ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit.`] : []),
+    ...(others.length > 0
+      ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit${named.length > 0 ? '' : ' in all'}.`]
+      : []),
   ];
 }
 
@@ -46,5 +49,9 @@ function describeTotal({ node, count }: Pick<ImpactRow, 'node' | 'count'>): read
   const total = countUnprocessed(node);
   if (!isSubstantial('refused', total - count) || total - count < count * FURTHER_SHARE_MIN) return [];
   const share = `${node.may_have_missed_more ? 'at least ' : ''}${formatNumber(total)} of ${formatNumber(node.due)}`;
-  return [`In all, ${share} ${node.kind === 'publisher' ? 'did not get through' : 'went unprocessed'}.`];
+  return [
+    node.kind === 'publisher'
+      ? `In all, ${share} did not get through.`
+      : `In all, ${quote(node.name)} missed ${share}.`,
+  ];
 }
