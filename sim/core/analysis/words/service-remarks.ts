@@ -25,7 +25,8 @@ export interface ServiceRemark {
 }
 
 const FOLDED_NAMES_MAX = 20;
-const OTHER_NAMES_MAX = 8;
+/** What fits on one line beside a label and the number of the rest. */
+const OTHER_CHARACTERS_MAX = 52;
 const JOINED_NAMES_MAX = 4;
 const JOINS_MAX = 3;
 
@@ -143,10 +144,16 @@ export function listTreeFootnotes({
       ),
       isAffected: true,
     },
-    { label: 'not affected:', text: joinNames(unaffected, OTHER_NAMES_MAX), isAffected: false },
-    { label: 'no messages:', text: joinNames(idle, OTHER_NAMES_MAX), isAffected: false },
+    { label: 'not affected:', text: joinFewNames(unaffected), isAffected: false },
+    { label: 'no messages:', text: joinFewNames(idle), isAffected: false },
   ];
   return footnotes.filter(({ text }) => text !== '');
+}
+
+function joinFewNames(nodes: readonly ServiceNode[]): string {
+  let characters = 0;
+  const fitting = nodes.filter(({ name }) => (characters += name.length + 2) <= OTHER_CHARACTERS_MAX + 2);
+  return joinNames(nodes, Math.max(1, fitting.length));
 }
 
 function joinNames(named: readonly { readonly name: string }[], most: number): string {

@@ -45,13 +45,13 @@ export function chooseLanes(all: LaneCandidates): LaneCandidates {
 export function chooseSystemLanes(all: LaneCandidates, { chain, damages = [] }: Answer): LaneCandidates {
   const explained = new Set([
     ...(chain?.links ?? []).flatMap(({ key, actor }) => (key ? actor : [])),
-    ...damages.flatMap(({ substantial, outcome, queues }) =>
-      substantial && outcome !== 'redelivered' ? queues : [],
+    // An entry for several queues names only that of its cause.
+    ...damages.flatMap(({ substantial, outcome, actor, queues }) =>
+      substantial && outcome !== 'redelivered' ? [actor, ...(queues.length === 1 ? queues : [])] : [],
     ),
   ]);
-  const leaders = all.leaders
-    .filter(({ subject }) => explained.has(subject))
-    .slice(0, SYSTEM_ROWS_MAX.leaders);
+  const byQueue = new Map(all.leaders.map((lane) => [lane.subject, lane]));
+  const leaders = [...explained].flatMap((name) => byQueue.get(name) ?? []).slice(0, SYSTEM_ROWS_MAX.leaders);
   const nodes = all.nodes.toSorted(
     (a, b) => Number(explained.has(b.subject)) - Number(explained.has(a.subject)),
   );
