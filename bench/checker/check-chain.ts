@@ -44,7 +44,10 @@ export function checkShare(answer: Answer, services?: ServiceGraph): readonly Vi
     effect?.column === 'lost'
       ? answer.columns?.find(({ column }) => column === 'lost')?.count
       : effect?.count;
-  const count = isSystem(services) && effect ? readHeadlineCount(answer) : whole;
+  const count =
+    isSystem(services) && effect
+      ? (readHeadlineCount(answer) ?? findRowCount(services, share?.of) ?? whole)
+      : whole;
   if (share === undefined || count === undefined || (share.of === count && share.messages <= count))
     return [];
   return [
@@ -56,6 +59,18 @@ export function checkShare(answer: Answer, services?: ServiceGraph): readonly Vi
 function readHeadlineCount({ statements }: Answer): number | undefined {
   const count = /([\d,]+) (?:of [\d,]+|poison) /.exec(statements?.[0]?.text ?? '')?.[1];
   return count === undefined ? undefined : Number(count.replaceAll(',', ''));
+}
+
+/** `count`, if a service has that much damage of one outcome or in one place. */
+function findRowCount({ nodes }: ServiceGraph, count: number | undefined): number | undefined {
+  return nodes
+    .flatMap(({ own }) =>
+      own.flatMap((damage) => [
+        damage.count,
+        sumCounts(own.filter(({ outcome }) => outcome === damage.outcome)),
+      ]),
+    )
+    .find((each) => each === count);
 }
 
 /** The causes of a service's damage add up to no more than its row of the tree has, and to no less if all are listed. */

@@ -163,17 +163,18 @@ function buildExplainedResult(
   const explained = explainRedeliveries(withColumns, damageFacts);
   const atEnd = listFinalConditions(result, facts);
   const damages = listDamages(explained, impacts, damageFacts, verdict.judgement.checked);
+  const delays = listDelays(explained, impacts, damageFacts, verdict.judgement.checked);
   const drawn = {
     ...explained,
     answer: {
       ...addFactors({ ...explained.answer, ...damages }, impacts, scenario, explainer.history),
-      ...listDelays(explained, impacts, damageFacts, verdict.judgement.checked),
+      ...delays,
       ...(atEnd.length > 0 && { at_end: atEnd }),
     },
     lanes: buildRunLanes(
       facts,
       metrics,
-      { ...result, answer: { ...explained.answer, ...damages } },
+      { ...result, answer: { ...explained.answer, ...damages, ...delays } },
       ledger.traffic,
     ),
   };

@@ -61,6 +61,8 @@ export interface Answer {
   readonly damages_omitted?: number;
   /** For one run: the causes of waits and lateness that the chain is not about. */
   readonly delays?: readonly DelayCause[];
+  /** With several subscribers: the further waits and late services, whose causes were not traced. */
+  readonly delays_omitted?: number;
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
   readonly hazard: string;
   /** The rule behind `why`, such as `PAR-26`; empty if none is known. */

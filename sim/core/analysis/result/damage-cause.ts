@@ -8,6 +8,8 @@ export type DamageOutcome = JobOutcome | 'unroutable' | 'interrupted' | 'redeliv
 export interface DamagedService {
   readonly name: string;
   readonly count: number;
+  /** Present if the records do not show how its damage divides among several causes. */
+  readonly is_estimate?: true;
   /** All its own damage with this outcome. */
   readonly of: number;
   /** Present if the chain of "Why" explains these messages. */
@@ -41,6 +43,8 @@ export interface DamageCause {
   readonly services?: readonly DamagedService[];
   /** With `services`: equal for entries whose causes differ only in their queue. */
   readonly cause_number?: number;
+  /** For redeliveries, with several subscribers: present if an expectation fails on them. */
+  readonly fails?: true;
   /** True if the outcome is substantial in this run. */
   readonly substantial: boolean;
   /**
@@ -58,6 +62,8 @@ export interface DelayCause {
   readonly clients: readonly string[];
   /** Present if the client did not recover although it had reconnected. */
   readonly reconnected?: true;
+  /** With several subscribers: present if it comes first because of a failed expectation. */
+  readonly fails?: true;
   /** The greatest lateness. */
   readonly seconds?: number;
   /** That of the last link behind it. `kind` and `text` are empty if no record shows a cause. */

@@ -1,10 +1,17 @@
 /** Damage by cause in words: the short entries below the chain of "Why", and the list of `--details`. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Answer } from '../result/answer.ts';
-import { type DamageCause, type DamageOutcome, type DelayCause, sumCounts } from '../result/damage-cause.ts';
+import {
+  type DamageCause,
+  type DamagedService,
+  type DamageOutcome,
+  type DelayCause,
+  sumCounts,
+} from '../result/damage-cause.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
 import {
+  capitalise,
   formatCounted,
   formatMoment,
   formatNounWithNames,
@@ -41,9 +48,12 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
   );
   const shown = chooseDelays(unstated, ENTRIES_MAX - main.length);
   const entries = [...main, ...shown.map(describeDelay)];
-  const hasRoom =
-    !isSystem || (entries.length < ENTRIES_MAX && isSubstantial('redelivered', sumCounts(harmless)));
-  const redeliveries = hasRoom ? describeRedeliveries(harmless, words) : [];
+  const isNeeded = !isSystem || harmless.some(({ fails }) => fails);
+  const ofHarmless = isSubstantial('redelivered', sumCounts(harmless), isNeeded)
+    ? describeRedeliveries(harmless, words)
+    : [];
+  const hasRoom = isNeeded || entries.length < ENTRIES_MAX;
+  const redeliveries = hasRoom ? ofHarmless : [];
   // An entry that refers to the chain has to follow it.
   const isOfChain = harmless.some(({ in_chain: inChain }) => inChain !== undefined);
   const referring = isSystem
@@ -53,16 +63,21 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
     main: isOfChain
       ? [...main.slice(0, referring), ...redeliveries, ...entries.slice(referring)]
       : [...entries, ...redeliveries],
-    rest: [...rest, ...unstated.filter((each) => !shown.includes(each)).map(describeDelay)],
+    rest: [
+      ...rest,
+      ...unstated.filter((each) => !shown.includes(each)).map(describeDelay),
+      ...(hasRoom ? [] : ofHarmless),
+    ],
   };
 }
 
-/** The greatest lateness, and a client that did not recover, get an entry even if there is no `room`. */
+/** Failed expectations, the first lateness and a client that did not recover get entries even if there is no `room`. */
 function chooseDelays(delays: readonly DelayCause[], room: number): readonly DelayCause[] {
-  const needed = ['not_recovered', 'late'].flatMap(
-    (each) => delays.find(({ outcome }) => outcome === each) ?? [],
-  );
-  return [...new Set([...needed, ...delays])].slice(0, Math.max(1, needed.length, room));
+  const needed = new Set([
+    ...['not_recovered', 'late'].flatMap((each) => delays.find(({ outcome }) => outcome === each) ?? []),
+    ...delays.filter(({ fails }) => fails).slice(0, ENTRIES_MAX),
+  ]);
+  return [...new Set([...needed, ...delays])].slice(0, Math.max(1, needed.size, room));
 }
 
 export function describeDelay(delay: DelayCause): string {
@@ -164,15 +179,22 @@ function formatDamage(damage: DamageCause, words: Vocabulary): string {
   const { outcome, services = [] } = damage;
   if (services.length === 0) return formatOutcome(damage, words);
   const named = services.slice(0, SERVICES_NAMED_MAX);
-  const alike = [...groupBy(named, ({ count, of }) => `${count} ${of}`).values()];
+  const alike = [...groupBy(named, (each) => `${formatShare(each)}${each.of}`).values()];
   const places = alike.map((own, nth) => {
-    const { count, of } = own[0]!;
+    const { of } = own[0]!;
     const total = nth === 0 ? formatOutcome({ outcome, count: of }, words) : formatNumber(of);
     const names = list(own.map(({ name }) => `"${name}"`));
-    return `${count < of ? `${formatNumber(count)} of the ` : ''}${total} at ${own.length > 1 ? 'each of ' : ''}${names}`;
+    return `${formatShare(own[0]!)}${total} at ${own.length > 1 ? 'each of ' : ''}${names}`;
   });
   const others = services.length - named.length;
-  return [...places, ...(others > 0 ? [`more at ${formatCounted(others, 'other service')}`] : [])].join(', ');
+  return capitalise(
+    [...places, ...(others > 0 ? [`more at ${formatCounted(others, 'other service')}`] : [])].join(', '),
+  );
+}
+
+function formatShare({ count, of, is_estimate: isEstimate }: DamagedService): string {
+  if (isEstimate) return 'some of the ';
+  return count < of ? `${formatNumber(count)} of the ` : '';
 }
 
 type DamageSize = Pick<

@@ -1,6 +1,8 @@
 /** Chooses the entries of "Why" for a system of services: the places where damage began, the worst first. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type DamageCause, type DamagedService, sumCounts } from '../result/damage-cause.ts';
+import type { JobOutcome } from '../result/job-outcomes.ts';
+import { findOutcomeMeasure } from '../result/services.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import { formatCounted } from './phrases.ts';
 
@@ -30,10 +32,10 @@ export function chooseDamagePlaces(damages: readonly DamageCause[]): {
     for (const { name } of services ?? []) named.add(name);
     return isNew;
   });
-  const failing = entries.filter(({ services }) => services?.some(({ fails }) => fails));
+  const isFailing = ({ services = [] }: DamageCause): boolean => services.some(({ fails }) => fails);
   const seconds = entries.filter(({ count }) => isSubstantial('dropped', count));
   const chosen = [
-    ...new Set([...failing.filter((each) => firsts.includes(each)), ...failing, ...firsts, ...seconds]),
+    ...new Set([...firsts.filter(isFailing), ...entries.filter(isFailing), ...firsts, ...seconds]),
   ].slice(0, PLACES_MAX);
   return {
     main: entries.filter((each) => chosen.includes(each)),
@@ -42,7 +44,8 @@ export function chooseDamagePlaces(damages: readonly DamageCause[]): {
 }
 
 function deservesCause({ of, fails }: DamagedService, { outcome }: DamageCause): boolean {
-  return isSubstantial(outcome === 'lost' || outcome === 'stuck' ? outcome : 'dropped', of, fails);
+  // Only the outcomes of jobs have services.
+  return isSubstantial(findOutcomeMeasure(outcome as JobOutcome), of, fails);
 }
 
 function joinPlaces(alike: readonly DamageCause[]): DamageCause {
@@ -54,13 +57,18 @@ function joinPlaces(alike: readonly DamageCause[]): DamageCause {
       ({ name }) => name,
     ).values(),
   ]
-    .map((own) => ({ ...own[0]!, count: sumCounts(own) }))
+    .map((own): DamagedService => ({
+      ...own[0]!,
+      count: sumCounts(own),
+      ...(own.some((each) => each.is_estimate) && { is_estimate: true }),
+    }))
     .toSorted((a, b) => Number(b.fails ?? false) - Number(a.fails ?? false) || b.count - a.count);
   const joined = { ...first, services, count: sumCounts(services) };
-  if (alike.length === 1) return joined;
+  const others = new Set(alike.flatMap(({ queues }) => queues)).size - new Set(first.queues).size;
+  if (others === 0) return joined;
   return {
     ...joined,
     settings: [],
-    text: `${first.text.slice(0, -1)} (likewise in ${formatCounted(alike.length - 1, 'other queue')}).`,
+    text: `${first.text.slice(0, -1)} (likewise in ${formatCounted(others, 'other queue')}).`,
   };
 }

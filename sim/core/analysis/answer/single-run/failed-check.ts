@@ -64,6 +64,12 @@ export function failsOn(
   );
 }
 
+/** Undefined unless the expectation is about one workload. */
+export function findCheckedWorkload({ service, path }: CheckedExpectation): string | undefined {
+  const at = path.indexOf('workloads');
+  return service?.workload ?? (at === -1 ? undefined : String(path[at + 1]));
+}
+
 export function failsOnLatency(checked: readonly CheckedExpectation[]): boolean {
   return checked.some(
     (check) => !check.held && listMetrics(check).some((name) => name.startsWith('end_to_end_latency')),

@@ -12,6 +12,7 @@ import {
 } from '../../result/damage-cause.ts';
 import { countJobOutcomes, refusalOutcomes } from '../../result/job-outcomes.ts';
 import type { RunResult } from '../../result/result.ts';
+import { isSystem } from '../../result/service-tree.ts';
 import type { ServiceNode } from '../../result/services.ts';
 import { type DamageMeasure, isSubstantial } from '../../result/substantial.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
@@ -25,7 +26,7 @@ import {
 import { loopsInQueue } from '../../why/chain/impact-tracer.ts';
 import { FEW_SHARE } from '../../words/brief.ts';
 import { formatWhy } from '../../words/why-lines.ts';
-import { failsOn } from './failed-check.ts';
+import { failsOn, findCheckedWorkload } from './failed-check.ts';
 import { addServices } from '../../why/chain/damaged-services.ts';
 import { narrowToRow } from './explained-row.ts';
 
@@ -92,9 +93,18 @@ export function listDamages(
   const substantial = new Set([...OUTCOMES].filter(isSubstantialOutcome));
   const faults = facts.explainer.listFaults();
   const failed = listFailedChecks(checked, result);
+  const failing = new Set(
+    parts.filter((part) => part.services?.some((service) => failsAt(service, part, failed))),
+  );
+  const failsOnRedeliveries = isSystem(result.services) && failsOn(checked, 'redelivered', []);
   const damages = [...OUTCOMES].flatMap((outcome) =>
     (byOutcome.get(outcome) ?? [])
-      .toSorted((a, b) => Number(isInherited(a)) - Number(isInherited(b)) || b.count - a.count)
+      .toSorted(
+        (a, b) =>
+          Number(failing.has(b)) - Number(failing.has(a)) ||
+          Number(isInherited(a)) - Number(isInherited(b)) ||
+          b.count - a.count,
+      )
       .slice(0, CAUSES_PER_OUTCOME_MAX)
       .map((part): DamageCause => {
         const {
@@ -115,6 +125,7 @@ export function listDamages(
           ...(part.services && { services: markServices(part, inChain === 'messages', lead, failed) }),
           substantial:
             substantial.has(outcome) || (part.redeliveries !== undefined && substantial.has('redelivered')),
+          ...(outcome === 'redelivered' && failsOnRedeliveries && { fails: true }),
           ...(inChain && { in_chain: inChain }),
           ...(step && { other_step: { time: step.time, text: step.text } }),
         };
@@ -144,29 +155,38 @@ function listFailedChecks(
   return checked
     .filter(({ held }) => !held)
     .map((check) => {
-      const at = check.path.indexOf('workloads');
-      return { check, node: at === -1 ? undefined : nodes.get(String(check.path[at + 1])) };
+      const workload = findCheckedWorkload(check);
+      return { check, node: workload === undefined ? undefined : nodes.get(workload) };
     });
 }
 
+function failsAt(
+  service: DamagedService,
+  { outcome, groups, redeliveries = 0 }: DamagePart,
+  failed: readonly FailedCheck[],
+): boolean {
+  const reaches = ({ name, inherited }: ServiceNode): boolean =>
+    name === service.name ||
+    inherited.some((each) => each.origin === service.name && each.outcome === outcome);
+  const own = failed.filter(({ node }) => node === undefined || reaches(node)).map(({ check }) => check);
+  return failsOn(own, toMeasure(outcome), groups) || (redeliveries > 0 && failsOn(own, 'redelivered', []));
+}
+
 function markServices(
-  { services = [], outcome, groups }: DamagePart,
+  part: DamagePart,
   isInChain: boolean,
   lead: FoundImpact | undefined,
   failed: readonly FailedCheck[],
 ): readonly DamagedService[] {
+  const { services = [], outcome } = part;
   // A caller and its server both count a failed call.
   const isOfCalls = outcome === 'timed out' || outcome === 'failed calls';
   return services.map((service) => {
     const isExplained = isInChain && (isOfCalls || (lead?.row?.node.name ?? service.name) === service.name);
-    const reaches = ({ name, inherited }: ServiceNode): boolean =>
-      name === service.name ||
-      inherited.some((each) => each.origin === service.name && each.outcome === outcome);
-    const own = failed.filter(({ node }) => node === undefined || reaches(node)).map(({ check }) => check);
     return {
       ...service,
       ...(isExplained && { in_chain: true }),
-      ...(failsOn(own, toMeasure(outcome), groups) && { fails: true }),
+      ...(failsAt(service, part, failed) && { fails: true }),
     };
   });
 }

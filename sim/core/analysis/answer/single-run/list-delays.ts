@@ -1,6 +1,8 @@
 /** The entries of `answer.delays`: the causes of waits and lateness that the chain is not about. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import { listClientNames } from '../../facts/messages/availability.ts';
+import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import type { Answer } from '../../result/answer.ts';
 import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
@@ -15,17 +17,19 @@ import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { traceImpact } from '../../why/chain/impact-tracer.ts';
 import { findDecidingLink, findStatedLink } from '../../why/chain/shorten.ts';
-import { findLatestSubscriber } from '../../why/chain/late-services.ts';
+import { createLatestLookup } from '../../why/chain/late-services.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { listShownSettings } from '../../words/why-lines.ts';
-import { failsOnLatency, failsOnWait } from './failed-check.ts';
+import { failsOnLatency, failsOnWait, findCheckedWorkload } from './failed-check.ts';
 
 /** Each needs a chain, and thousands of clients can wait. */
 const TRACED_MAX = 5;
+const TRACED_IN_SYSTEM_MAX = 20;
 
-type TracedDelay = Pick<DelayCause, 'outcome' | 'clients' | 'seconds' | 'reconnected'> & {
-  readonly chain: Chain | undefined;
+type Delay = Pick<DelayCause, 'outcome' | 'clients' | 'seconds' | 'reconnected'> & {
+  readonly hasFailed: boolean;
+  readonly trace: () => Chain | undefined;
 };
 
 export function listDelays(
@@ -33,13 +37,14 @@ export function listDelays(
   impacts: readonly FoundImpact[],
   facts: DamageFacts,
   checked: readonly CheckedExpectation[],
-): Pick<Answer, 'delays'> {
+): Pick<Answer, 'delays' | 'delays_omitted'> {
   const { explains = 0, chain } = result.answer;
   const lead = explains === null ? undefined : impacts[explains];
   const stalls = impacts.flatMap(({ stall, isImplied }) =>
     stall && stall !== lead?.stall && !isImplied && stall.clients.length > 0 ? stall : [],
   );
-  const endless = stalls.filter((stall) => outlastsClients(stall, stall.until === null));
+  const isEndless = (stall: FoundStall): boolean => outlastsClients(stall, stall.until === null);
+  const inSystem = isSystem(result.services);
   // The cause of a service's own damage is usually that of its wait too.
   const damaged = new Set(
     result.services?.nodes.flatMap((node) =>
@@ -48,31 +53,54 @@ export function listDelays(
         : [],
     ),
   );
+  const failedWaits = listFailedWorkloads(checked, failsOnWait);
   const needsCause = ({ clients }: FoundStall): boolean =>
-    failsOnWait(checked) || (isSystem(result.services) && !clients.some((name) => damaged.has(name)));
-  const ended = stalls.filter((stall) => !endless.includes(stall) && needsCause(stall));
-  const trace = (outcome: DelayCause['outcome'], own: readonly FoundStall[]): readonly TracedDelay[] =>
-    own.slice(0, TRACED_MAX).map((stall) => ({
+    failedWaits.size > 0 || (inSystem && !clients.some((name) => damaged.has(name)));
+  const ended = stalls.filter((stall) => !isEndless(stall) && needsCause(stall));
+  // A limit for the whole run fails on the worst wait, unless the chain has that.
+  const worst = failedWaits.has(undefined) && lead?.stall === undefined ? stalls[0] : undefined;
+  const toDelays = (outcome: DelayCause['outcome'], own: readonly FoundStall[]): readonly Delay[] =>
+    own.map((stall) => ({
       outcome,
       clients: stall.clients,
       ...(outcome === 'not_recovered' && hasReconnected(stall, facts) && { reconnected: true }),
-      chain: traceImpact(facts, { stall }).chain,
+      hasFailed: inSystem && (stall === worst || stall.clients.some((name) => failedWaits.has(name))),
+      trace: () => traceImpact(facts, { stall }).chain,
     }));
-  const stated = [
-    ...trace('not_recovered', endless),
-    ...traceLateness(result, lead, facts, failsOnLatency(checked)),
-    ...trace('waited', ended),
-  ].flatMap((delay) => stateDelay(delay, chain?.links.filter(({ key }) => key) ?? []));
-  const delays = [
-    ...groupBy(
-      stated,
-      ({ outcome, reconnected = false, text }) => `${outcome} ${reconnected} ${text}`,
-    ).values(),
-  ].map((alike) => ({
+  const byOutcome = [
+    toDelays('not_recovered', stalls.filter(isEndless)),
+    listLateness(result, lead, facts, listFailedWorkloads(checked, failsOnLatency)),
+    toDelays('waited', ended),
+  ];
+  const traced = byOutcome.flatMap((own) =>
+    own
+      .toSorted((a, b) => Number(b.hasFailed) - Number(a.hasFailed))
+      .slice(0, inSystem ? TRACED_IN_SYSTEM_MAX : TRACED_MAX),
+  );
+  const shown = chain?.links.filter(({ key }) => key) ?? [];
+  const delays = joinDelays(traced.flatMap((delay) => stateDelay(delay, shown)));
+  const omitted = inSystem ? byOutcome.flat().length - traced.length : 0;
+  return { ...(delays.length > 0 && { delays }), ...(omitted > 0 && { delays_omitted: omitted }) };
+}
+
+/** Undefined stands for an expectation that names no workload. */
+function listFailedWorkloads(
+  checked: readonly CheckedExpectation[],
+  fails: (checks: readonly CheckedExpectation[]) => boolean,
+): ReadonlySet<string | undefined> {
+  return new Set(checked.filter((check) => fails([check])).map(findCheckedWorkload));
+}
+
+function joinDelays(delays: readonly DelayCause[]): readonly DelayCause[] {
+  const byCause = groupBy(
+    delays,
+    ({ outcome, reconnected = false, text }) => `${outcome} ${reconnected} ${text}`,
+  );
+  return [...byCause.values()].map((alike) => ({
     ...alike[0]!,
     clients: [...new Set(alike.flatMap(({ clients }) => clients))],
+    ...(alike[0]!.outcome === 'late' && { seconds: Math.max(...alike.map(({ seconds = 0 }) => seconds)) }),
   }));
-  return delays.length === 0 ? {} : { delays };
 }
 
 /** True for a single client whose stall began just after it had replaced a lost connection. */
@@ -83,43 +111,64 @@ function hasReconnected({ clients, reason }: FoundStall, { explainer }: DamageFa
 }
 
 /** Only where it began: a message that is late for a service is late for all that follow it. */
-function traceLateness(
+function listLateness(
   { services }: RunResult,
   lead: FoundImpact | undefined,
-  { subscribers, busy, explainer }: DamageFacts,
-  hasFailed: boolean,
-): readonly TracedDelay[] {
+  facts: DamageFacts,
+  failed: ReadonlySet<string | undefined>,
+): readonly Delay[] {
   const nodes = new Map(services?.nodes.map((node) => [node.name, node]));
-  const isOwn = ({ lateness, wait, sources, workloads }: ServiceNode): boolean => {
-    if (lateness === null || !(lateness.substantial || hasFailed)) return false;
-    const accountsFor = (seconds = 0): boolean => seconds > lateness.seconds / 2;
-    const upstream = sources.flatMap(({ name }) => (workloads.includes(name) ? [] : (nodes.get(name) ?? [])));
-    if (upstream.some((each) => accountsFor(each.lateness?.seconds))) return false;
-    return (
-      hasFailed ||
-      ![wait, ...upstream.map((each) => each.wait)].some((each) => each && accountsFor(measureWait(each)))
-    );
-  };
-  return [...nodes.values()]
-    .filter(isOwn)
-    .toSorted((a, b) => b.lateness!.seconds - a.lateness!.seconds)
-    .slice(0, TRACED_MAX)
-    .flatMap((node): TracedDelay | [] => {
-      const { workloads, lateness } = node;
-      const latest = findLatestSubscriber(node, subscribers);
+  const late = [...nodes.values()]
+    .filter(({ lateness }) => lateness !== null && (lateness.substantial || failed.size > 0))
+    .toSorted((a, b) => b.lateness!.seconds - a.lateness!.seconds);
+  const listUpstream = ({ sources, workloads }: ServiceNode): readonly ServiceNode[] =>
+    sources.flatMap(({ name }) => (workloads.includes(name) ? [] : (nodes.get(name) ?? [])));
+  const accountsFor = ({ lateness }: ServiceNode, seconds = 0): boolean => seconds > lateness!.seconds / 2;
+  const listOrigins = (node: ServiceNode): readonly ServiceNode[] =>
+    listUpstream(node).filter(({ lateness }) => accountsFor(node, lateness?.seconds));
+  const followsWait = (node: ServiceNode): boolean =>
+    [node, ...listUpstream(node)].some(({ wait }) => accountsFor(node, measureWait(wait)));
+  const failing = new Set(late.filter(({ workloads }) => workloads.some((name) => failed.has(name))));
+  for (const node of failing) for (const origin of listOrigins(node)) failing.add(origin);
+  const findLatest = createLatestLookup(facts.subscribers);
+  const inSystem = isSystem(services);
+  return late
+    .filter((node) => listOrigins(node).length === 0 && (failed.size > 0 || !followsWait(node)))
+    .flatMap((node): Delay | [] => {
+      const latest = findLatest(node);
       if (latest === undefined || (lead && isBacklog(lead) && lead.queues.includes(latest.queue))) return [];
       return {
         outcome: 'late',
-        clients: workloads,
-        seconds: lateness!.seconds,
-        chain: explainer.explainLateness(latest, busy),
+        clients: listLateWorkloads(node, latest, facts),
+        seconds: node.lateness!.seconds,
+        hasFailed: inSystem && failing.has(node),
+        trace: () => facts.explainer.explainLateness(latest, facts.busy),
       };
     });
 }
 
+/** Competing workloads share one measurement of lateness. Their latencies can show that only some of them had it. */
+function listLateWorkloads(
+  { workloads, lateness }: ServiceNode,
+  { clients }: MeasuredSubscriber,
+  { byWorkload }: DamageFacts,
+): readonly string[] {
+  const consumers = [...new Set(clients.map(({ workload }) => workload))];
+  const late = consumers.filter((workload) =>
+    listClientNames(workload).some((client) => {
+      const latency = byWorkload.get(client)?.end_to_end_latency_max ?? 0;
+      return latency > lateness!.seconds / 2 || isSubstantial('outage', latency);
+    }),
+  );
+  const names = new Set(late.map(({ name }) => name));
+  const own = workloads.filter((name) => names.has(name));
+  return own.length === 0 ? workloads : own;
+}
+
 /** The end of the chain and the link that led to it, as far as "Why" has not `shown` them. */
-function stateDelay({ chain, ...delay }: TracedDelay, shown: readonly ChainLink[]): DelayCause | [] {
-  const links = chain?.links ?? [];
+function stateDelay({ trace, hasFailed, ...subject }: Delay, shown: readonly ChainLink[]): DelayCause | [] {
+  const delay = { ...subject, ...(hasFailed && { fails: true as const }) };
+  const links = trace()?.links ?? [];
   const last = findStatedLink(links);
   if (last === undefined)
     return delay.outcome === 'waited' ? [] : { ...delay, kind: '', text: '', settings: [] };

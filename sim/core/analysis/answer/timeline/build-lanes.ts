@@ -4,6 +4,7 @@ import type { RunFacts } from '../../facts/gather-facts.ts';
 import { chooseBinUs, type CountsOverTime, type Traffic } from '../../facts/messages/traffic.ts';
 import type { CountLane, RunLanes } from '../../result/lanes.ts';
 import type { RunResult } from '../../result/result.ts';
+import { isSubstantial } from '../../result/substantial.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import { listDamage } from './damage-lanes.ts';
 import { fitFaultLanes, listFaultLanes } from './fault-lanes.ts';
@@ -88,9 +89,15 @@ function layOut(
     .concat(traffic.flatMap(({ wait }) => wait ?? []))
     .reduce((last, { from, until }) => Math.max(last, until < result.duration ? until : from), 0);
   const lastCountUs = Math.max(...[...traffic, ...damage].map(({ series }) => series.lastUs));
+  // Lanes of deliveries end early if late messages wait in a prefetch buffer.
+  const isLateInBuffer =
+    result.answer.delays?.some(({ outcome }) => outcome === 'late') === true &&
+    result.services?.nodes.some(({ lateness }) =>
+      isSubstantial('outage', (lateness?.at ?? 0) - lastCountUs / SECOND_US),
+    ) === true;
   const lastUs = Math.max(
     lastCountUs,
-    isSystem(result.services) ? lastWorkUs : 0,
+    isSystem(result.services) || isLateInBuffer ? lastWorkUs : 0,
     Math.min(facts.durationUs, Math.round(lastChange * (1 + TAIL_SHARE) * SECOND_US)),
   );
   const untilUs = lastUs > 0 ? lastUs : facts.durationUs;

@@ -49,6 +49,8 @@ export interface MeasuredSubscriber {
   readonly queue: string;
   readonly isStream: boolean;
   readonly clients: readonly PossibleConsumer[];
+  /** Only one of its several clients gets messages at a time. */
+  readonly hasSingleActive: boolean;
   readonly lastStartUs: number;
   /** In order of time. */
   readonly waits: readonly MeasuredQueueWait[];
@@ -87,6 +89,7 @@ export function settleWaits(meter: WaitMeter, sources: WaitSources): readonly Me
     queue: log.queue.name,
     isStream: log.queue.isStream,
     clients: log.clients,
+    hasSingleActive: settlement.hasSingleActive(log),
     lastStartUs: log.lastStartUs,
     waits: settlement.listWaits(log),
     lateness: findLateness(log),
@@ -355,7 +358,7 @@ class WaitSettlement {
     return mergeWindows(spans);
   }
 
-  private hasSingleActive({ queue, clients, consumers }: SubscriberLog): boolean {
+  hasSingleActive({ queue, clients, consumers }: SubscriberLog): boolean {
     const { scenario } = this.sources;
     if (clients.length === 1 || scenario.topology === undefined) return false;
     this.settings ??= new ScenarioQueueSettings(scenario as Scenario);

@@ -400,8 +400,9 @@ export class Conditions {
           .some(({ untilUs }) => untilUs >= failure.untilUs),
     );
     const isSound = ({ name }: Workload): boolean => failures.every(({ workload }) => workload !== name);
-    const isExclusive =
-      new ScenarioQueueSettings(this.scenario).of(queue, 'single-active-consumer').length > 0;
+    const isExclusive = new ScenarioQueueSettings(this.scenario)
+      .of(queue, 'single-active-consumer')
+      .some(({ value }) => value === true);
     if (history.queue(queue).type === 'stream' || isExclusive || sharers.length < 2 || !sharers.some(isSound))
       return [];
     const names = sharers.map(({ name }) => name);

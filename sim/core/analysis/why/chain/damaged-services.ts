@@ -36,7 +36,12 @@ export function addServices(
       for (const [part, alike] of groupBy(shares, (share) => share.part)) {
         const count = sumCounts(alike);
         if (count > 0)
-          getOrInsert(services, part, () => []).push({ name: node.name, count, of: sumDamage(own) });
+          getOrInsert(services, part, () => []).push({
+            name: node.name,
+            count,
+            of: sumDamage(own),
+            ...(alike.some(({ isEstimate }) => isEstimate) && { is_estimate: true }),
+          });
       }
     }
   const unowned = new Set(
@@ -60,11 +65,14 @@ function canBelongTo({ publisher }: DamagePart, { workloads }: ServiceNode): boo
   return publisher === undefined || workloads.includes(publisher);
 }
 
+interface Share {
+  readonly part: DamagePart;
+  readonly count: number;
+  readonly isEstimate?: boolean;
+}
+
 /** The ledger knows a retried message by its last copy, so what its IDs do not settle is shared out by size. */
-function shareOut(
-  { work }: DamagedWork,
-  parts: readonly DamagePart[],
-): readonly { readonly part: DamagePart; readonly count: number }[] {
+function shareOut({ work }: DamagedWork, parts: readonly DamagePart[]): readonly Share[] {
   if (parts.length <= 1) return parts.map((part) => ({ part, count: work.count }));
   let open: readonly IdRange[] = (work.ranges ?? []).flatMap(({ client, from, to }) =>
     typeof client === 'string' ? [] : { publisher: client, from, to },
@@ -74,11 +82,17 @@ function shareOut(
   const shares = parts.map((part) => {
     const before = countDistinct(open);
     open = subtractRanges(open, part.ranges ?? []);
-    return { part, count: (before - countDistinct(open)) * copies };
+    return { part, count: (before - countDistinct(open)) * copies, isEstimate: false };
   });
   let rest = work.count - sumCounts(shares);
-  for (const share of shares.toSorted((a, b) => Number('ranges' in a.part) - Number('ranges' in b.part))) {
-    const more = Math.max(0, Math.min(rest, share.part.count * copies - share.count));
+  const measureRoom = ({ part, count }: Share): number => part.count * copies - count;
+  const takers = shares.filter((share) => measureRoom(share) > 0);
+  // There is no choice if only one cause can take the rest, or if it fills them all.
+  const isEstimate =
+    rest > 0 && takers.length > 1 && rest < takers.reduce((sum, share) => sum + measureRoom(share), 0);
+  for (const share of takers.toSorted((a, b) => Number('ranges' in a.part) - Number('ranges' in b.part))) {
+    const more = Math.max(0, Math.min(rest, measureRoom(share)));
+    share.isEstimate = isEstimate;
     share.count += more;
     rest -= more;
   }

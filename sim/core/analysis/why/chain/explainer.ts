@@ -271,18 +271,12 @@ export class Explainer {
     const { queue, clients, lateness: period } = subscriber;
     if (period === null) return NO_CHAIN;
     const workloads = [...new Set(clients.map(({ workload }) => workload))];
-    const singleActive = this.context.locate({
-      scope: 'queue',
-      subject: queue,
-      key: 'x-single-active-consumer',
-      value: '',
-    });
     const halfUs = measureSpansUs([period]) / 2;
     const wasBusy = measureSpansUs(busy.listIdleParts(clients, period)) < halfUs;
     const end =
       // Brief failures do not explain the backlog of consumers that kept working.
       explainFailingHandlers(this.history, workloads, period, wasBusy ? halfUs : 0) ??
-      explainUnevenLoad(this.history, subscriber, period, busy, singleActive.line !== null) ??
+      explainUnevenLoad(this.history, subscriber, period, busy) ??
       this.jobs.findDelay(
         workloads.map(({ name }) => name),
         queue,

@@ -1,4 +1,5 @@
 /** The causes of the lateness in the service graph. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import type { ServiceGraph, ServiceNode } from '../../result/services.ts';
@@ -6,20 +7,21 @@ import { isSubstantial } from '../../result/substantial.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import type { Explainer } from './explainer.ts';
 
-/** Each needs a chain, and thousands of subscribers can be late. */
-const WEIGHED_MAX = 20;
-
-/** A node has one measurement for each of its queues. */
-export function findLatestSubscriber(
-  { workloads }: ServiceNode,
+/** A node has one measurement for each of its queues. The lookup finds the one with the greatest lateness. */
+export function createLatestLookup(
   subscribers: readonly MeasuredSubscriber[],
-): MeasuredSubscriber | undefined {
-  return subscribers
-    .filter(
-      ({ lateness, clients }) =>
-        lateness && clients.some(({ workload }) => workloads.includes(workload.name)),
-    )
-    .toSorted((a, b) => compareByLength(a.lateness!, b.lateness!))[0];
+): (node: ServiceNode) => MeasuredSubscriber | undefined {
+  const byWorkload = groupBy(
+    subscribers
+      .filter(({ lateness }) => lateness !== null)
+      .flatMap((subscriber) => subscriber.clients.map(({ workload }) => ({ subscriber, workload }))),
+    ({ workload }) => workload.name,
+  );
+  return ({ workloads }) =>
+    workloads
+      .flatMap((name) => byWorkload.get(name) ?? [])
+      .map(({ subscriber }) => subscriber)
+      .toSorted((a, b) => compareByLength(a.lateness!, b.lateness!))[0];
 }
 
 /**
@@ -31,8 +33,9 @@ export function weighLatenessByCause(
   explainer: Explainer,
 ): ServiceGraph {
   if (explainer.history.steps.all.length === 0) return services;
+  const findLatest = createLatestLookup(subscribers);
   const isAvoidable = (node: ServiceNode): boolean => {
-    const latest = findLatestSubscriber(node, subscribers);
+    const latest = findLatest(node);
     return (
       latest !== undefined &&
       explainer
@@ -43,13 +46,7 @@ export function weighLatenessByCause(
   const open = services.nodes.filter(
     ({ lateness }) => lateness?.substantial === false && isSubstantial('outage', lateness.seconds),
   );
-  const late = new Set(
-    open
-      .toSorted((a, b) => b.lateness!.seconds - a.lateness!.seconds)
-      .slice(0, WEIGHED_MAX)
-      .filter(isAvoidable)
-      .map(({ name }) => name),
-  );
+  const late = new Set(open.filter(isAvoidable).map(({ name }) => name));
   for (const { name, sources } of open) if (sources.some((source) => late.has(source.name))) late.add(name);
   const nodes = services.nodes.map((node) =>
     late.has(node.name) ? { ...node, lateness: { ...node.lateness!, substantial: true } } : node,

@@ -43,10 +43,9 @@ export function explainFailingHandlers(
 /** Null unless some competing consumers were busy for most of the period, while others were connected and idle. */
 export function explainUnevenLoad(
   { waits }: History,
-  { queue, clients }: MeasuredSubscriber,
+  { queue, clients, hasSingleActive }: MeasuredSubscriber,
   period: Span,
   busy: Pick<BusyPeriods, 'listIdleParts'>,
-  hasSingleActive: boolean,
 ): Explanation | null {
   const isMost = (spans: readonly Span[]): boolean => measureSpansUs(spans) > measureSpansUs([period]) / 2;
   const present = clients.filter(({ workload: { startUs, stopUs } }) =>

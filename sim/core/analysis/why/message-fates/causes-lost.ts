@@ -128,7 +128,7 @@ export class LossCauses {
     return copies.find(({ account }) => account.queue.name === target);
   }
 
-  /** A refusal says nothing about other queues, unless they are of its type and on its nodes, and so failed with it. */
+  /** A refusal says nothing about a queue of another type, or about a classic queue with another leader. */
   private wasRefusedElsewhere(copy: RangeCopies, range: MessageRange): boolean {
     const refused = this.findRefusedCopy(range) ?? copy;
     const [own, other] = [copy, refused].map(({ account }) => this.history.queue(account.queue.name));

@@ -68,7 +68,12 @@ export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting
 
 /** Each outcome by cause, and then what changed no outcome: waits, and the order of messages. */
 function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
-  const { damages = [], delays = [], damages_omitted: omitted = 0 } = result.answer;
+  const {
+    damages = [],
+    delays = [],
+    damages_omitted: omitted = 0,
+    delays_omitted: untraced = 0,
+  } = result.answer;
   const ofOutcomes = damages.map((damage) => {
     const codes = [damage.hazard, damage.rule].filter((code) => code !== '' && code !== 'unexplained');
     const text = toExcerpt(describeDamage(damage, findPublisherWords(result)), SENTENCE_CHARACTERS_MAX);
@@ -81,6 +86,7 @@ function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
     'Causes',
     bullets([...ofOutcomes, ...delays.filter(({ outcome }) => outcome === 'late').map(describeDelay)]),
     countRest(omitted, '(see export --format messages)'),
+    countRest(untraced, '(delays whose causes were not traced)'),
     listFirst(
       others.map(({ sentence }) => sentence),
       CAUSES_MAX,

@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { checkPlaces, checkShare } from '../../../../../bench/checker/check-chain.ts';
 import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
+import type { DamageCause } from '../../../../../sim/core/analysis/result/damage-cause.ts';
 import { listDamageEntries } from '../../../../../sim/core/analysis/words/damage-lines.ts';
 import { findPublisherWords } from '../../../../../sim/core/analysis/words/vocabulary.ts';
 
@@ -172,3 +174,138 @@ chaos: [{ at: 2s, dependency_down: biller, for: 30s }]`);
   expect(answer.chain!.links[0]!.fault).toMatchObject({ time: 2 });
   expect(answer.why).toContain('retry');
 });
+
+/** A fan-out of 20 messages to the consumers c0, c1 and so on. */
+function writeFanOut(size: number, queue: (nth: number) => string, consume: (nth: number) => string): string {
+  const repeat = (write: (nth: number) => string) =>
+    Array.from({ length: size }, (_, nth) => write(nth)).join(', ');
+  return `nodes: [elm, oak]
+queues: [${repeat((nth) => `{ name: q${nth}, declare_on: elm, arguments: { ${queue(nth)} } }`)}]
+bindings: [${repeat((nth) => `{ source: amq.fanout, destination: q${nth} }`)}]
+workloads: [{ name: till, publish: { exchange: amq.fanout, via: elm, messages: 20, start: 2s, confirms: true } },
+  ${repeat((nth) => `{ name: c${nth}, consume: { queue: q${nth}, via: oak, prefetch: 1, ${consume(nth)} } }`)}]`;
+}
+
+describe('with many services', () => {
+  test('all that a fault made late count as late, and those without a cause are counted', () => {
+    const { answer, services } = run(`${writeFanOut(
+      23,
+      () => '',
+      () => '',
+    )}
+chaos: [{ at: 1s, delay: { between: [elm, oak], latency: 400ms }, for: 35s }]`);
+    expect(services!.nodes.filter(({ lateness }) => lateness?.substantial)).toHaveLength(23);
+    expect(answer.delays!.flatMap(({ clients }) => clients)).toHaveLength(20);
+    expect(answer.delays_omitted).toBe(3);
+  });
+
+  test('the least lateness comes first if an expectation fails on it', () => {
+    const { entries } = run(`${writeFanOut(
+      23,
+      () => '',
+      (nth) => `processing_time: ${200 + nth * 10}ms`,
+    )}
+expect: { workloads: { c0: { end_to_end_latency_max: "<= 1" } } }`);
+    expect(entries[0]).toMatch(/^Messages for consumer "c0"/);
+  });
+
+  test('the least damage comes first if an expectation fails on it', () => {
+    const { answer } = run(`${writeFanOut(
+      2,
+      (nth) => `x-max-length: ${1 + nth * 17}`,
+      () => 'start: 3s',
+    )}
+expect: { workloads: { c1: { unprocessed: 0 } } }`);
+    expect(answer.damages![0]!.services).toMatchObject([{ name: 'c1', count: 2, fails: true }]);
+  });
+});
+
+describe('the entries of a system', () => {
+  const result = run(
+    writeFanOut(
+      2,
+      () => 'x-max-length: 1',
+      () => 'start: 3s',
+    ),
+  );
+  const list = (fields: Pick<Answer, 'damages' | 'delays'>) =>
+    listDamageEntries({ ...result.answer, ...fields }, findPublisherWords(result));
+  const cause = {
+    kind: '',
+    actor: '',
+    text: 'Cause.',
+    settings: [],
+    hazard: '',
+    rule: '',
+    queues: [],
+    substantial: true,
+  };
+  const createDamage = (name: string, count = 9): DamageCause => ({
+    ...cause,
+    outcome: 'lost',
+    count,
+    services: [{ name, count, of: count }],
+  });
+  const full = ['a', 'b', 'c'].map((name) => createDamage(name));
+
+  test('redeliveries without room are among the rest, unless an expectation fails on them', () => {
+    const damage: DamageCause = { ...cause, outcome: 'redelivered', count: 5 };
+    expect(list({ damages: [...full, damage] }).rest).toEqual(['5 redelivered: Cause.']);
+    expect(list({ damages: [...full, { ...damage, count: 1, fails: true }] }).main).toContain(
+      '1 redelivered: Cause.',
+    );
+  });
+
+  test('lateness does not displace a wait that fails an expectation', () => {
+    const { main } = list({
+      damages: full,
+      delays: [
+        { ...cause, outcome: 'late', clients: ['d'], seconds: 20 },
+        { ...cause, outcome: 'waited', clients: ['e'], fails: true },
+      ],
+    });
+    expect(main).toContain('Client "e" waited: Cause.');
+  });
+
+  test('an estimated share has no number', () => {
+    const services = [{ name: 'a', count: 4, of: 9, is_estimate: true }] as const;
+    expect(list({ damages: [{ ...createDamage('a'), services }] }).main).toEqual([
+      'Some of the 9 lost at "a": Cause.',
+    ]);
+  });
+
+  test('one circling message gets its cause', () => {
+    expect(list({ damages: [{ ...createDamage('a', 1), outcome: 'circling' }] }).main).toEqual([
+      '1 retrying at "a": Cause.',
+    ]);
+  });
+
+  test('a shared cause counts each other queue once', () => {
+    const damages = full.map((each, nth) => ({ ...each, cause_number: 1, queues: [nth === 0 ? 'x' : 'y'] }));
+    expect(list({ damages }).main).toEqual([expect.stringContaining('(likewise in 1 other queue)')]);
+  });
+
+  test('the checker finds a false share without the headline', () => {
+    const { answer, services } = result;
+    const chain = { ...answer.chain!, share: { ...answer.chain!.share!, messages: 7, of: 7 } };
+    expect(checkShare({ ...answer, statements: [], chain }, services)).toHaveLength(1);
+  });
+});
+
+test.each([
+  [false, 'found_uneven_load'],
+  [true, 'found_single_active'],
+])(
+  'only the consumer that holds the backlog is late, with x-single-active-consumer: %s',
+  (isSingle, kind) => {
+    const { answer, lanes } = run(`nodes: [elm]
+queues: [{ name: bills, arguments: { x-single-active-consumer: ${isSingle} } }]
+workloads:
+  - { name: till, publish: { routing_key: bills, messages: 10, start: 2s, confirms: true } }
+  - { name: slow, consume: { queue: bills, prefetch: 10, processing_time: 4s } }
+  - { name: fast, consume: { queue: bills, prefetch: 10, processing_time: 10ms, start: 1s } }
+expect: { availability: { end_to_end_latency_max: "<= 5" } }`);
+    expect(answer.delays).toMatchObject([{ clients: ['slow'], kind }]);
+    expect(lanes!.until).toBeGreaterThan(answer.delays![0]!.seconds!);
+  },
+);

@@ -92,7 +92,7 @@ export class Connection
   expected: ClientMethod['type'] = 'protocol-header';
   protected readonly byNumber: (Channel | undefined)[] = [];
   private readonly channels = new Set<Channel>();
-  /** The last channel that ended without credit, and so left publishes unread. */
+  /** The last channel that ended without credit, and so left publishes unread. They precede the next `channel.open`. */
   private endedSlowChannel: Channel | undefined;
   readonly gate = new ReadThrottle(this);
   /** True for a link of this node that connects without a socket. */
@@ -312,6 +312,7 @@ export class Connection
       const channel = new Channel(this.node, this, number);
       this.channels.add(channel);
       this.byNumber[number] = channel;
+      this.endedSlowChannel = undefined;
       this.monitor(channel.pid);
       channel.deliver(method);
     });
