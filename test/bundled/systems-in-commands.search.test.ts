@@ -4,7 +4,12 @@ import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { commands, loadScenario, parseScenario, simulate } from '../../sim/app/api/index.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { isServiceDamage, type ServiceNode } from '../../sim/core/analysis/result/services.ts';
+import {
+  countDuplicates,
+  isServiceDamage,
+  listSubscribers,
+  type ServiceNode,
+} from '../../sim/core/analysis/result/services.ts';
 import { separateOwnFaults } from '../../sim/core/features/find/own-faults.ts';
 import { explore } from '../../sim/core/features/find/search.ts';
 import { observe } from '../../sim/tools/review/alerts/observed-run.ts';
@@ -13,6 +18,9 @@ import { rehearse } from '../tools/review/upgrade/every-kind.ts';
 
 const FOLDER = path.join(import.meta.dirname, '../../scenarios/systems');
 const IN_PROCESS = { jobs: 1 };
+
+/** Its only publisher feeds a stream, so no queue backs up. */
+const WITHOUT_BACKLOG = 'rolling-restart-rides.yaml';
 
 const listQueues = ({ sources }: ServiceNode): readonly string[] => sources.flatMap(({ queues }) => queues);
 
@@ -70,8 +78,43 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
       .flatMap(({ sources }) => sources)
       .flatMap((source) => (services.has(source.name) && !source.is_diverted ? source.queues : []));
     const missed = fed.filter((queue) => !followed.includes(queue) && !untimed.includes(queue));
-    expect(missed).toEqual(data.answer.verdict === 'Not checked' ? fed : []);
+    expect(fed).not.toEqual([]);
+    expect(data.answer.verdict === 'Not checked').toBe(name === WITHOUT_BACKLOG);
+    expect(missed).toEqual(name === WITHOUT_BACKLOG ? fed : []);
     expect(data.catch_up.filter(({ seconds }) => seconds === null)).toEqual([]);
+  });
+
+  test('`compare` prefers the system without its faults', async () => {
+    const { comparisons } = await commands.compare({ a: file, b: file, setB: { chaos: [] } }, IN_PROCESS);
+    const { better, answer } = comparisons[0]!;
+    expect([better, answer!.verdict], answer!.what_happened).toEqual(['b', 'B is better']);
+    expect(JSON.stringify(answer)).not.toContain('less work');
+  });
+
+  test('`export` has the work that each subscriber processed, and repeated', async () => {
+    const { files } = await commands.export({ scenario, format: 'messages' }, IN_PROCESS);
+    const [header, ...lines] = files[0]!.text
+      .trimEnd()
+      .split('\n')
+      .map((line) => line.split(','));
+    const rows = lines.map((cells) =>
+      Object.fromEntries(header!.map((column, nth) => [column, cells[nth]!])),
+    );
+    const subscribers = listSubscribers(result.services!);
+    const exported = subscribers.map((node) => {
+      // Each repeated output of a service has its own row, so inherited duplicates only show in the root.
+      const completions = rows
+        .filter((row) => row['consumers'] === node.name)
+        .flatMap((row) => Array.from({ length: Number(row['processed']) }, () => row['root']));
+      const repeated = completions.filter((root, nth) => completions.indexOf(root) < nth);
+      return [node.name, new Set(completions).size, new Set(repeated).size];
+    });
+    expect(exported).toEqual(subscribers.map((node) => [node.name, node.processed, countDuplicates(node)]));
+    const gone = rows
+      .filter((row) => ['lost', 'dropped'].includes(row['outcome']!))
+      .map((row) => row['queue']!);
+    expect(gone).toEqual(expect.arrayContaining([...losing]));
+    expect(gone.filter((queue) => spared.includes(queue))).toEqual([]);
   });
 
   test('`upgrade` reports the damage that a run of its saved rehearsal has', () => {
