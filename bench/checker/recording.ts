@@ -102,6 +102,8 @@ export class RunRecording {
   readonly messages: TrackedMessage[] = [];
   readonly copies: TrackedCopy[] = [];
   readonly deliveries: TrackedDelivery[] = [];
+  /** When the messages were due that their publishers never sent. */
+  readonly unsentDueUs: number[] = [];
   readonly attempts = createAttempts();
   /** The workload of each client, with the client's number filled in. */
   readonly clients: ReadonlyMap<string, Workload>;
@@ -170,6 +172,9 @@ export class RunRecording {
     listenToPublishes(journal, getMessage);
     listenToReplicas(journal, getCopy);
     listenToConsumers(journal, getCopy);
+    journal.on(records.publishSkipped, ({ timeUs, durationUs }) =>
+      this.unsentDueUs.push(timeUs - durationUs),
+    );
     const frequent = new Set<unknown>([
       ...Object.values(records),
       ...Object.values(bulk),

@@ -12,7 +12,7 @@ const LATENCY_US = 100_000;
 export const checkDrawnWaits: AnswerLaw = (trial) =>
   chartStalls(trial.report).length === 0 ? null : [...checkIdleTimes(trial), ...checkKinds(trial)];
 
-/** A consumer that gets successive messages on schedule has not waited between them, unless an older one is late. */
+/** A consumer that gets successive messages on schedule has not waited between them, unless another is late or unsent. */
 function* checkIdleTimes({ report, recording }: AnswerTrial): Generator<Violation> {
   for (const { name, waits } of report.clientLanes) {
     const prompt = recording.deliveries.filter(
@@ -28,7 +28,12 @@ function* checkIdleTimes({ report, recording }: AnswerTrial): Generator<Violatio
         ({ timeUs, copy }) =>
           timeUs > toUs && copy.message.publishedUs < fromUs && copy.deliveries[0]!.timeUs === timeUs,
       );
-      return !isOverdue && toUs - fromUs < SECOND_US / (spec.ratePerSecond ?? Infinity) + LATENCY_US;
+      const hasUnsent = recording.unsentDueUs.some(
+        (dueUs) => dueUs > fromUs - LATENCY_US && dueUs < toUs - LATENCY_US,
+      );
+      return (
+        !isOverdue && !hasUnsent && toUs - fromUs < SECOND_US / (spec.ratePerSecond ?? Infinity) + LATENCY_US
+      );
     });
     if (idle !== undefined)
       yield {

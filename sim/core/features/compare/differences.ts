@@ -66,6 +66,7 @@ const noMetrics = new Set([
   'timeline',
   'series',
   'lanes',
+  'services',
   'work',
   'causes',
   'rules',

@@ -38,10 +38,7 @@ const cases: readonly Case[] = [
     harm: 'a memory alarm is to blame for blocked publishes, not a partition at the same time',
     version: '3.10',
     type: 'quorum',
-    steps: [
-      'at: 20s, partition: [[rabbit3], [rabbit1, rabbit2]], for: 20s',
-      'at: 20s, fill_memory: rabbit3, for: 20s',
-    ],
+    steps: ['at: 20s, partition: [[rabbit3], [rabbit1, rabbit2]], for: 20s', 'at: 20s, fill_memory: rabbit3'],
     guilty: 1,
     cause: { hazard: 'HAZ-55', rule: 'BRK-45' },
   },
