@@ -1,14 +1,18 @@
 /**
  * `npm run bench -- outages SECONDS [PATTERN]` runs the experiments whose outage is known, with faults of that length.
- * It exits with 1 if any result is wrong. PATTERN selects them by name.
+ * It exits with 1 if any result is wrong. PATTERN selects them by name, and must match one.
  */
-import process, { argv, stdout } from 'node:process';
+import process, { argv, stderr, stdout } from 'node:process';
 import { checkOutage, listOutageExperiments } from './experiments.ts';
 
 const [seconds = '30', pattern = ''] = argv.slice(2);
 const experiments = listOutageExperiments(Number(seconds)).filter(({ name }) =>
   new RegExp(pattern).test(name),
 );
+if (experiments.length === 0) {
+  stderr.write(`No experiment matches "${pattern}".\n`);
+  process.exit(2);
+}
 let wrong = 0;
 for (const experiment of experiments) {
   const problem = checkOutage(experiment);

@@ -109,5 +109,5 @@ function listUsualFigures(report: RunReport): readonly KeyFigure[] {
 function describeOutage({ duration }: RunResult, { outage }: KeyMetrics): string {
   if (outage.end === 'never') return `from ${formatMoment(duration - outage.seconds)} to the end of the run`;
   if (!isNoticeable(outage)) return '';
-  return outage.end === 'cut_short' ? 'the client stopped while it waited' : 'the longest wait';
+  return outage.end === 'cut_short' ? 'a wait had not ended' : 'the longest wait';
 }

@@ -125,15 +125,18 @@ export class Journal {
     type: RecordType<Heard, Written>,
     fields: NoInfer<Written> & Readonly<Record<string, number | string | RecordedMessage>>,
   ): void {
-    const slots = type.keys.flatMap((key) => {
+    const slots: number[] = [];
+    for (const key of type.keys) {
       const value: number | string | RecordedMessage | undefined = fields[key];
-      if (typeof value === 'string')
-        return (
-          this.ids.get(value) ?? getOrInsert(this.announcedIds, value, () => -this.announcedTexts.push(value))
-        );
-      return typeof value === 'object' ? [value.publisher, value.sequence] : [value ?? 0];
-    });
+      if (typeof value === 'string') slots.push(this.internAnnounced(value));
+      else if (typeof value === 'object') slots.push(value.publisher, value.sequence);
+      else slots.push(value ?? 0);
+    }
     this.announceSlots(type, ...slots);
+  }
+
+  private internAnnounced(text: string): number {
+    return this.ids.get(text) ?? getOrInsert(this.announcedIds, text, () => -this.announcedTexts.push(text));
   }
 
   /** Only `world/records/message-path.ts` calls this from outside, for speed. */

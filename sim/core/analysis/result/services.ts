@@ -76,6 +76,8 @@ export interface ServiceNode {
   readonly inherited: readonly InheritedDamage[];
   /** Its longest wait. `instances` is how many of them waited, if only some did. */
   readonly wait: (Omit<LaneWait, 'queue'> & { readonly instances?: number }) | null;
+  /** Present if a subscriber's `wait` has ended, but a shorter one was cut short. */
+  readonly unfinished_wait?: Omit<LaneWait, 'queue'>;
   /** The longest time from when a message was first due until the attempt that succeeded, which began `at` this time. */
   readonly lateness: { readonly seconds: number; readonly at: number; readonly substantial: boolean } | null;
   /** Present if the run cannot show all that was due to it, so that its shortfall is a lower bound. */

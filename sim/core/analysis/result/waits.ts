@@ -46,9 +46,9 @@ export function measureOutage(result: WaitedResult & Pick<RunResult, 'duration'>
     ...stalls.flatMap((stall) => stall.waited_until_stop ?? []),
     ...queueWaits.filter((wait) => wait.cut_short).map(measureWait),
   );
-  return Math.round((seconds - cutShort) * SECOND_US) <= 0
-    ? { seconds: cutShort, end: 'cut_short' }
-    : { seconds, end: 'recovered' };
+  if (Math.round((seconds - cutShort) * SECOND_US) <= 0) return { seconds: cutShort, end: 'cut_short' };
+  // A subscriber's shorter wait might have become the longest.
+  return { seconds, end: queueWaits.some((wait) => wait.cut_short) ? 'cut_short' : 'recovered' };
 }
 
 /** The length of the outage in seconds, apart from stalls that last to the end of the run. */

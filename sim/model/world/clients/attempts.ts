@@ -89,7 +89,8 @@ export class HandlerAttempts implements HandlingContext {
 
   private begin(job: Job): void {
     // A retry in process starts nothing, unless the dependency that it waited for is back.
-    if (job.startedUs === -1 || (job.outage !== 0 && this.outage === 0)) this.occupancy.start(job);
+    const hasWaited = job.outage !== 0 || this.occupancy.resumeWait(job);
+    if (hasWaited ? this.outage === 0 : job.startedUs === -1) this.occupancy.start(job);
     job.startedUs = this.owner.simulation.nowUs;
     job.isRepeat ||=
       !remembersOnArrival(this.spec) && job.failedRecord === 0 && this.deduplicator.isRepeat(job);
@@ -303,6 +304,7 @@ export class HandlerAttempts implements HandlingContext {
     this.owner.simulation.cancel(timer);
     this.occupancy.interrupt(jobs[0]!.lane);
     for (const job of jobs) this.occupancy.stop(job);
+    if (isResting) for (const job of jobs) this.occupancy.suspendWait(job);
     if (this.owner.isLive() && !isResting)
       for (const job of jobs)
         this.owner.simulation.journal.record(handlerInterrupted, { ...this.settler.identify(job), because });

@@ -12,6 +12,8 @@ const STEP_US = 100_000;
 const ROUND_TRIP_MAX_US = SECOND_US;
 
 export class HandlerOccupancy {
+  /** The messages whose handlers were interrupted while they waited for a failed dependency. */
+  private suspended: Set<string> | undefined;
   /** The number of handlers that a lane can keep at work with the messages of one queue. */
   private readonly capacity: number;
   private untilUs = -1;
@@ -42,6 +44,16 @@ export class HandlerOccupancy {
   stop({ message, queueId: queue }: Job): void {
     const { simulation, nameId: client } = this.owner;
     simulation.journal.announce(workStopped, { client, message, queue });
+  }
+
+  /** Call when a handler is interrupted between two retries in process. */
+  suspendWait(job: Job): void {
+    if (job.outage !== 0) (this.suspended ??= new Set()).add(identifyCopy(job));
+  }
+
+  /** True once for the redelivery of such a message, which only continues its wait. */
+  resumeWait(job: Job): boolean {
+    return job.redelivered && this.suspended?.delete(identifyCopy(job)) === true;
   }
 
   /** Call when handlers end or freeze before their time. */
@@ -77,4 +89,8 @@ export class HandlerOccupancy {
     });
     this.announcedUs = untilUs;
   }
+}
+
+function identifyCopy({ message, queueId }: Job): string {
+  return `${queueId} ${message.publisher} ${message.sequence}`;
 }

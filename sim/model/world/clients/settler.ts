@@ -11,7 +11,6 @@ import {
   redeliveryIgnored,
   failureHandled,
   type FailureOutcome,
-  outputDelayed,
   outputUnsent,
   settledUnprocessed,
   type UnprocessedReason,
@@ -25,6 +24,7 @@ import type { Publication, Settlement } from './handler.ts';
 import type { Job, Lane } from './lane.ts';
 import type { OutboxContext, PublishOutcome } from './outbox.ts';
 import type { ConsumeOptions } from './workload-options.ts';
+import { outputDelayed } from '../records/announcements.ts';
 import { DueTime } from '../records/due-time.ts';
 import { SECOND_US } from '../../time.ts';
 

@@ -1,4 +1,5 @@
 /** What `Journal.announce` passes to listeners. All of it follows from the records, so the hash need not cover it. */
+import type { ClientName } from './names.ts';
 import { record, takes } from './record.ts';
 
 /** Follows the `queue_promoted` record of an election. The `term` of a stream is its epoch. */
@@ -56,3 +57,11 @@ export const workStopped = record('work_stopped', 'client message queue');
 export const workLate = record('work_late', 'client message queue elapsed latency');
 /** A client that polls will not ask for a message for `duration`. */
 export const pollPlanned = record('poll_planned', 'client duration');
+/** A binding to the queue was added. */
+export const queueBound = record('queue_bound', 'queue');
+/** An output for `queue`'s message has waited a second or more for its confirm, or for a commit. */
+export const outputDelayed = record(
+  'output_delayed',
+  'workload queue duration',
+  takes<{ workload: ClientName }>(),
+);

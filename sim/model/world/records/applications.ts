@@ -50,12 +50,6 @@ export const handlerInterrupted = record('handler_interrupted', 'workload messag
  * commit or a declaration, and `because` is why its channel was lost.
  */
 export const outputUnsent = record('output_unsent', 'workload message queue duration because');
-/** Announced when an output for `queue`'s message has waited a second or more for its confirm, or for a commit. */
-export const outputDelayed = record(
-  'output_delayed',
-  'workload queue duration',
-  takes<{ workload: ClientName }>(),
-);
 /** A delivery is answered on a later channel, where its tag is invalid. `because` is why its own channel was lost. */
 export const answeredStale = record('answered_stale', 'workload message queue because');
 /**

@@ -4,9 +4,15 @@
  */
 import type { QueueId } from './names.ts';
 
+interface QueueTtl {
+  readonly queue: QueueId;
+  readonly ttlUs: number;
+  readonly next: QueueTtl | null;
+}
+
 export class DueTime {
-  /** The TTL with which each queue took the message. A later policy does not change it. */
-  private ttlsUs: Map<QueueId, number> | null = null;
+  /** The TTL with which each queue took the message. A later policy does not change it. A list is cheaper than a map. */
+  private ttls: QueueTtl | null = null;
 
   constructor(
     readonly atUs: number,
@@ -17,12 +23,14 @@ export class DueTime {
   ) {}
 
   startTtl(queue: QueueId, ttlUs: number): void {
-    (this.ttlsUs ??= new Map()).set(queue, ttlUs);
+    this.ttls = { queue, ttlUs, next: this.ttls };
   }
 
   /** For the dead letter of a message that has expired in `queue`. */
   expire(queue: QueueId, nowUs: number): DueTime {
-    const ttlUs = this.ttlsUs?.get(queue) ?? nowUs - this.atUs;
+    let ttl = this.ttls;
+    while (ttl !== null && ttl.queue !== queue) ttl = ttl.next;
+    const ttlUs = ttl?.ttlUs ?? nowUs - this.atUs;
     const firstUs = this.firstUs + (this.delayUs === Infinity ? 0 : ttlUs);
     return new DueTime(this.atUs + ttlUs, firstUs, this.delayUs + ttlUs);
   }

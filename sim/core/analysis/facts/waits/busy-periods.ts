@@ -8,6 +8,7 @@ import { LONG_WAIT_US, SHORT_WAIT_US } from '../messages/accounts.ts';
 import { listClientNames } from '../messages/availability.ts';
 import type { GapSpan } from '../messages/gap-meter.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
+import { PollPauses } from './poll-pauses.ts';
 
 /** The round trip from an acknowledgement to the next delivery does not end a period. */
 const ROUND_TRIP_US = 10_000;
@@ -16,7 +17,7 @@ export class BusyPeriods {
   private readonly byClient = new Map<string, Spans<Span>>();
   /** Short periods that a wait may follow. They are kept apart, so that they do not displace the long ones. */
   private readonly shortByClient = new Map<string, Spans<Span>>();
-  private readonly pollPauses = new Map<string, Spans<Span>>();
+  private readonly pollPauses = new Map<string, PollPauses>();
 
   constructor(journal: Journal) {
     journal.on(handlersOccupied, ({ timeUs, client, elapsedUs, durationUs }) => {
@@ -34,15 +35,14 @@ export class BusyPeriods {
     });
     journal.on(pollPlanned, ({ timeUs, client, durationUs }) => {
       if (durationUs < SHORT_WAIT_US / 2) return;
-      const own = getOrInsert(this.pollPauses, journal.text(client), () => new Spans<Span>(Infinity));
-      own.begin({ fromUs: timeUs, untilUs: timeUs + durationUs });
+      getOrInsert(this.pollPauses, journal.text(client), () => new PollPauses()).add(timeUs, durationUs);
     });
   }
 
   /** When the first of these clients would take a message that is due at this time. */
   findNextPollUs(clients: readonly PossibleConsumer[], timeUs: number): number {
     return clients.reduce((firstUs, { client }) => {
-      const pause = this.pollPauses.get(client)?.all.find(({ untilUs }) => untilUs > timeUs + ROUND_TRIP_US);
+      const pause = this.pollPauses.get(client)?.findNext(timeUs + ROUND_TRIP_US);
       // The answer to the poll before the pause may have been on its way.
       const isPausing = pause !== undefined && pause.fromUs - timeUs < SHORT_WAIT_US;
       return Math.min(firstUs, isPausing ? pause.untilUs : timeUs);

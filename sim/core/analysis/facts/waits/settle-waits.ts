@@ -41,7 +41,7 @@ export interface MeasuredQueueWait extends GapSpan {
   readonly upstream: { readonly workloads: readonly string[]; readonly queues: readonly string[] };
   /** The subscriber started no message after it. */
   readonly isLast: boolean;
-  /** It was still going on when the consumers or a service before them stopped, or the run ended. */
+  /** It was still going on when the consumers or a client before them stopped, or the run ended. */
   readonly isCutShort: boolean;
 }
 
@@ -208,8 +208,17 @@ class WaitSettlement {
         isCutShort:
           span.untilUs === endUs ||
           consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs) ||
+          this.lacksRoute(log, span) ||
           this.isCutShortUpstream(log, span),
       }));
+  }
+
+  /** While its binding is still missing, a subscriber only ceases to miss messages because nobody sends any. */
+  private lacksRoute(log: SubscriberLog, span: GapSpan): boolean {
+    if (span.fromUs < log.lastStartUs || !this.meter.unboundQueues.has(log.queue.nameId)) return false;
+    return this.listFeeds(log)
+      .flatMap((feed) => this.listMissed(log, feed))
+      .some(({ job, spans }) => job.hadRoute === true && intersect(spans, span).length > 0);
   }
 
   /** A service that stops while it waits does not end the wait that it has passed on. */

@@ -1,7 +1,12 @@
 /** What the meter keeps about a subscriber: competing consumers, one reader of a stream, or a private queue's owner. */
 import type { Workload } from '../../../scenario/model.ts';
 import type { Span } from '../cluster/spans.ts';
-import { type CopyAccount, type QueueAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
+import {
+  type CopyAccount,
+  type PublisherAccount,
+  type QueueAccount,
+  SHORT_WAIT_US,
+} from '../messages/accounts.ts';
 import { compareByLength } from '../messages/gap-meter.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
@@ -11,6 +16,19 @@ const SPANS_MAX = 500;
 /** A message that starts within this time has not been pending. */
 const PROMPT_US = 100_000;
 
+const TIMES_MAX = 20_000;
+
+/**
+ * Times by sequence number. A message that is dropped, parked or republished never comes back for its entry, so the
+ * oldest are forgotten. One that does come back then counts from its due time.
+ */
+class RecentTimes extends Map<number, number> {
+  override set(sequence: number, timeUs: number): this {
+    if (this.size >= TIMES_MAX) for (const old of [...this.keys()].slice(0, TIMES_MAX / 2)) this.delete(old);
+    return super.set(sequence, timeUs);
+  }
+}
+
 /** The messages of one publisher for one subscriber. */
 export class MessageFeed {
   /** 1 for each message that a working handler has, or has finished. */
@@ -18,9 +36,9 @@ export class MessageFeed {
   takenCount = 0;
   highestTaken = 0;
   /** Since when a message is pending, if that is later than its due time. */
-  readonly releasedUs = new Map<number, number>();
+  readonly releasedUs = new RecentTimes();
   /** For the inputs on which a service's work was in vain: when their outputs were due. */
-  readonly outputsDueUs = new Map<number, number>();
+  readonly outputsDueUs = new RecentTimes();
   /** The shortest planned delay of the messages that were started. Undefined before the first. */
   delayUs: number | undefined;
 
@@ -72,6 +90,15 @@ export class SubscriberLog {
     if (untilUs - this.lastStartUs >= SHORT_WAIT_US) append(this.gaps, this.lastStartUs, untilUs);
     this.startBeforeUs = this.lastStartUs;
     this.lastStartUs = timeUs;
+  }
+
+  hasTakenAny(
+    messages: readonly { readonly publisher: PublisherAccount; readonly sequence: number }[],
+    queueId: number,
+  ): boolean {
+    return messages.some(
+      ({ publisher, sequence }) => this.feeds.get(publisher.copies[queueId]!)?.taken.get(sequence) === 1,
+    );
   }
 
   /** A start that kills its process ends no wait. */

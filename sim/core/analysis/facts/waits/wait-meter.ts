@@ -4,16 +4,21 @@
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
-import { workLate, workStarted, workStopped } from '../../../../model/world/records/announcements.ts';
+import {
+  outputDelayed,
+  queueBound,
+  workLate,
+  workStarted,
+  workStopped,
+} from '../../../../model/world/records/announcements.ts';
 import {
   consumerDied,
   handlerFailed,
   handlerInterrupted,
-  outputDelayed,
   outputUnsent,
 } from '../../../../model/world/records/applications.ts';
 import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
-import { faultBegan } from '../../../../model/world/records/cluster.ts';
+import { bindingRemoved, faultBegan } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import {
   copyDestroyed,
@@ -45,6 +50,8 @@ type CopyEvent = HeardRecord<'message queue'>;
 
 export class WaitMeter {
   firstFaultUs = Infinity;
+  /** The interned names of the queues that have lost a binding, and have not been bound since. */
+  readonly unboundQueues = new Set<number>();
   private readonly byQueue = new Map<QueueAccount, readonly SubscriberLog[]>();
   private readonly readers = new Map<QueueAccount, ReadonlyMap<string, SubscriberLog>>();
   /** For queues that the broker has named, by the interned name of the client. */
@@ -184,14 +191,12 @@ export class WaitMeter {
     if (feed.taken.get(sequence) !== 0) return;
     // The outputs of a service for one input are one message, which was due with the first.
     const outputs = this.jobs.repeatedOutputs.findAll(feed.copies.publisher, sequence);
-    const isRepeat = outputs?.some(
-      (each) => log.feeds.get(each.publisher.copies[queue]!)?.taken.get(each.sequence) === 1,
-    );
+    const isRepeat = outputs !== undefined && log.hasTakenAny(outputs, queue);
     feed.taken.set(sequence, 1);
     feed.takenCount += 1;
     feed.highestTaken = Math.max(feed.highestTaken, sequence);
     if (delayUs !== -1) feed.delayUs = Math.min(feed.delayUs ?? Infinity, delayUs);
-    if (isRepeat === true) return;
+    if (isRepeat) return;
     let sinceUs = elapsedUs === -1 ? this.estimateDueUs(feed, sequence) : timeUs - elapsedUs;
     if (outputs !== undefined)
       sinceUs = Math.min(
@@ -244,6 +249,8 @@ export class WaitMeter {
 
   private watchQueues(): void {
     const { journal } = this;
+    journal.on(bindingRemoved, ({ queue }) => this.unboundQueues.add(queue));
+    journal.on(queueBound, ({ queue }) => this.unboundQueues.delete(queue));
     journal.on(copyEnded, (record) => this.drop(record, CopyFlag.deliveries));
     // A replica may lose its copy before it hears that the leader is done with it.
     const isOver = CopyFlag.deliveries | CopyFlag.finished | CopyFlag.ended | CopyFlag.passedOn;
@@ -299,9 +306,12 @@ export class WaitMeter {
   }
 
   private getFeed({ feeds }: SubscriberLog, copies: CopyAccount): MessageFeed {
-    return (
-      feeds.get(copies) ?? getOrInsert(feeds, copies, () => new MessageFeed(copies, this.jobs.accounts.pool))
-    );
+    let feed = feeds.get(copies);
+    if (feed === undefined) {
+      feed = new MessageFeed(copies, this.jobs.accounts.pool);
+      feeds.set(copies, feed);
+    }
+    return feed;
   }
 
   /** Both names are interned. Nobody waits once the workloads have ended. */
@@ -309,7 +319,15 @@ export class WaitMeter {
     if (this.jobs.isAfterEnd) return undefined;
     const queue = this.jobs.accounts.queue(queueId);
     const logs = this.listLogs(queue);
-    if (logs.length === 1) return logs[0];
+    return logs.length === 1 ? logs[0] : this.findOwnLog(queue, logs, client);
+  }
+
+  /** For a reader of a stream, or the owner of a private queue. */
+  private findOwnLog(
+    queue: QueueAccount,
+    logs: readonly SubscriberLog[],
+    client: number,
+  ): SubscriberLog | undefined {
     const name = this.journal.text(client);
     if (logs.length > 1)
       return getOrInsert(this.readers, queue, () => new Map(logs.map((log) => [log.reader!, log]))).get(name);
@@ -326,6 +344,10 @@ export class WaitMeter {
     const known = this.byQueue.get(queue);
     const shared = known?.[0];
     if (known !== undefined && !(queue.isStream && (shared?.clients.length ?? 0) > 1)) return known;
+    return this.createLogs(queue, shared);
+  }
+
+  private createLogs(queue: QueueAccount, shared: SubscriberLog | undefined): readonly SubscriberLog[] {
     const clients = this.stays.possibleConsumers(queue.name);
     const logs =
       queue.isStream && clients.length > 1

@@ -77,7 +77,7 @@ export function checkOutage(bounds: readonly Bound[], outage: Scorecard['outage'
   };
   const observed = {
     recovered: formatSeconds(seconds),
-    cut_short: `${formatOutage(outage)}${isSeen ? ' (its client stopped before it ended)' : ''}`,
+    cut_short: `${formatOutage(outage)}${isSeen ? ' (a wait had not ended when a client or the run stopped)' : ''}`,
     never: `${formatSeconds(seconds)} and still going on at the end`,
   }[end];
   return { expected: `outage ${formatBounds(bounds, ' s')}`, observed, held: bounds.every(holds) };

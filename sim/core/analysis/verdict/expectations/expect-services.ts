@@ -2,6 +2,7 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { ServiceExpectation } from '../../../scenario/expect-model.ts';
 import type { CheckedExpectation, MeasuredService } from '../../result/checked-expectation.ts';
+import type { LaneWait } from '../../result/lanes.ts';
 import {
   compareServiceDamage,
   listDuplicates,
@@ -73,12 +74,16 @@ export function listCountedDamage(
 }
 
 /** A wait whose end nobody saw may be longer than any other. */
-export function findLongestWait(nodes: readonly ServiceNode[]): ServiceNode['wait'] {
+export function findWorstWait(nodes: readonly ServiceNode[]): ServiceNode['wait'] {
   const ends = ['never', 'cut_short', 'recovered'];
   const waits = nodes
-    .flatMap(({ wait }) => wait ?? [])
+    .flatMap(listWaits)
     .toSorted((a, b) => ends.indexOf(a.end) - ends.indexOf(b.end) || b.until - b.from - (a.until - a.from));
   return waits.find((wait) => isNoticeable(toOutage(wait))) ?? waits[0] ?? null;
+}
+
+function listWaits({ wait, unfinished_wait: unfinished }: ServiceNode): readonly LaneWait[] {
+  return [wait, unfinished].flatMap((each) => each ?? []);
 }
 
 function toOutage(wait: ServiceNode['wait']): Scorecard['outage'] {
@@ -86,9 +91,10 @@ function toOutage(wait: ServiceNode['wait']): Scorecard['outage'] {
 }
 
 function checkWait({ bounds }: ServiceExpectation, nodes: readonly ServiceNode[]): ServiceCheck {
-  const wait = findLongestWait(nodes);
+  const wait = findWorstWait(nodes);
   if (wait === null && nodes.every(({ due }) => due === 0)) return UNTESTED;
-  const outage = toOutage(wait);
+  const seconds = Math.max(0, ...nodes.map((node) => toOutage(node.wait).seconds));
+  const outage = wait?.end === 'cut_short' ? { seconds, end: wait.end } : toOutage(wait);
   const { observed, held } = checkOutage(bounds, outage);
   const isExact = outage.end === 'recovered' || !isNoticeable(outage);
   return {

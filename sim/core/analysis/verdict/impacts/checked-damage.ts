@@ -4,7 +4,7 @@ import { type CheckedExpectation, listFailedServices } from '../../result/checke
 import { listWorkloadNodes, type ServiceGraph } from '../../result/services.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
-import { findLongestWait, listCountedDamage } from '../expectations/expect-services.ts';
+import { findWorstWait, listCountedDamage } from '../expectations/expect-services.ts';
 
 export interface CheckedDamage {
   readonly groups: ReadonlySet<JobGroup>;
@@ -31,7 +31,7 @@ function listStallsBehind(
   stalls: readonly FoundStall[],
 ): readonly FoundStall[] {
   const reached = new Set(listWorkloadNodes(graph, workload));
-  const wait = findLongestWait([...reached]);
+  const wait = findWorstWait([...reached]);
   if (wait === null) return [];
   const meanwhile = stalls.filter(({ from, until }) => from < wait.until && (until ?? Infinity) > wait.from);
   // The set grows while it is read.

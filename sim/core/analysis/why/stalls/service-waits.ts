@@ -2,7 +2,7 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
@@ -25,14 +25,19 @@ export function addServiceWaits(
       .flatMap((queue) => byQueue.get(queue) ?? [])
       .filter(({ clients }) => clients.some(({ workload }) => node.workloads.includes(workload.name)));
     const waits = node.workloads.flatMap((name) => byWorkload.get(name) ?? []);
-    // The meter cannot know a subscriber to which nothing ever came.
-    const [upstream = null] = node.inherited
-      .flatMap(({ outcome, origin }) =>
-        node.processed === 0 && outcome !== 'duplicates' ? (settled.get(origin) ?? []) : [],
-      )
+    const upstream = node.inherited
+      .flatMap(({ outcome, origin }) => (outcome === 'duplicates' ? [] : (settled.get(origin) ?? [])))
       .map(({ from, until, end }) => ({ from, until, end }))
       .toSorted(compareWaits);
-    const wait = findLongestWait(waits) ?? upstream;
+    const measured = findLongestWait(waits);
+    const starved = measured?.end === 'never' ? null : findStarvation(node, own, settled);
+    // The meter cannot know a subscriber to which nothing ever came.
+    const unmeasured = node.processed === 0 && measured === null ? upstream[0] : undefined;
+    const wait = unmeasured ?? [measured, starved].toSorted(compareWaits)[0] ?? null;
+    const unfinished =
+      wait?.end === 'recovered' && node.kind !== 'publisher'
+        ? (findLongestWait(waits.filter(({ end }) => end === 'cut_short')) ?? starved)
+        : null;
     settled.set(node.name, wait);
     const instances = wait === null ? 0 : countInstances(node, wait, own, waits);
     const isPartial =
@@ -40,10 +45,35 @@ export function addServiceWaits(
     return {
       ...node,
       wait: wait && { ...wait, ...(isPartial && { instances }) },
+      ...(unfinished && { unfinished_wait: unfinished }),
       lateness: describeLateness(own),
     };
   });
   return { ...graph, nodes };
+}
+
+/**
+ * A service in an endless requeue loop keeps starting messages, so the meter has no wait to pass on. What is stuck
+ * there stays pending for this subscriber, which waits from its last start.
+ */
+function findStarvation(
+  { inherited }: ServiceNode,
+  own: readonly MeasuredSubscriber[],
+  settled: ReadonlyMap<string, LaneWait | null>,
+): LaneWait | null {
+  const [upstream] = inherited
+    .flatMap(({ outcome, origin }) =>
+      outcome === 'stuck' || outcome === 'circling' ? (settled.get(origin) ?? []) : [],
+    )
+    .toSorted(compareWaits);
+  if (upstream?.end !== 'never') return null;
+  const from = own.reduce((last, each) => Math.max(last, each.lastStartUs / SECOND_US), upstream.from);
+  const stopUs = own
+    .flatMap(({ clients }) => clients)
+    .reduce((lastUs, { workload }) => Math.max(lastUs, workload.stopUs ?? Infinity), 0);
+  const until = Math.min(upstream.until, stopUs / SECOND_US);
+  if ((until - from) * SECOND_US < SHORT_WAIT_US) return null;
+  return { from, until, end: until < upstream.until ? 'cut_short' : 'never' };
 }
 
 /** The clients that had a wait of their own during this one, other than a brief one. 0 if that is not known. */
@@ -80,16 +110,27 @@ function describeLateness(subscribers: readonly MeasuredSubscriber[]): ServiceNo
   };
 }
 
-/** If an expectation on latency has failed, long lateness is substantial whatever has caused it. */
+/** If an expectation on a service's latency has failed, its long lateness is substantial whatever has caused it. */
 export function weighLateness(graph: ServiceGraph, checks: readonly CheckedExpectation[]): ServiceGraph {
   const failed = checks.filter(
     ({ held, path }) => !held && String(path.at(-1)).startsWith('end_to_end_latency'),
   );
   if (failed.length === 0) return graph;
   const nodes = graph.nodes.map((node) =>
-    node.lateness !== null && node.lateness.seconds * SECOND_US >= LONG_WAIT_US
+    node.lateness !== null &&
+    node.lateness.seconds * SECOND_US >= LONG_WAIT_US &&
+    failed.some((check) => concerns(check, node))
       ? { ...node, lateness: { ...node.lateness, substantial: true } }
       : node,
   );
   return { ...graph, nodes };
+}
+
+/** A check of one workload concerns it and its direct subscribers, and a check of one queue its consumers. */
+function concerns({ path }: CheckedExpectation, { workloads, sources }: ServiceNode): boolean {
+  const name = String(path.at(-2));
+  if (path.at(-3) === 'queues') return sources.some(({ queues }) => queues.includes(name));
+  if (path.at(-3) !== 'workloads') return true;
+  const names = [...workloads, ...sources.map((source) => source.name)];
+  return names.includes(name) || names.includes(name.replace(/\.\d+$/, ''));
 }

@@ -1,0 +1,69 @@
+/** A wait whose end the run does not show meets no upper limit. */
+import { expect, test } from 'vitest';
+import { PollPauses } from '../../../../../sim/core/analysis/facts/waits/poll-pauses.ts';
+import { run } from '../jobs/run-jobs.ts';
+
+const near = (seconds: number): unknown => expect.closeTo(seconds, -0.3);
+const runWith = (
+  steps: string,
+  workloads: string,
+  expected = '{ outage: "< 35s", workloads: { mailer: { outage: "< 35s" } } }',
+) =>
+  run(`nodes: [oak]
+queues: [{ name: jobs }, { name: mails }]
+bindings: [{ source: amq.fanout, destination: jobs }]
+workloads: [{ name: shop, publish: { exchange: amq.fanout, rate: 2/s, stop: 40s, confirms: true } }, ${workloads}]
+chaos: [${steps}]
+expect: ${expected}`);
+const CHAIN =
+  '{ name: packer, service: { queue: jobs, prefetch: 1, requeue: true, processing_time: 400ms, publish: { routing_key: mails } } }, { name: mailer, consume: { queue: mails } }';
+const UNBIND = '{ at: 10s, amqp: { queue.unbind: { queue: jobs, exchange: amq.fanout } } }';
+
+test.each([
+  ['{ at: 10s, dependency_down: packer }', 'never', 2],
+  [UNBIND, 'cut_short', 2],
+  [`${UNBIND}, { at: 42s, amqp: { queue.bind: { queue: jobs, exchange: amq.fanout } } }`, 'recovered', 0],
+])('after %s, the waits of a chain end as "%s"', (steps, end, failed) => {
+  const chain = steps.includes(UNBIND) ? CHAIN.replace('requeue: true, ', '') : CHAIN;
+  const { services, failures } = runWith(steps, chain);
+  const wait = { from: near(10.5), end };
+  expect(services!.nodes).toMatchObject([{ wait: null }, { wait }, { wait }]);
+  expect(failures).toHaveLength(failed);
+});
+
+test('a longer wait that has ended does not hide one that was cut short', () => {
+  const { failures } = runWith(
+    '{ at: 2s, crash: mailer, for: 20s }, { at: 26s, crash: mailer, for: 30s }',
+    '{ name: mailer, consume: { queue: jobs, stop: 38s } }',
+  );
+  const observed = '≥ 20 s (a wait had not ended when a client or the run stopped)';
+  expect(failures).toMatchObject([{ observed }, { observed }]);
+});
+
+test('a redelivery does not end the wait for a failed dependency', () => {
+  const { queue_waits: waits } = runWith(
+    '{ at: 10s, dependency_down: mailer, for: 40s }, { at: 25s, kill_client: mailer }',
+    '{ name: mailer, consume: { queue: jobs, prefetch: 5, retry: { mode: in_process, delay: 500ms, attempts: 500 } } }',
+  );
+  expect(waits).toMatchObject([{ from: near(10), until: near(50) }]);
+});
+
+test("a failed limit on one workload's latency does not weigh the lateness of another", () => {
+  const { services } = runWith(
+    '',
+    `{ name: packer, consume: { queue: jobs, prefetch: 1, processing_time: 700ms } },
+  { name: blog, publish: { routing_key: mails, messages: 20 } },
+  { name: mailer, consume: { queue: mails, prefetch: 1, processing_time: 1s } }`,
+    '{ workloads: { mailer: { end_to_end_latency_max: "< 5s" } } }',
+  );
+  const weights = services!.nodes.map(({ name, lateness }) => [name, lateness?.substantial]);
+  expect(Object.fromEntries(weights)).toMatchObject({ packer: false, mailer: true });
+});
+
+test('the next pause of a poller is found at a steady and at a changing pace', () => {
+  const spans = [0, 5, 10, 15, 17, 30, 43, 60].map((fromUs) => ({ fromUs, untilUs: fromUs + 5 }));
+  const pauses = new PollPauses();
+  for (const { fromUs } of spans) pauses.add(fromUs, 5);
+  for (let timeUs = 0; timeUs < 70; timeUs += 1)
+    expect(pauses.findNext(timeUs)).toEqual(spans.find(({ untilUs }) => untilUs > timeUs));
+});
