@@ -4,7 +4,7 @@
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { CopyAccount, PublisherAccount } from '../messages/accounts.ts';
-import { IdFlag } from '../messages/message-flags.ts';
+import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
 import { findLackingQueue } from '../messages/publishing.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
 
@@ -28,6 +28,7 @@ interface InputSeries {
 }
 
 const SWEEP_SIZE_MIN = 256;
+const HANDED_ON = CopyFlag.deliveries | CopyFlag.drained | CopyFlag.passedOn;
 
 export class OpenOutputs<Book> {
   private readonly byBook = new Map<Book, InputSeries>();
@@ -81,5 +82,11 @@ export function hasArrived({ publisher, sequence }: PendingOutput): boolean {
   if (isAccepted) return true;
   // What the other queues of a fan-out deliver does nothing for the one that refused it.
   const isPartlyRefused = (id & IdFlag.nacked) !== 0 && findLackingQueue(publisher, sequence) !== undefined;
-  return !isPartlyRefused && (id & (IdFlag.delivered | IdFlag.drained)) !== 0;
+  // Nor for the one that lost it before the confirm.
+  const isPartlyMissing =
+    publisher.hasConfirms &&
+    publisher.copyAccounts.some(
+      ({ flags }) => flags.get(sequence) !== 0 && (flags.get(sequence) & HANDED_ON) === 0,
+    );
+  return !isPartlyRefused && !isPartlyMissing && (id & (IdFlag.delivered | IdFlag.drained)) !== 0;
 }
