@@ -17,6 +17,8 @@ export interface RootVisit extends ServiceRow {
   /** How often its handlers finished them. Null if the report cannot tell. */
   readonly processed: number | null;
   readonly damage: readonly ListedDamage[];
+  /** Damage that may include this root, because the report has no room for its messages. */
+  readonly unlisted: readonly ListedDamage[];
 }
 
 interface RootMessage {
@@ -34,23 +36,24 @@ export function followRoot(
   if (root === null) return null;
   const { prefix, sequence } = root;
   const rows = listDescendants(table, root);
-  const damageByOwner = groupBy(
-    readDamage(data).filter(({ ranges }) =>
-      ranges?.some((range) => range.prefix === prefix && range.from <= sequence && sequence < range.to),
-    ),
-    ({ owner }) => owner,
-  );
+  // Not by the name of the owner, which a queue may share with a service.
+  const listed = new Map(readDamage(data).map((entry) => [entry.damage, entry]));
   const doubtful = listDoubtfulGroups(table);
   const publishers = new Set(rows.map(({ group }) => group.publisher));
   const visits = listDownstream(data.graph, publishers).map((row): RootVisit => {
     const { node } = row;
     const own = rows.filter(({ group }) => isOwedTo(node, group));
-    const damage = damageByOwner.get(node.name) ?? [];
+    const entries = [...node.own, ...node.inherited].map((each) => listed.get(each)!);
+    const damage = entries.filter(({ ranges }) =>
+      ranges?.some((range) => range.prefix === prefix && range.from <= sequence && sequence < range.to),
+    );
+    const unlisted = entries.filter(({ ranges }) => ranges === null);
     // The row of a diverted message counts the work of another subscriber, which has no row of its own.
-    const isDiverted = damage.some((each) => each.damage.outcome === 'diverted' && 'place' in each.damage);
+    const isDiverted = damage.some(isDivertedHere);
     const isUnknown =
       doubtful.some((group) => isOwedTo(node, group)) ||
       node.sources.some((source) => source.is_diverted) ||
+      unlisted.some(isDivertedHere) ||
       (isDiverted && own.length > 1);
     const processed = isDiverted ? 0 : own.reduce((sum, each) => sum + each.processed, 0);
     return {
@@ -58,9 +61,14 @@ export function followRoot(
       messages: [...new Set(own.map((each) => each.id))],
       processed: isUnknown ? null : processed,
       damage,
+      unlisted,
     };
   });
   return { root: `${prefix}${sequence}`, visits };
+}
+
+function isDivertedHere({ damage }: ListedDamage): boolean {
+  return damage.outcome === 'diverted' && 'place' in damage;
 }
 
 function includes({ first, step, messages }: ListedRange, sequence: number): boolean {

@@ -32,21 +32,28 @@ export function renderRootTable(data: ServiceData | null, table: ListedTable, id
   );
 }
 
-function renderVisit({ node, branches, messages, processed, damage }: RootVisit): Html {
+function renderVisit(visit: RootVisit): Html {
+  const { node, branches, messages, processed, damage } = visit;
   const times =
     processed === null
       ? 'not known'
       : (['never', 'once', 'twice'][processed] ?? `${formatNumber(processed)} times`);
   const isSubscriber = node.kind === 'subscriber';
-  const isBypassed = isSubscriber && processed === 0 && messages.length + damage.length === 0;
   return html`<tr>
     <th scope="row" class="breaks" style="padding-left:${Math.min(INDENTS_MAX, branches.length)}em">
       ${node.name}
     </th>
     ${isSubscriber ? html`<td data-head="processed">${times}</td>` : html`<td></td>`}
-    <td>${damage.map(renderDamage)}${isBypassed && 'no message was routed to it'}</td>
+    <td>${damage.map(renderDamage)}${describeGap(visit)}</td>
     <td>${messages.slice(0, LINKS_MAX).map(renderLink)}${messages.length > LINKS_MAX && '…'}</td>
   </tr>`;
+}
+
+/** What the report cannot tell, or else why a subscriber has neither messages nor damage. */
+function describeGap({ node, messages, processed, damage, unlisted }: RootVisit): string {
+  if (unlisted.length > 0) return '? the report has no room to list all of its affected messages';
+  if (node.kind === 'publisher' || processed !== 0 || messages.length + damage.length > 0) return '';
+  return node.may_have_missed_more ? '? may have missed it' : 'no message was routed to it';
 }
 
 function renderDamage(entry: ListedDamage): Html {

@@ -38,9 +38,13 @@ test('a message that is retried does not end in a plain acknowledgement', () => 
   expect(checkPage(report)).toEqual([]);
 });
 
-test('the page shows the stages, and lists the parked messages', async () => {
+test('the page draws the services, and lists the parked messages', async () => {
   const page = await renderReport(report, 'static');
-  expect(page).toContain('2 → 2');
+  const services = page.matchAll(/<g data-service="(\w+)"[^]*?class="share"[^>]*>([^<]*)/g);
+  expect(new Set(Array.from(services, ([, name, share]) => `${name}: ${share}`))).toEqual(
+    new Set(['till: 2 of 2', 'clerk: 2 of 2', 'books: 0 of 2']),
+  );
+  expect(page).toContain('● 2 parked</text>');
   expect(page).toMatch(/class="cause"[^>]*>\s*<b\s*>2 parked</);
 });
 

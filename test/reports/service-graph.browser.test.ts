@@ -16,7 +16,7 @@ const browser = await launchChromium();
 const opener = browser && new Opener(browser);
 afterAll(async () => opener?.close());
 
-const SEEDS = Array.from({ length: 10 }, (_, nth) => 4_200 + nth);
+const SEEDS = Array.from({ length: 10 }, (_, nth) => 8_300 + nth);
 
 /** Labels that leave their box or the window, or that overlap another. */
 const ILLEGIBLE = `(() => {

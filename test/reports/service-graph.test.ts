@@ -6,7 +6,13 @@ import { CardWriter } from '../../reports/services/cards.ts';
 import { followRoot } from '../../reports/services/follow-root.ts';
 import { renderServiceGraph } from '../../reports/services/graph-section.ts';
 import { layOutCards } from '../../reports/services/lay-out.ts';
-import { buildServiceData, joinRoots } from '../../reports/services/service-data.ts';
+import { renderRootTable } from '../../reports/services/root-table.ts';
+import {
+  buildServiceData,
+  joinRoots,
+  readDamage,
+  type ServiceData,
+} from '../../reports/services/service-data.ts';
 import { html } from '../../reports/page/markup.ts';
 import { buildPageLanes, matchLanes } from '../../reports/views/page-lanes.ts';
 import { parse, simulate } from '../../sim/app/api/index.ts';
@@ -41,6 +47,49 @@ test('a trace does not count what the report has no room for', () => {
     shipping: null,
     audit: null,
   });
+});
+
+function omitRoots({ graph, roots }: ServiceData): ServiceData {
+  return { graph, roots: { ...roots, sets: roots.sets.map(() => null) } };
+}
+
+test('a trace does not blame routing for what a service may have missed', () => {
+  const data = buildServiceData(chain)!;
+  const { prefix, from } = readDamage(data).find(({ owner }) => owner === 'shipping')!.ranges![0]!;
+  const render = (each: ServiceData): string => renderRootTable(each, chain, `${prefix}${from}`)!.text;
+  expect(render(omitRoots(data))).toContain('no room');
+  expect(render(omitRoots(data))).not.toContain('routed');
+  const nodes = data.graph.nodes.map((node) => ({
+    ...node,
+    inherited: [],
+    may_have_missed_more: true as const,
+  }));
+  expect(render({ ...data, graph: { ...data.graph, nodes } })).toContain('may have missed it');
+});
+
+test('a trace credits a service with neither the work of another, nor the damage of a queue of its name', () => {
+  const report = runScenario(`name: diverted
+rabbitmq: "4.1"
+nodes: [oak]
+queues:
+  - { name: orders, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed } }
+  - { name: failed }
+workloads:
+  - { name: till, publish: { routing_key: orders, messages: 2, confirms: true } }
+  - { name: clerk, consume: { queue: orders, poison: 100%, requeue: false } }
+  - { name: repair, consume: { queue: failed } }`).report!('');
+  const data = buildServiceData(report)!;
+  const visitClerk = (each: ServiceData) =>
+    followRoot(each, report, 'till-1')!.visits.find(({ node }) => node.name === 'clerk')!;
+  expect(visitClerk(data).processed).toBe(0);
+  expect(visitClerk(omitRoots(data)).processed).toBeNull();
+  const own = structuredClone(visitClerk(data).node.own);
+  const graph = {
+    ...data.graph,
+    queues: [{ name: 'clerk', publishers: [], subscribers: [], moves_to: [], own }],
+  };
+  const roots = { ...data.roots, parts: [...data.roots.parts, ...data.roots.parts] };
+  expect(visitClerk({ graph, roots }).damage).toHaveLength(1);
 });
 
 test('overlapping roots count once for each route', () => {
