@@ -22,6 +22,7 @@ import type { RunRecording } from './recording.ts';
 import { splitSentences } from './sentences.ts';
 import type { Violation } from './violation.ts';
 import { checkChain, checkPlaces, checkShare, isRecorded } from './check-chain.ts';
+import { checkReach, omitReach } from './check-reach.ts';
 import { checkSteps } from './check-steps.ts';
 
 /** The checks that need further runs. */
@@ -80,7 +81,7 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
   const ofJobs = (effects ?? []).flatMap(({ state, sentence }) => (state === undefined ? [] : [sentence]));
   const headline = effects?.length === 0 ? [] : [answer.what_happened, answer.in_short];
   const others = [...headline, ...answer.smaller_harms].map((text) =>
-    ofJobs.reduce((rest, sentence) => rest.replace(sentence, ''), text).trim(),
+    ofJobs.reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
   );
   const texts = [...others, ...why];
   const violations = [...new Set(texts)].flatMap((text) =>
@@ -97,6 +98,7 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
     ...(chain ? checkChain(chain, recording) : []),
     ...checkShare(answer, recording.run.result.services),
     ...checkPlaces(answer, recording.run.result.services),
+    ...checkReach(answer.in_short, recording.run.result.services),
     ...checkJobEffects(answer, recording),
     ...checkFlow(answer, recording),
     ...checkImpact(answer, recording),

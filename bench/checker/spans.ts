@@ -44,7 +44,7 @@ export function measureSpan({ from, until }: UncertainSpan): AllowedRange {
 
 export const spansOf = perRecording((recording): readonly UncertainSpan[] => [
   ...publisherSpans(recording),
-  ...consumerSpans(recording),
+  ...consumerSpans(recording).map((span) => allowForHandler(span, recording)),
   ...linkSpans(recording),
   ...requestSpans(recording),
   ...listUnansweredCalls(recording),
@@ -172,6 +172,18 @@ function busyUs(workload: Workload): number {
   if (!('processingTime' in workload)) return 0;
   const time = workload.processingTime;
   return time.kind === 'fixed' ? time.us : time.p99Us;
+}
+
+/** The journal has deliveries, but a wait lasts from the end of one handler to the start of the next. */
+function allowForHandler(span: UncertainSpan, { clients }: RunRecording): UncertainSpan {
+  const { names, from, until, isOpen } = span;
+  const workloads = names.flatMap((name) => clients.get(name) ?? []);
+  const workUs = largest(workloads.map(busyUs).filter(Number.isFinite));
+  return {
+    ...span,
+    from: { ...from, max: Math.max(from.max, Math.min(until.min, from.min + workUs)) },
+    until: isOpen ? until : { ...until, max: until.max + workUs },
+  };
 }
 
 /** The queues that a client consumes when the run ends, by their names in the journal. */
