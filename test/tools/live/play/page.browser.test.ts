@@ -668,12 +668,9 @@ chaos:
     // On a page that was changed before, the run to compare with depends on the pauses between those changes.
     const { page } = await opener!.open(renderPage(SMALL));
     await page.locator('.cm-line', { hasText: 'name: shop' }).click();
-    await page.keyboard.press('Home');
-    await page.keyboard.press('Shift+End');
+    await page.keyboard.press('ControlOrMeta+a');
     // This workload publishes messages for half a day.
-    await page.keyboard.insertText(
-      '- { name: shop, publish: { routing_key: orders, via: rabbit2, rate: 900/s, stop: 12h } }',
-    );
+    await page.keyboard.insertText(SMALL.replace('10/s, stop: 20s, confirms: true', '900/s, stop: 12h'));
     const was = page.locator('.was');
     await expect.poll(async () => was.innerText(), PATIENT).toMatch(/^Running: \d+ s simulated/);
     await page.keyboard.press('Control+z');
