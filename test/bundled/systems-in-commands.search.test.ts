@@ -87,7 +87,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
   test('`compare` prefers the system without its faults', async () => {
     const { comparisons } = await commands.compare({ a: file, b: file, setB: { chaos: [] } }, IN_PROCESS);
     const { better, answer } = comparisons[0]!;
-    expect([better, answer!.verdict], answer!.what_happened).toEqual(['b', 'B is better']);
+    expect([better, answer!.verdict]).toEqual(['b', 'B is better']);
     expect(JSON.stringify(answer)).not.toContain('less work');
   });
 

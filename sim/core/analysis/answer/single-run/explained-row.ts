@@ -1,7 +1,7 @@
 /** With several subscribers, a headline counts one row of the service graph, and its chain is about that row. */
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import type { Chain } from '../../result/chain.ts';
-import { type ImpactRow, listImpactRows } from '../../verdict/impacts/impact-rows.ts';
+import { type ImpactedRow, listImpactRows } from '../../verdict/impacts/impact-rows.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import { findWholeLoss } from './what-happened.ts';
 
@@ -17,7 +17,7 @@ export function narrowToRow(
 }
 
 /** A chain counts messages, and a row counts work. Where the two differ, only "all of them" carries over. */
-export function countWithinRow({ share, ...chain }: Chain, { count }: ImpactRow): Chain {
+export function countWithinRow({ share, ...chain }: Chain, { count }: ImpactedRow): Chain {
   if (share?.of === count) return { ...chain, share };
   return share && share.messages === share.of
     ? { ...chain, share: { ...share, messages: count, of: count } }

@@ -2,7 +2,7 @@
 import { isSystem, wasHit } from '../../result/service-tree.ts';
 import { countUnprocessed, listSubscribers, type ServiceGraph } from '../../result/services.ts';
 import { isSubstantial } from '../../result/substantial.ts';
-import type { ImpactRow } from '../../verdict/impacts/impact-rows.ts';
+import type { ImpactedRow } from '../../verdict/impacts/impact-rows.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import { formatCounted, formatNumber, formatSubject, quote } from '../../words/phrases.ts';
 
@@ -45,7 +45,7 @@ export function describeDoubts(graph: ServiceGraph | undefined): readonly string
     : [`${formatSubject('consumer', [...new Set(names)])} may have missed messages.`];
 }
 
-function describeTotal({ node, count }: Pick<ImpactRow, 'node' | 'count'>): readonly string[] {
+function describeTotal({ node, count }: Pick<ImpactedRow, 'node' | 'count'>): readonly string[] {
   const total = countUnprocessed(node);
   if (!isSubstantial('refused', total - count) || total - count < count * FURTHER_SHARE_MIN) return [];
   const share = `${node.may_have_missed_more ? 'at least ' : ''}${formatNumber(total)} of ${formatNumber(node.due)}`;

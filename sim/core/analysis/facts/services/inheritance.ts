@@ -36,7 +36,7 @@ export class Inheritance {
       subscriber.workloads.map((workload) => ({ workload, subscriber })),
     );
     this.byWorkload = groupBy(members, ({ workload }) => workload);
-    this.order = this.sort();
+    this.order = this.orderByFlow();
     for (const sender of graph.senders.values()) {
       const work = listUnforwarded(sender);
       if (work.size > 0) this.passOn(sender, work, audiences.find(sender));
@@ -120,7 +120,7 @@ export class Inheritance {
   }
 
   /** Depth first from the publishers, in reverse order of completion. */
-  private sort(): readonly OpenSubscriber[] {
+  private orderByFlow(): readonly OpenSubscriber[] {
     const all = [...this.graph.subscribers.values()];
     const standIns = groupBy(
       all.flatMap((standIn) => [...standIn.diverted.keys()].map((source) => ({ source, standIn }))),

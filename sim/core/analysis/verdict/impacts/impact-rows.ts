@@ -5,7 +5,7 @@ import { isSystem } from '../../result/service-tree.ts';
 import type { ServiceDamage, ServiceNode } from '../../result/services.ts';
 import type { JobGroup } from '../../result/work.ts';
 
-export interface ImpactRow {
+export interface ImpactedRow {
   readonly node: ServiceNode;
   readonly groups: readonly JobGroup[];
   readonly count: number;
@@ -18,10 +18,10 @@ export function listImpactRows(
   groups: readonly JobGroup[],
   { services, damagedWork }: Partial<ServiceMetrics>,
   isOfConfirmed: boolean,
-): readonly ImpactRow[] {
+): readonly ImpactedRow[] {
   if (!isSystem(services) || damagedWork === undefined) return [];
   const wanted = new Set(groups);
-  const listRows = (node: ServiceNode, damage: readonly ServiceDamage[]): readonly ImpactRow[] => {
+  const listRows = (node: ServiceNode, damage: readonly ServiceDamage[]): readonly ImpactedRow[] => {
     const byTotal = new Map<'published' | 'confirmed' | 'due', { groups: Set<JobGroup>; count: number }>();
     const ofInputs = isOfConfirmed ? 'confirmed' : 'due';
     for (const entry of damage)

@@ -6,7 +6,7 @@ import type { ScorecardColumn } from '../../result/scorecard-columns.ts';
 import type { EffectMetrics } from '../../result/stated-effect.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
-import type { ImpactRow } from './impact-rows.ts';
+import type { ImpactedRow } from './impact-rows.ts';
 
 /** One thing that went wrong in a run. Its source is `groups`, a `stall`, or neither. */
 export interface Impact extends EffectMetrics {
@@ -38,7 +38,7 @@ export interface Impact extends EffectMetrics {
 export interface FoundImpact extends Impact {
   readonly stall?: FoundStall;
   /** With several subscribers: the row of the service graph that the sentence is about. */
-  readonly row?: ImpactRow;
+  readonly row?: ImpactedRow;
 }
 
 /** An impact before its causes are known. Its queues and clients follow from its source, if it has one. */

@@ -65,14 +65,14 @@ function canBelongTo({ publisher }: DamagePart, { workloads }: ServiceNode): boo
   return publisher === undefined || workloads.includes(publisher);
 }
 
-interface Share {
+interface ServiceShare {
   readonly part: DamagePart;
   readonly count: number;
   readonly isEstimate?: boolean;
 }
 
 /** The ledger knows a retried message by its last copy, so what its IDs do not settle is shared out by size. */
-function shareOut({ work }: DamagedWork, parts: readonly DamagePart[]): readonly Share[] {
+function shareOut({ work }: DamagedWork, parts: readonly DamagePart[]): readonly ServiceShare[] {
   if (parts.length <= 1) return parts.map((part) => ({ part, count: work.count }));
   let open: readonly IdRange[] = (work.ranges ?? []).flatMap(({ client, from, to }) =>
     typeof client === 'string' ? [] : { publisher: client, from, to },
@@ -85,7 +85,7 @@ function shareOut({ work }: DamagedWork, parts: readonly DamagePart[]): readonly
     return { part, count: (before - countDistinct(open)) * copies, isEstimate: false };
   });
   let rest = work.count - sumCounts(shares);
-  const measureRoom = ({ part, count }: Share): number => part.count * copies - count;
+  const measureRoom = ({ part, count }: ServiceShare): number => part.count * copies - count;
   const takers = shares.filter((share) => measureRoom(share) > 0);
   // There is no choice if only one cause can take the rest, or if it fills them all.
   const isEstimate =

@@ -18,7 +18,7 @@ ${more || 'bindings: [{ source: billed, destination: bills }]'}`;
 
 function listRows(text: string) {
   const rows = [
-    ...runToVerdict('', loadText('roots.yaml', `name: roots\nrabbitmq: "4.1"\n${text}`)[0]!).outcomes!,
+    ...runToVerdict('', loadText('roots.yaml', `name: roots\nrabbitmq: "4.1"\n${text}`)[0]!).outcomes,
   ];
   return (consumer: string) => rows.filter(({ consumers }) => consumers.includes(consumer));
 }
