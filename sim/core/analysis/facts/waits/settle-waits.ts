@@ -217,8 +217,12 @@ class WaitSettlement {
   private lacksRoute(log: SubscriberLog, span: GapSpan): boolean {
     if (span.fromUs < log.lastStartUs || !this.meter.unboundQueues.has(log.queue.nameId)) return false;
     return this.listFeeds(log)
+      .filter(({ copies }) => this.meter.roles.get(copies.publisher.workload.nameId).usesExchange)
       .flatMap((feed) => this.listMissed(log, feed))
-      .some(({ job, spans }) => job.hadRoute === true && intersect(spans, span).length > 0);
+      .some(
+        ({ job, spans }) =>
+          (job.hadRoute === true || job.reason === 'unroutable') && intersect(spans, span).length > 0,
+      );
   }
 
   /** A service that stops while it waits does not end the wait that it has passed on. */

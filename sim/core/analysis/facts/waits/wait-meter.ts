@@ -18,7 +18,7 @@ import {
   outputUnsent,
 } from '../../../../model/world/records/applications.ts';
 import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
-import { bindingRemoved, faultBegan } from '../../../../model/world/records/cluster.ts';
+import { bindingRemoved, faultBegan, queueDeleted } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import {
   copyDestroyed,
@@ -250,6 +250,7 @@ export class WaitMeter {
   private watchQueues(): void {
     const { journal } = this;
     journal.on(bindingRemoved, ({ queue }) => this.unboundQueues.add(queue));
+    journal.on(queueDeleted, ({ queue }) => this.unboundQueues.add(queue));
     journal.on(queueBound, ({ queue }) => this.unboundQueues.delete(queue));
     journal.on(copyEnded, (record) => this.drop(record, CopyFlag.deliveries));
     // A replica may lose its copy before it hears that the leader is done with it.

@@ -31,6 +31,23 @@ test.each([
   expect(failures).toHaveLength(failed);
 });
 
+test.each([
+  [
+    'beside another queue',
+    `{ at: 0s, amqp: { queue.bind: { queue: mails, exchange: amq.fanout } } }, ${UNBIND}`,
+  ],
+  [
+    'with its queue',
+    '{ at: 10s, amqp: { queue.delete: { queue: jobs } } }, { at: 11s, kill_client: mailer }',
+  ],
+])('a wait has not ended if the binding was lost %s', (_, steps) => {
+  const { services } = runWith(
+    steps,
+    '{ name: mailer, consume: { queue: jobs, declare: { durable: true } } }',
+  );
+  expect(services!.nodes.at(-1)!.wait).toMatchObject({ from: near(10.5), end: 'cut_short' });
+});
+
 test('a longer wait that has ended does not hide one that was cut short', () => {
   const { failures } = runWith(
     '{ at: 2s, crash: mailer, for: 20s }, { at: 26s, crash: mailer, for: 30s }',
