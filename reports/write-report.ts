@@ -38,7 +38,7 @@ import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
 import { nameChangedRun } from './sections/changed-run.ts';
 import { listRunFigures } from './sections/run-metrics.ts';
 import { renderServices } from './sections/services.ts';
-import { SERVICE_GRAPH_STYLE } from './services/graph-style.ts';
+import { SERVICE_GRAPH_STYLE } from './page/graph-style.ts';
 
 /** The views that repeat the headline in a line above them. */
 const OTHER_VIEWS = 'charts life explorer scenario';

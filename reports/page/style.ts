@@ -4,7 +4,7 @@ import { KEY_METRICS_STYLE } from './key-metrics.ts';
 import { SECTION_STYLE } from './section-style.ts';
 import { TABS } from './tab-names.ts';
 import { TRACE_STYLE } from './trace-style.ts';
-import { SERVICE_GRAPH_STYLE } from '../services/graph-style.ts';
+import { SERVICE_GRAPH_STYLE } from './graph-style.ts';
 
 const BASE = `
 *,*::before,*::after{box-sizing:border-box}

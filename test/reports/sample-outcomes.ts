@@ -36,7 +36,7 @@ export function tabulateSample(lives: readonly MessageLife[]): Pick<RunReport, '
       processed: redeliveries,
       cause: '',
       isFastForwarded: false,
-      numbers: [first, 9_000_000, count, 1_000_000, atUs, 1],
+      numbers: [first, 9_000_000, count, 1_000_000, atUs, 0, 1],
       ...(redeliveries > 0 && { redelivered: [[[atUs, cause, redeliveries]]] }),
     };
     return {

@@ -267,7 +267,9 @@ test.each<[string, Files, boolean]>([
   ['a likely quorum queue', { 'mill.py': `${python()}\ndeclare("quorum")` }, true],
 ])('whether init checks the messages of %s', async (_, files, isChecked) => {
   const { scenario } = await init(repository({ ...deploy(), ...files }));
-  expect(/^ {2}(?:survives|guarantee|strict|receives):/m.test(scenario)).toBe(isChecked);
+  expect(/^ {2}(?:guarantee|receives):/m.test(scenario)).toBe(isChecked);
+  expect(/^ {2}lost: any/m.test(scenario)).toBe(!isChecked);
+  expect(scenario).toMatch(/^ {2}survives:/m);
 });
 
 test.each([

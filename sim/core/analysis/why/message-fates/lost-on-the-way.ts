@@ -434,7 +434,7 @@ export const onTheWay: LossCauseRows = [
     text: ({ node, target }) =>
       target === ''
         ? `A connection closed, and ${node} dropped the publishes from it that it had not yet processed`
-        : `Queue "${target}" held a connection in flow control until it closed, so ${node} dropped its unread publishes`,
+        : `Queue "${target}" held a connection in flow control until it closed, so ${node} dropped the publishes that it had not yet read`,
   },
   {
     kind: 'queue_went_with_user',

@@ -179,8 +179,15 @@ settle: 10s
   expect(result.causes).toMatchObject([{ hazard: 'HAZ-21', rule: 'C4-1', fault: { time: 5 } }]);
 });
 
-test('the deletion of a stream is the cause of its lost messages, not the loss of a node', () => {
-  const { result } = runText(`
+const FULL_QUEUE = { hazard: 'HAZ-66', rule: 'BRK-41' };
+
+test.each([
+  ['the deletion', false, [FULL_QUEUE, { hazard: 'HAZ-29', rule: 'BRK-52', fault: { time: 13 } }]],
+  ['the queue that nacked them', true, [FULL_QUEUE]],
+])(
+  'messages that a deleted stream loses have %s as their cause, not the loss of a node',
+  (_, confirms, causes) => {
+    const { result } = runText(`
 rabbitmq: "4.3"
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:
@@ -189,12 +196,10 @@ queues:
 exchanges: [{ name: all, type: fanout }]
 bindings: [{ source: all, destination: events }, { source: all, destination: full }]
 links: [{ between: all, latency: 50ms }]
-workloads: [{ name: shop, publish: { exchange: all, via: rabbit1, rate: 60/s, start: 3s, stop: 20s, confirms: true } }]
+workloads: [{ name: shop, publish: { exchange: all, via: rabbit1, rate: 60/s, start: 3s, stop: 20s, confirms: ${confirms} } }]
 chaos: [{ at: 13s, rabbitmqctl: delete_queue events, on: rabbit2 }]
 settle: 5s
 `);
-  expect(result.causes).toMatchObject([
-    { hazard: 'HAZ-66', rule: 'BRK-41' },
-    { hazard: 'HAZ-29', rule: 'BRK-52', fault: { time: 13 } },
-  ]);
-});
+    expect(result.causes).toMatchObject(causes);
+  },
+);
