@@ -215,9 +215,15 @@ workloads:
 `);
 
   test('one consumer of a stream is refused while another reads everything', () => {
-    expect(listViolationKinds(noLocalReplica(), green)).toEqual(['green headline: consumer starved']);
+    const { damages } = noLocalReplica().run.result.answer;
+    expect(listViolationKinds(noLocalReplica(), { ...green, damages })).toEqual([
+      'green headline: consumer starved',
+    ]);
     expect(
-      listViolationKinds(noLocalReplica(), { what_happened: 'Consumer "far" gets nothing from "events".' }),
+      listViolationKinds(noLocalReplica(), {
+        what_happened: 'Consumer "far" gets nothing from "events".',
+        damages,
+      }),
     ).toEqual([]);
   });
 

@@ -172,7 +172,7 @@ describe('saved results', () => {
     const second = fileWith('second.yaml', text.replace('name: pair', 'name: second'));
     const { out: both } = await perform(['run', file, second, '--no-remedies', '--json']);
     const saved = fileWith('both.json', both);
-    const changed = fileWith('changed.json', both.replace(/"confirmed":\d+/, '"confirmed":7'));
+    const changed = fileWith('changed.json', both.replace(/"confirmed_lost":\d+/, '"confirmed_lost":7'));
     const { code, out } = await perform(['compare', '--details', saved, changed]);
     expect(out).toContain('DIFFERENT  pair, seed 1');
     expect(out).toContain('SAME  second, seed 1');
