@@ -91,7 +91,7 @@ export const WITNESSES = {
   members_too_old: 'scenarios/hazards/U-HAZ-34-queues-cannot-go-back.yaml',
   erased_and_leader_gone: 'scenarios/hazards/HAZ-07-boot-erases-the-last-copy.yaml',
   waits_for_old_leader: 'scenarios/hazards/HAZ-07-boot-erases-the-last-copy.yaml',
-  home_away: 'scenarios/hazards/HAZ-17-joining-or-resetting-deletes.yaml',
+  home_away: 'test/core/analysis/why/message-fates/witnesses/home-away.yaml',
   home_emptied: 'test/core/analysis/why/message-fates/witnesses/home-emptied.yaml',
   locked_up: 'scenarios/hazards/HAZ4-Q-40-restart-during-an-outage.yaml',
   awaited_in_vain: 'scenarios/hazards/HAZ4-Q-56-preferred-consumer-comes-too-early.yaml',
