@@ -46,12 +46,18 @@ export class StreamClient extends ChannelClient<ChannelStream> implements QueueC
     this.client(queue).registerPublisher();
   }
 
+  /** The channel registers with one stream after the other, and with all of them before it writes to any. */
   override deliver(queues: readonly QueueRecord[], delivery: Delivery): void {
-    for (const record of queues) {
-      const stream = this.client(record);
-      stream.noteRoute(record);
-      stream.publish(delivery);
-    }
+    if (queues.length === 1) return this.publish(queues[0]!, delivery);
+    const { process } = this.port;
+    for (const queue of queues) process.whenFree(() => this.prepare(queue));
+    for (const queue of queues) process.whenFree(() => this.publish(queue, delivery));
+  }
+
+  private publish(queue: QueueRecord, delivery: Delivery): void {
+    const stream = this.client(queue);
+    stream.noteRoute(queue);
+    stream.publish(delivery);
   }
 
   consume(

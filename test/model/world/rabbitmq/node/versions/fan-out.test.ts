@@ -1,4 +1,4 @@
-// A publish to several quorum queues. test/recordings/clauses/more has a real run.
+// A publish to several quorum queues or streams. test/recordings/clauses/more has a real run.
 import { expect, test } from 'vitest';
 import { simulateResult } from '../../../../../language/one-run.ts';
 
@@ -40,3 +40,25 @@ test('QQ-55: a channel that closes at once still registers with every queue', ()
   const { messages } = runOn('3.13', 'start: 3s, messages: 1, stop: 3004ms', '');
   expect(messages).toMatchObject({ delivered: 1, drained_deliveries: 1 });
 });
+
+// Each registration first waits 7 s for the node whose name sorts first.
+test.for([
+  { stop: '20s', delivered: 0 },
+  { stop: '26s', delivered: 1 },
+])(
+  'S4-33: a channel registers with all streams before any gets its publish ($stop)',
+  ({ stop, delivered }) => {
+    const { messages } = simulateResult(`rabbitmq: "4.2"
+nodes: [a, b, c]
+net_ticktime: 4s
+queues: [{ name: bills, type: stream, declare_on: b }, { name: mails, type: stream, declare_on: b }]
+bindings: [{ source: amq.fanout, destination: bills }, { source: amq.fanout, destination: mails }]
+workloads:
+  - { name: shop, publish: { exchange: amq.fanout, via: b, start: 10s, messages: 1, confirms: true } }
+  - { name: biller, consume: { queue: bills, via: b, prefetch: 10, stop: ${stop} } }
+chaos: [{ at: 2s, power_off: a }]
+settle: 15s
+`);
+    expect(messages).toMatchObject({ delivered, confirmed: 1 });
+  },
+);
