@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { pages } from '../../bench/docs/pages.ts';
 import { spawnSync } from '../../bench/shared/processes.ts';
+import { needPosix } from '../posix.ts';
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 const listMatches = (text: string, pattern: RegExp): string[] =>
@@ -62,6 +63,7 @@ test.each([
 });
 
 test('.ci/run refuses an unknown option', () => {
+  needPosix('a POSIX shell');
   const { status, stderr } = spawnSync('bash', ['.ci/run', '--al'], { encoding: 'utf8' });
   expect({ status, stderr }).toEqual({ status: 2, stderr: 'Usage: .ci/run [--all]\n' });
 });

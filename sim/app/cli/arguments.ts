@@ -4,6 +4,7 @@ import { didYouMean } from '../../core/scenario/text/suggest.ts';
 import type { Command, ParsedArguments } from './command.ts';
 import { UsageError } from '../shared/errors.ts';
 import { completionHelp, isListed, formatOverview } from './help.ts';
+import { resolvePathArguments } from './path-arguments.ts';
 import { completionCommand, readWords, type ParsedWords } from './read-words.ts';
 
 export type CommandOrText =
@@ -41,8 +42,9 @@ export async function parseArguments(
   const program = behind.map(String);
   const operands = command.takesProgram === true ? before : [...before, ...program];
   checkOptions(options, command);
-  checkOperands(operands, command);
-  const given = { operands, options, ...(command.takesProgram === true && { program }) };
+  const typed = { operands, options, ...(command.takesProgram === true && { program }) };
+  const given = await resolvePathArguments(reclaimOperands(typed, command), command);
+  checkOperands(given.operands, command);
   return { kind: 'command', command, given, debug: options.debug === true };
 }
 
@@ -69,6 +71,18 @@ function joinStdinOperands(args: readonly string[], commands: readonly Command[]
     if (arg === '-' && isRepeatable(args[place - 1])) return [];
     return [args[place + 1] === '-' && isRepeatable(arg) ? `${arg}=-` : arg];
   });
+}
+
+/** An option whose number may be left out, such as `--bail`, has taken the word after it, even if that is a file. */
+function reclaimOperands(given: ParsedArguments, command: Command): ParsedArguments {
+  const options = { ...given.options };
+  const operands = [...given.operands];
+  for (const [name, value] of Object.entries(options))
+    if (command.options[name]?.requiresArg === false && !/^(?:-?\d+)?$/.test(String(value))) {
+      operands.unshift(String(value));
+      options[name] = '';
+    }
+  return { ...given, operands, options };
 }
 
 /** Rewrites the message for the one mistake that yargs still reports itself. */

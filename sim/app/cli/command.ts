@@ -36,6 +36,14 @@ export interface ExitCodes {
   readonly other?: string;
 }
 
+export interface CommandOption extends Options {
+  /**
+   * Set if the value is a path. An `input` has to exist, and may have wildcards. Any `other` only gets forward slashes:
+   * a file to write, or a value that may also be a name.
+   */
+  readonly path?: 'input' | 'other';
+}
+
 export interface Command {
   readonly name: string;
   readonly group: CommandGroup;
@@ -45,9 +53,14 @@ export interface Command {
   readonly summary: string;
   readonly epilogue?: string;
   readonly exitCodes: ExitCodes;
-  readonly options: { readonly [option: string]: Options };
+  readonly options: { readonly [option: string]: CommandOption };
   /** Minimum and maximum number of operands, and their name in errors. */
-  readonly operands: { readonly least: number; readonly most: number; readonly name: string };
+  readonly operands: {
+    readonly least: number;
+    readonly most: number;
+    readonly name: string;
+    readonly arePaths: boolean;
+  };
   /** Words after `--` are a program to run, not more operands. */
   readonly takesProgram?: true;
   readonly load: () => Promise<Perform>;

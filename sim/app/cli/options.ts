@@ -5,13 +5,13 @@ import type { TextLoadOptions } from '../../core/scenario/load.ts';
 import type { Override } from '../../core/scenario/settings/overrides.ts';
 import { amount, parseQuantity, time } from '../../core/scenario/units.ts';
 import { didYouMean } from '../../core/scenario/text/suggest.ts';
-import type { ParsedArguments } from './command.ts';
+import type { CommandOption, ParsedArguments } from './command.ts';
 import { UsageError } from '../shared/errors.ts';
 
 const answerForms = ['markdown', 'json'] as const;
 export type AnswerForm = (typeof answerForms)[number];
 
-export type DeclaredOptions = { readonly [option: string]: Options };
+export type DeclaredOptions = { readonly [option: string]: CommandOption };
 export type ParsedOptions = ParsedArguments['options'];
 
 export function text(describe: string): Options {
@@ -20,6 +20,22 @@ export function text(describe: string): Options {
 
 export function texts(describe: string): Options {
   return { type: 'string', array: true, nargs: 1, describe };
+}
+
+export function inputPath(describe: string): CommandOption {
+  return { ...text(describe), path: 'input' };
+}
+
+export function inputPaths(describe: string): CommandOption {
+  return { ...texts(describe), path: 'input' };
+}
+
+export function otherPath(describe: string): CommandOption {
+  return { ...text(describe), path: 'other' };
+}
+
+export function otherPaths(describe: string): CommandOption {
+  return { ...texts(describe), path: 'other' };
 }
 
 export function flag(describe: string): Options {
@@ -37,9 +53,9 @@ export const outputOptions = {
   json: flag('Print only the result, as JSON'),
   answer: text('Print only the short answer, as "markdown" (for a pull request) or "json"'),
   details: flag('Also print the details behind the short answer'),
-  report: text('Write an HTML report to this file'),
+  report: otherPath('Write an HTML report to this file'),
   open: flag('Open the report in the browser (default file: report.html)'),
-  junit: text('Also write the result to this file as JUnit XML'),
+  junit: otherPath('Also write the result to this file as JUnit XML'),
   jobs: text('Run at most this many simulations in parallel (default: one per core)'),
   quiet: flag('Show no progress'),
 };

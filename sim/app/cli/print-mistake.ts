@@ -17,5 +17,15 @@ export function printMistake(error: unknown, terminal: Terminal): boolean {
     if (hint !== undefined) terminal.err(`  ${toPrintable(hint)}\n`);
     return true;
   }
-  return false;
+  const denied = findDeniedPath(error);
+  return (
+    denied !== null && printMistake(new UsageError(`cannot access ${denied}: permission denied`), terminal)
+  );
+}
+
+/** Wherever the system refuses a file, that is no bug in Watership. */
+function findDeniedPath(error: unknown): string | null {
+  if (!(error instanceof Error)) return null;
+  const { code, path } = error as NodeJS.ErrnoException;
+  return code === 'EACCES' || code === 'EPERM' ? (path ?? null) : null;
 }

@@ -1,10 +1,10 @@
 /** The options, operands and exit codes that several commands have in common. */
 import type { ExitCodes } from './command.ts';
-import { flag, outputOptions, text, texts } from './options.ts';
+import { flag, otherPath, otherPaths, outputOptions, text, texts } from './options.ts';
 
 export const { json, answer, details, report, open, jobs, quiet, junit } = outputOptions;
 
-export const runReport = text(
+export const runReport = otherPath(
   'Write an HTML report to this file ("none" for no report, static=FILE for one without scripts). With several runs, it shows the worst, and prefers one that lost messages or failed',
 );
 export const runDetails = flag('Also print all causes, the metrics and the timeline');
@@ -14,17 +14,17 @@ export const onlyFailures = flag('Show no progress, and print only what failed')
 export const findOutputs = {
   answer,
   details: flag('Also print every finding with its fix'),
-  out: text('Write a minimal scenario for each finding to this folder'),
+  out: otherPath('Write a minimal scenario for each finding to this folder'),
   report,
   open,
 };
 
 export const reporterOptions = {
-  reporter: texts(
+  reporter: otherPaths(
     'default, dot, json, junit, tap or github. NAME=FILE writes to a file instead of stdout; repeatable',
   ),
   junit,
-  baseline: text('Compare with this baseline file, and say whether each scenario got worse or better'),
+  baseline: otherPath('Compare with this baseline file, and say whether each scenario got worse or better'),
   'fail-on': text('Which differences from the baseline fail: worse, or changed for all (default)'),
   update: flag('Update the baseline instead of comparing with it'),
   tolerance: texts(
@@ -33,10 +33,10 @@ export const reporterOptions = {
   exact: flag('Also fail if only a trace hash differs from the baseline'),
 };
 
-export const files = { least: 1, most: Infinity, name: 'FILE' };
-export const oneFile = { least: 1, most: 1, name: 'FILE' };
-export const optionalFile = { least: 0, most: 1, name: 'FILE' };
-export const noOperands = { least: 0, most: 0, name: '' };
+export const files = { least: 1, most: Infinity, name: 'FILE', arePaths: true };
+export const oneFile = { least: 1, most: 1, name: 'FILE', arePaths: true };
+export const optionalFile = { least: 0, most: 1, name: 'FILE', arePaths: true };
+export const noOperands = { least: 0, most: 0, name: '', arePaths: false };
 
 export const runExitCodes: ExitCodes = {
   0: 'all expectations held; message loss alone does not fail a run',

@@ -56,7 +56,9 @@ async function report(
   }
   // It loads the YAML parser, which `--help` must not wait for.
   const { formatCommandLine } = await import('../../core/engine/replay.ts');
-  const again = formatCommandLine(args.filter((word) => word !== '--debug').map(createSecretMask(args, {})));
+  // The words after `--` belong to the user's application.
+  const words = args.filter((word, at) => word !== '--debug' || args.slice(0, at).includes('--'));
+  const again = formatCommandLine(words.map(createSecretMask(args, {})));
   terminal.err(describeDefect(error, again, debug, terminal.paintErr));
   return ExitCode.defect;
 }

@@ -42,7 +42,8 @@ export const BUG_NOTICE =
 export function describeDefect(error: unknown, replay: string | null, debug: boolean, paint: Paint): string {
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const lines = [`${paint('red', 'watership:')} internal error: ${toPrintable(message)}`, `  ${BUG_NOTICE}`];
-  if (replay !== null) lines.push(`  To reproduce it: ${replay} --debug`);
+  // At the end of the line, the option could follow `--`, and go to the user's application.
+  if (replay !== null) lines.push(`  To reproduce it: ${replay.replace(/watership \S+/, '$& --debug')}`);
   if (debug && error instanceof Error && error.stack !== undefined)
     lines.push(...error.stack.split('\n').map((line) => `  ${toPrintable(line)}`));
   return `${lines.join('\n')}\n`;

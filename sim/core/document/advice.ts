@@ -2,7 +2,7 @@
 import type { StepTable } from '../analysis/result/advice-steps.ts';
 import type { Advice, Answer } from '../analysis/result/answer.ts';
 import { formatShortList, quote, list } from '../analysis/words/phrases.ts';
-import { quoteShellWord } from '../scenario/text/shell-words.ts';
+import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { omitRecovery } from './advice-steps.ts';
 import { BEYOND_BRIEF, type Blocks, command, details, field, only, TERMINAL, code } from './blocks.ts';
 import { describeRemains, formatComparison } from './comparison.ts';
@@ -109,7 +109,7 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
     set.length === 0 &&
       second && [
         field('Or', second.sentence),
-        command('', second.set.map((change) => `--set ${quoteShellWord(change)}`).join(' ')),
+        command('', second.set.map((change) => `--set ${quoteArgument(change)}`).join(' ')),
       ],
   );
 }

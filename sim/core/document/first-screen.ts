@@ -3,7 +3,7 @@ import type { Advice, Answer } from '../analysis/result/answer.ts';
 import type { Claim } from '../analysis/result/claim.ts';
 import { findWorseClaim } from '../analysis/verdict/index.ts';
 import { list } from '../analysis/words/phrases.ts';
-import { quoteShellWord } from '../scenario/text/shell-words.ts';
+import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { type Blocks, code, command, field, only, paragraph, TERMINAL, tint } from './blocks.ts';
 import { describeVariations } from './run-answer.ts';
 
@@ -51,7 +51,7 @@ export function pointToNext(
     '--details',
   ];
   const lines = [
-    ...(patch === undefined ? [] : [`git apply ${quoteShellWord(patch)}`]),
+    ...(patch === undefined ? [] : [`git apply ${quoteArgument(patch)}`]),
     ...(files.length === 0 ? [] : [`Open ${list(files)}`]),
   ];
   return only(

@@ -1,5 +1,5 @@
 /** Replay command: the command that repeats one run. Every message about a run ends with it. */
-import { quoteShellWord } from '../scenario/text/shell-words.ts';
+import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { formatFlowValue } from '../scenario/text/flow-text.ts';
 import type { FieldValue } from '../scenario/model.ts';
 import type { Override } from '../scenario/settings/overrides.ts';
@@ -17,7 +17,7 @@ export interface Replayable {
   readonly fault?: string | undefined;
 }
 
-/** Returns the command line for a POSIX shell, in the folder where Watership was started. */
+/** Returns the command line for a shell in the folder where Watership was started. */
 export function formatReplayCommand(replayable: Replayable): string {
   const { file, seed, matrix, overrides, allowUnmodelled, fault } = replayable;
   const words = ['run', file.startsWith('-') && file !== '-' ? `./${file}` : file, '--seed', String(seed)];
@@ -29,7 +29,7 @@ export function formatReplayCommand(replayable: Replayable): string {
     const isGiven = overrides.some(([given]) => given === `matrix.${path}`);
     words.push(
       '--set',
-      isGiven ? `matrix.${path}=${JSON.stringify([value])}` : `${path}=${formatFlowValue(value)}`,
+      isGiven ? `matrix.${path}=${formatFlowValue([value])}` : `${path}=${formatFlowValue(value)}`,
     );
   }
   if (allowUnmodelled) words.push('--allow-unmodelled');
@@ -42,11 +42,11 @@ function isAxis(path: string, matrix: Replayable['matrix']): boolean {
 }
 
 /**
- * Returns a command line of Watership for a POSIX shell. Control characters are written as escapes, because the command
+ * Returns a command line of Watership for a shell. Control characters are written as escapes, because the command
  * is printed to a terminal first. It has no passwords, because it reaches reports and the logs of CI.
  */
 export function formatCommandLine(words: readonly string[]): string {
   return ['npx', 'watership', ...redactSetOptions(words)]
-    .map((word) => quoteShellWord(toPrintable(word)))
+    .map((word) => quoteArgument(toPrintable(word)))
     .join(' ');
 }

@@ -1,8 +1,7 @@
 /** Finds the other files that a scenario reads, so that changes to them can be noticed. */
-import path from 'node:path';
 import { isMap, isSeq } from 'yaml';
 import { findImportedFile } from '../scenario/commands.ts';
-import { findScenarioFolder, readNamedFile } from '../scenario/files/named-file.ts';
+import { locateBesideScenario, readNamedFile } from '../scenario/files/named-file.ts';
 import { UnreadableError } from '../scenario/files/ordinary-file.ts';
 import { ScenarioError } from '../scenario/problem.ts';
 import { readScenarioDocument } from '../scenario/spelling/normalise.ts';
@@ -35,7 +34,7 @@ export function listIncludedFiles(file: string): readonly string[] {
       ...commands.map((command) => (typeof command === 'string' ? findImportedFile(command) : null)),
     ];
     return names.flatMap((name) =>
-      typeof name === 'string' && name !== '' ? [path.join(findScenarioFolder(file), name)] : [],
+      typeof name === 'string' && name !== '' ? [locateBesideScenario(file, name)] : [],
     );
   } catch (error) {
     // The scenario has errors and cannot be loaded. The next change of the scenario itself is noticed anyway.

@@ -1,10 +1,9 @@
 /** Reads the files of a command line. */
-import path from 'node:path';
 import { readDocuments } from './manifests/documents.ts';
 import { listIncludedFiles } from './included-files.ts';
 import { type TextLoadOptions, loadFile } from '../scenario/load.ts';
 import type { Scenario } from '../scenario/model.ts';
-import { findScenarioFolder } from '../scenario/files/named-file.ts';
+import { locateBesideScenario } from '../scenario/files/named-file.ts';
 import type { Override } from '../scenario/settings/overrides.ts';
 import { ScenarioError } from '../scenario/problem.ts';
 import { redactExcerpt } from '../scenario/redaction/values.ts';
@@ -105,11 +104,11 @@ export function listInputFiles(files: readonly string[], overrides: readonly Ove
   return files.flatMap((file) => [
     file,
     ...listIncludedFiles(file),
-    ...imported.map((name) => path.join(findScenarioFolder(file), name)),
+    ...imported.map((name) => locateBesideScenario(file, name)),
   ]);
 }
 
-const CHOOSE_ONE_CELL = "choose one: --set 'matrix.KEY=[VALUE]'";
+const CHOOSE_ONE_CELL = 'choose one: --set "matrix.KEY=[VALUE]"';
 
 /**
  * The one scenario that a request names by its file, or has already loaded. `hint` is shown if the file has a matrix.

@@ -43,6 +43,15 @@ function readClusterFile(file: string): string {
   );
 }
 
+/** False for a path that cannot be examined, because the file may be there. */
+export function isMissingFile(file: string): boolean {
+  try {
+    return statSync(file, { throwIfNoEntry: false }) === undefined;
+  } catch {
+    return false;
+  }
+}
+
 /** False for a path that cannot be examined; reading it reports the reason. */
 export function isFolder(file: string): boolean {
   try {

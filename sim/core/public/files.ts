@@ -29,6 +29,7 @@ export { findHeapShortage, MORE_HEAP } from '../inputs/heap-room.ts';
 export { parseJsonFile } from '../inputs/json-file.ts';
 export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
 export { findLoadablePath, isStream, openNamedFile, readNamedBytes } from '../scenario/files/named-file.ts';
+export { suggestPath } from '../scenario/files/near-path.ts';
 
 // Files that a tool finds in a folder, or in the package
 export { findPackageRoot } from '../engine/package.ts';

@@ -28,6 +28,7 @@ export { describeKnownBugs } from '../analysis/words/known-bugs.ts';
 
 // Users' text and command lines
 export { toExcerpt, toPrintable } from '../analysis/words/printable.ts';
+export { quoteArgument } from '../scenario/text/quote-argument.ts';
 export { quoteShellWord } from '../scenario/text/shell-words.ts';
 export { formatCommandLine, formatReplayCommand } from '../engine/replay.ts';
 export { formatOutcomeLine, OUTCOME_CSV_HEADER } from '../analysis/words/outcome-csv.ts';

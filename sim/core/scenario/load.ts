@@ -11,9 +11,9 @@ import {
   loadScenarios,
 } from './reading/load-text.ts';
 import type { Scenario } from './model.ts';
-import { findScenarioFolder, readNamedFile } from './files/named-file.ts';
+import { findScenarioFolder, locateBesideScenario, readNamedFile } from './files/named-file.ts';
 import { suggestPath } from './files/near-path.ts';
-import { readOrdinaryFile, UnreadableError } from './files/ordinary-file.ts';
+import { describeFileError, readOrdinaryFile, UnreadableError } from './files/ordinary-file.ts';
 import { ScenarioError, type Place } from './problem.ts';
 import { redactDefinitions, type DefinitionsFile } from './imports/definitions-text.ts';
 
@@ -45,7 +45,8 @@ export function loadFile(file: string, options: TextLoadOptions = {}): readonly 
   const readHandler: ReadHandler = (written, place) => {
     if (!/\.[cm]?[jt]s$/.test(written)) refuseAt(place, 'expected a .ts or .js file');
     const module = readFileBeside(file, written, place, 'handler', handlerBytesLimit);
-    return compileHandler(module.file, module.text);
+    // The code is part of the trace hash, and Git may have converted its line ends.
+    return compileHandler(module.file, module.text.replaceAll('\r\n', '\n'));
   };
   return loadScenarios(file, readText(file), {
     ...options,
@@ -101,8 +102,8 @@ function readFileBeside(
   const refuse = (message: string, hint?: string): never => refuseAt(place, message, hint);
   if (written === '' || written.includes('\0')) refuse('expected a file name');
   const beside = `the ${what} must be in the scenario's directory or a subdirectory`;
-  if (path.isAbsolute(written)) refuse('absolute paths are not allowed', beside);
-  const file = path.join(findScenarioFolder(scenario), written);
+  if (path.win32.isAbsolute(written)) refuse('absolute paths are not allowed', beside);
+  const file = locateBesideScenario(scenario, written);
   try {
     const folder = realpathSync(findScenarioFolder(scenario));
     const target = realpathSync(file);
@@ -113,7 +114,6 @@ function readFileBeside(
   } catch (error) {
     if (error instanceof ScenarioError) throw error;
     if (error instanceof UnreadableError) return refuse(error.message);
-    const { code = 'unknown' } = error as NodeJS.ErrnoException;
-    return refuse(code === 'ENOENT' ? 'no such file' : `cannot read the file (${code})`);
+    return refuse(describeFileError(error));
   }
 }

@@ -1,9 +1,10 @@
 // The exit codes for scripts: 0 for success, 1 for a failed expectation, 2 for wrong use, 3 for a defect in
 // Watership.
-import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { InvariantError } from '../../../sim/model/kernel/invariant.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from './captured.ts';
+import { createLink, needPosix } from '../../posix.ts';
 
 const quiet = fileWith('quiet.yaml', scenarioText);
 const wrong = fileWith('wrong.yaml', 'name: wrong\nnodes: [a, b]\nwrkloads: []\n');
@@ -40,7 +41,7 @@ describe('the exit code', () => {
     });
     expect(code).toBe(3);
     expect(err).toContain('a copy ended twice');
-    expect(err).toContain(`watership run ${quiet} --seed 17 --set net_ticktime=8s --debug`);
+    expect(err).toContain(`watership run --debug ${quiet} --seed 17 --set net_ticktime=8s`);
     expect(err).not.toContain('    at ');
   });
 
@@ -59,7 +60,7 @@ describe('the exit code', () => {
     const commands = [...err.matchAll(/To reproduce it: (.*)/g)].map(([, command]) => command);
     expect(commands).toEqual(
       ['8s', '60s'].map(
-        (value) => `npx watership run ${quiet} --seed 1 --set 'matrix.net_ticktime=["${value}"]' --debug`,
+        (value) => `npx watership run --debug ${quiet} --seed 1 --set "matrix.net_ticktime=[${value}]"`,
       ),
     );
   });
@@ -67,7 +68,7 @@ describe('the exit code', () => {
   test('an internal error of `export` has the command line that repeats it', async () => {
     const { code, err } = await perform(['export', quiet, '--format', 'ndjson'], { runner: breaks });
     expect(code).toBe(3);
-    expect(err).toContain(`To reproduce it: npx watership export ${quiet} --format ndjson --debug`);
+    expect(err).toContain(`To reproduce it: npx watership export --debug ${quiet} --format ndjson`);
   });
 
   test('the exit code is 3 if drawing the report fails', async () => {
@@ -249,6 +250,7 @@ describe('wrong use of the command line', () => {
     },
     { name: 'an unknown rule', args: ['explain', 'MIR-999'], said: 'unknown rule or hazard "MIR-999"' },
   ])('the exit code is 2, with a clear message and without a stack, for $name', async ({ args, said }) => {
+    if (args.includes('/dev/zero')) needPosix('devices');
     const { code, out, err } = await perform(args, { runner: holds });
     expect(code).toBe(2);
     expect(err).toMatch(said);
@@ -259,7 +261,7 @@ describe('wrong use of the command line', () => {
 
   test('`test` reports a file whose links lead in a circle, and runs the others', async () => {
     const loop = inFolder('loop.yaml');
-    symlinkSync(loop, loop);
+    createLink(loop, loop);
     const { code, out } = await perform(['test', loop, quiet], { runner: holds });
     expect(out).toContain(`${loop}:1:1: cannot read the file: too many levels of symbolic links`);
     expect(out).toContain('1 unchecked');

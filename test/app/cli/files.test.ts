@@ -1,9 +1,10 @@
 // A command writes its files completely or not at all, and only at the places that the command line names.
-import { lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { OutputFile } from '../../../sim/app/shared/output-file.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from './captured.ts';
+import { createLink } from '../../posix.ts';
 
 const quiet = fileWith('quiet.yaml', scenarioText);
 const holds = engine((_, { onTraceLine }) => {
@@ -45,7 +46,7 @@ describe('--report', () => {
   test('--report writes to the target of a link, and keeps the link', async () => {
     const file = fileWith('target.html', 'old');
     const link = inFolder('link.html');
-    symlinkSync(file, link);
+    createLink(file, link);
     await perform(['run', quiet, '--report', link], { runner: holds });
     expect(lstatSync(link).isSymbolicLink()).toBe(true);
     expect(readFileSync(file, 'utf8')).toContain('<!doctype html>');
@@ -53,7 +54,7 @@ describe('--report', () => {
 
   test('--report refuses a link to the scenario', async () => {
     const link = inFolder('scenario-link.html');
-    symlinkSync(quiet, link);
+    createLink(quiet, link);
     expect((await perform(['run', quiet, '--report', link], { runner: holds })).code).toBe(2);
     expect(readFileSync(quiet, 'utf8')).toBe(scenarioText);
   });

@@ -42,8 +42,8 @@ describe('gallery', () => {
       runner: everywhere,
       outColumns: 80,
     });
-    // An option of a command cannot be broken, as the command is there to be copied.
-    const lines = out.split('\n').filter((line) => !/npx watership|^ +--set /.test(line));
+    // A command stays on one line, as it is there to be copied.
+    const lines = out.split('\n').filter((line) => !line.includes('npx watership'));
     expect(lines.filter((line) => line.length > 80)).toEqual([]);
   });
 
@@ -70,7 +70,7 @@ describe('gallery', () => {
     });
     expect(code).toBe(3);
     expect(err).toContain('a copy ended twice');
-    expect(err).toMatch(/watership run \S*HAZ-03\S* --seed 1 .*--debug/);
+    expect(err).toMatch(/watership run --debug \S*HAZ-03\S* --seed 1 /);
     expect(out).toMatch(/✓ +HAZ-5 /);
   });
 

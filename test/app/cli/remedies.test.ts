@@ -1,5 +1,5 @@
 // Remedies are searched only after single runs with an impact. They are shown as commands that a shell reads correctly.
-import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -10,6 +10,7 @@ import { engine, fileWith, inFolder, perform, scenarioText, terminalTo } from '.
 import { spawnSync } from '../../../bench/shared/processes.ts';
 import { isDisposable } from '../../../sim/app/shared/output-file.ts';
 import { measureScorecard } from '../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
+import { createLink, needPosix } from '../../posix.ts';
 
 const file = fileWith('healing.yaml', `${scenarioText}cluster_partition_handling: autoheal\n`);
 
@@ -131,6 +132,7 @@ settle: 4s
 
 /** The words of a command line, as a shell reads them. */
 function splitWords(command: string): readonly string[] {
+  needPosix('a POSIX shell');
   const script = `npx() { for word; do printf '%s\\0' "$word"; done; }\n${command}`;
   const { stdout, status } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
   expect(status).toBe(0);
@@ -213,7 +215,7 @@ describe('--patch', () => {
     onTestFinished(() => void vi.restoreAllMocks());
     const text = `\uFEFFcluster_partition_handling: autoheal\n${readFileSync(file, 'utf8').replace(/^cluster_partition_handling.*\n/m, '')}`;
     writeFileSync(inFolder('marked.yaml'), text);
-    symlinkSync('marked.yaml', inFolder('link.yaml'));
+    createLink('marked.yaml', inFolder('link.yaml'));
     await perform(['run', inFolder('link.yaml'), '--patch', inFolder('marked.patch')], losing());
     expect(readFileSync(inFolder('marked.patch'), 'utf8')).toMatch(
       /^--- a\/marked.yaml\n[^]*^-\uFEFFcluster.*\n\+\uFEFFcluster/m,

@@ -5,8 +5,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
 import { DEADLINE_MS, execFileSync, WatchedProcess } from '../../../bench/shared/processes.ts';
+import { needPosix } from '../../posix.ts';
 
 function pipeNamed(name: string): string {
+  needPosix('named pipes');
   const pipe = inFolder(name);
   execFileSync('mkfifo', [pipe]);
   return pipe;

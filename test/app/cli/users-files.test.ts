@@ -6,6 +6,7 @@ import { readOrdinaryFile } from '../../../sim/core/scenario/files/ordinary-file
 import { trackFilesRead } from '../../../sim/core/scenario/files/files-read.ts';
 import { OutputFile, writeWhole } from '../../../sim/app/shared/output-file.ts';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
+import { needPosix } from '../../posix.ts';
 
 const formatExport = (queue: string): string => JSON.stringify({ queues: [{ name: queue, durable: true }] });
 const definitions = fileWith('definitions.json', formatExport('orders'));
@@ -50,7 +51,8 @@ test('a partial output has no name, so no signal can leave it behind', () => {
   expect(statSync(inFolder('partial/large.txt')).size).toBe(300_000);
 });
 
-test.skipIf(process.platform === 'win32')('a private file stays private when it is replaced', () => {
+test('a private file stays private when it is replaced', () => {
+  needPosix('file modes');
   const file = inFolder('private.txt');
   writeFileSync(file, 'old', { mode: 0o600 });
   writeWhole(file, 'result', 'new');
@@ -103,7 +105,7 @@ describe('init --out', () => {
   test('quotes the file name in the command that it suggests', async () => {
     mkdirSync(inFolder('quoted'));
     const file = inFolder('quoted/last night;x.yaml');
-    expect((await init(file, 'orders')).err).toContain(`watership run '${file}'\n`);
+    expect((await init(file, 'orders')).err).toContain(`watership run "${file}"\n`);
   });
 });
 

@@ -108,13 +108,9 @@ describe('the terminal', () => {
     expect(printLines(paragraph('注文 注文 注文'), { columns: 9 })).toEqual(['注文 注文', '注文']);
   });
 
-  test('breaks a command only in a terminal, and only before an option', () => {
-    const rerun = command('Rerun', "npx watership run a.yaml --set 'b --c' --seed 1");
-    expect(printLines(rerun)).toHaveLength(1);
-    expect(printLines(rerun, { columns: 36 })).toEqual([
-      'Rerun   npx watership run a.yaml \\',
-      "          --set 'b --c' --seed 1",
-    ]);
+  test('keeps a command on one line, which any shell takes', () => {
+    const line = 'npx watership run a.yaml --set "b --c" --seed 1';
+    expect(printLines(command('Rerun', line), { columns: 36 })).toEqual([`Rerun   ${line}`]);
   });
 });
 

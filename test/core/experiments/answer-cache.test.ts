@@ -12,6 +12,7 @@ import path from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
 import { AnswerCache, openAnswerCache } from '../../../sim/core/experiments/answer-cache.ts';
 import { findCacheFolder, openCachePart } from '../../../sim/core/experiments/cache-folder.ts';
+import { needPosix } from '../../posix.ts';
 
 const createFolder = (): string => mkdtempSync(path.join(inject('temporaryFolder'), 'cache-'));
 const listFiles = (folder: string): string[] => readdirSync(folder).map((name) => path.join(folder, name));
@@ -26,6 +27,7 @@ test('a value comes back as it was, but only for its key and its build', () => {
 });
 
 test('an entry is private, and has nothing of its key', () => {
+  needPosix('file modes');
   const folder = createFolder();
   new AnswerCache(folder, 'one').write({ password: 'barley' }, 'answer');
   const [file] = listFiles(folder);
@@ -84,10 +86,12 @@ describe('the folder', () => {
     [{ HOME: '/home/ada', WATERSHIP_CACHE: 'off' }, 'linux', null],
     [{}, 'linux', null],
   ])('with %o on %s is %s', (environment, platform, expected) => {
+    needPosix('POSIX paths');
     expect(findCacheFolder(environment, platform)).toBe(expected);
   });
 
   test('is created private, and is not used once others have access', () => {
+    needPosix('file modes');
     const root = createFolder();
     const folder = openCachePart('answers', root)!;
     expect(statSync(folder).mode & 0o777).toBe(0o700);

@@ -1,14 +1,6 @@
 // The key `definitions:` takes the export of a real broker. `definitions/rabbitmq-3.10.8.json` is such a file,
 // written by `rabbitmqctl export_definitions` of RabbitMQ 3.10.8, without the password hashes.
-import {
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  truncateSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -16,6 +8,7 @@ import { loadFile, type TextLoadOptions } from '../../../sim/core/scenario/load.
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { printScenarioError, ScenarioError } from '../../../sim/core/scenario/problem.ts';
 import { execFileSync } from '../../../bench/shared/processes.ts';
+import { createLink, needPosix } from '../../posix.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'watership-definitions-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -276,25 +269,33 @@ describe('parts of definitions without a model', () => {
 describe('files that a scenario may import', () => {
   const place = 'scenario.yaml:3:14';
   writeFileSync(path.join(root, 'outside.json'), '{}');
-  symlinkSync(path.join(root, 'outside.json'), path.join(folder, 'link.json'));
-  symlinkSync('/dev/zero', path.join(folder, 'zero.json'));
   mkdirSync(path.join(folder, 'folder.json'));
-  const makePipe = 'mkfifo';
-  execFileSync(makePipe, [path.join(folder, 'pipe.json')]);
   write('large.json', '');
   truncateSync(path.join(folder, 'large.json'), 32_000_001);
 
   test.each([
     ['/etc/passwd', 'absolute paths are not allowed'],
     ['../outside.json', "this path is outside the scenario's directory"],
-    ['link.json', "this path is outside the scenario's directory"],
-    ['zero.json', "this path is outside the scenario's directory"],
     ['folder.json', 'it is a directory'],
-    ['pipe.json', 'it is not a regular file'],
     ['large.json', 'it is 32,000,001 bytes long, but the limit is 32,000,000'],
     ['absent.json', 'no such file'],
   ])('a scenario cannot import definitions from %s', (name, message) => {
     expect(reported(scenario('', name))).toEqual([`${place} ${message}`]);
+  });
+
+  test.each([
+    ['link.json', path.join(root, 'outside.json')],
+    ['zero.json', '/dev/zero'],
+  ])('a scenario cannot import definitions through %s, which leads out of its directory', (name, target) => {
+    if (target === '/dev/zero') needPosix('devices');
+    createLink(target, path.join(folder, name));
+    expect(reported(scenario('', name))).toEqual([`${place} this path is outside the scenario's directory`]);
+  });
+
+  test('a scenario cannot import definitions from a pipe', () => {
+    needPosix('named pipes');
+    execFileSync('mkfifo', [path.join(folder, 'pipe.json')]);
+    expect(reported(scenario('', 'pipe.json'))).toEqual([`${place} it is not a regular file`]);
   });
 
   test('definitions without a file name are refused', () => {

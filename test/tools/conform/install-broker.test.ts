@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { spawnSync } from '../../../bench/shared/processes.ts';
+import { needPosix } from '../../posix.ts';
 
 const script = path.resolve(import.meta.dirname, '../../../docs/install-broker.sh');
 const place = mkdtempSync(path.join(tmpdir(), 'watership-install-'));
@@ -25,6 +26,7 @@ echo "$1 $3"
 }
 
 function install(...words: string[]): SpawnSyncReturns<string> {
+  needPosix('a POSIX shell');
   return spawnSync('sh', [script, ...words], {
     encoding: 'utf8',
     env: { PATH: `${place}:/usr/bin:/bin` },

@@ -1,6 +1,6 @@
 /** Released commands that are now a flag of another command. They keep their options, output and exit codes. */
 import type { Command } from '../command.ts';
-import { type DeclaredOptions, text } from '../options.ts';
+import { type DeclaredOptions, otherPath } from '../options.ts';
 import { explain } from './learn.ts';
 import { files, galleryOptions, runExitCodes, singleRunOptions } from '../shared-options.ts';
 import { run } from './simulate.ts';
@@ -33,7 +33,7 @@ export const aliases = [
     exitCodes: runExitCodes,
     options: {
       ...sweepOptions,
-      report: text('Write an HTML report to this file (default: FILE-matrix.html), or "none"'),
+      report: otherPath('Write an HTML report to this file (default: FILE-matrix.html), or "none"'),
     },
     operands: files,
   }),
@@ -41,7 +41,7 @@ export const aliases = [
     name: 'seeds',
     usage: 'seeds FILE...',
     exitCodes: runExitCodes,
-    options: { ...sweepOptions, report: text('Write an HTML report on all seeds to this file') },
+    options: { ...sweepOptions, report: otherPath('Write an HTML report on all seeds to this file') },
     operands: files,
   }),
   defineAlias(explain, 'scenarios', {
@@ -49,7 +49,7 @@ export const aliases = [
     usage: 'list [WORD...]',
     exitCodes: { 0: 'at least one scenario matches', 2: 'no scenario matches' },
     options: {},
-    operands: { least: 0, most: Infinity, name: 'WORD' },
+    operands: { least: 0, most: Infinity, name: 'WORD', arePaths: false },
   }),
   defineAlias(explain, 'gallery', {
     name: 'gallery',
@@ -59,6 +59,6 @@ export const aliases = [
       1: 'a hazard did not behave as expected, or has no scenario',
     },
     options: galleryOptions,
-    operands: { least: 0, most: Infinity, name: 'HAZARD' },
+    operands: { least: 0, most: Infinity, name: 'HAZARD', arePaths: false },
   }),
 ];

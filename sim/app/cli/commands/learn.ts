@@ -31,7 +31,7 @@ export const explain: Command = {
     ...galleryOptions,
     json: flag('Print only JSON, one line per hazard or scenario'),
   },
-  operands: { least: 0, most: Infinity, name: 'ID or WORD' },
+  operands: { least: 0, most: Infinity, name: 'ID or WORD', arePaths: false },
   load: async () => (await import('../explain/explain-command.ts')).explainCommand,
 };
 

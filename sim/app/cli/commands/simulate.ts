@@ -1,6 +1,6 @@
 /** The commands that run, compare, test and search scenarios. */
 import type { Command } from '../command.ts';
-import { flag, scenarioOptions, text, texts } from '../options.ts';
+import { flag, inputPath, otherPath, scenarioOptions, text, texts } from '../options.ts';
 import {
   answer,
   files,
@@ -28,7 +28,7 @@ const runOptions = {
     'Recommend a configuration of the matrix: run at least 20 seeds of each by default, and report to FILE-matrix.html',
   ),
   ...scenarioOptions,
-  runbook: text(
+  runbook: inputPath(
     "Replace the scenario's steps with those of a runbook: a shell script or a Markdown page with kubectl commands",
   ),
   fault: text('Run one fault that "survives" adds, instead of the written steps: --fault kill:rabbit1'),
@@ -38,14 +38,16 @@ const runOptions = {
   'no-harden': flag('Stop at the cure, also with --patch and JSON'),
   'no-cache': flag('Neither reuse an earlier answer nor keep this one'),
   watch: flag('Watch the files, and answer again after each change'),
-  patch: text('Write the fix to this file as a patch of the scenario, for git apply'),
+  patch: otherPath('Write the fix to this file as a patch of the scenario, for git apply'),
   json: flag('Print only JSON, one line per run'),
   answer,
   details: runDetails,
   report: runReport,
   open,
-  picture: text('Write the timeline as a 16:9 picture to FILE.svg, or to FILE.png if a browser is installed'),
-  trace: text('Write the journal of a single run to this file as NDJSON'),
+  picture: otherPath(
+    'Write the timeline as a 16:9 picture to FILE.svg, or to FILE.png if a browser is installed',
+  ),
+  trace: otherPath('Write the journal of a single run to this file as NDJSON'),
   jobs,
   quiet: onlyFailures,
 };
@@ -56,7 +58,7 @@ export const run: Command = {
   usage: 'run FILE...',
   summary: 'Start here: run a scenario, and see what happens to each message',
   epilogue:
-    'Define a matrix in the file, or with --set \'matrix.net_ticktime=[8s, 60s]\'. To change a scenario in the browser, open its report or use "watership play".',
+    'Define a matrix in the file, or with --set "matrix.net_ticktime=[8s, 60s]". To change a scenario in the browser, open its report or use "watership play".',
   exitCodes: { ...runExitCodes, 1: 'an expectation failed, a run hit a limit, or a runbook command hangs' },
   options: runOptions,
   operands: files,
@@ -86,7 +88,7 @@ const compare: Command = {
     jobs,
     quiet,
   },
-  operands: { least: 2, most: 2, name: 'A or B' },
+  operands: { least: 2, most: 2, name: 'A or B', arePaths: true },
   load: async () => (await import('../compare/compare.ts')).compareCommand,
 };
 
@@ -122,7 +124,9 @@ const test: Command = {
     ...reporterOptions,
     details: flag('Also list every metric that differs from the baseline'),
     json: flag('Print only JSON; the same as --reporter json'),
-    report: text('Write an HTML report of all scenarios to this file (static=FILE for one without scripts)'),
+    report: otherPath(
+      'Write an HTML report of all scenarios to this file (static=FILE for one without scripts)',
+    ),
     open,
     jobs,
     quiet: onlyFailures,
@@ -145,7 +149,7 @@ export const find: Command = {
     duplicates: flag('Also report failures that cause duplicate deliveries'),
     'no-grouping': flag('Simulate every queue and client, instead of one for each group of identical ones'),
     rack: texts('Nodes that share a rack and fail together: --rack rabbit1,rabbit2; repeatable'),
-    keep: text('Save the result of each experiment to this file, so that the next search can resume'),
+    keep: otherPath('Save the result of each experiment to this file, so that the next search can resume'),
     shard: text('Run one shard of the search: --shard 1/3. "merge" combines the --keep files'),
     seed: text('Search with this seed'),
     ...scenarioOptions,

@@ -22,18 +22,17 @@ const seedsMax = 1_000_000;
 
 export function readTestRequest(given: ParsedArguments, terminal: Terminal) {
   const { options } = given;
-  const { bail, operand } = parseBail(options.bail);
   if (options.watch === true && options.update === true)
     throw new UsageError('--watch cannot be combined with --update', 'update the baseline when you are done');
   return {
     ...readReportRequest(given, terminal),
-    operands: [...operand, ...given.operands],
+    operands: given.operands,
     patterns: readListOption(options, 'grep'),
     seeds: readWholeNumber(options, 'seeds', 1, seedsMax),
     varyFaults: options['vary-faults'] === true,
     jobs: readJobs(options),
     shard: parseShard(readTextOption(options, 'shard')),
-    bail,
+    bail: options.bail === '' ? 1 : readWholeNumber(options, 'bail', 1, Number.MAX_SAFE_INTEGER),
     watch: options.watch === true,
     /** In watch mode: only the files affected by a change are tested. */
     isPart: false as boolean,
@@ -67,12 +66,4 @@ export function readReportRequest({ options }: ParsedArguments, { environment }:
     ...(junit === null ? [] : [`junit=${junit}`]),
   ];
   return { reporters: readReporters(reporters, environment), baseline, details: options.details === true };
-}
-
-/** Reads `--bail`, which stands alone or has a number. Any other word after it is a file to test. */
-function parseBail(written: unknown): { readonly bail: number | null; readonly operand: readonly string[] } {
-  if (typeof written !== 'string') return { bail: null, operand: [] };
-  if (written === '') return { bail: 1, operand: [] };
-  if (!/^-?\d+$/.test(written)) return { bail: 1, operand: [written] };
-  return { bail: readWholeNumber({ bail: written }, 'bail', 1, Number.MAX_SAFE_INTEGER), operand: [] };
 }

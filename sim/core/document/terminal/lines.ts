@@ -113,17 +113,3 @@ export function narrow<Space extends TerminalSpace>(space: Space, indent: number
 export function hang(head: string, indent: number, lines: readonly string[]): readonly string[] {
   return lines.map((line, nth) => ((nth === 0 ? head : ' '.repeat(indent)) + line).trimEnd());
 }
-
-/** Breaks a command before its options, with backslashes, so that it can still be pasted into a shell. */
-export function wrapCommand(command: string, columns: number): readonly string[] {
-  if (measureWidth(command) <= columns) return [command];
-  const parts = command.match(/^(?:'[^']*'|(?! --)[^'])+| --(?:'[^']*'|(?! --)[^'])+/g) ?? [command];
-  const lines: string[] = [];
-  for (const part of parts) {
-    const last = lines.at(-1);
-    if (last !== undefined && measureWidth(`${last}${part} \\`) <= columns)
-      lines[lines.length - 1] = last + part;
-    else lines.push(last === undefined ? part : ` ${part}`);
-  }
-  return lines.map((line, nth) => (nth === lines.length - 1 ? line : `${line} \\`));
-}

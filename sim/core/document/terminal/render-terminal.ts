@@ -13,7 +13,6 @@ import {
   paintText,
   type TerminalSpace,
   USUAL_COLUMNS,
-  wrapCommand,
   wrapText,
 } from './lines.ts';
 
@@ -130,7 +129,8 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
       return block.lines.map((line) => paintText(line, paint));
     case 'command': {
       const { head, indent } = formatLabel(tint('muted', block.label), scope);
-      return hang(head, indent, wrapCommand(toPrintable(block.text), columns - indent));
+      // Shells continue a line in different ways, so only the terminal wraps a command.
+      return hang(head, indent, [toPrintable(block.text)]);
     }
     case 'problems': {
       const colour = paint('bold', '') !== '';

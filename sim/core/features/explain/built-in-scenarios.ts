@@ -29,7 +29,8 @@ export function listBuiltInPaths(): readonly string[] {
 
 /** Returns the path relative to the current folder. */
 export function locateBuiltInScenario(pathInPackage: string): string {
-  return path.relative(process.cwd(), path.join(findPackageRoot(), 'scenarios', pathInPackage)) || '.';
+  const file = path.join(findPackageRoot(), 'scenarios', pathInPackage);
+  return path.relative(process.cwd(), file).replaceAll(path.sep, '/') || '.';
 }
 
 /** `mayMatch` gets the normalised path and text of each file, and spares the parser those that it rejects. */

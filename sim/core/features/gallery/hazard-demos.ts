@@ -25,7 +25,9 @@ export function listHazardScenarioPaths(): readonly string[] {
     const folder = path.join(findPackageRoot(), name);
     if (!existsSync(folder)) return [];
     const files = readdirSync(folder).filter((file) => file.endsWith('.yaml'));
-    return files.toSorted().map((file) => path.relative(process.cwd(), path.join(folder, file)));
+    return files
+      .toSorted()
+      .map((file) => path.relative(process.cwd(), path.join(folder, file)).replaceAll(path.sep, '/'));
   });
 }
 

@@ -119,7 +119,7 @@ export function requireMatrix({ files, sets }: RunPlan): void {
   if (sets.length > 0 && sets.every(({ plan }) => Object.keys(plan.scenario.matrix).length === 0))
     throw new UsageError(
       `${files.map(({ file }) => file).join(', ')}: no matrix`,
-      "define one in the file, or with --set 'matrix.net_ticktime=[8s, 60s]'",
+      'define one in the file, or with --set "matrix.net_ticktime=[8s, 60s]"',
     );
 }
 

@@ -1,6 +1,7 @@
 /** The baseline file: metrics and trace hashes, one line per run, so that a code review shows what changed. */
 import { existsSync, readFileSync } from 'node:fs';
 import { parseJsonFile } from '../../inputs/json-file.ts';
+import { isMissingFile } from '../../inputs/text-file.ts';
 import { bursts, fingerprint, type ReadonlyDeep, storedSettings } from './report.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
 import { storedFlows, storedResilience } from './stored-setup.ts';
@@ -8,6 +9,7 @@ import { isTolerance } from './tolerance.ts';
 import path from 'node:path';
 import * as z from 'zod';
 import { concealCookie } from '../../scenario/redaction/cookies.ts';
+import { findTypedPath, resolveStoredPath } from '../../scenario/files/user-path.ts';
 import { addedFaultKinds } from '../../scenario/results.ts';
 
 const run = z.strictObject({
@@ -68,9 +70,19 @@ export type BaselineContent = Omit<ReadonlyDeep<z.infer<typeof content>>, 'water
 
 /** Reads a baseline; null if the file does not exist. Throws UsageError if the file is not a baseline. */
 export function readBaseline(file: string): BaselineContent | null {
-  if (!existsSync(file)) return null;
+  if (isMissingFile(file)) return null;
   const stored = parseJsonFile(file, 'baseline', content);
-  return { ...stored, entries: stored.entries.map((each) => ({ ...each, cell: renameCell(file, each) })) };
+  const entries = respellFiles(file, stored.entries);
+  return { ...stored, entries: entries.map((each) => ({ ...each, cell: renameCell(file, each) })) };
+}
+
+/** Earlier releases stored a path as it was typed, and so could store a file twice. Then the name on disk wins. */
+function respellFiles(baseline: string, entries: readonly BaselineEntry[]): readonly BaselineEntry[] {
+  const stored = new Set(entries.map(({ file }) => file));
+  return entries.flatMap((each) => {
+    const file = resolveStoredPath(each.file, path.dirname(baseline));
+    return file !== each.file && stored.has(file) ? [] : { ...each, file };
+  });
 }
 
 /** Earlier releases named a cell after its Erlang cookie. */
@@ -131,7 +143,9 @@ function formatRows(rows: readonly object[]): string {
 
 /** Returns the name that a baseline has for a file. `file` is relative to the current folder. */
 export function toBaselineName(baseline: string, file: string): string {
-  return path.relative(path.dirname(path.resolve(baseline)), path.resolve(file)).replaceAll(path.sep, '/');
+  // The name of the current folder may also be as it was typed.
+  const locate = (typed: string): string => findTypedPath(path.resolve(typed)) ?? typed;
+  return path.relative(locate(path.dirname(baseline)), locate(file)).replaceAll(path.sep, '/');
 }
 
 export function entryFileExists(baseline: string, { file }: BaselineEntry): boolean {

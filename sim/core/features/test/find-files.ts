@@ -3,6 +3,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { isFolder } from '../../inputs/text-file.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
+import { describeFileError } from '../../scenario/files/ordinary-file.ts';
 
 const usualFolder = 'scenarios';
 
@@ -47,8 +48,6 @@ function readEntries(folder: string) {
       .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
       .toSorted((a, b) => (a.name < b.name ? -1 : 1));
   } catch (error) {
-    throw new UsageError(
-      `${folder} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new UsageError(`${folder} cannot be read: ${describeFileError(error)}`);
   }
 }

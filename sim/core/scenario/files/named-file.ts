@@ -8,6 +8,7 @@ import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { noteFileRead } from './files-read.ts';
 import { decodeText, readOrdinaryFile, UnreadableError, describeFileError } from './ordinary-file.ts';
+import { resolveStoredPath } from './user-path.ts';
 import { formatThousands } from '../text/format-thousands.ts';
 
 const STDIN = 0;
@@ -69,6 +70,12 @@ export function isStream(file: string): boolean {
 /** The folder in which a scenario names other files. For a scenario from a pipe, this is the current folder. */
 export function findScenarioFolder(file: string): string {
   return file === '-' || isDescriptor(file) ? '.' : path.dirname(file);
+}
+
+/** The file that a scenario names as `written`, relative to the current folder. It need not exist. */
+export function locateBesideScenario(scenario: string, written: string): string {
+  const folder = findScenarioFolder(scenario);
+  return path.join(folder, resolveStoredPath(written, folder)).replaceAll(path.sep, '/');
 }
 
 /** The name by which a scenario can load `file`, which must be in its folder or below it. */

@@ -2,6 +2,7 @@
 import { type Dirent, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { findMeantWord, findMisspelling } from '../text/suggest.ts';
+import { toForwardSlashes } from './user-path.ts';
 
 /**
  * Corrects each misspelt part of the path: directories, and a file name that may lack its extension. `isWanted` filters
@@ -11,7 +12,7 @@ export function suggestPath(
   file: string,
   isWanted: (name: string) => boolean = () => true,
 ): string | undefined {
-  const written = path.normalize(file);
+  const written = path.normalize(toForwardSlashes(file));
   const { root } = path.parse(written);
   const parts = written.slice(root.length).split(path.sep).filter(Boolean);
   let found = root;
@@ -25,7 +26,7 @@ export function suggestPath(
     if (meant === undefined) return undefined;
     found = path.join(found, meant);
   }
-  return found === written ? undefined : `did you mean "${found}"?`;
+  return found === written ? undefined : `did you mean "${toForwardSlashes(found)}"?`;
 }
 
 function matchFolder(part: string, folders: readonly string[]): string | undefined {

@@ -24,6 +24,7 @@ const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file',
   ENOTDIR: 'no such file',
   EACCES: 'permission denied',
+  EPERM: 'permission denied',
   ELOOP: 'too many levels of symbolic links',
   ENAMETOOLONG: 'file name too long',
 };

@@ -1,7 +1,8 @@
 /** Finds the logs among the files that a user names, and in folders and support bundles. */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { didYouMean, UsageError } from '../../../core/public/parsing.ts';
+import { describeFileError, suggestPath } from '../../../core/public/files.ts';
+import { UsageError } from '../../../core/public/parsing.ts';
 
 const logName =
   /\.(?:log|txt|json|out)(?:[.\d-][^/]*)?$|(?:^|\/)(?:messages|syslog|dmesg|journal[^/]*|(?:startup|shutdown)_(?:log|err))(?:[.\d-][^/]*)?$/i;
@@ -23,10 +24,7 @@ export function findLogFiles(operands: readonly string[]): readonly string[] {
 
 function expandOperand(operand: string): readonly string[] {
   if (operand === '-') return [operand];
-  const stats = statSync(operand, { throwIfNoEntry: false });
-  if (stats === undefined)
-    throw new UsageError(`cannot read ${operand}: no such file`, suggestSimilarName(operand));
-  if (!stats.isDirectory()) return [operand];
+  if (!examine(operand, () => statSync(operand)).isDirectory()) return [operand];
   const files = findLogsBelow(operand);
   if (files.length === 0) throw new UsageError(`${operand} contains no log file, such as rabbit@host.log`);
   return files;
@@ -37,10 +35,11 @@ function findLogsBelow(top: string): readonly string[] {
   const found: string[] = [];
   const folders = [{ folder: top, depth: 0 }];
   for (const { folder, depth } of folders) {
-    for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    for (const entry of examine(folder, () => readdirSync(folder, { withFileTypes: true }))) {
       const file = path.join(folder, entry.name);
       if (!entry.isDirectory()) {
-        if (mayBeLog(entry.name) && statSync(file, { throwIfNoEntry: false })?.isFile()) found.push(file);
+        if (mayBeLog(entry.name) && examine(file, () => statSync(file, { throwIfNoEntry: false }))?.isFile())
+          found.push(file);
       } else if (depth < depthMax && !entry.name.startsWith('.'))
         folders.push({ folder: file, depth: depth + 1 });
     }
@@ -54,8 +53,11 @@ function findLogsBelow(top: string): readonly string[] {
   return found.toSorted();
 }
 
-function suggestSimilarName(operand: string): string | undefined {
-  const folder = path.dirname(operand);
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return undefined;
-  return didYouMean(path.basename(operand), readdirSync(folder)) ?? undefined;
+/** A log that cannot be read may hold the cause, so it is not skipped. */
+function examine<T>(file: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw new UsageError(`cannot read ${file}: ${describeFileError(error)}`, suggestPath(file));
+  }
 }

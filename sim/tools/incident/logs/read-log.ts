@@ -1,7 +1,7 @@
 /** Reads a log file, a support bundle or standard input line by line, so that memory stays flat. */
 import { statSync } from 'node:fs';
 import type { Readable } from 'node:stream';
-import { openNamedFile } from '../../../core/public/files.ts';
+import { describeFileError, openNamedFile } from '../../../core/public/files.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { LogBook } from './log-book.ts';
 import { readLines } from './text-lines.ts';
@@ -24,8 +24,8 @@ export async function readLog(file: string, book: LogBook, input?: Readable): Pr
     }
     if (texts === 0) book.noLog(name, false);
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    throw code === undefined ? error : new UsageError(`cannot read ${name}: ${message}`);
+    const { code } = error as NodeJS.ErrnoException;
+    throw code === undefined ? error : new UsageError(`cannot read ${name}: ${describeFileError(error)}`);
   } finally {
     if (path !== null) chunks.destroy();
   }

@@ -5,10 +5,14 @@ import { tryReadOrdinaryFile } from '../../../core/public/files.ts';
 
 export const BYTE_ORDER_MARK = '\uFEFF';
 
-/** False for a pipe, which is empty the second time. */
+/** False for a pipe, which is empty the second time, and for a path whose reader will report an error. */
 export function canReadTwice(name: string): boolean {
-  const stats = statSync(name, { throwIfNoEntry: false });
-  return stats !== undefined && (stats.isFile() || stats.isDirectory());
+  try {
+    const stats = statSync(name);
+    return stats.isFile() || stats.isDirectory();
+  } catch {
+    return false;
+  }
 }
 
 /** The text with its byte order mark. Null if the readers saw another one, because they had to convert it. */

@@ -145,8 +145,10 @@ export function createNoClusterError(
 ): UsageError {
   const hint = ignored.length > 0 ? `.gitignore hides ${ignored[0]}; name that file to read it` : usual;
   return new UsageError(
-    `no RabbitMQ cluster was found in ${list(paths)}${limitsHit.length > 0 ? ' before the search reached its limits' : ''}`,
-    scenarios.length > 0 ? `to examine a scenario, name its file, such as ${scenarios[0]}` : hint,
+    `no RabbitMQ cluster was found in ${list(paths)}${limitsHit.length > 0 ? ', but the search was incomplete' : ''}`,
+    scenarios.length > 0
+      ? `to examine a scenario, name its file, such as ${scenarios[0]}`
+      : (limitsHit[0] ?? hint),
   );
 }
 

@@ -227,7 +227,7 @@ describe('the findings of `test`', () => {
     const broken = scenario('broken.yaml', 'broken');
     const { out, err } = await perform(['test', broken], { runner: byName });
     expect(out).toContain('This is a bug in Watership');
-    expect(err).toContain('To reproduce it: npx watership run broken.yaml --seed 1 --debug');
+    expect(err).toContain('To reproduce it: npx watership run --debug broken.yaml --seed 1');
     expect(out).toContain('--seed 1');
     expect((await perform(['test', broken, '--debug'], { runner: byName })).err).toContain('    at ');
   });

@@ -13,6 +13,7 @@ import {
 } from '../../../../sim/tools/live/drill/containers/project.ts';
 import { signalTree } from '../../../../sim/tools/live/drill/process-tree.ts';
 import { fileWith, inFolder } from '../../../app/cli/captured.ts';
+import { needPosix } from '../../../posix.ts';
 
 const parseCommand = (line: string) => parseContainerCommand(line.split(' '));
 
@@ -138,6 +139,7 @@ describe('the clean-up', () => {
   });
 
   test('removes nothing if the engine fails, and says how to check, without passwords', async () => {
+    needPosix('a POSIX shell');
     const calls = inFolder('calls');
     const docker = fileWith('docker', `#!/bin/sh\necho "$*" >> '${calls}'\nexit 1\n`);
     chmodSync(docker, 0o755);
@@ -153,6 +155,7 @@ describe('the clean-up', () => {
 });
 
 test('on Windows, taskkill ends a running application with its children', () => {
+  needPosix('a POSIX shell');
   const calls = inFolder('taskkill-calls');
   chmodSync(fileWith('taskkill', `#!/bin/sh\necho "$*" >> '${calls}'\n`), 0o755);
   vi.stubEnv('PATH', inFolder('.'));

@@ -1,6 +1,6 @@
 /** The commands that take a scenario to real brokers, or a run to other programs. */
 import type { Command } from '../../command.ts';
-import { flag, scenarioOptions, text } from '../../options.ts';
+import { flag, inputPath, otherPath, scenarioOptions, text } from '../../options.ts';
 import { oneFile, seed, jobs, json, quiet } from '../../shared-options.ts';
 
 const exportRun: Command = {
@@ -30,7 +30,7 @@ const exportRun: Command = {
     message: text('mermaid: draw only this message, such as shop-17'),
     interval: text('openmetrics: scrape interval (default: 15s)'),
     start: text('openmetrics: start time of the run, such as 2026-01-31T12:00:00Z (default: it ends now)'),
-    out: text('Write to this file or folder (default: stdout)'),
+    out: otherPath('Write to this file or folder (default: stdout)'),
     ...scenarioOptions,
   },
   operands: oneFile,
@@ -53,14 +53,14 @@ const conform: Command = {
   options: {
     repeat: text('Run the scenario this many times on the real cluster (default: 3)'),
     seeds: text('Simulate this many seeds; at least 50 before reporting a difference (default: 50)'),
-    broker: text(
+    broker: inputPath(
       'A conda-forge environment, or a folder created by docs/install-broker.sh (default: /var/lib/watership-brokers/VERSION)',
     ),
     strict: flag('Also fail if no seed matches the scorecard of a real run; tries at least 60 seeds'),
-    rules: text('Also compare which alerts in this rule file fire, and when'),
-    out: text('Save the real runs as a recording'),
-    recording: text('Compare with this recording from --out, which needs neither brokers nor root'),
-    picture: text(
+    rules: inputPath('Also compare which alerts in this rule file fire, and when'),
+    out: otherPath('Save the real runs as a recording'),
+    recording: inputPath('Compare with this recording from --out, which needs neither brokers nor root'),
+    picture: otherPath(
       'Write both timelines as a 16:9 picture to FILE.svg, or to FILE.png if a browser is installed',
     ),
     ...scenarioOptions,

@@ -1,6 +1,6 @@
 /** The command that diagnoses an outage from logs. */
 import type { Command } from '../../command.ts';
-import { flag, text } from '../../options.ts';
+import { flag, inputPath, otherPath, text } from '../../options.ts';
 import { clusterOptions } from '../review/source-flags.ts';
 import { answer, details, jobs, json, open, quiet, report } from '../../shared-options.ts';
 
@@ -19,8 +19,8 @@ const incident: Command = {
     to: text('Ignore log lines after this time'),
     zone: text('UTC offset of logs that have no time zone: --zone +02:00'),
     rate: text('Total publish rate of your applications: --rate 200/s (default: a guess)'),
-    clients: text('A YAML file with the workloads of your applications (default: a guess)'),
-    out: text('Save the replay as a scenario in this file'),
+    clients: inputPath('A YAML file with the workloads of your applications (default: a guess)'),
+    out: otherPath('Save the replay as a scenario in this file'),
     seeds: text('Try at most this many seeds to reproduce the logged events (default: 40)'),
     rename: flag('Anonymise node and queue names, so that you can share the result'),
     'no-runs': flag('Only analyse the logs; simulate nothing'),
@@ -32,7 +32,7 @@ const incident: Command = {
     jobs,
     quiet,
   },
-  operands: { least: 1, most: Infinity, name: 'LOG' },
+  operands: { least: 1, most: Infinity, name: 'LOG', arePaths: true },
   load: async () => (await import('./incident.ts')).runIncidentCommand,
 };
 

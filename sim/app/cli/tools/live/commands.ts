@@ -1,6 +1,6 @@
 /** The commands that connect real applications, or a person, to a simulated cluster. */
 import type { Command } from '../../command.ts';
-import { flag, scenarioOptions, text, texts } from '../../options.ts';
+import { flag, inputPath, inputPaths, otherPath, scenarioOptions, text } from '../../options.ts';
 import {
   answer,
   json,
@@ -38,7 +38,7 @@ const drill: Command = {
     ),
     properties: text('The properties of that message as JSON: \'{"content_type":"application/json"}\''),
     poke: text('A command that makes your application publish, such as "curl localhost:$PORT/order"'),
-    failover: texts('A scenario whose "chaos" section defines a custom failover; repeatable'),
+    failover: inputPaths('A scenario whose "chaos" section defines a custom failover; repeatable'),
     mqtt,
     balanced: flag('Give the application a single load-balanced address'),
     only: text('Run only these comma-separated failovers: node-killed,blocked'),
@@ -78,8 +78,8 @@ const serve: Command = {
     speed: text('Run the cluster this many times faster than real time (default: 1)'),
     seed,
     seeds: text('Run COMMAND with this many consecutive seeds'),
-    record: text('Record all input to the cluster in this file (default: a temporary file)'),
-    replay: text('Replay a --record file exactly'),
+    record: otherPath('Record all input to the cluster in this file (default: a temporary file)'),
+    replay: inputPath('Replay a --record file exactly'),
     ...scenarioOptions,
     json: flag('Print the result as JSON on stdout, and everything else on stderr'),
     answer,
@@ -101,7 +101,7 @@ const play: Command = {
     'The playground is a single HTML file that works offline. Without FILE, it starts with the tour and offers the built-in scenarios.',
   exitCodes: { 0: 'the page was written' },
   options: {
-    out: text('Write to this file (default: NAME.play.html)'),
+    out: otherPath('Write to this file (default: NAME.play.html)'),
     open: flag('Open the page in the browser'),
     seed,
     ...scenarioOptions,
@@ -117,13 +117,13 @@ const breakCluster: Command = {
   summary: 'Inject or heal a fault during "serve"',
   epilogue:
     'STEP and its nodes are the same as in the "chaos" section of a scenario: break kill rabbit1; break partition rabbit1 rabbit2,rabbit3 --for 30s; break heal all; break start rabbit1. ' +
-    "Any step can also be written as YAML: break '{ cut: [rabbit1, rabbit2], for: 10s }'.",
+    'Any step can also be written as YAML: break "{ cut: [rabbit1, rabbit2], for: 10s }".',
   exitCodes: { 0: 'the step was applied', 2: 'invalid step, or no served cluster was found' },
   options: {
     for: text('End the fault after this time: --for 30s'),
     port: text("If several clusters are being served: the port of your cluster's first node"),
   },
-  operands: { least: 1, most: 100, name: 'STEP' },
+  operands: { least: 1, most: 100, name: 'STEP', arePaths: false },
   load: async () => (await import('./break-cluster.ts')).breakCluster,
 };
 

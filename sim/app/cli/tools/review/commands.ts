@@ -1,6 +1,15 @@
 /** The commands that review a real cluster, or plan a change to it. */
 import type { Command } from '../../command.ts';
-import { flag, scenarioOptions, text, texts } from '../../options.ts';
+import {
+  flag,
+  inputPath,
+  inputPaths,
+  otherPath,
+  otherPaths,
+  scenarioOptions,
+  text,
+  texts,
+} from '../../options.ts';
 import { sourceFlags, clusterOptions, deployment, sources } from './source-flags.ts';
 import { files, jobs, json, junit, open, quiet, report, answer, seed } from '../../shared-options.ts';
 import { find } from '../../commands/simulate.ts';
@@ -19,33 +28,33 @@ const audit: Command = {
   },
   options: {
     ...sourceFlags,
-    conf: texts("A running cluster's rabbitmq.conf, for the settings that its API hides; repeatable"),
-    rules: texts('Test whether the Prometheus alert rules in this file notice each risk; repeatable'),
+    conf: inputPaths("A running cluster's rabbitmq.conf, for the settings that its API hides; repeatable"),
+    rules: inputPaths('Test whether the Prometheus alert rules in this file notice each risk; repeatable'),
     budget: text('Stop after this many simulations, or after a time: --budget 30s'),
     'fail-on': text('The lowest severity that fails: critical, warning (default) or never'),
     strict: flag('Also fail if something essential was not checked: an unread file, a failed request or run'),
     'fail-undecided': flag('Also fail if the verdict depends on an open question, or a risk on .env.example'),
     'all-risks': flag('Also fail on the kinds of risk that are only reported by default'),
     render: flag('Render charts and kustomizations with the installed helm and kustomize, offline'),
-    production: texts(
+    production: otherPaths(
       'A deployment that is production, by name, file or folder. Only these fail; repeatable',
     ),
-    accept: text('A YAML file of accepted risks, which do not fail'),
-    baseline: text('Fail only on findings that are not in this baseline file'),
+    accept: inputPath('A YAML file of accepted risks, which do not fail'),
+    baseline: otherPath('Fail only on findings that are not in this baseline file'),
     update: flag('Write the findings to the baseline file'),
     json,
     answer: text('Print the findings as "markdown" (for a pull request), or only the verdict as "json"'),
     details: flag('Print every finding in full, with all names and the lines to change'),
-    out: text('Write the scenario that reproduces each proven risk to this folder'),
+    out: otherPath('Write the scenario that reproduces each proven risk to this folder'),
     report,
     open,
     junit,
-    patch: text('Write the fixes that are shown as diffs to this file, for git apply'),
-    sarif: text('Also write the findings to this file as SARIF, for code scanning'),
+    patch: otherPath('Write the fixes that are shown as diffs to this file, for git apply'),
+    sarif: otherPath('Also write the findings to this file as SARIF, for code scanning'),
     jobs,
     quiet,
   },
-  operands: { least: 0, most: Infinity, name: 'FOLDER, FILE or URL' },
+  operands: { least: 0, most: Infinity, name: 'FOLDER, FILE or URL', arePaths: true },
   load: async () => (await import('./audit/audit-command.ts')).runAuditCommand,
 };
 
@@ -77,7 +86,7 @@ const init: Command = {
   epilogue:
     'SOURCE is a folder or files of a repository, the URL of a management API, or a snapshot. Or pass --definitions FILE --conf FILE --nodes A,B,C. Without either, it writes a short example to start from. The generated scenario passes "watership check". Its comments list everything that is not modelled, and why. Passwords are not copied.',
   exitCodes: { 0: 'the scenario was written' },
-  options: { ...clusterOptions, out: text('Write to this file (default: stdout)') },
+  options: { ...clusterOptions, out: otherPath('Write to this file (default: stdout)') },
   operands: sources,
   load: async () => (await import('./init.ts')).runInitCommand,
 };
@@ -97,7 +106,7 @@ const upgrade: Command = {
     to: text('The target version: --to 4.3'),
     from: text("The current version (default: the scenario's own)"),
     ...clusterOptions,
-    out: text('Write each rehearsal to this folder as a scenario'),
+    out: otherPath('Write each rehearsal to this folder as a scenario'),
     'no-rehearsal': flag('Only list the blockers and the steps; simulate nothing'),
     ...scenarioOptions,
     json,
@@ -164,9 +173,9 @@ const alerts: Command = {
   options: {
     label: texts('A label that your Prometheus adds to each target: --label namespace=shop; repeatable'),
     scrape: text('The endpoint that you scrape: metrics or per-object (default: inferred from the rules)'),
-    promtool: text('Path to promtool, if it is not in your PATH'),
+    promtool: otherPath('Path to promtool, if it is not in your PATH'),
     rules: flag('Print the built-in rules for failures that common rule sets miss'),
-    out: text('Save the generated promtool tests in this folder'),
+    out: otherPath('Save the generated promtool tests in this folder'),
     seed,
     ...scenarioOptions,
     json,
@@ -179,7 +188,7 @@ const alerts: Command = {
     jobs,
     quiet,
   },
-  operands: { least: 0, most: Infinity, name: 'RULES' },
+  operands: { least: 0, most: Infinity, name: 'RULES', arePaths: true },
   load: async () => (await import('./alerts/alerts.ts')).runAlertsCommand,
 };
 

@@ -1,5 +1,5 @@
 /** The command `watership init`. */
-import { quoteShellWord } from '../../../../core/scenario/text/shell-words.ts';
+import { quoteArgument } from '../../../../core/scenario/text/quote-argument.ts';
 import { describeQueueClasses } from '../../../../core/document/queue-risks.ts';
 import { printWarnings } from '../../../../core/scenario/problem.ts';
 import { toPrintable } from '../../../../core/analysis/words/printable.ts';
@@ -62,5 +62,5 @@ function writeScenario(scenario: string, options: ParsedOptions, terminal: Termi
   const out = readTextOption(options, 'out');
   if (out === null) terminal.out(appendChecksum(scenario));
   else if (!writeWhole(out, 'editable', scenario).isStream)
-    terminal.err(toPrintable(`Wrote ${out}. To run it: watership run ${quoteShellWord(out)}`) + '\n');
+    terminal.err(toPrintable(`Wrote ${out}. To run it: watership run ${quoteArgument(out)}`) + '\n');
 }

@@ -1,26 +1,28 @@
 /** The options and operands of commands that read a real cluster. `cluster-options.ts` reads them. */
-import { text, texts } from '../../options.ts';
+import { inputPath, inputPaths, otherPath, text } from '../../options.ts';
 
-export const deployment = text('The deployment to examine, if there are several: its name, file or folder');
+export const deployment = otherPath(
+  'The deployment to examine, if there are several: its name, file or folder',
+);
 
 /** For a repository or a running cluster. */
 export const sourceFlags = {
   deployment,
-  facts: text(
+  facts: inputPath(
     'Your answers to the questions of audit and init (default: watership-facts.yaml in the folder)',
   ),
   user: text(
     'With a URL: a user with the monitoring tag. Set RABBITMQ_PASSWORD, or enter the password at the prompt',
   ),
-  ca: text('With a URL: trust the certificate authorities in this PEM file'),
+  ca: inputPath('With a URL: trust the certificate authorities in this PEM file'),
   timeout: text('With a URL: the time limit for each request (default: 30s)'),
-  'save-snapshot': text("With a URL: save the API's replies, without secrets, in this new folder"),
+  'save-snapshot': otherPath("With a URL: save the API's replies, without secrets, in this new folder"),
 };
 
 /** The files of a real cluster, from which a scenario can be generated. */
 export const clusterOptions = {
-  definitions: text('A definitions file from "rabbitmqctl export_definitions FILE"'),
-  conf: texts(
+  definitions: inputPath('A definitions file from "rabbitmqctl export_definitions FILE"'),
+  conf: inputPaths(
     'A configuration file: rabbitmq.conf, advanced.config, a RabbitmqCluster manifest or a Compose file; repeatable',
   ),
   nodes: text('Comma-separated node names (default: the nodes in the configuration)'),
@@ -28,4 +30,4 @@ export const clusterOptions = {
   ...sourceFlags,
 };
 
-export const sources = { least: 0, most: Infinity, name: 'SOURCE' };
+export const sources = { least: 0, most: Infinity, name: 'SOURCE', arePaths: true };

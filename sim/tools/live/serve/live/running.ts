@@ -1,6 +1,6 @@
 /** The list of served clusters, for `watership break`: a file for each, which only its user can read. */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir, userInfo } from 'node:os';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { runAtExit } from '../at-exit.ts';
@@ -18,7 +18,8 @@ export const CONTROL_VARIABLE = 'WATERSHIP_CONTROL';
 
 /** The folder for temporary files of this user, which nobody else can read. */
 export function ensureUserFolder(): string {
-  const folder = path.join(tmpdir(), `watership-${userInfo().uid}`);
+  // Windows has no user IDs, but a temporary folder for each user.
+  const folder = path.join(tmpdir(), `watership-${process.getuid?.() ?? -1}`);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   return folder;
 }

@@ -1,6 +1,6 @@
 /** Recognises templates that deploy or configure RabbitMQ, and says how to render them. */
 import path from 'node:path';
-import { quoteShellWord } from '../../../../core/public/wording.ts';
+import { quoteArgument } from '../../../../core/public/wording.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 
 export interface Template {
@@ -24,7 +24,7 @@ const ansibleTask =
 /** Null if the file is not a template, or has nothing to do with the broker. */
 export function readTemplate({ file, text }: TextFile): Template | null {
   const name = path.basename(file);
-  const word = quoteShellWord(file);
+  const word = quoteArgument(file);
   const at = (pattern: RegExp, what: string, command: string | null): Template => {
     const found = pattern.exec(text);
     const offset = found === null ? 0 : found.index + found[0].search(/\S|$/);
@@ -41,7 +41,7 @@ export function readTemplate({ file, text }: TextFile): Template | null {
   )
     return at(/\{\{/, 'a template', `kubectl get ${workloadKinds},pdb -o yaml > rendered.yaml`);
   if (/\.(?:md|txt|sh)$/i.test(name) || (!brokerFile.test(name) && !brokerText.test(text))) return null;
-  const rendered = quoteShellWord(
+  const rendered = quoteArgument(
     name
       .replace(/\.(?:j2|jinja2?|erb|tm?pl|template|tftpl)$/, '')
       .replace(/^.*(?=\.\w+$)/, (stem) => (brokerFile.test(name) ? stem : 'rendered')),
@@ -50,7 +50,7 @@ export function readTemplate({ file, text }: TextFile): Template | null {
     return at(
       /\{[{%]/,
       'a Jinja template',
-      `ansible HOST -m template -a ${quoteShellWord(`src=${file} dest=${rendered}`)}`,
+      `ansible HOST -m template -a ${quoteArgument(`src=${file} dest=${rendered}`)}`,
     );
   if (name.endsWith('.erb')) return at(/<%/, 'an ERB template', `erb ${word} > ${rendered}`);
   if (name.endsWith('.jsonnet')) return at(/^/, 'Jsonnet code', `jsonnet ${word} > rendered.json`);

@@ -1,11 +1,11 @@
 /** How a repository is searched: ignored files, links, limits, templates and broken files. */
-import { symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { readProject } from '../../../../../sim/tools/review/readers/project/read-project.ts';
 import { projectLimits } from '../../../../../sim/tools/review/readers/project/walk.ts';
 import { perform } from '../../../../app/cli/captured.ts';
 import { compose, repository } from './repository.ts';
+import { createLink } from '../../../../posix.ts';
 
 const named = (name: string): string => compose({}, [name]);
 
@@ -27,7 +27,7 @@ test('neither links nor references lead out of the folder', () => {
     (from, at) => `${from}/rabbitmq.conf:/etc/rabbitmq/conf.d/${at}.conf`,
   );
   const root = repository({ 'compose.yaml': compose({ volumes: mounts }) });
-  symlinkSync(outside, path.join(root, 'link'));
+  createLink(outside, path.join(root, 'link'));
   const { clusters } = readProject([root]);
   expect(clusters.map(({ name, gaps }) => [name, gaps.length])).toEqual([['mq', 3]]);
   expect(clusters[0]!.scenario!.text).not.toContain('heartbeat');

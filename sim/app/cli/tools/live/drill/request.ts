@@ -7,6 +7,7 @@ import type { ParsedArguments } from '../../../command.ts';
 import { UsageError } from '../../../../shared/errors.ts';
 import { readLoadOptions, readTextOption, readListOption, readWholeNumber } from '../../../options.ts';
 import { readText } from '../../../../../core/inputs/text-file.ts';
+import { toForwardSlashes } from '../../../../../core/scenario/files/user-path.ts';
 
 const MESSAGE_BYTES_MAX = 16_000_000;
 const JOBS = 5;
@@ -26,7 +27,7 @@ export function readDrillRequest({ operands, options, program = [] }: ParsedArgu
     message: parseMessage(readTextOption(options, 'message'), readTextOption(options, 'properties')),
     messageFiles: [readTextOption(options, 'message') ?? '']
       .filter((text) => text.startsWith('@'))
-      .map((text) => text.slice(1)),
+      .map((text) => toForwardSlashes(text.slice(1))),
     failovers: readListOption(options, 'failover'),
     only: readTextOption(options, 'only')?.split(',') ?? null,
     waitMs: parseWait(readTextOption(options, 'wait')),
@@ -56,7 +57,9 @@ function parseMessage(given: string | null, written: string | null): DrillMessag
   const wrong = findWrongProperty(properties as FieldTable);
   if (wrong !== null) throw new UsageError(`--properties: ${wrong} has the wrong type`);
   return {
-    body: Buffer.from(body.startsWith('@') ? readText(body.slice(1), MESSAGE_BYTES_MAX) : body),
+    body: Buffer.from(
+      body.startsWith('@') ? readText(toForwardSlashes(body.slice(1)), MESSAGE_BYTES_MAX) : body,
+    ),
     properties: { content_type: 'application/json', delivery_mode: 2, ...(properties as FieldTable) },
   };
 }

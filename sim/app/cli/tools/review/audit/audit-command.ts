@@ -1,8 +1,8 @@
 /** The command `watership audit`. */
-import { existsSync } from 'node:fs';
+import { isMissingFile } from '../../../../../core/inputs/text-file.ts';
 import path from 'node:path';
 import { toPrintable } from '../../../../../core/analysis/words/printable.ts';
-import { quoteShellWord } from '../../../../../core/scenario/text/shell-words.ts';
+import { quoteArgument } from '../../../../../core/scenario/text/quote-argument.ts';
 import { formatCommandLine } from '../../../../../core/engine/replay.ts';
 import { audit, type AuditRequest, type AuditResult } from '../../../../../tools/review/audit/audit.ts';
 import type { AuditData } from '../../../../../tools/review/audit/audit-data.ts';
@@ -81,7 +81,7 @@ export async function runAuditCommand(given: ParsedArguments, context: CommandCo
 function readRequest({ operands, options }: ParsedArguments, terminal: Terminal): AuditRequest {
   const baseline = readTextOption(options, 'baseline');
   if (options.update === true && baseline === null) throw new UsageError('--update needs --baseline FILE');
-  const isMissing = baseline !== null && !existsSync(baseline);
+  const isMissing = baseline !== null && isMissingFile(baseline);
   if (isMissing && options.update !== true)
     throw new UsageError(`the baseline ${baseline} does not exist`, 'create it with --update');
   return {
@@ -155,7 +155,7 @@ function savePatch(file: OutputFile, patch: string, isCutShort: boolean, termina
     return terminal.err('No patch was written: git can only patch files below the working directory.\n');
   save(file, appendChecksum(patch));
   terminal.err(
-    `The diffs were written. Review them, and run: git apply ${toPrintable(quoteShellWord(file.path))}\n`,
+    `The diffs were written. Review them, and run: git apply ${toPrintable(quoteArgument(file.path))}\n`,
   );
 }
 

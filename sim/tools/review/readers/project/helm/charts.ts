@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { findSecondLevel, findValues } from '../../../../../core/public/kubernetes.ts';
 import { Part } from '../../../../../core/public/parsing.ts';
-import { quoteShellWord } from '../../../../../core/public/wording.ts';
+import { quoteArgument } from '../../../../../core/public/wording.ts';
 import { findExactVersion, isInRange, parseChartRange } from '../../kubernetes/manifests/chart-range.ts';
 import {
   type ChartValues,
@@ -77,7 +77,7 @@ export function readCharts(files: ProjectFiles): {
       (brokerChart.test(chart.textAt('name')) && dependencies.length === 0);
     if (maker === null && !hasOwnBroker && dependencies.length === 0) continue;
     const defaults = ((valuesFile && files.documents(valuesFile)) || [])[0] ?? Part.made({}, chart);
-    const render = `helm dependency build ${quoteShellWord(folder)} && helm template ${quoteShellWord(folder)} > rendered.yaml`;
+    const render = `helm dependency build ${quoteArgument(folder)} && helm template ${quoteArgument(folder)} > rendered.yaml`;
     // Helm needs its dependencies in the chart's folder, and Watership never downloads them.
     const missing = findMissingDependency(allDependencies, folder, files);
     if (files.usesTools && missing === undefined) {
@@ -302,8 +302,8 @@ function releaseWithoutChart(document: Part, files: ProjectFiles): readonly Helm
   )
     files.skip(
       toLocation(values.place),
-      `These look like Helm values for RabbitMQ, but not for a chart that Watership can identify.${isWhole ? ` If the chart is Bitnami's, "watership init --conf ${quoteShellWord(file)}" reads them.` : ''}`,
-      `helm template CHART --values ${quoteShellWord(file)} > rendered.yaml`,
+      `These look like Helm values for RabbitMQ, but not for a chart that Watership can identify.${isWhole ? ` If the chart is Bitnami's, "watership init --conf ${quoteArgument(file)}" reads them.` : ''}`,
+      `helm template CHART --values ${quoteArgument(file)} > rendered.yaml`,
     );
   return [];
 }

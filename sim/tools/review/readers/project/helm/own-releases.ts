@@ -1,7 +1,7 @@
 /** Renders each of a team's own charts with its default values, and with every values file that fits it. */
 import path from 'node:path';
 import { Part } from '../../../../../core/public/parsing.ts';
-import { quoteShellWord } from '../../../../../core/public/wording.ts';
+import { quoteArgument } from '../../../../../core/public/wording.ts';
 import { findBrokerSets } from '../../kubernetes/manifests/stateful-sets.ts';
 import { renderWithHelm } from '../installed-tools.ts';
 import { isInside, type ProjectFiles } from '../project-files.ts';
@@ -59,7 +59,7 @@ export function renderOwnReleases(
         ? 'has no RabbitMQ pods that Watership can render with its default values'
         : `could not be rendered: in ${path.basename(failure.file)}, ${failure.reason}`;
     const own = failure?.lacksValue === true ? ' --values VALUES' : '';
-    const command = `helm template ${lacksDependency ? '--dependency-update ' : ''}${quoteShellWord(folder)}${isDefault ? own : ` --values ${quoteShellWord(entry)}`} > rendered.yaml`;
+    const command = `helm template ${lacksDependency ? '--dependency-update ' : ''}${quoteArgument(folder)}${isDefault ? own : ` --values ${quoteArgument(entry)}`} > rendered.yaml`;
     files.skip(
       { file: isDefault ? chart.origin.file : entry, line: 1 },
       `Helm chart "${chart.textAt('name')}" ${reason}.`,

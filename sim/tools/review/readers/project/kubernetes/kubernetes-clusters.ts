@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { listCharts } from '../../../../../core/public/kubernetes.ts';
 import type { Part } from '../../../../../core/public/parsing.ts';
-import { quoteShellWord } from '../../../../../core/public/wording.ts';
+import { quoteArgument } from '../../../../../core/public/wording.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
 import { readClusterName, readTopologyRows } from '../../cluster/topology-objects.ts';
 import { selectByKind, findUnmatchedBudgets } from '../../kubernetes/manifests/related-resources.ts';
@@ -86,7 +86,7 @@ export function findKubernetesClusters(
     const readLine = ({ location }: ProjectGap): string =>
       files.textWithoutComments(location.file).split('\n')[location.line - 1] ?? '';
     const gap = gaps.find((each) => files.isNamed(file) || /rabbit/i.test(readLine(each)));
-    const command = `kubectl kustomize ${quoteShellWord(path.dirname(file))} > rendered.yaml`;
+    const command = `kubectl kustomize ${quoteArgument(path.dirname(file))} > rendered.yaml`;
     if (gap !== undefined) files.skip(gap.location, `This kustomization depends on ${gap.what}.`, command);
   }
   return [...clusters, ...findOrphanedObjects(everything)];
