@@ -30,17 +30,23 @@ export interface Fill {
   readonly fill: string;
   /** The colour of a label on the fill. */
   readonly ink: string;
+  /** The outline that keeps a label legible on a pattern. */
+  readonly halo?: string;
 }
 
 const INK = colour('ink');
 
+function hatch(pattern: string): Fill {
+  return { fill: fill(pattern), ink: INK, halo: colour(PATTERNS[pattern]!.ground) };
+}
+
 export const NODE_FILLS: Readonly<Record<NodeState, Fill>> = {
   running: { fill: colour('running'), ink: INK },
-  paused: { fill: fill('paused'), ink: INK },
-  stopped: { fill: fill('stopped'), ink: INK },
+  paused: hatch('paused'),
+  stopped: hatch('stopped'),
   down: { fill: colour('fault'), ink: colour('page') },
-  frozen: { fill: fill('frozen'), ink: INK },
-  booting: { fill: fill('booting'), ink: INK },
+  frozen: hatch('frozen'),
+  booting: hatch('booting'),
 };
 
 /** A running node with an alarm, or one that is partitioned or unreachable. */
@@ -48,16 +54,16 @@ export const IMPAIRED_FILL: Fill = { fill: colour('faultLine'), ink: INK };
 
 export const QUEUE_FILLS: Readonly<Record<QueueState, Fill>> = {
   running: { fill: 'transparent', ink: INK },
-  syncing: { fill: fill('unsynchronised'), ink: INK },
-  down: { fill: fill('broken'), ink: INK },
-  stopped: { fill: fill('broken'), ink: INK },
-  crashed: { fill: fill('broken'), ink: INK },
+  syncing: hatch('unsynchronised'),
+  down: hatch('broken'),
+  stopped: hatch('broken'),
+  crashed: hatch('broken'),
 };
 
 export const LEADER_FILL: Fill = { fill: colour('leader'), ink: colour('page') };
 export const SYNCHRONISED_FILL: Fill = { fill: colour('mirror'), ink: INK };
-export const UNSYNCHRONISED_FILL: Fill = { fill: fill('unsynchronised'), ink: INK };
-export const UNREADABLE_FILL: Fill = { fill: fill('unreadable'), ink: INK };
+export const UNSYNCHRONISED_FILL: Fill = hatch('unsynchronised');
+export const UNREADABLE_FILL: Fill = hatch('unreadable');
 export const FAST_FORWARDED_FILL = fill('computed');
 
 /** The definitions must not have `display: none`, because browsers then drop the patterns. */

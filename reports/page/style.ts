@@ -98,7 +98,7 @@ button.opener,button.opener:hover{min-width:24px;min-height:24px;padding:0;borde
 .lane{position:absolute;left:12px;right:8px;font-size:.82rem;white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
 .row-queues .lane:not(.lane-heading){left:22px;color:var(--muted)}
 .row-nodes .lane,.row-queues .lane:not(.lane-heading){direction:rtl;text-align:left}
-.lane-measure{display:flex;flex-wrap:wrap;align-content:center;gap:0 4px;right:10px;font-size:12px;line-height:13px}.lane-measure>span{display:flex;flex:auto;justify-content:space-between;gap:3px;min-width:0}.lane-measure :is(bdi,i){font-style:normal;min-width:0;overflow-x:clip;text-overflow:ellipsis}
+.lane-measure{display:flex;flex-wrap:wrap;align-content:center;gap:0 4px;right:10px;font-size:12px;line-height:12px}.lane-measure i{color:var(--muted)}.lane-measure>span{display:flex;flex:auto;justify-content:space-between;gap:3px;min-width:0}.lane-measure :is(bdi,i){font-style:normal;min-width:0;overflow-x:clip;text-overflow:ellipsis}
 .lane-heading{font-weight:650}.row-queues .gutter{overflow:visible}.row-queues .lane-heading{right:auto;max-width:70rem;background:var(--surface);padding-right:.4em}
 .key{padding:7px 8px 0 12px;font-size:.82rem;line-height:1.3}
 .key strong{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;font-weight:600;line-height:1.2;overflow:hidden;overflow-wrap:anywhere}

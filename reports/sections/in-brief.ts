@@ -8,12 +8,15 @@ export function describeInBrief(answer: Answer): Blocks {
   return [field('Cause', describeCause(answer)), answer.do_this && describeFirstStep(answer.do_this)];
 }
 
-/** The fault, and the act that did the damage. Empty if no record shows it. */
+/** The fault, the state that it left, and the act that did the damage. Empty if no record shows it. */
 function describeCause(answer: Answer): string {
   const explained = findExplainedEffect(answer)?.column;
   const cause = answer.columns?.find(({ column }) => column === explained)?.cause;
   if (!cause || answer.is_uneventful) return '';
-  return [...new Set([...cause.faults.slice(0, 1), cause].map(({ text }) => text))].join(' ');
+  const links = cause.in_chain ? (answer.chain?.links ?? []) : [];
+  const conditions = links.filter(({ role, key }) => key && role === 'condition');
+  const steps = [...cause.faults.slice(0, 1), ...conditions.slice(-1), cause];
+  return [...new Set(steps.map(({ text }) => text))].join(' ');
 }
 
 function describeFirstStep(advice: Advice): Blocks {

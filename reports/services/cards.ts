@@ -1,6 +1,6 @@
 /** What a page says about each service, for both the drawing and the tree. */
 import { toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
-import { isAffected, type ServiceRow } from '../../sim/core/analysis/result/service-tree.ts';
+import { isAffected, type ServiceRow, wasHit } from '../../sim/core/analysis/result/service-tree.ts';
 import {
   isServiceDamage,
   listGraphDamage,
@@ -13,6 +13,7 @@ import {
 } from '../../sim/core/analysis/result/services.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import {
+  countHeavyRepeats,
   listOtherSources,
   listServiceRemarks,
   type ServiceRemark,
@@ -25,8 +26,8 @@ import { chooseTextColour, type ColourName } from '../page/palette.ts';
 export interface CardLine {
   readonly text: string;
   readonly colour: ColourName;
-  /** `major` and `minor` damage began here. */
-  readonly weight: 'major' | 'minor' | 'plain';
+  /** `major` and `minor` damage began here. A `detail` continues a major line. */
+  readonly weight: 'major' | 'detail' | 'minor' | 'plain';
   /** What it counts, as indexes into `listGraphDamage`. */
   readonly entries: readonly number[];
 }
@@ -41,15 +42,20 @@ export interface ServiceCard extends ServiceRow {
   readonly service: CardBox;
   /** Its queues. Absent for a publisher. */
   readonly inbox: CardBox | undefined;
-  readonly isAffected: boolean;
+  /** `hit` ones are those that the headline counts. */
+  readonly impact: 'hit' | 'slight' | 'none';
   /** `240 of 360`. */
   readonly share: string;
+  /** Its wait, if it was only delayed. A drawing has this in place of the share, so that damage stands out. */
+  readonly delay: CardLine | undefined;
+  /** Its subscribers, if none of them has a card. */
+  readonly foldedSubscribers: number;
 }
 
 export const GRAPH_KEY = {
   own: '● began here',
   inherited: '↳ inherited',
-  share: 'service: messages done, of those due',
+  share: 'x of y: messages processed, of those due',
 } as const;
 
 /** Damage stays quiet beside this many times as much of the same outcome. */
@@ -66,16 +72,29 @@ export class CardWriter {
   private readonly indexes: ReadonlyMap<ServiceDamage, number>;
   private readonly largest = new Map<ServiceOutcome, number>();
   private readonly movesByTarget;
+  private readonly edgesBySource;
 
   constructor(graph: ServiceGraph) {
     this.indexes = new Map(listGraphDamage(graph).map(({ damage }, nth) => [damage, nth]));
     for (const { outcome, count } of graph.nodes.flatMap(({ own }) => own))
       this.largest.set(outcome, Math.max(count, this.largest.get(outcome) ?? 0));
-    const moves = graph.queues.flatMap(({ name, moves_to: targets }) => targets.map((to) => ({ name, to })));
+    const moves = graph.queues.flatMap((from) => from.moves_to.map((to) => ({ from, to })));
     this.movesByTarget = groupBy(moves, ({ to }) => to);
+    const edges = graph.nodes.flatMap((to) => to.sources.map(({ name }) => ({ name, to })));
+    this.edgesBySource = groupBy(edges, ({ name }) => name);
   }
 
-  write(row: ServiceRow): ServiceCard {
+  writeCards(rows: readonly ServiceRow[]): readonly ServiceCard[] {
+    const drawn = new Set(rows.map(({ node }) => node));
+    const parents = new Set(rows.map(({ parent }) => parent));
+    return rows.map((row) => {
+      const subscribers = new Set(this.edgesBySource.get(row.node.name)?.map(({ to }) => to));
+      const goesOn = parents.has(row.node) || [...subscribers].some((node) => drawn.has(node));
+      return { ...this.writeCard(row), foldedSubscribers: goesOn ? 0 : subscribers.size };
+    });
+  }
+
+  private writeCard(row: ServiceRow): Omit<ServiceCard, 'foldedSubscribers'> {
     const { node } = row;
     const { name, workloads, due, processed } = node;
     const queues = [...new Set(node.sources.flatMap((source) => source.queues))];
@@ -84,33 +103,37 @@ export class CardWriter {
       ({ kind }) => kind === 'own',
     );
     const ofService = listServiceRemarks({ ...node, own: node.own.filter((each) => !isInQueue(each)) });
-    const feeders = queues.flatMap((queue) => this.movesByTarget.get(queue) ?? []).map((move) => move.name);
+    const isOnlyDelayed =
+      node.own.length + node.inherited.length === 0 &&
+      node.wait?.instances === undefined &&
+      ofService.every(({ kind }) => kind === 'wait' || kind === 'lateness');
+    const remarks = this.writeLines(ofService, node, queues);
     const isFedByParent = node.sources.some((source) => source.name === row.parent?.name);
     const filter = { queue: '', client: workloads[0]! };
     const inbox = {
       name: queues.length === 1 ? queues[0]! : formatCounted(queues.length, 'queue'),
       filter: queues.length === 1 ? { queue: queues[0]!, client: '' } : filter,
-      lines: [...noteNames('via', feeders, 'queue'), ...this.writeLines(ofQueue, queues)],
+      lines: [...this.noteFeeders(node, queues), ...this.writeLines(ofQueue, node, queues)],
     };
     const lines = [
       ...noteNames(isFedByParent ? 'also from' : 'from', listOtherSources(row), 'service'),
       ...listHarmless(node).map((damage) => this.writeCount(damage)),
-      ...this.writeLines(ofService, queues),
+      ...remarks.slice(Number(isOnlyDelayed)),
     ];
     return {
       ...row,
       service: { name, filter, lines },
       inbox: queues.length === 0 ? undefined : inbox,
-      isAffected: isAffected(node),
+      impact: rateImpact(node),
+      delay: isOnlyDelayed ? remarks[0] : undefined,
       share: due === 0 ? 'no messages' : `${formatNumber(processed)} of ${formatNumber(due)}`,
     };
   }
 
   writeInherited(node: ServiceNode): readonly CardLine[] {
-    return this.writeLines(
-      listServiceRemarks(node).filter(({ kind }) => kind === 'inherited'),
-      [],
-    );
+    return listServiceRemarks(node)
+      .filter(({ kind }) => kind === 'inherited')
+      .map((remark) => this.writeLine(remark));
   }
 
   /** A quiet count of entries with one outcome. */
@@ -124,10 +147,31 @@ export class CardWriter {
     };
   }
 
+  /** The queues whose messages move to those of the service. It retries through those that it fills itself. */
+  private noteFeeders({ name }: ServiceNode, queues: readonly string[]): readonly CardLine[] {
+    const [retries, others]: [string[], string[]] = [[], []];
+    for (const { from } of queues.flatMap((queue) => this.movesByTarget.get(queue) ?? [])) {
+      const isRetry =
+        from.publishers.includes(name) ||
+        this.movesByTarget.get(from.name)?.some((move) => queues.includes(move.from.name));
+      (isRetry ? retries : others).push(from.name);
+    }
+    return [...noteNames('via', others, 'queue'), ...noteNames('↻', retries, 'queue')];
+  }
+
   /** Major damage comes last, where it closes the box. */
-  private writeLines(remarks: readonly ServiceRemark[], queues: readonly string[]): readonly CardLine[] {
+  private writeLines(
+    remarks: readonly ServiceRemark[],
+    node: ServiceNode,
+    queues: readonly string[],
+  ): readonly CardLine[] {
     return remarks
-      .map((remark) => [this.writeLine(remark), ...notePlaces(remark, queues)] as const)
+      .map((remark): readonly [CardLine, ...CardLine[]] => {
+        const line = this.writeLine(remark);
+        const notes = [...notePlaces(remark, queues), ...noteRepeats(remark, node)];
+        if (line.weight !== 'major') return [line, ...notes];
+        return [line, ...notes.map((note): CardLine => ({ ...note, weight: 'detail', colour: line.colour }))];
+      })
       .toSorted(([a], [b]) => Number(a.weight === 'major') - Number(b.weight === 'major'))
       .flat();
   }
@@ -153,6 +197,11 @@ export function nameServiceOutcome(outcome: ServiceOutcome): string {
   return names[outcome] ?? outcome;
 }
 
+function rateImpact(node: ServiceNode): ServiceCard['impact'] {
+  if (wasHit(node)) return 'hit';
+  return isAffected(node) ? 'slight' : 'none';
+}
+
 /** The shortfall that is no damage, without which the figures of a card would not add up. */
 function listHarmless({ own, inherited }: ServiceNode): readonly (readonly ServiceDamage[])[] {
   const harmless = [...own, ...inherited].filter((damage) => !isServiceDamage(damage));
@@ -167,8 +216,17 @@ function notePlaces({ damage }: ServiceRemark, queues: readonly string[]): reado
     : noteNames('in', places, 'queue');
 }
 
+function noteRepeats({ damage }: ServiceRemark, node: ServiceNode): readonly CardLine[] {
+  const repeats = damage[0]?.outcome === 'duplicates' ? countHeavyRepeats(node, sumDamage(damage)) : null;
+  return repeats === null ? [] : [writeNote(`${formatNumber(repeats)} repeats in all`)];
+}
+
 function noteNames(preposition: string, all: readonly string[], noun: string): readonly CardLine[] {
   const names = [...new Set(all)];
   const text = `${preposition} ${names.length > NAMES_MAX ? formatCounted(names.length, noun) : names.join(', ')}`;
-  return names.length === 0 ? [] : [{ text, colour: 'muted', weight: 'plain', entries: [] }];
+  return names.length === 0 ? [] : [writeNote(text)];
+}
+
+function writeNote(text: string): CardLine {
+  return { text, colour: 'muted', weight: 'plain', entries: [] };
 }

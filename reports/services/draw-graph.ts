@@ -10,17 +10,18 @@ import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { drawRect, drawText, escapeText, type Rectangle } from '../replay/svg.ts';
 import { type CardBox, type CardLine, chooseOutcomeColour, type ServiceCard } from './cards.ts';
 import {
-  BAR_PX,
   chooseFont,
   EDGE_PX,
+  hasBar,
   HEAD_PX,
+  isOnBand,
   layOutCards,
   LINE_FONT,
-  measureLine,
   NAME_FONT,
   PADDING_PX,
   type PlacedCard,
   ROW_GAP_PX,
+  stackLines,
 } from './lay-out.ts';
 import { fitText, measureText } from './text-width.ts';
 
@@ -29,6 +30,11 @@ const FURTHER_EDGES_MAX = 8;
 const RADIUS_PX = 6;
 const BASELINE_PX = 18;
 const DASHED = 'stroke-dasharray="3 3"';
+const NAME_LOOKS = {
+  hit: 'font-weight="700" fill="var(--ink)"',
+  slight: 'fill="var(--ink)"',
+  none: 'fill="var(--muted)"',
+};
 
 export interface GraphOptions {
   readonly roomPx: number;
@@ -40,7 +46,7 @@ export function drawGraph(cards: readonly ServiceCard[], { roomPx, isInteractive
   const { cards: placed, width, height } = layOutCards(cards, roomPx);
   const boxes = placed.map(
     (each) =>
-      `<g data-service="${escapeText(each.card.node.name)}">${drawInbox(each, isInteractive)}${drawService(each, isInteractive)}</g>`,
+      `<g data-service="${escapeText(each.card.node.name)}">${drawInbox(each, isInteractive)}${drawService(each, isInteractive)}${drawStub(each)}</g>`,
   );
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" ` +
@@ -60,25 +66,43 @@ function drawEdges(placed: readonly PlacedCard[]): string {
     const isDirect = card.node.sources.some(
       (source) => source.name === from.card.node.name && !source.is_diverted,
     );
-    const path = to.column === from.column + 1 ? traceBranch(from, to) : traceDetour(from, to);
-    return `${arrow}<path d="${path}" ${isDirect ? '' : DASHED}/>`;
+    const draw = to.column === from.column + 1 ? drawBranch : drawDetour;
+    return arrow + draw(from, to, isDirect ? '' : DASHED);
   });
   const further = placed.flatMap((to) =>
     listOtherSources(to.card)
       .flatMap((name) => byName.get(name) ?? [])
-      .map((from) => `<path d="${traceDetour(from, to)}" ${DASHED}/>`),
+      .map((from) => drawDetour(from, to, DASHED)),
   );
   return [...ofTree, ...(further.length > FURTHER_EDGES_MAX ? [] : further)].join('');
 }
 
-function traceBranch({ service: from }: PlacedCard, { inbox: to }: PlacedCard): string {
+function drawBranch({ service: from }: PlacedCard, { inbox: to }: PlacedCard, look: string): string {
   const bend = from.y === to.y ? '' : `h${EDGE_PX / 2 - 3}q5 0 5 5V${to.y + HEAD_PX / 2 - 5}q0 5 5 5`;
-  return `M${from.x + from.width} ${from.y + HEAD_PX / 2}${bend}H${to.x}`;
+  return `<path d="M${from.x + from.width} ${from.y + HEAD_PX / 2}${bend}H${to.x}" ${look}/>`;
 }
 
 /** Runs between the columns and above the row of the queue, so that it crosses no box. */
-function traceDetour({ service: from }: PlacedCard, { inbox: to }: PlacedCard): string {
-  return `M${from.x + from.width} ${from.y + HEAD_PX - RADIUS_PX}h7V${to.y - ROW_GAP_PX / 2}H${to.x + to.width / 2}V${to.y}`;
+function drawDetour({ service: from }: PlacedCard, { inbox: to }: PlacedCard, look: string): string {
+  const x = to.x + to.width / 2;
+  const path = `M${from.x + from.width} ${from.y + RADIUS_PX}h7V${to.y - ROW_GAP_PX / 2 - 1}H${x}V${to.y}`;
+  return `<path d="${path}" ${look}/><path d="M${x - 4} ${to.y - 5}l4 5l4 -5"/>`;
+}
+
+/** Without it, a service whose subscribers are folded would seem to feed nobody. */
+function drawStub({ stub }: PlacedCard): string {
+  if (stub === undefined) return '';
+  const look = `fill="none" stroke="var(--pile)" ${DASHED}`;
+  return (
+    `<path d="M${stub.x} ${stub.y + HEAD_PX / 2}h${-EDGE_PX}" ${look}/>` +
+    drawRect(stub, `rx="${RADIUS_PX}" ${look}`) +
+    drawText(
+      stub.x + stub.width / 2,
+      stub.y + BASELINE_PX - 1,
+      stub.text,
+      'text-anchor="middle" fill="var(--muted)"',
+    )
+  );
 }
 
 function drawInbox({ card: { inbox }, inbox: area }: PlacedCard, isInteractive: boolean): string {
@@ -96,30 +120,30 @@ function drawInbox({ card: { inbox }, inbox: area }: PlacedCard, isInteractive: 
       name,
       `text-anchor="middle" fill="var(--${major ? 'ink' : 'muted'})"`,
     );
-  return wrapHead(head, inbox, isInteractive) + drawLines(inbox, area, HEAD_PX, isInteractive);
+  return wrapHead(head, inbox, isInteractive) + drawLines(stackLines(inbox, false), area, isInteractive);
 }
 
 function drawService({ card, service: area }: PlacedCard, isInteractive: boolean): string {
-  const { service, inbox, share, isAffected, node } = card;
+  const { service, inbox, share, delay, impact, node } = card;
+  const figure = delay?.text ?? share;
   const major = [...(inbox?.lines ?? []), ...service.lines].find(({ weight }) => weight === 'major');
   const [x, y, width] = [area.x + PADDING_PX, area.y + BASELINE_PX, area.width - 2 * PADDING_PX];
-  const name = fitText(service.name, NAME_FONT, width - PADDING_PX - measureText(share, LINE_FONT));
+  const name = fitText(service.name, NAME_FONT, width - PADDING_PX - measureText(figure, LINE_FONT));
   const head =
     drawRect(
       area,
-      `rx="${RADIUS_PX}" fill="var(--surface)" stroke="var(--${major?.colour ?? (isAffected ? 'faultLine' : 'hairline')})"`,
+      `rx="${RADIUS_PX}" fill="var(--surface)" stroke="var(--${major?.colour ?? (impact === 'hit' ? 'pile' : 'hairline')})"`,
     ) +
+    drawText(x, y, name, `font-size="${NAME_FONT.sizePx}" ${NAME_LOOKS[impact]}`) +
     drawText(
-      x,
+      x + width,
       y,
-      name,
-      `font-size="${NAME_FONT.sizePx}" ${isAffected ? 'font-weight="700" fill="var(--ink)"' : 'fill="var(--muted)"'}`,
+      figure,
+      `class="${delay ? 'delay' : 'share'}" text-anchor="end" fill="var(--${delay?.colour ?? 'muted'})"`,
     ) +
-    drawText(x + width, y, share, 'class="share" text-anchor="end" fill="var(--muted)"') +
-    (isAffected ? drawBar(node, { x, y: area.y + HEAD_PX - 2, width, height: 4 }) : '');
+    (hasBar(card) ? drawBar(node, { x, y: area.y + HEAD_PX - 2, width, height: 4 }) : '');
   return (
-    wrapHead(head, service, isInteractive) +
-    drawLines(service, area, HEAD_PX + (isAffected ? BAR_PX : 0), isInteractive)
+    wrapHead(head, service, isInteractive) + drawLines(stackLines(service, hasBar(card)), area, isInteractive)
   );
 }
 
@@ -142,12 +166,13 @@ function wrapHead(shapes: string, { name, filter }: CardBox, isInteractive: bool
   return `<g${isInteractive ? control : ''}><title>${escapeText(name)}</title>${shapes}</g>`;
 }
 
-function drawLines({ lines }: CardBox, box: Rectangle, topPx: number, isInteractive: boolean): string {
-  let y = box.y + topPx;
-  const drawn = lines.map((line, nth) => {
-    const area = { ...box, y, height: measureLine(line) };
-    y += area.height;
-    const shapes = drawLine(line, area, nth === lines.length - 1);
+function drawLines(
+  { places }: ReturnType<typeof stackLines>,
+  box: Rectangle,
+  isInteractive: boolean,
+): string {
+  const drawn = places.map(({ line, topPx, height }, nth) => {
+    const shapes = drawLine(line, { ...box, y: box.y + topPx, height }, nth === places.length - 1);
     return isInteractive && line.entries.length > 0
       ? `<g role="button" tabindex="0" aria-haspopup="dialog" data-damage="${line.entries.join()}">${shapes}</g>`
       : shapes;
@@ -157,16 +182,19 @@ function drawLines({ lines }: CardBox, box: Rectangle, topPx: number, isInteract
 
 function drawLine(line: CardLine, area: Rectangle, isLast: boolean): string {
   const { text, colour, weight } = line;
+  const font = chooseFont(line);
   const fill = `fill="var(--${colour})"`;
-  const fitted = fitText(text, chooseFont(line), area.width - 2 * PADDING_PX);
-  const write = (look: string): string =>
-    drawText(area.x + PADDING_PX, area.y + area.height / 2 + 4, fitted, look);
-  if (weight !== 'major') {
-    const words = write(weight === 'minor' ? `${fill} font-weight="700"` : fill);
-    return fitted === text ? words : `<g><title>${escapeText(text)}</title>${words}</g>`;
-  }
-  const band =
-    drawRect(area, `rx="${RADIUS_PX}" ${fill}`) +
-    drawRect({ ...area, height: area.height - (isLast ? RADIUS_PX : 0) }, fill);
-  return band + write('fill="var(--page)" font-weight="700"');
+  const fitted = fitText(text, font, area.width - 2 * PADDING_PX);
+  const words = drawText(
+    area.x + PADDING_PX,
+    area.y + area.height / 2 + (weight === 'detail' ? 2 : 4),
+    fitted,
+    `${isOnBand(line) ? 'fill="var(--page)"' : fill}${font.isBold ? ' font-weight="700"' : ''}`,
+  );
+  // The overlap hides the seam between two bands.
+  const band = isOnBand(line)
+    ? drawRect(area, `rx="${RADIUS_PX}" ${fill}`) +
+      drawRect({ ...area, height: area.height + (isLast ? -RADIUS_PX : 1) }, fill)
+    : '';
+  return band + (fitted === text ? words : `<g><title>${escapeText(text)}</title>${words}</g>`);
 }

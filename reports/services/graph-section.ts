@@ -4,9 +4,15 @@ import {
   isAffected,
   isSystem,
   type ServiceTree,
+  wasHit,
 } from '../../sim/core/analysis/result/service-tree.ts';
 import { isServiceDamage, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
-import { capitalise, formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import {
+  capitalise,
+  formatCounted,
+  formatNumber,
+  formatShortList,
+} from '../../sim/core/analysis/words/phrases.ts';
 import { listTreeFootnotes } from '../../sim/core/analysis/words/service-remarks.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
 import { CardWriter, GRAPH_KEY } from './cards.ts';
@@ -19,6 +25,7 @@ const LISTED_MAX = 500;
 /** If nobody was affected, folding leaves nothing to draw, and the cards are small. */
 const UNAFFECTED_MAX = 30;
 const FOLDED_QUEUES_MAX = 4;
+const FOLDED_ORIGINS_MAX = 20;
 
 interface ChangedGraph {
   readonly title: string;
@@ -39,14 +46,16 @@ export function renderServiceGraph(
   const renderRuns = (tree: ServiceTree, queuesMax: number): Html =>
     html`<div class="of-written">${renderView(graph, tree, queuesMax, options)}</div>
       ${changed && html`<div class="of-fix">${renderView(changed.graph, keepRows(tree, changed.graph), queuesMax, { ...options, isInteractive: false })}</div>`}`;
+  const nodes = [...graph.nodes, ...(changed?.graph.nodes ?? [])];
+  const has = (kind: 'own' | 'inherited'): boolean => nodes.some((node) => node[kind].some(isServiceDamage));
   return html`<div class="service-graph">
     <div class="graph-head">
-      <h2>${graph.nodes.some(isAffected) ? 'Who was hit' : 'Services'}</h2>
+      <h2>${graph.nodes.some(wasHit) ? 'Who was hit' : 'Services'}</h2>
       ${changed && html`<label><input type="radio" name="graph-run" checked />As written</label> <label><input type="radio" name="graph-run" class="shows-fix" />${changed.title}</label>`}
       ${isFolded && html`<label><input type="checkbox" class="shows-all" />Show all ${formatCounted(graph.nodes.length, 'service')}</label>`}
       <span class="graph-key">
-        <span class="card-line is-major" style="--tone:var(--muted)">${GRAPH_KEY.own}</span>
-        <span>${GRAPH_KEY.inherited}</span><i>queue</i><i>${GRAPH_KEY.share}</i>
+        ${has('own') && html`<span class="card-line is-major" style="--tone:var(--muted)">${GRAPH_KEY.own}</span>`}
+        ${has('inherited') && html`<span>${GRAPH_KEY.inherited}</span>`}<i>queue</i><i>service</i>
       </span>
     </div>
     <div class="is-folded">${renderRuns(folded, FOLDED_QUEUES_MAX)}</div>
@@ -83,7 +92,7 @@ function listUnowned({ queues }: ServiceGraph) {
 function renderView(graph: ServiceGraph, tree: ServiceTree, queuesMax: number, options: GraphOptions): Html {
   const { isInteractive } = options;
   const writer = new CardWriter(graph);
-  const cards = tree.rows.slice(0, LISTED_MAX).map((row) => writer.write(row));
+  const cards = writer.writeCards(tree.rows.slice(0, LISTED_MAX));
   const unowned = listUnowned(graph);
   const ofQueues = unowned
     .slice(0, queuesMax)
@@ -91,10 +100,19 @@ function renderView(graph: ServiceGraph, tree: ServiceTree, queuesMax: number, o
       ({ name, damage }, nth) =>
         html`${nth > 0 && ', '}${renderCardLine(writer.writeCount([damage]), isInteractive)} in ${name}`,
     );
+  const origins = tree.folded.filter(({ own }) => own.some(isServiceDamage));
+  const folded = tree.folded.filter((node) => !origins.includes(node));
   // The cards name their further sources themselves.
-  const notes = listTreeFootnotes({ ...tree, rows: [] }).map(
+  const notes = listTreeFootnotes({ ...tree, rows: [], folded }).map(
     ({ label, text }) => html`<b>${capitalise(label)}</b> ${text}`,
   );
+  if (origins.length > 0)
+    notes.unshift(
+      html`<b>● Damage also began at:</b> ${formatShortList(
+          origins.map(({ name }) => name),
+          FOLDED_ORIGINS_MAX,
+        )}`,
+    );
   if (unowned.length > 0)
     notes.unshift(
       html`<b>Without a subscriber:</b>
@@ -103,5 +121,7 @@ function renderView(graph: ServiceGraph, tree: ServiceTree, queuesMax: number, o
   if (tree.rows.length > LISTED_MAX)
     notes.push(html`These are the first ${LISTED_MAX} services. <code>--json</code> has all.`);
   return html`${cards.length > 0 && cards.length <= DRAWN_MAX && trusted(drawGraph(cards, options))}
-  ${renderTree(cards, isInteractive)} ${notes.map((note) => html`<p class="graph-note">${note}</p>`)}`;
+    ${renderTree(cards, isInteractive)}
+    <p class="graph-hint">${GRAPH_KEY.share}</p>
+    ${notes.map((note) => html`<p class="graph-note">${note}</p>`)}`;
 }

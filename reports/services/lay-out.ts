@@ -1,4 +1,6 @@
 /** Puts the tree of services on a grid: a chain runs to the right, and each further branch begins a row. */
+import { listShortfall } from '../../sim/core/analysis/result/services.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { Rectangle } from '../replay/svg.ts';
 import type { CardBox, CardLine, ServiceCard } from './cards.ts';
@@ -9,7 +11,10 @@ export const LINE_FONT: LabelFont = { sizePx: 12, isBold: false };
 export const PADDING_PX = 9;
 export const ROW_GAP_PX = 12;
 export const HEAD_PX = 26;
-export const BAR_PX = 7;
+const BAR_PX = 7;
+const LINE_PX = { major: 22, detail: 17, minor: 17, plain: 17 };
+/** Below the lines that stand on no band. */
+const FOOT_PX = 4;
 /** Before a queue, and between it and its service. */
 export const EDGE_PX = 26;
 const ARROW_PX = 14;
@@ -27,6 +32,8 @@ interface CardCell {
 export interface PlacedCard extends CardCell {
   readonly service: Rectangle;
   readonly inbox: Rectangle;
+  /** In place of its folded subscribers. */
+  readonly stub: (Rectangle & { readonly text: string }) | undefined;
 }
 
 export interface GraphLayout {
@@ -43,11 +50,28 @@ export function layOutCards(cards: readonly ServiceCard[], roomPx: number): Grap
 }
 
 export function chooseFont({ weight }: CardLine): LabelFont {
-  return { ...LINE_FONT, isBold: weight !== 'plain' };
+  return { ...LINE_FONT, isBold: weight === 'major' || weight === 'minor' };
 }
 
-export function measureLine({ weight }: CardLine): number {
-  return weight === 'major' ? 22 : 17;
+export function isOnBand({ weight }: CardLine): boolean {
+  return weight === 'major' || weight === 'detail';
+}
+
+/** A full bar would tell nothing. */
+export function hasBar({ node }: ServiceCard): boolean {
+  return listShortfall(node).length > 0;
+}
+
+/** The lines of a box below its head, measured from its top. */
+export function stackLines({ lines }: CardBox, isBelowBar: boolean) {
+  let bottomPx = HEAD_PX + (isBelowBar ? BAR_PX : 0);
+  const places = lines.map((line, nth) => {
+    const place = { line, topPx: bottomPx, height: LINE_PX[line.weight] };
+    const next = lines[nth + 1];
+    bottomPx += place.height + (!isOnBand(line) && (next === undefined || isOnBand(next)) ? FOOT_PX : 0);
+    return place;
+  });
+  return { places, height: bottomPx };
 }
 
 /** A chain that reaches the last column continues in the second. The first has no room for queues. */
@@ -82,30 +106,32 @@ function measureGrid(cells: readonly CardCell[]): GraphLayout {
       const { inbox, service } = columns[column]!;
       return {
         ...cell,
-        inbox: { ...inbox, y, height: measureHeight(card.inbox) },
-        service: { ...service, y, height: measureHeight(card.service) + (card.isAffected ? BAR_PX : 0) },
+        inbox: { ...inbox, y, height: card.inbox ? stackLines(card.inbox, false).height : 0 },
+        service: { ...service, y, height: stackLines(card.service, hasBar(card)).height },
+        stub: placeStub(card, service.x + service.width + EDGE_PX, y),
       };
     });
     y += Math.max(...placed.flatMap(({ inbox, service }) => [inbox.height, service.height])) + ROW_GAP_PX;
     return placed;
   });
-  return { cards, width: x + EDGE_PX / 2, height: y };
+  const right = Math.max(x, ...cards.map(({ stub }) => (stub ? stub.x + stub.width : 0)));
+  return { cards, width: right + EDGE_PX / 2, height: y };
 }
 
-function measureHeight(box: CardBox | undefined): number {
-  const { lines = [] } = box ?? {};
-  const footPx = lines.length === 0 || lines.at(-1)!.weight === 'major' ? 0 : 3;
-  return lines.reduce((sum, line) => sum + measureLine(line), HEAD_PX + footPx);
+function placeStub({ foldedSubscribers }: ServiceCard, x: number, y: number): PlacedCard['stub'] {
+  if (foldedSubscribers === 0) return undefined;
+  const text = formatCounted(foldedSubscribers, 'subscriber');
+  return { text, x, y, width: measureText(text, LINE_FONT) + 2 * PADDING_PX, height: HEAD_PX };
 }
 
 function measureInbox({ inbox }: ServiceCard): number {
   return inbox ? measureWidth(inbox, measureText(inbox.name, LINE_FONT), INBOX_PX) : 0;
 }
 
-function measureService({ service, share }: ServiceCard): number {
+function measureService({ service, share, delay }: ServiceCard): number {
   return measureWidth(
     service,
-    measureText(service.name, NAME_FONT) + PADDING_PX + measureText(share, LINE_FONT),
+    measureText(service.name, NAME_FONT) + PADDING_PX + measureText(delay?.text ?? share, LINE_FONT),
     SERVICE_PX,
   );
 }

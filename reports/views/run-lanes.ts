@@ -7,7 +7,7 @@ import {
   SHARED_WAIT_LANE,
   describeLaneWait,
 } from '../../sim/core/analysis/words/lane-names.ts';
-import { formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
 import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';
@@ -87,8 +87,11 @@ function stackLanes(
 }
 
 export function buildLeadersView(scene: ChartScene, { leaders, omitted }: RunLanes): ChartView | null {
-  const note = describeOmittedLanes({ ...omitted, nodes: 0, workloads: 0 });
-  if (leaders.length === 0 && note === '') return null;
+  if (leaders.length + omitted.queues === 0) return null;
+  const note =
+    leaders.length === 0
+      ? `not drawn: the leaders of ${formatCounted(omitted.queues, 'queue')}`
+      : describeOmittedLanes({ ...omitted, nodes: 0, workloads: 0 });
   const drawn = leaders.map(({ subject, periods }) => {
     // A disruption is drawn last, so that it stays visible however short it is.
     const spans = periods

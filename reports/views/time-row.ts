@@ -9,7 +9,7 @@ import type { Tone } from '../../sim/core/document/document.ts';
 import { FAST_FORWARDED_FILL, type Fill } from '../page/patterns.ts';
 import type { ImpactBurst } from './bursts.ts';
 import type { ChartedStall, TimeRange } from './chart-data.ts';
-import { drawChart, drawRects, drawRules, drawTexts } from './draw.ts';
+import { drawChart, drawRects, drawRules, drawTexts, type Look } from './draw.ts';
 import type { Scale } from './scale.ts';
 
 /** The width of the axis on a wide screen, in pixels. */
@@ -175,7 +175,11 @@ export function drawLaneMarks(scene: TimeAxis, spans: readonly LaneSpan[]): stri
       Math.max(toPixel(scene, toUs), x + 2.5),
       Math.max(scene.plotPx, toPixel(scene, toUs)),
     );
-    const word = { x: x + 6, y: topPx + heightPx / 2, text: label, look: { fill: fill.ink } };
+    const halo: Look =
+      fill.halo === undefined
+        ? {}
+        : { stroke: fill.halo, 'stroke-width': 4, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
+    const word = { x: x + 6, y: topPx + heightPx / 2, text: label, look: { fill: fill.ink, ...halo } };
     return { x, x2, y: topPx, y2: topPx + heightPx, look: { fill: fill.fill }, word };
   });
   const words = boxes.map(({ word }) => word).filter(({ text }) => text !== '');

@@ -40,12 +40,14 @@ const SERVICES = `[...document.querySelectorAll('[data-service]')].filter((each)
     card.close();
     return { entries: count.dataset.damage.split(',').map(Number), shown: read(count)[0], listed, ids };
   });
-  return { name: service.dataset.service, share: read(service.querySelector('.share')), counts };
+  const share = service.querySelector('.share');
+  return { name: service.dataset.service, share: share && read(share), counts };
 })`;
 
 interface ShownService {
   readonly name: string;
-  readonly share: readonly number[];
+  /** Null if it has a delay instead, which means that it processed everything. */
+  readonly share: readonly number[] | null;
   readonly counts: readonly { entries: number[]; shown: number; listed: number; ids: string[] }[];
 }
 
@@ -72,7 +74,7 @@ async function checkGraph(page: Page, graph: ServiceGraph, roots: ReadonlySet<st
       if (showsAll) expect(services).toHaveLength(graph.nodes.length);
       for (const { name, share, counts } of services) {
         const { processed, due } = graph.nodes.find((node) => node.name === name)!;
-        expect(share).toEqual([processed, due]);
+        expect(share ?? [due, due]).toEqual([processed, due]);
         expect(counts.flatMap(({ entries }) => entries).toSorted((a, b) => a - b)).toEqual(
           all.flatMap(({ owner }, nth) => (owner === name ? nth : [])),
         );

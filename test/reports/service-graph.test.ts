@@ -13,6 +13,7 @@ import {
   readDamage,
   type ServiceData,
 } from '../../reports/services/service-data.ts';
+import { describeInBrief } from '../../reports/sections/in-brief.ts';
 import { html } from '../../reports/page/markup.ts';
 import { buildPageLanes, matchLanes } from '../../reports/views/page-lanes.ts';
 import { parse, simulate } from '../../sim/app/api/index.ts';
@@ -21,23 +22,21 @@ import { listSubscribers, type ServiceGraph } from '../../sim/core/analysis/resu
 import { ORDER_CHAIN } from './services.ts';
 
 const runScenario = (text: string) => simulate(parse(text)[0]!, { forReport: true });
-const chain = runScenario(ORDER_CHAIN).report!('');
+const orders = runScenario(ORDER_CHAIN);
+const chain = orders.report!('');
+const rides = runScenario(readFileSync('scenarios/systems/rolling-restart-rides.yaml', 'utf8'));
 
-test.each([ORDER_CHAIN, readFileSync('scenarios/systems/rolling-restart-rides.yaml', 'utf8')])(
-  'the traces of all roots add up to the graph: %#',
-  (text) => {
-    const run = runScenario(text);
-    const report = run.report!('');
-    const data = buildServiceData(report)!;
-    const lastMessages = new Map(Array.from(run.outcomes, ({ root, message }) => [root, message]));
-    const followed = [...lastMessages.values()].map((id) => followRoot(data, report, id)!);
-    expect(followed.map(({ root }) => root)).toEqual([...lastMessages.keys()]);
-    for (const { name, completions } of listSubscribers(data.graph)) {
-      const visits = followed.flatMap((each) => each.visits).filter(({ node }) => node.name === name);
-      expect(visits.reduce((sum, { processed }) => sum + processed!, 0)).toBe(completions);
-    }
-  },
-);
+test.each([orders, rides])('the traces of all roots add up to the graph: %#', (run) => {
+  const report = run.report!('');
+  const data = buildServiceData(report)!;
+  const lastMessages = new Map(Array.from(run.outcomes, ({ root, message }) => [root, message]));
+  const followed = [...lastMessages.values()].map((id) => followRoot(data, report, id)!);
+  expect(followed.map(({ root }) => root)).toEqual([...lastMessages.keys()]);
+  for (const { name, completions } of listSubscribers(data.graph)) {
+    const visits = followed.flatMap((each) => each.visits).filter(({ node }) => node.name === name);
+    expect(visits.reduce((sum, { processed }) => sum + processed!, 0)).toBe(completions);
+  }
+});
 
 test('a trace does not count what the report has no room for', () => {
   const listings = chain.listings.filter(({ rootPrefix }) => rootPrefix === undefined);
@@ -122,16 +121,60 @@ function growGraph(distances: readonly number[], queuesEach = 1): ServiceGraph {
   return { ...graph, nodes };
 }
 
+function writeCards(graph: ServiceGraph) {
+  const cards = new CardWriter(graph).writeCards(buildServiceTree(graph).rows);
+  return new Map(cards.map((card) => [card.node.name, card]));
+}
+
+test('a short wait is no hit, and takes the place of a share only if nothing else happened', () => {
+  const graph = chain.result.services!;
+  const wait = { from: 1, until: 3, end: 'recovered' } as const;
+  const nodes = graph.nodes.map((node) => ({ ...node, wait, lateness: null }));
+  const cards = writeCards({ ...graph, nodes });
+  expect(cards.get('shop')).toMatchObject({ impact: 'slight', delay: { text: 'waited 2 s' } });
+  expect(cards.get('payment')).toMatchObject({ impact: 'hit', delay: undefined });
+  const sound = { ...graph, nodes: nodes.map((node) => ({ ...node, own: [], inherited: [] })) };
+  const { text } = html`${renderServiceGraph(sound, { roomPx: 1_200, isInteractive: true })}`;
+  expect(text).not.toMatch(/Who was hit|began here/);
+});
+
+test('a service whose subscribers are folded counts them', () => {
+  const graph = chain.result.services!;
+  const nodes = graph.nodes.map((node) =>
+    node.name === 'payment' ? node : { ...node, own: [], inherited: [], wait: null, lateness: null },
+  );
+  const cards = [...writeCards({ ...graph, nodes })];
+  expect(cards.map(([name, card]) => [name, card.foldedSubscribers])).toEqual([
+    ['shop', 0],
+    ['payment', 2],
+  ]);
+});
+
+test('a requeue loop shows its repeats beside its duplicates', () => {
+  const graph = rides.result.services!;
+  const readLastLine = (repeats: number) => {
+    const nodes = graph.nodes.map((node) => ({ ...node, completions: node.processed + repeats }));
+    return writeCards({ ...graph, nodes })
+      .get('receipts')!
+      .service.lines.at(-1)!.text;
+  };
+  expect(readLastLine(900)).toBe('900 repeats in all');
+  expect(readLastLine(1)).toMatch(/^● \d+ duplicates$/);
+});
+
+test('the cause names the state that the fault left', () => {
+  const { answer } = rides.result;
+  const condition = answer.chain!.links.find(({ role }) => role === 'condition')!;
+  expect(JSON.stringify(describeInBrief(answer))).toContain(JSON.stringify(condition.text).slice(1, -1));
+});
+
 test('no two services share a cell, and a long chain wraps', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 10, maxLength: 30 }), (distances) => {
       const graph = growGraph(distances);
       const writer = new CardWriter(graph);
       const { rows } = buildServiceTree(graph, { includesAll: true });
-      const { cards, width } = layOutCards(
-        rows.map((row) => writer.write(row)),
-        1_000,
-      );
+      const { cards, width } = layOutCards(writer.writeCards(rows), 1_000);
       expect(new Set(cards.map(({ service: { x, y } }) => `${x} ${y}`)).size).toBe(distances.length);
       expect(width).toBeLessThan(1_200);
     }),
@@ -147,5 +190,6 @@ test('fifty services with 3,000 queues fold as in the terminal', () => {
   const { text } = html`${renderServiceGraph(graph, { roomPx: 1_200, isInteractive: true })}`;
   expect(text.split('is-unfolded').map((view) => view.match(/<g data-service/g)!.length)).toEqual([14, 51]);
   expect(text).toContain('60 queues');
+  expect(text).toContain('Damage also began at:</b> s14, s15');
   expect(text.length).toBeLessThan(250_000);
 });

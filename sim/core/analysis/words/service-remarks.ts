@@ -96,12 +96,17 @@ function listInherited(node: ServiceNode): readonly ServiceRemark[] {
   );
 }
 
-/** In a requeue loop, the number of messages alone would hide the load. */
-function describeRepeats(node: ServiceNode, count: number): string {
+/** In a requeue loop, the number of duplicates alone would hide the load. Null in other cases. */
+export function countHeavyRepeats(node: ServiceNode, duplicates: number): number | null {
   const repeats = node.completions - node.processed;
-  return count === countDuplicates(node) && repeats >= 2 * count
-    ? `${formatNumber(repeats)} repeats of ${formatNumber(count)}`
-    : formatCounted(count, 'duplicate');
+  return duplicates === countDuplicates(node) && repeats >= 2 * duplicates ? repeats : null;
+}
+
+function describeRepeats(node: ServiceNode, count: number): string {
+  const repeats = countHeavyRepeats(node, count);
+  return repeats === null
+    ? formatCounted(count, 'duplicate')
+    : `${formatNumber(repeats)} repeats of ${formatNumber(count)}`;
 }
 
 function nameOutcome(outcome: ServiceOutcome, count: number): string {
