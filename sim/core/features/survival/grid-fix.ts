@@ -16,9 +16,13 @@ import { adviseOnHazard, unavoidableHazards } from '../../analysis/verdict/index
 import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
-import type { CuredFailures } from '../../fixes/cure-failures.ts';
+import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { CuredFailures, JudgedFailure } from '../../fixes/cure-failures.ts';
 
 interface JudgedFix {
+  /** With the fix. */
+  readonly scenario: Scenario;
   /** The cells that still fail for a reason that the setup could avoid, the worst first. */
   readonly remaining: readonly GridCell[];
   /** What fails besides. */
@@ -27,10 +31,14 @@ interface JudgedFix {
 
 const NONE_FOUND = 'No change was found with which a failed cell passes.';
 
-/** `coverage` says how the failed cells fare with the change. Null if no cell has failed. */
+/**
+ * `coverage` says how the failed cells fare with the change. Null if no cell has failed. `others` have to pass too, and
+ * the advice quotes the first of them.
+ */
 export async function* findGridFix(
   check: SurvivalCheck,
   options: GridSearchOptions,
+  others: readonly JudgedFailure[] = [],
 ): AsyncFeature<Advice | null> {
   const avoidable = check.failedCells.filter(({ failures }) =>
     failures.some(({ hazards }) => hazards.length === 0),
@@ -38,7 +46,11 @@ export async function* findGridFix(
   if (avoidable.length === 0) return adviseOnHazards(check);
   // Loaded on demand, because passing tests do not need it.
   const { cureFailures } = await import('../../fixes/cure-failures.ts');
-  return yield* adviseOnCells(check, yield* cureFailures(listGridFailures(check, avoidable, options)));
+  const failures = listGridFailures(check, avoidable, options);
+  return yield* adviseOnCells(
+    check,
+    yield* cureFailures({ ...failures, failed: [...others, ...failures.failed] }),
+  );
 }
 
 /** A value that is the user's to choose is named with the change, because the cells only pass with both. */
@@ -55,10 +67,43 @@ function* adviseOnCells(check: SurvivalCheck, cured: CuredFailures | null): Roun
   };
 }
 
-/** How the failed cells fare with the fix for the scenario as it is written; empty if there is nothing to say. */
-export function* tryFixOnGrid(check: SurvivalCheck, advice: Advice): Rounds<string> {
+/**
+ * How the failed cells fare with `advice`, the fix for the run as written; empty if there is nothing to say. If it leaves
+ * some, one fix for them and that run is returned instead, provided that it passes more cells, and that run too.
+ */
+export async function* extendFixToGrid(
+  check: SurvivalCheck,
+  advice: Advice,
+  seed: number,
+  options: GridSearchOptions,
+): AsyncFeature<Advice | string> {
   const judged = check.failedCells.length === 0 ? null : yield* judgeFix(check, advice);
-  return judged === null ? '' : describeJudgement(check, judged);
+  if (judged === null) return '';
+  const judgement = describeJudgement(check, judged);
+  if (judged.remaining.length === 0) return judgement;
+  const written = {
+    name: 'the scenario as written',
+    seed,
+    stage: (fixed: Scenario) => fixed,
+    judge: judgeAsWritten,
+  };
+  const wider = yield* findGridFix(check, options, [written]);
+  const whole = wider && { ...wider, ...wider.choice };
+  const left = whole && (yield* judgeFix(check, whole));
+  if (left === null || left.remaining.length >= judged.remaining.length) return judgement;
+  let passes = false;
+  yield {
+    scenarios: [left.scenario],
+    getSeed: () => seed,
+    onRun: (_, run) => void (passes = run !== null && judgeAsWritten(left.scenario, run).length === 0),
+  };
+  return passes ? wider! : judgement;
+}
+
+function judgeAsWritten(_: Scenario, { judgement }: ScenarioRun): ReturnType<JudgedFailure['judge']> {
+  return judgement.checked
+    .filter(({ held }) => !held)
+    .flatMap((failed) => (listCheckedColumns(failed).length > 0 ? listCheckedColumns(failed) : [null]));
 }
 
 /** Another setting would only change the odds of these hazards. */
@@ -102,6 +147,7 @@ function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | nul
   const runs = yield* runFailedSeeds(fixedCells, failedCells);
   const failures = runs.map((run, nth) => run && fixed.judge(fixedCells[nth]!, run).failures);
   return {
+    scenario,
     remaining: failedCells.filter(
       (_, nth) => failures[nth]?.some(({ hazards }) => hazards.length === 0) ?? true,
     ),

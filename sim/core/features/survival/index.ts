@@ -14,7 +14,7 @@ export type { CellOutcome, GridCell } from './grid-cell.ts';
 export { listAddedFaults, SurvivalGrid } from './grid.ts';
 export { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
 export { removeFaults } from './setup-steps.ts';
-export { findGridFix, tryFixOnGrid } from './grid-fix.ts';
+export { extendFixToGrid, findGridFix } from './grid-fix.ts';
 export { listFailureRoutes } from './failure-routes.ts';
 export { planCell } from './single-cell.ts';
 export { repeatFailedCells, runGrids } from './run-grids.ts';

@@ -52,6 +52,7 @@ import {
   assessCoverage,
   type CheckCoverage,
   describeCoverage,
+  extendFixToGrid,
   findGridFix,
   formatAcceptance,
   formatFaultId,
@@ -61,7 +62,6 @@ import {
   suggestChecks,
   SurvivalCheck,
   toSetupEvidence,
-  tryFixOnGrid,
   warnOfAcceptance,
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
@@ -340,8 +340,14 @@ export class CaseTally {
     const { run, scenario } = this.failed;
     const answer = await seek({ ...planned.plan, scenario }, yield* checkBlame(scenario, run));
     const reported = toReportedAnswer(answer, run.judgement);
-    const ofGrid = survival && answer.do_this ? yield* tryFixOnGrid(survival, answer.do_this) : '';
-    return { ...reported, do_this: `${reported.do_this} ${ofGrid}`.trim() };
+    const options = { undo, findRisks: this.findRisks };
+    const ofGrid =
+      survival && answer.do_this
+        ? yield* extendFixToGrid(survival, answer.do_this, run.result.seed, options)
+        : '';
+    if (typeof ofGrid === 'string') return { ...reported, do_this: `${reported.do_this} ${ofGrid}`.trim() };
+    const ofRun = toReportedAnswer({ ...answer, do_this: null }, run.judgement);
+    return { ...ofRun, do_this: formatGridAdvice(ofGrid), ...classifyAdvice(ofGrid) };
   }
 
   /** Returns the report of a case that was not run, or not to its end. */
