@@ -149,11 +149,21 @@ function omitCoverage(advice: Advice | null): Advice | null {
   return advice?.tried === undefined ? advice : { ...advice, coverage: '' };
 }
 
-function describeMigrations({ migrations = [] }: Advice): Blocks {
-  const quoted = migrations.map(quote);
-  const names =
-    quoted.length > MIGRATIONS_MAX
-      ? `${formatShortList(quoted, MIGRATIONS_MAX)} (--json lists all)`
-      : list(quoted);
-  return migrations.length > 0 && field('Note', `On a real broker, drain, delete and redeclare ${names}.`);
+function describeMigrations({ migrations = [], grown_queues: grown = [] }: Advice): Blocks {
+  return [
+    migrations.length > 0 &&
+      field('Note', `On a real broker, drain, delete and redeclare ${nameQueues(migrations)}.`),
+    grown.length > 0 &&
+      field(
+        'Note',
+        `On a real broker, add replicas to ${nameQueues(grown)} online, with rabbitmq-queues grow.`,
+      ),
+  ];
+}
+
+function nameQueues(names: readonly string[]): string {
+  const quoted = names.map(quote);
+  return quoted.length > MIGRATIONS_MAX
+    ? `${formatShortList(quoted, MIGRATIONS_MAX)} (--json lists all)`
+    : list(quoted);
 }

@@ -222,6 +222,8 @@ export interface Advice {
   readonly migrations?: readonly string[];
   /** RabbitMQ's guide to these migrations, if it has one. */
   readonly migration_guide?: string;
+  /** The quorum queues that gain replicas without being declared anew. Absent if there are none. */
+  readonly grown_queues?: readonly string[];
   /** The damage of the run without and with the change. */
   readonly damage?: { readonly before: Damage; readonly after: Damage };
   /** The number of different changes that were tested. */

@@ -7,29 +7,22 @@ import { compareScorecards, contrastScorecards, isSerious } from '../../analysis
 import { formatCounted, list } from '../../analysis/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listAssumedLines } from './assumed-settings.ts';
-import { findMigrationGuide, listMigrations } from './migrations.ts';
+import { findMigrationGuide, listGrownQueues, listMigrations } from './migrations.ts';
 import { listRealised } from './standard-remedies.ts';
 import { formatTradeOff, listCosts, toClause } from './step-reasons.ts';
 import {
   describeInstruction,
   describeOpenFactor,
+  describeUntested,
   findExplainedHazard,
   prefersProcedure,
 } from './untested-advice.ts';
 import { hasLeak } from '../candidates/causes.ts';
 import { describeUnconvertible } from '../candidates/to-quorum.ts';
-import {
-  type Edit,
-  type Edits,
-  formatInstruction,
-  formatLabel,
-  isCorrection,
-  listChanges,
-  listLines,
-} from '../edits/edit.ts';
+import { type Edit, type Edits, formatLabel, isCorrection, listChanges, listLines } from '../edits/edit.ts';
 import { expandLines, expandQueues } from '../edits/representatives.ts';
+import type { RefusedFix } from '../safety/safety-gate.ts';
 import type { FoundCure } from '../search/cure.ts';
-import type { FixSearcher } from '../search/searcher.ts';
 import { movesMessages } from '../measures/moved-messages.ts';
 import { needsFix } from '../measures/needs-fix.ts';
 import { createPatch } from '../patch-file/patch.ts';
@@ -143,6 +136,7 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
     claims: evidence.claims,
     caveats: [
       ...evidence.caveats,
+      ...(onlyMoves ? describeUnsafe(searcher.refused) : []),
       describeUnmet(run.result, after.run.result),
       describeUntested(searcher),
     ].filter((text) => text !== ''),
@@ -195,6 +189,7 @@ function describePatch(context: CureContext, patch: Edits, fixed: Scenario) {
   const expand = (names: readonly string[]) =>
     representatives ? expandQueues(representatives, names) : names;
   const migrations = expand(listMigrations(scenario, fixed));
+  const grown = expand(listGrownQueues(scenario, fixed));
   const guide = findMigrationGuide(scenario, fixed);
   const file = representatives ? null : createPatch(scenario, set);
   return {
@@ -205,6 +200,7 @@ function describePatch(context: CureContext, patch: Edits, fixed: Scenario) {
       : listLines(edits),
     unconvertible: describeUnconvertible(fixed, edits, expand),
     ...(migrations.length > 0 && { migrations }),
+    ...(grown.length > 0 && { grown_queues: grown }),
     ...(guide !== undefined && { migration_guide: guide }),
     ...(file !== null && { diff: showPatch(file) }),
   };
@@ -226,10 +222,10 @@ function describeUnmet(before: RunResult, after: RunResult): string {
     : `With the change, the run still fails ${list(unmet.map(({ expected }) => `"${expected}"`))}.`;
 }
 
-function describeUntested({ untested, trials }: FixSearcher): string {
-  if (untested.length > 0)
-    return `Not tested, because the search ran out of its budget: ${toClause(formatInstruction(untested))}.`;
-  return trials.hasSkippedRuns ? 'The search ran out of its budget, so further changes may help.' : '';
+/** Without a cure, the first change that the safety gate refused is the nearest thing to one. */
+function describeUnsafe(refused: readonly RefusedFix[]): readonly string[] {
+  const unsafe = refused.filter(({ isSafe }) => !isSafe).slice(0, 1);
+  return unsafe.map(({ edits, objection }) => `A tested change (${formatLabel(edits)}) ${objection}.`);
 }
 
 function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
@@ -249,10 +245,7 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
   const coverage =
     ['', 'The only tested change did not help.'][count] ??
     `None of ${formatCounted(count, 'tested change')} helped.`;
-  const unsafe = searcher.refused.filter(({ isSafe }) => !isSafe).slice(0, 1);
-  const caveats = unsafe.map(
-    ({ edits, objection }) => `A tested change (${formatLabel(edits)}) ${objection}.`,
-  );
+  const caveats = describeUnsafe(searcher.refused);
   // A note of the run knows its case better than the catalog does.
   const { do_this: ofNote } = run.result.answer;
   if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats, checks: [] };

@@ -4,6 +4,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import { listClientSpecs } from '../../scenario/workload-clients.ts';
 import { listOwnObjects } from '../../scenario/workload-roles.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
+import { countReplicas, GROUP_SIZE, isQuorum } from '../candidates/replica-count.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 
 /** The queues that have to be deleted and declared again. */
@@ -11,6 +12,20 @@ export function listMigrations(before: Scenario, after: Scenario): readonly stri
   const changed = describeQueues(after);
   return [...describeQueues(before)].flatMap(([name, old]) =>
     (changed.get(name) ?? old) === old ? [] : name,
+  );
+}
+
+/** The quorum queues that gain replicas, which they do online. */
+export function listGrownQueues(before: Scenario, after: Scenario): readonly string[] {
+  const count = (scenario: Scenario) =>
+    new Map(
+      listNamedQueues(scenario)
+        .filter(isQuorum)
+        .map((queue) => [formatDisplayName(queue.vhost, queue.name), countReplicas(scenario, queue)]),
+    );
+  const [replicas, migrated] = [count(after), new Set(listMigrations(before, after))];
+  return [...count(before)].flatMap(([name, old]) =>
+    (replicas.get(name) ?? 0) > old && !migrated.has(name) ? name : [],
   );
 }
 
@@ -26,7 +41,7 @@ export function findMigrationGuide(before: Scenario, after: Scenario): string | 
   return leavesMirrors ? 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq' : undefined;
 }
 
-/** Leaves out the queues that go with their clients. */
+/** Leaves out the queues that go with their clients, and the number of replicas, which commands change. */
 function describeQueues({ topology, workloads }: Scenario): ReadonlyMap<string, string> {
   const ofClients = workloads.flatMap(listClientSpecs).flatMap((spec) =>
     listOwnObjects(spec)
@@ -38,7 +53,7 @@ function describeQueues({ topology, workloads }: Scenario): ReadonlyMap<string, 
       .filter(({ autoDelete }) => !autoDelete)
       .map(({ vhost, name, durable, arguments: table }) => [
         formatDisplayName(vhost, name),
-        JSON.stringify([durable, table]),
+        JSON.stringify([durable, { ...table, [GROUP_SIZE]: undefined }]),
       ]),
   );
 }

@@ -5,13 +5,31 @@ import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { findIntent, formatInstruction, listLines } from '../edits/edit.ts';
+import { goalMeasures } from '../search/compare.ts';
+import { measureSizes } from '../search/sizes.ts';
+import { admitMove } from '../search/vetoes.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { toMildest } from './untested-advice.ts';
 
-/** The first change on its causal chain, or else the first prevention. */
+/** The first change on its causal chain, or else the first prevention, that no veto refuses against its worst damage. */
 export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | null {
   const candidates = tryIfValid(() => listCandidates(scenario, run));
   const moves = candidates === null ? [] : [...candidates.cited, ...candidates.preventions];
-  const edits = moves.find((move) => findIntent(move) === undefined) ?? [];
+  const sizes = measureSizes(run.result);
+  const offer = {
+    scenario,
+    asWritten: scenario,
+    taken: [],
+    run,
+    measure: goalMeasures.find((each) => sizes[each] > 0) ?? 'outage',
+    hasChoice: moves.some((move) => findIntent(move) !== undefined),
+    isAlone: true,
+  };
+  const edits = toMildest(
+    moves
+      .map((move) => admitMove(move, offer))
+      .find((move) => move.length > 0 && findIntent(move) === undefined) ?? [],
+  );
   if (edits.length === 0) return null;
   const coverage = 'This fix was not tested, because the run cannot be repeated with different settings.';
   const advice = {

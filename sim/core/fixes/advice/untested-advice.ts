@@ -1,4 +1,4 @@
-/** Chooses the one instruction of the catalog that an answer may give without a test. */
+/** What an answer may advise without a test: one instruction of the catalog, and the search's next candidate. */
 import { isHazardId } from '../../../model/catalog/rules/hazard-id.ts';
 import {
   factorInstructions,
@@ -14,7 +14,22 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import { list } from '../../analysis/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listPreventions } from '../candidates/preventions.ts';
+import { type Edits, formatInstruction } from '../edits/edit.ts';
+import type { FixSearcher } from '../search/searcher.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { toClause } from './step-reasons.ts';
+
+/** A candidate has the boldest value of its setting, which only trials would bring down to what is needed. */
+export function toMildest(edits: Edits): Edits {
+  return edits.map((edit) => (edit.direction === 'higher' ? { ...edit, ...edit.milder?.[0] } : edit));
+}
+
+/** Empty unless the budget has ended the search. */
+export function describeUntested({ untested, trials }: FixSearcher): string {
+  if (untested.length > 0)
+    return `Not tested, because the search ran out of its budget: ${toClause(formatInstruction(toMildest(untested)))}.`;
+  return trials.hasSkippedRuns ? 'The search ran out of its budget, so further changes may help.' : '';
+}
 
 /** The hazard of the impact that "Why" explains. Messages that a setting dropped have one, but no cause. */
 export function findExplainedHazard({ result: { answer }, impacts }: TriedRun): string {

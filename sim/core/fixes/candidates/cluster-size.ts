@@ -1,15 +1,26 @@
 /** More nodes, and more replicas of quorum queues. */
 import { buildAdviceLines } from '../../analysis/answer/index.ts';
+import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import { writeFrameworkAddresses } from '../../scenario/frameworks/frameworks.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { formatShellCommand, toFullNodeName } from '../../scenario/settings/shell-commands.ts';
+import { type DataMap, toList, toMap } from '../../scenario/text/document.ts';
 import { listZones } from '../../scenario/zones.ts';
 import type { Change } from '../edits/change.ts';
 import { changeArguments, listNamedQueues, type NamedQueue } from '../edits/declarations.ts';
 import { isMap } from '../edits/draft.ts';
 import { createEdit, type Edit, type Edits } from '../edits/edit.ts';
 import { toWrittenForm } from '../edits/sites.ts';
-import { addReplicas, GROUP_SIZE, REPLICAS_MAX } from './replica-count.ts';
+import {
+  addReplicas,
+  countReplicas,
+  GROUP_SIZE,
+  isQuorum,
+  REPLICAS_MAX,
+  writeGrowCommand,
+  writeGrowth,
+} from './replica-count.ts';
 import { rehearsesUpgrade } from './upgrade-edits.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { extendFaults } from './extend-faults.ts';
@@ -44,17 +55,13 @@ export function growQueue(scenario: Scenario, queue: NamedQueue): Edit | null {
     label: `${REPLICAS_MAX} replicas`,
     instruction: `give {name} ${REPLICAS_MAX} replicas`,
     changes,
-    lines: buildAdviceLines(changes, scenario.rabbitmq),
+    lines: writeGrowth(scenario, queue, REPLICAS_MAX),
   });
 }
 
-function isQuorum(queue: NamedQueue): boolean {
-  return queue.arguments['x-queue-type'] === 'quorum';
-}
-
 /**
- * At least `least` nodes, and an odd number. They find each other by peer discovery, even with an empty disk. Quorum
- * queues grow with them, and so do the queues of `conversions`.
+ * At least `least` nodes, and an odd number. Where peer discovery is modelled, they find each other even with an empty
+ * disk. Elsewhere they are joined by hand. Quorum queues grow with them, and so do the queues of `conversions`.
  */
 export function growCluster(
   scenario: Scenario,
@@ -84,10 +91,15 @@ export function growCluster(
     changeArguments(scenario, queue, { 'x-queue-type': 'quorum' }).some(
       ({ path }) => converted.has(path) || converted.has(path.replace(/arguments\.x-queue-type$/, 'type')),
     );
-  const replicas = (size > MAJORITY_NODES ? listNamedQueues(scenario) : [])
+  const queues = listNamedQueues(scenario);
+  const enlarged = (size > MAJORITY_NODES ? queues : [])
     .filter((queue) => isQuorum(queue) || isConverted(queue))
-    .filter((queue) => Number(queue.arguments[GROUP_SIZE] ?? 0) < REPLICAS_MAX)
-    .flatMap((queue) => changeArguments(scenario, queue, { [GROUP_SIZE]: REPLICAS_MAX }));
+    .filter((queue) => Number(queue.arguments[GROUP_SIZE] ?? 0) < REPLICAS_MAX);
+  const enlarge = (queue: NamedQueue) => changeArguments(scenario, queue, { [GROUP_SIZE]: REPLICAS_MAX });
+  const replicas = enlarged.flatMap(enlarge);
+  const ofNewQueues = enlarged.filter((queue) => !isQuorum(queue)).flatMap(enlarge);
+  const hasDiscovery = nodes[0]!.config.discovery !== undefined;
+  const formation = hasDiscovery ? discovery : [];
   const direct = workloads.filter(({ via }) => via[0]?.kind === 'node');
   const ofFrameworks = direct
     .flatMap(({ framework }) => writeFrameworkAddresses(framework?.name, names) ?? [])
@@ -104,7 +116,8 @@ export function growCluster(
   ];
   const changes = [
     ...listNewNodes(scenario, added),
-    ...(nodes[0]!.config.discovery === undefined ? [] : discovery),
+    ...listNewLinks(scenario, added),
+    ...formation,
     ...replicas,
     ...addresses,
     ...extendFaults(scenario, added),
@@ -116,10 +129,53 @@ export function growCluster(
       ? `run three nodes${hasOwnZones ? ' in three zones' : ''} that clients fail over between`
       : `run ${size} nodes in three failure domains${details.length > 0 ? `, with ${details.join(' and ')}` : ''}`,
     changes,
-    // Real nodes need peer discovery in every version.
-    lines: [...buildAdviceLines([...discovery, ...changes], scenario.rabbitmq), ...ofFrameworks],
+    lines: [
+      ...(hasDiscovery ? [] : added.map((name) => writeJoin(name, names[0]!))),
+      ...writeClusterGrowth(scenario, names, queues, enlarged),
+      ...buildAdviceLines([...formation, ...ofNewQueues, ...addresses], scenario.rabbitmq),
+      ...ofFrameworks,
+    ],
     cost: 'high',
   });
+}
+
+function writeJoin(node: string, seed: string): AdviceLine {
+  const join = formatShellCommand('rabbitmqctl', 'join_cluster', toFullNodeName(seed));
+  return { place: 'shell', text: `rabbitmqctl stop_app && ${join} && rabbitmqctl start_app # on ${node}` };
+}
+
+/** A run declares its queues on the larger cluster, but real ones keep their replicas until they are grown. */
+function writeClusterGrowth(
+  scenario: Scenario,
+  names: readonly string[],
+  all: readonly NamedQueue[],
+  enlarged: readonly NamedQueue[],
+): readonly AdviceLine[] {
+  const larger = { ...scenario, nodes: names.map((name) => ({ ...scenario.nodes[0]!, name })) };
+  const count = (queue: NamedQueue): number =>
+    enlarged.includes(queue) ? REPLICAS_MAX : countReplicas(larger, queue);
+  const queues = all.filter(isQuorum);
+  return queues.length > 0 && queues.every((queue) => count(queue) === names.length)
+    ? names.map((name) => writeGrowCommand(name))
+    : queues
+        .filter((queue) => count(queue) > countReplicas(scenario, queue))
+        .flatMap((queue) => writeGrowth(larger, queue, count(queue)));
+}
+
+/** A node in a failure domain of its own is as far from the others as they are from each other. */
+function listNewLinks(scenario: Scenario, added: readonly string[]): readonly Change[] {
+  const names = scenario.nodes.map(({ name }) => name);
+  if (listZones(scenario).length >= MAJORITY_NODES) return [];
+  const rows = toList(toWrittenForm(scenario)['links']).map(toMap);
+  const isNodes = (side: DataMap[string]): boolean =>
+    'zone' in toMap(side) || [side].flat().every((host) => names.some((name) => name === host));
+  const acrossSites = rows.findLast(
+    ({ between, latency }) =>
+      latency !== undefined && toList(between).length > 1 && toList(between).every(isNodes),
+  );
+  if (acrossSites === undefined) return [];
+  const { clients: _, ...properties } = acrossSites;
+  return [{ path: 'links.+', value: { ...properties, between: [added, names] } }];
 }
 
 /** Nodes that are written with their settings keep them. */
@@ -143,10 +199,13 @@ function chooseZone(scenario: Scenario, ofNodes: readonly string[]): string {
   return [...known].toSorted((a, b) => count(a) - count(b))[0]!;
 }
 
-/** Continues the numbering of the last node, if it has one. */
+/** Continues the numbering of the nodes. Names such as `east1` and `west1` stand for sites, and it belongs to neither. */
 function nameNodes(present: readonly string[], size: number): readonly string[] {
   const last = present.at(-1)!;
-  const stem = /\d$/.test(last) ? last.replace(/\d+$/, '') : 'node';
+  const stems = new Set(present.map((name) => name.replace(/\d+$/, '')));
+  const isNumbered = present.every((name) => /\d$/.test(name));
+  if (isNumbered && stems.size > 1 && size === present.length + 1) return [...present, NEW_ZONE];
+  const stem = isNumbered && stems.size === 1 ? [...stems][0]! : 'node';
   const names = new Set(present);
   for (let number = Number(/\d+$/.exec(last)?.[0] ?? present.length) + 1; names.size < size; number += 1)
     names.add(`${stem}${number}`);

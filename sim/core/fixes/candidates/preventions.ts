@@ -13,6 +13,7 @@ import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Edit, Edits } from '../edits/edit.ts';
 import { listCausesToRemedy } from './causes-to-remedy.ts';
+import { onlyLacksDurability } from './denied-features.ts';
 import { applyRecipe, type Ingredients } from './recipes.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
@@ -72,6 +73,7 @@ export function realisePreventions(
     'patch_release',
     'upstream_replicas',
     ...ofHeadline,
+    ...(onlyLacksDurability(scenario) ? ['durable_queue' as const] : []),
     ...listLinkPreventions(run),
     ...(needsOutbox ? ['keep_unsent' as const] : []),
     ...(leavesUnsettled ? ['counted_tries' as const] : []),

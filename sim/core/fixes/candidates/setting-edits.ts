@@ -22,9 +22,10 @@ import {
 import { formatTime, parseQuantity, time } from '../../scenario/units.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Change } from '../edits/change.ts';
-import { completeArgument } from '../edits/declarations.ts';
+import { completeArgument, listNamedQueues } from '../edits/declarations.ts';
 import { type Edit, listChanges } from '../edits/edit.ts';
 import { writePodLines } from './pod-lines.ts';
+import { GROUP_SIZE, writeGrowth } from './replica-count.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import { completeConversion, isTypeWithheld, QUEUE_TYPE_KEYS } from './to-quorum.ts';
 import { declareSettings, SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
@@ -177,7 +178,8 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
   const needed = Object.entries(
     typeof setting.needs === 'function' ? setting.needs(context) : (setting.needs ?? {}),
   )
-    .filter(([key]) => acceptsKey(context.siblings, key))
+    // In a declaration, `durable` is not the key that only some protocols give their clients.
+    .filter(([key]) => parent.endsWith('.declare.') || acceptsKey(context.siblings, key))
     .filter(([key, each]) => formatFlowValue(site.readEffective(key) ?? UNSET) !== formatFlowValue(each));
   const instruction = formatAdvice(site, value);
   const edit: Edit = {
@@ -209,9 +211,15 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     replacesZero: measure(context.value ?? site.defaultValue) === 0,
     drawback: pickText(setting.drawback, value, context),
   };
-  return QUEUE_TYPE_KEYS.includes(context.key)
-    ? completeConversion(site, edit)
-    : completeArgument(site, edit);
+  if (QUEUE_TYPE_KEYS.includes(context.key)) return completeConversion(site, edit);
+  const completed = completeArgument(site, edit);
+  const grows = context.key === GROUP_SIZE && Number(value) > Number(context.value);
+  const queues = grows
+    ? listNamedQueues(context.scenario).filter(({ name }) => name === completed.entryName)
+    : [];
+  return queues.length === 0
+    ? completed
+    : { ...completed, lines: queues.flatMap((queue) => writeGrowth(context.scenario, queue, Number(value))) };
 }
 
 /** Nobody can look up a number in their file that they never wrote. Zero mostly means that something is off. */

@@ -12,6 +12,7 @@ import { listNeighbours } from '../candidates/candidates.ts';
 import { listUnconvertible } from '../candidates/to-quorum.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { type Edits, listChanges, mergeEdits } from '../edits/edit.ts';
+import { hasLostRace } from '../search/sizes.ts';
 import { stageFailure } from '../trials/other-failures.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { listClassicKeys } from '../edits/policies.ts';
@@ -65,7 +66,18 @@ export class SafetyGate {
   *examine(edits: Edits): Steps<Safety> {
     const inspected = this.inspect(edits);
     if (inspected.objection !== null) return inspected;
-    return { ...inspected, ...(yield* this.runOtherFailures(this.trials.apply(listChanges(edits))!, edits)) };
+    const fixed = this.trials.apply(listChanges(edits))!;
+    if (yield* this.bringsSplit(fixed, edits)) return { ...inspected, objection: describeSplit(fixed) };
+    return { ...inspected, ...(yield* this.runOtherFailures(fixed, edits)) };
+  }
+
+  /** A cluster that exists may lose a race with or without further nodes. A single node had none to lose. */
+  private *bringsSplit(fixed: Scenario, edits: Edits): Steps<boolean> {
+    const { scenario, baseline } = this.trials;
+    const isSplit = ({ result }: TriedRun): boolean => result.scorecard.ends.includes('partitioned');
+    if (fixed.nodes.length <= scenario.nodes.length || isSplit(baseline.run)) return false;
+    const after = (yield* this.trials.test(edits))?.run;
+    return after !== undefined && isSplit(after) && (scenario.nodes.length === 1 || !hasLostRace(after));
   }
 
   /** The part of `examine` that takes no run. */
@@ -155,6 +167,15 @@ export class SafetyGate {
     );
     return (yield* this.trials.test(edits, each))?.run ?? null;
   }
+}
+
+function describeSplit({ nodes, chaos }: Scenario): string {
+  const staysAlone =
+    nodes[0]!.config.discovery === undefined && chaos.some(({ action }) => action.verb === 'wipe_disk');
+  const reason = staysAlone
+    ? ': a node with an empty disk has to be joined again, and peer discovery is only simulated with Khepri'
+    : '';
+  return `left the cluster partitioned after the same fault${reason}`;
 }
 
 /** Messages in a queue that never becomes available again are as good as lost. */

@@ -108,6 +108,12 @@ function findExpectedLimit(
   measure: GoalMeasure,
 ): DamageLimit['isTolerated'] | undefined {
   if (expect?.openColumns?.some((column) => column === toScorecardColumn(measure))) return () => true;
+  if (measure === 'latency') {
+    const bounds =
+      expect?.availability.find((each) => each.figure === 'end_to_end_latency_max')?.bounds ?? [];
+    const holds = (size: number): boolean => bounds.every((bound) => satisfies(size, bound));
+    return bounds.length > 0 && holds(0) ? holds : undefined;
+  }
   const limit = expect?.scorecard?.find(({ column }) => column === measure);
   if (limit === undefined || limit.column === 'ends' || !isUpperLimit(limit)) return undefined;
   return (size) => limit.bounds.every((bound) => satisfies(size, bound));

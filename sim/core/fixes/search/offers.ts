@@ -33,7 +33,7 @@ import type { Trials, TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures, goalMeasures } from './compare.ts';
 import type { FixCandidate, FixDisruption } from './search-terms.ts';
 import { findCauseKind, toScorecardColumn } from './sizes.ts';
-import { vetoes, type OfferedMove } from './vetoes.ts';
+import { admitMove, type OfferedMove } from './vetoes.ts';
 
 /**
  * Only a `fix` is always patched. A `choice` changes what the application is meant to do. A `stopgap` keeps this fault
@@ -41,7 +41,7 @@ import { vetoes, type OfferedMove } from './vetoes.ts';
  */
 export type OfferKind = 'fix' | 'choice' | 'stopgap' | 'redesign' | 'option';
 
-export interface OfferContext extends Omit<OfferedMove, 'edit' | 'hasChoice' | 'isAlone'> {
+export interface OfferContext extends Omit<OfferedMove, 'edit' | 'asWritten' | 'hasChoice' | 'isAlone'> {
   readonly trials: Trials;
   /** Null unless a node or a link fails. */
   readonly parts: MissingParts | null;
@@ -89,18 +89,12 @@ export function findOfferMeasure(measure: GoalMeasure, { impacts }: TriedRun): G
 
 export function offerCandidates(context: OfferContext): readonly FixCandidate<Edits>[] {
   const { scenario, kinds } = context;
+  const asWritten = context.trials.scenario;
   const ofCauses = listCauseMoves(context);
   const hasChoice = ofCauses.some((move) => findIntent(move) !== undefined);
   const admit = (moves: Plan, isAlone = false, setup = scenario): Plan =>
     moves
-      .map((move) =>
-        move.filter(
-          (edit) =>
-            !vetoes.some(({ ofOffer }) =>
-              ofOffer?.({ ...context, scenario: setup, edit, hasChoice, isAlone }),
-            ),
-        ),
-      )
+      .map((move) => admitMove(move, { ...context, scenario: setup, asWritten, hasChoice, isAlone }))
       .filter((move) => move.length > 0 && kinds.includes(classifyOffer(move, scenario)));
   const { parts, nodes, strategies } = listStandardMoves(context);
   const singles = limitValues(admit([...ofCauses, ...parts, ...strategies, ...nodes], true));

@@ -8,6 +8,8 @@ import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
+import { onlyLacksDurability, TRANSIENT_QUEUES } from '../candidates/denied-features.ts';
+import { addsHandlers, hasExcessHandlers } from '../candidates/handler-count.ts';
 import { STRATEGY_KEY } from '../candidates/recipes.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import {
@@ -32,6 +34,8 @@ export interface OfferedMove {
   /** With the steps so far, which are `taken`. */
   readonly scenario: Scenario;
   readonly taken: Edits;
+  /** Without them. */
+  readonly asWritten: Scenario;
   /** The run that has the damage. */
   readonly run: TriedRun;
   readonly measure: GoalMeasure;
@@ -170,6 +174,22 @@ export const vetoes: readonly FixVeto[] = [
       measure === 'outage' && sets(edit, 'count', 'concurrency') && listFaults(scenario).length > 0,
   },
   {
+    name: 'adds handlers while their dependency is down',
+    ofOffer: ({ edit, measure, scenario }) =>
+      addsHandlers(edit) &&
+      (measure === 'dropped' || measure === 'parked') &&
+      scenario.chaos.some(({ action }) => action.verb === 'dependency_down'),
+  },
+  {
+    name: 'runs far more handlers than the service has, or than its traffic keeps busy',
+    ofOffer: ({ edit, scenario, asWritten, run }) => hasExcessHandlers(edit, scenario, asWritten, run.result),
+  },
+  {
+    name: 'permits transient queues, although their clients can declare durable ones',
+    ofOffer: ({ edit, scenario }) =>
+      edit.key.endsWith(`.${TRANSIENT_QUEUES}`) && onlyLacksDurability(scenario),
+  },
+  {
     name: 'reconnects to release the deliveries that a consumer never settles',
     ofOffer: ({ edit, measure, scenario }) =>
       measure === 'stuck' &&
@@ -249,6 +269,21 @@ export const vetoes: readonly FixVeto[] = [
         : compareSizes('lost', before.work.gone, after.work.gone) > 0,
   },
 ];
+
+/**
+ * What the vetoes leave of a move before any run. A refused value gives way to the boldest milder one that passes.
+ * Untested suggestions come through here too.
+ */
+export function admitMove(move: Edits, offer: Omit<OfferedMove, 'edit'>): Edits {
+  const passes = (edit: Edit): boolean => !vetoes.some(({ ofOffer }) => ofOffer?.({ ...offer, edit }));
+  return move.flatMap((edit) => {
+    if (passes(edit)) return edit;
+    const milder = (edit.milder ?? []).filter(
+      (form) => form.direction === edit.direction && passes({ ...edit, ...form }),
+    );
+    return milder.slice(-1).map((form) => ({ ...edit, ...form, milder: milder.slice(0, -1) }));
+  });
+}
 
 function switchesTo({ key, changes }: Edit, strategy: string): boolean {
   return key === STRATEGY_KEY && changes[0]?.value === strategy;

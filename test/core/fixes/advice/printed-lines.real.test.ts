@@ -113,8 +113,10 @@ for (const [release, rabbitmq, own] of [
     await pair.request('users/till', 'PUT', { password_hash: '', tags: '' });
     await pair.request('definitions', 'POST', toDefinitions(before));
     // The second node joins by the lines that grow a cluster, without the third node.
-    const discovery = listTexts(offerRecipe(before, 'three_nodes'), 'rabbitmq.conf').slice(0, -1);
-    await pair.start('b', [...conf, ...discovery]);
+    const growth = offerRecipe(before, 'three_nodes');
+    await pair.start('b', [...conf, ...listTexts(growth, 'rabbitmq.conf').slice(0, -1)]);
+    for (const line of listTexts(growth, 'shell').filter((text) => text.includes('join_cluster')))
+      await pair.type('b', line);
     const evaluate = async (expression: string): Promise<unknown> =>
       JSON.parse(
         await pair.type(

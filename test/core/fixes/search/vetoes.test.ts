@@ -4,7 +4,7 @@ import type { Scorecard } from '../../../../sim/core/analysis/result/measured-ru
 import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { type Edit, createEdit } from '../../../../sim/core/fixes/edits/edit.ts';
-import { type OfferedMove, vetoes } from '../../../../sim/core/fixes/search/vetoes.ts';
+import { admitMove, type OfferedMove, vetoes } from '../../../../sim/core/fixes/search/vetoes.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';
 
@@ -44,13 +44,36 @@ function switchTo(value: string): Edit {
   return set(path, { target: path, changes: [{ path, value }] });
 }
 
+function runHandlers(key: string, value: number): Edit {
+  const path = `workloads.depot.consume.${key}`;
+  return set(key, { entryName: 'depot', direction: 'higher', target: path, changes: [{ path, value }] });
+}
+
+const crew = (count: number, traffic = 'messages: 50', more = '') =>
+  load(`workloads:
+  - { name: desk, publish: { routing_key: q, ${traffic} } }
+  - { name: depot, count: ${count}, consume: { queue: q, processing_time: 2s } }
+${more}`);
+const declaring = (declaration: string) =>
+  loadText(
+    'veto.yaml',
+    `name: veto\nrabbitmq: "4.3"\nnodes: [a]\nworkloads: [{ name: depot, consume: { queue: own, declare: ${declaration} } }]`,
+  )[0]!;
+const EXCESS = 'runs far more handlers than the service has, or than its traffic keeps busy';
+
 const wait = (seconds: number) => score({ outage: { seconds, end: 'recovered' } });
 const unread = score({}, { groups: [{ ...oversized.work.groups[0]!, reason: 'no_consumer' }] });
 const growing = { ...run.result, outbox_waits: [{ growing: true }] } as unknown as RunResult;
 
 function listVetoes(situation: Situation): readonly string[] {
   const { edit = set('via'), before = run.result, after = before, measure = 'lost' } = situation;
-  const usual = { scenario: healthy, taken: [], hasChoice: false, isAlone: true };
+  const usual = {
+    scenario: healthy,
+    asWritten: situation.scenario ?? healthy,
+    taken: [],
+    hasChoice: false,
+    isAlone: true,
+  };
   const move = {
     ...usual,
     ...situation,
@@ -185,6 +208,28 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     },
     { scenario: load('cluster_partition_handling: autoheal') },
   ],
+  [
+    EXCESS,
+    { edit: runHandlers('count', 13), measure: 'latency', scenario: crew(3) },
+    { edit: runHandlers('count', 12) },
+  ],
+  [
+    'adds handlers while their dependency is down',
+    {
+      edit: runHandlers('concurrency', 2),
+      measure: 'parked',
+      scenario: crew(3, undefined, 'chaos: [{ at: 1s, dependency_down: depot, for: 9s }]'),
+    },
+    { measure: 'latency' },
+  ],
+  [
+    'permits transient queues, although their clients can declare durable ones',
+    {
+      edit: set('deprecated_features.permit.transient_nonexcl_queues'),
+      scenario: declaring('{ durable: false }'),
+    },
+    { scenario: declaring('{ durable: false, arguments: { x-queue-master-locator: random } }') },
+  ],
   ['only keeps up because publishing stops', { after: growing }, { before: growing }],
   [
     'makes room for a backlog that nobody reads',
@@ -219,4 +264,36 @@ test('every veto has an example', () => {
 
 test.each(EXAMPLES)('a change that %s is refused', (name, refused, difference) => {
   expect([refused, { ...refused, ...difference }].map(listVetoes)).toEqual([[name], []]);
+});
+
+test.each([
+  ['instances times concurrency', 'concurrency', 5, crew(3), crew(3), [EXCESS]],
+  ['a second modest step', 'count', 24, crew(12), crew(3), [EXCESS]],
+  ['a few handlers for one', 'concurrency', 10, crew(1), crew(1), []],
+  ['what steady traffic keeps busy', 'count', 120, crew(3), crew(3, 'rate: 30/s, stop: 9s'), []],
+  ['far more than that', 'count', 300, crew(3), crew(3, 'rate: 30/s, stop: 9s'), [EXCESS]],
+])('the number of handlers: %s', (_, key, value, scenario, asWritten, names) => {
+  expect(listVetoes({ edit: runHandlers(key, value), measure: 'latency', scenario, asWritten })).toEqual(
+    names,
+  );
+});
+
+test("another service's traffic justifies no handlers", () => {
+  const scenario = load(`workloads:
+  - { name: desk, publish: { routing_key: q, rate: 1/s, stop: 4s } }
+  - { name: meter, publish: { routing_key: readings, rate: 50/s, start: 1s, stop: 4s } }
+  - { name: plotter, consume: { queue: readings, declare: { durable: true } } }
+  - { name: depot, consume: { queue: q, processing_time: 1s } }`);
+  const before = simulate(scenario).result;
+  expect(listVetoes({ edit: runHandlers('count', 40), measure: 'latency', scenario, before })).toEqual([
+    EXCESS,
+  ]);
+});
+
+test('a refused value gives way to the boldest that passes', () => {
+  const scenario = crew(3);
+  const offer = { scenario, asWritten: scenario, taken: [], run, hasChoice: false, isAlone: true };
+  const milder = [6, 12, 30].map((value) => runHandlers('count', value));
+  const admitted = admitMove([{ ...runHandlers('count', 300), milder }], { ...offer, measure: 'latency' });
+  expect(admitted).toEqual([{ ...milder[1], milder: [milder[0]] }]);
 });

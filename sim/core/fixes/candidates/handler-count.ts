@@ -1,0 +1,53 @@
+/** How many messages a workload handles at once, and how many handlers are in proportion. */
+import { SECOND_US } from '../../../model/time.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { Workload } from '../../scenario/workload-model.ts';
+import { computeLongestWorkUs, isOriginator } from '../../scenario/workload-roles.ts';
+import { type Edit, sets } from '../edits/edit.ts';
+
+/** Their product is the number of handlers. */
+const HANDLER_KEYS = ['count', 'channels', 'concurrency'] as const;
+
+/** A team can plausibly run a few handlers, or a few times those that it has, or those that are busy. */
+const PLAUSIBLE = { handlers: 10, timesWritten: 4, timesBusy: 3 };
+
+export function addsHandlers(edit: Edit): boolean {
+  return edit.direction === 'higher' && sets(edit, ...HANDLER_KEYS);
+}
+
+/** `scenario` has the steps so far, so several modest steps cannot add up to an excess. */
+export function hasExcessHandlers(
+  edit: Edit,
+  scenario: Scenario,
+  asWritten: Scenario,
+  result: RunResult,
+): boolean {
+  const [workload, written] = [scenario, asWritten].map(({ workloads }) =>
+    workloads.find(({ name }) => name === edit.entryName),
+  );
+  const value = edit.changes[0]?.value;
+  if (!addsHandlers(edit) || !workload || !written || typeof value !== 'number') return false;
+  const key = HANDLER_KEYS.find((each) => sets(edit, each))!;
+  const most = Math.max(
+    PLAUSIBLE.handlers,
+    PLAUSIBLE.timesWritten * countHandlers(written),
+    PLAUSIBLE.timesBusy * estimateBusyHandlers(asWritten, written, result),
+  );
+  return countHandlers({ ...workload, [key]: value }) > most;
+}
+
+function countHandlers(workload: Partial<Record<(typeof HANDLER_KEYS)[number], number>>): number {
+  return HANDLER_KEYS.reduce((product, key) => product * (workload[key] || 1), 1);
+}
+
+/** Little's law, for the workload's share of the steady traffic. A burst has no rate, and keeps nobody busy. */
+function estimateBusyHandlers({ workloads }: Scenario, workload: Workload, result: RunResult): number {
+  const perSecond = workloads
+    .filter(isOriginator)
+    .reduce((sum, { ratePerSecond, count }) => sum + (ratePerSecond ?? 0) * count, 0);
+  const own = result.work.by_consumer[workload.name]?.total ?? 0;
+  const entered = result.work.end_to_end?.entered ?? result.messages.published;
+  const share = own > 0 && entered > 0 ? own / entered : 1;
+  return (share * perSecond * computeLongestWorkUs(workload)) / SECOND_US;
+}
