@@ -30,6 +30,7 @@ import type { Safety } from '../safety/safety-gate.ts';
 import { endsBadly } from '../trials/races.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type CureContext, formatEdits, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
+import { remarkOnPlacement } from './placement-remark.ts';
 import { isSetback } from './tables.ts';
 import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
@@ -99,6 +100,7 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
       ...[...groupBy(remains, ({ measure }) => measure).values()].map(([first]) => first!),
     ],
     caveats: [
+      ...remarkOnPlacement(failing),
       ...(isCutOff ? ['With the change, "settle" ends the run before the cluster has settled.'] : []),
       ...(unproven === 0 ? [] : [`${formatCounted(unproven, 'variation')} could not be run to the end.`]),
     ],

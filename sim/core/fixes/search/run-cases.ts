@@ -152,16 +152,13 @@ function listOtherNodes(trials: Trials, isLight: boolean): readonly FixCase[] {
   );
   const longer = mayRaise ? listVariations(scenario, line).filter(({ kind }) => kind === 'longer_fault') : [];
   return [undefined, ...longer.slice(0, 1)].flatMap((length) =>
-    moveToOtherNodes(scenario, line)
-      .slice(0, NODES_MAX)
-      .map(({ fault, kind }) => {
-        const traffic = length ? 'extended' : 'own';
-        const subject = specifyFault(fault, (length && trials.apply(length.changes)) ?? scenario);
-        return createCase(trials, { subject, traffic: isLight ? 'light' : traffic, check: kind }, (fixed) => {
-          const moved = moveToOtherNodes(fixed, line).find((each) => each.fault === fault);
-          return moved && placeVariation(trials, [...moved.changes, ...(length?.changes ?? [])], isLight);
-        });
-      }),
+    moveToOtherNodes(scenario, line).map(({ fault, kind, place }) => {
+      const traffic = length ? 'extended' : 'own';
+      const subject = specifyFault(fault, (length && trials.apply(length.changes)) ?? scenario);
+      return createCase(trials, { subject, traffic: isLight ? 'light' : traffic, check: kind }, (fixed) =>
+        placeVariation(trials, [...place(fixed), ...(length?.changes ?? [])], isLight),
+      );
+    }),
   );
 }
 

@@ -11,21 +11,16 @@ import {
   lengthenFault,
   listFaults,
   measureFault,
-  shutsDown,
   type TimeChange,
 } from '../../experiments/fault-lengths.ts';
-import type { ChaosAction } from '../../scenario/chaos/actions.ts';
-import { listSides } from '../../scenario/checks/link-ends.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
-import { getVerb } from '../../scenario/chaos/verbs.ts';
-import type { ChaosRow, FieldValue, Scenario, Workload } from '../../scenario/model.ts';
+import type { ChaosRow, Scenario, Workload } from '../../scenario/model.ts';
 import { formatTime } from '../../scenario/units.ts';
 import { isOriginator, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
 import { formatSeconds } from '../../analysis/words/phrases.ts';
 import type { TriedRun } from './trials.ts';
-import { listZones } from '../../scenario/zones.ts';
-import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
+import { listHitNodes, listPlacements, type FaultPlacement } from './placements.ts';
 
 export interface Variation {
   readonly kind: Exclude<AdviceCheck['kind'], 'same_fault'>;
@@ -169,115 +164,21 @@ function prolongFault(scenario: Scenario, fault: FaultWithLength): Variation {
 
 // --- the same fault elsewhere --------------------------------------------------------------------------------
 
-/** The same fault on each node that it spares, the busiest first. */
-export function moveToOtherNodes(scenario: Scenario, blamedLine: number | undefined): readonly Variation[] {
+/** Up to three other placements of the fault and the clients, the most telling first. */
+export function moveToOtherNodes(
+  scenario: Scenario,
+  blamedLine?: number,
+): readonly (Variation & FaultPlacement)[] {
   for (const row of sortBlamedFirst(listFaults(scenario), blamedLine)) {
-    const moved = 'zone' in row.action ? listOtherZones(scenario, row) : listSwaps(scenario, row);
-    if (moved.length > 0) return moved;
+    const placements = listPlacements(scenario, row.action);
+    if (placements === null) continue;
+    return placements.map((each) => ({
+      ...each,
+      kind: 'other_node',
+      fault: `the same fault ${each.where}`,
+      changes: each.place(scenario),
+      factor: 1,
+    }));
   }
   return [];
-}
-
-function listOtherZones(scenario: Scenario, row: ChaosRow): readonly Variation[] {
-  const hit = findActionZone(row.action);
-  const steps = listWrittenRows(scenario.chaos).filter(({ action }) => findActionZone(action) === hit);
-  return listZones(scenario)
-    .filter(({ name }) => name !== hit)
-    .map(({ name: zone }) => {
-      const changes = steps.map(({ index, action }) => ({
-        path: `chaos.${index}.${action.verb}.zone`,
-        value: zone,
-      }));
-      return { kind: 'other_node', fault: `the same fault in zone ${zone}`, changes, factor: 1 };
-    });
-}
-
-function listSwaps(scenario: Scenario, { action }: ChaosRow): readonly Variation[] {
-  const hit = listHitNodes(action);
-  const members = scenario.nodes.filter(({ clustered }) => clustered);
-  const from = members.find(({ name }) => hit.includes(name));
-  if (from === undefined) return [];
-  const load = (node: string): number =>
-    scenario.workloads.filter(({ via }) => via[0]?.name === node).length +
-    scenario.topology.queues.filter(({ declareOn }) => declareOn === node).length;
-  return members
-    .filter(({ name, cluster }) => cluster === from.cluster && !hit.includes(name))
-    .map(({ name }) => name)
-    .toSorted((a, b) => load(b) - load(a))
-    .map((to) => swapNodes(scenario, from.name, to));
-}
-
-/** Swaps two nodes in all steps, so that the steps still fit together. */
-function swapNodes(scenario: Scenario, from: string, to: string): Variation {
-  const swapped = new Map([
-    [from, to],
-    [to, from],
-  ]);
-  const swap = (name: string): string => swapped.get(name) ?? name;
-  const changes = listWrittenRows(scenario.chaos).flatMap((row) => {
-    const written = renameNodes(row.action, (name) => name);
-    return Object.entries(renameNodes(row.action, swap))
-      .filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(written[key]))
-      .map(([key, value]) => ({ path: `chaos.${row.index}.${key}`, value }));
-  });
-  return { kind: 'other_node', fault: `the same fault on ${to}`, changes, factor: 1 };
-}
-
-/** The nodes that a step hits. For a partition, these are the nodes of its smallest side. */
-function listHitNodes(action: ChaosAction): readonly string[] {
-  if (action.verb === 'partition') return action.groups.toSorted((a, b) => a.length - b.length)[0] ?? [];
-  if ('sides' in action && action.sides)
-    return action.sides.clients ? [] : listHitNodes({ verb: 'partition', ...action.sides });
-  if (action.verb === 'cut_one_way') return [action.from, action.to];
-  if (action.verb === 'kubectl') return action.command.match(WORDS) ?? [];
-  if ('node' in action) return [action.node];
-  if ('between' in action) return action.between;
-  if ('nodes' in action) return action.verb === 'upgrade' ? [] : action.nodes;
-  // Of the commands, only those that take a node down are faults of that node.
-  return 'words' in action && (getVerb(action).breaks(action).length > 0 || shutsDown(action))
-    ? [action.on]
-    : [];
-}
-
-const WORDS = /[\w.-]+/g;
-
-/** The keys of a written step that name nodes, with each name replaced. */
-function renameNodes(
-  action: ChaosAction,
-  rename: (name: string) => string,
-): Readonly<Record<string, FieldValue>> {
-  const all = (names: readonly string[]): readonly string[] => names.map(rename);
-  const { verb } = action;
-  if ('sides' in action && action.sides) {
-    const key = ['cut', 'cut_one_way', 'reset'].includes(verb) ? verb : `${verb}.between`;
-    // Only a zone can name the clients of a side.
-    return action.sides.clients ? {} : { [key]: action.sides.groups.map(all) };
-  }
-  switch (action.verb) {
-    case 'partition':
-      return { partition: listSides(action).map(all) };
-    case 'cut':
-    case 'reset':
-      return { [verb]: all(action.between) };
-    case 'cut_one_way':
-      return { cut_one_way: all([action.from, action.to]) };
-    case 'heal':
-      return action.pairs === null ? {} : { heal: action.pairs.map(all) };
-    case 'amqp':
-      return { via: rename(action.via) };
-    case 'move_clients':
-      return { 'move_clients.to': all(action.target) };
-    case 'kubectl':
-      return { kubectl: action.command.replaceAll(WORDS, rename) };
-    default:
-      if ('words' in action)
-        return { [verb]: action.command.replaceAll(WORDS, rename), on: rename(action.on) };
-      if ('between' in action)
-        return 'isOneWay' in action && action.isOneWay
-          ? { [`${verb}.from`]: rename(action.between[0]), [`${verb}.to`]: rename(action.between[1]) }
-          : { [`${verb}.between`]: all(action.between) };
-      if ('node' in action) return { [`${verb}.node`]: rename(action.node) };
-      if ('on' in action) return { [`${verb}.on`]: rename(action.on) };
-      return 'nodes' in action ? { [verb]: all(action.nodes) } : {};
-  }
 }
