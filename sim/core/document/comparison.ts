@@ -1,7 +1,7 @@
 /** What the advice achieves: the scenario as written beside the fixed one, and what remains. */
 import type { Advice, AnswerRow, AnswerTable } from '../analysis/result/answer.ts';
 import type { LengthMap } from '../analysis/result/length-map.ts';
-import { describeMapRisk, findMeasure, listMapOutcomes } from '../analysis/verdict/index.ts';
+import { describeMapRisk, findMeasure, listMapOutcomes, listPlacedMaps } from '../analysis/verdict/index.ts';
 import { capitalise, formatNumber } from '../analysis/words/phrases.ts';
 import { type Blocks, field } from './blocks.ts';
 import { listMeasureRows, type MeasureRow } from './measures.ts';
@@ -80,11 +80,14 @@ export function listRemains(advice: Advice | null): readonly string[] {
 
 /** The last row of `map` has more lengths than the search for the fix, so it states what both have found. */
 export function listMapRemains(map: LengthMap, { claims = [] }: Pick<Advice, 'claims'>): readonly string[] {
-  const row = map.rows.at(-1)!;
-  const outcomes = listMapOutcomes([row]).filter((each) => each !== 'clean');
+  const maps = listPlacedMaps(map);
+  const outcomes = listMapOutcomes(maps.map(({ rows }) => rows.at(-1)!)).filter((each) => each !== 'clean');
   const measures = outcomes.map(findMeasure);
   return [
-    ...outcomes.map((outcome) => `${capitalise(describeMapRisk(map, row, outcome))}.`),
+    ...outcomes.map((outcome) => {
+      const first = maps.find(({ rows }) => listMapOutcomes(rows.slice(-1)).includes(outcome))!;
+      return `${capitalise(describeMapRisk(first, first.rows.at(-1)!, outcome))}.`;
+    }),
     ...claims
       .filter(({ kind }) => kind === 'remains')
       .map(({ measure, text, way_out: wayOut = text }) => (measures.includes(measure) ? wayOut : text)),

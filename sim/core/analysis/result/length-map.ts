@@ -10,6 +10,16 @@ export interface LengthMap {
   readonly columns: readonly LengthColumn[];
   /** The configurations in the order of the matrix, and then the tested fix. */
   readonly rows: readonly LengthRow[];
+  /** The same rows with the fault or the clients elsewhere. Absent unless the answer depends on that. */
+  readonly placements?: readonly MovedMap[];
+  /** Follows the name of the fault: `on mq2`. Absent for the placement as written. */
+  readonly where?: string;
+}
+
+export interface MovedMap extends LengthMap {
+  readonly where: string;
+  /** The row that was chosen until it did worse here. */
+  readonly weakRow: number;
 }
 
 /** One fault, which all rows meet with the same seeds. */

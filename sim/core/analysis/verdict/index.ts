@@ -117,6 +117,8 @@ export {
   formatMapLegend,
   formatRowOutage,
   isCleanRow,
+  isWorseRow,
+  listPlacedMaps,
   listMapOutcomes,
   findMeasure,
   MAP_OUTCOMES,
@@ -129,6 +131,7 @@ export {
   type LengthSample,
   mapWrittenRuns,
   markRows,
+  pickWorstPlacement,
   type RowMarks,
   toMapContender,
 } from './sweep/map-rows.ts';

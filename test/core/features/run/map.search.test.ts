@@ -117,6 +117,6 @@ matrix: { cluster_partition_handling: [autoheal, pause_minority] }
 `,
   );
   const { out } = await perform(['run', file]);
-  expect(out).toMatch(/^> pause_minority .* lost .* uncf/m);
+  expect(out).toMatch(/^> pause_minority .* lost .* unconfirmed/m);
   expect(/^ +with the fix .*/m.exec(out)![0]).not.toContain('lost');
 });

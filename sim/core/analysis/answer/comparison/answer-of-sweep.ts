@@ -31,9 +31,15 @@ import {
   describeMapChoice,
   describeCommonLoss,
   explainPassedOver,
+  listPlacementCaveats,
   listUnrankedCaveats,
 } from './map-headline.ts';
-import { classifyMapCell, isCleanRow, dependsOnLength } from '../../verdict/sweep/map-outcomes.ts';
+import {
+  classifyMapCell,
+  findWorstMap,
+  isCleanRow,
+  dependsOnLength,
+} from '../../verdict/sweep/map-outcomes.ts';
 
 /** The runs of a sweep, as far as its answer needs them. */
 export interface SweepFacts {
@@ -73,7 +79,10 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     trials: tabulateCells(cells, isTaken ? choice.cell : null),
     caveats: [
       ...(mapped
-        ? recommendations.flatMap((each) => listUnrankedCaveats(mapped.map, each))
+        ? [
+            ...listPlacementCaveats(mapped.map),
+            ...recommendations.flatMap((each) => listUnrankedCaveats(mapped.map, each)),
+          ]
         : listWrittenFaultCaveats(cells, verdict.do_this ? cells[choice.cell] : undefined)),
       ...recommendations.flatMap(({ cell, compared, losers }) =>
         losers.length === 0 ? [] : listRemovalCaveats(cells[cell]!, pick(compared)),
@@ -105,13 +114,15 @@ function describeChoice(choice: Recommendation, facts: SweepFacts): SweepConclus
   if (evaders.length > 0)
     return concludeDraw('No clear winner', describeEvasion(ranked[evaders[0]!]!, ranked[choice.cell]!));
   const commonLoss = mapped && describeCommonLoss(mapped.map, choice);
+  const needsMap =
+    mapped && (commonLoss || dependsOnLength(mapped.map) || mapped.map.placements !== undefined);
   const [loser] = losers;
   if (loser === undefined) {
     const all = compared.map((nth) => cells[nth]!);
     const isAlike = [all, compared.map((nth) => ranked[nth]!)].every(
       (some) => listDifferences(some).length === 0,
     );
-    if (mapped && (commonLoss || !isAlike || dependsOnLength(mapped.map)))
+    if (mapped && (needsMap || !isAlike))
       return concludeDraw('No clear winner', describeMapChoice(mapped.map, choice));
     return concludeDraw(
       isAlike ? 'No difference' : 'No clear winner',
@@ -121,8 +132,7 @@ function describeChoice(choice: Recommendation, facts: SweepFacts): SweepConclus
   const gain = mapped
     ? describeMapLead(mapped, cells, choice.cell, loser)
     : describeLead(cell, cells[loser]!, countUnfinishedRuns(cells[loser]!) > 0);
-  const ofMap =
-    mapped && (commonLoss || dependsOnLength(mapped.map)) ? describeMapChoice(mapped.map, choice) : null;
+  const ofMap = mapped && needsMap ? describeMapChoice(mapped.map, choice) : null;
   return {
     verdict: 'Take',
     label:
@@ -169,7 +179,7 @@ function mayDoWorse(nth: number, { cells, mapped }: Pick<SweepFacts, 'cells' | '
   // The row may have lighter traffic than these runs.
   const others = [cell, mapped.contenders[nth]!].flatMap(({ scorecards }) => scorecards);
   return (
-    !isCleanRow(mapped.map.rows[nth]!) ||
+    !isCleanRow(findWorstMap(mapped.map, nth).rows[nth]!) ||
     others.some((scorecard) => classifyMapCell({ scorecard }) !== 'clean')
   );
 }

@@ -20,9 +20,11 @@ import {
   isCleanRow,
   isWorseRow,
   findOwnOutcome,
+  findWorstMap,
 } from '../../verdict/sweep/map-outcomes.ts';
 import { describeFaultLengths } from '../../verdict/scorecard/scorecard-words.ts';
-import { listFew } from '../../words/phrases.ts';
+import { nameOneFault } from '../../words/fault-nouns.ts';
+import { list, listFew } from '../../words/phrases.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 
 export interface MappedFacts {
@@ -30,11 +32,13 @@ export interface MappedFacts {
   /** The configurations with the figures by which they were ranked. */
   readonly contenders: readonly SweepCell[];
   readonly ranksByLightTraffic?: boolean;
+  /** True if each contender has its worst figures of the placements that overturned a choice. */
+  readonly ranksByPlacement?: boolean;
 }
 
 /** Why the configuration at `winner` beats that at `loser`. `cells` have the figures as written. */
 export function describeMapLead(
-  { map, contenders, ranksByLightTraffic = false }: MappedFacts,
+  { map, contenders, ranksByLightTraffic = false, ranksByPlacement = false }: MappedFacts,
   cells: readonly SweepCell[],
   winner: number,
   loser: number,
@@ -42,29 +46,34 @@ export function describeMapLead(
   const [own, rival] = [contenders[winner]!, contenders[loser]!];
   const isUnfinished = countUnfinishedRuns(rival) > 0;
   // The map is then left out, and the table has these figures.
-  if (!dependsOnLength(map) && compareCells(cells[winner]!, cells[loser]!) < 0)
+  if (!ranksByPlacement && !dependsOnLength(map) && compareCells(cells[winner]!, cells[loser]!) < 0)
     return describeLead(cells[winner]!, cells[loser]!, isUnfinished);
-  const [ours, theirs] = [winner, loser].map((nth) => describeMapRow(map, map.rows[nth]!));
+  const [ours, theirs] = [winner, loser].map((nth) => {
+    const worst = ranksByPlacement ? findWorstMap(map, nth) : map;
+    return describeMapRow(worst, worst.rows[nth]!);
+  });
   if (findExposureGap(own, rival) !== null && ours !== theirs)
     return `In ${describeMapLengths(map)}, ${own.name} (${ours}) beats ${rival.name} (${theirs}).`;
-  return `In ${describeLongest(map, ranksByLightTraffic)}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
+  const where = ranksByPlacement ? ', in the placements that decide' : '';
+  return `In ${describeLongest(map, ranksByLightTraffic)}${where}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
 }
 
 /** The one sentence above a map. */
 export function describeMapChoice(map: LengthMap, choice: Recommendation): string {
-  const best = map.rows[choice.cell]!;
+  const worst = findWorstMap(map, choice.cell);
+  const best = worst.rows[choice.cell]!;
   const loss = describeCommonLoss(map, choice);
   if (choice.losers.length === 0)
     return `No configuration is clearly better${loss ? `, and each can ${loss}` : ` in ${describeMapLengths(selectRanked(map))}`}.`;
   const traffic = map.columns[0]!.hasLightTraffic ? ', with light traffic' : '';
   if (isCleanRow(best))
     return `Use ${best.name}: nothing was lost or stuck in ${describeMapLengths(map)}${traffic}.`;
-  return `Use ${best.name}, but ${loss ? `every configuration can ${loss}` : describeMapRisk(map, best)}.`;
+  return `Use ${best.name}, but ${loss ? `every configuration can ${loss}` : describeMapRisk(worst, best)}.`;
 }
 
 /** Null unless the best one loses messages, and each other one does too, or has its loss ahead in a partition. */
 export function describeCommonLoss(map: LengthMap, { cell, compared }: Recommendation): string | null {
-  const findWorst = (nth: number) => listMapOutcomes([map.rows[nth]!])[0]!;
+  const findWorst = (nth: number) => listMapOutcomes([findWorstMap(map, nth).rows[nth]!])[0]!;
   const lossless = compared.filter((nth) => rankMapOutcome(findWorst(nth)) > rankMapOutcome('lost'));
   if (lossless.includes(cell) || lossless.some((nth) => findWorst(nth) !== 'partitioned')) return null;
   return lossless.length > 0 ? 'lose messages or stay partitioned' : 'lose messages';
@@ -103,6 +112,16 @@ export function explainPassedOver(
       sentence: `${rows.length > 1 ? `Rows ${names} look` : `Row ${names} looks`} better, but ${text}.`,
     };
   });
+}
+
+export function listPlacementCaveats({ placements = [] }: LengthMap): readonly string[] {
+  const findings = placements.map(
+    ({ fault, rows, weakRow, where }) =>
+      `${rows[weakRow]!.name} does worse in ${nameOneFault(fault)} ${where}`,
+  );
+  return findings.length === 0
+    ? []
+    : [`The answer depends on where the fault and the clients are: ${list(findings)}.`];
 }
 
 /** The written fault does not rank, but it may be the only one that reaches a TTL or a limit. */

@@ -62,7 +62,7 @@ export const MAP_OUTCOMES = {
     read: (run) => run.not_recovered > 0 || run.outage.end === 'never',
   },
   unconfirmed: {
-    word: 'uncf',
+    word: 'unconfirmed',
     meaning: 'messages unconfirmed',
     effect: 'leave messages unconfirmed',
     read: ({ unconfirmed }) => unconfirmed,
@@ -93,9 +93,11 @@ export function rankMapOutcome(outcome: MapOutcome): number {
   return outcomes.indexOf(outcome === 'at_stake' ? 'lost' : outcome);
 }
 
-/** `59 lost`, `split`. */
-export function formatMapCell(cell: ScoredCell, form: 'word' | 'meaning' = 'word'): string {
-  const entry: OutcomeEntry = MAP_OUTCOMES[classifyMapCell(cell)];
+/** `59 lost`, `split`. In the form `narrow`, the longest word has no room for its count. */
+export function formatMapCell(cell: ScoredCell, form: 'word' | 'narrow' | 'meaning' = 'word'): string {
+  const outcome = classifyMapCell(cell);
+  const entry: OutcomeEntry = MAP_OUTCOMES[outcome];
+  if (form === 'narrow') return outcome === 'unconfirmed' ? entry.word : formatMapCell(cell);
   const count = cell && entry.read(cell.scorecard);
   return typeof count === 'number'
     ? `${formatNumber(count)} ${entry[form].replace(/^messages /, '')}`
@@ -145,6 +147,22 @@ export function isWorseRow(row: LengthRow, other: LengthRow): boolean {
   return rankMapOutcome(listMapOutcomes([row])[0]!) < rankMapOutcome(listMapOutcomes([other])[0]!);
 }
 
+/** The map as written, and then those of other placements. */
+export function listPlacedMaps(map: LengthMap): readonly LengthMap[] {
+  return [map, ...(map.placements ?? [])];
+}
+
+/** The first map in which a row has its worst outcome. */
+export function findWorstMap(map: LengthMap, row: number): LengthMap {
+  return listPlacedMaps(map).reduce((worst, each) =>
+    isWorseRow(each.rows[row]!, worst.rows[row]!) ? each : worst,
+  );
+}
+
+function formatWhere({ where }: LengthMap): string {
+  return where === undefined ? '' : ` ${where}`;
+}
+
 /** The worst outcome that only one of the two rows shows, if that is `row`. */
 export function findOwnOutcome(row: LengthRow, other: LengthRow): MapOutcome | null {
   const listWeighed = (each: LengthRow) =>
@@ -172,11 +190,11 @@ const OUTCOMES_MAX = 2;
 /** `messages lost at 60 s, stays partitioned at 75 to 85 s`. */
 export function describeMapRow(map: LengthMap, row: LengthRow): string {
   if (isCleanRow(row)) return MAP_OUTCOMES.clean.meaning;
-  return listMapOutcomes([row])
+  const parts = listMapOutcomes([row])
     .filter((outcome) => outcome !== 'clean')
     .slice(0, OUTCOMES_MAX)
-    .map((outcome) => `${MAP_OUTCOMES[outcome].meaning} at ${list(listStretches(map, row, outcome))}`)
-    .join(', ');
+    .map((outcome) => `${MAP_OUTCOMES[outcome].meaning} at ${list(listStretches(map, row, outcome))}`);
+  return parts.join(', ') + formatWhere(map);
 }
 
 /** `a partition of 60 to 68 s can still lose messages`. By default, the worst outcome of the row. */
@@ -186,7 +204,7 @@ export function describeMapRisk(
   outcome = listMapOutcomes([row])[0]!,
 ): string {
   const lengths = listStretches(map, row, outcome).join(' or ');
-  return `${nameOneFault(map.fault)} of ${lengths} can still ${MAP_OUTCOMES[outcome].effect}`;
+  return `${nameOneFault(map.fault)} of ${lengths}${formatWhere(map)} can still ${MAP_OUTCOMES[outcome].effect}`;
 }
 
 function listStretches({ columns }: LengthMap, { cells }: LengthRow, outcome: MapOutcome): readonly string[] {
@@ -206,10 +224,11 @@ export function describeMapLengths({ fault, columns }: LengthMap): string {
 }
 
 /** `autoheal, a partition of 60 s, seed 3`. */
-export function nameMapRun({ fault, columns, rows }: LengthMap, row: number, column: number): string {
+export function nameMapRun(map: LengthMap, row: number, column: number): string {
+  const { fault, columns, rows } = map;
   const { name, cells } = rows[row]!;
   const { seconds, hasLightTraffic } = columns[column]!;
-  const length = seconds === null ? [] : [describeFaultLengths(fault, [seconds])];
+  const length = seconds === null ? [] : [describeFaultLengths(fault, [seconds]) + formatWhere(map)];
   return [name, ...length, ...(hasLightTraffic ? ['light traffic'] : []), `seed ${cells[column]!.seed}`].join(
     ', ',
   );
@@ -228,9 +247,10 @@ export function formatRowOutage({ outage, cells }: LengthRow): string {
   return outage.seconds >= 60 ? inSeconds : text;
 }
 
-/** `split: stays partitioned.` A word that says it all is left out. */
-export function formatMapLegend({ rows }: LengthMap): string {
+/** `split: stays partitioned.` A word that says it all is left out, and so are those that `explained` has. */
+export function formatMapLegend({ rows }: LengthMap, explained: readonly LengthRow[] = []): string {
   return listMapOutcomes(rows)
+    .filter((each) => !listMapOutcomes(explained).includes(each))
     .map((each) => MAP_OUTCOMES[each])
     .filter(({ word, meaning }) => meaning !== `messages ${word}`)
     .map(({ word, meaning }) => `${word}${word.length > 1 ? ':' : ''} ${meaning}.`)
@@ -254,6 +274,6 @@ export function describeMapMethod(map: LengthMap): string {
   return [
     `Worst of ${seeds} ${describeTraffic(map)}.`,
     ...(omitsOutage ? ['An outage is the longest that ended.'] : []),
-    ...(columns.length > 1 ? ['*Your length.'] : []),
+    ...(columns.length > 1 && map.where === undefined ? ['*Your length.'] : []),
   ].join(' ');
 }

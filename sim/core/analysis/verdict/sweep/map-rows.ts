@@ -3,9 +3,9 @@ import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../resul
 import type { SweepCell, SweepReport, Exposure } from './sweep.ts';
 import type { RankedRun } from './ranked-run.ts';
 import { mergeScorecards, hasImpact } from '../scorecard/scorecard-table.ts';
-import { seriousColumns } from '../scorecard/impact-order.ts';
+import { compareRunsByImpact, seriousColumns } from '../scorecard/impact-order.ts';
 import { describePreference } from './recommendation-words.ts';
-import { weighStake } from './measures.ts';
+import { EXPOSURES, weighStake } from './measures.ts';
 import { computeStatistics } from './statistics.ts';
 import { pickLongerOutage } from '../../words/key-metrics.ts';
 
@@ -80,6 +80,18 @@ export function toMapContender(
   const planned = columns.reduce((sum, { seeds, isRanked }) => sum + (isRanked ? seeds : 0), 0);
   const refused = planned - all.filter(({ scorecard }) => !scorecard.isIncomplete).length;
   return { ...cell, ...computeStatistics(longest), exposure, refused, defects: 0 };
+}
+
+/** One configuration in two placements: the amounts of the worse one, and each exposure that either has. */
+export function pickWorstPlacement(a: SweepCell, b: SweepCell): SweepCell {
+  const [ofA, ofB] = [a, b].map(
+    ({ runs, scorecards }) => runs > 0 && mergeScorecards(scorecards.map(weighStake)),
+  );
+  const worse = ofB && (!ofA || compareRunsByImpact(ofB, ofA) > 0) ? b : a;
+  const exposure = a.exposure!.map((own, nth) =>
+    EXPOSURES.findLast((each) => each === own || each === b.exposure![nth])!,
+  );
+  return { ...worse, exposure, refused: a.refused + b.refused };
 }
 
 /** For each row of a map, the word before its name. */

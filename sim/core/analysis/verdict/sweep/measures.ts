@@ -60,7 +60,7 @@ function countsOutage(own: Contender, rival: Contender, hasPrice: boolean): bool
   return isWorthIt(saved, own, rival, hasPrice);
 }
 
-const EXPOSURES: readonly Exposure[] = ['never', 'sometimes', 'always'];
+export const EXPOSURES: readonly Exposure[] = ['never', 'sometimes', 'always'];
 
 /** On a map, the worst impact to which the two are not equally exposed. */
 export function findExposureGap({ exposure: own }: Contender, { exposure: rival }: Contender) {

@@ -54,7 +54,7 @@ export function listWrittenFaultCaveats(
   const scope = `Only the written ${nouns.size > 1 ? 'faults were' : `${[...nouns][0]} was`} compared`;
   return winner !== undefined && missesDetection(winner)
     ? [`${scope}, and with ${winner.name} the cluster never noticed it. Try a longer one.`]
-    : [`${scope}. Other lengths may rank differently.`];
+    : [`${scope}. Other lengths or placements may rank differently.`];
 }
 
 function nameWithMetrics({ name }: Contender, metrics: readonly string[]): string {

@@ -191,6 +191,7 @@ export interface SweepReport {
   /** `cells` with the figures by which a map has ranked them. Absent without a map. */
   readonly contenders?: readonly SweepCell[];
   readonly ranksByLightTraffic?: boolean;
+  readonly ranksByPlacement?: boolean;
   /** For a single configuration: its runs, and those with other lengths of its fault. */
   readonly variations?: readonly TriedVariation[];
   /** The answer of the recommended configuration's worst run, with its remaining advice. Absent if none was sought. */

@@ -53,12 +53,29 @@ export function tabulateWritten({ answer }: SweepReport): Blocks {
 export function describeMap(map: LengthMap, taken: number | null): Blocks {
   if (!dependsOnLength(map))
     return field('Checked', `Each configuration has the same kind of outcome in ${describeMapLengths(map)}.`);
-  const spans = map.columns.map((_, nth) => [nth]);
-  return group(
-    only('brief', tabulateMap(map, joinToFit(map, spans), taken)),
-    only(BEYOND_BRIEF, tabulateMap(map, spans, taken)),
-    field('', [tint('muted', `${describeMapMethod(map)} ${formatMapLegend(map)}`)]),
+  return group(tabulateWithLegend(map, taken));
+}
+
+/** The maps of the other placements on which the answer depends. */
+export function describePlacements(map: LengthMap, taken: number | null): Blocks {
+  return map.placements?.map((moved) =>
+    group(
+      field('Moved', `The same ${nameFaultKind(map.fault)} ${moved.where}:`),
+      tabulateWithLegend(moved, taken, dependsOnLength(map) ? map.rows : []),
+      only(BEYOND_BRIEF, explainCell(moved, moved.weakRow, findWorstColumn(moved.rows[moved.weakRow]!)!)),
+    ),
   );
+}
+
+function tabulateWithLegend(map: LengthMap, taken: number | null, explained?: readonly LengthRow[]): Blocks {
+  const spans = map.columns.map((_, nth) => [nth]);
+  const joined = joinToFit(map, spans);
+  const form = measureWidth(map, joined) > LINE_COLUMNS ? 'narrow' : 'word';
+  return [
+    only('brief', tabulateMap(map, joined, taken, form)),
+    only(BEYOND_BRIEF, tabulateMap(map, spans, taken, 'word')),
+    field('', [tint('muted', `${describeMapMethod(map)} ${formatMapLegend(map, explained)}`.trimEnd())]),
+  ];
 }
 
 /** The places of neighbouring lengths that share a column. */
@@ -74,10 +91,9 @@ function mergeCells({ cells }: LengthRow, span: LengthSpan) {
   return scorecards.length === 0 ? null : { scorecard: mergeScorecards(scorecards) };
 }
 
-/** While the map is too wide, neighbours with the same outcomes share a column. The written length never does. */
-function joinToFit(map: LengthMap, spans: readonly LengthSpan[]): readonly LengthSpan[] {
-  const { columns, rows } = map;
-  const width = [
+function measureWidth(map: LengthMap, spans: readonly LengthSpan[]): number {
+  const { rows } = map;
+  return [
     [formatCorner(map), ...rows.map(({ label }) => label)],
     ...spans.map((span) => [
       formatSpan(map, span),
@@ -85,13 +101,18 @@ function joinToFit(map: LengthMap, spans: readonly LengthSpan[]): readonly Lengt
     ]),
     ['outage', ...rows.map(formatRowOutage)],
   ].reduce((sum, texts) => sum + 2 + Math.max(...texts.map(({ length }) => length)), 0);
+}
+
+/** While the map is too wide, neighbours with the same outcomes share a column. The written length never does. */
+function joinToFit(map: LengthMap, spans: readonly LengthSpan[]): readonly LengthSpan[] {
+  const { columns, rows } = map;
   const kinds = spans.map((span) =>
     columns[span[0]!]!.isWritten
       ? 'written'
       : rows.map((row) => classifyMapCell(mergeCells(row, span))).join(),
   );
   const nth = kinds.findIndex((kind, at) => kind === kinds[at + 1]);
-  if (width <= LINE_COLUMNS || nth === -1) return spans;
+  if (measureWidth(map, spans) <= LINE_COLUMNS || nth === -1) return spans;
   return joinToFit(map, spans.toSpliced(nth, 2, [...spans[nth]!, ...spans[nth + 1]!]));
 }
 
@@ -99,7 +120,12 @@ function formatCorner({ fault }: LengthMap): string {
   return `${capitalise(nameFaultKind(fault))} of`;
 }
 
-function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: number | null): Blocks {
+function tabulateMap(
+  map: LengthMap,
+  spans: readonly LengthSpan[],
+  taken: number | null,
+  form: 'word' | 'narrow',
+): Blocks {
   const { rows } = map;
   const shown = [...rows.entries()].filter(
     ([nth, { isFix }]) => nth < CONFIGURATIONS_MAX || nth === taken || isFix,
@@ -117,7 +143,7 @@ function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: number
           row.label,
           ...spans
             .map((span) => mergeCells(row, span))
-            .map((cell) => [tint(MAP_TONES[classifyMapCell(cell)], formatMapCell(cell))]),
+            .map((cell) => [tint(MAP_TONES[classifyMapCell(cell)], formatMapCell(cell, form))]),
           formatRowOutage(row),
         ],
         ...(nth === taken && headings.length <= HEADINGS_MAX && { role: 'recommended' as const }),
@@ -142,6 +168,10 @@ export function findTellingCell(
 
 export function explainMap(map: LengthMap, sweep: SweepReport): Blocks {
   const { row, column: nth } = findTellingCell(map, sweep)!;
+  return explainCell(map, row, nth);
+}
+
+function explainCell(map: LengthMap, row: number, nth: number): Blocks {
   const { why, command: rerun } = map.rows[row]!.cells[nth]!;
   return [field('Why', `With ${nameMapRun(map, row, nth)}: ${why}`.trimEnd()), command('', rerun)];
 }

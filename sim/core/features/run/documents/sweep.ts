@@ -59,7 +59,7 @@ import {
   describeWorstRuns,
 } from './sweep-tables.ts';
 import { listAssumedLines } from '../../../analysis/words/assumed.ts';
-import { describeMap, explainMap, tabulateWritten } from './length-map.ts';
+import { describeMap, describePlacements, explainMap, tabulateWritten } from './length-map.ts';
 import { describeMapLead, listChoiceLines } from '../../../analysis/answer/index.ts';
 import { listMapRemains, listRemains } from '../../../document/comparison.ts';
 
@@ -127,6 +127,8 @@ function describeComparison(sweep: SweepReport): Blocks {
   const { answer } = sweep;
   const { length_map: map } = answer;
   const { taken } = selectCompared(sweep);
+  // The runs as written do not explain a choice that another placement has decided.
+  const explainWritten = !sweep.ranksByPlacement && [explainWinner(sweep, taken), explainLoser(sweep, taken)];
   const table = group(map ? tabulateWritten(sweep) : tabulateConfigurations(answer));
   return [
     describeVerdict(answer),
@@ -135,7 +137,8 @@ function describeComparison(sweep: SweepReport): Blocks {
       AS_TEXT,
       map && dependsOnLength(map)
         ? [describeMap(map, taken), only(BEYOND_BRIEF, table, explainMap(map, sweep))]
-        : [table, map && describeMap(map, taken), explainWinner(sweep, taken), explainLoser(sweep, taken)],
+        : [table, map && describeMap(map, taken), explainWritten],
+      map && describePlacements(map, taken),
       describeNotes(sweep),
       describeFix(sweep),
       only('markdown', describeSettings(sweep)),
@@ -155,6 +158,7 @@ export function describeBelowMap(sweep: SweepReport): Blocks {
   const { length_map: map } = sweep.answer;
   return [
     map && !dependsOnLength(map) && describeMap(map, null),
+    map && describePlacements(map, selectCompared(sweep).taken),
     describeNotes(sweep),
     describeFix(sweep),
     describeSettings(sweep),
@@ -251,6 +255,7 @@ function explainChoice(
     cells,
     contenders = cells,
     ranksByLightTraffic = false,
+    ranksByPlacement = false,
     answer: { length_map: map },
   }: SweepReport,
   name: (cell: SweepCell, nth: number) => string,
@@ -264,7 +269,7 @@ function explainChoice(
       const risk = isParted ? " Resolving its partition discards one side's messages." : '';
       return (
         (map
-          ? describeMapLead({ map, contenders, ranksByLightTraffic }, cells, cell, nth)
+          ? describeMapLead({ map, contenders, ranksByLightTraffic, ranksByPlacement }, cells, cell, nth)
           : describeLead(pick(cell), pick(nth), isUnfinished)) + risk
       );
     });

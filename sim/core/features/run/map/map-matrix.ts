@@ -10,6 +10,7 @@ import {
   hasImpact,
   isCleanRow,
   type LengthSample,
+  listPlacedMaps,
   mergeScorecards,
   nameMapRun,
   rankMapOutcome,
@@ -31,6 +32,7 @@ import { applyAdvice } from '../apply-advice.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
 import { listFew } from '../../../analysis/words/phrases.ts';
 import { addWinnerAnswer } from './winner-answer.ts';
+import { type OtherPlacements, type SampledMap, tryPlacements } from './try-placements.ts';
 import { addMap } from '../sweep-report.ts';
 import { labelConfigurations } from '../set-names.ts';
 
@@ -53,12 +55,15 @@ interface MappedMatrix extends Required<Pick<MapOptions, 'adviser'>> {
   readonly written: SweepReport;
   readonly sets: readonly SeedSet[];
   readonly sampled: readonly SampledColumn[] | null;
+  readonly others: OtherPlacements;
   /** With the map, but without a fix. */
   readonly sweep: SweepReport;
   readonly best: SeedSet;
 }
 
 type RunToFix = Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string };
+
+const AS_WRITTEN: OtherPlacements = { sampled: [] };
 
 export async function* mapMatrix(
   written: SweepReport,
@@ -67,15 +72,22 @@ export async function* mapMatrix(
 ): AsyncFeature<SweepReport> {
   const ranked = sets.some(({ runs }) => runs.length === 0) ? null : yield* sampleRanked(sets, options);
   const sampled = ranked && (yield* addWrittenColumn(ranked, written.cells, sets));
-  const sweep = sampled ? assemble(written, sets, sampled) : written;
+  const inPlace = sampled ? assemble(written, sets, sampled) : written;
+  const plans = sets.map(({ plan }) => plan);
+  const others =
+    ranked && inPlace.recommendations.length > 0
+      ? yield* tryPlacements(plans, written.cells, toSampledMap(ranked), inPlace.recommendations)
+      : AS_WRITTEN;
+  const sweep = sampled && others.sampled.length > 0 ? assemble(written, sets, sampled, others) : inPlace;
 
   const [choice, other] = sweep.recommendations;
   if (choice === undefined || other !== undefined || options.adviser === undefined) return sweep;
   const row = sweep.answer.length_map?.rows[choice.cell];
   const best = sets[choice.cell]!;
   const isClean = row === undefined || (isCleanRow(row) && classifyMapCell(mergeRuns(best)) === 'clean');
-  if (sweep.answer.do_this === null && isClean) return sweep;
-  const mapped = { written, sets, sampled, sweep, best, adviser: options.adviser };
+  // The fix is for the written placement, in which a clean draw leaves nothing to cure.
+  if ([inPlace, sweep].some(({ answer }) => answer.do_this === null) && isClean) return sweep;
+  const mapped = { written, sets, sampled, others, sweep, best, adviser: options.adviser };
   const { length_map: map } = sweep.answer;
   const advised = yield* addFixRow(mapped, chooseRunToFix(best, map, choice.cell));
   const lossy = row?.cells[findWorstColumn(row) ?? -1];
@@ -83,6 +95,13 @@ export async function* mapMatrix(
   // The cure of one length leaves a loss at another, which then matters more.
   const second = yield* addFixRow(mapped, toRunToFix(best, map!, choice.cell, lossy));
   return losesWithFix(second) === false ? second : advised;
+}
+
+function toSampledMap(sampled: readonly SampledColumn[]): SampledMap {
+  return {
+    columns: sampled.map(({ column }) => column),
+    rows: sampled[0]!.samples.map((_, row) => sampled.map(({ samples }) => samples[row]!)),
+  };
 }
 
 /** Undefined if the map has no row for a fix. */
@@ -94,7 +113,7 @@ function losesWithFix({ answer }: SweepReport): boolean | undefined {
 
 /** Searches for the fix of one run of the best configuration, and tries it with every length. */
 async function* addFixRow(
-  { written, sets, sampled, sweep, best, adviser }: MappedMatrix,
+  { written, sets, sampled, others, sweep, best, adviser }: MappedMatrix,
   toFix: RunToFix,
 ): AsyncFeature<SweepReport> {
   const plans = sets.map(({ plan }) => plan);
@@ -116,15 +135,17 @@ async function* addFixRow(
   const isNewRace =
     race !== null && plans.every((plan) => plan.scenario.netTicktimeUs !== scenario.netTicktimeUs);
   const all = sortColumns([...sampled, ...(isNewRace ? yield* sampleColumns(plans, [race]) : [])]);
-  const [samples] = yield* sampleLengths(
-    [{ ...best.plan, scenario }],
-    all.map(({ column }) => column),
-  );
-  const fix = samples!.map(({ runs, worst }) => ({
-    runs,
-    worst: worst && { ...worst, set: [...set, ...worst.set] },
-  }));
-  return advise(assemble(written, sets, all, fix));
+  const fix: (readonly LengthSample[])[] = [];
+  for (const { columns, placement } of [{ ...toSampledMap(all), placement: undefined }, ...others.sampled]) {
+    const [samples] = yield* sampleLengths([{ ...best.plan, scenario }], columns, placement);
+    fix.push(
+      samples!.map(({ runs, worst }) => ({
+        runs,
+        worst: worst && { ...worst, set: [...set, ...worst.set] },
+      })),
+    );
+  }
+  return advise(assemble(written, sets, all, others, fix));
 }
 
 /**
@@ -225,44 +246,60 @@ function toRunToFix({ plan }: SeedSet, map: LengthMap, nth: number, cell: Length
   };
 }
 
+/** `fix` has a row for the written placement, and then one for each of `others`. */
 function assemble(
   written: SweepReport,
   sets: readonly SeedSet[],
   sampled: readonly SampledColumn[],
-  fix?: readonly LengthSample[],
+  others = AS_WRITTEN,
+  fix: SampledMap['rows'] = [],
 ): SweepReport {
   const { cells } = written;
-  const columns = sampled.map(({ column }) => column);
-  const byRow = cells.map((_, row) => sampled.map(({ samples }) => samples[row]!));
+  const inPlace = toSampledMap(sampled);
+  const { columns } = inPlace;
   const labels = labelConfigurations(cells);
   const nouns = new Set(cells.map((cell) => cell.fault!.noun));
   const fault = nouns.size > 1 ? 'fault' : [...nouns][0]!;
-  const rows = [
-    ...cells.map(({ name }, nth) =>
-      buildMapRow({ name, label: labels[nth]!, isFix: false }, columns, byRow[nth]!),
-    ),
-    ...(fix ? [buildMapRow({ name: 'the fix', label: 'with the fix', isFix: true }, columns, fix)] : []),
-  ];
-  const contenders = cells.map((cell, nth) =>
-    toMapContender(
-      cell,
-      columns,
-      sampled.map(({ samples, heavySamples = samples }) => heavySamples[nth]!),
-    ),
-  );
+  const contenders =
+    others.contenders ??
+    cells.map((cell, nth) =>
+      toMapContender(
+        cell,
+        columns,
+        sampled.map(({ samples, heavySamples = samples }) => heavySamples[nth]!),
+      ),
+    );
   const [rate, ...otherRates] = new Set(
     sets.flatMap(({ plan }) => listRates(plan.scenario, columns[0]!.hasLightTraffic)),
   );
-  const map = {
+  const buildMap = (own: SampledMap, ofFix: readonly LengthSample[] | undefined): LengthMap => ({
     fault,
     ...(Number.isInteger(rate) && otherRates.length === 0 && { ratePerSecond: rate! }),
-    columns,
-    rows,
-  };
+    columns: own.columns,
+    rows: [
+      ...cells.map(({ name }, nth) =>
+        buildMapRow({ name, label: labels[nth]!, isFix: false }, own.columns, own.rows[nth]!),
+      ),
+      ...(ofFix
+        ? [buildMapRow({ name: 'the fix', label: 'with the fix', isFix: true }, own.columns, ofFix)]
+        : []),
+    ],
+  });
+  const placements = others.sampled.map((each, nth) => ({
+    ...buildMap(each, fix[nth + 1]),
+    where: each.placement.where,
+    weakRow: each.weakRow,
+  }));
+  const map = { ...buildMap(inPlace, fix[0]), ...(placements.length > 0 && { placements }) };
   const ranksByLightTraffic = sampled.every(
     ({ column, heavySamples }) => column.isWritten || (column.hasLightTraffic && !heavySamples),
   );
-  const sweep = addMap(written, sets, { map, contenders, ranksByLightTraffic });
+  const sweep = addMap(written, sets, {
+    map,
+    contenders,
+    ranksByLightTraffic,
+    ...(others.contenders && { ranksByPlacement: true, ranksByLightTraffic: columns[0]!.hasLightTraffic }),
+  });
   const runs = sampled.flatMap(({ column: { seconds: faultSeconds }, samples, heavySamples = [] }) =>
     samples.flatMap((sample, row) =>
       [...sample.runs, ...(heavySamples[row]?.runs ?? [])].map(({ scorecard }) => ({
@@ -300,11 +337,9 @@ function listHeavierOutcomes({ rows }: LengthMap, sampled: readonly SampledColum
 }
 
 /** What the map cannot show. */
-function listGaps(
-  { fault, columns, rows }: LengthMap,
-  sets: readonly SeedSet[],
-  ranksByLightTraffic: boolean,
-): readonly string[] {
+function listGaps(map: LengthMap, sets: readonly SeedSet[], ranksByLightTraffic: boolean): readonly string[] {
+  const { fault, columns } = map;
+  const rows = listPlacedMaps(map).flatMap((each) => each.rows);
   return [
     sets.some(({ plan }) => findUnmappedRace(plan.scenario, columns) !== null) &&
       `Not tried: a ${fault} that ends as it is detected, because later steps depend on it.`,

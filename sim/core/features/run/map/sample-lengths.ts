@@ -12,6 +12,7 @@ import type { Rounds } from '../../../experiments/rounds.ts';
 import { lightenTraffic, stageLength } from './stage-length.ts';
 import { reread } from '../../../fixes/edits/reread.ts';
 import { tryIfValid, toRereadOptions, formatChange } from '../../../fixes/edits/change.ts';
+import type { FaultPlacement } from '../../../fixes/trials/placements.ts';
 import { formatReplayCommand } from '../../../engine/replay.ts';
 import { missesFault } from '../../../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
@@ -21,8 +22,9 @@ import { SECOND_US } from '../../../../model/time.ts';
 export function* sampleLengths(
   plans: readonly PlannedSet[],
   columns: readonly LengthColumn[],
+  placement?: FaultPlacement,
 ): Rounds<readonly (readonly LengthSample[])[]> {
-  const rows = plans.map((plan) => columns.map((column) => startSample(plan, column)));
+  const rows = plans.map((plan) => columns.map((column) => startSample(plan, column, placement)));
   const jobs = rows.flat().flatMap(({ jobs: own }) => own);
   yield {
     scenarios: jobs.map(({ scenario }) => scenario),
@@ -35,12 +37,17 @@ export function* sampleLengths(
   return rows.map((row) => row.map(({ sample }) => sample));
 }
 
-function startSample({ scenario: written, file, firstSeed }: PlannedSet, column: LengthColumn) {
+function startSample(
+  { scenario: written, file, firstSeed }: PlannedSet,
+  column: LengthColumn,
+  placement?: FaultPlacement,
+) {
   const sample: { runs: RankedRun[]; worst: LengthSample['worst'] } = { runs: [], worst: null };
   const ofTraffic = column.hasLightTraffic ? lightenTraffic(written) : [];
-  const changes = column.isWritten
+  const staged = column.isWritten
     ? ofTraffic
     : stageLength(written, Math.round(column.seconds! * SECOND_US), column.hasLightTraffic);
+  const changes = staged && [...staged, ...(placement?.place(written) ?? [])];
   const scenario = changes && tryIfValid(() => reread(written, changes));
   if (changes === null || scenario === null) return { sample, jobs: [] };
   const { allowUnmodelled = false } = written.source;
