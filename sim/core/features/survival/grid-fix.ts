@@ -12,7 +12,7 @@ import { formatFaultId } from '../../faults/selections/survives.ts';
 import { findWorstFailure } from './failure-order.ts';
 import type { GridCell } from './grid-cell.ts';
 import { SurvivalCheck } from './survival-check.ts';
-import { adviseOnHazard, unavoidableHazards } from '../../analysis/verdict/index.ts';
+import { adviseOnHazard, type ScorecardColumn, unavoidableHazards } from '../../analysis/verdict/index.ts';
 import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
@@ -91,19 +91,15 @@ export async function* extendFixToGrid(
   const whole = wider && { ...wider, ...wider.choice };
   const left = whole && (yield* judgeFix(check, whole));
   if (left === null || left.remaining.length >= judged.remaining.length) return judgement;
-  let passes = false;
-  yield {
-    scenarios: [left.scenario],
-    getSeed: () => seed,
-    onRun: (_, run) => void (passes = run !== null && judgeAsWritten(left.scenario, run).length === 0),
-  };
-  return passes ? wider! : judgement;
+  const [run] = yield* runSeeds([left.scenario], () => seed);
+  return run && judgeAsWritten(left.scenario, run).length === 0 ? wider! : judgement;
 }
 
 function judgeAsWritten(_: Scenario, { judgement }: ScenarioRun): ReturnType<JudgedFailure['judge']> {
   return judgement.checked
     .filter(({ held }) => !held)
-    .flatMap((failed) => (listCheckedColumns(failed).length > 0 ? listCheckedColumns(failed) : [null]));
+    .map(listCheckedColumns)
+    .flatMap<ScorecardColumn | null>((columns) => (columns.length > 0 ? columns : [null]));
 }
 
 /** Another setting would only change the odds of these hazards. */
@@ -144,7 +140,10 @@ function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | nul
     fixed.cells.find(({ added }) => formatFaultId(added) === formatFaultId(cell.added)),
   );
   if (!fixedCells.every((cell) => cell !== undefined)) return null;
-  const runs = yield* runFailedSeeds(fixedCells, failedCells);
+  const runs = yield* runSeeds(
+    fixedCells.map((cell) => cell.scenario),
+    (nth) => findWorstFailure(failedCells[nth]!.failures)!.seed,
+  );
   const failures = runs.map((run, nth) => run && fixed.judge(fixedCells[nth]!, run).failures);
   return {
     scenario,
@@ -155,17 +154,12 @@ function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | nul
   };
 }
 
-/** Runs each cell with the seed of the worst failure of its counterpart in `failed`. */
-function* runFailedSeeds(
-  cells: readonly GridCell[],
-  failed: readonly GridCell[],
+function* runSeeds(
+  scenarios: readonly Scenario[],
+  getSeed: (nth: number) => number,
 ): Rounds<readonly (ScenarioRun | null)[]> {
   const runs: (ScenarioRun | null)[] = [];
-  yield {
-    scenarios: cells.map(({ scenario }) => scenario),
-    getSeed: (nth) => findWorstFailure(failed[nth]!.failures)!.seed,
-    onRun: (_, run) => void runs.push(run),
-  };
+  yield { scenarios, getSeed, onRun: (_, run) => void runs.push(run) };
   return runs;
 }
 
