@@ -81,7 +81,9 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
   const own: FixCase = { ...toCase(failed[0]!), check: 'same_fault' };
   const deciding = [own, ...failed.slice(1).map(toCase)];
   const confirming = passed.map(toCase);
-  const searcher = new FixSearcher(trials, own, new SafetyGate(trials, request.listFindings), true);
+  const searcher = new FixSearcher(trials, own, new SafetyGate(trials, request.listFindings), {
+    meetsFailovers: true,
+  });
   // One change for all is the fewest. Then each gets its turn, so that one which nothing cures blocks no other.
   const goal = [deciding, ...[...deciding, ...confirming].map((each) => [each])].flatMap((cases) =>
     goalMeasures.map((measure) => ({ measure, cases, isTolerated: (size: number) => size === 0 })),

@@ -1,5 +1,6 @@
 /** The recovery and the cure of one run: reduce it, search, confirm the result as written, and write the advice. */
 import { fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
+import { isSystem } from '../analysis/result/service-tree.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
@@ -16,6 +17,7 @@ import {
   type ReductionTools,
   type ScenarioReduction,
   endsAlike,
+  findUnrecoveredPart,
   reduceScenario,
   scaleLimits,
 } from './search/reduction.ts';
@@ -23,7 +25,8 @@ import { FixSearcher } from './search/searcher.ts';
 import { hasLostRace, measureSizes } from './search/sizes.ts';
 import { listUndoPlans } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
-import { isLargeRun } from './measures/needs-fix.ts';
+import { needsLoad } from './large-clusters/needs-load.ts';
+import { isLargeRun, isSmallRun } from './measures/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
 import { RECOVERY_EFFORT, addRecovery, planRecovery, type RecoveryOutcome } from './recovery/recover.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
@@ -38,6 +41,12 @@ type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
   readonly options: FixSearchOptions;
 };
+
+interface ReducedSearch {
+  readonly toFullSize?: (reduced: Trials) => FullSize;
+  /** True if each queue and client stands for a class of them, which a change has to cover. */
+  readonly hasClasses?: boolean;
+}
 
 export function* cureRun(
   scenario: Scenario,
@@ -78,7 +87,12 @@ export function* recoverRun(
   if (onlyPrevention === true || !(needsRecovery(result) || (hasLostRoute(result) && !isLargeRun(run))))
     return null;
   const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
-  const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario));
+  const steps = planRecovery(
+    trials,
+    runner.command,
+    hasOwnGuesses(scenario),
+    findUnrecoveredPart(scenario, run),
+  );
   const planned = fitToRelease(
     yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined }),
     result.release,
@@ -96,12 +110,15 @@ export function* recoverRun(
 function* searchAsWritten(
   written: WrittenRun,
   limits: readonly DamageLimit[],
-  toFullSize?: (reduced: Trials) => FullSize,
+  { toFullSize, hasClasses = false }: ReducedSearch = {},
 ): Pausing<CureContext> {
   const { scenario, run, runner, options } = written;
   const { effort, madeTrials, listFindings, goal = 'hardening', proposed = [], undo = [] } = options;
   const trials = new Trials(scenario, run, runner.read, effort, madeTrials);
-  const searcher = new FixSearcher(trials, createOwnCase(trials), new SafetyGate(trials, listFindings));
+  const isOfServices = isSystem(run.result.services) && !hasClasses && runner.representatives === undefined;
+  const searcher = new FixSearcher(trials, createOwnCase(trials), new SafetyGate(trials, listFindings), {
+    system: isOfServices ? { mayThin: !needsLoad(scenario, run) && !isSmallRun(run) } : undefined,
+  });
   const steps = findRunCure(searcher, {
     ...options,
     limits,
@@ -129,10 +146,13 @@ function* searchReduced(
   const { cure } = yield* searchAsWritten(
     { ...reduction, options },
     scaleLimits(limits, run.result, reduction.run.result),
-    (small) => ({
-      limits,
-      each: createFullSizeCase(trials, extend, () => void (small.hasSkippedRuns = true)),
-    }),
+    {
+      toFullSize: (small) => ({
+        limits,
+        each: createFullSizeCase(trials, extend, () => void (small.hasSkippedRuns = true)),
+      }),
+      hasClasses: reduction.changes === null,
+    },
   );
   const reduced = { ...reduction, extend, compared: yield* varyAsWritten(written, reduction) };
   const plan = listPatchedMoves(cure);

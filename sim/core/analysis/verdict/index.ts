@@ -84,6 +84,7 @@ export {
   type CountColumn,
   countColumns,
   findEnding,
+  getColumn,
   isGrave,
   measureScorecard,
   type Scorecard,

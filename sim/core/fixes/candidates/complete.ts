@@ -6,6 +6,7 @@ import {
   transitionalCompanions,
 } from '../../../model/catalog/rules/companions.ts';
 import { assessMemoryLimit } from '../../scenario/predictions/container-limit.ts';
+import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
 import { listCandidates } from './candidates.ts';
 import {
@@ -37,6 +38,8 @@ export class Completer {
     private readonly trials: Trials,
     readonly parts: MissingParts,
     private readonly meetsFailovers: boolean,
+    /** If true, a change only brings the companions of its own client or queue. */
+    private readonly isSystem: boolean,
   ) {
     this.preventions = listCandidates(trials.baseline.scenario, trials.baseline.run).preventions.flat();
     this.partsByTarget = new Map(
@@ -44,19 +47,24 @@ export class Completer {
     );
   }
 
-  private findPart({ target }: Edit): SetupPart | undefined {
+  findPart({ target }: Edit): SetupPart | undefined {
     return this.partsByTarget.get(target);
   }
 
   /** Of two edits of one setting, the later one counts. */
   complete(plan: Plan): Edits {
     const own = mergeEdits(plan.flat().toReversed()).toReversed();
-    const parts = this.listNeeded(own);
+    const needed = this.listNeeded(own);
+    // More nodes concern every client and queue.
+    const isLocal = this.isSystem && !needed.includes('odd_nodes');
+    const parts = isLocal ? [] : needed;
     // Replicas spare a client this failure, but not the next cancellation or lost connection.
-    const converts = this.meetsFailovers && parts.includes('quorum_queues');
+    const converts = this.meetsFailovers && needed.includes('quorum_queues');
     const edits = this.arrange(
       this.addValid(own, [
-        ...parts.map((part) => this.parts[part].filter((edit) => !isLeftToOutbox(edit, own))),
+        ...(isLocal ? this.listCompanions(own) : parts.map((part) => this.parts[part])).map((part) =>
+          part.filter((edit) => !isLeftToOutbox(edit, own)),
+        ),
         this.listTransitional(own),
         listPrefetchLimits(this.trials, own),
         converts || own.some(isEssential) ? this.listOtherEssentials(own) : [],
@@ -128,6 +136,22 @@ export class Completer {
     if (isPair && edits.some(({ key }) => QUEUE_TYPE_KEYS.includes(key))) needed.add('odd_nodes');
     for (const part of needed) for (const other of companions[part] ?? []) needed.add(other);
     return [...needed].filter((part) => !own.has(part) || (this.meetsFailovers && part !== 'heartbeat'));
+  }
+
+  /** For each part, the edits of the same clients and queues, and of the consumers of those queues. */
+  private listCompanions(edits: Edits): Plan {
+    const { workloads } = this.trials.scenario;
+    const concerns = ({ entryName }: Edit, other: Edit): boolean =>
+      other.entryName === entryName ||
+      workloads.some((each) => each.name === other.entryName && getWorkloadQueues(each).includes(entryName));
+    // The set grows while it is walked.
+    const all = new Set(edits);
+    for (const edit of all) {
+      const part = this.findPart(edit);
+      for (const name of (part && companions[part]) ?? [])
+        for (const other of this.parts[name]) if (concerns(edit, other)) all.add(other);
+    }
+    return setupParts.map((part) => this.parts[part].filter((edit) => all.has(edit)));
   }
 
   /** In the order of the steps, and without the edits that others make pointless. */

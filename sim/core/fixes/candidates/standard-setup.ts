@@ -2,6 +2,7 @@
 import type { SetupPart } from '../../../model/catalog/rules/companions.ts';
 import { listFaults, measureFault, shutsDown } from '../../experiments/fault-lengths.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
+import { isSilentFault } from '../../scenario/chaos/traits.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -83,10 +84,19 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
       : [],
     every_address: pick('via', 'servers').filter(({ entryName }) => !connected.has(entryName)),
     odd_nodes: nodes,
+    // A node that closes its connections needs no proxy to do so.
+    health_checks: scenario.chaos.some(({ action }) => isSilentFault(getVerb(action)))
+      ? pick('check').filter(({ entryName }) => isShared(scenario, entryName))
+      : [],
     heartbeat: [...tighten('heartbeat'), ...tighten('connection_timeout')],
     publisher_timeout: tighten('watchdog').filter(isOfPublisher),
     consumer_timeout: tighten('watchdog').filter((edit) => !isOfPublisher(edit)),
   };
+}
+
+/** True if the proxy can spare several clients a change of their own. */
+function isShared({ workloads }: Scenario, proxy: string): boolean {
+  return workloads.filter(({ via }) => via.some(({ name }) => name === proxy)).length > 1;
 }
 
 /** Removing a global prefetch must not leave the consumer without any limit. */

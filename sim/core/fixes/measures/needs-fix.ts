@@ -15,6 +15,13 @@ const SLOW_RUN_EVENTS_MAX = 100_000;
 /** Up to this number of events, the budget allows enough trials of the whole scenario. */
 const LARGE_RUN_EVENTS = 250_000;
 
+/** Up to this size, lighter traffic saves little of what a run costs. */
+const SMALL_RUN_EVENTS = 20_000;
+
+export function isSmallRun({ events }: TriedRun): boolean {
+  return events <= SMALL_RUN_EVENTS;
+}
+
 export function isLargeRun({ events }: TriedRun): boolean {
   return events > LARGE_RUN_EVENTS;
 }

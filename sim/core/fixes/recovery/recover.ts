@@ -3,7 +3,7 @@ import { recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
-import type { ScenarioRunner, Steps, Trials } from '../trials/trials.ts';
+import type { ScenarioRunner, Stage, Steps, Trials } from '../trials/trials.ts';
 import { describeDoneWhen } from './done-when.ts';
 import type { EndState } from './end-state.ts';
 import { listPlanSteps, type RecoveryMove } from './move.ts';
@@ -27,10 +27,11 @@ export function* planRecovery(
   trials: Trials,
   formatCommand: ScenarioRunner['command'],
   isAssumed: boolean,
+  toPart?: Stage,
 ): Steps<RecoveryOutcome> {
   const { result } = trials.baseline.run;
   const rehearsals = yield* prepareRehearsals(trials);
-  const search = rehearsals && new RecoverySearch(rehearsals, isAssumed);
+  const search = rehearsals && new RecoverySearch(rehearsals, isAssumed, toPart);
   const found = search && (yield* search.findPlan());
   const most = found && (yield* rehearsals.replay(found.worst));
   // Without a further message, a publisher that had stalled does not show that it works again.

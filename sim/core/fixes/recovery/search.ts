@@ -2,7 +2,7 @@
  * Chooses a plan by running it. Each run shows what is still wrong, and the catalog offers the next moves for that.
  * Of the plans that recover with every timing, the one that keeps the most wins, and then the simplest.
  */
-import type { Steps } from '../trials/trials.ts';
+import type { Stage, Steps } from '../trials/trials.ts';
 import { listPrerequisites, listRecoveryOffers } from './catalog.ts';
 import { needsRecovery } from './end-state.ts';
 import { identifyMoves, type RecoveryMove, type RecoveryOffer } from './move.ts';
@@ -40,13 +40,18 @@ export class RecoverySearch {
   /** The number of plans that were run. */
   tried = 0;
   private best: FoundRecovery | null = null;
+  private part: Rehearsals | null | undefined;
   /** The cheapest plan that has led to each state. */
   private readonly reached = new Map<string, PlanRun>();
 
-  /** With `isAssumed`, runs do not show where messages are, so every side is rescued before it is restarted. */
+  /**
+   * With `isAssumed`, runs do not show where messages are, so every side is rescued before it is restarted. `toPart`
+   * keeps the services that need recovering, on which the pauses of a plan are varied.
+   */
   constructor(
     private readonly rehearsals: Rehearsals,
     private readonly isAssumed: boolean,
+    private readonly toPart?: Stage,
   ) {}
 
   *findPlan(): Steps<FoundRecovery | null> {
@@ -161,13 +166,25 @@ export class RecoverySearch {
     let worst = first;
     for (let timing = 0; timing < TIMINGS && this.mayWin(worst); timing += 1) {
       if (timing === first.timing || this.rehearsals.trials.countRunsLeft() === 0) continue;
-      const run = yield* this.rehearsals.run(first.moves, timing);
+      const run = (yield* this.isAlikeInPart(first, timing))
+        ? first
+        : yield* this.rehearsals.run(first.moves, timing);
       if (run === null || !hasRecovered(run)) return run;
       if (isBetter(worst, run)) worst = run;
       runs.push(run);
     }
     if (this.mayWin(worst)) this.best = { worst, runs, path };
     return null;
+  }
+
+  /** True if this timing makes no difference to the services that the plan recovers. */
+  private *isAlikeInPart({ moves, timing: first }: PlanRun, timing: number): Steps<boolean> {
+    if (this.part === undefined)
+      this.part = this.toPart ? yield* this.rehearsals.restrict(this.toPart) : null;
+    const known = this.part && (yield* this.part.run(moves, first));
+    if (known === null || !hasRecovered(known)) return false;
+    const other = yield* this.part!.run(moves, timing);
+    return other !== null && hasRecovered(other) && !isBetter(known, other) && !isBetter(other, known);
   }
 }
 

@@ -5,7 +5,13 @@ import { needsLoad } from '../large-clusters/needs-load.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { type CureStep, type FixCase, type FixGoal, listNeededMoves } from './fix-case.ts';
-import { type DamageLimit, buildCureGoal, buildHardeningGoal, includeLoss } from './goals.ts';
+import {
+  type DamageLimit,
+  buildCureGoal,
+  buildHardeningGoal,
+  buildIdleClientGoal,
+  includeLoss,
+} from './goals.ts';
 import { type SmallerCure, dropUnprovenSteps, findSmallerCures } from './meanwhile.ts';
 import { findFirst } from './minimise.ts';
 import type { OfferKind } from './offers.ts';
@@ -54,14 +60,21 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
   const needsTraffic =
     needsLoad(trials.scenario, trials.baseline.run) ||
     limits.find(({ isPresent }) => isPresent)?.measure === 'duplicates';
-  const cases = yield* prepareRunCases(trials, own, needsTraffic, variationsMax);
+  const cases = yield* prepareRunCases(
+    trials,
+    own,
+    needsTraffic,
+    variationsMax,
+    searcher.system !== undefined,
+  );
   const failing = yield* findFirst(cases.compared, failsAsWritten);
-  let goal = buildCureGoal(limits, cases);
+  const ofIdle = yield* buildIdleClientGoal(limits, cases);
+  let goal = [...buildCureGoal(limits, cases), ...ofIdle];
   const ofOwnRun = limits.filter(({ isPresent }) => isPresent).map((limit) => ({ ...limit, cases: [own] }));
   let steps = yield* searcher.findSafeSteps(goal, { allow: allowCures, proposed });
   // If nothing helps this run, it may still have been the luckiest form of its failure.
   if (steps.length === 0 && goal.length > 0 && failing !== undefined && failing !== own) {
-    goal = buildCureGoal(includeLoss(limits), cases);
+    goal = [...buildCureGoal(includeLoss(limits), cases), ...ofIdle];
     steps = yield* searcher.findSafeSteps(goal, { allow: allowCures });
   }
   if (steps.length === 0) steps = yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] });
@@ -98,7 +111,14 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
       : [];
   const safer = [...base, ...listNeededMoves(ofRisks)];
   const hardening = hardens
-    ? [...ofRisks, ...(yield* searcher.findSafeSteps(ofHardening, { base: safer, allow: () => ['fix'] }))]
+    ? [
+        ...ofRisks,
+        ...(yield* searcher.findSafeSteps(ofHardening, {
+          base: safer,
+          allow: () => ['fix'],
+          coversAll: true,
+        })),
+      ]
     : null;
   const whole = [...base, ...listNeededMoves(hardening ?? [])];
   let options =

@@ -9,7 +9,14 @@ import type { Plan } from '../candidates/complete.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
 import { nameFailure, specifyFault } from '../trials/fault-names.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
-import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from '../trials/trials.ts';
+import {
+  CASE_SEED,
+  type Stage,
+  type Steps,
+  type Trial,
+  type TrialCase,
+  type Trials,
+} from '../trials/trials.ts';
 import type { DamageSizes } from './compare.ts';
 import type { FoundStep, GoalDamage } from './search-terms.ts';
 
@@ -20,6 +27,16 @@ export interface FixCase {
   readonly traffic: 'own' | 'light' | 'extended';
   /** Null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
+  /** The same case on a scenario that `stage` makes of the user's. Absent if it cannot be reduced. */
+  readonly within?: (stage: Stage) => FixCase;
+  /** Present if it only simulates a part of a system. */
+  readonly part?: {
+    readonly of: FixCase;
+    /** The names of the workloads and queues that it lacks. */
+    readonly omitted: ReadonlySet<string>;
+    /** The user's run of the same part. */
+    readonly findOwn: () => FixCase;
+  };
   /** For a caller that decides by itself what is damage. */
   readonly judge?: (trial: Trial) => DamageSizes;
   /** True if `judge` reads the setup, so that no run has figures for it. */
@@ -40,6 +57,11 @@ export function createCase(
   const places = new Map<Scenario, TrialCase | undefined>();
   return {
     ...about,
+    within: (stage) =>
+      createCase(trials, about, (fixed, edits) => {
+        const each = place(fixed, edits);
+        return each && { ...each, stage };
+      }),
     *run(edits) {
       const fixed = trials.apply(listChanges(edits));
       const each = fixed && getOrInsert(places, fixed, () => place(fixed, edits));
@@ -54,7 +76,8 @@ export function createCase(
 export function createOwnCase(trials: Trials): FixCase {
   const variation = describeOwnRun(trials.scenario, trials.own.seed);
   const subject = specifyFault('the same fault', trials.scenario);
-  return { subject, traffic: 'own', check: 'same_fault', variation, run: (edits) => trials.test(edits) };
+  const about = { subject, traffic: 'own', check: 'same_fault', variation } as const;
+  return { ...createCase(trials, about, () => trials.own), run: (edits) => trials.test(edits) };
 }
 
 /** Another failure instead of the user's, with light traffic. */

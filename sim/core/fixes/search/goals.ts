@@ -7,12 +7,12 @@ import type { Scenario } from '../../scenario/model.ts';
 import { listOutcomes } from '../candidates/causes.ts';
 import { isLargeRun, needsFix } from '../measures/needs-fix.ts';
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
-import type { TriedRun } from '../trials/trials.ts';
+import type { Steps, TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures, listGraver } from './compare.ts';
 import type { FixCase, FixGoal } from './fix-case.ts';
 import type { RunCases } from './run-cases.ts';
 import type { GoalDamage } from './search-terms.ts';
-import { measureSizes, toScorecardColumn } from './sizes.ts';
+import { measureLateness, measureSizes, toScorecardColumn } from './sizes.ts';
 
 /** `expectations`: only what fails one. `damage`: every substantial damage. `hardening`: other faults too. */
 export type SearchGoalName = 'expectations' | 'damage' | 'hardening';
@@ -56,6 +56,7 @@ export function listDamageLimits(
   const hasFault = listFaults(scenario).length > 0;
   // Advice on a mere backlog must not multiply the time of a large run.
   const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
+  const isLate = isSubstantial('outage', measureLateness(result));
   return ORDER.flatMap((measure): DamageLimit | [] => {
     const hasFailed =
       measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
@@ -71,9 +72,9 @@ export function listDamageLimits(
       (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||
       (measure === 'redelivered' && (hasFault || sizes.duplicates === 0)) ||
       (measure === 'unroutable' && !needsFix(result)) ||
-      // Beside a loss, a backlog is only the scene of the incident.
+      // Beside a loss, a backlog that no fault has caused is only the scene of the incident.
       (measure === 'latency' &&
-        (sizes.lost > 0 || isLargeAndGreen || !listOutcomes(result).includes('late')));
+        (isLargeAndGreen || !(isLate || (sizes.lost === 0 && listOutcomes(result).includes('late')))));
     if (isUnwanted) return [];
     const isPresent = isDamage(size);
     if (measure === 'outage' && (!isPresent || !isQuick(size)))
@@ -139,6 +140,19 @@ export function buildCureGoal(
       )
       .map((limit) => ({ ...limit, cases: [...deciding, ...confirming] })),
   ];
+}
+
+/** A client that another seed or length leaves idle for good is a defect of the setup, and no matter of luck. */
+export function* buildIdleClientGoal(limits: readonly DamageLimit[], { compared }: RunCases): Steps<FixGoal> {
+  const limit = limits.find(({ measure, isPresent }) => measure === 'not_recovered' && !isPresent);
+  if (limit === undefined) return [];
+  const cases: FixCase[] = [];
+  for (const each of compared) {
+    const { scorecard } = (yield* each.run([]))!.run.result;
+    // No client recovers from a cluster that does not.
+    if (scorecard.ends.length === 0 && !limit.isTolerated(scorecard.not_recovered)) cases.push(each);
+  }
+  return cases.length === 0 ? [] : [{ ...limit, cases }];
 }
 
 /** The same limits for a run whose failure loses messages with other seeds or lengths. */

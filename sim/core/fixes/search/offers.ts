@@ -49,6 +49,7 @@ export interface OfferContext extends Omit<OfferedMove, 'edit' | 'asWritten' | '
 }
 
 const FAILOVER: readonly SetupPart[] = [
+  'health_checks',
   'every_address',
   'publisher_timeout',
   'heartbeat',
@@ -65,10 +66,10 @@ const PARTS: Readonly<Partial<Record<GoalMeasure, readonly SetupPart[]>>> = {
   // A paused or restarted node takes its clients and its mirrors with it.
   split: ['every_address', 'quorum_queues'],
   not_recovered: FAILOVER,
-  unconfirmed: ['republishing', 'every_address', 'publisher_timeout', 'quorum_queues'],
+  unconfirmed: ['health_checks', 'republishing', 'every_address', 'publisher_timeout', 'quorum_queues'],
   expectations: ['republishing', 'manual_acks', ...FAILOVER],
   outage: FAILOVER,
-  refused: ['republishing', 'every_address'],
+  refused: ['health_checks', 'republishing', 'every_address'],
 };
 
 /** What helps against a damage whatever its cause. */
@@ -131,8 +132,14 @@ export function offerCandidates(context: OfferContext): readonly FixCandidate<Ed
         )
       : [],
   ].filter(({ length }) => length > 1);
+  // One line in a proxy comes before the same edit in each of its clients.
+  const ofProxies = singles.filter(([edit]) =>
+    context.parts?.health_checks.some(({ target }) => target === edit!.target),
+  );
   return [
+    ...ofProxies.map((move) => ({ ...toCandidate(move, scenario), isCited: true })),
     ...singles
+      .filter((move) => !ofProxies.includes(move))
       .toSorted((a, b) => rankCatch(a, scenario) - rankCatch(b, scenario))
       .map((move) => toCandidate(move, scenario)),
     ...bundles.map((moves) => ({

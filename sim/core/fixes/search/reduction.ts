@@ -6,20 +6,25 @@ import { SECOND_US } from '../../../model/time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
+import { isSystem } from '../../analysis/result/service-tree.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
+import { thinTraffic } from '../../experiments/aim-variations.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
+import { needsLoad } from '../large-clusters/needs-load.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
 import { needsRecovery } from '../recovery/end-state.ts';
 import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
 import type { Pausing } from '../trials/perform-steps.ts';
-import { type ScenarioRunner, type TriedRun, toTriedRun } from '../trials/trials.ts';
+import { type ScenarioRunner, type Stage, type TriedRun, toTriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { findCauseKind, measureSizes } from './sizes.ts';
 import type { DamageLimit } from './goals.ts';
 import { limitRates, listRates, slowDown } from './lower-rates.ts';
+import { groupPlaces } from './places.ts';
+import { findSystemPart } from './system-part.ts';
 
 export interface ScenarioReduction {
   readonly scenario: Scenario;
@@ -170,6 +175,18 @@ export function scaleLimits(
 
 function isCount(measure: GoalMeasure): boolean {
   return countColumns.some((column) => column === measure);
+}
+
+/** Keeps the services of a system that end badly. Undefined if the cluster does too, or if they need all others. */
+export function findUnrecoveredPart(scenario: Scenario, run: TriedRun): Stage | undefined {
+  const { services, scorecard } = run.result;
+  if (!isSystem(services) || scorecard.ends.length > 0) return undefined;
+  const places = (['not_recovered', 'stuck'] as const)
+    .flatMap((measure) => groupPlaces(run.result, { measure, isTolerated: () => false }))
+    .flatMap((alike) => alike.places);
+  const { omitted, extract } = findSystemPart(scenario, services, places);
+  if (places.length === 0 || omitted.size === 0) return undefined;
+  return needsLoad(scenario, run) ? extract : (whole) => thinTraffic(extract(whole));
 }
 
 /** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */

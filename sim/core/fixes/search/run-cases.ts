@@ -11,6 +11,7 @@ import { listCandidates } from '../candidates/candidates.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Change } from '../edits/change.ts';
 import { isCorrection, isOfClients } from '../edits/edit.ts';
+import { isSmallRun } from '../measures/needs-fix.ts';
 import { chooseNode } from '../trials/affected.ts';
 import { nameVariedFault, specifyFault } from '../trials/fault-names.ts';
 import { listRaces } from '../trials/races.ts';
@@ -31,13 +32,13 @@ const VARIATIONS = {
   budgetShare: 0.15,
   /** Every cure meets so many: one aimed length, another seed and a longer fault. */
   first: 3,
+  /** In a system, which takes longer to run, so many of those have the user's traffic. */
+  ofSystem: 1,
   /** And the whole fix so many. */
   confirming: 7,
 };
 /** Further nodes mostly repeat these. */
 const NODES_MAX = 3;
-/** Up to this size, lighter traffic saves little of what a run costs. */
-const SMALL_RUN_EVENTS = 20_000;
 
 export interface RunCases {
   /** The variations that were run as written, after the user's own run. */
@@ -52,13 +53,15 @@ export interface RunCases {
 
 /**
  * `needsTraffic` is true if light traffic would hide the damage. `most` limits the variations. With 0, the caller
- * varies the fault itself.
+ * varies the fault itself. With `inParts`, candidates meet the deciding cases on a part of the system, and only the
+ * whole fix meets them as they are.
  */
 export function* prepareRunCases(
   trials: Trials,
   own: FixCase,
   needsTraffic: boolean,
   most = Infinity,
+  inParts = false,
 ): Steps<RunCases> {
   const { scenario, baseline } = trials;
   const loses = (trial: Trial | null): boolean => (trial?.run.result.scorecard.lost ?? 0) > 0;
@@ -67,6 +70,8 @@ export function* prepareRunCases(
     trials,
     Math.min(most, affordable, loses(baseline) ? VARIATIONS.confirming : VARIATIONS.most),
   );
+  const isLight = !needsTraffic && !isSmallRun(baseline.run);
+  const withTraffic = inParts && isLight ? VARIATIONS.ofSystem : VARIATIONS.first;
   const compared: FixCase[] = [];
   const confirming: FixCase[] = [];
   // Runs as written look for something worse than the user's, and nothing is worse than a loss.
@@ -74,7 +79,7 @@ export function* prepareRunCases(
   for (const [nth, variation] of aimed.entries()) {
     const isWanted = nth < VARIATIONS.confirming || variation.delaySeconds !== undefined;
     const each = createVariedCase(trials, variation);
-    if (hasLoss && nth >= VARIATIONS.first && variation.delaySeconds === undefined) {
+    if (hasLoss && nth >= withTraffic && variation.delaySeconds === undefined) {
       if (isWanted) confirming.push(createLightCase(trials, each.subject, variation));
       continue;
     }
@@ -83,14 +88,17 @@ export function* prepareRunCases(
     if (isQuotable(baseline.run.result) && !isQuotable(trial.run.result)) continue;
     hasLoss ||= loses(trial);
     compared.push(each);
-    if (isWanted || findWorseKind(trial.run.result.scorecard, baseline.run.result.scorecard))
-      confirming.push(each);
+    const isWorse = findWorseKind(trial.run.result.scorecard, baseline.run.result.scorecard) !== undefined;
+    const isFurther =
+      inParts && isLight && compared.length > withTraffic && variation.delaySeconds === undefined;
+    if (isWorse || (isWanted && !isFurther)) confirming.push(each);
+    else if (isWanted) confirming.push(createLightCase(trials, each.subject, variation));
   }
-  const first = compared.slice(0, VARIATIONS.first);
-  const isLight = !needsTraffic && baseline.run.events > SMALL_RUN_EVENTS;
-  const varied = isLight
-    ? first.map(({ subject, variation }) => createLightCase(trials, subject, variation!))
-    : first;
+  const first = (inParts ? confirming : compared).slice(0, VARIATIONS.first);
+  const varied =
+    isLight && !inParts
+      ? first.map(({ subject, variation }) => createLightCase(trials, subject, variation!))
+      : first;
   return {
     compared: [own, ...compared],
     deciding: [own, ...varied, ...(affordable === 0 ? [] : listLongerCases(trials, isLight))],

@@ -11,8 +11,24 @@ export interface SearchCases<Case, Move> {
   readonly own: Case;
   /** Null if the run cannot be made. `measure` is the damage in question. */
   measure(plan: readonly Move[], each: Case, measure: GoalMeasure): Steps<DamageSizes | null>;
+  /** Present for a system of several services. */
+  readonly local?: LocalDamages<Case, Move> | undefined;
   /** True if what `added` gains in this case does not count. */
   isVetoed(plan: readonly Move[], added: readonly Move[], each: Case, measure: GoalMeasure): Steps<boolean>;
+}
+
+export interface LocalDamages<Case, Move> {
+  /** The damage for each group of places at which it began, the worst first. What has no place stays undivided. */
+  divide(plan: readonly Move[], left: DamageInCase<Case>): Steps<readonly DamageInCase<Case>[]>;
+  /** Its size at its places. The run can be made. */
+  size(plan: readonly Move[], local: DamageInCase<Case>): Steps<number>;
+  /** The same damage in smaller cases, the smallest first. Each gives undefined if it loses the damage. */
+  listReductions(
+    plan: readonly Move[],
+    local: DamageInCase<Case>,
+  ): readonly (() => Steps<DamageInCase<Case> | undefined>)[];
+  /** The same changes in smaller moves. The first is the first to go. */
+  split(plan: readonly Move[], moves: readonly Move[], local: DamageInCase<Case>): Steps<readonly Move[]>;
 }
 
 export interface GoalDamage<Case> {
@@ -20,6 +36,10 @@ export interface GoalDamage<Case> {
   /** A cure has to hold in all of them. */
   readonly cases: readonly Case[];
   readonly isTolerated: (size: number) => boolean;
+  /** The services at which it began. Absent for the total. */
+  readonly places?: readonly string[];
+  /** If its cases are reduced: the user's run, reduced in the same way. */
+  readonly own?: Case;
 }
 
 /** A damage, and one of its cases. */
@@ -50,6 +70,8 @@ export type CandidateSource<Case, Move> = (
 /** It was added against this damage in this case. */
 export interface FoundStep<Case, Move> extends DamageInCase<Case> {
   readonly moves: readonly Move[];
+  /** In a system: the services whose share of the damage it is for. */
+  readonly places?: readonly string[] | undefined;
   /** False if the other steps do as well without it. */
   readonly isNeeded: boolean;
 }

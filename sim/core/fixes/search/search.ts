@@ -1,6 +1,7 @@
 /**
  * The loop of the search. It takes each damage of the goal in turn, and adds the least disruptive candidate that
- * removes it in all its cases, or else the one that leaves the least. It knows no setting and no scenario.
+ * removes it in all its cases, or else the one that leaves the least. In a system, it does that for each place at which
+ * the damage began. It knows no setting and no scenario.
  */
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { Steps } from '../trials/trials.ts';
@@ -29,6 +30,9 @@ import {
 /** Messages that end up in these have not been saved. */
 const STRANDED: readonly GoalMeasure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
 
+/** `damage` is that of the goal, and `local` the share of it on which the step was tested. */
+type TakenStep<Case, Move> = FixCandidate<Move> & DamageInCase<Case> & { readonly local: DamageInCase<Case> };
+
 export function search<Case, Move>(
   cases: SearchCases<Case, Move>,
   goal: readonly GoalDamage<Case>[],
@@ -39,7 +43,7 @@ export function search<Case, Move>(
 }
 
 class GoalSearch<Case, Move> {
-  private readonly steps: (FixCandidate<Move> & DamageInCase<Case>)[] = [];
+  private readonly steps: TakenStep<Case, Move>[] = [];
   private untested: readonly Move[] = [];
 
   constructor(
@@ -49,13 +53,14 @@ class GoalSearch<Case, Move> {
   ) {}
 
   *reach(goal: readonly GoalDamage<Case>[]): Steps<FoundSteps<Case, Move>> {
+    const { own, local } = this.cases;
     const open = new Set(goal);
     // What the user's run shows comes first, so that the other cases do not meet every unfinished plan.
-    for (const damage of goal.filter(({ cases }) => cases.includes(this.cases.own))) {
-      const left = yield* this.findLeft(this.extend(), { ...damage, cases: [this.cases.own] });
+    for (const damage of goal.filter(({ cases }) => cases.includes(own))) {
+      const left = yield* this.findLeft(this.extend(), damage, [own]);
+      const isLeft = left !== undefined && !(yield* this.remove(damage, local ? [own] : damage.cases));
       // Serious damage gets a second turn, because later steps may make its cure safe.
-      if (left !== undefined && !(yield* this.remove(damage)) && !failureMeasures.includes(damage.measure))
-        open.delete(damage);
+      if (isLeft && !failureMeasures.includes(damage.measure)) open.delete(damage);
     }
     // A step can bring back a lesser damage that an earlier one had removed.
     for (let known = -1; known < this.steps.length;) {
@@ -65,7 +70,7 @@ class GoalSearch<Case, Move> {
     const needed = yield* this.listNeeded(goal);
     const steps = this.steps.map((step) => {
       const { moves, damage, each } = step;
-      return { moves, damage, each, isNeeded: needed.includes(step) };
+      return { moves, damage, each, places: step.local.damage.places, isNeeded: needed.includes(step) };
     });
     return { steps, untested: this.untested };
   }
@@ -74,19 +79,43 @@ class GoalSearch<Case, Move> {
     return [...this.steps.flatMap((step) => step.moves), ...moves];
   }
 
-  /** False if some of the damage is left. */
-  private *remove(damage: GoalDamage<Case>): Steps<boolean> {
+  /** False if some of the damage is left in these cases. */
+  private *remove(damage: GoalDamage<Case>, cases = damage.cases): Steps<boolean> {
+    const { local } = this.cases;
     for (;;) {
-      const left = yield* this.findLeft(this.extend(), damage);
+      const left = yield* this.findLeft(this.extend(), damage, cases);
       if (left === undefined) return true;
-      const offered = yield* this.listCandidates(this.extend(), left);
-      let chosen = yield* this.choose(offered, left);
-      for (const { listSequels } of offered)
-        if (listSequels && !this.budget.isExhausted)
-          chosen ??= yield* this.choose(yield* listSequels(), left);
-      if (chosen === undefined) return false;
-      this.steps.push({ ...chosen, ...left, moves: yield* this.trim(chosen, left) });
+      let step: TakenStep<Case, Move> | undefined;
+      for (const share of local ? yield* local.divide(this.extend(), left) : [left])
+        step ??= yield* this.findStep(share);
+      if (step === undefined) return false;
+      this.steps.push({ ...step, ...left });
     }
+  }
+
+  /** On the smallest case that has the damage. The next one is only asked if the whole refutes its answer. */
+  private *findStep(local: DamageInCase<Case>): Steps<TakenStep<Case, Move> | undefined> {
+    for (const reduce of this.cases.local?.listReductions(this.extend(), local) ?? []) {
+      const reduced = yield* reduce();
+      if (reduced === undefined) continue;
+      const step = yield* this.propose(reduced);
+      if (step === undefined || (yield* this.gains(step.moves, local))) return step;
+    }
+    return yield* this.propose(local);
+  }
+
+  private *propose(local: DamageInCase<Case>): Steps<TakenStep<Case, Move> | undefined> {
+    const offered = yield* this.listCandidates(this.extend(), local);
+    let chosen = yield* this.choose(offered, local);
+    for (const { listSequels } of offered)
+      if (listSequels && !this.budget.isExhausted) chosen ??= yield* this.choose(yield* listSequels(), local);
+    if (chosen === undefined) return undefined;
+    const moves = yield* this.spareOthers(yield* this.trim(chosen, local), local);
+    return { ...chosen, ...local, moves, local };
+  }
+
+  private *gains(moves: readonly Move[], left: DamageInCase<Case>): Steps<boolean> {
+    return (yield* this.helps(moves, left)) && !(yield* this.setsBack(moves, { ...left.damage, cases: [] }));
   }
 
   private *choose(
@@ -103,8 +132,7 @@ class GoalSearch<Case, Move> {
         if (this.untested.length === 0) this.untested = moves;
         break;
       }
-      if (!(yield* this.helps(moves, left)) || (yield* this.setsBack(moves, { ...left.damage, cases: [] })))
-        continue;
+      if (!(yield* this.gains(moves, left))) continue;
       if (yield* this.strandsMore(this.extend(), this.extend(moves), left)) stranding.push(candidate);
       else if (yield* this.cures(moves, left)) return candidate;
       else helpful.push(candidate);
@@ -128,7 +156,7 @@ class GoalSearch<Case, Move> {
   }
 
   private *cures(moves: readonly Move[], { damage, each }: DamageInCase<Case>): Steps<boolean> {
-    const left = yield* this.findLeft(this.extend(moves), { ...damage, cases: [each, ...damage.cases] });
+    const left = yield* this.findLeft(this.extend(moves), damage, [each, ...damage.cases]);
     return left === undefined && !(yield* this.setsBack(moves, damage));
   }
 
@@ -153,8 +181,8 @@ class GoalSearch<Case, Move> {
   }
 
   /** True if something more serious gets worse in the user's run, or worse than it was in any of the cases. */
-  private *setsBack(moves: readonly Move[], { measure, cases }: GoalDamage<Case>): Steps<boolean> {
-    const { own } = this.cases;
+  private *setsBack(moves: readonly Move[], damage: GoalDamage<Case>): Steps<boolean> {
+    const { measure, cases, own = this.cases.own } = damage;
     for (const each of new Set([own, ...cases])) {
       const after = yield* this.cases.measure(this.extend(moves), each, measure);
       if (after === null && each === own) return true;
@@ -190,10 +218,23 @@ class GoalSearch<Case, Move> {
         [least, high] = [milder[middle]!.moves, middle];
       else low = middle + 1;
     }
-    return least === moves ||
-      ((yield* this.helps(least, left)) && !(yield* this.setsBack(least, left.damage)))
-      ? least
-      : moves;
+    return least === moves || (yield* this.suffices(least, left)) ? least : moves;
+  }
+
+  /** The same change for only those clients and queues that need it, against the damage here or elsewhere. */
+  private *spareOthers(moves: readonly Move[], left: DamageInCase<Case>): Steps<readonly Move[]> {
+    const { local } = this.cases;
+    const pieces = local ? yield* local.split(this.extend(), moves, left) : moves;
+    if (pieces.length === moves.length) return moves;
+    const { places: _, ...total } = left.damage;
+    const least = yield* minimise(pieces, [left, ...listDamageCases([left.damage, total])], (some, check) =>
+      this.fallsShort(this.extend(some), this.extend(moves), check),
+    );
+    return least !== pieces && (yield* this.suffices(least, left)) ? least : moves;
+  }
+
+  private *suffices(moves: readonly Move[], left: DamageInCase<Case>): Steps<boolean> {
+    return (yield* this.helps(moves, left)) && !(yield* this.setsBack(moves, left.damage));
   }
 
   /** True if the messages that the bolder value saves at once only get through at a later attempt. */
@@ -211,16 +252,33 @@ class GoalSearch<Case, Move> {
     const { steps } = this;
     // The last step was chosen beside all others.
     const doubtful = steps.slice(0, -1).filter(({ isEssential }) => !isEssential);
-    const keep = (kept: readonly FixCandidate<Move>[]) =>
+    const keep = (kept: readonly TakenStep<Case, Move>[]) =>
       steps.filter((step) => kept.includes(step) || !doubtful.includes(step));
     return keep(
-      yield* minimise(doubtful, [...doubtful, ...listDamageCases(goal)], (kept, check) =>
-        this.fallsShort(
-          keep(kept).flatMap(({ moves }) => moves),
-          this.extend(),
-          check,
-        ),
+      yield* minimise(
+        doubtful,
+        [...doubtful.map(({ local }) => local), ...listDamageCases(goal), ...this.listPlacesInWhole()],
+        (kept, check) =>
+          this.fallsShort(
+            keep(kept).flatMap(({ moves }) => moves),
+            this.extend(),
+            check,
+          ),
+        ({ local }) => (local.damage.places ? [local] : []),
       ),
+    );
+  }
+
+  /** A total does not show that one of several services waits again. */
+  private listPlacesInWhole(): readonly DamageInCase<Case>[] {
+    return this.steps.flatMap(
+      ({
+        damage,
+        each,
+        local: {
+          damage: { places },
+        },
+      }) => (places ? { damage: { ...damage, places }, each } : []),
     );
   }
 
@@ -250,19 +308,22 @@ class GoalSearch<Case, Move> {
     );
   }
 
-  private *findLeft(plan: readonly Move[], damage: GoalDamage<Case>): Steps<DamageInCase<Case> | undefined> {
-    for (const check of listDamageCases([damage])) {
-      const size = yield* this.size(plan, check);
-      if (size !== null && !damage.isTolerated(size)) return check;
+  private *findLeft(
+    plan: readonly Move[],
+    damage: GoalDamage<Case>,
+    cases = damage.cases,
+  ): Steps<DamageInCase<Case> | undefined> {
+    for (const each of cases) {
+      const size = yield* this.size(plan, { damage, each });
+      if (size !== null && !damage.isTolerated(size)) return { damage, each };
     }
     return undefined;
   }
 
-  private *size(
-    plan: readonly Move[],
-    { damage: { measure }, each }: DamageInCase<Case>,
-  ): Steps<number | null> {
-    return (yield* this.cases.measure(plan, each, measure))?.[measure] ?? null;
+  private *size(plan: readonly Move[], check: DamageInCase<Case>): Steps<number | null> {
+    const { measure, places } = check.damage;
+    const total = (yield* this.cases.measure(plan, check.each, measure))?.[measure] ?? null;
+    return total && places ? yield* this.cases.local!.size(plan, check) : total;
   }
 }
 

@@ -18,6 +18,7 @@ import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
 import { type DamageSizes, type GoalMeasure, NO_DAMAGE, failureMeasures } from './compare.ts';
 import { type CureStep, type FixCase, type FixGoal, createFailureCase, listNeededMoves } from './fix-case.ts';
+import { SystemDamages } from './local-damage.ts';
 import { type OfferKind, findOfferMeasure, offerCandidates, rateDisruption } from './offers.ts';
 import { disruptions, type DamageInCase, type FixCandidate, type FixDisruption } from './search-terms.ts';
 import { search } from './search.ts';
@@ -35,12 +36,22 @@ interface SearchScope {
   readonly proposed?: readonly Plan[];
   /** If true, each step has to pass the safety gate. */
   readonly gatesSteps?: boolean;
+  /** If true, a system is not divided into places, because the next failure may hit any of them. */
+  readonly coversAll?: boolean;
+}
+
+interface SearcherOptions {
+  readonly meetsFailovers?: boolean;
+  /** Present if each service is cured by itself. `mayThin` is true if light traffic shows the damage too. */
+  readonly system?: { readonly mayThin: boolean } | undefined;
 }
 
 export class FixSearcher {
   readonly refused: RefusedFix[] = [];
   /** The first change that the budget had no run for. */
   untested: Edits = [];
+  readonly system: SearcherOptions['system'];
+  private readonly meetsFailovers: boolean;
   private readonly completer: Completer;
   private readonly completed = new Map<string, Edits>();
 
@@ -48,10 +59,12 @@ export class FixSearcher {
     readonly trials: Trials,
     readonly own: FixCase,
     readonly gate: SafetyGate,
-    private readonly meetsFailovers = isAboutFailover(trials.scenario),
+    { meetsFailovers = isAboutFailover(trials.scenario), system }: SearcherOptions = {},
   ) {
+    this.meetsFailovers = meetsFailovers;
+    this.system = system;
     const parts = listMissingParts(trials.scenario, trials.baseline.run);
-    this.completer = new Completer(trials, parts, meetsFailovers);
+    this.completer = new Completer(trials, parts, meetsFailovers, system !== undefined);
   }
 
   /** The edits of a plan, with their companions. */
@@ -59,6 +72,14 @@ export class FixSearcher {
     return getOrInsert(this.completed, JSON.stringify(plan.flat().map(identifyEdit)), () =>
       omitIdleEdits(this.trials, this.completer.complete(plan)),
     );
+  }
+
+  /** True if the edits do the same for different clients or queues, so that each can do without the others. */
+  isOneChange(move: Edits): boolean {
+    const kinds = move.map(
+      (edit) => this.completer.findPart(edit) ?? edit.standsFor?.[0] ?? (edit.key || edit.label),
+    );
+    return new Set(kinds).size === 1;
   }
 
   countTried(): number {
@@ -76,13 +97,17 @@ export class FixSearcher {
     if (each.judge !== undefined) return each.judge(trial);
     const sizes = measureSizes(trial.run.result, this.trials.baseline.run.result);
     const isLuck = measure !== 'split' && hasLostRace(trial.run);
-    if (each === this.own) return isLuck ? { ...sizes, split: 0 } : sizes;
+    if (this.isOwn(each)) return isLuck ? { ...sizes, split: 0 } : sizes;
     if (isLuck) return { ...NO_DAMAGE, lost: trial.run.result.scorecard.lost };
     if (trial.variation.length === 0) return sizes;
     // More traffic outgrows slow consumers, which must not count against a cure that lets it in.
     const backlog = measure === 'stuck' ? 0 : countJobs(trial.run.result, 'growing');
     // Expectations are written for the fault as it is.
     return { ...sizes, stuck: Math.max(0, sizes.stuck - backlog), expectations: 0 };
+  }
+
+  private isOwn(each: FixCase): boolean {
+    return (each.part?.of ?? each) === this.own;
   }
 
   *isLeft(plan: Plan, { damage: { measure, isTolerated }, each }: DamageInCase<FixCase>): Steps<boolean> {
@@ -122,10 +147,12 @@ export class FixSearcher {
 
   *findSteps(goal: FixGoal, scope: SearchScope): Steps<readonly CureStep[]> {
     const { base = [] } = scope;
+    const { system } = this;
     const asked = new Set<string>();
     const { steps, untested } = yield* search<FixCase, Edits>(
       {
         own: this.own,
+        local: system && !scope.coversAll ? new SystemDamages(this, system.mayThin, base) : undefined,
         measure: (plan, each, measure) => this.measure([...base, ...plan], each, measure),
         isVetoed: (plan, added, each, measure) =>
           this.isVetoed([...base, ...plan], added, each, measure, scope),
@@ -145,12 +172,14 @@ export class FixSearcher {
     scope: SearchScope,
     asked: Set<string>,
   ): Steps<readonly FixCandidate<Edits>[]> {
-    const { measure } = left.damage;
+    const { measure, places } = left.damage;
     const { run } = (yield* this.run(plan, left.each))!;
     const question = JSON.stringify([
       plan.length,
-      left.each === this.own,
+      this.isOwn(left.each),
       measure,
+      // A refuted answer is sought again in a larger run.
+      places && [places, left.each.part && run.events],
       findCauseKind(run.result, measure),
       listCitedPaths(run.result),
     ]);
@@ -159,7 +188,7 @@ export class FixSearcher {
     const offered = yield* this.listOffers(plan, left, scope);
     const known = new Set(offered.flatMap(({ moves }) => moves.flat().map(({ target }) => target)));
     return offered.map((first) =>
-      left.each === this.own &&
+      this.isOwn(left.each) &&
       first.moves.length === 1 &&
       first.moves.every(([edit]) => isCorrection(edit!) || (edit!.prevention && edit!.cost !== 'high'))
         ? { ...first, listSequels: () => this.listSequels(plan, first, known, left, scope) }
@@ -220,11 +249,14 @@ export class FixSearcher {
         parts,
         kinds: allow(measure),
       }),
-    ].filter(
-      ({ moves, disruption }) =>
-        isWorthTrying(moves.flat(), measure) &&
-        disruptions.indexOf(disruption) <= disruptions.indexOf(disruptionMax),
-    );
+    ]
+      .map((candidate) => (each.part ? omitEntries(candidate, each.part.omitted) : candidate))
+      .filter(
+        ({ moves, disruption }) =>
+          moves.length > 0 &&
+          isWorthTrying(moves.flat(), measure) &&
+          disruptions.indexOf(disruption) <= disruptions.indexOf(disruptionMax),
+      );
   }
 
   private *isVetoed(
@@ -237,7 +269,7 @@ export class FixSearcher {
     const grown = [...plan, ...added];
     for (const [test, where] of [
       ['ofRuns', each],
-      ['ofOwnRuns', this.own],
+      ['ofOwnRuns', each.part?.findOwn() ?? this.own],
     ] as const) {
       const [before, after] = [yield* this.run(plan, where), yield* this.run(grown, where)];
       if (before === null || after === null) return true;
@@ -276,6 +308,19 @@ export class FixSearcher {
         }));
       });
   }
+}
+
+function omitEntries(candidate: FixCandidate<Edits>, omitted: ReadonlySet<string>): FixCandidate<Edits> {
+  const omit = (moves: Plan): Plan =>
+    moves
+      .map((move) => move.filter(({ entryName }) => !omitted.has(entryName)))
+      .filter(({ length }) => length > 0);
+  const { moves, milder = [] } = candidate;
+  return {
+    ...candidate,
+    moves: omit(moves),
+    milder: milder.map((form) => ({ moves: omit(form.moves), tight: omit(form.tight) })),
+  };
 }
 
 function omitChoices(plan: Plan): Plan {

@@ -1,5 +1,6 @@
 /** Reads the sizes of the damages from a run. */
 import type { RunResult } from '../../analysis/result/result.ts';
+import type { ServiceNode } from '../../analysis/result/services.ts';
 import { type ScorecardColumn, findColumnHazards, impactOrder } from '../../analysis/verdict/index.ts';
 import { countJobs, measureLatency } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
@@ -48,11 +49,37 @@ export function measureSizes(result: RunResult, asWritten = result): DamageSizes
     outage: outage.end === 'never' ? ENDLESS_S : outage.seconds,
     refused,
     // A message that waits out an outage is not late as well.
-    latency: Math.max(0, measureLatency(result) - outage.seconds),
+    latency: Math.max(0, measureLatency(result) - outage.seconds, measureLateness(result)),
     unroutable,
     duplicates,
     redelivered: messages.redelivered,
   };
+}
+
+export function measureWait(wait: ServiceNode['wait']): number {
+  if (wait === null) return 0;
+  return wait.end === 'never' ? ENDLESS_S : wait.until - wait.from;
+}
+
+/** The lateness of a service beyond what its wait and its sources explain; 0 if they explain half of it. */
+export function measureOwnLateness(node: ServiceNode, nodes: readonly ServiceNode[]): number {
+  const sources = nodes.filter(
+    (other) => other !== node && node.sources.some(({ name }) => name === other.name),
+  );
+  const explained = Math.max(
+    measureWait(node.wait),
+    ...sources.flatMap(({ wait, lateness }) => [measureWait(wait), lateness?.seconds ?? 0]),
+  );
+  const seconds = node.lateness?.seconds ?? 0;
+  return seconds > 2 * explained ? seconds - explained : 0;
+}
+
+/** The greatest that is substantial, however long other services have waited. */
+export function measureLateness({ services }: RunResult): number {
+  const { nodes = [] } = services ?? {};
+  return nodes
+    .filter(({ lateness }) => lateness?.substantial === true)
+    .reduce((most, node) => Math.max(most, measureOwnLateness(node, nodes)), 0);
 }
 
 /** Undefined for what the scorecard leaves out. */

@@ -153,10 +153,14 @@ export const vetoes: readonly FixVeto[] = [
       sets(edit, 'dedupe') && !isCorrection(edit) && measure !== 'duplicates' && measure !== 'expectations',
   },
   {
-    // Beside other damage, a backlog is mostly the scene of the incident.
-    name: 'replaces a default only to shorten a backlog',
-    ofOffer: ({ edit, measure, taken }) =>
-      measure === 'latency' && edit.prevention === 'keep_up' && !edit.isWritten && taken.length > 0,
+    // Beside other damage, a backlog is mostly the scene of the incident. A prefetch limit only shares it fairly.
+    name: 'adds capacity only to shorten a backlog',
+    ofOffer: ({ edit, measure, taken, scenario }) =>
+      measure === 'latency' &&
+      edit.prevention === 'keep_up' &&
+      !edit.replacesZero &&
+      (!edit.isWritten || (addsHandlers(edit) && listFaults(scenario).length > 0)) &&
+      taken.length > 0,
   },
   {
     name: 'only empties the queue before the fault',

@@ -111,6 +111,9 @@ export function* toRounds<Result>(steps: Steps<Result>, onRun?: (run: ScenarioRu
   return step.value;
 }
 
+/** Makes a smaller scenario of the user's, with any edits. */
+export type Stage = (scenario: Scenario) => Scenario;
+
 /** The circumstances in which a setup is run. */
 export interface TrialCase {
   readonly seed: number;
@@ -191,6 +194,13 @@ export class Trials {
     const characters = Object.values(files).reduce((sum, each) => sum + each.length, text.length);
     this.overhead = BUDGET.perRun + BUDGET.perCharacter * characters;
     this.budget = effort * BUDGET.total;
+  }
+
+  /** The trials of what `stage` makes of the scenario, whose run is `run`. They may spend what is left here. */
+  restrict(stage: Stage, run: TriedRun): Trials {
+    const effort = Math.max(0, this.budget - this.spent) / BUDGET.total;
+    const read: ScenarioRunner['read'] = (reading) => this.read(reading).map((each) => stage(each));
+    return new Trials(stage(this.scenario), run, read, effort, this.made);
   }
 
   /** About how many runs this share of the remaining budget allows. */

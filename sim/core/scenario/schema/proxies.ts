@@ -92,6 +92,17 @@ function parseCheck(text: string): HealthCheck {
   };
 }
 
+const SHUTDOWN = 'on-marked-down shutdown-sessions';
+/** A check that marks a server down within this time needs no other intervals. */
+const QUICK_CHECK_US = 10_000_000;
+
+/** The words of a check that is quick enough; empty for HAProxy's defaults. */
+function readQuickCheck(value: Data = ''): string | undefined {
+  if (typeof value !== 'string') return undefined;
+  const { inter, fall, isOff } = parseCheck(value);
+  return isOff === true || inter * fall > QUICK_CHECK_US ? undefined : value.trim().split(/\s+/).join(' ');
+}
+
 const LEFT_OUT = [...PROXY_KEYWORDS.harmless, ...PROXY_KEYWORDS.ignored]
   .join('|')
   .replaceAll(' ', String.raw`\s+`);
@@ -160,8 +171,15 @@ const proxy = z.strictObject({
       .describe('the health check: the options that follow `check` in HAProxy, a map, or `none`'),
     {
       ...IN_HAPROXY,
-      values: ['inter 2s rise 2 fall 2 on-marked-down shutdown-sessions'],
-      advice: 'let {name} check the servers every 2 s and close the connections to one that is down',
+      values: ({ value }) => {
+        const written = readQuickCheck(value);
+        if (written?.includes(SHUTDOWN)) return [];
+        return [`${written ?? 'inter 2s rise 2 fall 2'} ${SHUTDOWN}`.trim()];
+      },
+      advice: ({ value }) =>
+        readQuickCheck(value) === undefined
+          ? 'let {name} check the servers every 2 s and close the connections to one that is down'
+          : `set ${SHUTDOWN} on {name}`,
       write: (words) => `default-server check ${listLines([words]).join('')}`,
     },
   ),

@@ -5,6 +5,7 @@ import type { PreventionKind } from './preventions.ts';
 export const setupParts = [
   'consumer_prefetch',
   'odd_nodes',
+  'health_checks',
   'quorum_queues',
   'safe_dead_lettering',
   'republishing',

@@ -138,7 +138,7 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     { measure: 'duplicates' },
   ],
   [
-    'replaces a default only to shorten a backlog',
+    'adds capacity only to shorten a backlog',
     { edit: set('count', { prevention: 'keep_up' }), measure: 'latency', taken: [set('via')] },
     { taken: [] },
   ],

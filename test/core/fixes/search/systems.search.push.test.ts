@@ -1,0 +1,121 @@
+// Advice for systems of several services: each place where damage began gets its own change, and nobody else does.
+import { expect, test } from 'vitest';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { addRemedies } from '../../../../sim/core/fixes/with-remedies.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+
+function advise(text: string) {
+  const scenario = loadText('system.yaml', text, {})[0]!;
+  const sizes: number[] = [];
+  const { result } = addRemedies(scenario, simulate(scenario), {
+    goal: 'damage',
+    omitsDetails: true,
+    variationsMax: 4,
+    runScenario(changed, options) {
+      sizes.push(changed.workloads.length);
+      return simulate(changed, options);
+    },
+  });
+  const { set = [], step_table: table } = result.answer.do_this!;
+  return { set, paths: set.map((change) => change.split('=')[0]!), table, sizes };
+}
+
+test('of two queues that share a fault, only the one that it stops is converted, and trials leave out the other pipeline', () => {
+  const { paths, sizes, table } = advise(`
+name: gallery
+rabbitmq: "3.13"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: previews, declare_on: mq2 }, { name: likes, declare_on: mq3 }]
+workloads:
+  - { name: uploader, publish: { via: [mq1, mq3], routing_key: previews, rate: 1/s, stop: 40s, confirms: true, buffer: outbox } }
+  - { name: painter, consume: { via: [mq1, mq3], queue: previews, prefetch: 4 } }
+  - { name: app, publish: { via: [mq3, mq1], routing_key: likes, rate: 1/s, stop: 40s, confirms: true, buffer: outbox } }
+  - { name: tallier, consume: { via: [mq3, mq1], queue: likes, prefetch: 4 } }
+chaos: [{ at: 10s, kill: mq2, for: 25s }]
+`);
+  expect(paths).toEqual(['queues.previews.type']);
+  expect(sizes).toContain(2);
+  expect(table!.rows.at(-1)!.run!.scorecard.outage.seconds).toBeLessThan(10);
+});
+
+test('a service is cured although another one still waits as long', () => {
+  const { paths, table } = advise(`
+name: depot
+rabbitmq: "4.2"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: crates, type: quorum }, { name: slips, type: quorum }]
+workloads:
+  - { name: gate, publish: { via: [mq2, mq3], routing_key: [crates, slips], rate: 1/s, stop: 50s, confirms: true, buffer: outbox } }
+  - { name: loader, consume: { via: mq1, queue: crates, prefetch: 4 } }
+  - { name: printer, consume: { via: [mq2, mq3], queue: slips, prefetch: 4 } }
+chaos:
+  - { at: 10s, kill: mq1, for: 30s }
+  - { at: 10s, restart_client: printer, grace: 0s, downtime: 35s }
+`);
+  expect(paths).toEqual(['workloads.loader.consume.via']);
+  expect(table!.rows.at(-1)!.run!.scorecard.outage.seconds).toBeGreaterThan(30);
+});
+
+test('a framework gets its retries beside other services that fail with it', () => {
+  const { paths } = advise(`
+name: studio
+rabbitmq: "4.1"
+nodes: [mq1]
+queues: [{ name: seats, type: quorum }, { name: charts }]
+workloads:
+  - { name: portal, publish: { routing_key: [seats, seats, charts], rate: 2/s, stop: 30s, confirms: true } }
+  - { name: seater, consume: { client: spring-boot, queue: seats, processing_time: 100ms, failure_time: 10ms } }
+  - { name: plotter, consume: { client: celery, queue: charts, processing_time: 1s } }
+chaos: [{ at: 5s, dependency_down: [seater, plotter], for: 15s }]
+`);
+  expect(paths).toContain('workloads.plotter.consume.settings.autoretry_for');
+});
+
+test('one line in the proxy comes before a timeout in each client', () => {
+  const { set } = advise(`
+name: kiosk
+rabbitmq: "4.2"
+nodes: [mq1, mq2, mq3]
+proxies: [{ name: lb, check: inter 2s rise 2 fall 3, balance: first }]
+queues: [{ name: tickets, type: quorum, declare_on: mq2 }, { name: stubs, type: quorum, declare_on: mq2 }]
+workloads:
+  - { name: booth, publish: { via: [mq2, mq3], routing_key: [tickets, stubs], rate: 1/s, stop: 70s, confirms: true, buffer: outbox, watchdog: 10s } }
+  - { name: usher, consume: { via: lb, queue: tickets, prefetch: 2 } }
+  - { name: filer, consume: { via: lb, queue: stubs, prefetch: 2 } }
+chaos: [{ at: 10s, power_off: mq1, for: 50s }]
+`);
+  expect(set).toEqual(['proxies.lb.check="inter 2s rise 2 fall 3 on-marked-down shutdown-sessions"']);
+});
+
+test('messages that one worker holds back after a restart get a prefetch limit, and no more workers', () => {
+  const { paths } = advise(`
+name: foundry
+rabbitmq: "3.13"
+nodes: [mq1]
+queues: [{ name: casts }]
+workloads:
+  - { name: office, publish: { routing_key: casts, messages: 90, start: 2s, confirms: true } }
+  - { name: caster, count: 3, consume: { queue: casts, processing_time: 4s } }
+chaos: [{ at: 11s, restart: mq1 }]
+`);
+  expect(paths).toEqual(['workloads.caster.consume.prefetch']);
+});
+
+test('a consumer that only another seed leaves idle is told to subscribe again', () => {
+  const scenario = loadText(
+    'system.yaml',
+    `
+name: postbox
+rabbitmq: "4.2"
+nodes: { kind: StatefulSet, name: mq, replicas: 3, readinessProbe: { tcpSocket: { port: 5672 } } }
+workloads:
+  - { name: form, publish: { client: amqplib, routing_key: letters, declare: { durable: true }, rate: 1/s, stop: 2m, confirms: true } }
+  - { name: courier, count: 2, consume: { client: amqplib, queue: letters, declare: { durable: true }, prefetch: 10, resubscribe: false } }
+chaos: [{ at: 20s, kubectl: rollout restart statefulset/mq }]
+`,
+    {},
+  )[0]!;
+  const { result } = addRemedies(scenario, simulate(scenario), { goal: 'damage', omitsDetails: true });
+  expect(result.scorecard.not_recovered).toBe(0);
+  expect(result.answer.do_this!.set).toContain('workloads.courier.consume.resubscribe=true');
+});
