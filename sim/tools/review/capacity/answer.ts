@@ -377,10 +377,12 @@ function drainSentences(
     .map((each, nth) =>
       words.describeCatchUp(each, inflows.length + setup.outputs.size > 1, nth === 0 ? after : ''),
     );
+  // Every measured pool that is late has a sentence.
+  const ofOthers = pools.estimated.length > 0 ? 'may be late too' : 'catch up';
   return [
     ...measured,
     ...(measured.length > 0 && pools.measured.length + pools.estimated.length > catchUps.length
-      ? [`Other queues ${catchUps.at(-1)!.seconds === null ? 'may be late too' : 'catch up no later'}.`]
+      ? [`Other queues ${catchUps.at(-1)!.seconds === null ? ofOthers : 'catch up no later'}.`]
       : []),
     ...moved.filter(({ exceeds }, nth) => nth === 0 || exceeds !== null).map(words.describeMovedBacklog),
     ...(untimed.length > 0
