@@ -4,6 +4,7 @@ import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { commands, loadScenario, parseScenario, simulate } from '../../sim/app/api/index.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { wasHit } from '../../sim/core/analysis/result/service-tree.ts';
 import {
   countDuplicates,
   isServiceDamage,
@@ -13,6 +14,7 @@ import {
 import { separateOwnFaults } from '../../sim/core/features/find/own-faults.ts';
 import { explore } from '../../sim/core/features/find/search.ts';
 import { observe } from '../../sim/tools/review/alerts/observed-run.ts';
+import { perform } from '../app/cli/captured.ts';
 import { runAll } from '../core/features/find/find-in.ts';
 import { rehearse } from '../tools/review/upgrade/every-kind.ts';
 
@@ -41,6 +43,23 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
     losing = nodes
       .flatMap(({ own }) => own)
       .flatMap(({ outcome, queue }) => (outcome === 'lost' || outcome === 'dropped' ? queue : []));
+  });
+
+  test.each([
+    ['test', '--set', 'expect={ outage: 0, lost: 0, dropped: 0 }'],
+    ['run', '--seeds', '2'],
+  ])('`%s %s` names every service that was hit', async (command, ...options) => {
+    const { out } = await perform([command, file, ...options, '--no-remedies']);
+    const line = /^Hit .*(\n {2,}\S.*)?/m.exec(out)?.[0] ?? '';
+    const named = result.services!.nodes.filter((node) => line.includes(`"${node.name}"`));
+    const hit = result.services!.nodes.filter(wasHit);
+    // Another seed may hit further services.
+    expect(command === 'run' ? named.filter(wasHit) : named).toEqual(hit);
+  });
+
+  test('`check` finds a risk only in the systems in which a service was hit', async () => {
+    const { code } = await perform(['check', file, '--all-risks']);
+    expect(code).toBe(Number(result.services!.nodes.some(wasHit)));
   });
 
   test('`find` sees the losses of its faults, and blames no other queue', () => {
