@@ -69,6 +69,18 @@ test('each row states its own or inherited damage, its wait or its lateness', ()
   `);
 });
 
+test('a system that does not fit has no rows for brief waits', () => {
+  const wait = { from: 2, until: 3, end: 'recovered' } as const;
+  const { rows, folded } = buildServiceTree(
+    toGraph([
+      createNode('till', []),
+      createNode('clerk', ['till'], { own: [damage(2, 'duplicates')] }),
+      ...Array.from({ length: 13 }, (_, nth) => createNode(`s${nth}`, ['till'], { wait })),
+    ]),
+  );
+  expect([rows.map(({ node }) => node.name), folded.length]).toEqual([['till', 'clerk'], 13]);
+});
+
 const STATES: readonly Partial<ServiceNode>[] = [
   {},
   { own: [damage(1)] },
