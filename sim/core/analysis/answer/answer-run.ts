@@ -167,7 +167,7 @@ function buildExplainedResult(
   const drawn = {
     ...explained,
     answer: {
-      ...addFactors({ ...explained.answer, ...damages }, impacts, scenario, explainer.history),
+      ...addFactors({ ...explained.answer, ...damages }, impacts, scenario, damageFacts),
       ...delays,
       ...(atEnd.length > 0 && { at_end: atEnd }),
     },
@@ -196,8 +196,13 @@ function buildTimeline(
   keyEvents.close(endUs, facts);
   // A service has no pace of its own, so a short pause in its confirms may only be one in its input.
   const paced = new Set(facts.scenario.workloads.filter(isPublisher).flatMap(listClientNames));
+  // A consumer only publishes when a message fails, so the time between its confirms says nothing.
+  const consumers = new Set(
+    facts.scenario.workloads.filter(({ kind }) => kind === 'consume').flatMap(listClientNames),
+  );
   const stalls = confirmGaps.filter(
-    (gap) => paced.has(gap.client) || gap.untilUs - gap.fromUs >= LONG_WAIT_US,
+    ({ client, fromUs, untilUs }) =>
+      paced.has(client) || (!consumers.has(client) && untilUs - fromUs >= LONG_WAIT_US),
   );
   // Stalls that begin together make one line, so they come in the order of time and not of clients.
   for (const stall of stalls.toSorted((a, b) => a.fromUs - b.fromUs)) keyEvents.addStall(stall);

@@ -64,7 +64,7 @@ export interface DelayCause {
   readonly reconnected?: true;
   /** With several subscribers: present if it comes first because of a failed expectation. */
   readonly fails?: true;
-  /** The greatest lateness. */
+  /** The greatest lateness, or the longest wait if it ended. */
   readonly seconds?: number;
   /** That of the last link behind it. `kind` and `text` are empty if no record shows a cause. */
   readonly kind: string;

@@ -22,7 +22,7 @@ import {
 } from './phrases.ts';
 import { nameOutcome, type Vocabulary } from './vocabulary.ts';
 import { appendSettings } from './why-lines.ts';
-import { chooseDamagePlaces } from './damage-places.ts';
+import { chooseDamagePlaces, type DamagePlace } from './damage-places.ts';
 
 const ENTRIES_MAX = 3;
 
@@ -30,6 +30,11 @@ interface WhyEntries {
   readonly main: readonly string[];
   /** A first screen has no room for these. */
   readonly rest: readonly string[];
+}
+
+interface DamageEntries extends WhyEntries {
+  /** The causes that the chain or `main` states. */
+  readonly stated: readonly DamageCause[];
 }
 
 /** The substantial damage that the chain leaves unexplained. */
@@ -40,8 +45,7 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
   );
   const harmful = open.filter(({ outcome }) => outcome !== 'redelivered');
   const harmless = open.filter(({ outcome }) => outcome === 'redelivered');
-  const { main, rest } = isSystem ? listByPlace(harmful, words) : listByOutcome(harmful, words);
-  const stated = rest.length === 0 ? harmful : [];
+  const { main, rest, stated } = isSystem ? listByPlace(harmful, words) : listByOutcome(harmful, words);
   const unstated = delays.filter(
     ({ kind, clients }) =>
       !clients.every((name) => stated.some((damage) => damage.kind === kind && damage.actor === name)),
@@ -82,9 +86,10 @@ function chooseDelays(delays: readonly DelayCause[], room: number): readonly Del
 
 export function describeDelay(delay: DelayCause): string {
   const { outcome, clients, seconds = 0 } = delay;
+  const length = seconds > 0 ? ` ${clients.length > 1 ? 'up to ' : ''}${formatSeconds(seconds)}` : '';
   const subject = {
     not_recovered: `${formatSubject('client', clients)} ${delay.reconnected ? 'reconnected, but ' : ''}did not recover`,
-    waited: `${formatSubject('client', clients)} waited`,
+    waited: `${formatSubject('client', clients)} waited${length}`,
     late: `Messages for ${formatNounWithNames('consumer', clients)} were up to ${formatSeconds(seconds)} late`,
   }[outcome];
   return `${subject}: ${formatCause(delay)}`;
@@ -94,7 +99,7 @@ function formatCause(cause: Pick<DamageCause, 'text' | 'settings'>): string {
   return cause.text === '' ? 'No record shows the cause.' : appendSettings(cause, cause.settings);
 }
 
-function listByOutcome(open: readonly DamageCause[], words: Vocabulary): WhyEntries {
+function listByOutcome(open: readonly DamageCause[], words: Vocabulary): DamageEntries {
   const byOutcome = [...groupBy(open, (each) => weigh(each).outcome).values()].map((own) =>
     own.toSorted((a, b) => weigh(b).count - weigh(a).count),
   );
@@ -109,14 +114,23 @@ function listByOutcome(open: readonly DamageCause[], words: Vocabulary): WhyEntr
     .map((each) => formatEntry(each, words));
   return {
     main,
+    stated: chosen,
     rest: open.filter((each) => !chosen.includes(each)).map((each) => describeDamage(each, words)),
   };
 }
 
-function listByPlace(open: readonly DamageCause[], words: Vocabulary): WhyEntries {
+function listByPlace(open: readonly DamageCause[], words: Vocabulary): DamageEntries {
   const { main, rest } = chooseDamagePlaces(open);
-  const describe = (damage: DamageCause): string => describeDamage(damage, words);
-  return { main: main.map(describe), rest: rest.map(describe) };
+  // The text of such a cause is about the queue of the chain, which is not that of these services.
+  const describe = (place: DamagePlace): string =>
+    place.sharedWith === undefined
+      ? describeDamage(place, words)
+      : `${formatDamage(place, words)}, for the same reason as at "${place.sharedWith}".`;
+  return {
+    main: main.map(describe),
+    rest: rest.map(describe),
+    stated: [...open.filter(({ in_chain: inChain }) => inChain === 'messages'), ...main],
+  };
 }
 
 /** Redeliveries that made no duplicate share one entry. */

@@ -8,15 +8,21 @@ import { formatCounted } from './phrases.ts';
 
 const PLACES_MAX = 3;
 
+export interface DamagePlace extends DamageCause {
+  /** The service for which the chain has stated this very cause. */
+  readonly sharedWith?: string | undefined;
+}
+
 /** `damages` has the worst outcome first. Inherited damage gets no entry, and places with one cause share theirs. */
 export function chooseDamagePlaces(damages: readonly DamageCause[]): {
-  readonly main: readonly DamageCause[];
-  readonly rest: readonly DamageCause[];
+  readonly main: readonly DamagePlace[];
+  readonly rest: readonly DamagePlace[];
 } {
-  const open = damages.flatMap((damage) => {
+  const open = damages.flatMap((damage): DamagePlace | [] => {
     if (damage.services === undefined) return damage.in_chain === 'messages' ? [] : damage;
     const services = damage.services.filter((service) => !service.in_chain && deservesCause(service, damage));
-    return services.length === 0 ? [] : { ...damage, services };
+    const sharedWith = damage.services.find((service) => service.in_chain)?.name;
+    return services.length === 0 ? [] : { ...damage, services, sharedWith };
   });
   const entries = [...groupBy(open, ({ outcome }) => outcome).values()].flatMap((own) =>
     [...groupBy(own, (damage) => damage.cause_number ?? damage).values()]
@@ -48,9 +54,9 @@ function deservesCause({ of, fails }: DamagedService, { outcome }: DamageCause):
   return isSubstantial(findOutcomeMeasure(outcome as JobOutcome), of, fails);
 }
 
-function joinPlaces(alike: readonly DamageCause[]): DamageCause {
-  const first = alike[0]!;
-  if (first.services === undefined) return first;
+/** The entry has the text of the service that it names first. */
+function joinPlaces(alike: readonly DamagePlace[]): DamagePlace {
+  if (alike[0]!.services === undefined) return alike[0]!;
   const services = [
     ...groupBy(
       alike.flatMap((each) => each.services!),
@@ -63,6 +69,7 @@ function joinPlaces(alike: readonly DamageCause[]): DamageCause {
       ...(own.some((each) => each.is_estimate) && { is_estimate: true }),
     }))
     .toSorted((a, b) => Number(b.fails ?? false) - Number(a.fails ?? false) || b.count - a.count);
+  const first = alike.find((each) => each.services!.some(({ name }) => name === services[0]!.name))!;
   const joined = { ...first, services, count: sumCounts(services) };
   const others = new Set(alike.flatMap(({ queues }) => queues)).size - new Set(first.queues).size;
   if (others === 0) return joined;

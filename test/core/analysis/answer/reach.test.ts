@@ -29,3 +29,15 @@ workloads:
 chaos: [${chaos.join()}]`);
   expect(answer.statements![0]!.text).toMatch(headline);
 });
+
+test('parked poison messages are no reason for a total', () => {
+  const { answer, scorecard } = run(`nodes: [oak]
+queues: [{ name: orders, arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: dead } }, { name: dead }]
+workloads:
+  - { name: till, publish: { routing_key: orders, rate: 2/s, stop: 30s, confirms: true } }
+  - { name: clerk, consume: { queue: orders, poison: 30% } }
+chaos: [{ at: 5.2s, crash: till, for: 6s }]`);
+  expect(answer.effects!.map(({ state }) => state)).toContain('parked');
+  expect(scorecard.refused).toBeGreaterThan(0);
+  expect(answer.statements![0]!.text).not.toContain('In all');
+});

@@ -2,22 +2,26 @@
 import type { Scenario } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
-import type { History } from '../../facts/cluster/history.ts';
 import type { Answer } from '../../result/answer.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { listFactors } from '../../why/factors/list-factors.ts';
+import { narrowToRow } from './explained-row.ts';
 
 export function addFactors(
   answer: Answer,
   impacts: readonly FoundImpact[],
   scenario: Scenario,
-  history: History,
+  facts: DamageFacts,
 ): Answer {
   const { chain, explains = 0, damages = [] } = answer;
   if (chain === undefined) return answer;
-  const { groups: all = [], stall } = (explains === null ? undefined : impacts[explains]) ?? {};
+  const lead = explains === null ? undefined : narrowToRow(impacts[explains], impacts, facts);
+  const { groups: all = [], stall, row } = lead ?? {};
   // A chain can be about only some of the headline's queues.
-  const explained = damages.flatMap(({ in_chain: inChain, queues }) => (inChain ? queues : []));
+  const explained = damages
+    .flatMap(({ in_chain: inChain, queues }) => (inChain ? queues : []))
+    .filter((queue) => !row || all.some((group) => group.queue === '' || group.queue === queue));
   const groups = all.filter(({ queue }) => queue === '' || explained.includes(queue));
   const consumed = scenario.workloads
     .filter(({ name }) => stall?.clients.includes(name))
@@ -26,7 +30,7 @@ export function addFactors(
   const queues = [...(stall?.queues ?? []), ...consumed, ...explained];
   const factors = listFactors({
     scenario,
-    history,
+    history: facts.explainer.history,
     links: chain.links,
     groups,
     queues,

@@ -9,11 +9,17 @@ import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { DelayCause } from '../../result/damage-cause.ts';
 import type { RunResult } from '../../result/result.ts';
 import { isSystem } from '../../result/service-tree.ts';
-import { isServiceDamage, type ServiceNode } from '../../result/services.ts';
+import {
+  isServiceDamage,
+  type ServiceGraph,
+  type ServiceNode,
+  type ServiceSource,
+} from '../../result/services.ts';
 import { isBacklog } from '../../result/stated-effect.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import { measureWait } from '../../result/waits.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import { measureStallS } from '../../verdict/impacts/rank-impacts.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { traceImpact } from '../../why/chain/impact-tracer.ts';
 import { findDecidingLink, findStatedLink } from '../../why/chain/shorten.ts';
@@ -54,8 +60,10 @@ export function listDelays(
     ),
   );
   const failedWaits = listFailedWorkloads(checked, failsOnWait);
-  const needsCause = ({ clients }: FoundStall): boolean =>
-    failedWaits.size > 0 || (inSystem && !clients.some((name) => damaged.has(name)));
+  const isInherited = createInheritanceCheck(result.services);
+  const needsCause = (stall: FoundStall): boolean =>
+    failedWaits.size > 0 ||
+    (inSystem && !stall.clients.some((name) => damaged.has(name)) && !isInherited(stall));
   const ended = stalls.filter((stall) => !isEndless(stall) && needsCause(stall));
   // A limit for the whole run fails on the worst wait, unless the chain has that.
   const worst = failedWaits.has(undefined) && lead?.stall === undefined ? stalls[0] : undefined;
@@ -63,6 +71,8 @@ export function listDelays(
     own.map((stall) => ({
       outcome,
       clients: stall.clients,
+      ...(outcome === 'waited' &&
+        stall.until !== null && { seconds: stall.longest_wait ?? measureStallS(stall) }),
       ...(outcome === 'not_recovered' && hasReconnected(stall, facts) && { reconnected: true }),
       hasFailed: inSystem && (stall === worst || stall.clients.some((name) => failedWaits.has(name))),
       trace: () => traceImpact(facts, { stall }).chain,
@@ -83,6 +93,23 @@ export function listDelays(
   return { ...(delays.length > 0 && { delays }), ...(omitted > 0 && { delays_omitted: omitted }) };
 }
 
+/** True for subscribers that had no trouble of their own, and only waited while one of their sources did. */
+function createInheritanceCheck(graph: ServiceGraph | undefined): (stall: FoundStall) => boolean {
+  const nodes = graph?.nodes ?? [];
+  const waits = new Map(nodes.map(({ name, wait }) => [name, wait]));
+  const sources = new Map(
+    nodes.flatMap((node) => node.workloads.map((name) => [name, node.sources] as const)),
+  );
+  return ({ clients, reason, from, until }) => {
+    if (reason?.isIndirect !== true || until === null) return false;
+    const coversMost = ({ name }: ServiceSource): boolean => {
+      const wait = waits.get(name);
+      return !!wait && Math.min(wait.until, until) - Math.max(wait.from, from) > (until - from) / 2;
+    };
+    return clients.every((name) => sources.get(name)?.some(coversMost));
+  };
+}
+
 /** Undefined stands for an expectation that names no workload. */
 function listFailedWorkloads(
   checked: readonly CheckedExpectation[],
@@ -99,7 +126,7 @@ function joinDelays(delays: readonly DelayCause[]): readonly DelayCause[] {
   return [...byCause.values()].map((alike) => ({
     ...alike[0]!,
     clients: [...new Set(alike.flatMap(({ clients }) => clients))],
-    ...(alike[0]!.outcome === 'late' && { seconds: Math.max(...alike.map(({ seconds = 0 }) => seconds)) }),
+    ...(alike[0]!.seconds !== undefined && { seconds: Math.max(...alike.map(({ seconds = 0 }) => seconds)) }),
   }));
 }
 

@@ -2,8 +2,10 @@
 import { isSystem, wasHit } from '../../result/service-tree.ts';
 import { countUnprocessed, listSubscribers, type ServiceGraph } from '../../result/services.ts';
 import { isSubstantial } from '../../result/substantial.ts';
+import type { JobGroup } from '../../result/work.ts';
 import type { ImpactedRow } from '../../verdict/impacts/impact-rows.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import { countJobs } from '../../verdict/impacts/job-impacts.ts';
 import { formatCounted, formatNumber, formatSubject, quote } from '../../words/phrases.ts';
 
 /** A total that exceeds the headline's count by less than this share would only distract from it. */
@@ -12,8 +14,12 @@ const FURTHER_SHARE_MIN = 0.1;
 export function describeReach(
   { row, count, level, stall, groups }: Pick<FoundImpact, 'row' | 'count' | 'level' | 'stall' | 'groups'>,
   graph: ServiceGraph | undefined,
+  allGroups: readonly JobGroup[],
 ): readonly string[] {
   if (graph === undefined) return [];
+  const poison = allGroups.filter(
+    (group) => group.poison && group.state === 'parked' && !groups?.includes(group),
+  );
   const isShortfall = stall === undefined && groups !== undefined && level !== 'repeated';
   if (!isSystem(graph)) {
     const [node] = listSubscribers(graph);
@@ -21,7 +27,7 @@ export function describeReach(
     const isComparable =
       isShortfall &&
       groups.every(({ jobs, messages, consumers }) => jobs === messages && consumers.length > 0);
-    return node && isComparable ? describeTotal({ node, count: count! }) : [];
+    return node && isComparable ? describeTotal({ node, count: count! }, poison) : [];
   }
   // The sentence of a stall with several clients need not name them all.
   const named = row?.node.workloads ?? (stall?.clients.length === 1 ? stall.clients : []);
@@ -30,7 +36,7 @@ export function describeReach(
   );
   const services = formatCounted(others.length, named.length > 0 ? 'other service' : 'service');
   return [
-    ...(row && isShortfall ? describeTotal(row) : []),
+    ...(row && isShortfall ? describeTotal(row, poison) : []),
     ...(others.length > 0
       ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit${named.length > 0 ? '' : ' in all'}.`]
       : []),
@@ -45,9 +51,15 @@ export function describeDoubts(graph: ServiceGraph | undefined): readonly string
     : [`${formatSubject('consumer', [...new Set(names)])} may have missed messages.`];
 }
 
-function describeTotal({ node, count }: Pick<ImpactedRow, 'node' | 'count'>): readonly string[] {
+/** Parked `poison` messages are where they belong, so they alone are no reason for a total. */
+function describeTotal(
+  { node, count }: Pick<ImpactedRow, 'node' | 'count'>,
+  poison: readonly JobGroup[],
+): readonly string[] {
   const total = countUnprocessed(node);
-  if (!isSubstantial('refused', total - count) || total - count < count * FURTHER_SHARE_MIN) return [];
+  const own = poison.filter(({ consumers }) => consumers.some((name) => node.workloads.includes(name)));
+  const further = total - count - countJobs(own);
+  if (!isSubstantial('refused', further) || further < count * FURTHER_SHARE_MIN) return [];
   const share = `${node.may_have_missed_more ? 'at least ' : ''}${formatNumber(total)} of ${formatNumber(node.due)}`;
   return [
     node.kind === 'publisher'

@@ -99,7 +99,8 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
         row: listImpactRows(wholeLoss, facts, false)[0],
       }
     : lead;
-  const reach = label === SPECIFIC_LABELS.recovered ? [] : describeReach(stated, facts.services);
+  const reach =
+    label === SPECIFIC_LABELS.recovered ? [] : describeReach(stated, facts.services, facts.work.groups);
   const opening = [[first, ...reach].join(' '), ...details];
   const { level, column, count = 0 } = facts.impacts[0]!;
   return {

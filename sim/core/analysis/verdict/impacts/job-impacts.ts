@@ -112,8 +112,9 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
 };
 
+/** Other queues have these messages. They may never have reached this one, so a subscriber says it better. */
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
-  return `${share} ${were} lost from ${queues}${before}.`;
+  return `${share} ${were} lost${before || ` from ${queues}`}.`;
 }
 
 const CALL_REASONS: ReadonlySet<JobReason> = new Set(['timed_out', 'call_failed', 'no_reply']);

@@ -1,8 +1,10 @@
 /** Splits the messages of each outcome by their recorded cause. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { callTimedOut } from '../../../../model/world/records/applications.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import { type DamageCause, sumCounts } from '../../result/damage-cause.ts';
 import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
+import { isSystem } from '../../result/service-tree.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { findMostProcessed } from '../../words/duplicate-size.ts';
 import { formatSubject, formatNounWithNames, QUEUES_NAMED_MAX } from '../../words/phrases.ts';
@@ -13,7 +15,7 @@ import type { Cause } from '../message-fates/cause.ts';
 import { describeShares, formatOtherQueues } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import { type TracedImpact, traceImpact, traceJobs, type TracingFacts } from './impact-tracer.ts';
-import { findStatedLink } from './shorten.ts';
+import { findDecidingLink, findStatedLink } from './shorten.ts';
 
 export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
 type StatedCause = Pick<DamageCause, 'kind' | 'actor' | 'text' | 'settings' | 'hazard' | 'rule' | 'is_mixed'>;
@@ -120,7 +122,10 @@ function lacksConfirms(groups: readonly JobGroup[], { byWorkload }: DamageFacts)
   return groups.every(({ publishers }) => publishers.every((name) => byWorkload.get(name)?.confirmed === 0));
 }
 
-/** A turn that came while its publisher was disconnected needs no further cause. */
+/**
+ * A turn that came while its publisher was disconnected needs no further cause, if the chain can be about that
+ * publisher. In a system it often is not.
+ */
 function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly DamagePart[] {
   const { explainer, unsentByWorkload } = facts;
   return [...unsentByWorkload].flatMap(([publisher, batches]) => {
@@ -138,13 +143,16 @@ function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly 
       const count = sumMessages(some);
       const text = `${formatSubject('publisher', [publisher])} had no connection.`;
       const state = (): StatedCause => {
-        if (wasOffline) return { ...NO_CAUSE, kind: 'no_connection', actor: publisher, text };
+        const plain = { ...NO_CAUSE, kind: 'no_connection', actor: publisher, text };
+        if (wasOffline && !isSystem(facts.services)) return plain;
         const traced = explainer.explainUnsent(
           { ...alone, messages: count },
           some,
           facts.queuesByPublisher.get(publisher),
         );
-        return { ...stateCause(traced), ...(traced.messages < count && { is_mixed: true }) };
+        const cause = stateCause(traced);
+        if (wasOffline && (traced.messages < count || cause.text === '')) return plain;
+        return { ...cause, ...(traced.messages < count && { is_mixed: true }) };
       };
       return { outcome: 'never sent', count, groups: own, queues: [], publisher, state };
     });
@@ -225,10 +233,12 @@ function stateCause({
   const link = findStatedLink(links);
   if (link === undefined) return NO_CAUSE;
   const { kind, actor, text } = link;
+  // That calls timed out is their outcome, and not yet a cause.
+  const deciding = kind === callTimedOut.name ? findDecidingLink(links) : undefined;
   return {
     kind,
     actor,
-    text,
+    text: deciding ? `${deciding.text} ${text}` : text,
     settings: listShownSettings(link, links),
     hazard: cause?.hazard ?? '',
     rule: cause?.rule ?? link.rule,

@@ -77,6 +77,8 @@ export interface Reason extends Explanation {
   readonly further?: readonly Explanation[];
   /** For a stall: the sentences of this reason and the further ones, in the order in which they held. */
   readonly course?: string;
+  /** For a stall: present if neither the clients nor their queue recorded it, but something further along the path. */
+  readonly isIndirect?: true;
 }
 
 export function getCauses({

@@ -15,7 +15,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
 import { classifyReply, type ReplyKind } from '../../facts/cluster/replies.ts';
 import { statements } from './statements.ts';
-import { nameLink, nameQueue } from '../../words/names.ts';
+import { findWorkloadName, nameLink, nameQueue } from '../../words/names.ts';
 import { describeOutage } from '../../words/outages.ts';
 import { capitalise, formatBrokerError, formatSeconds } from '../../words/phrases.ts';
 import { findClientWords } from './client-words.ts';
@@ -400,7 +400,8 @@ const RECORD_CLAUSES = new Map([
   })),
   row(applications.failureHandled, ({ workload, outcome }) => ({
     actor: workload,
-    text: `Consumer "${workload}" ${FAILURE_OUTCOMES[outcome as applications.FailureOutcome]}`,
+    // Its instances all handle a failure alike, and the record of one stands for the messages of all.
+    text: `Consumer "${findWorkloadName(workload)}" ${FAILURE_OUTCOMES[outcome as applications.FailureOutcome]}`,
     identity: outcome,
     isOrigin: true,
   })),

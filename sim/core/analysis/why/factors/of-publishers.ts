@@ -1,7 +1,8 @@
 /** What kept a client from noticing a failure, or from sending its messages again. */
 import { SECOND_US } from '../../../../model/time.ts';
+import { copyEnded } from '../../../../model/world/records/messages.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import { formatSeconds } from '../../words/phrases.ts';
 import { citeHeartbeat, citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
@@ -18,6 +19,8 @@ const BEFORE_CONFIRM = [
   'home_refused',
   'cut_off_from_replicas',
   'process_ended',
+  'queue_went_with_user',
+  'queue_went_with_node',
   'full_in_silence',
   'over_limit',
   'no_leader_found',
@@ -59,6 +62,24 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       text: `Publisher "${sender.name}" does not send such messages again.`,
       settings: citeKey(facts, sender, 'republish_unconfirmed', 'false'),
     };
+  },
+  // A service sends its output again for as long as its input comes back.
+  input_dropped: ({ senders, impact, history, queues, locate }) => {
+    if (!BEFORE_CONFIRM.includes(impact.kind)) return null;
+    const { records } = history;
+    for (const record of records.listSeries(copyEnded)) {
+      const { queue, how } = records.read(record, copyEnded);
+      if (how !== 'dropped_by_delivery_limit') continue;
+      const service = senders.find((each) => getWorkloadQueues(each).includes(queue));
+      const { failedAttempts } = history.queue(queue);
+      if (!service || !failedAttempts.some(({ refusedBy = '' }) => queues.includes(refusedBy))) continue;
+      const limit = record.settings.find(({ key }) => key.endsWith('delivery-limit'));
+      return {
+        text: `Consumer "${service.name}" requeued its input after each nack, until queue "${queue}" dropped it at its delivery limit.`,
+        settings: limit ? [locate(limit)] : [],
+      };
+    }
+    return null;
   },
   dead_connection: (facts) => {
     const {
@@ -105,6 +126,8 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       sender.kind === 'service' ? 'publish.mandatory' : 'mandatory',
       'false',
     );
+    // Only a repeat of such a message was unroutable, and the chain is about its first attempt.
+    if (BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
     const isOfSubscriber = groups.every(({ queue }) => queue !== '');
     if (getOutput(sender).mandatory)
       return isOfSubscriber

@@ -188,6 +188,12 @@ const dateSplitLeadership = (message: RepeatedCase): DecisionMoment => {
   );
   return { timeUs, because: promotion?.number ?? because };
 };
+/** The moment at which the copy was handed out again. Its cause is the pause of the leader that delivered it first. */
+const datePause = (message: RepeatedCase): DecisionMoment => {
+  const { timeUs, because } = dateRedelivery(message);
+  const pauses = message.history.node(message.again!.earlierNode).listOutages('paused');
+  return { timeUs, because: pauses.findLast(({ fromUs }) => fromUs <= timeUs)?.number ?? because };
+};
 /** When the copy was handed out again. Its cause is the record that made the publisher publish again. */
 const dateRepublish = (message: RepeatedCase): DecisionMoment => ({
   timeUs: dateRedelivery(message).timeUs,
@@ -339,7 +345,7 @@ const ofClassic: DuplicateCauses = [
     kind: 'acked_on_paused',
     identity: ['node', 'other', 'queue'],
     when: (message) => otherLeader(message) && hadState(message, Again.otherPaused),
-    at: dateRedelivery,
+    at: datePause,
     hazard: 'HAZ-14',
     rule: 'MIR-41',
     text: ({ other, node, queue }) =>

@@ -84,7 +84,7 @@ function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
   );
   return section(
     'Causes',
-    bullets([...ofOutcomes, ...delays.filter(({ outcome }) => outcome === 'late').map(describeDelay)]),
+    bullets([...ofOutcomes, ...delays.map(describeDelay)]),
     countRest(omitted, '(see export --format messages)'),
     countRest(untraced, '(delays whose causes were not traced)'),
     listFirst(

@@ -4,6 +4,7 @@ import { checkPlaces, checkShare } from '../../../../../bench/checker/check-chai
 import { parse, simulate } from '../../../../../sim/app/api/index.ts';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 import type { DamageCause } from '../../../../../sim/core/analysis/result/damage-cause.ts';
+import { isLongWait } from '../../../../../sim/core/analysis/result/service-tree.ts';
 import { listDamageEntries } from '../../../../../sim/core/analysis/words/damage-lines.ts';
 import { findPublisherWords } from '../../../../../sim/core/analysis/words/vocabulary.ts';
 
@@ -62,6 +63,67 @@ workloads:
   - { name: mailer, consume: { queue: mails, start: 3s } }`);
     expect(answer.why).toContain('Queue "mails" did not accept');
     expect(entries).toEqual([]);
+  });
+});
+
+describe('in a system', () => {
+  const PIPELINES = `nodes: [elm, oak, ash]
+queues: [{ name: bills, declare_on: elm, arguments: { x-max-length: 1 } }, { name: fares, declare_on: oak }]
+workloads:
+  - { name: till, publish: { routing_key: bills, via: elm, messages: 40, confirms: true } }
+  - { name: biller, consume: { queue: bills, via: elm, start: 2s } }`;
+
+  test('unsent messages have the cause of the outage of their publisher', () => {
+    const { entries } = run(`${PIPELINES}
+  - { name: meter, publish: { routing_key: fares, via: ash, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: cashier, consume: { queue: fares, via: oak } }
+chaos: [{ at: 5.5s, kill: ash, for: 15s }]`);
+    expect(entries).toEqual([expect.stringMatching(/never sent at "meter": .*ash, its only address/)]);
+  });
+
+  test('the factors are those of the service in the headline, among many with one cause', () => {
+    const stages = [1, 2, 3, 4, 5].map(
+      (nth) => `  - { name: p${nth}, publish: { routing_key: q${nth}, via: elm, rate: ${nth}/s, stop: 10s } }
+  - { name: c${nth}, consume: { queue: q${nth}, via: elm } }`,
+    );
+    const { answer } = run(`nodes: [elm, oak]
+queues: [${stages.map((_, nth) => `{ name: q${nth + 1}, declare_on: oak }`).join(', ')}]
+workloads:
+${stages.join('\n')}
+chaos: [{ at: 2.1s, kill: oak, for: 5s }]`);
+    expect(answer.chain!.factors!.map(({ text }) => /"(.*?)"/.exec(text)![1])).toEqual(['p5', 'q5']);
+  });
+
+  test('calls that timed out have a cause besides their timeout', () => {
+    const { entries } = run(`${PIPELINES}
+  - { name: app, rpc: { queue: fares, via: elm, rate: 1/s, stop: 30s, timeout: 2s } }
+  - { name: pricer, rpc: { role: server, queue: fares, via: elm } }
+chaos: [{ at: 5.5s, kill: oak, for: 15s }]`);
+    expect(entries[0]).toMatch(/timed out at .*: Queue "fares"/);
+  });
+
+  test('a wait has its length', () => {
+    const { answer } = run(`${PIPELINES}
+  - { name: meter, publish: { routing_key: fares, via: ash, rate: 1/s, stop: 40s, confirms: true } }
+  - { name: cashier, consume: { queue: fares, via: oak } }
+chaos: [{ at: 5.5s, partition: [ash], for: 20s }]`);
+    expect(answer.delays).toMatchObject([{ outcome: 'waited', clients: ['meter', 'cashier'] }]);
+    expect(answer.delays![0]!.seconds).toBeGreaterThan(19);
+  });
+
+  test('a wait that only follows from that of the publisher has no entry', () => {
+    const { answer, services } = run(`nodes: [elm, oak, ash]
+net_ticktime: 8s
+cluster_partition_handling: autoheal
+${FAN_OUT}
+queues: [{ name: bills, type: quorum, declare_on: oak }, { name: mails, declare_on: ash }]
+workloads:
+  - { name: till, publish: { exchange: sales, via: elm, rate: 2/s, stop: 50s, confirms: true } }
+  - { name: biller, consume: { queue: bills, via: oak } }
+  - { name: mailer, consume: { queue: mails, via: ash } }
+chaos: [{ at: 3s, partition: [elm], for: 25s }]`);
+    expect(services!.nodes.filter(({ wait }) => isLongWait(wait))).toHaveLength(3);
+    expect(answer.delays ?? []).toEqual([]);
   });
 });
 
@@ -283,6 +345,28 @@ describe('the entries of a system', () => {
   test('a shared cause counts each other queue once', () => {
     const damages = full.map((each, nth) => ({ ...each, cause_number: 1, queues: [nth === 0 ? 'x' : 'y'] }));
     expect(list({ damages }).main).toEqual([expect.stringContaining('(likewise in 1 other queue)')]);
+  });
+
+  test('a shared cause has the text of the service that it names first', () => {
+    const damages = [createDamage('a', 5), createDamage('b', 50)].map((each) => ({
+      ...each,
+      cause_number: 1,
+      text: `Cause at ${each.services![0]!.name}.`,
+    }));
+    expect(list({ damages }).main).toEqual(['50 lost at "b", 5 at "a": Cause at b.']);
+  });
+
+  test('the text of the chain is not repeated for other services', () => {
+    const services = [{ name: 'a', count: 9, of: 9, in_chain: true }, ...full[1]!.services!] as const;
+    expect(list({ damages: [{ ...full[0]!, services, in_chain: 'messages' }] }).main).toEqual([
+      '9 lost at "b", for the same reason as at "a".',
+    ]);
+  });
+
+  test('a client that did not recover needs no entry beside one with the same cause', () => {
+    const damages = [{ ...full[0]!, kind: 'gave_up', actor: 'a' }, ...full.slice(1), createDamage('d')];
+    const delays = [{ ...cause, kind: 'gave_up', outcome: 'not_recovered', clients: ['a'] }] as const;
+    expect(list({ damages, delays }).main).toHaveLength(3);
   });
 
   test('the checker finds a false share without the headline', () => {

@@ -10,21 +10,28 @@ const DEFAULTS = {
   nodes: '[oak, elm, ash]',
   top: '',
   queue: '',
+  otherQueues: '',
+  role: 'consume',
+  others: '',
   till: '',
   clerk: '',
   step: '',
 };
 
 function run(parts: Partial<typeof DEFAULTS>) {
-  const { version, nodes, top, queue, till, clerk, step } = { ...DEFAULTS, ...parts };
+  const { version, nodes, top, queue, otherQueues, till, role, clerk, others, step } = {
+    ...DEFAULTS,
+    ...parts,
+  };
   return simulateResult(`rabbitmq: "${version}"
 nodes: ${nodes}
 ${top}
-queues: [{ name: jobs, ${queue} }]
+queues: [{ name: jobs, ${queue} }, ${otherQueues}]
 bindings: [{ source: amq.direct, destination: jobs, routing_key: jobs }]
 workloads:
   - { name: till, publish: { exchange: amq.direct, routing_key: jobs, rate: 2/s, stop: 20s, ${till} } }
-  - { name: clerk, consume: { queue: jobs, ${clerk} } }
+  - { name: clerk, ${role}: { queue: jobs, ${clerk} } }
+${others}
 chaos: [${step && `{ at: 8.2s, ${step} }`}]`);
 }
 
@@ -45,6 +52,18 @@ const CASES: readonly (readonly [kinds: string, parts: Partial<typeof DEFAULTS>]
   [
     'not_returned',
     { step: 'amqp: { queue.unbind: { queue: jobs, exchange: amq.direct, routing_key: jobs } }' },
+  ],
+  [
+    'input_dropped',
+    {
+      queue: 'type: quorum, declare_on: elm, arguments: { x-delivery-limit: 2 }',
+      otherQueues: '{ name: mails, declare_on: ash }',
+      till: 'via: elm, confirms: true',
+      role: 'service',
+      clerk: 'via: elm, publish: { routing_key: mails, confirms: true }',
+      others: '  - { name: mailer, consume: { queue: mails, via: elm } }',
+      step: 'kill: ash, for: 5s',
+    },
   ],
   ['shutdown', { clerk: DEPLOY, step: 'restart_client: clerk' }],
   ['shutdown', { clerk: `${DEPLOY}, shutdown: finish_running`, step: 'restart_client: clerk, grace: 1s' }],

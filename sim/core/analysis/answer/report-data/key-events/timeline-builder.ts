@@ -21,6 +21,7 @@ import {
   formatSubject,
   chooseVerb,
 } from '../../../words/phrases.ts';
+import { findWorkloadName } from '../../../words/names.ts';
 import { clientRefused, clientStopped } from '../../../../../model/world/records/applications.ts';
 import { linkRunning, linkTerminated } from '../../../../../model/world/records/links.ts';
 import { proxyRefused, proxyServerDown, proxyServerUp } from '../../../../../model/world/records/proxies.ts';
@@ -74,7 +75,7 @@ export class TimelineBuilder {
 
   /** Adds a line about a publisher that got no confirm for a while. */
   addStall({ client, fromUs, untilUs, isLast, isAfterStop }: WaitSpan): void {
-    const workload = findWorkload(client);
+    const workload = findWorkloadName(client);
     if (workload !== client) this.multiClientWorkloads.add(workload);
     this.board.add(fromUs, {
       kind: 'stall',
@@ -192,14 +193,14 @@ function watchClients(history: History, board: TimelineBoard): void {
     return {
       about: `${node} ${reason === '' ? '' : code}`,
       weight: reason === '' ? 3 : 1,
-      name: findWorkload(text(workload)),
+      name: findWorkloadName(text(workload)),
       sentence: (who) =>
         `${formatSubject('client', who)} ${chooseVerb(who, 'is', 'are')} disconnected from ${text(node)}${reason}`,
     };
   });
   board.on(records.channelClosed, 'connection', 2, ({ workload, node, code, text: said }) => ({
     about: `channel ${node} ${code}`,
-    name: findWorkload(text(workload)),
+    name: findWorkloadName(text(workload)),
     sentence: (who) => {
       const { channel } = findClientWords(history, ...who);
       return `${text(node)} closes the ${chooseVerb(who, channel, `${channel}s`)} of ${quoteFew(who, 'clients')}: ${onOneLine(text(said))}`;
@@ -207,12 +208,12 @@ function watchClients(history: History, board: TimelineBoard): void {
   }));
   board.on(records.consumerCancelled, 'cancelled', 2, ({ workload, queue }) => ({
     about: queue,
-    name: findWorkload(text(workload)),
+    name: findWorkloadName(text(workload)),
     sentence: (who) =>
       `The broker cancels ${formatNounWithNames('consumer', who)} on queue ${quote(text(queue))}`,
   }));
   board.on(records.connectionBlocked, 'blocked', 2, ({ workload }) => ({
-    name: findWorkload(text(workload)),
+    name: findWorkloadName(text(workload)),
     sentence: (who) => `${formatSubject('client', who)} ${chooseVerb(who, 'is', 'are')} blocked by an alarm`,
   }));
   board.on(records.alarmSet, 'alarm', 1, ({ node, resource }) => ({
@@ -220,11 +221,6 @@ function watchClients(history: History, board: TimelineBoard): void {
     name: text(node),
     sentence: (who) => `${list(who)} ${chooseVerb(who, 'raises', 'raise')} a ${text(resource)} alarm`,
   }));
-}
-
-/** The workload of a client, such as `shop` for `shop.2`. Clients of one workload mostly meet the same events. */
-function findWorkload(client: string): string {
-  return client.replace(/\.\d+$/, '');
 }
 
 /** The reason that a failed command gives: the first sentence behind `Error`, or of the line after its heading. */

@@ -72,6 +72,7 @@ export class Obstacles {
       further: further.map((hold) => hold.reason),
       course: [...new Set(phases.map((hold) => (hold === main ? reason : hold.reason).sentence))].join('. '),
       queue: period.queue,
+      ...(indirect.includes(main.obstacle) && { isIndirect: true }),
     };
   }
 
