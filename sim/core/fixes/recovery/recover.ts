@@ -3,7 +3,7 @@ import { recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
-import type { ScenarioRunner, Stage, Steps, Trials } from '../trials/trials.ts';
+import type { ScenarioRunner, ScenarioStage, Steps, Trials } from '../trials/trials.ts';
 import { describeDoneWhen } from './done-when.ts';
 import type { EndState } from './end-state.ts';
 import { listPlanSteps, type RecoveryMove } from './move.ts';
@@ -27,7 +27,7 @@ export function* planRecovery(
   trials: Trials,
   formatCommand: ScenarioRunner['command'],
   isAssumed: boolean,
-  toPart?: Stage,
+  toPart?: ScenarioStage,
 ): Steps<RecoveryOutcome> {
   const { result } = trials.baseline.run;
   const rehearsals = yield* prepareRehearsals(trials);

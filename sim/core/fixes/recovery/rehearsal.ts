@@ -9,7 +9,7 @@ import { UNSET } from '../../scenario/settings/setting.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { isOriginator, isPublisher } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
-import type { Stage, Steps, Trials } from '../trials/trials.ts';
+import type { ScenarioStage, Steps, Trials } from '../trials/trials.ts';
 import { ClientCopies } from './client-copies.ts';
 import { type EndState, listForgottenNodes, listNodesApart } from './end-state.ts';
 import { measureLosses, type PlanLosses } from './losses.ts';
@@ -78,7 +78,7 @@ export class Rehearsals {
   }
 
   /** The same on a part of the system. Null unless that ends with the same problems. */
-  *restrict(stage: Stage): Steps<Rehearsals | null> {
+  *restrict(stage: ScenarioStage): Steps<Rehearsals | null> {
     const { trials } = this;
     const small = yield* trials.run(
       { ...stage(trials.scenario), seed: trials.own.seed, rehearsal: [] },

@@ -2,7 +2,7 @@
  * Chooses a plan by running it. Each run shows what is still wrong, and the catalog offers the next moves for that.
  * Of the plans that recover with every timing, the one that keeps the most wins, and then the simplest.
  */
-import type { Stage, Steps } from '../trials/trials.ts';
+import type { ScenarioStage, Steps } from '../trials/trials.ts';
 import { listPrerequisites, listRecoveryOffers } from './catalog.ts';
 import { needsRecovery } from './end-state.ts';
 import { identifyMoves, type RecoveryMove, type RecoveryOffer } from './move.ts';
@@ -51,7 +51,7 @@ export class RecoverySearch {
   constructor(
     private readonly rehearsals: Rehearsals,
     private readonly isAssumed: boolean,
-    private readonly toPart?: Stage,
+    private readonly toPart?: ScenarioStage,
   ) {}
 
   *findPlan(): Steps<FoundRecovery | null> {

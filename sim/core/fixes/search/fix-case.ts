@@ -11,7 +11,7 @@ import { nameFailure, specifyFault } from '../trials/fault-names.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
 import {
   CASE_SEED,
-  type Stage,
+  type ScenarioStage,
   type Steps,
   type Trial,
   type TrialCase,
@@ -28,7 +28,7 @@ export interface FixCase {
   /** Null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
   /** The same case on a scenario that `stage` makes of the user's. Absent if it cannot be reduced. */
-  readonly within?: (stage: Stage) => FixCase;
+  readonly within?: (stage: ScenarioStage) => FixCase;
   /** Present if it only simulates a part of a system. */
   readonly part?: {
     readonly of: FixCase;

@@ -18,7 +18,7 @@ import { isLargeRun } from '../measures/needs-fix.ts';
 import { needsRecovery } from '../recovery/end-state.ts';
 import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
 import type { Pausing } from '../trials/perform-steps.ts';
-import { type ScenarioRunner, type Stage, type TriedRun, toTriedRun } from '../trials/trials.ts';
+import { type ScenarioRunner, type ScenarioStage, type TriedRun, toTriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { findCauseKind, measureSizes } from './sizes.ts';
 import type { DamageLimit } from './goals.ts';
@@ -178,7 +178,7 @@ function isCount(measure: GoalMeasure): boolean {
 }
 
 /** Keeps the services of a system that end badly. Undefined if the cluster does too, or if they need all others. */
-export function findUnrecoveredPart(scenario: Scenario, run: TriedRun): Stage | undefined {
+export function findUnrecoveredPart(scenario: Scenario, run: TriedRun): ScenarioStage | undefined {
   const { services, scorecard } = run.result;
   if (!isSystem(services) || scorecard.ends.length > 0) return undefined;
   const places = (['not_recovered', 'stuck'] as const)

@@ -5,13 +5,13 @@ import type { ChaosRow, Scenario, Workload } from '../../scenario/model.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import { type ClientRoutes, findRoutes } from '../large-clusters/flows.ts';
-import type { Stage } from '../trials/trials.ts';
+import type { ScenarioStage } from '../trials/trials.ts';
 
 export interface SystemPart {
   /** The names of the workloads and queues that it lacks. */
   readonly omitted: ReadonlySet<string>;
   /** Works on the scenario with any edits. The part keeps the source of the whole, so causes cite the same settings. */
-  readonly extract: Stage;
+  readonly extract: ScenarioStage;
 }
 
 export function findSystemPart(whole: Scenario, graph: ServiceGraph, places: readonly string[]): SystemPart {

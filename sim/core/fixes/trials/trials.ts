@@ -112,7 +112,7 @@ export function* toRounds<Result>(steps: Steps<Result>, onRun?: (run: ScenarioRu
 }
 
 /** Makes a smaller scenario of the user's, with any edits. */
-export type Stage = (scenario: Scenario) => Scenario;
+export type ScenarioStage = (scenario: Scenario) => Scenario;
 
 /** The circumstances in which a setup is run. */
 export interface TrialCase {
@@ -197,7 +197,7 @@ export class Trials {
   }
 
   /** The trials of what `stage` makes of the scenario, whose run is `run`. They may spend what is left here. */
-  restrict(stage: Stage, run: TriedRun): Trials {
+  restrict(stage: ScenarioStage, run: TriedRun): Trials {
     const effort = Math.max(0, this.budget - this.spent) / BUDGET.total;
     const read: ScenarioRunner['read'] = (reading) => this.read(reading).map((each) => stage(each));
     return new Trials(stage(this.scenario), run, read, effort, this.made);
