@@ -94,7 +94,7 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
   const ofMessages = [...goal, ...ofFullSize].filter(
     ({ measure }) => measure !== 'outage' && measure !== 'latency',
   );
-  const choices = yield* searcher.findSteps(ofMessages, { base, allow: () => ['choice'] });
+  const choices = yield* searcher.findSteps(ofMessages, { base, allow: () => ['choice'], isAside: true });
   const meanwhile = (yield* findSmallerCures(searcher, steps, goal)).filter((step) => !needsFullSize(step));
   // Steps against other faults would read as the cure of a failure that has none.
   const hasReason = steps.length > 0 || (failing !== undefined && failing !== own);

@@ -1,4 +1,5 @@
 /** What the search is to remove from a run, and from other faults. */
+import { SECOND_US } from '../../../model/time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { isUpperLimit, satisfies } from '../../analysis/verdict/index.ts';
@@ -56,7 +57,11 @@ export function listDamageLimits(
   const hasFault = listFaults(scenario).length > 0;
   // Advice on a mere backlog must not multiply the time of a large run.
   const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
-  const isLate = isSubstantial('outage', measureLateness(result));
+  const isLate =
+    sizes.latency > 2 * measureDependencyDowntime(scenario) &&
+    // Beside a loss, a backlog that no fault has caused is only the scene of the incident.
+    (isSubstantial('outage', measureLateness(result)) ||
+      (sizes.lost === 0 && listOutcomes(result).includes('late')));
   return ORDER.flatMap((measure): DamageLimit | [] => {
     const hasFailed =
       measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
@@ -72,9 +77,7 @@ export function listDamageLimits(
       (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||
       (measure === 'redelivered' && (hasFault || sizes.duplicates === 0)) ||
       (measure === 'unroutable' && !needsFix(result)) ||
-      // Beside a loss, a backlog that no fault has caused is only the scene of the incident.
-      (measure === 'latency' &&
-        (isLargeAndGreen || !(isLate || (sizes.lost === 0 && listOutcomes(result).includes('late')))));
+      (measure === 'latency' && (isLargeAndGreen || !isLate));
     if (isUnwanted) return [];
     const isPresent = isDamage(size);
     if (measure === 'outage' && (!isPresent || !isQuick(size)))
@@ -85,6 +88,12 @@ export function listDamageLimits(
       isTolerated: isPresent && failureMeasures.includes(measure) ? isNone : (each) => !isDamage(each),
     };
   });
+}
+
+/** In seconds. No setting gets a message processed during that time. */
+function measureDependencyDowntime({ chaos }: Scenario): number {
+  const lengthsUs = chaos.map(({ action, forUs }) => (action.verb === 'dependency_down' ? (forUs ?? 0) : 0));
+  return lengthsUs.reduce((most, each) => Math.max(most, each), 0) / SECOND_US;
 }
 
 function isNone(size: number): boolean {

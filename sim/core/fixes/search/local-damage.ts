@@ -26,6 +26,7 @@ export class SystemDamages implements LocalDamages<FixCase, Edits> {
     private readonly searcher: FixSearcher,
     private readonly mayThin: boolean,
     private readonly base: Plan,
+    readonly confirmsAllCases: boolean,
   ) {}
 
   *divide(plan: Plan, left: FixDamage): Steps<readonly FixDamage[]> {

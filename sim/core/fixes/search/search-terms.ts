@@ -18,6 +18,8 @@ export interface SearchCases<Case, Move> {
 }
 
 export interface LocalDamages<Case, Move> {
+  /** False if only the user's run is repeated on the whole system, and the other cases on its parts alone. */
+  readonly confirmsAllCases: boolean;
   /** The damage for each group of places at which it began, the worst first. What has no place stays undivided. */
   divide(plan: readonly Move[], left: DamageInCase<Case>): Steps<readonly DamageInCase<Case>[]>;
   /** Its size at its places. The run can be made. */

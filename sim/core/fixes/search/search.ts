@@ -65,7 +65,9 @@ class GoalSearch<Case, Move> {
     // A step can bring back a lesser damage that an earlier one had removed.
     for (let known = -1; known < this.steps.length;) {
       known = this.steps.length;
-      for (const damage of open) if (!(yield* this.remove(damage))) open.delete(damage);
+      for (const damage of open)
+        if (!(yield* this.remove(damage, local?.confirmsAllCases === false ? [own] : damage.cases)))
+          open.delete(damage);
     }
     const needed = yield* this.listNeeded(goal);
     const steps = this.steps.map((step) => {

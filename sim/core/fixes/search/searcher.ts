@@ -38,6 +38,8 @@ interface SearchScope {
   readonly gatesSteps?: boolean;
   /** If true, a system is not divided into places, because the next failure may hit any of them. */
   readonly coversAll?: boolean;
+  /** True for steps that no patch has, and that are only quoted with the user's run. */
+  readonly isAside?: boolean;
 }
 
 interface SearcherOptions {
@@ -152,7 +154,10 @@ export class FixSearcher {
     const { steps, untested } = yield* search<FixCase, Edits>(
       {
         own: this.own,
-        local: system && !scope.coversAll ? new SystemDamages(this, system.mayThin, base) : undefined,
+        local:
+          system && !scope.coversAll
+            ? new SystemDamages(this, system.mayThin, base, !scope.isAside)
+            : undefined,
         measure: (plan, each, measure) => this.measure([...base, ...plan], each, measure),
         isVetoed: (plan, added, each, measure) =>
           this.isVetoed([...base, ...plan], added, each, measure, scope),
