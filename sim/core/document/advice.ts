@@ -1,5 +1,4 @@
 /** The advice of an answer: the change, its figures, and what remains. */
-import type { StepTable } from '../analysis/result/advice-steps.ts';
 import type { Advice, Answer } from '../analysis/result/answer.ts';
 import { formatShortList, quote, list } from '../analysis/words/phrases.ts';
 import { quoteArgument } from '../scenario/text/quote-argument.ts';
@@ -10,7 +9,7 @@ import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
 import type { FieldBlock } from './document.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeLines } from './tried-changes.ts';
-import { describeSteps } from './step-table.ts';
+import { describeSteps, remarkOnSteps } from './step-table.ts';
 import { parseOverride } from '../scenario/settings/overrides.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
@@ -49,20 +48,12 @@ export function describeChange(
     whole.first_step && describeRecovery(whole.first_step),
     steps && [
       field('Do this', '', describeSteps(steps, title, start), below),
-      field('', [...describeCodeSteps(steps), ...steps.remarks].join(' ')),
+      field('', remarkOnSteps(steps).join(' ')),
     ],
     // Runs cannot tell whether their waits and duplicates are acceptable to the user.
     !steps && (kind === 'no_change' ? only(BEYOND_BRIEF, inWords) : inWords),
     describeRemains(advice, remains),
     describeMigrations(advice),
-  ];
-}
-
-function describeCodeSteps({ rows }: StepTable): readonly string[] {
-  const numbers = rows.flatMap((row, nth) => (row.needs_code ? String(nth + 1) : []));
-  if (numbers.length === 0) return [];
-  return [
-    `${numbers.length > 1 ? `Steps ${list(numbers)} need` : `Step ${numbers[0]} needs`} application code.`,
   ];
 }
 

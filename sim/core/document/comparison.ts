@@ -59,10 +59,12 @@ export function describeRemains(advice: Advice, remains = listRemains(advice)): 
   ];
   const isAlone = advice.sentence === '' || advice.kind === 'no_change';
   const checked = claims.flatMap(({ kind, text }) => (kind === 'checked' ? text : []));
+  const caused = claims.flatMap(({ is_trade_off: isTradeOff, text }) => (isTradeOff ? text : []));
   return [
     field(isAlone ? 'Do this' : '', further.join(' ').trim()),
     field('Checked', checked.join(' ')),
-    field('Remains', remains.join(' ')),
+    field('Remains', remains.filter((text) => !caused.includes(text)).join(' ')),
+    field('Trade-off', remains.filter((text) => caused.includes(text)).join(' ')),
     field('Note', caveats.join(' ')),
   ];
 }

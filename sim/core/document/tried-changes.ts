@@ -14,13 +14,17 @@ const PLACES: Readonly<Partial<Record<AdviceLine['place'], string>>> = {
 };
 
 export function describeLines(lines: readonly AdviceLine[] = [], limit?: number): ChangesBlock {
-  const items = lines.map(({ place, file, text }) => ({
-    place: file ?? place,
-    placeInWords: file ?? PLACES[place] ?? place,
+  const items = lines.map(({ place, file, text, steps }) => ({
+    place: (file ?? place) + formatSteps(steps),
+    placeInWords: (file ?? PLACES[place] ?? place) + formatSteps(steps),
     text,
     isProse: place === 'clients' && file === undefined,
   }));
   return { kind: 'changes', items, limit };
+}
+
+function formatSteps(labels: readonly string[] = []): string {
+  return labels.length === 0 ? '' : ` (${labels.join(', ')})`;
 }
 
 const ROLES = {

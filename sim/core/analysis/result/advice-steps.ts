@@ -21,7 +21,9 @@ export interface AdviceStep {
   readonly role?: 'cure' | 'interim' | 'optional';
   /** A sentence. Changes that only work together are one step. */
   readonly instruction: string;
-  /** A clause that can follow it. */
+  /** Its changes, each a row of the table. Absent in older files. */
+  readonly parts?: readonly StepPart[];
+  /** A clause that can follow `instruction`. */
   readonly reason: string;
   /** This step alone, as arguments of `--set`. */
   readonly changes: readonly string[];
@@ -38,6 +40,19 @@ export interface AdviceStep {
   readonly needed_in?: BeforeAndAfter<StepRun> & { readonly fault: string; readonly measure: StepMeasure };
   /** Present if the step only helps under another fault: `needed_in` in words. */
   readonly other_gain?: string;
+}
+
+/** One change, for everyone who needs it. The parts of a step were only run together. */
+export interface StepPart {
+  /** `2`, or `2a` if the step has several. */
+  readonly label: string;
+  /** A sentence. A framework's keys are left to the `lines` of the advice. */
+  readonly instruction: string;
+  /** As arguments of `--set`. */
+  readonly changes: readonly string[];
+  readonly needs_code?: true;
+  /** The queues or clients, if `instruction` only has room for their number. */
+  readonly unnamed?: readonly string[];
 }
 
 export interface StepRun extends RunWithScorecard {

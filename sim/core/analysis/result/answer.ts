@@ -298,6 +298,8 @@ export interface AdviceLine {
   /** The file within the place, such as `application.yml`. */
   readonly file?: string;
   readonly text: string;
+  /** For a framework's line, if the table has several rows: the labels of those that it belongs to. */
+  readonly steps?: readonly string[];
   /** For a change of pods: present if the line or its value is described in words, so that it cannot be pasted. */
   readonly in_words?: true;
   /** Present if the user's release lacks what the line needs. A comment in `text` says what. */

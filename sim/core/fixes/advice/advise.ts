@@ -32,7 +32,7 @@ import { describeChoice, describeMeanwhile, describeOptions } from './asides.ts'
 import { claimUncured, collectEvidence } from './claims.ts';
 import { type CureContext, extendEdits, formatEdits, joinSentences, recordRun } from './context.ts';
 import { type CureRow, arrangeRows } from './rows.ts';
-import { type ComparedTrials, tabulateGains, tabulateRows } from './tables.ts';
+import { type ComparedTrials, labelLines, tabulateGains, tabulateRows } from './tables.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
@@ -118,7 +118,10 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
       is_hardening: role === 'optional',
     })),
     step_table: { ...table, remarks: remarks.flatMap((text) => text || []) },
-    lines: [...change.lines, ...listAssumedLines(pairs.map((pair) => pair.after.run.result))],
+    lines: [
+      ...labelLines(context, rows, change.lines),
+      ...listAssumedLines(pairs.map((pair) => pair.after.run.result)),
+    ],
     price: joinSentences(
       formatTradeOff([describeOwnPrice(run.result, after.run.result), ...listCosts(patch)]),
       unconvertible,
@@ -242,9 +245,10 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
     };
   }
   const count = searcher.countTried();
-  const coverage =
+  const inVain =
     ['', 'The only tested change did not help.'][count] ??
     `None of ${formatCounted(count, 'tested change')} helped.`;
+  const coverage = cure.options[0]?.failsIn ? 'No tested change held in the other runs.' : inVain;
   const caveats = describeUnsafe(searcher.refused);
   // A note of the run knows its case better than the catalog does.
   const { do_this: ofNote } = run.result.answer;

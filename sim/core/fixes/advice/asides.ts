@@ -1,6 +1,6 @@
 /** The changes that were tested and are not in the patch: the user's choices, options, and smaller cures meanwhile. */
 import type { Advice } from '../../analysis/result/answer.ts';
-import { compareScorecards } from '../../analysis/verdict/index.ts';
+import { compareScorecards, contrastScorecards } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
 import { formatTradeOff, listCosts, toClause } from './step-reasons.ts';
 import type { Plan } from '../candidates/complete.ts';
@@ -70,6 +70,7 @@ export function* describeOptions(
     options: [
       joinSentences(
         `${instruction} (${outcome}).`,
+        yield* describeRefutation(context),
         formatTradeOff(listCosts(listNeededMoves(context.cure.options).flat())),
       ),
     ],
@@ -79,6 +80,17 @@ export function* describeOptions(
       option_index: 0,
     },
   };
+}
+
+/** What a cure of the user's run leaves in the worst of the other runs. Empty for other options. */
+function* describeRefutation({ cure: { searcher, options } }: CureContext): Steps<string> {
+  const each = options[0]?.failsIn;
+  if (each === undefined) return '';
+  const [before, after] = [yield* each.run([]), yield* searcher.run(listNeededMoves(options), each)];
+  if (before === null || after === null) return '';
+  const contrast = contrastScorecards([before.run.result.scorecard], [after.run.result.scorecard]);
+  const traffic = each.traffic === 'light' ? ' in light traffic' : '';
+  return `It is not in the patch, because it does not hold in other runs. With ${each.subject}${traffic}: ${contrast}.`;
 }
 
 export function* describeMeanwhile(context: CureContext): Steps<readonly string[]> {

@@ -1,5 +1,4 @@
 /** `Checked` and `Remains`: runs exactly the patch in every case, and claims what those runs show. */
-import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { TriedCheck } from '../../analysis/answer/index.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
@@ -9,17 +8,20 @@ import {
   contrastScorecards,
   createClaim,
   readMeasure,
-  findTier,
 } from '../../analysis/verdict/index.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { formatChanges } from './alternatives.ts';
 import {
   type FixedRun,
+  type Remainder,
   claimChecked,
-  claimRemains,
-  claimStill,
+  claimFewDuplicates,
+  claimRemainder,
+  exceeds,
+  findGravest,
+  keepWorst,
+  listUnshown,
   listWaysOut,
-  remarkOnTraffic,
 } from './fix-claims.ts';
 import { formatChange } from '../edits/change.ts';
 import { type FixCase, type FixGoal, createFailureCase } from '../search/fix-case.ts';
@@ -39,6 +41,8 @@ interface PatchedRun extends FixedRun {
   readonly each: FixCase;
   readonly trial: Trial;
 }
+
+type PatchedRemainder = Remainder<PatchedRun>;
 
 export interface CureEvidence {
   readonly claims: readonly Claim[];
@@ -67,23 +71,24 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
   const failing = new Set<FixCase>();
   for (const { each } of ofFailure)
     if (main && (yield* searcher.isLeft(plan, { damage: main, each }))) failing.add(each);
-  const stated = [searcher.trials.baseline.run.result.scorecard];
   // Its nodes may only be down because they had no time to rejoin.
   const isCutOff =
     !isSettled(own) && own.trial.run.result.unsettled?.ended_by === 'settle' && endsBadly(own.trial);
-  const left = yield* claimLeft(context, isCutOff ? distinct : [own, ...distinct]);
-  const ofSameFault = claimRemains(distinct, own.scorecard, stated);
+  const quotable = isCutOff ? distinct : [{ ...own, subject: 'this scenario' }, ...distinct];
+  const ofSameFault = keepWorst([
+    ...(yield* listLeft(context, quotable)),
+    ...listUnshown(distinct, own.scorecard),
+    ...[findGravest(distinct, own.scorecard) ?? []].flat(),
+    ...listReturningWaits(searcher.trials.baseline.run.result.scorecard, own, distinct),
+  ]);
+  const remains: Claim[] = [];
+  for (const each of ofSameFault) remains.push(yield* attribute(each, cases.compared));
   // The way out of another fault's hazard is part of hardening.
   const named = cure.hardening === null ? ofOthers.map((run) => ({ ...run, waysOut: {} })) : ofOthers;
-  const ofOtherFault = claimRemains(named, own.scorecard, stated);
-  const rank = ({ measure }: Claim): number => findTier(measure === 'at_stake' ? 'lost' : measure);
+  const ofOtherFault = findGravest(named, own.scorecard);
   // What is left of the user's own failure comes before any other fault.
-  const remains = [
-    ...[...left, ofSameFault, claimReturningWait(stated[0]!, own, distinct)]
-      .filter((claim) => claim !== null)
-      .toSorted((a, b) => rank(a) - rank(b)),
-    ...(ofOtherFault === null ? [] : [ofOtherFault]),
-  ];
+  if (ofOtherFault && !remains.some(({ measure }) => measure === ofOtherFault.measure))
+    remains.push(yield* attribute(ofOtherFault, []));
   const column = main && toScorecardColumn(main.measure);
   const isFew =
     column === 'duplicates' &&
@@ -97,7 +102,7 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
     claims: [
       ...(reduced?.confirmed ? [claimConfirmed(context, reduced.confirmed, column ?? 'lost')] : []),
       ...(checked ? [checked] : []),
-      ...[...groupBy(remains, ({ measure }) => measure).values()].map(([first]) => first!),
+      ...remains,
     ],
     caveats: [
       ...remarkOnPlacement(failing),
@@ -147,6 +152,7 @@ function* runPatch(context: CureContext, cases: readonly FixCase[]): Steps<reado
       trial,
       subject: each.subject,
       traffic,
+      services: trial.run.result.services,
       waysOut: listWaysOut(trial.run),
     };
   });
@@ -173,39 +179,56 @@ function* runSetbacks(context: CureContext, { runs = [] }: Safety): Steps<readon
   for (const { failure } of runs.filter(isSetback)) {
     // A single node loses whatever its disk holds, with or without the change.
     if (failure.kind === 'lost_disk' && trials.scenario.nodes.length === 1) continue;
-    const each = createFailureCase(trials, failure);
-    const asWritten = (yield* each.run([]))?.run.result.scorecard;
-    if (asWritten) for (const run of yield* runPatch(context, [each])) made.push({ ...run, asWritten });
+    made.push(...(yield* runPatch(context, [createFailureCase(trials, failure)])));
   }
   return made;
 }
 
-/** Each damage of the goal that is left, with the first run that has it. */
-function* claimLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<readonly Claim[]> {
-  const claims: Claim[] = [];
-  for (const damage of cure.goal) {
-    const run = yield* findFirst(
-      runs.filter(
-        ({ each }) => damage.cases.includes(each) || (damage.cases.length > 1 && each.check !== 'other_node'),
-      ),
-      ({ each }) => cure.searcher.isLeft(listPatchedMoves(cure), { damage, each }),
-    );
-    if (run && damage.measure === 'outage' && isExpectedWait(run, run.each === cure.searcher.own)) continue;
-    const measure = run && toStepMeasure(damage.measure, run.trial);
-    if (measure !== undefined && measure !== 'expectations' && measure !== 'other_metric')
-      claims.push(
-        claimStill(run!.each === cure.searcher.own ? { ...run!, subject: 'this scenario' } : run!, measure),
-      );
-  }
-  return claims;
+/** Each damage of the goal that is left, in every run that has it. */
+function* listLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<readonly PatchedRemainder[]> {
+  const left: PatchedRemainder[] = [];
+  for (const damage of cure.goal)
+    for (const run of runs) {
+      const { each } = run;
+      const measure = toStepMeasure(damage.measure, run.trial);
+      if (measure === 'expectations' || measure === 'other_metric') continue;
+      if (readMeasure(run.scorecard, measure) === 0) continue;
+      if (!damage.cases.includes(each) && damage.cases.length === 1) continue;
+      if (measure === 'outage' && isExpectedWait(run, each === cure.searcher.own)) continue;
+      if (yield* cure.searcher.isLeft(listPatchedMoves(cure), { damage, each })) left.push({ run, measure });
+    }
+  return left;
 }
 
 /** A table that shows an outage as gone must not owe that to its seed. */
-function claimReturningWait(before: Scorecard, own: PatchedRun, others: readonly PatchedRun[]): Claim | null {
+function listReturningWaits(
+  before: Scorecard,
+  own: PatchedRun,
+  others: readonly PatchedRun[],
+): readonly PatchedRemainder[] {
   const waits = (scorecard: Scorecard): boolean => isSubstantial('outage', readMeasure(scorecard, 'outage'));
-  const run =
-    waits(before) && !waits(own.scorecard) ? others.find(({ scorecard }) => waits(scorecard)) : undefined;
-  return run === undefined ? null : claimStill(run, 'outage');
+  if (!waits(before) || waits(own.scorecard)) return [];
+  return others.flatMap((run) => (waits(run.scorecard) ? { run, measure: 'outage' } : []));
+}
+
+/**
+ * Tells what the change leaves from what it causes. `compared` begins with the user's run, and has been run as written already. If one of those fares
+ * as badly, the damage is not new, and the change may only have reshuffled a race.
+ */
+function* attribute(remainder: PatchedRemainder, compared: readonly FixCase[]): Steps<Claim> {
+  let asWritten: Scorecard | undefined;
+  // A wait follows from the length of the fault, and a count from the traffic.
+  const alike = compared.filter(
+    ({ traffic }, nth) => nth === 0 || (traffic === 'own' && remainder.measure !== 'outage'),
+  );
+  for (const each of [...alike, remainder.run.each]) {
+    const result = (yield* each.run([]))?.run.result;
+    asWritten = result?.scorecard;
+    if (asWritten !== undefined && !exceeds(remainder, asWritten)) break;
+    // The figures of a run that has not settled could still grow.
+    if (result !== undefined && !isQuotable(result)) asWritten = undefined;
+  }
+  return claimRemainder(remainder, asWritten);
 }
 
 /** Neither the downtime that the scenario gives to a client, nor a quick failover in another run, is news. */
@@ -225,18 +248,6 @@ export function claimUncured(context: CureContext): readonly Claim[] {
     .find((each) => readMeasure(own.scorecard, each) > 0);
   if (column === undefined || whole.cure.options.length > 0) return [];
   return [{ ...createClaim('remains', 'No tested change prevents this.', column, [own]), as_written: true }];
-}
-
-/** For a cure that leaves what any reconnect costs. */
-function claimFewDuplicates(runs: readonly PatchedRun[]): Claim | null {
-  if (runs.length === 0) return null;
-  const most = formatCounted(Math.max(...runs.map(({ scorecard }) => scorecard.duplicates)), 'duplicate');
-  return createClaim(
-    'checked',
-    `${formatCounted(runs.length, 'other run')} of the fix had at most ${most}${remarkOnTraffic(runs)}.`,
-    'duplicates',
-    runs,
-  );
 }
 
 /** The one run of the whole fix on the scenario as written. */

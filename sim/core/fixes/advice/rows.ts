@@ -1,9 +1,8 @@
 /** Arranges the found steps as the rows of "Do this". */
-import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { AdviceStep, StepMeasure } from '../../analysis/result/advice-steps.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { Plan } from '../candidates/complete.ts';
-import { type Edits, identifyEdit, formatLabel } from '../edits/edit.ts';
+import { type Edits, identifyEdit, identifyEdits } from '../edits/edit.ts';
 import { type GoalMeasure, isSmaller } from '../search/compare.ts';
 import type { FoundCure } from '../search/cure.ts';
 import { type CureStep, type FixCase, listNeededMoves } from '../search/fix-case.ts';
@@ -13,6 +12,7 @@ import { disruptions, type DamageInCase } from '../search/search-terms.ts';
 import { measureSizes } from '../search/sizes.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { listPatchedMoves, toStepMeasure, type CureContext } from './context.ts';
+import { isSameChange } from './step-parts.ts';
 
 export interface CureRow {
   readonly role: NonNullable<AdviceStep['role']>;
@@ -35,10 +35,11 @@ interface StepGroup extends Pick<CureRow, 'role'> {
 export function* arrangeRows({ cure, options }: CureContext): Steps<readonly CureRow[]> {
   const { searcher } = cure;
   const patch = searcher.complete(listPatchedMoves(cure));
-  const groups = yield* joinLuckyGroups(cure, joinOutbox(groupSteps(cure)));
+  const groups = gatherAlike(cure, yield* joinLuckyGroups(cure, joinOutbox(groupSteps(cure))));
   const rows: CureRow[] = [];
   for (const [nth, { role, steps }] of groups.entries()) {
-    const applied = nth === groups.length - 1 ? patch : searcher.complete(listMovesUpTo(groups, nth));
+    const soFar = nth === groups.length - 1 ? patch : searcher.complete(listMovesUpTo(groups, nth));
+    const applied = identifyEdits(soFar) === identifyEdits(patch) ? patch : soFar;
     const known = new Set(rows.at(-1)?.applied.map(identifyEdit));
     const edits = applied.filter((edit) => !known.has(identifyEdit(edit)));
     if (edits.length === 0) continue;
@@ -81,9 +82,34 @@ function groupSteps({ searcher, steps, hardening }: FoundCure): readonly StepGro
   });
   const optional =
     hardening?.filter((step) => step.isNeeded || isPatched(step, [...steps, ...hardening])) ?? [];
-  // The same change for another client is no further step.
-  const alike = groupBy(optional, ({ moves }) => formatLabel(moves.flat()));
-  return [...ofCure, ...[...alike.values()].map((same): StepGroup => ({ role: 'optional', steps: same }))];
+  return [...ofCure, ...optional.map((step): StepGroup => ({ role: 'optional', steps: [step] }))];
+}
+
+/**
+ * The same change for another queue or client is no further step, so it joins the first group that has it. Groups only
+ * take from their own role, which decides whether a change is patched.
+ */
+function gatherAlike({ searcher }: FoundCure, given: readonly StepGroup[]): readonly StepGroup[] {
+  let groups = given;
+  const listEdits = (last: number): Edits => searcher.complete(listMovesUpTo(groups, last));
+  const listAdded = (nth: number): Edits => {
+    const known = nth === 0 ? [] : listEdits(nth - 1).map(identifyEdit);
+    return listEdits(nth).filter((edit) => !known.includes(identifyEdit(edit)));
+  };
+  for (const [nth, { role, steps }] of given.entries()) {
+    const taken = new Set<string>();
+    // What has joined can bring companions that later groups have too.
+    for (;;) {
+      const added = listAdded(nth);
+      const alike = groups
+        .flatMap((later, index) => (index > nth && later.role === role ? listAdded(index) : []))
+        .filter((edit) => added.some((own) => isSameChange(own, edit)) && !taken.has(identifyEdit(edit)));
+      if (alike.length === 0) break;
+      for (const edit of alike) taken.add(identifyEdit(edit));
+      groups = groups.with(nth, { role, steps: [...groups[nth]!.steps, { ...steps[0]!, moves: [alike] }] });
+    }
+  }
+  return groups;
 }
 
 /** An outbox republishes by itself, so nobody would write one after the other. */

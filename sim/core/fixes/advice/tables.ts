@@ -1,6 +1,6 @@
 /** The figures of a cure: after each step, in the user's run, over all variations, and in other failures. */
-import type { AdviceStep, StepRun, StepTable } from '../../analysis/result/advice-steps.ts';
-import type { Advice, AnswerTable } from '../../analysis/result/answer.ts';
+import type { AdviceStep, StepPart, StepRun, StepTable } from '../../analysis/result/advice-steps.ts';
+import type { Advice, AdviceLine, AnswerTable } from '../../analysis/result/answer.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
@@ -14,7 +14,7 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
 import { findReason } from './step-reasons.ts';
-import { type Edits, formatInstruction, formatLabel, listChanges } from '../edits/edit.ts';
+import { type Edits, formatInstruction, formatLabel, listChanges, listLines } from '../edits/edit.ts';
 import { expandInstruction } from '../edits/representatives.ts';
 import { compareDamages, failureMeasures } from '../search/compare.ts';
 import { measureSizes, toScorecardColumn } from '../search/sizes.ts';
@@ -30,6 +30,7 @@ import {
   recordRun,
 } from './context.ts';
 import type { CureRow } from './rows.ts';
+import { divideStep, instructPart, omitFrameworkKeys } from './step-parts.ts';
 
 export type ComparedTrials = readonly BeforeAndAfter<Trial>[];
 
@@ -48,9 +49,10 @@ export function tabulateRows(
     ...(read && { other_metric: read(trial.run.result).other_metric }),
     ...(!isQuotable(trial.run.result) && { is_unsettled: true }),
   });
-  const steps = rows.map(({ role, edits, applied, trial, need }): AdviceStep => ({
+  const steps = rows.map(({ role, edits, applied, trial, need }, nth): AdviceStep => ({
     role,
     instruction: `${instruct(context, edits)}.`,
+    parts: describeParts(context, rows[nth]!, nth),
     reason: list([...new Set(edits.flatMap((edit) => findReason(edit)?.reason ?? []))]),
     changes: formatEdits(context, edits).set,
     set: formatEdits(context, applied).set,
@@ -77,16 +79,66 @@ export function tabulateRows(
   };
 }
 
+function describeParts(context: CureContext, row: CureRow, nth: number): readonly StepPart[] {
+  return listParts(omitRepeatedCompanions(row.edits), nth).map(({ label, edits }) => {
+    const extended = extendEdits(context, edits);
+    // The lines below the table are those of the patch.
+    const worded = row.role === 'interim' ? extended : extended.map(omitFrameworkKeys);
+    const { instruction, unnamed } = instructPart(worded, (text) => noteExpansion(context, edits, text));
+    return {
+      label,
+      instruction: `${instruction}.`,
+      changes: formatEdits(context, edits).set,
+      ...(extended.some(({ isCode }) => isCode) && { needs_code: true }),
+      ...(unnamed && { unnamed }),
+    };
+  });
+}
+
+function listParts(all: Edits, nth: number): readonly { label: string; edits: Edits }[] {
+  return divideStep(all).map((edits, index, { length }) => ({
+    label: `${nth + 1}${length === 1 ? '' : String.fromCodePoint('a'.codePointAt(0)! + index)}`,
+    edits,
+  }));
+}
+
+/** Tells which rows each line for a framework belongs to. */
+export function labelLines(
+  context: CureContext,
+  rows: readonly CureRow[],
+  lines: readonly AdviceLine[],
+): readonly AdviceLine[] {
+  const parts = rows.flatMap(({ edits }, nth) => listParts(edits, nth));
+  return lines.map((line) => {
+    if (parts.length === 1 || line.place !== 'clients' || line.file === undefined) return line;
+    const own = parts.filter(({ edits }) =>
+      listLines(extendEdits(context, edits)).some(({ text }) => text === line.text),
+    );
+    return own.length === 0 ? line : { ...line, steps: own.map(({ label }) => label) };
+  });
+}
+
 export function instruct(context: CureContext, edits: Edits): string {
-  // Two changes of one client may need the same setting, which is named once.
-  const extended = extendEdits(context, edits).map((edit, nth, all) => {
-    const named = all
+  return noteExpansion(
+    context,
+    edits,
+    formatInstruction(omitRepeatedCompanions(extendEdits(context, edits))),
+  );
+}
+
+/** Two changes of one client may need the same setting, which is named once. */
+function omitRepeatedCompanions(edits: Edits): Edits {
+  return edits.map((edit, nth) => {
+    const named = edits
       .slice(0, nth)
       .flatMap(({ entryName, companions = [] }) => (entryName === edit.entryName ? companions : []));
     return { ...edit, companions: (edit.companions ?? []).filter((each) => !named.includes(each)) };
   });
-  const isExpanded = formatEdits(context, edits).set.length > listChanges(extended).length;
-  return isExpanded ? expandInstruction(formatInstruction(extended)) : formatInstruction(extended);
+}
+
+function noteExpansion(context: CureContext, edits: Edits, instruction: string): string {
+  const isExpanded = formatEdits(context, edits).set.length > listChanges(extendEdits(context, edits)).length;
+  return isExpanded ? expandInstruction(instruction) : instruction;
 }
 
 function describeNeed(need: NonNullable<CureRow['need']>): string {

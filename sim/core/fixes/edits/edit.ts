@@ -151,14 +151,17 @@ export function formatName(edits: Edits): string {
     .join(', ');
 }
 
-export function formatInstruction(edits: Edits): string {
-  const clauses = listClauses(edits);
+type NameFormatter = (names: readonly string[]) => string;
+
+/** By default, many entries are only counted. */
+export function formatInstruction(edits: Edits, formatNames?: NameFormatter): string {
+  const clauses = listClauses(edits, formatNames);
   const last = clauses.at(-1) ?? '';
   return capitalise(clauses.length < 2 ? last : `${clauses.slice(0, -1).join(', ')}, and ${last}`);
 }
 
 /** In lower case. */
-function listClauses(edits: Edits): readonly string[] {
+function listClauses(edits: Edits, formatNames?: NameFormatter): readonly string[] {
   const all = groupAlike(omitImplied(edits)).map((group) => {
     const names = listEntryNames(group);
     const companions = [...new Set(group.flatMap((edit) => edit.companions ?? []))];
@@ -168,7 +171,7 @@ function listClauses(edits: Edits): readonly string[] {
     );
     const [verb, rest] = template.split('{name}');
     return {
-      opening: rest === undefined ? verb! : verb + nameEntries(group),
+      opening: rest === undefined ? verb! : verb + (formatNames?.(names) ?? nameEntries(group)),
       rest: (rest ?? '') + (companions.length === 0 ? '' : ` (with ${list(companions)})`),
       key: JSON.stringify([verb, names]),
     };

@@ -12,7 +12,7 @@ import {
   buildIdleClientGoal,
   includeLoss,
 } from './goals.ts';
-import { type SmallerCure, dropUnprovenSteps, findSmallerCures } from './meanwhile.ts';
+import { type SmallerCure, dropUnprovenSteps, findOwnCure, findSmallerCures } from './meanwhile.ts';
 import { findFirst } from './minimise.ts';
 import type { OfferKind } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
@@ -32,8 +32,8 @@ export interface FoundCure {
   readonly otherFaults: readonly FixCase[];
   /** Values that are the user's to choose, against what the steps leave. */
   readonly choices: readonly CureStep[];
-  /** Stopgaps and redesigns against that. */
-  readonly options: readonly CureStep[];
+  /** Stopgaps and redesigns against that. Without a fix, it may be a cure of the user's run that other runs refute. */
+  readonly options: readonly (CureStep & Partial<SmallerCure>)[];
   /** Smaller cures of damage that otherwise has to wait for a migration. */
   readonly meanwhile: readonly SmallerCure[];
 }
@@ -127,6 +127,8 @@ export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps
       : yield* searcher.findSteps(ofOwnRun, { base: whole, allow: () => ['stopgap', 'redesign', 'option'] });
   if (!omitsDetails && whole.length > 0 && options.length === 0)
     options = yield* findRaceOption(searcher, whole, cases);
+  const ofOwn = whole.length > 0 ? [] : yield* findOwnCure(searcher, ofOwnRun, cases.deciding, allowCures);
+  if (ofOwn.length > 0) options = ofOwn;
   return { searcher, cases, goal, steps, hardening, otherFaults, choices, options, meanwhile };
 }
 

@@ -1,11 +1,13 @@
 /** What can be done while a migration is being prepared. No patch has it, so the checks of the patch miss it. */
+import { compareRunsByImpact, type Scorecard } from '../../analysis/verdict/index.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { isOfClients, onlyContains } from '../edits/edit.ts';
 import { movesMessages } from '../measures/moved-messages.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type GoalMeasure, compareSizes, listGraver } from './compare.ts';
-import type { CureStep, FixCase, FixGoal } from './fix-case.ts';
+import { type CureStep, type FixCase, type FixGoal, listNeededMoves } from './fix-case.ts';
 import { findFirst } from './minimise.ts';
+import type { OfferKind } from './offers.ts';
 import type { FixSearcher } from './searcher.ts';
 
 export interface SmallerCure extends CureStep {
@@ -68,6 +70,25 @@ export function* findSmallerCures(
     found.push({ ...step, isNeeded: true, failsIn });
   }
   return found;
+}
+
+/** For a search without a fix: the steps that cure the user's run all the same, with the worst of the other `cases`. */
+export function* findOwnCure(
+  searcher: FixSearcher,
+  ofOwnRun: FixGoal,
+  cases: readonly FixCase[],
+  allow: (measure: GoalMeasure) => readonly OfferKind[],
+): Steps<readonly SmallerCure[]> {
+  const steps = (yield* searcher.findSafeSteps(ofOwnRun, { allow })).filter(({ isNeeded }) => isNeeded);
+  const plan = listNeededMoves(steps);
+  if (steps.length === 0 || (yield* searcher.isLeft(plan, steps[0]!))) return [];
+  let worst: { readonly each: FixCase; readonly scorecard: Scorecard } | undefined;
+  for (const each of cases.filter((other) => other !== searcher.own)) {
+    const scorecard = (yield* searcher.run(plan, each))?.run.result.scorecard;
+    if (scorecard && (!worst || compareRunsByImpact(scorecard, worst.scorecard) > 0))
+      worst = { each, scorecard };
+  }
+  return steps.map((step) => ({ ...step, failsIn: worst?.each }));
 }
 
 function* findFailingCase(

@@ -150,3 +150,29 @@ describe('the fix of a classic queue beside an idle one', () => {
     expect(check({ ...answer, do_this: { ...advice, ...fields } }).map((each) => each.kind)).toContain(kind);
   });
 });
+
+test('a change that only cures the written run is shown with what it leaves, and is not patched', () => {
+  const scenario = loadText(
+    'own.yaml',
+    `name: own
+nodes: [n1]
+queues: [{ name: q }]
+workloads:
+  - { name: desk, publish: { routing_key: q, messages: 5, confirms: true, persistent: false } }
+  - { name: depot, consume: { queue: q, start: 15s } }
+chaos: [{ at: 8s, restart: n1, downtime: 1s }]`,
+  )[0]!;
+  const { do_this: advice } = adviseWithCommands(scenario, simulate(scenario), {
+    goal: 'damage',
+    variationsMax: 2,
+    // Other seeds get a loss that nothing cures.
+    runScenario: (changed, options) => {
+      const run = simulate(changed, options);
+      const scorecard = { ...run.result.scorecard, lost: 500 };
+      return run.result.seed === scenario.seed ? run : { ...run, result: { ...run.result, scorecard } };
+    },
+  }).result.answer;
+  expect([advice!.set ?? [], advice!.claims]).toEqual([[], []]);
+  expect(advice!.second_choice!.set).toEqual(['workloads.desk.publish.persistent=true']);
+  expect(advice!.options![0]).toMatch(/lost 5 → 0.* not in the patch.*500/);
+});

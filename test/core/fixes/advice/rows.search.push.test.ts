@@ -104,3 +104,22 @@ workloads:
 chaos: [{ at: 15s, freeze: mq4, for: 25s }]`);
   expect(set).toContain('queues.payments.type=quorum');
 });
+
+test('each change has one row, and the rows of a step add up to it', () => {
+  const { step_table: table } = adviseInSteps(`rabbitmq: "4.2"
+nodes: [n1, n2, n3]
+queues: [{ name: a, declare_on: n1 }, { name: b, declare_on: n1 }]
+workloads:
+  - { name: web, publish: { client: spring-boot, routing_key: a, via: n1, rate: 1/s, stop: 15s } }
+  - { name: cron, publish: { routing_key: b, via: n1, rate: 1/s, stop: 15s } }
+  - { name: depot, consume: { queue: a, via: n2 } }
+  - { name: mail, consume: { queue: b, via: n1 } }
+chaos: [{ at: 5s, power_off: n1, for: 30s }]`);
+  const changes = table!.rows.flatMap(({ role, parts }) =>
+    parts!.map(({ instruction }) => `${role} ${instruction.replaceAll(/"\w+"(?:, | and )?/g, '')}`),
+  );
+  expect(changes.length).toBeGreaterThan(table!.rows.length);
+  expect(changes).toEqual([...new Set(changes)]);
+  for (const { parts, changes: own } of table!.rows)
+    expect(new Set(parts!.flatMap((part) => part.changes))).toEqual(new Set(own));
+});
