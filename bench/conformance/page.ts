@@ -100,6 +100,9 @@ function countRows(rows: readonly ConformanceRow[], agreement: RowAgreement): nu
   return rows.filter((row) => classifyAgreement(row) === agreement).length;
 }
 
+/** The manual has only the most frequent reasons. */
+const REASONS_IN_MANUAL = 5;
+
 /** Text of the page in Markdown, beginning with `introduction`. */
 export function formatPage(
   judged: readonly JudgedExperiment[],
@@ -119,11 +122,13 @@ export function formatPage(
     '',
     '## Known differences',
     '',
-    ...formatReasonTable(reasons),
+    'These are the most frequent:',
+    '',
+    ...formatReasonTable(new Map([...reasons].slice(0, REASONS_IN_MANUAL))),
     '',
     '## Experiments',
     '',
-    `In the repository, \`${resultsFile}\` has the result of each experiment.`,
+    `In the repository, \`${resultsFile}\` has all ${reasons.size} reasons, and the result of each experiment.`,
   ];
   return `${parts.join('\n')}\n`;
 }
@@ -134,9 +139,13 @@ export function formatResults(judged: readonly JudgedExperiment[]): string {
   const parts = [
     '# Results by experiment',
     '',
-    'The last column refers to the numbered differences in `docs/internals/conformance.md`.',
+    'The last column refers to the numbered differences below.',
     '',
     ...formatExperimentRows(judged, [...reasons.keys()]),
+    '',
+    '## Known differences',
+    '',
+    ...formatReasonTable(reasons),
   ];
   return `${parts.join('\n')}\n`;
 }
