@@ -79,7 +79,7 @@ test('a draw on an idle node is decided on the busy one, and the exit code is th
   expect(classic).toBeGreaterThan(10 * quorum!);
   const { out } = await perform(['run', file, '--details']);
   expect(out).toMatch(/^Moved +The same \w+ on a:$/m);
-  expect(out).toMatch(/--set\s+'?chaos\.0\.kill\S*=\[?a/);
+  expect(out).toContain('chaos.0.kill=[a]');
 });
 
 test('a choice that holds on a node costs the other configurations no run there', async () => {
