@@ -22,10 +22,11 @@ import {
   scaleLimits,
 } from './search/reduction.ts';
 import { FixSearcher } from './search/searcher.ts';
-import { hasLostRace, measureSizes } from './search/sizes.ts';
+import { measureSizes } from './search/sizes.ts';
 import { listUndoPlans } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
 import { needsLoad } from './large-clusters/needs-load.ts';
+import { hasLostRace } from './measures/lost-race.ts';
 import { isLargeRun, isSmallRun } from './measures/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
 import { RECOVERY_EFFORT, addRecovery, planRecovery, type RecoveryOutcome } from './recovery/recover.ts';

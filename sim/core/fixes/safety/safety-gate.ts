@@ -12,7 +12,7 @@ import { listNeighbours } from '../candidates/candidates.ts';
 import { listUnconvertible } from '../candidates/to-quorum.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { type Edits, listChanges, mergeEdits } from '../edits/edit.ts';
-import { hasLostRace } from '../search/sizes.ts';
+import { hasLostRace } from '../measures/lost-race.ts';
 import { stageFailure } from '../trials/other-failures.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { listClassicKeys } from '../edits/policies.ts';

@@ -13,6 +13,7 @@ import {
   listChanges,
   onlyContains,
 } from '../edits/edit.ts';
+import { hasLostRace } from '../measures/lost-race.ts';
 import { countJobs } from '../measures/run-metrics.ts';
 import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
@@ -22,7 +23,7 @@ import { SystemDamages } from './local-damage.ts';
 import { type OfferKind, findOfferMeasure, offerCandidates, rateDisruption } from './offers.ts';
 import { disruptions, type DamageInCase, type FixCandidate, type FixDisruption } from './search-terms.ts';
 import { search } from './search.ts';
-import { findCauseKind, hasLostRace, measureSizes } from './sizes.ts';
+import { findCauseKind, measureSizes } from './sizes.ts';
 import { vetoes } from './vetoes.ts';
 
 interface SearchScope {

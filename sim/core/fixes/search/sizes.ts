@@ -1,10 +1,9 @@
 /** Reads the sizes of the damages from a run. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { ServiceNode } from '../../analysis/result/services.ts';
-import { type ScorecardColumn, findColumnHazards, impactOrder } from '../../analysis/verdict/index.ts';
+import { type ScorecardColumn, impactOrder } from '../../analysis/verdict/index.ts';
 import { countJobs, measureLatency } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
-import type { TriedRun } from '../trials/trials.ts';
 import type { DamageSizes, GoalMeasure } from './compare.ts';
 
 /** Stands for an outage that never ends. Unlike infinity, it can be added up. */
@@ -87,11 +86,6 @@ export function toScorecardColumn(measure: GoalMeasure): ScorecardColumn | undef
   return measure === 'down' || measure === 'split'
     ? 'ends'
     : impactOrder.find((column) => column === measure);
-}
-
-/** True if the cluster ends partitioned in a way that no strategy rules out. Any change reshuffles that race. */
-export function hasLostRace(run: TriedRun): boolean {
-  return findColumnHazards(run, 'ends').length > 0;
 }
 
 /** The kind of the main cause of a damage; undefined if no record shows one. */
