@@ -12,6 +12,7 @@ import { disruptions, type DamageInCase } from '../search/search-terms.ts';
 import { measureSizes } from '../search/sizes.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { listPatchedMoves, toStepMeasure, type CureContext } from './context.ts';
+import { describeLocalGain } from './local-gain.ts';
 import { isSameChange } from './step-parts.ts';
 
 export interface CureRow {
@@ -22,7 +23,7 @@ export interface CureRow {
   /** The user's run with the rows so far; null if it was beyond the budget. */
   readonly trial: Trial | null;
   readonly applied: Edits;
-  /** What the row is for, if no run shows that. */
+  /** What the row is for, if the figures of no run show that. */
   readonly purpose?: string;
   /** The run for which it was added, without and with it. Null if that run no longer needs it. */
   readonly need: (BeforeAndAfter<Trial> & { readonly each: FixCase; readonly measure: StepMeasure }) | null;
@@ -43,10 +44,15 @@ export function* arrangeRows({ cure, options }: CureContext): Steps<readonly Cur
     const known = new Set(rows.at(-1)?.applied.map(identifyEdit));
     const edits = applied.filter((edit) => !known.has(identifyEdit(edit)));
     if (edits.length === 0) continue;
-    const { damage } = steps[0]!;
+    const { damage, places } = steps[0]!;
+    const before = rows.at(-1)?.trial ?? searcher.trials.baseline;
     const trial = yield* searcher.own.run(applied);
-    const helpsOwnRun = lessens(rows.at(-1)?.trial ?? searcher.trials.baseline, trial, damage.measure);
+    const helpsOwnRun = lessens(before, trial, damage.measure);
     const each = helpsOwnRun ? searcher.own : steps[0]!.each;
+    const localGain =
+      places && trial && !helpsOwnRun && each === searcher.own
+        ? describeLocalGain(places, damage.measure, { before, after: trial })
+        : undefined;
     // The table itself shows what a step gains in the user's run.
     const isShown = options.omitsDetails === true && each === searcher.own;
     const need =
@@ -58,6 +64,7 @@ export function* arrangeRows({ cure, options }: CureContext): Steps<readonly Cur
       applied,
       need,
       ...(each.isStatic && { purpose: each.subject }),
+      ...(localGain !== undefined && { purpose: localGain }),
       trial,
     });
   }

@@ -54,6 +54,7 @@ chaos:
 `);
   expect(paths).toEqual(['workloads.loader.consume.via']);
   expect(table!.rows.at(-1)!.run!.scorecard.outage.seconds).toBeGreaterThan(30);
+  expect(table!.remarks).toContainEqual(expect.stringMatching(/^Step 1 is for "loader": outage 3\d s → /));
 });
 
 test('a framework gets its retries beside other services that fail with it', () => {
