@@ -4,7 +4,7 @@ export const SERVICE_GRAPH_STYLE = `
 .graph-head{display:flex;flex-wrap:wrap;align-items:center;gap:4px 16px}.graph-head h2{margin:0;font-size:17px}.graph-head>button{padding-block:1px;border-color:var(--faultLine)}
 .graph-head label{display:flex;align-items:center;gap:5px;min-height:24px;cursor:pointer}.graph-head input{margin:0;accent-color:var(--accent)}
 .graph-key{display:flex;flex-wrap:wrap;gap:2px 12px;margin-left:auto;font-size:12.5px;color:var(--muted)}.graph-key i{font-style:normal;padding:0 9px;border-radius:9px;background:var(--sunken)}.graph-key i+i{border-radius:4px;background:none;outline:1px solid var(--faultLine)}
-.service-graph svg{display:block;max-width:100%;height:auto}.service-graph [role=button]{cursor:pointer}g[data-service]>text{pointer-events:none}.service-graph g[data-damage]:hover text{text-decoration:underline}
+.service-graph svg{display:block;max-width:100%;height:auto}.service-graph [role=button]{cursor:pointer}.service-graph g:focus:not(:focus-visible){outline:0}g[data-service]>text{pointer-events:none}.service-graph g[data-damage]:hover text{text-decoration:underline}
 .service-graph g[data-filter]:is(:hover,[aria-pressed=true])>rect:first-of-type{stroke:var(--accent);stroke-width:2}.service-tree .opener[aria-pressed=true]{color:var(--accent)}
 .service-graph:has(.shows-fix:checked) .of-written,.service-graph:not(:has(.shows-fix:checked)) .of-fix,.service-graph:has(.shows-all:checked) .is-folded,.service-graph:not(:has(.shows-all:checked)) .is-unfolded{display:none}
 .graph-hint{float:right;margin:2px 0 0 16px;font-size:12.5px;color:var(--muted)}.graph-note{margin:0;font-size:14px;color:var(--muted);overflow-wrap:anywhere}.graph-note b{font-weight:600;color:var(--ink)}

@@ -12,6 +12,10 @@ import { html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { nameFilter, renderOpener } from '../outcomes/words.ts';
 import { renderAffected, renderCountingEvent } from '../sections/message-causes.ts';
+import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { describeInheritedDamage } from '../../sim/core/analysis/words/inherited-damage.ts';
+
+const INHERITED_MAX = 3;
 
 export class FilteredParts {
   private readonly figures = readJson('figure-data') as readonly (readonly KeyFigure[])[];
@@ -33,6 +37,7 @@ export class FilteredParts {
   /** `runs` begins with the run as written. */
   constructor(
     private readonly runs: readonly ChartData[],
+    private readonly graph: ServiceGraph | undefined,
     private readonly choose: (filter: ChartFilter) => void,
   ) {
     document.querySelector('main')!.prepend(this.note);
@@ -84,10 +89,20 @@ export class FilteredParts {
     const isEmpty = !this.runs[0]!.timelines.groups.some((group) => passesFilter(group, filter));
     fill(
       this.note,
-      html`${markUpNames(`Filtered by ${nameFilter(filter)}.`)}
-      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>The headline, "Why", ${document.querySelector('.service-graph') && 'the graph, '}the replay and the rates cover the whole run.</small>`}`,
+      html`${markUpNames([`Filtered by ${nameFilter(filter)}.`, ...this.describeInherited(filter)].join(' '))}
+      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>The headline, "Why", ${this.graph && 'the graph, '}the replay and the rates cover the whole run.</small>`}`,
       button(() => this.choose(NO_FILTER), {}, 'Show all'),
     );
+  }
+
+  /** The figures count messages, so they are zero for outputs that never existed. */
+  private describeInherited({ client, queue }: ChartFilter): readonly string[] {
+    const selected = this.graph?.nodes.filter(
+      ({ workloads, sources }) =>
+        (client === '' || workloads.includes(client)) &&
+        (queue === '' || sources.some(({ queues }) => queues.includes(queue))),
+    );
+    return describeInheritedDamage(this.graph, selected).slice(0, INHERITED_MAX);
   }
 
   private drawEvents(events: readonly ChartedEvent[]): void {

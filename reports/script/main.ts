@@ -85,7 +85,9 @@ class ReportPage {
     listings: unpackRows(readJson('listing-data')) as readonly RowListing[],
   };
   private readonly lists = new MessageLists(this.data, this.listed);
-  private readonly parts = new FilteredParts(this.runs, (filter) => this.chooseFilter(filter));
+  private readonly parts = new FilteredParts(this.runs, this.data.services?.graph, (filter) =>
+    this.chooseFilter(filter),
+  );
   private readonly menus = ['.run-timelines', '#timeline', '#messages'].map((section) => {
     const menus = new FilterControls(this.chartData, (filter) => this.chooseFilter(filter));
     document.querySelector(`${section} .below-stack`)!.append(menus.element);

@@ -17,7 +17,12 @@ import { hasLane, type RowGroup } from '../../sim/core/analysis/answer/index.ts'
 import { nameKind, renderOpener } from '../outcomes/words.ts';
 import { renderTableHead } from '../page/table.ts';
 import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
-import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import {
+  isServiceDamage,
+  type ServiceGraph,
+  type ServiceNode,
+  sumDamage,
+} from '../../sim/core/analysis/result/services.ts';
 import { type CardLine, CardWriter } from '../services/cards.ts';
 import { renderCardLine } from '../services/tree-list.ts';
 
@@ -31,9 +36,14 @@ interface SubscriberRow {
   readonly processed: number;
   readonly counts: readonly number[];
   readonly wait: LaneWait | null | undefined;
+  readonly node: ServiceNode | undefined;
 }
 
-function listSubscribers(data: ChartData, kinds: readonly CountedKind[]): readonly SubscriberRow[] {
+function listSubscribers(
+  data: ChartData,
+  kinds: readonly CountedKind[],
+  graph: ServiceGraph | undefined,
+): readonly SubscriberRow[] {
   const { groups } = data.timelines;
   const byQueue = new Map<string, RowGroup[]>();
   for (const group of groups)
@@ -54,12 +64,27 @@ function listSubscribers(data: ChartData, kinds: readonly CountedKind[]): readon
       };
       const counts = kinds.map((kind) => countRows(all, kind, filter));
       const wait = findLongestWait({ ...data, timelines: { ...data.timelines, groups: all } }, filter);
-      return { consumers, filter, processed: countRows(all, 'processed', filter), counts, wait };
+      const node = graph && findNode(graph, first, queue);
+      return { consumers, filter, processed: countRows(all, 'processed', filter), counts, wait, node };
     });
   });
   const compareDamage = (a: SubscriberRow, b: SubscriberRow): number =>
     kinds.reduce((order, kind, nth) => order || (hasLane(kind) ? b.counts[nth]! - a.counts[nth]! : 0), 0);
-  return rows.toSorted((a, b) => compareDamage(a, b) || rankWait(b.wait) - rankWait(a.wait));
+  const countInherited = ({ node }: SubscriberRow): number =>
+    sumDamage(node?.inherited.filter(isServiceDamage) ?? []);
+  return rows.toSorted(
+    (a, b) =>
+      compareDamage(a, b) || countInherited(b) - countInherited(a) || rankWait(b.wait) - rankWait(a.wait),
+  );
+}
+
+function findNode({ nodes }: ServiceGraph, client: string, queue: string): ServiceNode | undefined {
+  // The readers of a stream are `NAME.1` and so on.
+  const names = [client, client.replace(/\.\d+$/, '')];
+  return nodes.find(
+    ({ workloads, sources }) =>
+      names.some((name) => workloads.includes(name)) && sources.some(({ queues }) => queues.includes(queue)),
+  );
 }
 
 /** The inherited damage of each row. A subscriber of several queues has it in its first row. */
@@ -69,14 +94,7 @@ function listInherited(
 ): readonly (readonly CardLine[])[] {
   if (graph === undefined) return [];
   const writer = new CardWriter(graph);
-  const nodes = rows.map(({ consumers: [client = ''], filter }) =>
-    graph.nodes.find(
-      ({ workloads, sources }) =>
-        // The readers of a stream are `NAME.1` and so on.
-        [client, client.replace(/\.\d+$/, '')].some((name) => workloads.includes(name)) &&
-        sources.some(({ queues }) => queues.includes(filter.queue)),
-    ),
-  );
+  const nodes = rows.map(({ node }) => node);
   return nodes.map((node, nth) => (node && nodes.indexOf(node) === nth ? writer.writeInherited(node) : []));
 }
 
@@ -86,7 +104,7 @@ export function renderSubscribers(data: ChartData, isScripted: boolean, graph?: 
   const kinds = KINDS_WORST_FIRST.filter(
     (kind) => kind !== 'processed once' && (ALWAYS.includes(kind) || present.includes(kind)),
   );
-  const rows = listSubscribers(data, kinds);
+  const rows = listSubscribers(data, kinds, graph);
   if (rows.length < 2) return false;
   const renderCount = (kind: CountedKind, count: number, filter: ChartFilter): Html => {
     const text = renderOpener(formatNumber(count), isScripted && count > 0 && { kind, filter });

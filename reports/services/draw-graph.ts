@@ -66,13 +66,16 @@ function drawEdges(placed: readonly PlacedCard[]): string {
     const isDirect = card.node.sources.some(
       (source) => source.name === from.card.node.name && !source.is_diverted,
     );
-    const draw = to.column === from.column + 1 ? drawBranch : drawDetour;
+    const draw = to.column > from.column ? drawBranch : drawDetour;
     return arrow + draw(from, to, isDirect ? '' : DASHED);
   });
+  const isRowFree = (from: PlacedCard, to: PlacedCard): boolean =>
+    from.column < to.column &&
+    !placed.some(({ row, column }) => row === to.row && column >= from.column && column < to.column);
   const further = placed.flatMap((to) =>
     listOtherSources(to.card)
       .flatMap((name) => byName.get(name) ?? [])
-      .map((from) => drawDetour(from, to, DASHED)),
+      .map((from) => (isRowFree(from, to) ? drawJoin(from, to) : drawDetour(from, to, DASHED))),
   );
   return [...ofTree, ...(further.length > FURTHER_EDGES_MAX ? [] : further)].join('');
 }
@@ -80,6 +83,11 @@ function drawEdges(placed: readonly PlacedCard[]): string {
 function drawBranch({ service: from }: PlacedCard, { inbox: to }: PlacedCard, look: string): string {
   const bend = from.y === to.y ? '' : `h${EDGE_PX / 2 - 3}q5 0 5 5V${to.y + HEAD_PX / 2 - 5}q0 5 5 5`;
   return `<path d="M${from.x + from.width} ${from.y + HEAD_PX / 2}${bend}H${to.x}" ${look}/>`;
+}
+
+/** Joins the edge that leads to the queue. */
+function drawJoin({ service: from }: PlacedCard, { inbox: to }: PlacedCard): string {
+  return `<path d="M${from.x + from.width} ${from.y + HEAD_PX / 2}h7V${to.y + HEAD_PX / 2}H${to.x}" ${DASHED}/>`;
 }
 
 /** Runs between the columns and above the row of the queue, so that it crosses no box. */

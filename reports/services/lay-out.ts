@@ -84,7 +84,22 @@ function assignCells(cards: readonly ServiceCard[], columns: number): readonly C
     if (parent === undefined || parent.card !== cards[nth - 1] || next === columns) row += 1;
     cells.set(card.node, { card, row, column: next === columns ? 1 : next });
   }
-  return [...cells.values()];
+  return alignLeaves([...cells.values()], columns);
+}
+
+/** A service that feeds none has the rest of its row, so it can stand to the right of all its sources. */
+function alignLeaves(cells: readonly CardCell[], columns: number): readonly CardCell[] {
+  const columnsByName = new Map(cells.map(({ card, column }) => [card.node.name, column]));
+  const feeders = new Set(
+    cells.flatMap(({ card: { node, parent } }) => [parent?.name, ...node.sources.map(({ name }) => name)]),
+  );
+  return cells.map((cell) => {
+    const { name, sources } = cell.card.node;
+    const last = Math.max(-1, ...sources.map((source) => columnsByName.get(source.name) ?? -1));
+    return feeders.has(name) || last + 1 >= columns
+      ? cell
+      : { ...cell, column: Math.max(cell.column, last + 1) };
+  });
 }
 
 function measureGrid(cells: readonly CardCell[]): GraphLayout {

@@ -115,6 +115,7 @@ describe.skipIf(opener === null)('the service graph', () => {
     const shipping = page.locator('.is-folded g[data-service=shipping]');
     await shipping.locator('[data-filter]').last().press('Enter');
     expect(await readFragment(page)).toContain('client=shipping');
+    expect(await page.locator('.filter-note').innerText()).toMatch(/shipping never got \d+ of/);
     expect(await barriers(page)).toEqual([]);
     await shipping.getByRole('button', { name: 'never arrived' }).press('Space');
     const [download] = await Promise.all([

@@ -168,6 +168,13 @@ test('the cause names the state that the fault left', () => {
   expect(JSON.stringify(describeInBrief(answer))).toContain(JSON.stringify(condition.text).slice(1, -1));
 });
 
+test('a service stands to the right of all its sources, if it feeds none', () => {
+  const graph = chain.result.services!;
+  const { cards } = layOutCards([...writeCards(graph).values()], 1_200);
+  const columns = Object.fromEntries(cards.map(({ card, column }) => [card.node.name, column]));
+  expect(columns).toEqual({ shop: 0, payment: 1, shipping: 2, audit: 2 });
+});
+
 test('no two services share a cell, and a long chain wraps', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 10, maxLength: 30 }), (distances) => {
