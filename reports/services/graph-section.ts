@@ -121,7 +121,7 @@ function renderView(graph: ServiceGraph, tree: ServiceTree, queuesMax: number, o
   if (tree.rows.length > LISTED_MAX)
     notes.push(html`These are the first ${LISTED_MAX} services. <code>--json</code> has all.`);
   return html`${cards.length > 0 && cards.length <= DRAWN_MAX && trusted(drawGraph(cards, options))}
-    ${renderTree(cards, isInteractive)}
-    <p class="graph-hint">${GRAPH_KEY.share}</p>
-    ${notes.map((note) => html`<p class="graph-note">${note}</p>`)}`;
+  ${renderTree(cards, isInteractive)}
+  ${cards.some(({ delay }) => delay === undefined) && html`<p class="graph-hint">${GRAPH_KEY.share}</p>`}
+  ${notes.map((note) => html`<p class="graph-note">${note}</p>`)}`;
 }
