@@ -52,6 +52,21 @@ chaos:
     expect(findText('unconfirmed')).toMatch(/^Queue "bills" held a connection in flow control/);
   });
 
+  test('a service that waits for its confirms has the queue of the output as its cause', () => {
+    const { answer } = run(`nodes: [elm, oak, ash]
+net_ticktime: 8s
+${FAN_OUT}
+queues: [{ name: carts, declare_on: elm }, { name: bills, declare_on: oak }, { name: mails, type: quorum, declare_on: ash, arguments: { x-quorum-initial-group-size: 1 } }]
+workloads:
+  - { name: till, publish: { routing_key: carts, via: elm, rate: 2/s, stop: 30s, confirms: true } }
+  - { name: clerk, service: { queue: carts, via: elm, prefetch: 5, publish: { exchange: sales, confirms: true } } }
+  - { name: biller, consume: { queue: bills, via: elm } }
+  - { name: mailer, consume: { queue: mails, via: elm } }
+chaos: [{ at: 4s, partition: [ash] }]`);
+    expect(answer.why).toMatch(/"mails".*"clerk"/);
+    expect(answer.why).not.toContain('"carts"');
+  });
+
   test('a requeued input has the queue of the output as its cause, and inherited duplicates have no entry', () => {
     const { answer, entries } = run(`nodes: [elm]
 ${FAN_OUT}

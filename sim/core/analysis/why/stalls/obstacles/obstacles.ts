@@ -5,12 +5,13 @@
  */
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
-import { isFinalConsumer, DEAD_LETTER_PROBE } from '../../../../scenario/workload-roles.ts';
+import { isFinalConsumer, isForwarder, DEAD_LETTER_PROBE } from '../../../../scenario/workload-roles.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { computeTurnUs } from '../../../facts/messages/availability.ts';
 import { mergeWindows } from '../../../facts/messages/gap-meter.ts';
+import { quoteFew } from '../../../words/phrases.ts';
 import { extendSentence, type StallScenario } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { ClientObstacles } from './client-obstacles.ts';
@@ -56,6 +57,8 @@ export class Obstacles {
       ).length === 0 ||
       (period.wants === 'episode' && this.beginsEpisode(direct, period));
     const lasting = period.isLasting ? this.findLasting(direct, period) : undefined;
+    const ofOutputs = period.isLasting && lasting === undefined ? this.explainHeldOutputs(period) : null;
+    if (ofOutputs !== null) return ofOutputs;
     const indirect = isExplained ? [] : this.listIndirect(period);
     const divide = (others: readonly WaitObstacle[]): readonly ObstacleHold[] | null => {
       const holds = divideWait(this.history, [...(lasting ? [lasting] : []), ...direct, ...others], period);
@@ -100,6 +103,28 @@ export class Obstacles {
       .map((queue) => ({ queue, heldUs: measureHeldUs(queue) }))
       .toSorted((a, b) => b.heldUs - a.heldUs);
     return longest!.heldUs > 2 * measureHeldUs(period.queue) ? { ...period, queue: longest!.queue } : period;
+  }
+
+  /** A service takes no more input while it waits for confirms, so the queues of its outputs are what held it up. */
+  private explainHeldOutputs(period: HeldPeriod): Reason | null {
+    if (period.wants !== 'delivery') return null;
+    const workloads = period.workloads
+      .filter(isForwarder)
+      .filter((each) =>
+        this.paths
+          .listAccounts([each])
+          .some(
+            ({ unanswered }) => unanswered !== null && unanswered.fromUs <= period.fromUs + SHORT_WAIT_US,
+          ),
+      );
+    const [queue] = this.paths.listTargets(workloads);
+    if (queue === undefined || workloads.length < period.workloads.length) return null;
+    const reason = this.explain({ ...period, workloads, queue, wants: 'confirm' });
+    const services = quoteFew(
+      workloads.map(({ name }) => name),
+      'services',
+    );
+    return reason && extendSentence(reason, `. The outputs of ${services} were never confirmed`);
   }
 
   /** What is over does not explain why a stall still lasts. */
