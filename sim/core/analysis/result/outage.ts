@@ -13,7 +13,7 @@ export interface QueueWait {
   readonly until: number;
   /** Present if the consumers still cannot work when the run ends. `until` is then the end of the run. */
   readonly ongoing?: true;
-  /** Present if the wait was still going on when its consumers stopped or the run ended, and may yet have ended. */
+  /** Present if the wait was still going on when its consumers or publishers stopped, or the run ended. */
   readonly cut_short?: true;
 }
 

@@ -57,8 +57,6 @@ export const workStopped = record('work_stopped', 'client message queue');
 export const workLate = record('work_late', 'client message queue elapsed latency');
 /** A client that polls will not ask for a message for `duration`. */
 export const pollPlanned = record('poll_planned', 'client duration');
-/** A binding to the queue was added. */
-export const queueBound = record('queue_bound', 'queue');
 /** An output for `queue`'s message has waited a second or more for its confirm, or for a commit. */
 export const outputDelayed = record(
   'output_delayed',

@@ -19,6 +19,8 @@ export interface TracedJob {
   readonly repeatedBy?: readonly string[] | undefined;
   /** The queue from which it was processed, if that is not its home. */
   readonly standIn?: Pick<Stop, 'queue' | 'isSetAside'> | undefined;
+  /** True if a consumer of its home had it. `received` also has the deliveries to a stand-in. */
+  readonly wasAttempted?: boolean;
   /** It is the last output that a service could not publish for an input, whose fate it shares. */
   readonly isFailedOutput?: boolean;
   /** How often it was processed. */
@@ -67,6 +69,7 @@ export function decideState(
     mark: last.mark,
     repeatedUs: stops.find(({ repeatedUs }) => repeatedUs !== undefined)?.repeatedUs,
     standIn: home.successes === 0 ? stops.find((stop) => stop.successes > 0) : undefined,
+    wasAttempted: home.attempts > 0,
     subscription: null,
   };
   if (successes > 1) {

@@ -63,7 +63,8 @@ export class Audiences {
 
   /**
    * No record names a queue that an exchange left out. The table of outcomes infers that from earlier messages with the
-   * same route, so it cannot for a service with several keys, or a queue that was missing from the start.
+   * same route, so it cannot for a service with several keys, or a queue that was missing from the start. Nor does it
+   * for a client that got the message through another queue, which may have replaced this one.
    */
   listUntraced(
     sender: OpenSender,
@@ -71,7 +72,8 @@ export class Audiences {
     missing: ReadonlySet<string>,
   ): readonly OpenSubscriber[] {
     const observed = [...sender.edges.values()].flatMap(({ queues }) => [...queues]);
-    const hasVaryingRoutes = isService && this.listPlanned(sender).length !== 1;
+    const planned = this.listPlanned(sender);
+    const hasVaryingRoutes = isService && planned.length !== 1;
     const queues = [...new Set([...this.listReachable(sender), ...observed])].filter((queue) =>
       missing.has(queue),
     );
@@ -79,13 +81,19 @@ export class Audiences {
     const isUnexplored = (queue: string): boolean =>
       !jobs.routes.has(queue) && mayLeadToAnybody(subscribers.get(queue));
     if (sender.messages > 0 && queues.some(isUnexplored)) return this.listOthers(sender);
+    const isOneOfSeveral = (queue: string): boolean => {
+      const { clients } = subscribers.get(queue);
+      const sharesClient = (other: string): boolean =>
+        other !== queue && subscribers.get(other).clients.some((client) => clients.includes(client));
+      return planned.some((route) => route?.includes(queue) === true && route.some(sharesClient));
+    };
     return queues
       .flatMap((queue) => this.context.inboxes.listOfQueue(queue))
       .flatMap((inbox) => {
         const owner = this.graph.getOwner(inbox);
         const wasReached = sender.edges.get(owner)?.queues.has(inbox.queue) === true;
         const isUntraced = wasReached
-          ? hasVaryingRoutes && this.find(sender).get(owner) === null
+          ? this.find(sender).get(owner) === null && (hasVaryingRoutes || isOneOfSeveral(inbox.queue))
           : sender.messages > 0;
         return isUntraced ? owner : [];
       });

@@ -22,11 +22,10 @@ export function isFailedPublish({ state, reason, queue, home, isFailedOutput }: 
 
 /** For a job that its subscriber has not processed. */
 export function findDamagePlace(job: TracedJob): OwnDamage['place'] {
-  const { reason, queue, received } = job;
+  const { reason, queue, wasAttempted = false } = job;
   if (CALL_FAILURES.has(reason) && queue !== '') return 'queue';
   if (isFailedPublish(job)) return 'publish';
-  const wasDelivered = (received?.deliveries ?? 0) > 0;
-  return OF_HANDLERS.has(reason) || (OF_EITHER.has(reason) && wasDelivered) ? 'handler' : 'queue';
+  return OF_HANDLERS.has(reason) || (OF_EITHER.has(reason) && wasAttempted) ? 'handler' : 'queue';
 }
 
 /** Finds the first service that repeated a piece of work. */

@@ -151,6 +151,7 @@ class WaitSettlement {
     const { beforeFault, sinceFault } = log.heldUs;
     return (
       log.hasLostWork ||
+      log.clients.some(({ client }) => this.meter.nackedClients.has(client)) ||
       sinceFault - Math.max(beforeFault, findPollUs(log.consumers)) >= LONG_WAIT_US ||
       this.listWaits(log).some(
         ({ fromUs, untilUs }) => untilUs - Math.max(fromUs, firstFaultUs) >= LONG_WAIT_US,
@@ -208,21 +209,17 @@ class WaitSettlement {
         isCutShort:
           span.untilUs === endUs ||
           consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs) ||
-          this.lacksRoute(log, span) ||
+          this.endsWithTraffic(log, span) ||
           this.isCutShortUpstream(log, span),
       }));
   }
 
-  /** While its binding is still missing, a subscriber only ceases to miss messages because nobody sends any. */
-  private lacksRoute(log: SubscriberLog, span: GapSpan): boolean {
-    if (span.fromUs < log.lastStartUs || !this.meter.unboundQueues.has(log.queue.nameId)) return false;
+  /** If no message has come since, a subscriber has only ceased to miss them because nobody sends any more. */
+  private endsWithTraffic(log: SubscriberLog, span: GapSpan): boolean {
+    if (span.fromUs < log.lastStartUs) return false;
     return this.listFeeds(log)
-      .filter(({ copies }) => this.meter.roles.get(copies.publisher.workload.nameId).usesExchange)
-      .flatMap((feed) => this.listMissed(log, feed))
-      .some(
-        ({ job, spans }) =>
-          (job.hadRoute === true || job.reason === 'unroutable') && intersect(spans, span).length > 0,
-      );
+      .flatMap((feed) => this.listLostAndUnsent(log, feed))
+      .some(({ untilUs }) => untilUs === span.untilUs);
   }
 
   /** A service that stops while it waits does not end the wait that it has passed on. */
@@ -278,11 +275,18 @@ class WaitSettlement {
       // Only its late outputs show what a handler module would have published.
       .flatMap((wait) => (repeatsOutputs ? wait : intersect(log.late, wait)));
     return [
-      ...this.listMissed(log, feed).flatMap(({ spans }) => spans),
-      ...(this.sources.pauses.get(publisher.name) ?? []).map((span) => shift(span, delayUs)),
+      ...this.listLostAndUnsent(log, feed),
       ...replaced.map((dueUs) => ({ fromUs: dueUs, untilUs: dueUs })),
       ...inherited,
       ...this.listInputs(feed).flatMap(({ owed }) => owed.map((span) => shift(span, delayUs))),
+    ];
+  }
+
+  private listLostAndUnsent(log: SubscriberLog, feed: MessageFeed): readonly GapSpan[] {
+    const delayUs = this.meter.estimateDelayUs(feed);
+    return [
+      ...this.listMissed(log, feed).flatMap(({ spans }) => spans),
+      ...(this.sources.pauses.get(feed.copies.publisher.name) ?? []).map((span) => shift(span, delayUs)),
     ];
   }
 

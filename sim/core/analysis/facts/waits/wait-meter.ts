@@ -6,7 +6,6 @@ import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import {
   outputDelayed,
-  queueBound,
   workLate,
   workStarted,
   workStopped,
@@ -18,13 +17,14 @@ import {
   outputUnsent,
 } from '../../../../model/world/records/applications.ts';
 import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
-import { bindingRemoved, faultBegan, queueDeleted } from '../../../../model/world/records/cluster.ts';
+import { faultBegan } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import {
   copyDestroyed,
   copyEnded,
   deadLetterRouted,
   forgotten,
+  nacked,
   streamJumped,
 } from '../../../../model/world/records/messages.ts';
 import { omitCluster, toQueueKey } from '../../../../model/world/records/queue-key.ts';
@@ -50,8 +50,8 @@ type CopyEvent = HeardRecord<'message queue'>;
 
 export class WaitMeter {
   firstFaultUs = Infinity;
-  /** The interned names of the queues that have lost a binding, and have not been bound since. */
-  readonly unboundQueues = new Set<number>();
+  /** Those with a nack since the first fault. A service then has to do its work again. */
+  readonly nackedClients = new Set<string>();
   private readonly byQueue = new Map<QueueAccount, readonly SubscriberLog[]>();
   private readonly readers = new Map<QueueAccount, ReadonlyMap<string, SubscriberLog>>();
   /** For queues that the broker has named, by the interned name of the client. */
@@ -172,6 +172,9 @@ export class WaitMeter {
       if ((this.readJob(record, record.workload) & JobFlag.failures) === 0) oweOutput(record, record.timeUs);
     });
     journal.on(handlerFailed, blameFault);
+    journal.on(nacked, ({ timeUs, workload }) => {
+      if (timeUs >= this.firstFaultUs) this.nackedClients.add(journal.text(workload));
+    });
     journal.on(handlerInterrupted, (record) => {
       oweOutput(record);
       if (this.findWorkUs(record.workload) >= LONG_WAIT_US) blameFault(record);
@@ -249,9 +252,6 @@ export class WaitMeter {
 
   private watchQueues(): void {
     const { journal } = this;
-    journal.on(bindingRemoved, ({ queue }) => this.unboundQueues.add(queue));
-    journal.on(queueDeleted, ({ queue }) => this.unboundQueues.add(queue));
-    journal.on(queueBound, ({ queue }) => this.unboundQueues.delete(queue));
     journal.on(copyEnded, (record) => this.drop(record, CopyFlag.deliveries));
     // A replica may lose its copy before it hears that the leader is done with it.
     const isOver = CopyFlag.deliveries | CopyFlag.finished | CopyFlag.ended | CopyFlag.passedOn;

@@ -102,8 +102,8 @@ export function describeQueueWaits(
   queues: QueueHistories,
 ): readonly QueueWait[] {
   // Nothing is routed to such a queue any more, so no backlog shows that its consumers starve.
-  const isStarved = ({ isLast, isCutShort, queue, untilUs }: MeasuredQueueWait): boolean =>
-    isLast && !isCutShort && queues.isOrphaned(queue, untilUs);
+  const isStarved = ({ isLast, consumers, queue, untilUs }: MeasuredQueueWait): boolean =>
+    isLast && consumers.some(({ stopUs }) => (stopUs ?? endUs) >= endUs) && queues.isOrphaned(queue, untilUs);
   const lasting = stalls.filter(isEndlessOutage);
   const ongoing = groupBy(
     waits

@@ -27,6 +27,11 @@ function formatQueue({ queue, vhost = DEFAULT_VHOST }: Pick<ConsumingWorkload, '
   return formatDisplayName(vhost, queue);
 }
 
+/** Numbered clients each have a queue of their own. */
+function listOwnQueues(workload: ConsumingWorkload): readonly string[] {
+  return (listClientSpecs(workload) as readonly ConsumingWorkload[]).map(formatQueue);
+}
+
 function collectClients(found: readonly StallDraft[]): ReadonlySet<string> {
   return new Set(found.flatMap(({ clients = [] }) => clients));
 }
@@ -98,10 +103,7 @@ export function findOrphanedConsumers(
     const { name, stopUs } = workload;
     const isWaiting = (stopUs ?? endUs) >= endUs && clients.consumes(name);
     if (!isWaiting || observation === null || reported.has(workload.name)) return [];
-    // Numbered clients each have a queue of their own.
-    const queues = (listClientSpecs(workload) as readonly ConsumingWorkload[])
-      .map(formatQueue)
-      .filter((queue) => !(queue in observation.queues));
+    const queues = listOwnQueues(workload).filter((queue) => !(queue in observation.queues));
     const reason = queues[0] === undefined ? null : clients.explainDeletion(queues[0], endUs);
     if (reason === null || endUs - reason.timeUs < FIRST_WAIT_US) return [];
     const sentence = texts.orphaned(name, queues[0]!, reason.timeUs);
@@ -138,8 +140,10 @@ export function findUnboundConsumers(facts: StallFacts, found: readonly StallDra
   const reported = collectClients(found);
   return listConsumers(facts).flatMap((workload): readonly StallDraft[] => {
     const { name, startUs } = workload;
-    const queue = formatQueue(workload);
-    if (startUs >= endUs || getCounts(queue).published > 0 || reported.has(workload.name)) return [];
+    const queues = listOwnQueues(workload);
+    const queue = queues[0]!;
+    if (startUs >= endUs || queues.some((each) => getCounts(each).published > 0) || reported.has(name))
+      return [];
     const exchanges = listBoundExchanges(workload, scenario);
     const missed = unroutable.filter(({ exchange }) => exchanges.includes(exchange));
     if (missed.length === 0) return [];

@@ -273,6 +273,33 @@ test('what the consumer of an error queue takes over is missing further down', (
   expect(get('post').inherited).toEqual([{ outcome: 'diverted', count, origin: 'clerk' }]);
 });
 
+test.each([
+  ['handler', { clerk: { poison: '30%' } }],
+  ['queue', { chaos: [{ at: '4.2s', crash: 'clerk', for: '5s' }] }],
+])('the damage of a dead letter that another consumer takes over can begin in the %s', (place, damage) => {
+  const deadLetters = {
+    'x-message-ttl': 2000,
+    'x-dead-letter-exchange': '',
+    'x-dead-letter-routing-key': 'failed',
+  };
+  const shape: SystemShape = {
+    queues: { ...CHAIN.queues, orders: ['sold', { arguments: deadLetters }], failed: ['unused'] },
+    workloads: [...CHAIN.workloads, consume('janitor', 'failed')],
+  };
+  expect(runShape(shape, damage).get('clerk').own).toMatchObject([{ outcome: 'diverted', place }]);
+});
+
+test('a subscriber that loses one of its two copies of each message does not look complete', () => {
+  const chaos = [
+    { at: '5.2s', amqp: { 'queue.unbind': { queue: 'c', exchange: 'bus', routing_key: 'billed' } } },
+  ];
+  const { nodes } = runShape(SHAPES['a service with two copies of each input']!, { chaos });
+  expect(nodes.filter((node) => node.may_have_missed_more)).toMatchObject([
+    { name: 'books' },
+    { name: 'post' },
+  ]);
+});
+
 test('repeats are inherited from the first service that repeated its work', () => {
   const full = { arguments: { 'x-max-length': 2, 'x-overflow': 'reject-publish' } };
   const shape = {

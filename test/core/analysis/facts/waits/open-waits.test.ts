@@ -18,16 +18,20 @@ expect: ${expected}`);
 const CHAIN =
   '{ name: packer, service: { queue: jobs, prefetch: 1, requeue: true, processing_time: 400ms, publish: { routing_key: mails } } }, { name: mailer, consume: { queue: mails } }';
 const UNBIND = '{ at: 10s, amqp: { queue.unbind: { queue: jobs, exchange: amq.fanout } } }';
+const bindAgain = (at: string): string =>
+  `{ at: ${at}, amqp: { queue.bind: { queue: jobs, exchange: amq.fanout } } }`;
 
 test.each([
   ['{ at: 10s, dependency_down: packer }', 'never', 2],
   [UNBIND, 'cut_short', 2],
-  [`${UNBIND}, { at: 42s, amqp: { queue.bind: { queue: jobs, exchange: amq.fanout } } }`, 'recovered', 0],
+  [`${UNBIND}, ${bindAgain('42s')}`, 'cut_short', 2],
+  [`${UNBIND}, ${bindAgain('38s')}`, 'recovered', 0],
+  ['{ at: 10s, kill: oak, for: 40s }', 'cut_short', 2],
 ])('after %s, the waits of a chain end as "%s"', (steps, end, failed) => {
-  const chain = steps.includes(UNBIND) ? CHAIN.replace('requeue: true, ', '') : CHAIN;
+  const chain = steps.includes('dependency_down') ? CHAIN : CHAIN.replace('requeue: true, ', '');
   const { services, failures } = runWith(steps, chain);
   const wait = { from: near(10.5), end };
-  expect(services!.nodes).toMatchObject([{ wait: null }, { wait }, { wait }]);
+  expect(services!.nodes).toMatchObject([{ name: 'shop' }, { wait }, { wait }]);
   expect(failures).toHaveLength(failed);
 });
 
@@ -46,6 +50,38 @@ test.each([
     '{ name: mailer, consume: { queue: jobs, declare: { durable: true } } }',
   );
   expect(services!.nodes.at(-1)!.wait).toMatchObject({ from: near(10.5), end: 'cut_short' });
+});
+
+test('a wait has not ended if a publisher without confirms stops while its messages vanish', () => {
+  const { scorecard } = run(`nodes: [oak, elm]
+queues: [{ name: jobs, declare_on: oak }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, via: elm, rate: 2/s, stop: 20s } }
+  - { name: mailer, consume: { queue: jobs, via: oak } }
+chaos: [{ at: 10s, power_off: elm, for: 40s }]`);
+  expect(scorecard.outage.end).toBe('cut_short');
+});
+
+test.each([1, 2])('%i numbered queues that get messages do not look unbound', (count) => {
+  const { scorecard } = runWith(
+    '',
+    `{ name: blog, publish: { exchange: amq.direct, routing_key: nobody, start: 1s, messages: 2 } },
+  { name: news, publish: { exchange: amq.direct, routing_key: mail, start: 1s, messages: 2 } },
+  { name: packer, consume: { queue: jobs } },
+  { name: mailer, count: ${count}, consume: { queue: "own-{n}", declare: { exclusive: true }, bind: [{ exchange: amq.direct, routing_key: mail }] } }`,
+  );
+  expect(scorecard).toMatchObject({ outage: { end: 'recovered' }, not_recovered: 0 });
+});
+
+test('the lateness of a service whose outputs are nacked during a fault is substantial', () => {
+  const { services } = run(`nodes: [oak, elm]
+queues: [{ name: jobs, declare_on: oak }, { name: mails, declare_on: elm }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, via: oak, rate: 1/s, stop: 40s, confirms: true } }
+  - { name: packer, service: { queue: jobs, via: oak, prefetch: 1, processing_time: 200ms, publish: { routing_key: mails, confirms: true } } }
+  - { name: mailer, consume: { queue: mails, via: oak } }
+chaos: [{ at: 10500ms, kill: elm, for: 20s }]`);
+  expect(services!.nodes[1]).toMatchObject({ name: 'packer', wait: null, lateness: { substantial: true } });
 });
 
 test('a longer wait that has ended does not hide one that was cut short', () => {

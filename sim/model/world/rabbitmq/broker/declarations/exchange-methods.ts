@@ -13,7 +13,6 @@ import type {
 } from '../amqp/methods.ts';
 import { listRecords, type Transaction, type TransactionOptions } from '../../metadata/database.ts';
 import { toDisplayName } from '../../../records/resource-name.ts';
-import { queueBound } from '../../../records/announcements.ts';
 import { staleBucketLeft } from '../../../records/cluster.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import {
@@ -175,9 +174,6 @@ export function changeBinding(operation: Operation, method: BindingMethod): void
     const known = missingTopology?.exchanges.get(binding.source);
     if (known !== undefined && binding.destinationKind === 'queue')
       known.lastBoundQueue = binding.destination;
-    const { context } = operation;
-    if (method.type === 'queue.bind')
-      context.vm.simulation.journal.announce(queueBound, { queue: context.queueId(binding.destination) });
     operation.finish({ type: `${method.type}-ok`, channel: operation.channel });
   };
   const late = errors.metadataTimedOut(`Could not ${isNew ? 'add' : 'remove'} binding due to timeout`);
