@@ -112,7 +112,10 @@ function split(
     }
   }
   if (parted.length > 0) {
-    const reason = reasons.nodes.explainSplit(parted, onOneSide.size > 0);
+    const ofNodes = reasons.nodes.explainSplit(parted, onOneSide.size > 0);
+    // Of the queues with two leaders, the chain follows the one that strands the most messages.
+    const [[queue] = []] = [...onOneSide].toSorted(([, a], [, b]) => b - a);
+    const reason = ofNodes && queue !== undefined ? { ...ofNodes, queue } : ofNodes;
     return [
       {
         kind: onOneSide.size > 0 ? 'cluster_split' : 'partitioned',
