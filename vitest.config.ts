@@ -1,6 +1,7 @@
 // `npm test` runs the short projects, which need no build, browser or broker. `npm run test:long` runs all others, and
 // `npx vitest run NAME` finds a file in any of them. No retries: a test that passes the second time has told us
 // something.
+import { availableParallelism, totalmem } from 'node:os';
 import path from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 
@@ -70,6 +71,7 @@ const listPatterns = (suffix: string): string[] => [`test/**/*.${suffix}{,.push}
 const projects: readonly Project[] = [
   {
     name: 'short',
+    expect: { requireAssertions: true },
     ...fromSources,
     include: ['test/**/*.test.ts'],
     exclude: ['**/node_modules/**', ...Object.keys(projectsBySuffix).flatMap(listPatterns)],
@@ -82,12 +84,17 @@ const projects: readonly Project[] = [
   })),
 ];
 
+/** Each further worker has to load and optimise the engine again, so more than these gain little. */
+const WORKERS = { least: 2, most: 8, bytesEach: 3 * 2 ** 30 };
+
 export default defineConfig({
   test: {
     ...common,
     reporters: ['default'],
-    // Each further worker has to load and optimise the engine again.
-    maxWorkers: 2,
+    maxWorkers: Math.max(
+      WORKERS.least,
+      Math.min(WORKERS.most, availableParallelism(), Math.floor(totalmem() / WORKERS.bytesEach)),
+    ),
     globalSetup: ['test/temporary-folder.ts'],
     // With `extends`, projects would repeat the global setup and ignore `--maxWorkers`.
     projects: projects.map((project) => ({ test: { ...common, ...project } })),

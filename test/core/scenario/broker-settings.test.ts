@@ -9,19 +9,18 @@ import { getVersion } from '../../../sim/model/catalog/versions/versions.ts';
 
 const modelled = settingRows.filter(([key]) => !notModelledYet.has(`config ${key}`));
 
-test('every field has a row', () => {
-  type NoKey = 'queueOptions' | 'ignoresPartitions' | 'queuesTimeConsumers' | 'frameMinBytes';
-  type SharedByRows = 'wal' | 'mqtt' | 'deniedFeatures' | 'permits';
-  type WithOwnReader =
-    | 'discovery'
-    | 'classicQueueVersion'
-    | 'membershipReconciliation'
-    | 'nodeTags'
-    | 'memberPlacementTag'
-    | 'defaultQueueType';
-  type WithoutRow = Exclude<keyof SettingFields, RowField | NoKey | SharedByRows | WithOwnReader>;
-  expectTypeOf<never>().toEqualTypeOf<WithoutRow>();
-});
+// The type check fails unless every field has a row.
+type NoKey = 'queueOptions' | 'ignoresPartitions' | 'queuesTimeConsumers' | 'frameMinBytes';
+type SharedByRows = 'wal' | 'mqtt' | 'deniedFeatures' | 'permits';
+type WithOwnReader =
+  | 'discovery'
+  | 'classicQueueVersion'
+  | 'membershipReconciliation'
+  | 'nodeTags'
+  | 'memberPlacementTag'
+  | 'defaultQueueType';
+type WithoutRow = Exclude<keyof SettingFields, RowField | NoKey | SharedByRows | WithOwnReader>;
+expectTypeOf<never>().toEqualTypeOf<WithoutRow>();
 
 test('a run reads the field of every row', () => {
   const code = ['sim/model/world', 'sim/core/engine', 'sim/core/scenario/predictions']
