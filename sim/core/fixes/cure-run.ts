@@ -102,9 +102,19 @@ export function* recoverRun(
   const { first_step: plan } = planned.repair;
   const outcome = `${plan.outcome} It was rehearsed ${reduced.words}.`;
   const set = [...reduced.changes!.map(formatChange), ...plan.set];
+  // Its count is that of the reduced run, and would understate what the mistake costs.
+  const avoid = plan.avoid && {
+    ...plan.avoid,
+    sentence: `${plan.avoid.sentence} That run was ${reduced.words}.`,
+  };
   return {
     ...planned,
-    repair: { ...planned.repair, gain: outcome, set, first_step: { ...plan, outcome, set } },
+    repair: {
+      ...planned.repair,
+      gain: outcome,
+      set,
+      first_step: { ...plan, outcome, set, ...(avoid && { avoid }) },
+    },
   };
 }
 

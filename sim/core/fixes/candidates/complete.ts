@@ -144,14 +144,12 @@ export class Completer {
     const concerns = ({ entryName }: Edit, other: Edit): boolean =>
       other.entryName === entryName ||
       workloads.some((each) => each.name === other.entryName && getWorkloadQueues(each).includes(entryName));
-    // The set grows while it is walked.
-    const all = new Set(edits);
-    for (const edit of all) {
-      const part = this.findPart(edit);
-      for (const name of (part && companions[part]) ?? [])
-        for (const other of this.parts[name]) if (concerns(edit, other)) all.add(other);
-    }
-    return setupParts.map((part) => this.parts[part].filter((edit) => all.has(edit)));
+    const brings = (edit: Edit, part: SetupPart): boolean =>
+      part !== this.findPart(edit) && this.listNeeded([edit]).includes(part);
+    return setupParts.map((part) => {
+      const bringing = edits.filter((edit) => brings(edit, part));
+      return this.parts[part].filter((other) => bringing.some((edit) => concerns(edit, other)));
+    });
   }
 
   /** In the order of the steps, and without the edits that others make pointless. */

@@ -29,16 +29,11 @@ export function measureConfirmWait({ worst_clients: { without_confirm: wait } }:
   return !wait || wait.between_turns ? 0 : wait.until - wait.from;
 }
 
-/** The messages that subscribers got beyond their jobs. */
-function countRetries({ work, by_workload: metrics }: RunResult): number {
-  return Object.entries(work.by_consumer).reduce(
-    (sum, [name, { total }]) => sum + Math.max(0, (metrics[name]?.['delivered_unique'] ?? 0) - total),
-    0,
-  );
-}
-
-/** The jobs that a run keeps from the failure by not having them, acknowledging them early or discarding them. */
-export function countEvaded(result: RunResult, asWritten: RunResult): number {
+/**
+ * The jobs that a run keeps from the failure by not having them, acknowledging them early or discarding them. Without
+ * `mayAckEarlier`, further early acknowledgements only mean that more messages reach the same consumers.
+ */
+export function countEvaded(result: RunResult, asWritten: RunResult, mayAckEarlier = true): number {
   const [own, before] = [result.work, asWritten.work];
   // A cluster that recovers ends the run sooner, and with it every publisher without a `stop`.
   const fewer = Math.min(
@@ -50,13 +45,12 @@ export function countEvaded(result: RunResult, asWritten: RunResult): number {
   const handled = Math.max(before.acknowledged_early, before.total - missed);
   const earlyShare = handled === 0 ? 1 : before.acknowledged_early / handled;
   // Each retry of a job is acknowledged early again.
-  const retries = Math.max(0, countRetries(result) - countRetries(asWritten));
   const earlier =
-    Math.min(own.acknowledged_early - retries, own.total) - earlyShare * (1 + NOISE_SHARES.early) * own.total;
+    Math.min(own.acknowledged_early, own.total) - earlyShare * (1 + NOISE_SHARES.early) * own.total;
   const countDiscarded = (run: RunResult): number => run.work.gone - countJobs(run, 'lost', 'unroutable');
   return (
     (fewer > Math.ceil(NOISE_SHARES.jobs * before.total) ? fewer : 0) +
-    Math.max(0, earlier) +
+    (mayAckEarlier ? Math.max(0, earlier) : 0) +
     Math.max(0, countDiscarded(result) - countDiscarded(asWritten))
   );
 }

@@ -283,6 +283,7 @@ export class FixSearcher {
         before: before.run.result,
         after: after.run.result,
         scenario: after.scenario,
+        scenarioBefore: before.scenario,
         edits: added.flat(),
         measure,
       };

@@ -6,6 +6,7 @@ import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { toMap } from '../../scenario/text/document.ts';
+import { describeRole } from '../../scenario/workload-roles.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
 import { onlyLacksDurability, TRANSIENT_QUEUES } from '../candidates/denied-features.ts';
@@ -48,6 +49,8 @@ export interface OfferedMove {
 interface TriedMove extends BeforeAndAfter<RunResult> {
   readonly edits: Edits;
   readonly scenario: Scenario;
+  /** Without the edits. */
+  readonly scenarioBefore: Scenario;
   readonly measure: GoalMeasure;
 }
 
@@ -202,13 +205,15 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'publishes less, discards messages or acknowledges them early',
-    ofRuns: ({ before, after, measure, edits }) => {
+    ofRuns: ({ before, after, measure, edits, scenario, scenarioBefore }) => {
       // A second mistake may discard the messages that the correction of the first has saved.
       const corrects = edits.every(
         (edit) => isCorrection(edit) && edit.prevention !== undefined && edit.purpose === undefined,
       );
       if (measure === 'lost' && corrects && after.work.total >= before.work.total) return false;
-      const evaded = countEvaded(after, before);
+      const known = listAcknowledgingEarly(scenarioBefore);
+      const acksEarlier = listAcknowledgingEarly(scenario).some((name) => !known.includes(name));
+      const evaded = countEvaded(after, before, acksEarlier);
       return evaded > 0 && 2 * evaded >= measureSizes(before)[measure] - measureSizes(after, before)[measure];
     },
   },
@@ -291,6 +296,12 @@ export function admitMove(move: Edits, offer: Omit<OfferedMove, 'edit'>): Edits 
 
 function switchesTo({ key, changes }: Edit, strategy: string): boolean {
   return key === STRATEGY_KEY && changes[0]?.value === strategy;
+}
+
+function listAcknowledgingEarly({ workloads }: Scenario): readonly string[] {
+  return workloads
+    .filter((each) => describeRole(each).intake?.ack === 'auto' || 'acksEarly' in each)
+    .map(({ name }) => name);
 }
 
 function freezesNode({ chaos }: Scenario): boolean {

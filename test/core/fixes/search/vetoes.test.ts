@@ -8,7 +8,10 @@ import { admitMove, type OfferedMove, vetoes } from '../../../../sim/core/fixes/
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';
 
-type Situation = Partial<Omit<OfferedMove, 'run'> & Record<'before' | 'after', RunResult>>;
+type Situation = Partial<
+  Omit<OfferedMove, 'run'> &
+    Record<'before' | 'after', RunResult> & { scenarioBefore: OfferedMove['scenario'] }
+>;
 
 const load = (text = '', nodes = 'a, b, c') =>
   loadText(
@@ -70,6 +73,7 @@ function listVetoes(situation: Situation): readonly string[] {
   const usual = {
     scenario: healthy,
     asWritten: situation.scenario ?? healthy,
+    scenarioBefore: healthy,
     taken: [],
     hasChoice: false,
     isAlone: true,
@@ -288,6 +292,18 @@ test("another service's traffic justifies no handlers", () => {
   expect(listVetoes({ edit: runHandlers('count', 40), measure: 'latency', scenario, before })).toEqual([
     EXCESS,
   ]);
+});
+
+test('early acknowledgements only count against a change that introduces them', () => {
+  const early = load('workloads: [{ name: depot, consume: { queue: q, ack: auto } }]');
+  const runs = {
+    before: score({ stuck: 60 }, { total: 100, acknowledged_early: 10 }),
+    after: score({}, { total: 100, acknowledged_early: 70 }),
+    measure: 'stuck',
+    scenario: early,
+  } as const;
+  expect(listVetoes(runs)).toEqual(['publishes less, discards messages or acknowledges them early']);
+  expect(listVetoes({ ...runs, scenarioBefore: early })).toEqual([]);
 });
 
 test('a refused value gives way to the boldest that passes', () => {
