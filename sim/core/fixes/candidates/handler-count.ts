@@ -37,6 +37,16 @@ export function hasExcessHandlers(
   return countHandlers({ ...workload, [key]: value }) > most;
 }
 
+/** True if the edit adds handlers to a workload that has enough for its steady traffic. */
+export function addsSpareHandlers(edit: Edit, scenario: Scenario, result: RunResult): boolean {
+  const workload = scenario.workloads.find(({ name }) => name === edit.entryName);
+  return (
+    addsHandlers(edit) &&
+    workload !== undefined &&
+    countHandlers(workload) > estimateBusyHandlers(scenario, workload, result)
+  );
+}
+
 function countHandlers(workload: Partial<Record<(typeof HANDLER_KEYS)[number], number>>): number {
   return HANDLER_KEYS.reduce((product, key) => product * (workload[key] || 1), 1);
 }

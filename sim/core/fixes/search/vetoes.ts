@@ -10,7 +10,7 @@ import { describeRole } from '../../scenario/workload-roles.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
 import { onlyLacksDurability, TRANSIENT_QUEUES } from '../candidates/denied-features.ts';
-import { addsHandlers, hasExcessHandlers } from '../candidates/handler-count.ts';
+import { addsHandlers, addsSpareHandlers, hasExcessHandlers } from '../candidates/handler-count.ts';
 import { STRATEGY_KEY } from '../candidates/recipes.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import {
@@ -158,11 +158,12 @@ export const vetoes: readonly FixVeto[] = [
   {
     // Beside other damage, a backlog is mostly the scene of the incident. A prefetch limit only shares it fairly.
     name: 'adds capacity only to shorten a backlog',
-    ofOffer: ({ edit, measure, taken, scenario }) =>
+    ofOffer: ({ edit, measure, taken, scenario, run }) =>
       measure === 'latency' &&
       edit.prevention === 'keep_up' &&
       !edit.replacesZero &&
-      (!edit.isWritten || (addsHandlers(edit) && listFaults(scenario).length > 0)) &&
+      (!edit.isWritten ||
+        (addsSpareHandlers(edit, scenario, run.result) && listFaults(scenario).length > 0)) &&
       taken.length > 0,
   },
   {
