@@ -244,7 +244,8 @@ export class WaitMeter {
 
   /** A message that its publisher has brought along from another cluster was pending there. */
   private addPendingBeforeMove({ publisher, queue }: CopyAccount, fromUs: number, nowUs: number): void {
-    if ((this.stays.of(publisher.name).at(-1)?.move?.timeUs ?? -1) < fromUs) return;
+    // A backlog was due before the run began.
+    if ((this.stays.of(publisher.name).at(-1)?.move?.timeUs ?? -Infinity) < fromUs) return;
     const name = toQueueKey(this.stays.at(publisher.name, fromUs)!.cluster, omitCluster(queue.name));
     const former = this.jobs.accounts.queues.find((each) => each.name === name && each !== queue);
     for (const log of former ? this.listLogs(former) : []) log.addPending(fromUs, nowUs);
