@@ -45,9 +45,9 @@ test.each(['pause_minority', 'autoheal'])(
 );
 
 test.each([
-  ['', 'wipe_disk: n1', 'type=quorum'],
-  [', arguments: { x-max-length: 1 }', 'freeze_client: a, for: 4s', 'arguments.x-max-length=10'],
-])('like queues%s get one change, although %s hits only one', (traits, fault, change) => {
+  ['', 'wipe_disk: n1', 'type=quorum', ['a', 'b', 'c']],
+  [', arguments: { x-max-length: 1 }', 'freeze_client: a, for: 4s', 'arguments.x-max-length=10', ['a']],
+])('of like queues%s, those are changed that %s can hit on any node', (traits, fault, change, changed) => {
   const names = ['a', 'b', 'c'];
   const queues = names.map((name, nth) => `{ name: q${name}, declare_on: n${nth + 1}${traits} }`);
   const clients = names.flatMap((name) => [
@@ -58,7 +58,7 @@ test.each([
     `nodes: [n1, n2, n3]\nqueues: [${queues.join()}]\nworkloads: [${clients.join()}]\nchaos: [{ at: 3s, ${fault} }]`,
   );
   expect((choice?.set ?? set)?.filter((each) => each.startsWith('queues.'))).toEqual(
-    names.map((name) => `queues.q${name}.${change}`),
+    changed.map((name) => `queues.q${name}.${change}`),
   );
 });
 

@@ -21,7 +21,7 @@ expect: { lost: 0 }
 );
 
 async function repeat(command: string): Promise<RunResult> {
-  const words = command.slice(command.indexOf('--seed')).replaceAll("'", '').split(' ');
+  const words = command.slice(command.indexOf('--seed')).replaceAll(/['"]/g, '').split(' ');
   return JSON.parse((await perform(['run', file, ...words, '--json', '--no-remedies'])).out) as RunResult;
 }
 
