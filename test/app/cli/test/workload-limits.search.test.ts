@@ -33,7 +33,9 @@ test('the reruns behind Why, and the fix, leave the other pipeline alone', async
   const { why, do_this: advice } = report.story!.answer!;
   expect(why).toContain('"biller" crashed');
   expect(advice).toContain('"biller" acknowledge');
-  expect(why + advice).not.toContain('counter');
+  // It is only named as one that the fix does not help.
+  expect(advice).toContain('affecting "counter"');
+  expect(why + advice.replace('affecting "counter"', '')).not.toContain('counter');
 });
 
 test('the fix covers each place at which the damage began', async () => {

@@ -60,12 +60,10 @@ test('more disk does not fix a queue that nobody reads', () => {
     new RunRecording(loadFile('scenarios/hazards/HAZ-86-backlog-fills-the-disk.yaml')[0]!),
   );
   expect(why).toContain('queue "exports" took');
-  expect(advice!.set).toEqual(
-    ['exports', 'orders'].flatMap((name) => [
-      `queues.${name}.arguments.x-max-length-bytes=475000000`,
-      `queues.${name}.arguments.x-overflow=reject-publish`,
-    ]),
-  );
+  expect(advice!.set).toEqual([
+    'queues.exports.arguments.x-max-length-bytes=475000000',
+    'queues.exports.arguments.x-overflow=reject-publish',
+  ]);
   expect(advice!.gain).toMatch(/alarms? → no alarm/);
 });
 
