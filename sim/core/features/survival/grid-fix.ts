@@ -68,8 +68,9 @@ function* adviseOnCells(check: SurvivalCheck, cured: CuredFailures | null): Roun
 }
 
 /**
- * How the failed cells fare with `advice`, the fix for the run as written; empty if there is nothing to say. If it leaves
- * some, one fix for them and that run is returned instead, provided that it passes more cells, and that run too.
+ * How the failed cells fare with `advice`, the fix for the run as written; empty if there is nothing to say. If it
+ * leaves some, one fix for them and that run is returned instead, provided that it passes more cells, and that run
+ * too.
  */
 export async function* extendFixToGrid(
   check: SurvivalCheck,

@@ -212,8 +212,8 @@ function listReturningWaits(
 }
 
 /**
- * Tells what the change leaves from what it causes. `compared` begins with the user's run, and has been run as written already. If one of those fares
- * as badly, the damage is not new, and the change may only have reshuffled a race.
+ * Tells what the change leaves from what it causes. `compared` begins with the user's run, and has been run as written
+ * already. If one of those fares as badly, the damage is not new, and the change may only have reshuffled a race.
  */
 function* attribute(remainder: PatchedRemainder, compared: readonly FixCase[]): Steps<Claim> {
   let asWritten: Scorecard | undefined;

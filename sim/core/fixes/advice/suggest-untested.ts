@@ -11,7 +11,9 @@ import { admitMove } from '../search/vetoes.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { toMildest } from './untested-advice.ts';
 
-/** The first change on its causal chain, or else the first prevention, that no veto refuses against its worst damage. */
+/**
+ * The first change on its causal chain, or else the first prevention, that no veto refuses against its worst damage.
+ */
 export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | null {
   const candidates = tryIfValid(() => listCandidates(scenario, run));
   const moves = candidates === null ? [] : [...candidates.cited, ...candidates.preventions];

@@ -199,7 +199,9 @@ function chooseZone(scenario: Scenario, ofNodes: readonly string[]): string {
   return [...known].toSorted((a, b) => count(a) - count(b))[0]!;
 }
 
-/** Continues the numbering of the nodes. Names such as `east1` and `west1` stand for sites, and it belongs to neither. */
+/**
+ * Continues the numbering of the nodes. Names such as `east1` and `west1` stand for sites, and it belongs to neither.
+ */
 function nameNodes(present: readonly string[], size: number): readonly string[] {
   const last = present.at(-1)!;
   const stems = new Set(present.map((name) => name.replace(/\d+$/, '')));
