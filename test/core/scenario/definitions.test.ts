@@ -258,11 +258,12 @@ describe('parts of definitions without a model', () => {
   test('an error in definitions does not show their secrets', () => {
     write(
       'secret.json',
-      '{"users":[{"password_hash":"aGFz\\"aA","password":"pw","oops":1}],"parameters":["amqp://u:pw@h"]}',
+      '{"users":[{"password_hash":"aG+z\\"a=","password":"p!w","oops":1}],"parameters":["amqp://u:p!w@h"]}',
     );
     const shown = printScenarioError(catchError(scenario('', 'secret.json')), { colour: false });
     expect(shown).toContain('oops');
-    for (const secret of ['aGFz', 'aA', 'pw', 'u:']) expect(shown).not.toContain(secret);
+    // No secret can occur in the random name of the folder.
+    for (const secret of ['aG+z', 'a=', 'p!w', '//u:']) expect(shown).not.toContain(secret);
   });
 });
 
