@@ -23,7 +23,7 @@ const SIGNATURES: Readonly<Record<string, RegExp>> = {
   conformanceRecording: /^\{\n {2}"name": .*\n(?: {2}"description": .*\n)? {2}"broker": "RabbitMQ /,
   csv: /^series,at,count\n/,
   messages:
-    /^message,messages,publisher,published_s,confirmed,queue,consumers,outcome,at_s,deliveries,redeliveries,processed,cause\n/,
+    /^message,messages,publisher,published_s,confirmed,queue,consumers,outcome,at_s,deliveries,redeliveries,processed,cause(?:,root)?\n/,
   vegaLite: /^\{\n "\$schema": ".*vega-lite.*\n "description": .*\n "title": \{\n {2}"text": ".*, seed -?\d+/,
   vegaLiteMap: /^\{\n "\$schema": ".*vega-lite.*\n "description": "Simulated with Watership /,
   perfetto: /^\{"displayTimeUnit":"ms","traceEvents":\[\n.*"args":\{"name":"scenario"\}/,
