@@ -123,9 +123,15 @@ function formatMark({ mark, role }: TableRow, paint: Paint): string | null {
 function chooseWidths({ columns, rows }: TableBlock, space: TerminalSpace): readonly number[] {
   const measure = (wrapsHeadings: boolean): readonly number[] =>
     columns.map(({ heading, holds, characters }, nth) => {
-      const headings = wrapsHeadings && holds === 'number' ? heading.split(' ') : [heading];
-      const texts = [...headings, ...rows.map(({ cells }) => cells[nth] ?? '')];
-      return characters ?? texts.reduce((most, text) => Math.max(most, measureText(text)), 0);
+      // A number stays with its unit, so the words of a heading may be too narrow.
+      const ofHeading =
+        wrapsHeadings && holds === 'number'
+          ? Math.max(0, ...layOutText(heading, space.paint, 1).map((line) => line.columns))
+          : measureText(heading);
+      return (
+        characters ??
+        rows.reduce((most, { cells }) => Math.max(most, measureText(cells[nth] ?? '')), ofHeading)
+      );
     });
   const natural = measure(false);
   const findWidest = (holds: 'prose' | 'text'): number | undefined =>

@@ -69,7 +69,7 @@ export function describePlacements(map: LengthMap, taken: number | null): Blocks
 
 function tabulateWithLegend(map: LengthMap, taken: number | null, explained?: readonly LengthRow[]): Blocks {
   const spans = map.columns.map((_, nth) => [nth]);
-  const joined = joinToFit(map, spans);
+  const joined = joinToFit(map, joinToFit(map, spans, false), true);
   const form = measureWidth(map, joined) > LINE_COLUMNS ? 'narrow' : 'word';
   return [
     only('brief', tabulateMap(map, joined, taken, form)),
@@ -83,7 +83,8 @@ type LengthSpan = readonly number[];
 
 function formatSpan({ columns }: LengthMap, span: LengthSpan): string {
   if (span.length === 1) return formatColumnHeading(columns[span[0]!]!);
-  return formatLengths(span.map((nth) => columns[nth]!.seconds!)).replace(' to ', '-');
+  const mark = span.some((nth) => columns[nth]!.isWritten) ? '*' : '';
+  return formatLengths(span.map((nth) => columns[nth]!.seconds!)).replace(' to ', '-') + mark;
 }
 
 function mergeCells({ cells }: LengthRow, span: LengthSpan) {
@@ -103,17 +104,21 @@ function measureWidth(map: LengthMap, spans: readonly LengthSpan[]): number {
   ].reduce((sum, texts) => sum + 2 + Math.max(...texts.map(({ length }) => length)), 0);
 }
 
-/** While the map is too wide, neighbours with the same outcomes share a column. The written length never does. */
-function joinToFit(map: LengthMap, spans: readonly LengthSpan[]): readonly LengthSpan[] {
+/** While the map is too wide, neighbours with the same outcomes share a column. */
+function joinToFit(
+  map: LengthMap,
+  spans: readonly LengthSpan[],
+  joinsWritten: boolean,
+): readonly LengthSpan[] {
   const { columns, rows } = map;
   const kinds = spans.map((span) =>
-    columns[span[0]!]!.isWritten
+    columns[span[0]!]!.isWritten && (!joinsWritten || columns[span[0]!]!.seconds === null)
       ? 'written'
       : rows.map((row) => classifyMapCell(mergeCells(row, span))).join(),
   );
   const nth = kinds.findIndex((kind, at) => kind === kinds[at + 1]);
   if (measureWidth(map, spans) <= LINE_COLUMNS || nth === -1) return spans;
-  return joinToFit(map, spans.toSpliced(nth, 2, [...spans[nth]!, ...spans[nth + 1]!]));
+  return joinToFit(map, spans.toSpliced(nth, 2, [...spans[nth]!, ...spans[nth + 1]!]), joinsWritten);
 }
 
 function formatCorner({ fault }: LengthMap): string {
