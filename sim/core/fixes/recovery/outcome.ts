@@ -1,5 +1,6 @@
 /** What the runs of a plan and of a mistake have shown, in words. */
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
 import { formatDefinitions } from '../../analysis/words/definitions.ts';
 import { formatCounted, formatNounWithNames, formatNumber, list } from '../../analysis/words/phrases.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
@@ -8,12 +9,13 @@ import type { FoundRecovery, TemptingMistake } from './search.ts';
 
 /** `least` and `most` are the runs without probes that lost the fewest and the most messages. */
 export function describePlanOutcome(
-  { runs, path }: FoundRecovery,
+  { runs, part }: FoundRecovery,
+  written: RunResult,
   { discards = [], missing_replicas: gaps = [] }: Pick<RecoveryPlan, 'discards' | 'missing_replicas'>,
   [least, most]: readonly [PlanRun, PlanRun],
   isAssumed: boolean,
 ): string {
-  const { lost, dropped } = path[0]!.result.scorecard;
+  const { lost, dropped } = written.scorecard;
   const more = lost + dropped > 0 ? 'more ' : '';
   const traffic = most.clients.live.some(isOriginator) ? ', while publishing went on' : '';
   const gains = [
@@ -30,8 +32,9 @@ export function describePlanOutcome(
       : `up to ${loss}`;
   const [gap] = gaps;
   const replicas = gaps.length === 1 ? `${gap!.replicas} of ${gap!.wanted}` : 'too few';
+  const timings = `with ${runs.length} timings${part ? ` (${runs.length - 1} on the affected services alone)` : ''}`;
   return [
-    `Tested ${runs.length === 1 ? 'once' : `with ${runs.length} timings`}${traffic}: ${list(gains)}.`,
+    `Tested ${runs.length === 1 ? 'once' : timings}${traffic}: ${list(gains)}.`,
     isAssumed
       ? 'The traffic is assumed, so messages may still be lost.'
       : most.lost > 0 && `The plan loses ${amount}.`,

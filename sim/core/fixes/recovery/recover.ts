@@ -56,7 +56,7 @@ export function* planRecovery(
   const plan: RecoveryPlan = {
     ...record(shown, steps.map((step) => step.sentence).join(' '), most),
     steps,
-    outcome: describePlanOutcome(found, sacrifices, [least, most], isAssumed),
+    outcome: describePlanOutcome(found, result, sacrifices, [least, most], isAssumed),
     timings: runs.length,
     ...sacrifices,
     ...(mistake && { avoid: record(mistake.run, describeMistake(mistake, isAssumed)) }),

@@ -22,6 +22,8 @@ export interface FoundRecovery {
   readonly runs: readonly PlanRun[];
   /** The runs after each of its stages, beginning with the run as written. */
   readonly path: readonly PlanRun[];
+  /** Present if the plan was found on a part of the system. Only `worst` is then a run of the whole. */
+  readonly part?: Rehearsals;
 }
 
 export interface TemptingMistake {
@@ -40,13 +42,12 @@ export class RecoverySearch {
   /** The number of plans that were run. */
   tried = 0;
   private best: FoundRecovery | null = null;
-  private part: Rehearsals | null | undefined;
   /** The cheapest plan that has led to each state. */
   private readonly reached = new Map<string, PlanRun>();
 
   /**
    * With `isAssumed`, runs do not show where messages are, so every side is rescued before it is restarted. `toPart`
-   * keeps the services that need recovering, on which the pauses of a plan are varied.
+   * keeps the services that need recovering, on which a plan is sought first.
    */
   constructor(
     private readonly rehearsals: Rehearsals,
@@ -60,13 +61,25 @@ export class RecoverySearch {
       const probed = yield* this.rehearsals.run([], 0);
       if (probed === null || hasRecovered(probed)) return null;
     }
+    const ofPart = yield* this.findPlanOfPart();
+    if (ofPart !== null) return ofPart;
     yield* this.extend([start]);
     if (this.best !== null) yield* this.dropStages(this.best);
     return this.best;
   }
 
+  /** Null unless the plan gives up nothing, also in the whole system. A part's losses would be too small. */
+  private *findPlanOfPart(): Steps<FoundRecovery | null> {
+    const part = this.toPart && (yield* this.rehearsals.restrict(this.toPart));
+    const found = part && (yield* new RecoverySearch(part, this.isAssumed).findPlan());
+    if (!found || !found.runs.every(isHarmless)) return null;
+    const worst = yield* this.rehearsals.run(found.worst.moves, found.worst.timing);
+    if (worst === null || !hasRecovered(worst) || !isHarmless(worst)) return null;
+    return { ...found, worst, runs: found.runs.map((run) => (run === found.worst ? worst : run)), part };
+  }
+
   /** The tempting move on the way that costs the most. Its commands must have finished, and its run settled. */
-  *findMistake({ path }: FoundRecovery, plan: PlanRun): Steps<TemptingMistake | null> {
+  *findMistake({ path, part }: FoundRecovery, plan: PlanRun): Steps<TemptingMistake | null> {
     for (const [cost, applies] of MISTAKES)
       for (const state of path)
         for (const { moves, temptation } of listRecoveryOffers(state)) {
@@ -75,6 +88,7 @@ export class RecoverySearch {
             continue;
           const isProof = (run: PlanRun | null): run is PlanRun =>
             run !== null && run.progress !== 'abandoned' && !run.hasFailedStep && applies(run, plan, state);
+          if (part !== undefined && !isProof(yield* part.run(tempting, 0))) continue;
           const paced = yield* this.rehearsals.run(tempting, 0);
           const run = isProof(paced) ? yield* this.rehearsals.replay(paced) : null;
           if (isProof(run) && !run.result.unsettled) return { temptation, run, cost };
@@ -166,25 +180,13 @@ export class RecoverySearch {
     let worst = first;
     for (let timing = 0; timing < TIMINGS && this.mayWin(worst); timing += 1) {
       if (timing === first.timing || this.rehearsals.trials.countRunsLeft() === 0) continue;
-      const run = (yield* this.isAlikeInPart(first, timing))
-        ? first
-        : yield* this.rehearsals.run(first.moves, timing);
+      const run = yield* this.rehearsals.run(first.moves, timing);
       if (run === null || !hasRecovered(run)) return run;
       if (isBetter(worst, run)) worst = run;
       runs.push(run);
     }
     if (this.mayWin(worst)) this.best = { worst, runs, path };
     return null;
-  }
-
-  /** True if this timing makes no difference to the services that the plan recovers. */
-  private *isAlikeInPart({ moves, timing: first }: PlanRun, timing: number): Steps<boolean> {
-    if (this.part === undefined)
-      this.part = this.toPart ? yield* this.rehearsals.restrict(this.toPart) : null;
-    const known = this.part && (yield* this.part.run(moves, first));
-    if (known === null || !hasRecovered(known)) return false;
-    const other = yield* this.part!.run(moves, timing);
-    return other !== null && hasRecovered(other) && !isBetter(known, other) && !isBetter(other, known);
   }
 }
 
@@ -194,6 +196,10 @@ function isDone({ progress, hasFailedStep }: PlanRun): boolean {
 
 export function hasRecovered(run: PlanRun): boolean {
   return run.problems.length === 0 && isDone(run);
+}
+
+function isHarmless({ lost, discarded, replicaGaps }: PlanRun): boolean {
+  return lost + discarded.length + replicaGaps.length === 0;
 }
 
 type RankedPlan = Pick<PlanRun, 'moves' | 'lost' | 'discarded' | 'replicaGaps'>;
