@@ -2,7 +2,7 @@
 import type { AdviceStep, StepMeasure } from '../../analysis/result/advice-steps.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { Plan } from '../candidates/complete.ts';
-import { type Edits, identifyEdit, identifyEdits } from '../edits/edit.ts';
+import { type Edits, identifyEdit, identifyEdits, listChanges } from '../edits/edit.ts';
 import { type GoalMeasure, isSmaller } from '../search/compare.ts';
 import type { FoundCure } from '../search/cure.ts';
 import { type CureStep, type FixCase, listNeededMoves } from '../search/fix-case.ts';
@@ -41,7 +41,9 @@ export function* arrangeRows({ cure, options }: CureContext): Steps<readonly Cur
   for (const [nth, { role, steps }] of groups.entries()) {
     const soFar = nth === groups.length - 1 ? patch : searcher.complete(listMovesUpTo(groups, nth));
     const applied = identifyEdits(soFar) === identifyEdits(patch) ? patch : soFar;
-    const known = new Set(rows.at(-1)?.applied.map(identifyEdit));
+    // Whoever skips an interim step still needs what the patch shares with it.
+    const previous = rows.findLast((row) => role === 'interim' || row.role !== 'interim');
+    const known = new Set(previous?.applied.map(identifyEdit));
     const edits = applied.filter((edit) => !known.has(identifyEdit(edit)));
     if (edits.length === 0) continue;
     const { damage, places } = steps[0]!;
@@ -79,8 +81,13 @@ function rankSteps(steps: readonly CureStep[]): number {
 function groupSteps({ searcher, steps, hardening }: FoundCure): readonly StepGroup[] {
   // A later step may bring an earlier one along, as its companion.
   const isPatched = ({ moves }: CureStep, all: readonly CureStep[]): boolean => {
-    const patched = searcher.complete(listNeededMoves(all)).map(identifyEdit);
-    return moves.flat().some((edit) => patched.includes(identifyEdit(edit)));
+    const patch = searcher.complete(listNeededMoves(all));
+    const [patched, paths] = [patch.map(identifyEdit), listChanges(patch).map(({ path }) => path)];
+    return (
+      moves.flat().some((edit) => patched.includes(identifyEdit(edit))) ||
+      // More nodes extend a list of addresses, and do not make it needless.
+      moves.flat().every(({ target }) => paths.includes(target))
+    );
   };
   const ofCure = steps.flatMap((step, nth): StepGroup | [] => {
     if (step.isNeeded || isPatched(step, steps)) return { role: 'cure', steps: [step] };
