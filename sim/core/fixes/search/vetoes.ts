@@ -184,9 +184,12 @@ export const vetoes: readonly FixVeto[] = [
   {
     name: 'adds handlers while their dependency is down',
     ofOffer: ({ edit, measure, scenario }) =>
-      addsHandlers(edit) &&
-      (measure === 'dropped' || measure === 'parked') &&
-      scenario.chaos.some(({ action }) => action.verb === 'dependency_down'),
+      addsHandlers(edit) && (measure === 'dropped' || measure === 'parked') && losesDependency(scenario),
+  },
+  {
+    name: 'requeues in a tight loop while a dependency is down',
+    ofOffer: ({ edit, scenario }) =>
+      sets(edit, 'requeue') && edit.changes[0]?.value === true && losesDependency(scenario),
   },
   {
     name: 'runs far more handlers than the service has, or than its traffic keeps busy',
@@ -303,6 +306,10 @@ function listAcknowledgingEarly({ workloads }: Scenario): readonly string[] {
   return workloads
     .filter((each) => describeRole(each).intake?.ack === 'auto' || 'acksEarly' in each)
     .map(({ name }) => name);
+}
+
+function losesDependency({ chaos }: Scenario): boolean {
+  return chaos.some(({ action }) => action.verb === 'dependency_down');
 }
 
 function freezesNode({ chaos }: Scenario): boolean {

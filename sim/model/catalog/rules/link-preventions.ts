@@ -2,7 +2,7 @@
 import type { PreventionKind } from './preventions.ts';
 
 export const linkPreventions: Readonly<Record<string, readonly PreventionKind[]>> = {
-  handler_failed: ['counted_tries'],
+  handler_failed: ['counted_tries', 'retry', 'longer_backoff'],
   consumer_died: ['counted_tries'],
   found_queue_went_with_link: ['shovel_queue'],
   link_cleaned_up: ['keep_upstream_queue'],

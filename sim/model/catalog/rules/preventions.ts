@@ -126,6 +126,12 @@ const namedPreventions = {
     settings: { 'dead-letter-strategy': 'any' },
     recipes: ['at_least_once'],
   },
+  retry: { text: 'retries with a growing delay', settings: { retry: 'any' } },
+  longer_backoff: {
+    text: 'more attempts, with a growing delay',
+    settings: { 'retry.attempts': 'higher', 'retry.multiplier': 'any' },
+    isWhole: true,
+  },
   counted_tries: {
     text: 'dead-lettering after a few attempts',
     settings: { requeue: { is: false }, refuse_with: 'any', error_queue: 'any' },

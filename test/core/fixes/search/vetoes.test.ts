@@ -227,6 +227,14 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     { measure: 'latency' },
   ],
   [
+    'requeues in a tight loop while a dependency is down',
+    {
+      edit: set('requeue', { changes: [{ path: 'workloads.depot.consume.requeue', value: true }] }),
+      scenario: crew(3, undefined, 'chaos: [{ at: 1s, dependency_down: depot, for: 9s }]'),
+    },
+    { scenario: crew(3) },
+  ],
+  [
     'permits transient queues, although their clients can declare durable ones',
     {
       edit: set('deprecated_features.permit.transient_nonexcl_queues'),
