@@ -2,7 +2,7 @@
 import { isSerious } from '../../analysis/verdict/index.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { needsLoad } from '../large-clusters/needs-load.ts';
-import type { Steps } from '../trials/trials.ts';
+import type { Steps, Trials } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { type CureStep, type FixCase, type FixGoal, listNeededMoves } from './fix-case.ts';
 import {
@@ -17,10 +17,10 @@ import { findFirst } from './minimise.ts';
 import type { OfferKind } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
 import type { FixSearcher } from './searcher.ts';
-import { type FullSize, buildFullSizeGoal, isWorthFullSize } from './full-size.ts';
+import { type FullSize, buildFullSizeGoal, isWorthFullSize, needsFullSize } from './full-size.ts';
 import { removeKnownRisks } from './known-risks.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { sets } from '../edits/edit.ts';
+import { groupPlaces } from './places.ts';
 
 export interface FoundCure {
   readonly searcher: FixSearcher;
@@ -54,82 +54,176 @@ export function allowCures(measure: GoalMeasure): readonly OfferKind[] {
   return failureMeasures.includes(measure) && measure !== 'split' ? ['fix', 'redesign'] : ['fix'];
 }
 
+/** What the phases so far have found, and what they all ask about. */
+interface CureState extends FoundCure {
+  readonly request: CureRequest;
+  /** The damage of the user's run, in that run alone. */
+  readonly ofOwnRun: FixGoal;
+  readonly ofIdleClients: FixGoal;
+  readonly ofFullSize: FixGoal;
+  /** True if the failure is only serious with another seed or length. */
+  readonly failsElsewhere: boolean;
+}
+
+interface CurePhase {
+  readonly applies?: (state: CureState) => boolean;
+  readonly find: (state: CureState) => Steps<Partial<CureState>>;
+}
+
+/** In the order in which they spend the budget. */
+const PHASES: Readonly<Record<string, CurePhase>> = {
+  cure: {
+    *find({ searcher, goal, request: { proposed } }) {
+      return { steps: yield* searcher.findSafeSteps(goal, { allow: allowCures, proposed }) };
+    },
+  },
+  // If nothing helps this run, it may still have been the luckiest form of its failure.
+  cureOfOtherRuns: {
+    applies: ({ steps, goal, failsElsewhere }) => steps.length === 0 && goal.length > 0 && failsElsewhere,
+    *find({ searcher, request, cases, ofIdleClients }) {
+      const goal = [...buildCureGoal(includeLoss(request.limits), cases), ...ofIdleClients];
+      return { goal, steps: yield* searcher.findSafeSteps(goal, { allow: allowCures }) };
+    },
+  },
+  stopgap: {
+    applies: ({ steps }) => steps.length === 0,
+    *find({ searcher, ofOwnRun }) {
+      return { steps: yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] }) };
+    },
+  },
+  proof: {
+    *find({ searcher, goal, steps, request: { fullSize } }) {
+      const testable = steps.filter((step) => step.isNeeded || !needsFullSize(step, fullSize));
+      return { steps: yield* dropUnprovenSteps(searcher, testable, goal) };
+    },
+  },
+  fullSize: {
+    applies: ({ request }) => request.fullSize !== undefined,
+    *find({ searcher, steps, request }) {
+      const base = listNeededMoves(steps);
+      const ofFullSize = yield* buildFullSizeGoal(searcher, base, request.fullSize!);
+      const scope = { base, allow: allowCures, isWorthTrying: isWorthFullSize };
+      return { ofFullSize, steps: [...steps, ...(yield* searcher.findSafeSteps(ofFullSize, scope))] };
+    },
+  },
+  choices: {
+    *find({ searcher, goal, ofFullSize, steps }) {
+      // A shorter wait is no reason to question a value of intent.
+      const ofMessages = [...goal, ...ofFullSize].filter(
+        ({ measure }) => measure !== 'outage' && measure !== 'latency',
+      );
+      const scope = { base: listNeededMoves(steps), allow: () => ['choice'] as const, isAside: true };
+      return { choices: yield* searcher.findSteps(ofMessages, scope) };
+    },
+  },
+  meanwhile: {
+    *find({ searcher, goal, steps, request: { fullSize } }) {
+      const cures = yield* findSmallerCures(searcher, steps, goal);
+      return { meanwhile: cures.filter((step) => !needsFullSize(step, fullSize)) };
+    },
+  },
+  // Steps against other faults would read as the cure of a failure that has none.
+  otherFaults: {
+    applies: ({ steps, failsElsewhere }) => steps.length > 0 || failsElsewhere,
+    *find(state) {
+      const { searcher, request } = state;
+      const otherFaults = listOtherFaults(searcher.trials, request.hardens);
+      return { otherFaults, hardening: request.hardens ? yield* harden({ ...state, otherFaults }) : null };
+    },
+  },
+  options: {
+    applies: (state) => !state.request.omitsDetails || !hasFix(state),
+    *find(state) {
+      const { searcher, ofOwnRun, cases } = state;
+      const base = listAllMoves(state);
+      const options = yield* searcher.findSteps(ofOwnRun, {
+        base,
+        allow: () => ['stopgap', 'redesign', 'option'],
+      });
+      const seeksRace = base.length > 0 && options.length === 0;
+      return { options: seeksRace ? yield* findRaceOption(searcher, base, cases) : options };
+    },
+  },
+  cureOfOwnRun: {
+    applies: (state) => !hasFix(state),
+    *find({ searcher, ofOwnRun, cases }) {
+      const options = yield* findOwnCure(searcher, ofOwnRun, cases.deciding, allowCures);
+      return options.length > 0 ? { options } : {};
+    },
+  },
+};
+
 export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps<FoundCure> {
-  const { trials, own } = searcher;
-  const { limits, hardens, proposed, variationsMax, omitsDetails, fullSize, countRisks } = request;
+  let state = yield* prepareCure(searcher, request);
+  for (const { applies = () => true, find } of Object.values(PHASES))
+    if (applies(state)) state = { ...state, ...(yield* find(state)) };
+  return state;
+}
+
+function* prepareCure(searcher: FixSearcher, request: CureRequest): Steps<CureState> {
+  const { trials, own, system } = searcher;
+  const { limits, hardens, variationsMax } = request;
+  const present = limits.filter(({ isPresent }) => isPresent);
   const needsTraffic =
     needsLoad(trials.scenario, trials.baseline.run) ||
-    limits.find(({ isPresent }) => isPresent)?.measure === 'duplicates';
-  const cases = yield* prepareRunCases(
-    trials,
-    own,
-    needsTraffic,
-    variationsMax,
-    searcher.system !== undefined,
-  );
+    (present[0]?.measure === 'duplicates' && !(system && (yield* hasDuplicatesWhenLight(trials))));
+  const cases = yield* prepareRunCases(trials, own, needsTraffic, variationsMax, system !== undefined);
   const failing = yield* findFirst(cases.compared, failsAsWritten);
-  const ofIdle = yield* buildIdleClientGoal(limits, cases);
-  let goal = [...buildCureGoal(limits, cases), ...ofIdle];
-  const ofOwnRun = limits.filter(({ isPresent }) => isPresent).map((limit) => ({ ...limit, cases: [own] }));
-  let steps = yield* searcher.findSafeSteps(goal, { allow: allowCures, proposed });
-  // If nothing helps this run, it may still have been the luckiest form of its failure.
-  if (steps.length === 0 && goal.length > 0 && failing !== undefined && failing !== own) {
-    goal = [...buildCureGoal(includeLoss(limits), cases), ...ofIdle];
-    steps = yield* searcher.findSafeSteps(goal, { allow: allowCures });
-  }
-  if (steps.length === 0) steps = yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] });
-  // Only the patch is run at full size, where a smaller prefetch may not keep up.
-  const needsFullSize = ({ moves }: CureStep): boolean =>
-    fullSize !== undefined && moves.flat().some((edit) => sets(edit, 'prefetch'));
-  steps = yield* dropUnprovenSteps(
+  const ofIdleClients = yield* buildIdleClientGoal(limits, cases);
+  return {
     searcher,
-    steps.filter((step) => step.isNeeded || !needsFullSize(step)),
-    goal,
-  );
-  const ofFullSize = fullSize ? yield* buildFullSizeGoal(searcher, listNeededMoves(steps), fullSize) : [];
-  const scope = { base: listNeededMoves(steps), allow: allowCures, isWorthTrying: isWorthFullSize };
-  steps = [...steps, ...(yield* searcher.findSafeSteps(ofFullSize, scope))];
-  const base = listNeededMoves(steps);
-  // A shorter wait is no reason to question a value of intent.
-  const ofMessages = [...goal, ...ofFullSize].filter(
-    ({ measure }) => measure !== 'outage' && measure !== 'latency',
-  );
-  const choices = yield* searcher.findSteps(ofMessages, { base, allow: () => ['choice'], isAside: true });
-  const meanwhile = (yield* findSmallerCures(searcher, steps, goal)).filter((step) => !needsFullSize(step));
-  // Steps against other faults would read as the cure of a failure that has none.
-  const hasReason = steps.length > 0 || (failing !== undefined && failing !== own);
-  const otherFaults = hasReason ? listOtherFaults(trials, hardens) : [];
-  const ofHardening = hasReason
-    ? [
-        ...buildHardeningGoal(trials.scenario, cases, otherFaults),
-        ...limits.map((limit) => ({ ...limit, cases: [own] })),
-      ]
-    : [];
-  const ofRisks =
-    hardens && countRisks && otherFaults.length > 0
-      ? yield* removeKnownRisks(searcher, base, countRisks)
-      : [];
-  const safer = [...base, ...listNeededMoves(ofRisks)];
-  const hardening = hardens
-    ? [
-        ...ofRisks,
-        ...(yield* searcher.findSafeSteps(ofHardening, {
-          base: safer,
-          allow: () => ['fix'],
-          coversAll: true,
-        })),
-      ]
-    : null;
-  const whole = [...base, ...listNeededMoves(hardening ?? [])];
-  let options =
-    omitsDetails && whole.length > 0
+    request,
+    cases,
+    goal: [...buildCureGoal(limits, cases), ...ofIdleClients],
+    ofOwnRun: present.map((limit) => ({ ...limit, cases: [own] })),
+    ofIdleClients,
+    ofFullSize: [],
+    failsElsewhere: failing !== undefined && failing !== own,
+    steps: [],
+    hardening: hardens ? [] : null,
+    otherFaults: [],
+    choices: [],
+    options: [],
+    meanwhile: [],
+  };
+}
+
+/** Duplicates need messages in flight. Light traffic has enough if each service that had duplicates still has some. */
+function* hasDuplicatesWhenLight(trials: Trials): Steps<boolean> {
+  const light = yield* trials.test([], trials.lighten(trials.own));
+  const [all, shown] = [trials.baseline, light].map((trial) =>
+    trial === null
       ? []
-      : yield* searcher.findSteps(ofOwnRun, { base: whole, allow: () => ['stopgap', 'redesign', 'option'] });
-  if (!omitsDetails && whole.length > 0 && options.length === 0)
-    options = yield* findRaceOption(searcher, whole, cases);
-  const ofOwn = whole.length > 0 ? [] : yield* findOwnCure(searcher, ofOwnRun, cases.deciding, allowCures);
-  if (ofOwn.length > 0) options = ofOwn;
-  return { searcher, cases, goal, steps, hardening, otherFaults, choices, options, meanwhile };
+      : groupPlaces(trial.run.result, { measure: 'duplicates', isTolerated: () => false }).flatMap(
+          ({ places }) => places,
+        ),
+  );
+  return all!.length > 0 && all!.every((place) => shown!.includes(place));
+}
+
+function listAllMoves({ steps, hardening }: FoundCure): Plan {
+  return listNeededMoves([...steps, ...(hardening ?? [])]);
+}
+
+function hasFix(cure: FoundCure): boolean {
+  return listAllMoves(cure).length > 0;
+}
+
+function* harden({ searcher, request, cases, steps, otherFaults }: CureState): Steps<readonly CureStep[]> {
+  const { limits, countRisks } = request;
+  const goal = [
+    ...buildHardeningGoal(searcher.trials.scenario, cases, otherFaults),
+    ...limits.map((limit) => ({ ...limit, cases: [searcher.own] })),
+  ];
+  const ofRisks =
+    countRisks && otherFaults.length > 0
+      ? yield* removeKnownRisks(searcher, listNeededMoves(steps), countRisks)
+      : [];
+  const base = listNeededMoves([...steps, ...ofRisks]);
+  return [
+    ...ofRisks,
+    ...(yield* searcher.findSafeSteps(goal, { base, allow: () => ['fix'], coversAll: true })),
+  ];
 }
 
 /** The way out of a race that the fix only loses with other seeds or lengths. */

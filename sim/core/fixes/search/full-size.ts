@@ -1,9 +1,9 @@
 /** After a search on a reduced scenario: the damage that only the scenario as written still has. */
 import type { Plan } from '../candidates/complete.ts';
-import { type Edits, identifyEdits } from '../edits/edit.ts';
+import { type Edits, identifyEdits, sets } from '../edits/edit.ts';
 import type { Steps, Trials } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
-import type { FixCase, FixGoal } from './fix-case.ts';
+import type { CureStep, FixCase, FixGoal } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
 import { LAST_RESORTS } from './offers.ts';
 import type { FixSearcher } from './searcher.ts';
@@ -52,6 +52,11 @@ export function* buildFullSizeGoal(
     if (!(yield* searcher.isLeft(plan, { damage, each: searcher.own }))) goal.push(damage);
   }
   return goal;
+}
+
+/** Only the patch is run at full size, where a smaller prefetch may not keep up. */
+export function needsFullSize({ moves }: CureStep, fullSize: FullSize | undefined): boolean {
+  return fullSize !== undefined && moves.flat().some((edit) => sets(edit, 'prefetch'));
 }
 
 /** Such runs are slow, so a damage that one change removes whatever its cause only meets that change. */

@@ -2,15 +2,15 @@
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { thinTraffic } from '../../experiments/aim-variations.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { Plan } from '../candidates/complete.ts';
 import type { Edits } from '../edits/edit.ts';
 import type { Steps } from '../trials/trials.ts';
 import type { FixCase } from './fix-case.ts';
 import { groupPlaces, listOwnDamage, measurePlaces } from './places.ts';
+import { listSystemParts, showsSameDamageAt } from './reduction.ts';
 import type { DamageInCase, LocalDamages } from './search-terms.ts';
 import type { FixSearcher } from './searcher.ts';
-import { type SystemPart, findSystemPart } from './system-part.ts';
+import type { SystemPart } from './system-part.ts';
 
 type FixDamage = DamageInCase<FixCase>;
 
@@ -18,7 +18,6 @@ type FixDamage = DamageInCase<FixCase>;
 const ENTRIES_MAX = 4;
 
 export class SystemDamages implements LocalDamages<FixCase, Edits> {
-  private readonly parts = new Map<string, SystemPart>();
   private readonly cases = new Map<FixCase, Map<string, FixCase>>();
 
   /** `mayThin` is false if light traffic would hide damage, or save little. */
@@ -51,17 +50,26 @@ export class SystemDamages implements LocalDamages<FixCase, Edits> {
     return (this.mayThin ? [true, false] : [false]).map((isThin) => () => this.reduce(plan, local, isThin));
   }
 
-  /** Undefined unless the part is smaller, and shows the same damage with the same cause. */
-  private *reduce(plan: Plan, { damage, each }: FixDamage, isThin: boolean): Steps<FixDamage | undefined> {
-    const { trials, own } = this.searcher;
+  private *reduce(plan: Plan, local: FixDamage, isThin: boolean): Steps<FixDamage | undefined> {
+    const { damage, each } = local;
     const whole = (yield* this.readResult(plan, each))!;
-    const found = findSystemPart(trials.scenario, whole.services!, damage.places!);
-    const name = JSON.stringify([...found.omitted]);
-    const part = getOrInsert(this.parts, name, () => found);
-    if (isThin ? !canThin(part.extract(trials.scenario)) : part.omitted.size === 0) return undefined;
+    for (const part of listSystemParts(this.searcher.trials.scenario, whole, damage.places!, isThin)) {
+      const narrow = this.createNarrower(part, each, isThin);
+      const small = yield* this.readResult(plan, narrow(each));
+      if (small === undefined || !showsSameDamageAt(whole, small, damage)) continue;
+      const own = narrow(this.searcher.own);
+      return { damage: { ...damage, cases: damage.cases.map(narrow), own }, each: narrow(each) };
+    }
+    return undefined;
+  }
+
+  /** Equal parts give equal cases, so that their runs are made once. `damaged` is the case that has the damage. */
+  private createNarrower(part: SystemPart, damaged: FixCase, isThin: boolean): (one: FixCase) => FixCase {
+    const { own } = this.searcher;
+    const name = JSON.stringify([...part.omitted]);
     const narrow = (one: FixCase): FixCase => {
       // As in any search, the other seeds and lengths have light traffic.
-      const thins = isThin || (this.mayThin && one !== own && one !== each);
+      const thins = isThin || (this.mayThin && one !== own && one !== damaged);
       const stage = (scenario: Scenario): Scenario =>
         thins ? thinTraffic(part.extract(scenario)) : part.extract(scenario);
       return getOrInsert(
@@ -73,10 +81,7 @@ export class SystemDamages implements LocalDamages<FixCase, Edits> {
         }),
       );
     };
-    const small = yield* this.readResult(plan, narrow(each));
-    const [cause, same] = [whole, small].map((result) => result && groupPlaces(result, damage)[0]?.cause);
-    if (same !== cause) return undefined;
-    return { damage: { ...damage, cases: damage.cases.map(narrow), own: narrow(own) }, each: narrow(each) };
+    return narrow;
   }
 
   /** A change of several clients or queues becomes one move for each. Those of the damaged services come last. */
@@ -100,9 +105,4 @@ export class SystemDamages implements LocalDamages<FixCase, Edits> {
   private *readResult(plan: Plan, each: FixCase) {
     return (yield* this.searcher.run([...this.base, ...plan], each))?.run.result;
   }
-}
-
-function canThin(scenario: Scenario): boolean {
-  const { workloads } = thinTraffic(scenario);
-  return workloads.some((workload, nth) => isOriginator(workload) && workload !== scenario.workloads[nth]);
 }

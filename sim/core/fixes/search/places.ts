@@ -8,7 +8,7 @@ import type { GoalMeasure } from './compare.ts';
 import type { GoalDamage } from './search-terms.ts';
 import { measureOwnLateness, measureWait } from './sizes.ts';
 
-type PlacedDamage = Pick<GoalDamage<unknown>, 'measure' | 'isTolerated' | 'places'>;
+export type PlacedDamage = Pick<GoalDamage<unknown>, 'measure' | 'isTolerated' | 'places'>;
 
 /** Services at which a damage began for the same reason, so that one change may cure them all. */
 export interface AlikePlaces {

@@ -1,6 +1,6 @@
 /**
- * Makes a large run small enough to search: fewer queues, only the time around the faults, and lower rates. A reduced
- * scenario stands for the whole while it shows the same kinds of damage, with the same causes.
+ * Makes a run smaller for the search: fewer queues or services, only the time around the faults, and lower rates. A
+ * reduced scenario stands for the whole while it shows the same kinds of damage, with the same causes.
  */
 import { SECOND_US } from '../../../model/time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
@@ -11,6 +11,7 @@ import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
 import { thinTraffic } from '../../experiments/aim-variations.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { isOriginator } from '../../scenario/workload-roles.ts';
 import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import { needsLoad } from '../large-clusters/needs-load.ts';
@@ -23,8 +24,8 @@ import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { findCauseKind, measureSizes } from './sizes.ts';
 import type { DamageLimit } from './goals.ts';
 import { limitRates, listRates, slowDown } from './lower-rates.ts';
-import { groupPlaces } from './places.ts';
-import { findSystemPart } from './system-part.ts';
+import { type PlacedDamage, groupPlaces } from './places.ts';
+import { type SystemPart, addSiblings, findSystemPart } from './system-part.ts';
 
 export interface ScenarioReduction {
   readonly scenario: Scenario;
@@ -155,6 +156,27 @@ function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly 
     if (nth > 0 && (isInFlight || !failureMeasures.includes(measure))) return true;
     return part[measure] > 0 && findCauseKind(whole, measure) === findCauseKind(small, measure);
   });
+}
+
+/** The parts of a system that may show the damage of these services, the smallest first. Each saves something. */
+export function listSystemParts(
+  whole: Scenario,
+  { services }: RunResult,
+  places: readonly string[],
+  isThin: boolean,
+): readonly SystemPart[] {
+  return [places, addSiblings(services!, places)]
+    .map((kept) => findSystemPart(whole, services!, kept))
+    .filter(({ extract, omitted }) => (isThin ? canThin(extract(whole)) : omitted.size > 0));
+}
+
+function canThin(scenario: Scenario): boolean {
+  const { workloads } = thinTraffic(scenario);
+  return workloads.some((workload, nth) => isOriginator(workload) && workload !== scenario.workloads[nth]);
+}
+
+export function showsSameDamageAt(whole: RunResult, small: RunResult, damage: PlacedDamage): boolean {
+  return groupPlaces(whole, damage)[0]?.cause === groupPlaces(small, damage)[0]?.cause;
 }
 
 /** A few messages in the reduced run stand for many in the whole one. Expectations only fit the latter. */

@@ -65,9 +65,10 @@ class GoalSearch<Case, Move> {
     // A step can bring back a lesser damage that an earlier one had removed.
     for (let known = -1; known < this.steps.length;) {
       known = this.steps.length;
-      for (const damage of open)
-        if (!(yield* this.remove(damage, local?.confirmsAllCases === false ? [own] : damage.cases)))
-          open.delete(damage);
+      for (const damage of open) {
+        const isOwnEnough = local?.confirmsAllCases === false && damage.cases.includes(own);
+        if (!(yield* this.remove(damage, isOwnEnough ? [own] : damage.cases))) open.delete(damage);
+      }
     }
     const needed = yield* this.listNeeded(goal);
     const steps = this.steps.map((step) => {

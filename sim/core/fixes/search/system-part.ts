@@ -55,6 +55,15 @@ export function findSystemPart(whole: Scenario, graph: ServiceGraph, places: rea
   };
 }
 
+/** These services, and the other subscribers of their sources. Without those, a message can meet another fate. */
+export function addSiblings({ nodes }: ServiceGraph, places: readonly string[]): readonly string[] {
+  const listSources = ({ sources }: ServiceNode): readonly string[] => sources.map(({ name }) => name);
+  const shared = new Set(nodes.filter(({ name }) => places.includes(name)).flatMap(listSources));
+  return nodes.flatMap((node) =>
+    places.includes(node.name) || listSources(node).some((name) => shared.has(name)) ? node.name : [],
+  );
+}
+
 function listNeededNodes({ nodes }: ServiceGraph, places: readonly string[]): readonly ServiceNode[] {
   const hit = nodes.filter(({ name }) => places.includes(name));
   // In a fan-out, the queue that refused a message may belong to another subscriber.

@@ -120,3 +120,65 @@ chaos: [{ at: 20s, kubectl: rollout restart statefulset/mq }]
   expect(result.scorecard.not_recovered).toBe(0);
   expect(result.answer.do_this!.set).toContain('workloads.courier.consume.resubscribe=true');
 });
+
+test('a service whose dependency is down retries with a growing delay, and not in a tight loop', () => {
+  const { paths } = advise(`
+name: mint
+rabbitmq: "3.13"
+nodes: [mq1]
+queues: [{ name: blanks }]
+workloads:
+  - { name: cutter, publish: { routing_key: blanks, rate: 2/s, stop: 25s, confirms: true } }
+  - { name: press, consume: { queue: blanks, prefetch: 5, requeue: false } }
+chaos: [{ at: 5s, dependency_down: press, for: 8s }]
+`);
+  expect(paths).toEqual(['workloads.press.consume.retry']);
+});
+
+const TWO_PIPELINES = `
+name: mill
+rabbitmq: "4.2"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: logs, type: quorum }, { name: planks, type: quorum }]
+workloads:
+  - { name: forest, publish: { via: mq2, routing_key: logs, rate: 1/s, stop: 20s, confirms: true } }
+  - { name: saw, consume: { via: mq1, queue: logs, prefetch: 2, reconnect: never } }
+  - { name: yard, publish: { via: mq2, routing_key: planks, rate: 1/s, stop: 20s, confirms: true } }
+  - { name: joiner, consume: { via: mq3, queue: planks, prefetch: 2 } }
+chaos: [{ at: 5s, kill: mq1, for: 5s }]
+`;
+
+test('a recovery that was found on the affected services says so, and its command runs the whole system', () => {
+  const scenario = loadText('system.yaml', TWO_PIPELINES, {})[0]!;
+  const options = { goal: 'damage', omitsDetails: true, variationsMax: 0 } as const;
+  const plan = addRemedies(scenario, simulate(scenario), options).result.answer.do_this!.first_step!;
+  expect(plan.sentence).toBe('Restart "saw".');
+  expect(plan.outcome).toMatch(/^Tested with 4 timings \(3 on the affected services alone\)/);
+  const overrides = plan.set.map((change) => change.split(/=(.*)/s, 2) as [string, string]);
+  const { result } = simulate(loadText('system.yaml', scenario.source.text, { overrides })[0]!);
+  expect(result.work.by_consumer).toMatchObject({ saw: { waiting: 0 }, joiner: { waiting: 0 } });
+  expect(result.scorecard).toMatchObject({ lost: 0, stuck: 0, not_recovered: 0 });
+});
+
+test('a limit that only the full rate reaches is offered as a choice', () => {
+  const scenario = loadText(
+    'system.yaml',
+    `
+name: weather
+rabbitmq: "4.2"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: raw, type: quorum }, { name: samples, arguments: { x-max-length: 2000 } }]
+workloads:
+  - { name: mast, publish: { routing_key: raw, rate: 320/s, stop: 30s, confirms: true } }
+  - { name: filter, service: { queue: raw, prefetch: 200, concurrency: 16, processing_time: 5ms, publish: { routing_key: samples, confirms: true } } }
+  - { name: store, consume: { queue: samples, prefetch: 100, concurrency: 8, processing_time: 8ms } }
+chaos: [{ at: 8s, restart_client: store, grace: 5s, downtime: 15s }]
+`,
+    {},
+  )[0]!;
+  const run = simulate(scenario);
+  // Beyond this, the search settles for a reduction that lacks the main damage.
+  expect(run.events).toBeGreaterThan(600_000);
+  const { result } = addRemedies(scenario, run, { goal: 'damage', omitsDetails: true });
+  expect(result.answer.do_this!.sentence).toMatch(/set x-max-length of "samples" to .*dropped [\d,]+ → 0/);
+});
