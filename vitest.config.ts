@@ -20,6 +20,7 @@ const common = {
   // The programs that tests start must neither use nor fill the user's cache.
   env: { WATERSHIP_CACHE: 'off' },
   retry: 0,
+  expect: { requireAssertions: true },
   // Keeps transformed sources on disk, so that a single test file takes 5 s of processor time instead of 20.
   experimental: { fsModuleCache: true },
   // For tests that hang, also on a busy machine.
@@ -52,7 +53,7 @@ const fromBuild = { globalSetup: [build] };
 /** The project of each suffix: `NAME.search.test.ts` and `NAME.search.push.test.ts` belong to `long:searches`. */
 const projectsBySuffix: Readonly<Record<string, Project>> = {
   // `vi.mock` would replace a module for the other files of a shared worker, too.
-  isolated: { name: 'short:isolated' },
+  isolated: { name: 'long:isolated' },
   scenarios: { name: 'long:scenarios', ...fromSources },
   recorded: { name: 'long:recordings', ...fromSources },
   search: { name: 'long:searches', ...fromSources },
@@ -71,7 +72,6 @@ const listPatterns = (suffix: string): string[] => [`test/**/*.${suffix}{,.push}
 const projects: readonly Project[] = [
   {
     name: 'short',
-    expect: { requireAssertions: true },
     ...fromSources,
     include: ['test/**/*.test.ts'],
     exclude: ['**/node_modules/**', ...Object.keys(projectsBySuffix).flatMap(listPatterns)],

@@ -33,12 +33,14 @@ const nameCauses = (causes: readonly CauseSummary[]): ReadonlySet<string> =>
 
 export function testDecoys(file: BundledFile): void {
   if (!decoyPaths.includes(file.path)) return;
-  test('a scenario keeps its causes beside steps without effect', () => {
-    for (const scenario of findAffectedCells(file).map((cell) => putOff(cell.scenario))) {
+  test('a scenario keeps its causes beside steps without effect', ({ skip }) => {
+    const cells = findAffectedCells(file);
+    skip(cells.length === 0, 'no message is affected');
+    for (const scenario of cells.map((cell) => putOff(cell.scenario))) {
       const own = nameCauses(findCauses(scenario));
       const beside = nameCauses(findCauses(addDecoys(scenario)));
-      if (own.size === beside.size && [...own].every((name) => beside.has(name))) continue;
-      const others = OTHER_SEEDS.map((seed) => nameCauses(findCauses(scenario, seed)));
+      const isSame = own.size === beside.size && [...own].every((name) => beside.has(name));
+      const others = isSame ? [] : OTHER_SEEDS.map((seed) => nameCauses(findCauses(scenario, seed)));
       const wrong = [...beside].filter((name) => ![own, ...others].some((names) => names.has(name)));
       const missing = [...own].filter(
         (name) => !beside.has(name) && others.every((names) => names.has(name)),
@@ -50,8 +52,10 @@ export function testDecoys(file: BundledFile): void {
 
 export function testCauses(file: BundledFile): void {
   if (!paths.includes(file.path)) return;
-  test('harm is smaller without the step that its cause names', () => {
-    for (const { scenario, causes } of findAffectedCells(file)) {
+  test('harm is smaller without the step that its cause names', ({ skip }) => {
+    const cells = findAffectedCells(file);
+    skip(!cells.some(({ causes }) => causes.some(({ fault }) => fault?.line !== undefined)), 'no cause names a step');
+    for (const { scenario, causes } of cells) {
       for (const line of new Set(causes.flatMap(({ fault }) => fault?.line ?? []))) {
         const left = countImpactWithout(scenario, line);
         for (const cause of causes.filter(({ fault }) => fault?.line === line))

@@ -124,7 +124,7 @@
   file: sim/model/world/rabbitmq/queues/mirrored/rehome.ts
   original: 'listRecoverableSlaves(record).find('
   replacement: 'listRecoverableSlaves(record).findLast('
-  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/survivors.test.ts, test: 'CLU-19, CLU-20: forget_cluster_node gives a durable queue' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/survivors.scenarios.push.test.ts, test: 'CLU-19, CLU-20: forget_cluster_node gives a durable queue' }
 
 - rule: CLU-20
   breaks: 'lets a node that forgot others offline wait for them still'

@@ -75,21 +75,21 @@
   file: sim/model/world/rabbitmq/queues/mirrored/mirror.ts
   original: 'const ofRing = this.context.config.mirrorsKeepOrder ? 0 : 5;'
   replacement: 'const ofRing = 0;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/survivors.test.ts, test: 'MIR-11: a busy mirror handles messages from the ring' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/survivors.scenarios.push.test.ts, test: 'MIR-11: a busy mirror handles messages from the ring' }
 
 - rule: MIR-12
   breaks: 'passes no broadcast on to the next member'
   file: sim/model/world/rabbitmq/queues/mirrored/gm.ts
   original: 'this.sendActivity(onward);'
   replacement: ''
-  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/gm.test.ts, test: 'MIR-12: a broadcast reaches the members' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/gm.scenarios.push.test.ts, test: 'MIR-12: a broadcast reaches the members' }
 
 - rule: MIR-13
   breaks: 'enters the ring beside the oldest member always'
   file: sim/model/world/rabbitmq/queues/mirrored/gm.ts
   original: '.pick(alive).pid'
   replacement: '.pick([alive[0]!]).pid'
-  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/gm.test.ts, test: 'MIR-13: a new member joins the ring to the right of a random' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/gm.scenarios.push.test.ts, test: 'MIR-13: a new member joins the ring to the right of a random' }
 
 - rule: MIR-14
   breaks: 'says nothing in a quiet ring'
@@ -370,7 +370,7 @@
   file: sim/model/world/rabbitmq/queues/mirrored/gm.ts
   original: 'this.handleActivity(missed);'
   replacement: ''
-  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/gm.test.ts, test: 'MIR-53, MIR-12: survivors' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/mirrored/gm.scenarios.push.test.ts, test: 'MIR-53, MIR-12: survivors' }
 
 - rule: MIR-55
   breaks: 'promotes with the current policy'

@@ -12,7 +12,7 @@
   file: sim/model/world/raft/leading.ts
   original: "if (!state.isVoter(node)) return 'non_voter';"
   replacement: ''
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'transfer_leadership refuses a member that is still catching up' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.scenarios.push.test.ts, test: 'transfer_leadership refuses a member that is still catching up' }
 
 - rule: Q4-16
   breaks: 'tells nobody of a node that is back'
@@ -54,14 +54,14 @@
   file: sim/model/world/rabbitmq/queues/quorum/quorum-parts.ts
   original: "? ['requeue', 'discard']"
   replacement: "? ['requeue', 'release', 'discard']"
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'a message that is refused with a nack never reaches the delivery' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.scenarios.push.test.ts, test: 'a message that is refused with a nack never reaches the delivery' }
 
 - rule: Q4-28
   breaks: 'takes no limit for a limit of one'
   file: sim/model/world/rabbitmq/queues/quorum/fifo-config.ts
   original: 'return numbers.length > 0 ? null : fallback;'
   replacement: 'return fallback;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'a negative delivery limit means no limit (Q4-28)' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.scenarios.push.test.ts, test: 'a negative delivery limit means no limit (Q4-28)' }
 
 - rule: Q4-29
   breaks: 'waits the same time after each failure'
@@ -124,18 +124,18 @@
   file: sim/model/world/raft/leading.ts
   original: 'const isNew = joins && member.rules.learning !== undefined;'
   replacement: 'const isNew = false;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'a new member does not count for the majority until it has caught' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.scenarios.push.test.ts, test: 'a new member does not count for the majority until it has caught' }
 
 - rule: Q4-8
   breaks: 'goes on watching a leader that it had lost for a moment'
   file: sim/model/world/raft/followed-leader.ts
   original: 'if (former !== null) detector'
   replacement: 'if (former !== null && former !== leader) detector'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'after a reset of its connections' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.scenarios.push.test.ts, test: 'after a reset of its connections' }
 
 - rule: Q4-13
   breaks: 'sends a new channel to the leader that the record names'
   file: sim/model/world/rabbitmq/queues/quorum/queue-group.ts
   original: 'member instanceof Member ? member.state.leader : null;'
   replacement: 'null;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.test.ts, test: 'a new channel finds the new leader although the metadata cannot' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/timed-run.scenarios.push.test.ts, test: 'a new channel finds the new leader although the metadata cannot' }

@@ -12,14 +12,14 @@
   file: sim/model/world/raft/replicating.ts
   original: 'return have * 2 > peers.length + 1 - state.learners.length;'
   replacement: 'return have > 0;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/durability.test.ts, test: 'a slow disk delays confirms only if a majority of the members' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/durability.scenarios.push.test.ts, test: 'a slow disk delays confirms only if a majority of the members' }
 
 - rule: QQ-3
   breaks: 'elects a leader with its own vote'
   file: sim/model/world/raft/electing.ts
   original: 'if (this.votes !== state.majority) return;'
   replacement: 'if (this.votes !== 1) return;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.test.ts, test: 'a quorum queue without a majority waits' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'a quorum queue without a majority waits' }
 
 - rule: QQ-4
   breaks: 'counts what is only in memory as copied'
@@ -33,7 +33,7 @@
   file: sim/model/world/raft/leading.ts
   original: 'const agreed = this.replicating.agreedIndex();'
   replacement: 'const agreed = state.log.lastIndex;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/durability.test.ts, test: 'a slow disk delays confirms only if a majority of the members' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/durability.scenarios.push.test.ts, test: 'a slow disk delays confirms only if a majority of the members' }
 
 - rule: QQ-5
   breaks: 'asks for votes without asking for pre-votes'
@@ -70,28 +70,28 @@
   file: sim/model/world/raft/state-timer.ts
   original: 'short: [101, 600],'
   replacement: 'short: [5001, 6000],'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.test.ts, test: 'replaces a killed leader within a second' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'replaces a killed leader within a second' }
 
 - rule: QQ-6
   breaks: 'takes no notice of a leader that is silent'
   file: sim/model/world/raft/member.ts
   original: "if (event === 'down') this.timer.setElection('long'); else this.cancelElectionTimer();"
   replacement: ''
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.test.ts, test: 'a quorum queue replaces an unreachable leader before the net tick' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'a quorum queue replaces an unreachable leader before the net tick' }
 
 - rule: QQ-6
   breaks: 'elects on a suspicion that was taken back'
   file: sim/model/world/raft/member.ts
   original: "if (event === 'down') this.timer.setElection('long'); else this.cancelElectionTimer();"
   replacement: "if (event === 'down') this.timer.setElection('short');"
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.test.ts, test: 'keeps its leader through a cut' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'keeps its leader through a cut' }
 
 - rule: QQ-7
   breaks: 'leaves what the old leader could not commit in its log'
   file: sim/model/world/raft/following.ts
   original: 'log.truncateAfter(index);'
   replacement: ''
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.test.ts, test: 'QQ-8: a quorum queue works only on the majority side' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'QQ-8: a quorum queue works only on the majority side' }
 
 - rule: QQ-10
   breaks: 'says nothing of a publish that it could not register for'
@@ -119,7 +119,7 @@
   file: sim/model/world/rabbitmq/queues/quorum/fifo-client.ts
   original: "case 'leader_change': this.leader = from; return this.resendAll();"
   replacement: "case 'leader_change': this.leader = from; return;"
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.test.ts, test: 'replaces a killed leader within a second' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'replaces a killed leader within a second' }
 
 - rule: QQ-13
   breaks: 'takes a publish behind a gap for stored'
@@ -147,7 +147,7 @@
   file: sim/model/world/rabbitmq/queues/quorum/machine-effects.ts
   original: 'this.asLeader(() => { member.vm.markRule(QQ_16);'
   replacement: 'member.applying.later(() => { member.vm.markRule(QQ_16);'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'is sent once, by the leader alone' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'is sent once, by the leader alone' }
 
 - rule: QQ-17
   breaks: 'takes a delivery that comes twice twice'
@@ -217,49 +217,49 @@
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: 'this.pending.set(number, pending);'
   replacement: 'this.pending.set(number, pending); this.done.push(id);'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'a dead letter without a target stays in its queue, and is not lost' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'a dead letter without a target stays in its queue, and is not lost' }
 
 - rule: QQ-25
   breaks: 'settles a dead letter with the first of several confirms'
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: 'if (pending.unsettled.size + pending.rejected.size === 0) this.finish'
   replacement: 'this.finish'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'a dead letter stays in its queue until every target queue has it' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'a dead letter stays in its queue until every target queue has it' }
 
 - rule: QQ-25
   breaks: 'takes a refusal for a confirm'
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: 'pending?.rejected.add(queue);'
   replacement: 'this.settled(queue, number);'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'each dead letter for a full target is sent again three minutes' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'each dead letter for a full target is sent again three minutes' }
 
 - rule: QQ-25
   breaks: 'sends everything again when the timer fires, whenever it was sent'
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: 'if (publishedAtUs === null || publishedAtUs + this.confirmTimeoutUs <= nowUs)'
   replacement: 'if (publishedAtUs === null || publishedAtUs < nowUs)'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'each dead letter for a full target is sent again three minutes' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'each dead letter for a full target is sent again three minutes' }
 
 - rule: QQ-25
   breaks: 'tries again after one minute'
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: 'const DEAD_LETTER_CONFIRM_TIMEOUT_US = 180_000_000;'
   replacement: 'const DEAD_LETTER_CONFIRM_TIMEOUT_US = 60_000_000;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'dead letters reach an exchange that is declared later' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'dead letters reach an exchange that is declared later' }
 
 - rule: QQ-25
   breaks: 'waits for its timer although the settings have changed'
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: "case 'look_up_topology': this.lookUpTopology(); this.redeliver();"
   replacement: "case 'look_up_topology': this.lookUpTopology();"
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'any new policy of the queue sends unroutable dead letters again' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'any new policy of the queue sends unroutable dead letters again' }
 
 - rule: QQ-25
   breaks: 'drops a dead letter that would go round'
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: 'const queues = dropCycles(found, letter, reason);'
   replacement: 'const queues = dropCycles(found, letter, reason); if (queues.length === 0) this.done.push(id);'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'a dead letter that would return to its own queue stays there' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'a dead letter that would return to its own queue stays there' }
 
 - rule: QQ-25
   breaks: 'gives the next worker nothing of what the last one held'
@@ -273,7 +273,7 @@
   file: sim/model/world/rabbitmq/queues/quorum/dead-letter-worker.ts
   original: 'if (workerPid !== null && member.vm.isProcessAlive(workerPid)) return;'
   replacement: 'if (workerPid !== null) return;'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.test.ts, test: 'the worker of a new leader sends open dead letters again' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'the worker of a new leader sends open dead letters again' }
 
 - rule: QQ-25
   breaks: 'does not count what it keeps against the limits'
@@ -322,7 +322,7 @@
   file: sim/model/world/raft/raft-log.ts
   original: 'this.truncateAfter(Math.max(this.written, this.first - 1));'
   replacement: 'this.truncateAfter(0);'
-  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/durability.test.ts, test: 'confirmed messages survive a power cut of all nodes (seed' }
+  noticed_by: { file: test/model/world/rabbitmq/queues/quorum/durability.scenarios.push.test.ts, test: 'confirmed messages survive a power cut of all nodes (seed' }
 
 - rule: QQ-4
   breaks: "vouches for entries that nobody has compared with the leader's"

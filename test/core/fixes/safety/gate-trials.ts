@@ -1,4 +1,4 @@
-/** What safety-gate.test.ts shares with critical-findings.test.ts. */
+/** What safety-gate.test.ts shares with critical-findings.search.push.test.ts. */
 import { parse, simulate } from '../../../../sim/app/api/index.ts';
 import type { Change } from '../../../../sim/core/fixes/edits/change.ts';
 import { createEdit } from '../../../../sim/core/fixes/edits/edit.ts';
