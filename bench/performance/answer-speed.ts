@@ -15,6 +15,7 @@ const SINGLE_ROUNDS = 7;
 /** The most that the answer may take of the earlier release's time. */
 const CPU_SHARE_MAX = 0.6;
 const BUSY_SHARE_MAX = 0.5;
+const SYSTEM_SHARE_MAX = 0.85;
 const WALL_SHARE_MAX = 0.5;
 const SINGLE_SPEED_MIN = 0.95;
 /** In single runs. */
@@ -62,7 +63,9 @@ function createLimitRow(name: string, value: number, most: number, digits = 2): 
 /** `previous` is an earlier release, which then takes turns with this one. */
 export function listAnswerRows(previous: string | undefined): readonly (() => BenchmarkRow[])[] {
   const earlier = previous === undefined ? null : programIn(previous);
-  const tour = readFileSync(path.join(findPackageRoot(), 'scenarios/tour/tour.yaml'), 'utf8');
+  const read = (name: string): string =>
+    readFileSync(path.join(findPackageRoot(), `scenarios/${name}.yaml`), 'utf8');
+  const tour = read('tour/tour');
   /** The ratio is the speed of this build, as in the other parts: 0.5 of the time is 2. */
   const compare = (
     name: string,
@@ -127,6 +130,14 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
         1 / BUSY_SHARE_MAX,
         (run) => run(ANSWER).cpuSeconds,
         BUSY,
+      ),
+    () =>
+      compare(
+        'a system, the answer: CPU time, s',
+        ROUNDS,
+        1 / SYSTEM_SHARE_MAX,
+        (run) => run(ANSWER).cpuSeconds,
+        read('systems/split-brain-bookings'),
       ),
   ];
 }

@@ -3,7 +3,7 @@
  * - each queue type at an everyday rate, and a short run;
  * - what fast-forward saves on long runs;
  * - the searches for failures and for a fix;
- * - the whole answer of the tour and of a large cluster, and `--patch` from the cache;
+ * - the whole answer of the tour, a system and a large cluster, and `--patch` from the cache;
  * - the grid of `survives`;
  * - the kernel, compared with an ordinary binary heap of event objects. The result is a ratio, because times say more
  *   about the machine than about the code. Each metric is the median over pairs of runs, one of the kernel and one of
