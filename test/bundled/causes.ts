@@ -54,7 +54,10 @@ export function testCauses(file: BundledFile): void {
   if (!paths.includes(file.path)) return;
   test('harm is smaller without the step that its cause names', ({ skip }) => {
     const cells = findAffectedCells(file);
-    skip(!cells.some(({ causes }) => causes.some(({ fault }) => fault?.line !== undefined)), 'no cause names a step');
+    skip(
+      !cells.some(({ causes }) => causes.some(({ fault }) => fault?.line !== undefined)),
+      'no cause names a step',
+    );
     for (const { scenario, causes } of cells) {
       for (const line of new Set(causes.flatMap(({ fault }) => fault?.line ?? []))) {
         const left = countImpactWithout(scenario, line);

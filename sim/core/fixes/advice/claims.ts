@@ -71,6 +71,7 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
   const failing = new Set<FixCase>();
   for (const { each } of ofFailure)
     if (main && (yield* searcher.isLeft(plan, { damage: main, each }))) failing.add(each);
+  const stillFailing = ofFailure.filter(isSettled).flatMap(({ each }) => (failing.has(each) ? each : []));
   // Its nodes may only be down because they had no time to rejoin.
   const isCutOff =
     !isSettled(own) && own.trial.run.result.unsettled?.ended_by === 'settle' && endsBadly(own.trial);
@@ -105,7 +106,8 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
       ...remains,
     ],
     caveats: [
-      ...remarkOnPlacement(failing),
+      ...remarkOnPlacement(stillFailing),
+      ...(main?.measure === 'latency' ? remarkOnLateness(stillFailing, searcher.own) : []),
       ...(isCutOff ? ['With the change, "settle" ends the run before the cluster has settled.'] : []),
       ...(unproven === 0 ? [] : [`${formatCounted(unproven, 'variation')} could not be run to the end.`]),
     ],
@@ -120,6 +122,13 @@ export function* collectEvidence(context: CureContext, safety: Safety): Steps<Cu
       (each) => failing.has(each) && (each === searcher.own || main!.measure !== 'split'),
     ),
   };
+}
+
+/** Lateness has no column, and so no claim. The table says if it is left in the user's own run. */
+function remarkOnLateness([first]: readonly FixCase[], own: FixCase): readonly string[] {
+  return first === undefined || first === own || first.check === 'other_node'
+    ? []
+    : [`With the fix, messages are still late with ${first.subject}.`];
 }
 
 /** The damage that `Checked` is about: that of the headline if the patch acts on it, or else the most serious one. */

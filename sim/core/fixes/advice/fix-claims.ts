@@ -198,7 +198,8 @@ export function exceeds({ run: { scorecard }, measure }: Remainder, asWritten: S
   // The length of a wait that has not ended is only a lower bound.
   if (measure === 'outage' && asWritten.outage.end !== 'recovered')
     return asWritten.outage.end === 'cut_short' && scorecard.outage.end === 'never';
-  if (!isClearlyWorse(scorecard, asWritten, measure)) return false;
+  const isNew = isUnprocessed(measure) && readMeasure(asWritten, measure) === 0;
+  if (!isNew && !isClearlyWorse(scorecard, asWritten, measure)) return false;
   if (!isUnprocessed(measure)) return true;
   // Messages that were lost, and are now unconfirmed, are no new damage.
   const asGrave = UNPROCESSED.slice(0, UNPROCESSED.findIndex((column) => column === measure) + 1);

@@ -32,7 +32,8 @@ export function describePlanOutcome(
       : `up to ${loss}`;
   const [gap] = gaps;
   const replicas = gaps.length === 1 ? `${gap!.replicas} of ${gap!.wanted}` : 'too few';
-  const timings = `with ${runs.length} timings${part ? ` (${runs.length - 1} on the affected services alone)` : ''}`;
+  const ofPart = part ? ` (${runs.length - 1} ${describePart(part.start, most)})` : '';
+  const timings = `with ${runs.length} timings${ofPart}`;
   return [
     `Tested ${runs.length === 1 ? 'once' : timings}${traffic}: ${list(gains)}.`,
     isAssumed
@@ -47,6 +48,14 @@ export function describePlanOutcome(
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+function describePart(part: PlanRun, whole: PlanRun): string {
+  const listRates = ({ clients }: PlanRun) =>
+    new Map(clients.all.filter(isOriginator).map(({ name, ratePerSecond }) => [name, ratePerSecond]));
+  const written = listRates(whole);
+  const isLight = [...listRates(part)].some(([name, rate]) => rate !== written.get(name));
+  return `on the affected services alone${isLight ? ', with less traffic' : ''}`;
 }
 
 function formatLoss({ lost, losingQueues }: PlanRun, more = ''): string {

@@ -1,10 +1,11 @@
 /** What can be done while a migration is being prepared. No patch has it, so the checks of the patch miss it. */
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareRunsByImpact, type Scorecard } from '../../analysis/verdict/index.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { isOfClients, onlyContains } from '../edits/edit.ts';
 import { movesMessages } from '../measures/moved-messages.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type GoalMeasure, compareSizes, listGraver } from './compare.ts';
+import { type GoalMeasure, NO_DAMAGE, compareSizes, listGraver } from './compare.ts';
 import { type CureStep, type FixCase, type FixGoal, listNeededMoves } from './fix-case.ts';
 import { findFirst } from './minimise.ts';
 import type { OfferKind } from './offers.ts';
@@ -72,7 +73,7 @@ export function* findSmallerCures(
   return found;
 }
 
-/** For a search without a fix: the steps that cure the user's run all the same, with the worst of the other `cases`. */
+/** For a search without a fix: the steps that cure the user's run all the same, with the worst of the `cases` that they fail. */
 export function* findOwnCure(
   searcher: FixSearcher,
   ofOwnRun: FixGoal,
@@ -84,9 +85,12 @@ export function* findOwnCure(
   if (steps.length === 0 || (yield* searcher.isLeft(plan, steps[0]!))) return [];
   let worst: { readonly each: FixCase; readonly scorecard: Scorecard } | undefined;
   for (const each of cases.filter((other) => other !== searcher.own)) {
-    const scorecard = (yield* searcher.run(plan, each))?.run.result.scorecard;
-    if (scorecard && (!worst || compareRunsByImpact(scorecard, worst.scorecard) > 0))
-      worst = { each, scorecard };
+    const result = (yield* searcher.run(plan, each))?.run.result;
+    if (result === undefined || !isQuotable(result)) continue;
+    const check = { ...steps[0]!, moves: plan, each };
+    const fails = (yield* searcher.isLeft(plan, check)) || (yield* failsOtherwise(searcher, check));
+    if (fails && (!worst || compareRunsByImpact(result.scorecard, worst.scorecard) > 0))
+      worst = { each, scorecard: result.scorecard };
   }
   return steps.map((step) => ({ ...step, failsIn: worst?.each }));
 }
@@ -114,7 +118,7 @@ function* onlyMovesMessages(searcher: FixSearcher, plan: Plan): Steps<boolean> {
 
 /** Republishing always risks duplicates. Any other price is too high for a change that is soon undone. */
 function* failsOtherwise(searcher: FixSearcher, { moves, each, damage }: CureStep): Steps<boolean> {
-  const before = (yield* searcher.measure([], each, damage.measure))!;
+  const before = (yield* searcher.measure([], each, damage.measure)) ?? NO_DAMAGE;
   const after = (yield* searcher.measure(moves, each, damage.measure))!;
   return listGraver('duplicates').some(
     (measure) => compareSizes(measure, before[measure], after[measure]) > 0,

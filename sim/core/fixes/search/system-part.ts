@@ -31,8 +31,10 @@ export function findSystemPart(whole: Scenario, graph: ServiceGraph, places: rea
     ),
   );
   const keeps = (vhost: string, name: string): boolean => !queues.has(toResourceName(vhost, name));
+  // Edits name their entry without its kind or vhost.
+  const kept = new Set([...needed, ...[...consumed].map(toPlainName)]);
   return {
-    omitted: new Set([...workloads, ...[...queues].map(toPlainName)].filter((name) => !needed.has(name))),
+    omitted: new Set([...workloads, ...[...queues].map(toPlainName)].filter((name) => !kept.has(name))),
     extract: ({ topology, ...scenario }) => ({
       ...scenario,
       topology: {

@@ -6,6 +6,7 @@ import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { toMap } from '../../scenario/text/document.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { describeRole } from '../../scenario/workload-roles.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
@@ -184,12 +185,14 @@ export const vetoes: readonly FixVeto[] = [
   {
     name: 'adds handlers while their dependency is down',
     ofOffer: ({ edit, measure, scenario }) =>
-      addsHandlers(edit) && (measure === 'dropped' || measure === 'parked') && losesDependency(scenario),
+      addsHandlers(edit) &&
+      (measure === 'dropped' || measure === 'parked') &&
+      losesDependency(edit, scenario),
   },
   {
     name: 'requeues in a tight loop while a dependency is down',
     ofOffer: ({ edit, scenario }) =>
-      sets(edit, 'requeue') && edit.changes[0]?.value === true && losesDependency(scenario),
+      sets(edit, 'requeue') && edit.changes[0]?.value === true && losesDependency(edit, scenario),
   },
   {
     name: 'runs far more handlers than the service has, or than its traffic keeps busy',
@@ -308,8 +311,14 @@ function listAcknowledgingEarly({ workloads }: Scenario): readonly string[] {
     .map(({ name }) => name);
 }
 
-function losesDependency({ chaos }: Scenario): boolean {
-  return chaos.some(({ action }) => action.verb === 'dependency_down');
+function losesDependency({ entryName }: Edit, { chaos, workloads }: Scenario): boolean {
+  const names = workloads
+    .filter(({ name }) => name === entryName)
+    .flatMap((workload) => [workload, ...getWorkloadClients(workload)].map(({ name }) => name));
+  return chaos.some(
+    ({ action }) =>
+      action.verb === 'dependency_down' && action.workloads.some((name) => names.includes(name)),
+  );
 }
 
 function freezesNode({ chaos }: Scenario): boolean {

@@ -222,8 +222,8 @@ export class Trials {
 
   /** The number of different changes that were tried in any case. */
   countTried(): number {
-    const made = [...this.trials.keys()].flatMap((each) => (isCheap(each) ? [] : this.listMade(each)));
-    return new Set(made.map(({ edits }) => identify(listChanges(edits)))).size;
+    const made = [...this.trials.keys()].flatMap((each) => this.listMade(each));
+    return new Set(made.flatMap(({ edits }) => identify(listChanges(edits)) || [])).size;
   }
 
   /** The scenario with these changes; null if it is not valid. */

@@ -153,7 +153,9 @@ test('a recovery that was found on the affected services says so, and its comman
   const options = { goal: 'damage', omitsDetails: true, variationsMax: 0 } as const;
   const plan = addRemedies(scenario, simulate(scenario), options).result.answer.do_this!.first_step!;
   expect(plan.sentence).toBe('Restart "saw".');
-  expect(plan.outcome).toMatch(/^Tested with 4 timings \(3 on the affected services alone\)/);
+  expect(plan.outcome).toMatch(
+    /^Tested with 4 timings \(3 on the affected services alone, with less traffic\)/,
+  );
   const overrides = plan.set.map((change) => change.split(/=(.*)/s, 2) as [string, string]);
   const { result } = simulate(loadText('system.yaml', scenario.source.text, { overrides })[0]!);
   expect(result.work.by_consumer).toMatchObject({ saw: { waiting: 0 }, joiner: { waiting: 0 } });

@@ -57,6 +57,8 @@ const crew = (count: number, traffic = 'messages: 50', more = '') =>
   - { name: desk, publish: { routing_key: q, ${traffic} } }
   - { name: depot, count: ${count}, consume: { queue: q, processing_time: 2s } }
 ${more}`);
+const requeue = (entryName: string) =>
+  set('requeue', { entryName, changes: [{ path: `workloads.${entryName}.consume.requeue`, value: true }] });
 const declaring = (declaration: string) =>
   loadText(
     'veto.yaml',
@@ -229,10 +231,10 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   [
     'requeues in a tight loop while a dependency is down',
     {
-      edit: set('requeue', { changes: [{ path: 'workloads.depot.consume.requeue', value: true }] }),
+      edit: requeue('depot'),
       scenario: crew(3, undefined, 'chaos: [{ at: 1s, dependency_down: depot, for: 9s }]'),
     },
-    { scenario: crew(3) },
+    { edit: requeue('desk') },
   ],
   [
     'permits transient queues, although their clients can declare durable ones',
