@@ -56,6 +56,8 @@ export interface MeasuredSubscriber {
   readonly waits: readonly MeasuredQueueWait[];
   /** From the first due time of its latest message to the start of the attempt that succeeded. Null below a second. */
   readonly lateness: GapSpan | null;
+  /** The client that published that message. */
+  readonly latestPublisher: string;
   /** A fault has delayed its messages for long, here or upstream, beyond any backlog and planned retries. */
   readonly isDelayedByFault: boolean;
 }
@@ -93,6 +95,7 @@ export function settleWaits(meter: WaitMeter, sources: WaitSources): readonly Me
     lastStartUs: log.lastStartUs,
     waits: settlement.listWaits(log),
     lateness: findLateness(log),
+    latestPublisher: log.latestPublisher,
     isDelayedByFault: log.greatestLateness !== null && settlement.isDelayedByFault(log, new Set()),
   }));
 }

@@ -61,6 +61,8 @@ export class SubscriberLog {
   readonly late: Span[] = [];
   /** That of the latest message of all. */
   greatestLateness: Span | null = null;
+  /** The client that published that message. */
+  latestPublisher = '';
   /** For a service: when outputs were overdue because its work was in vain. */
   readonly owed: Span[] = [];
   /** The longest that a message was pending beside a free handler, before the first fault and since. */
@@ -121,13 +123,14 @@ export class SubscriberLog {
     else heldUs.sinceFault = Math.max(heldUs.sinceFault, untilUs - Math.max(fromUs, firstFaultUs));
   }
 
-  addLateness(dueUs: number, untilUs: number): void {
+  addLateness({ copies }: MessageFeed, dueUs: number, untilUs: number): void {
     const fromUs = Math.max(dueUs, this.startUs);
     if (untilUs - fromUs < SHORT_WAIT_US) return;
     merge(this.late, fromUs, untilUs);
     const known = this.greatestLateness;
-    if (known === null || untilUs - fromUs > known.untilUs - known.fromUs)
-      this.greatestLateness = { fromUs, untilUs };
+    if (known !== null && untilUs - fromUs <= known.untilUs - known.fromUs) return;
+    this.greatestLateness = { fromUs, untilUs };
+    this.latestPublisher = copies.publisher.name;
   }
 }
 

@@ -135,6 +135,7 @@ export class WaitMeter {
       const feed = this.getFeed(log, this.findCopies(record));
       const startedUs = timeUs - elapsedUs;
       log.addLateness(
+        feed,
         latencyUs === -1 ? this.estimateDueUs(feed, sequence) : startedUs - latencyUs,
         startedUs,
       );
@@ -147,7 +148,7 @@ export class WaitMeter {
       feed.takenCount += feed.taken.addBits({ sequence, messages, stride }, 1);
       feed.highestTaken = sequence + (messages - 1) * stride;
       log.start(timeUs, Infinity);
-      if (latencyUs === -1) log.addLateness(this.estimateDueUs(feed, feed.highestTaken), timeUs);
+      if (latencyUs === -1) log.addLateness(feed, this.estimateDueUs(feed, feed.highestTaken), timeUs);
     });
   }
 

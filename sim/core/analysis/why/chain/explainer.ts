@@ -5,6 +5,7 @@ import { createSettingLocator } from '../../../scenario/queries/setting-places.t
 import { faultBegan } from '../../../../model/world/records/cluster.ts';
 import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
+import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { explainRecord } from '../clauses/create-reason.ts';
 import type { Reasons } from '../stalls/reasons.ts';
@@ -273,10 +274,13 @@ export class Explainer {
     const workloads = [...new Set(clients.map(({ workload }) => workload))];
     const halfUs = measureSpansUs([period]) / 2;
     const wasBusy = measureSpansUs(busy.listIdleParts(clients, period)) < halfUs;
+    const hasWaited = subscriber.waits.some((wait) => measureOverlapUs(wait, period) > halfUs);
     const end =
       // Brief failures do not explain the backlog of consumers that kept working.
       explainFailingHandlers(this.history, workloads, period, wasBusy ? halfUs : 0) ??
       explainUnevenLoad(this.history, subscriber, period, busy) ??
+      // Consumers that were free, and got other messages, only lacked those of one publisher.
+      (wasBusy || hasWaited ? null : this.jobs.findHeldPublisher(subscriber.latestPublisher, period)) ??
       this.jobs.findDelay(
         workloads.map(({ name }) => name),
         queue,

@@ -10,7 +10,7 @@ import {
 } from '../../../../model/world/records/applications.ts';
 import { deadLetterCycle } from '../../../../model/world/records/cluster.ts';
 import * as messages from '../../../../model/world/records/messages.ts';
-import { computeTurnUs } from '../../facts/messages/availability.ts';
+import { computeTurnUs, listClientNames } from '../../facts/messages/availability.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { ClientOutage } from '../../result/result.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
@@ -30,7 +30,7 @@ import { type ConfirmLatencyLookup, explainConfirmWindow } from './confirm-windo
 import { explainFailedCalls, explainLostReplies } from './lost-replies.ts';
 import { explainMissingRoute } from './unrouted-jobs.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import { DEAD_LETTER_PROBE, isCaller } from '../../../scenario/workload-roles.ts';
+import { DEAD_LETTER_PROBE, isCaller, isOriginator } from '../../../scenario/workload-roles.ts';
 
 /** The ledger has a cause for each message that ends like this, which says more than the records of its job. */
 export const DECIDED_BY_LEDGER: ReadonlySet<JobReason> = new Set([
@@ -220,6 +220,14 @@ export class JobTracer {
       this.findHoldUp(consumers, queue, 'relief', fromUs, untilUs) ??
       this.findHoldUp(consumers, queue, 'delivery', fromUs, untilUs)
     );
+  }
+
+  /** What the workload of this client itself waited for, if that publishes on its own. */
+  findHeldPublisher(client: string, period: Span): Explanation | null {
+    const workload = this.workloads
+      .filter(isOriginator)
+      .find((each) => listClientNames(each).includes(client));
+    return (workload && this.obstacles?.explainOwn(workload, period)) ?? null;
   }
 
   /** The queues of one channel share its prefetch and its handlers, which no record shows as a wait. */

@@ -199,6 +199,23 @@ expect: { availability: { end_to_end_latency_max: "<= 10" } }`);
     expect(answer.delays).toMatchObject([{ outcome: 'late', kind }]);
   });
 
+  test.each(['till', 'kiosk'])(
+    'lateness of a consumer that kept working has the publisher "%s" as its cause',
+    (held) => {
+      const publish = (name: string) =>
+        `{ name: ${name}, publish: { routing_key: bills, via: ${name === held ? 'oak' : 'elm'}, rate: 1/s, stop: 40s } }`;
+      const { answer } = run(`nodes: [elm, oak, ash]
+queues: [{ name: bills, type: quorum, declare_on: elm }]
+workloads:
+  - ${publish('till')}
+  - ${publish('kiosk')}
+  - { name: biller, consume: { queue: bills, via: elm } }
+chaos: [{ at: 5.5s, freeze: oak, for: 25s }]
+expect: { availability: { end_to_end_latency_max: "<= 10" } }`);
+      expect(answer.delays).toMatchObject([{ outcome: 'late', text: expect.stringContaining(`"${held}"`) }]);
+    },
+  );
+
   test('a client that never recovers gets its cause', () => {
     const { answer } = run(`nodes: [elm]
 exchanges: [{ name: sales, type: fanout }]
