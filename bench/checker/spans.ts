@@ -390,6 +390,10 @@ function lastGap(
   const delayUs = largest(
     deliveries.flatMap(({ copy }) => (copy.isDeadLetter ? copy.routedUs - copy.message.publishedUs : [])),
   );
+  // A delivery that is never settled stays pending, even if no other message follows.
+  const isUnsettled = recording.copies.some(
+    (copy) => copy.queue === queue && copy.deliveries.length > 0 && (copy.handledUs ?? Infinity) >= endUs && !copy.isAutoAcked,
+  );
   const untilUs = isOpen ? endUs : Math.max(lastUs, Math.min(findPublishingEndUs(recording), endUs));
   return {
     kind: 'delivery',
@@ -398,7 +402,7 @@ function lastGap(
       min: lastUs,
       max: isOpen ? Math.max(sinceUs, waiting.length > 0 ? earliest(waiting) : 0) : lastUs,
     },
-    until: { min: untilUs, max: Math.min(endUs, untilUs + delayUs) },
+    until: { min: untilUs, max: isUnsettled ? endUs : Math.min(endUs, untilUs + delayUs) },
     certainUs: isOpen ? Math.max(0, endUs - sinceUs - workUs) : 0,
     isOpen,
     isUnrouted: isOpen && waiting.length === 0,
