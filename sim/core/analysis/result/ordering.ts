@@ -105,11 +105,16 @@ export function measureDamage(result: RankedResult): Damage {
 }
 
 /** Without the outputs that services repeated. A run that avoids those does no less work. */
-export function countDistinctJobs({ work, services }: Pick<RunResult, 'work' | 'services'>): number {
+export function countDistinctJobs(result: Pick<RunResult, 'work' | 'services'>): number {
+  return Math.min(result.work.total, countDueJobs(result));
+}
+
+/** Also those that never existed, because their input did not get through. */
+export function countDueJobs({ work, services }: Pick<RunResult, 'work' | 'services'>): number {
   if (services === undefined || work.end_to_end === undefined) return work.total;
   const unowed = sumJobs(work.groups.filter(({ consumers }) => consumers.length === 0));
   const due = services.nodes.reduce((sum, node) => sum + (node.kind === 'subscriber' ? node.due : 0), 0);
-  return Math.min(work.total, due + unowed);
+  return due + unowed;
 }
 
 /** The jobs that would never finish, although the scenario has not stopped their consumers. */

@@ -141,7 +141,7 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
       ...evidence.caveats,
       ...(onlyMoves ? describeUnsafe(searcher.refused) : []),
       describeUnmet(run.result, after.run.result),
-      describeUntested(searcher),
+      describeUntested(searcher, patch),
     ].filter((text) => text !== ''),
     kind: mitigates || onlyMoves || after.run.result.scorecard.outage.end === 'never' ? 'mitigation' : 'fix',
     preventions: listRealised(searcher.trials, patch),

@@ -25,7 +25,8 @@ export function toMildest(edits: Edits): Edits {
 }
 
 /** Empty unless the budget has ended the search. */
-export function describeUntested({ untested, trials }: FixSearcher): string {
+export function describeUntested({ untested: all, trials }: FixSearcher, patch: Edits = []): string {
+  const untested = all.filter(({ target }) => !patch.some((edit) => edit.target === target));
   if (untested.length > 0)
     return `Not tested, because the search ran out of its budget: ${toClause(formatInstruction(toMildest(untested)))}.`;
   return trials.hasSkippedRuns ? 'The search ran out of its budget, so further changes may help.' : '';

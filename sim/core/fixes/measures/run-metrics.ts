@@ -1,6 +1,6 @@
 /** What the search reads from a run besides its scorecard. */
 import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
-import { countDistinctJobs } from '../../analysis/result/ordering.ts';
+import { countDueJobs } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
 import { seriousColumns } from '../../analysis/verdict/index.ts';
@@ -37,7 +37,7 @@ export function countEvaded(result: RunResult, asWritten: RunResult, mayAckEarli
   const [own, before] = [result.work, asWritten.work];
   // A cluster that recovers ends the run sooner, and with it every publisher without a `stop`.
   const fewer = Math.min(
-    countDistinctJobs(asWritten) - countDistinctJobs(result),
+    countDueJobs(asWritten) - countDueJobs(result),
     result.duration < asWritten.duration ? 0 : Infinity,
   );
   // Consumers that acknowledged early before do so more often once more messages reach them.

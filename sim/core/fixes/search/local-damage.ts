@@ -58,7 +58,11 @@ export class SystemDamages implements LocalDamages<FixCase, Edits> {
       const small = yield* this.readResult(plan, narrow(each));
       if (small === undefined || !showsSameDamageAt(whole, small, damage)) continue;
       const own = narrow(this.searcher.own);
-      return { damage: { ...damage, cases: damage.cases.map(narrow), own }, each: narrow(each) };
+      // Other seeds and lengths rarely refute a step, so only the whole system meets them.
+      const cases = damage.cases.filter(
+        (one) => one === each || one.check === 'same_fault' || one.check === 'longer_fault',
+      );
+      return { damage: { ...damage, cases: cases.map(narrow), own }, each: narrow(each) };
     }
     return undefined;
   }

@@ -11,7 +11,7 @@ import { listCandidates } from '../candidates/candidates.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Change } from '../edits/change.ts';
 import { isCorrection, isOfClients } from '../edits/edit.ts';
-import { isSmallRun } from '../measures/needs-fix.ts';
+import { isSmallRun, needsFix } from '../measures/needs-fix.ts';
 import { chooseNode } from '../trials/affected.ts';
 import { nameVariedFault, specifyFault } from '../trials/fault-names.ts';
 import { listRaces } from '../trials/races.ts';
@@ -76,10 +76,13 @@ export function* prepareRunCases(
   const confirming: FixCase[] = [];
   // Runs as written look for something worse than the user's, and nothing is worse than a loss.
   let hasLoss = loses(baseline);
+  // A system that needs a fix anyway meets further seeds only with that fix.
+  const sparesSeeds = inParts && isLight && needsFix(baseline.run.result);
   for (const [nth, variation] of aimed.entries()) {
     const isWanted = nth < VARIATIONS.confirming || variation.delaySeconds !== undefined;
     const each = createVariedCase(trials, variation);
-    if (hasLoss && nth >= withTraffic && variation.delaySeconds === undefined) {
+    const isSpareSeed = sparesSeeds && variation.changes.length === 0;
+    if ((hasLoss || isSpareSeed) && nth >= withTraffic && variation.delaySeconds === undefined) {
       if (isWanted) confirming.push(createLightCase(trials, each.subject, variation));
       continue;
     }

@@ -96,13 +96,15 @@ class GoalSearch<Case, Move> {
     }
   }
 
-  /** On the smallest case that has the damage. The next one is only asked if the whole refutes its answer. */
+  /** On the smallest case that has the damage. The next one is asked if the whole refutes its answer. */
   private *findStep(local: DamageInCase<Case>): Steps<TakenStep<Case, Move> | undefined> {
-    for (const reduce of this.cases.local?.listReductions(this.extend(), local) ?? []) {
+    const reductions = this.cases.local?.listReductions(this.extend(), local) ?? [];
+    for (const reduce of reductions) {
       const reduced = yield* reduce();
       if (reduced === undefined) continue;
       const step = yield* this.propose(reduced);
-      if (step === undefined || (yield* this.gains(step.moves, local))) return step;
+      // Only the largest reduction proves that nothing helps.
+      if (step ? yield* this.gains(step.moves, local) : reduce === reductions.at(-1)) return step;
     }
     return yield* this.propose(local);
   }

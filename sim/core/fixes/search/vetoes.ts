@@ -4,9 +4,9 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { losesDependency } from '../../scenario/queries/dependency-outages.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { toMap } from '../../scenario/text/document.ts';
-import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { describeRole } from '../../scenario/workload-roles.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
@@ -65,6 +65,9 @@ interface FixVeto {
   /** Decides on the user's own run. */
   readonly ofOwnRuns?: (tried: TriedMove) => boolean;
 }
+
+/** Reconnects and elections vary by about this much between similar runs. */
+const WAIT_NOISE_S = 5;
 
 export const vetoes: readonly FixVeto[] = [
   {
@@ -183,16 +186,29 @@ export const vetoes: readonly FixVeto[] = [
       measure === 'outage' && sets(edit, 'count', 'concurrency') && listFaults(scenario).length > 0,
   },
   {
-    name: 'adds handlers while their dependency is down',
+    name: 'changes how fast handlers fail while their dependency is down',
     ofOffer: ({ edit, measure, scenario }) =>
-      addsHandlers(edit) &&
+      (addsHandlers(edit) || (sets(edit, 'prefetch') && !edit.replacesZero)) &&
       (measure === 'dropped' || measure === 'parked') &&
-      losesDependency(edit, scenario),
+      losesDependency(scenario, edit.entryName),
   },
   {
     name: 'requeues in a tight loop while a dependency is down',
     ofOffer: ({ edit, scenario }) =>
-      sets(edit, 'requeue') && edit.changes[0]?.value === true && losesDependency(edit, scenario),
+      sets(edit, 'requeue') && edit.changes[0]?.value === true && losesDependency(scenario, edit.entryName),
+  },
+  {
+    name: 'only slows down the attempts on a poison message',
+    ofRuns: ({ edits, before, after }) =>
+      edits.every(
+        (edit) =>
+          sets(edit, 'retry') &&
+          [before, after].every(({ work }) =>
+            work.groups.some(
+              ({ poison, state, consumers }) => poison && state === 'waiting' && consumers.includes(edit.entryName),
+            ),
+          ),
+      ),
   },
   {
     name: 'runs far more handlers than the service has, or than its traffic keeps busy',
@@ -277,6 +293,12 @@ export const vetoes: readonly FixVeto[] = [
       readMeasure(after, 'outage') > Math.max(LONG_OUTAGE_S, 2 * readMeasure(before, 'outage')),
   },
   {
+    name: "shortens one service's wait, and lengthens the longest",
+    ofOwnRuns: ({ before, after, measure }) =>
+      measure === 'outage' &&
+      readMeasure(after.scorecard, measure) > readMeasure(before.scorecard, measure) + WAIT_NOISE_S,
+  },
+  {
     name: 'loses more messages in this run',
     ofOwnRuns: ({ before, after, measure }) =>
       // Sending more messages is no gain if they are then dropped, however few they are.
@@ -309,16 +331,6 @@ function listAcknowledgingEarly({ workloads }: Scenario): readonly string[] {
   return workloads
     .filter((each) => describeRole(each).intake?.ack === 'auto' || 'acksEarly' in each)
     .map(({ name }) => name);
-}
-
-function losesDependency({ entryName }: Edit, { chaos, workloads }: Scenario): boolean {
-  const names = workloads
-    .filter(({ name }) => name === entryName)
-    .flatMap((workload) => [workload, ...getWorkloadClients(workload)].map(({ name }) => name));
-  return chaos.some(
-    ({ action }) =>
-      action.verb === 'dependency_down' && action.workloads.some((name) => names.includes(name)),
-  );
 }
 
 function freezesNode({ chaos }: Scenario): boolean {

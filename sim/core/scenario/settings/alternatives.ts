@@ -1,4 +1,5 @@
 /** Alternatives of schema keys that depend on the rest of the scenario. */
+import { losesDependency } from '../queries/dependency-outages.ts';
 import { TopicTrie } from '../../../model/world/rabbitmq/broker/routing/topic-trie.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { type Data, toList, toMap } from '../text/document.ts';
@@ -90,10 +91,10 @@ export function isConsumer({ entry }: SettingContext): boolean {
 }
 
 /** True if the handler of this consumer ever fails. */
-export function canFail({ siblings, scenario }: SettingContext): boolean {
+export function canFail({ siblings, scenario, entry }: SettingContext): boolean {
   return (
     ['fail', 'fail_first', 'poison', 'handler'].some((key) => key in siblings) ||
-    scenario.chaos.some(({ action }) => action.verb === 'dependency_down')
+    losesDependency(scenario, entry['name'])
   );
 }
 

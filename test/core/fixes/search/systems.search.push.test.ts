@@ -184,3 +184,21 @@ chaos: [{ at: 8s, restart_client: store, grace: 5s, downtime: 15s }]
   const { result } = addRemedies(scenario, run, { goal: 'damage', omitsDetails: true });
   expect(result.answer.do_this!.sentence).toMatch(/set x-max-length of "samples" to .*dropped [\d,]+ → 0/);
 });
+
+test('the duplicates that republishing brings are cured, also beside messages that were never sent', () => {
+  const { paths } = advise(`
+name: arcade
+rabbitmq: "3.12"
+nodes: [mq1, mq2, mq3]
+exchanges: [{ name: plays, type: fanout }]
+queues: [{ name: points, type: quorum, declare_on: mq2 }, { name: replays, declare_on: mq1 }, { name: prizes, type: quorum }]
+bindings: [{ source: plays, destination: points }, { source: plays, destination: replays }]
+workloads:
+  - { name: cabinet, count: 2, publish: { client: dotnet, exchange: plays, via: [mq2, mq3, mq1], rate: 2/s, stop: 30s } }
+  - { name: counter, service: { queue: points, via: mq2, prefetch: 10, publish: { routing_key: prizes } } }
+  - { name: kiosk, consume: { queue: prizes, via: mq3, prefetch: 10 } }
+  - { name: referee, consume: { queue: replays, via: mq3, prefetch: 10 } }
+chaos: [{ at: 10s, kill: mq1, for: 8s }]
+`);
+  expect(paths).toContain('workloads.counter.service.dedupe');
+});

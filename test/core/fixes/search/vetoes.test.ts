@@ -59,6 +59,9 @@ const crew = (count: number, traffic = 'messages: 50', more = '') =>
 ${more}`);
 const requeue = (entryName: string) =>
   set('requeue', { entryName, changes: [{ path: `workloads.${entryName}.consume.requeue`, value: true }] });
+const poisoned = simulate(load(`workloads:
+  - { name: desk, publish: { routing_key: q, messages: 2 } }
+  - { name: depot, consume: { queue: q, processing_time: 1s, poison: 100%, requeue: true } }`)).result;
 const declaring = (declaration: string) =>
   loadText(
     'veto.yaml',
@@ -220,7 +223,7 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     { edit: runHandlers('count', 12) },
   ],
   [
-    'adds handlers while their dependency is down',
+    'changes how fast handlers fail while their dependency is down',
     {
       edit: runHandlers('concurrency', 2),
       measure: 'parked',
@@ -264,6 +267,16 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     'makes this run wait much longer, to win a race in another',
     { measure: 'split', before: wait(15), after: wait(31) },
     { after: wait(30) },
+  ],
+  [
+    "shortens one service's wait, and lengthens the longest",
+    { measure: 'outage', before: wait(23), after: wait(30) },
+    { after: wait(25) },
+  ],
+  [
+    'only slows down the attempts on a poison message',
+    { edit: set('retry', { entryName: 'depot' }), before: poisoned, after: poisoned },
+    { after: run.result },
   ],
   [
     'loses more messages in this run',
