@@ -392,7 +392,11 @@ function lastGap(
   );
   // A delivery that is never settled stays pending, even if no other message follows.
   const isUnsettled = recording.copies.some(
-    (copy) => copy.queue === queue && copy.deliveries.length > 0 && (copy.handledUs ?? Infinity) >= endUs && !copy.isAutoAcked,
+    (copy) =>
+      copy.queue === queue &&
+      copy.deliveries.length > 0 &&
+      (copy.handledUs ?? Infinity) >= endUs &&
+      !copy.isAutoAcked,
   );
   const untilUs = isOpen ? endUs : Math.max(lastUs, Math.min(findPublishingEndUs(recording), endUs));
   return {

@@ -205,7 +205,8 @@ export const vetoes: readonly FixVeto[] = [
           sets(edit, 'retry') &&
           [before, after].every(({ work }) =>
             work.groups.some(
-              ({ poison, state, consumers }) => poison && state === 'waiting' && consumers.includes(edit.entryName),
+              ({ poison, state, consumers }) =>
+                poison && state === 'waiting' && consumers.includes(edit.entryName),
             ),
           ),
       ),

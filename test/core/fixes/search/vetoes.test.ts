@@ -59,9 +59,11 @@ const crew = (count: number, traffic = 'messages: 50', more = '') =>
 ${more}`);
 const requeue = (entryName: string) =>
   set('requeue', { entryName, changes: [{ path: `workloads.${entryName}.consume.requeue`, value: true }] });
-const poisoned = simulate(load(`workloads:
+const poisoned = simulate(
+  load(`workloads:
   - { name: desk, publish: { routing_key: q, messages: 2 } }
-  - { name: depot, consume: { queue: q, processing_time: 1s, poison: 100%, requeue: true } }`)).result;
+  - { name: depot, consume: { queue: q, processing_time: 1s, poison: 100%, requeue: true } }`),
+).result;
 const declaring = (declaration: string) =>
   loadText(
     'veto.yaml',
