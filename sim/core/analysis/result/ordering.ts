@@ -105,7 +105,7 @@ export function measureDamage(result: RankedResult): Damage {
 }
 
 /** Without the outputs that services repeated. A run that avoids those does no less work. */
-export function countDistinctJobs(result: Pick<RunResult, 'work' | 'services'>): number {
+function countDistinctJobs(result: Pick<RunResult, 'work' | 'services'>): number {
   return Math.min(result.work.total, countDueJobs(result));
 }
 

@@ -4,7 +4,7 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { losesDependency } from '../../scenario/queries/dependency-outages.ts';
+import { losesDependency } from '../../scenario/dependency-outages.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { describeRole } from '../../scenario/workload-roles.ts';

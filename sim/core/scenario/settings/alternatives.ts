@@ -1,5 +1,5 @@
 /** Alternatives of schema keys that depend on the rest of the scenario. */
-import { losesDependency } from '../queries/dependency-outages.ts';
+import { losesDependency } from '../dependency-outages.ts';
 import { TopicTrie } from '../../../model/world/rabbitmq/broker/routing/topic-trie.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { type Data, toList, toMap } from '../text/document.ts';

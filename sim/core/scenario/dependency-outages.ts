@@ -1,6 +1,6 @@
 /** Whose handlers a scenario makes fail. */
-import type { Scenario } from '../model.ts';
-import { getWorkloadClients } from '../workload-clients.ts';
+import type { Scenario } from './model.ts';
+import { getWorkloadClients } from './workload-clients.ts';
 
 /** True if a step takes down the dependency of this workload, or of one of its instances. */
 export function losesDependency({ chaos, workloads }: Scenario, workloadName: unknown): boolean {
