@@ -53,10 +53,19 @@ function findScriptFolder(): string {
 }
 
 export function renderJsonBlock(id: string, data: unknown): Html {
-  const json = toPrintableLabel(JSON.stringify(data))
+  const json = toPrintableLabel(shortenNumbers(JSON.stringify(data)))
     .replace(/</g, '\\u003c')
     .replace(/[^\x20-\x7e]/g, escapeCharacter);
   return trusted(`<script type="application/json" id="${id}">${json}</script>`);
+}
+
+const STRING_OR_ROUND_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.])(\d*[1-9])(0{3,})(?![\d.e])/g;
+
+/** Most times in microseconds end in many zeros, and `694e5` is JSON too. */
+function shortenNumbers(json: string): string {
+  return json.replace(STRING_OR_ROUND_NUMBER, (match, digits?: string, zeros = '') =>
+    digits === undefined ? match : `${digits}e${String(zeros).length}`,
+  );
 }
 
 /** A packed text, in an element with this id. `start-play.ts` unpacks it. */

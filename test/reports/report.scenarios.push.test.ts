@@ -200,3 +200,10 @@ describe('a report of 100,000 messages', () => {
     expect(still).toMatch(/more paths in this group\s+are not shown/);
   });
 });
+
+test('round numbers are shorter in the data of a page, and read as they were', () => {
+  const data = { 'a "5000"': [69_400_000, -1_000, 1_000.5, 0.000_1, 10_005, 1e21, 1e20, '7000 \\', 20_000] };
+  const json = />(.*)</.exec(renderJsonBlock('data', data).text)![1]!;
+  expect(JSON.parse(json)).toEqual(data);
+  expect(json).toContain('[694e5,-1e3,1000.5,');
+});
