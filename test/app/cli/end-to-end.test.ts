@@ -39,7 +39,7 @@ expect:
 `,
 );
 
-/** test/app/cli/remedies.search.push.test.ts covers the search for a fix, which would repeat each run dozens of times. */
+/** remedies.search.push.test.ts covers the search for a fix, which would repeat each run dozens of times. */
 const run = (args: readonly string[]) => perform(['run', ...args, '--no-remedies']);
 
 function parseResults(out: string): readonly RunResult[] {

@@ -73,7 +73,7 @@ export function* findSmallerCures(
   return found;
 }
 
-/** For a search without a fix: the steps that cure the user's run all the same, with the worst of the `cases` that they fail. */
+/** For a search without a fix: the steps that still cure the user's run, with the worst case that they fail. */
 export function* findOwnCure(
   searcher: FixSearcher,
   ofOwnRun: FixGoal,

@@ -1,8 +1,8 @@
 /**
  * Rules that no code cites. Most rules are decided somewhere, and that code cites them (`const MIR_16 =
  * rule('MIR-16')`). The others follow from the structure of the simulator or from several cited rules, or they are not
- * modelled. test/model/catalog/rules/rule-status.scenarios.push.test.ts compares these lists with the code: if code begins to cite a
- * rule, remove its line here.
+ * modelled. test/model/catalog/rules/rule-status.scenarios.push.test.ts compares these lists with the code: if code
+ * begins to cite a rule, remove its line here.
  */
 
 export interface BuiltIn {
