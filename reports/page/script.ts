@@ -19,25 +19,25 @@ const loaded = new Map<string, PageScript>();
 export function loadPageScript(
   name: 'page' | 'play' | 'gallery' | 'several-runs' | 'live' = 'page',
 ): PageScript {
-  return loadCached(`${name}.js`, name, (text) => `<script>${text}</script>`);
+  return loadCached(`${name}.js`, name, (bytes) => `<script>${bytes.toString()}</script>`);
 }
 
 /** The packed program of a playground. `startPlay` unpacks and starts it. */
 export function loadPackedPlayPage(): PageScript {
   return loadCached(
-    'play-page.txt',
+    'play-page.zst',
     'play-page',
-    (text) => `<script type="application/zstd" id="play-page">${text}</script>`,
+    (bytes) => `<script type="application/zstd" id="play-page">${toBase91(bytes)}</script>`,
   );
 }
 
-function loadCached(file: string, name: string, toElement: (text: string) => string): PageScript {
+function loadCached(file: string, name: string, toElement: (bytes: Buffer) => string): PageScript {
   const known = loaded.get(name);
   if (known !== undefined) return known;
   const folder = findScriptFolder();
-  const text = readFileSync(path.join(folder, file), 'utf8');
+  const bytes = readFileSync(path.join(folder, file));
   const hash = readFileSync(path.join(folder, `${name}.sha256`), 'latin1');
-  const script = { element: trusted(toElement(text)), source: `'sha256-${hash}'` };
+  const script = { element: trusted(toElement(bytes)), source: `'sha256-${hash}'` };
   loaded.set(name, script);
   return script;
 }

@@ -5,7 +5,6 @@ import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Zstd } from '@hpcc-js/wasm-zstd';
 import { type Plugin, rolldown } from 'rolldown';
-import { toBase91 } from '../../../reports/data/base91.ts';
 import { encodeNames } from '../../../reports/data/name-codes.ts';
 import { encodeWords } from '../../../reports/data/word-codes.ts';
 import { escapeNonAscii } from './bundling.ts';
@@ -45,7 +44,7 @@ const WITHOUT_UNUSED_CODE: readonly Plugin[] = [
   },
 ];
 
-/** Writes the packed program as `play-page.txt`, and `play-page.sha256`. Returns the names of the bundled files. */
+/** Writes the packed program as `play-page.zst`, and `play-page.sha256`. Returns the names of the bundled files. */
 export async function bundlePlayPage(): Promise<readonly string[]> {
   const { version } = JSON.parse(readFileSync(join(TOP, 'package.json'), 'utf8')) as { version: string };
   // The names that Rolldown's minifier chooses compress better than esbuild's: the page is 4% smaller.
@@ -75,7 +74,7 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   const program = escapeNonAscii(bundle.code);
   // Even with its decoder, this is 7% smaller than the best gzip. Node.js 20 has no Zstandard of its own.
   const packed = (await Zstd.load()).compress(encodeWords(encodeNames(program)), ZSTD_LEVEL);
-  writeFileSync(join(folder, 'play-page.txt'), toBase91(packed));
+  writeFileSync(join(folder, 'play-page.zst'), packed);
   writeFileSync(join(folder, 'play-page.sha256'), createHash('sha256').update(program).digest('base64'));
   // Rolldown marks the modules that it generates with a null byte.
   const files = bundle.moduleIds.filter((id) => !id.startsWith('\0'));

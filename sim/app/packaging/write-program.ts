@@ -71,7 +71,8 @@ export async function writeProgram(): Promise<readonly string[]> {
   ]);
   const program = path.join(target, PROGRAM_FILE);
   writeFileSync(program, await shrinkProgram(requireBuiltinModules(readFileSync(program, 'utf8'))));
-  for (const name of ['charts', 'sucrase']) compressBundle(path.join(target, `${name}.cjs`));
+  for (const name of ['amqplib', 'charts', 'sucrase', 'web-tree-sitter'])
+    compressBundle(path.join(target, `${name}.cjs`));
   return built.flatMap(({ metafile }) => Object.keys(metafile.inputs));
 }
 
