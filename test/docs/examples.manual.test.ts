@@ -198,8 +198,11 @@ npx() {
 }
 `;
 
-/** Saves the results that examples compare. */
-const savedResults = 'npx watership run x.yaml --json | tee monday.json > friday.json';
+/** The commands with which a reader has stored the files that examples use. */
+const storedFiles = {
+  'monday.json': 'npx watership run x.yaml --json | tee monday.json > friday.json',
+  'scenarios/baseline.json': 'npx watership test --baseline scenarios/baseline.json --update',
+};
 
 describe('commands in the documentation', () => {
   test.each(commands)('a command in $page succeeds: $script', ({ page, script }) => {
@@ -228,7 +231,10 @@ describe('commands in the documentation', () => {
       // Without a scenario, the command would run all bundled incidents. Without a fault, it would look for faults.
       // With `--out`, it also succeeds on a machine without promtool.
       .replaceAll('watership alerts', 'watership alerts partition.yaml --out kept');
-    const text = ['set -e', others, script.includes('monday.json') ? savedResults : '', cheap].join('\n');
+    const storing = Object.entries(storedFiles).flatMap(([file, command]) =>
+      script.includes(file) ? [command] : [],
+    );
+    const text = ['set -e', others, ...storing, cheap].join('\n');
     const { status, stderr } = spawnSync('sh', ['-c', text], { cwd, env, encoding: 'utf8' });
     expect({ status, stderr }).toMatchObject({ status: 0 });
   });

@@ -39,7 +39,7 @@ function watershipLines(lines: readonly (string | undefined)[]): readonly string
 
 const onGithub = Object.values(workflow.jobs).map(({ steps }) => watershipLines(steps.map(({ run }) => run)));
 const onGitlab = [pipeline['scenarios'], pipeline['result']].map((job) => watershipLines(job?.script ?? []));
-const inChapter = [...chapter.matchAll(/^(?:- run: )?(npx watership (?:test|merge)\b.*?)(?: +# .*)?$/gm)].map(
+const inChapter = [...chapter.matchAll(/^(?:\$ )?(npx watership (?:test|merge)\b.*?)(?: +[#|] .*)?$/gm)].map(
   ([, line = '']) => line,
 );
 
