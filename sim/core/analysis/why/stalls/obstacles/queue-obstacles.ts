@@ -5,6 +5,7 @@ import {
   listDeclaredTargets,
   listClientSpecs,
 } from '../../../../scenario/workload-clients.ts';
+import type { Workload } from '../../../../scenario/model.ts';
 import { isForwarder } from '../../../../scenario/workload-roles.ts';
 import {
   deadLetterHeld,
@@ -18,6 +19,7 @@ import type { History } from '../../../facts/cluster/history.ts';
 import { SILENT_OUTAGES } from '../../../facts/cluster/node-history.ts';
 import type { QueueHistory, QueueOutage } from '../../../facts/cluster/queue-history.ts';
 import type { LoggedRecord, SettingCitation } from '../../../facts/cluster/record-log.ts';
+import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { explainHeldLetters } from './held-letters.ts';
 import { listLostQuorums, type LostQuorum } from '../../../facts/cluster/lost-quorum.ts';
@@ -36,6 +38,8 @@ const { QQ_10, QQ_15 } = rulesByName;
 export class QueueObstacles {
   private readonly lostQuorums = new Map<QueueHistory, readonly LostQuorum[]>();
   private readonly quorumLosses = new Map<QueueHistory, readonly Span[]>();
+  /** By publisher and queue. Each of thousands of stalls can ask for the waits of thousands of clients. */
+  private readonly registrations = new Map<Workload, Map<string, readonly RecordedWait[]>>();
 
   constructor(private readonly history: History) {}
 
@@ -190,28 +194,41 @@ export class QueueObstacles {
   /** A channel that waits to register with one of its `targets` sends nothing to the others (QQ-55). */
   listOtherRegistrations(
     { queue }: HeldPeriod,
-    publisher: HeldPeriod['workloads'][number],
+    publisher: Workload,
     targets: readonly string[],
   ): readonly WaitObstacle[] {
     const { history } = this;
     const { channel } = findVocabulary([publisher]);
     if (!targets.includes(queue)) return [];
-    return [...new Set(targets)].flatMap((target) => {
-      if (target === queue) return [];
-      const text = reasonTexts.registersElsewhere(publisher.name, channel, target, queue);
-      return getWorkloadClients(publisher).flatMap(({ name }) =>
-        history.waits.listFor('queue', target, name).map(({ fromUs, untilUs, record }) => {
+    return [...new Set(targets)]
+      .filter((target) => target !== queue && this.listRegistrations(publisher, target).length > 0)
+      .flatMap((target) => {
+        const text = reasonTexts.registersElsewhere(publisher.name, channel, target, queue);
+        return this.listRegistrations(publisher, target).map(({ fromUs, untilUs, record }) => ({
+          spans: [{ fromUs, untilUs }],
+          explain: () => createReason(history, text, { fromUs, because: record.causes[0]?.number }),
+        }));
+      });
+  }
+
+  private listRegistrations(publisher: Workload, target: string): readonly RecordedWait[] {
+    const { waits } = this.history;
+    const byTarget = getOrInsert(
+      this.registrations,
+      publisher,
+      () => new Map<string, readonly RecordedWait[]>(),
+    );
+    return getOrInsert(byTarget, target, () =>
+      getWorkloadClients(publisher).flatMap(({ name }) =>
+        waits.listFor('queue', target, name).map((wait) => {
           // A channel that dies does not end its wait.
-          const loss = history.waits
+          const loss = waits
             .list('client', name)
-            .find((wait) => wait.kind === 'reconnect' && wait.fromUs >= fromUs);
-          return {
-            spans: [{ fromUs, untilUs: Math.min(untilUs, loss?.fromUs ?? Infinity) }],
-            explain: () => createReason(history, text, { fromUs, because: record.causes[0]?.number }),
-          };
+            .find(({ kind, fromUs }) => kind === 'reconnect' && fromUs >= wait.fromUs);
+          return { ...wait, untilUs: Math.min(wait.untilUs, loss?.fromUs ?? Infinity) };
         }),
-      );
-    });
+      ),
+    );
   }
 
   /** A publish that was lost on its way to the leader holds up the later ones of its channel (QQ-13). */
