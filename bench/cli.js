@@ -37,7 +37,7 @@ const TASKS = {
   steps: {
     entry: 'answers/steps.ts',
     usage: 'SEED COUNT [--from N] [--results FILE]',
-    purpose: 'Repeat each row of the advice for drawn incidents, and leave each step out.',
+    purpose: 'Repeat each figure in the two tables of the advice for drawn incidents.',
   },
   cures: {
     entry: 'cures/main.ts',

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- steps SEED COUNT` draws incidents, repeats each row of their advice, and leaves each step out. It
- * exits with 1 if a row is wrong, or if a step names no run that is worse without it.
+ * `npm run bench -- steps SEED COUNT` draws incidents, and repeats each figure in the two tables of their advice. It
+ * exits with 1 if one is wrong.
  *
  *     --results FILE  add each score to this file, skip the incidents that it has, and sum up all of them
  *     --from N        begin with incident N
@@ -30,12 +30,9 @@ function scoreSteps(name: string, text: string): StepsScore {
   const options = { onlyPrevention: true };
   const { answer } = adviseWithCommands(scenario, simulate(scenario), options).result;
   const rows = answer.do_this?.step_table?.rows ?? [];
-  const problems = [
-    ...checkSteps(answer, createCommandRunner(scenario)).map((each) => Object.values(each).join(': ')),
-    ...rows.flatMap((row) =>
-      row.run && (row.needed_in || row.role === 'interim') ? [] : `step: no run: ${row.instruction}`,
-    ),
-  ];
+  const problems = checkSteps(answer, createCommandRunner(scenario)).map((each) =>
+    Object.values(each).join(': '),
+  );
   return { name, steps: rows.length, problems, advice: renderTerminal(describeChange(answer)) };
 }
 

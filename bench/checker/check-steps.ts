@@ -1,12 +1,11 @@
-/** Repeats each row of "Do this", and leaves each step out. It shares no comparison with the search. */
+/** Repeats each row of "Do this", and each run behind its table of other runs. It shares no comparison with the search. */
 import { isDeepStrictEqual } from 'node:util';
-import type { AdviceStep, StepMeasure, StepRun } from '../../sim/core/analysis/result/advice-steps.ts';
+import type { StepRun } from '../../sim/core/analysis/result/advice-steps.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { listOtherMetrics } from './check-acceptance.ts';
+import type { OtherRuns } from '../../sim/core/analysis/result/other-runs.ts';
 import { readMetric } from './check-claims.ts';
 import { type CommandRunner, readFlag } from './commands.ts';
-import type { Violation } from './violation.ts';
+import { largest, type Violation } from './violation.ts';
 
 export function checkSteps({ do_this: advice }: Answer, runCommand: CommandRunner): readonly Violation[] {
   if (!advice?.set?.length || advice.kind === 'repair') return [];
@@ -16,21 +15,49 @@ export function checkSteps({ do_this: advice }: Answer, runCommand: CommandRunne
   const { as_written: asWritten, rows } = table;
   const isWrong = (run: StepRun | undefined): boolean =>
     run !== undefined && !isDeepStrictEqual(runCommand(run.command).scorecard, run.scorecard);
-  return rows.flatMap((row) => {
-    const { run, needed_in: need, instruction: claim } = row;
+  const ofRows = rows.flatMap(({ run, set: changes, instruction: claim }) => {
     const problems = {
-      'wrong figure': [asWritten, run, need?.before, need?.after].find(isWrong)?.command,
-      'another run': run && !adds(asWritten, run, row.set) ? run.command : undefined,
-      'not left out': need && !leavesOut(row, rows) ? need.before.command : undefined,
-      'gains nothing':
-        need && !isBetter(runCommand(need.before.command), runCommand(need.after.command), need.measure)
-          ? need.before.command
-          : undefined,
+      'wrong figure': [asWritten, run].find(isWrong)?.command,
+      'another run': run && !adds(asWritten, run, changes) ? run.command : undefined,
     };
     return Object.entries(problems).flatMap(([kind, problem]) =>
       problem === undefined ? [] : { kind: `step: ${kind}`, claim, problem },
     );
   });
+  return [...ofRows, ...(advice.other_runs ? checkOtherRuns(advice.other_runs, set, runCommand) : [])];
+}
+
+/** Counts the table again, from runs of its commands. A run on a sample of the queues has no command. */
+function checkOtherRuns(
+  { runs, rows }: OtherRuns,
+  set: readonly string[],
+  runCommand: CommandRunner,
+): readonly Violation[] {
+  if (runs.some(({ after }) => after.command === '')) return [];
+  const unpatched = runs.filter(
+    ({ after }) =>
+      !listPaths(set).every((path) => listPaths(readFlag(after.command, '--set')).includes(path)),
+  );
+  const wrong = (['before', 'after'] as const).flatMap((side) => {
+    const cards = runs.map((run) => runCommand(run[side].command).scorecard);
+    return rows.flatMap(({ label, columns, [side]: { value } }) => {
+      const figure = columns.includes('outage')
+        ? largest(cards.map((card) => readMetric(card, 'outage')))
+        : cards.filter((card) => columns.some((column) => readMetric(card, column) > 0)).length;
+      const problem = `${side}: its commands show ${figure}, and not ${value}`;
+      return figure === (value ?? Infinity)
+        ? []
+        : { kind: 'other runs: wrong figure', claim: label, problem };
+    });
+  });
+  return [
+    ...unpatched.map(({ fault, after }) => ({
+      kind: 'other runs: not the patch',
+      claim: fault,
+      problem: after.command,
+    })),
+    ...wrong,
+  ];
 }
 
 /** A change of a matrix axis is written as a matrix with one value. */
@@ -47,20 +74,4 @@ function adds(before: StepRun, after: StepRun, changes: readonly string[]): bool
     differing.length > 0 &&
     listPaths(differing).every((path) => listPaths(changes).includes(path))
   );
-}
-
-function leavesOut({ needed_in: need, changes }: AdviceStep, rows: readonly AdviceStep[]): boolean {
-  const given = listPaths(readFlag(need!.after.command, '--set'));
-  return (
-    adds(need!.before, need!.after, changes) &&
-    listPaths(rows.at(-1)!.set).every((path) => given.includes(path))
-  );
-}
-
-function isBetter(before: RunResult, after: RunResult, measure: StepMeasure): boolean {
-  if (measure === 'expectations') return after.failures.length < before.failures.length;
-  if (measure === 'ends') return before.scorecard.ends.some((end) => !after.scorecard.ends.includes(end));
-  if (measure !== 'other_metric')
-    return readMetric(after.scorecard, measure) < readMetric(before.scorecard, measure);
-  return listOtherMetrics(after).some((metric, nth) => metric < listOtherMetrics(before)[nth]!);
 }

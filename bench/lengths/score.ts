@@ -2,8 +2,8 @@
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import type { Rounds } from '../../sim/core/experiments/rounds.ts';
 import { planVariedRuns } from '../../sim/core/features/test/varied-faults.ts';
-import { RUN_BUDGET } from '../../sim/core/experiments/aim-variations.ts';
-import { applyVariation, planVariations } from '../../sim/core/fixes/trials/try-variations.ts';
+import type { MadeTrials } from '../../sim/core/fixes/trials/trials.ts';
+import { addRemedies } from '../../sim/core/fixes/with-remedies.ts';
 import { parse } from '../../sim/core/inputs/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import type { LengthsCase } from './draw.ts';
@@ -37,10 +37,13 @@ export function searchAsTest(scenario: Scenario): LossSearch {
   return { runs: pilots + all.length, findsLoss: all.some(loses) };
 }
 
+/** Makes the whole answer of a plain `run`, and looks for a loss in the runs that it has made as written. */
 export function searchAsRun(scenario: Scenario): LossSearch {
-  const { pilots, plan } = runPilots(planVariations(scenario, scenario.seed, RUN_BUDGET));
-  const all = [scenario, ...plan.flatMap((variation) => applyVariation(scenario, variation) ?? [])];
-  return { runs: pilots + all.length, findsLoss: all.some(loses) };
+  const madeTrials: MadeTrials = new Map();
+  const options = { goal: 'damage', omitsDetails: true, onlyPrevention: true, madeTrials } as const;
+  const { scorecard, answer } = addRemedies(scenario, simulate(scenario), options).result;
+  const all = [scorecard, ...(answer.variations ?? []).map((each) => each.scorecard)];
+  return { runs: 1 + madeTrials.size, findsLoss: all.some(({ lost }) => lost > 0) };
 }
 
 function loses(scenario: Scenario): boolean {

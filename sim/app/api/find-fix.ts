@@ -5,7 +5,7 @@ import { offerFixedRun } from '../../core/features/run/fixed-run.ts';
 import { addRemedies, type RemedyOptions } from '../../core/fixes/with-remedies.ts';
 import type { Scenario } from '../../core/scenario/model.ts';
 import { warnOfUnknownOptions } from '../../core/inputs/check-arguments.ts';
-import { countFailingRisks, selectCritical } from '../../core/experiments/setup-risks.ts';
+import { selectCritical } from '../../core/experiments/setup-risks.ts';
 import { findSetupRisks } from '../../tools/review/rules/setup-risks.ts';
 
 /**
@@ -34,7 +34,6 @@ export function findFix(scenario: Scenario, run: ScenarioRun, options: RemedyOpt
     omitsDetails: true,
   });
   const listFindings = (changed: Scenario) => selectCritical(findSetupRisks(changed));
-  const countRisks = (changed: Scenario) => countFailingRisks(findSetupRisks(changed));
-  const advised = addRemedies(scenario, run, { listFindings, countRisks, ...options });
+  const advised = addRemedies(scenario, run, { listFindings, ...options });
   return offerFixedRun(scenario, advised, simulate);
 }

@@ -1,12 +1,12 @@
 /** The advice of an answer: the change, its figures, and what remains. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
 import { formatShortList, quote, list } from '../analysis/words/phrases.ts';
-import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { omitRecovery } from './advice-steps.ts';
 import { BEYOND_BRIEF, type Blocks, command, details, field, only, TERMINAL, code } from './blocks.ts';
 import { describeRemains, formatComparison } from './comparison.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
 import type { FieldBlock } from './document.ts';
+import { describeEachOtherRun, describeOtherRunsTable } from './other-runs.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeLines } from './tried-changes.ts';
 import { describeSteps, remarkOnSteps } from './step-table.ts';
@@ -52,7 +52,9 @@ export function describeChange(
     ],
     // Runs cannot tell whether their waits and duplicates are acceptable to the user.
     !steps && (kind === 'no_change' ? only(BEYOND_BRIEF, inWords) : inWords),
+    advice.other_runs && describeOtherRunsTable(advice.other_runs),
     describeRemains(advice, remains),
+    describeOtherRisks(advice),
     describeMigrations(advice),
   ];
 }
@@ -61,16 +63,9 @@ export function describeChange(
 export function describeChangeInFull(exact: Advice | null, shown = exact): Blocks {
   if (exact === null || shown === null) return null;
   const advice = omitRecovery(exact);
-  const {
-    step_table: steps,
-    claims = [],
-    choice,
-    second_choice: second,
-    set = [],
-    migration_guide: guide,
-  } = advice;
+  const { step_table: steps, claims = [], choice, set = [], migration_guide: guide } = advice;
   const rows = steps?.rows ?? [];
-  return details(
+  const application = details(
     { title: 'Apply the change', summary: 'each step as YAML, and the commands' },
     rows.map(({ changes }, nth) => {
       const { instruction, reason } = shown.step_table!.rows[nth]!;
@@ -97,12 +92,8 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
     ),
     claims.map(({ kind, runs }) => kind === 'remains' && command('Remains', runs[0]!.command)),
     choice && command('Compare', choice.command),
-    set.length === 0 &&
-      second && [
-        field('Or', second.sentence),
-        command('', second.set.map((change) => `--set ${quoteArgument(change)}`).join(' ')),
-      ],
   );
+  return [application, advice.other_runs && describeEachOtherRun(advice.other_runs)];
 }
 
 function addReason(sentence: string, reason: string): string {
@@ -140,9 +131,19 @@ function omitCoverage(advice: Advice | null): Advice | null {
   return advice?.tried === undefined ? advice : { ...advice, coverage: '' };
 }
 
-function describeMigrations({ migrations = [], grown_queues: grown = [] }: Advice): Blocks {
+function describeOtherRisks({ other_risks: risks = [] }: Advice): Blocks {
+  return risks.length > 0 && field('Also', `Risks in other faults: ${list(risks)}.`);
+}
+
+/** Steps that have notes state their own migrations. */
+function describeMigrations({
+  migrations = [],
+  grown_queues: grown = [],
+  step_table: steps,
+}: Advice): Blocks {
   return [
     migrations.length > 0 &&
+      steps?.rows[0]?.note === undefined &&
       field('Note', `On a real broker, drain, delete and redeclare ${nameQueues(migrations)}.`),
     grown.length > 0 &&
       field(

@@ -58,13 +58,13 @@ export function describeRemains(advice: Advice, remains = listRemains(advice)): 
     choice && `${choice} That is your choice, and not in the patch.`,
   ];
   const isAlone = advice.sentence === '' || advice.kind === 'no_change';
-  const checked = claims.flatMap(({ kind, text }) => (kind === 'checked' ? text : []));
-  const caused = claims.flatMap(({ is_trade_off: isTradeOff, text }) => (isTradeOff ? text : []));
+  // Only the stored results of earlier releases, whose steps have no notes, state their other runs in a sentence.
+  const isEarlier = advice.step_table?.rows[0]?.note === undefined;
+  const checked = claims.flatMap(({ kind, text }) => (kind === 'checked' && isEarlier ? text : []));
   return [
     field(isAlone ? 'Do this' : '', further.join(' ').trim()),
     field('Checked', checked.join(' ')),
-    field('Remains', remains.filter((text) => !caused.includes(text)).join(' ')),
-    field('Trade-off', remains.filter((text) => caused.includes(text)).join(' ')),
+    remains.map((text, nth) => field(nth === 0 ? 'Remains' : '', text)),
     field('Note', caveats.join(' ')),
   ];
 }

@@ -183,6 +183,8 @@ export interface TableRow {
   readonly mark?: TextSpan;
   /** What no column shows. */
   readonly remark?: Inline;
+  /** In a terminal: sentences below the row, which begin under its second cell and use the whole width. */
+  readonly note?: string;
   /** The arguments of `--set` that choose this row. */
   readonly set?: readonly string[];
 }

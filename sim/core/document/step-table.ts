@@ -1,107 +1,70 @@
 /** The table of "Do this": a row for each change, and after each step the figures of the run with all steps so far. */
 import type { AdviceStep, StepPart, StepRun, StepTable } from '../analysis/result/advice-steps.ts';
 import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import { isSubstantial } from '../analysis/result/substantial.ts';
 import {
-  compareScorecards,
-  findTier,
   formatScorecardCell,
   hasImpact,
+  impactOrder,
   listShownColumns,
   nameColumn,
   readMeasure,
   type Scorecard,
 } from '../analysis/verdict/index.ts';
-import { formatShortList, list, quote } from '../analysis/words/phrases.ts';
-import { type Blocks, column, listSpans, only, stripStyles, table, TERMINAL, tint } from './blocks.ts';
+import { formatNumber, formatShortList, list, quote } from '../analysis/words/phrases.ts';
+import { type Blocks, column, listSpans, only, table, TERMINAL, tint } from './blocks.ts';
 import type { Inline, TableBlock, TextSpan } from './document.ts';
-import { isSubstantial } from '../analysis/result/substantial.ts';
 
-/** Wider figures leave too little of 80 columns for the steps, so they follow them, with a row for each measure. */
-const FIGURE_COLUMNS_MAX = 44;
-
-/** So do figures whose heading would take more lines than this. */
-const HEADING_WORDS_MAX = 4;
-
-/** And figures that would make a change take more lines than this. */
-const ROW_LINES_MAX = 3;
-
-/** What 80 columns leave beside the label of the field. */
-const TABLE_COLUMNS = 72;
-/** Below this width of the changes, the terminal wraps the headings of the figures. */
-const COMFORTABLE_COLUMNS = 30;
-
+/** More columns of figures would leave too little of 80 characters for the steps. */
+const FIGURES_MAX = 4;
 const UNNAMED_MAX = 20;
+
+/** If a table has too many columns, these are added up as `unprocessed`. */
+const UNPROCESSED = ['unconfirmed', 'dropped', 'unroutable', 'stuck', 'parked', 'refused'] as const;
+
+interface FigureColumn {
+  readonly heading: string;
+  readonly read: (run: StepRun) => TextSpan;
+}
 
 interface ChangeRow {
   readonly label: string;
   readonly text: Inline;
-  /** The number of the step that this change completes. Only such a row has figures. */
-  readonly completes: number | undefined;
+  /** The step that this change completes. Only such a row has figures. */
+  readonly completes?: Partial<Pick<AdviceStep, 'run' | 'set' | 'note'>>;
 }
 
 export function describeSteps(steps: StepTable, title = steps.title, start = 'as written'): Blocks {
-  const { as_written: asWritten, rows } = steps;
-  const runs = [asWritten, ...rows.map(({ run }) => (run?.is_unsettled ? undefined : run))];
-  const cards = runs.flatMap((run) => run?.scorecard ?? []);
-  const keys = chooseColumns(cards, steps);
-  const metric = asWritten.other_metric?.name;
-  // Several kinds of refusal would make a heading of many lines.
-  const isMixed = new Set(cards.flatMap(({ refusals = [] }) => refusals)).size > 1;
-  const headings = [
-    ...keys.map((key) => nameColumn(key, isMixed ? [] : cards)),
-    ...(metric === undefined ? [] : [metric]),
+  const figures = chooseFigures(steps);
+  const all: readonly ChangeRow[] = [
+    { label: '', text: start, completes: { run: steps.as_written } },
+    ...steps.rows.flatMap(listChangeRows),
   ];
-  const figures = runs.map((run) => (run ? listFigures(run, keys) : undefined));
-  const changes = rows.flatMap(listChangeRows);
-  const all = [{ label: '', text: start, completes: 0 }, ...changes];
-  const listCells = ({ completes }: ChangeRow): readonly Inline[] =>
-    headings.map((_, nth) => [figures[completes ?? -1]?.[nth] ?? '']);
-  const columns = [column('prose', title), ...headings.map((heading) => column('number', heading))];
-  const numbered = table(
-    [column('number'), ...columns],
-    all.map((row) => [row.label, row.text, ...listCells(row)]),
-  );
+  const listCells = ({ completes: { run } = {} }: ChangeRow): readonly Inline[] =>
+    figures.map(({ read }) => (run && (run === steps.as_written || !run.is_unsettled) ? [read(run)] : ''));
+  const columns = [column('prose', title), ...figures.map(({ heading }) => column('number', heading))];
+  const remark = ({ completes: { note } = {} }: ChangeRow) => (note ? { note } : {});
+  const numbered: TableBlock = {
+    ...table([column('number'), ...columns], []),
+    rows: all.map((row) => ({ cells: [row.label, row.text, ...listCells(row)], ...remark(row) })),
+  };
   const stacked: TableBlock = {
     kind: 'table',
     isChoice: true,
     columns,
     rows: all.map((row) => ({
-      cells: [[row.label && `${row.label} `, ...listSpans(row.text)], ...listCells(row)],
-      set: rows[(row.completes ?? 0) - 1]?.set,
+      cells: [
+        [
+          row.label && `${row.label} `,
+          ...listSpans(row.text),
+          ...(row.completes?.note ? [tint('muted', `. ${row.completes.note}`)] : []),
+        ],
+        ...listCells(row),
+      ],
+      set: row.completes?.set,
     })),
   };
-  const measureFigures = (wrapsHeadings: boolean): number =>
-    headings.reduce((sum, heading, nth) => {
-      const cells = figures.map((row) => row?.[nth]!.text ?? '');
-      const texts = [...(wrapsHeadings ? heading.split(' ') : [heading]), ...cells];
-      return sum + 2 + Math.max(...texts.map(({ length }) => length));
-    }, 0);
-  const rest = TABLE_COLUMNS - 2 - Math.max(...all.map(({ label }) => label.length));
-  const room = Math.min(
-    rest - measureFigures(true),
-    Math.max(rest - measureFigures(false), COMFORTABLE_COLUMNS),
-  );
-  const isCrowded =
-    measureFigures(true) > FIGURE_COLUMNS_MAX ||
-    (keys.length > 1 && headings.some((heading) => heading.split(' ').length > HEADING_WORDS_MAX)) ||
-    changes.some(({ text }) => countLines(stripStyles(text), room) > ROW_LINES_MAX);
-  const measured = figures.flatMap((cells, nth) =>
-    cells ? { cells, name: nth === 0 ? start : `step ${nth}` } : [],
-  );
-  const byMeasure = [
-    table(
-      [column('number'), column('prose', title)],
-      changes.map(({ label, text }) => [label, text]),
-    ),
-    {
-      ...table(
-        [column('text'), ...measured.map(({ name }) => column('number', name))],
-        headings.map((heading, nth) => [heading, ...measured.map(({ cells }) => [cells[nth]!])]),
-      ),
-      isByMeasure: true,
-    },
-  ];
-  return [only(TERMINAL, isCrowded ? byMeasure : numbered), only(['markdown', 'page'], stacked)];
+  return [only(TERMINAL, numbered), only(['markdown', 'page'], stacked)];
 }
 
 function listParts(step: AdviceStep, nth: number): readonly StepPart[] {
@@ -109,94 +72,85 @@ function listParts(step: AdviceStep, nth: number): readonly StepPart[] {
 }
 
 function listChangeRows(step: AdviceStep, nth: number): readonly ChangeRow[] {
-  const { role, other_gain: gain } = step;
-  return listParts(step, nth).map(({ label, instruction }, index, { length }) => ({
-    label: `${label}.`,
-    text: [
-      instruction.slice(0, -1),
-      ...(role === undefined || role === 'cure' ? [] : [tint('muted', ` (${role})`)]),
-      ...(gain === undefined || role !== undefined ? [] : [tint('muted', `. With ${gain}`)]),
-    ],
-    completes: index === length - 1 ? nth + 1 : undefined,
-  }));
-}
-
-function countLines(text: string, columns: number): number {
-  let [lines, used] = [0, Infinity];
-  for (const { length } of text.split(' '))
-    [lines, used] = used + 1 + length > columns ? [lines + 1, length] : [lines, used + 1 + length];
-  return lines;
+  return listParts(step, nth).map(({ label, instruction, needs_code: needsCode }, index, { length }) => {
+    const marks = [needsCode && 'code', step.role !== 'cure' && step.role].filter(Boolean);
+    return {
+      label: `${label}.`,
+      text: [
+        instruction.slice(0, -1),
+        ...(marks.length === 0 ? [] : [tint('muted', ` (${marks.join(', ')})`)]),
+      ],
+      ...(index === length - 1 && { completes: step }),
+    };
+  });
 }
 
 /** What the rows have no room for, and why any of them lacks figures. */
 export function remarkOnSteps({ rows, remarks }: StepTable): readonly string[] {
-  const parts = rows.flatMap(listParts);
-  const findSteps = (test: (step: AdviceStep) => boolean): readonly string[] =>
-    rows.flatMap((step, nth) => (test(step) ? String(nth + 1) : []));
+  const unsettled = rows.flatMap(({ run }, nth) => (run?.is_unsettled ? String(nth + 1) : []));
+  const [steps, runs] =
+    unsettled.length > 1
+      ? ['Steps', 'have no figures, because their runs']
+      : ['Step', 'has no figures, because its run'];
   return [
-    ...parts.flatMap(({ label, unnamed }) => {
+    ...rows.flatMap(listParts).flatMap(({ label, unnamed }) => {
       const names = unnamed?.map(quote) ?? [];
       const named = names.length > UNNAMED_MAX ? formatShortList(names, UNNAMED_MAX) : list(names);
       return unnamed ? `Step ${label} applies to ${named}.` : [];
     }),
-    ...(parts.length > rows.length ? ['Steps with the same number were tested together.'] : []),
-    ...remarkOn(
-      findSteps(({ run }) => run === undefined),
-      '{has|have} no figures, because the search could not make {its run|their runs}',
-    ),
-    ...remarkOn(
-      findSteps(({ run }) => run?.is_unsettled === true),
-      '{has|have} no figures, because {its run|their runs} had not settled at the end',
-    ),
-    ...remarkOn(
-      findSteps(({ role }) => role === 'interim'),
-      '{is|are} only needed until the later steps, and not in the patch',
-    ),
-    ...remarkOn(
-      parts.flatMap(({ label, needs_code: needsCode }) => (needsCode ? label : [])),
-      '{needs|need} application code',
-    ),
+    ...(unsettled.length === 0 ? [] : [`${steps} ${list(unsettled)} ${runs} had not settled at the end.`]),
     ...remarks,
   ];
 }
 
-/** In `predicate`, `{one|several}` agrees with the steps. */
-function remarkOn(labels: readonly string[], predicate: string): readonly string[] {
-  const [noun, form] = labels.length > 1 ? ['Steps', '$2'] : ['Step', '$1'];
-  const agreeing = predicate.replaceAll(/\{([a-z ]+)\|([a-z ]+)\}/g, form);
-  return labels.length === 0 ? [] : [`${noun} ${list(labels)} ${agreeing}.`];
+/** The most serious columns, and a figure such as latency if the steps are about that. */
+function chooseFigures({ as_written: asWritten, rows }: StepTable): readonly FigureColumn[] {
+  const cards = [asWritten, ...rows.flatMap(({ run }) => (run && !run.is_unsettled ? run : []))].map(
+    ({ scorecard }) => scorecard,
+  );
+  const metric = asWritten.other_metric && {
+    heading: asWritten.other_metric.name,
+    read: (run: StepRun) => ({ text: run.other_metric?.text ?? '' }),
+  };
+  const room = FIGURES_MAX - Number(metric !== undefined);
+  const all = listTellingColumns(cards);
+  const summed = UNPROCESSED.filter((key) => all.includes(key));
+  const sums = all.length > room && summed.length > 1;
+  // The outage and the ending are what no other column implies.
+  const rank = (key: ScorecardColumn): number =>
+    key === 'not_recovered' ? Infinity : impactOrder.indexOf(key);
+  const keys = all.filter((key) => !sums || !summed.slice(1).some((each) => each === key));
+  const kept = new Set(keys.toSorted((a, b) => rank(a) - rank(b)).slice(0, room));
+  // Several kinds of refusal would make a heading of many lines.
+  const isMixed = new Set(cards.flatMap(({ refusals = [] }) => refusals)).size > 1;
+  const figures = keys
+    .filter((key) => kept.has(key))
+    .map((key): FigureColumn => {
+      if (sums && key === summed[0])
+        return {
+          heading: 'unprocessed',
+          read: ({ scorecard }) => ({
+            text: formatNumber(UNPROCESSED.reduce((sum, each) => sum + scorecard[each], 0)),
+          }),
+        };
+      return { heading: nameColumn(key, isMixed ? [] : cards), read: (run) => formatFigure(run, key) };
+    });
+  return metric ? [...figures, metric] : figures;
 }
 
 /** A few refusals and duplicates follow any failover, so they are left out if they vanish as a side effect. */
-function chooseColumns(cards: readonly Scorecard[], { rows }: StepTable): readonly ScorecardColumn[] {
-  const [first, last] = [cards[0]!, cards.at(-1)!];
-  const changes = cards.slice(1).map((card, nth) => compareScorecards([cards[nth]!], [card]));
+function listTellingColumns(cards: readonly Scorecard[]): readonly ScorecardColumn[] {
   const all = listShownColumns(cards);
-  const largest = Math.max(...all.map((key) => (key === 'outage' ? 0 : readMeasure(first, key))));
   const telling = all.filter(
     (key) =>
       (key !== 'refused' && key !== 'duplicates') ||
-      hasImpact(last, key) ||
-      (first[key] === largest && (key === 'refused' || isSubstantial(key, largest))) ||
-      cards.some((card) => readMeasure(card, key) > readMeasure(first, key)) ||
-      rows.some(({ needed_in: need, role }) => role === undefined && need?.measure === key) ||
-      changes.some(
-        ({ better, worse }, nth) =>
-          worse.includes(key) ||
-          (better.length === 0 && cards[nth]![key] > 0 && cards[nth + 1]![key] === 0) ||
-          (better.includes(key) && better.every((other) => other === key || findTier(other) > findTier(key))),
-      ),
+      hasImpact(cards.at(-1)!, key) ||
+      cards.some((card) => isSubstantial(key, readMeasure(card, key))),
   );
-  return telling.length > 0 ? telling : all;
+  return telling.some((key) => key !== 'outage') ? telling : all;
 }
 
-function listFigures(
-  { scorecard, other_metric: metric }: StepRun,
-  keys: readonly ScorecardColumn[],
-): readonly TextSpan[] {
-  const cells = keys.map((key) => formatScorecardCell([scorecard], key));
-  return [
-    ...cells.map(({ text, mark }) => (mark === 'lost' ? tint('lost', text) : { text })),
-    ...(metric ? [{ text: metric.text }] : []),
-  ];
+function formatFigure({ scorecard }: StepRun, key: ScorecardColumn): TextSpan {
+  const { text, mark } = formatScorecardCell([scorecard], key);
+  return mark === 'lost' ? tint('lost', text) : { text };
 }

@@ -13,11 +13,11 @@ import {
   resizeFault,
   type TimeChange,
 } from './fault-lengths.ts';
+import { thinTraffic } from './lower-rates.ts';
 import { type AimedEnd, aimEnds, listReactionGaps, type ReactionGap } from './reactions.ts';
 import type { Round } from './rounds.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { computePlannedEndUs, countPlannedMessages } from '../scenario/queries/planned-size.ts';
-import { isOriginator } from '../scenario/workload-roles.ts';
 
 export interface VariationBudget {
   /** The most runs whose fault ends between two reactions. */
@@ -45,7 +45,6 @@ const NOTICED_SHARE = 0.2;
 /** More seeds than the ends need, so that a rare order of reactions is among them. */
 const PILOTS_PER_SEED = 1.2;
 const PILOTS_BUDGET_SHARE = 0.5;
-const PILOT_RATE_PER_SECOND = 0.5;
 /** A loop of redeliveries does not get thinner with the traffic. */
 const PILOT_EVENTS_MAX = 200_000;
 /** The window in which a silent node is detected, as shares of net_ticktime. */
@@ -143,17 +142,6 @@ export function isDetectionUntried(scenario: Scenario): boolean {
   return (
     fault.lastsUs > scenario.netTicktimeUs && resizeFault(scenario, fault, scenario.netTicktimeUs) === null
   );
-}
-
-/** Enough traffic to show how the cluster reacts. */
-export function thinTraffic(scenario: Scenario): Scenario {
-  const workloads = scenario.workloads.map((workload) => {
-    if (!isOriginator(workload) || (workload.ratePerSecond ?? 0) <= PILOT_RATE_PER_SECOND) return workload;
-    const share = PILOT_RATE_PER_SECOND / workload.ratePerSecond!;
-    const messages = workload.messages === null ? null : Math.ceil(workload.messages * share);
-    return { ...workload, ratePerSecond: PILOT_RATE_PER_SECOND, messages };
-  });
-  return { ...scenario, workloads, expect: null };
 }
 
 /** The run stops where its fault would end. */

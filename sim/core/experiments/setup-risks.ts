@@ -69,10 +69,6 @@ export function selectCritical({ risks }: SetupRisks): ReadonlyMap<string, strin
   );
 }
 
-export function countFailingRisks({ risks }: SetupRisks): number {
-  return risks.filter(({ failsSurvives }) => failsSurvives).length;
-}
-
 export function surveyQueues({ queues, risks }: Omit<SetupRisks, 'ruleSet'>): QueueSurvey {
   const exposing = risks.filter((risk) => risk.queues.length > 0).toSorted(compareRisks);
   const merged = [...groupBy(exposing, ({ kind }) => kind)].map(([kind, same]) => ({

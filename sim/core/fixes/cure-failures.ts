@@ -1,4 +1,4 @@
-/** The fewest changes with which one setup gets through several failures, which the caller stages and judges. */
+/** The steps with which one setup gets through several failures, which the caller stages and judges. */
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Advice } from '../analysis/result/answer.ts';
 import type { RunResult } from '../analysis/result/result.ts';
@@ -7,15 +7,18 @@ import type { ScenarioRun } from '../experiments/engine-types.ts';
 import type { Rounds } from '../experiments/rounds.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tryIfValid } from './edits/change.ts';
-import { type Edits, findIntent, identifyEdits, listChanges, onlyContains } from './edits/edit.ts';
+import { type Edits, identifyEdits, listChanges } from './edits/edit.ts';
 import { createReader, reread } from './edits/reread.ts';
 import { adviseOnCure } from './advice/advise.ts';
-import { type DamageSizes, type GoalMeasure, NO_DAMAGE, goalMeasures } from './search/compare.ts';
-import { type FoundCure, allowCures } from './search/cure.ts';
-import { type CureStep, type FixCase, createCase, listNeededMoves } from './search/fix-case.ts';
+import { type DamageSizes, NO_DAMAGE, goalMeasures } from './search/compare.ts';
+import { StepChooser } from './search/choose-steps.ts';
+import type { FoundCure } from './search/cure.ts';
+import { type FixCase, createCase } from './search/fix-case.ts';
+import { CURE_ORDER } from './search/goals.ts';
+import { listChoices } from './search/offers.ts';
 import { FixSearcher } from './search/searcher.ts';
 import { measureSizes, toScorecardColumn } from './search/sizes.ts';
-import { listUndoPlans } from './search/undo.ts';
+import { listUndoMoves } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
 import type { FixSearchOptions } from './search-request.ts';
@@ -79,52 +82,47 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
     });
   };
   const own: FixCase = { ...toCase(failed[0]!), check: 'same_fault' };
-  const deciding = [own, ...failed.slice(1).map(toCase)];
-  const confirming = passed.map(toCase);
-  const searcher = new FixSearcher(trials, own, new SafetyGate(trials, request.listFindings), {
+  const others = [...failed.slice(1), ...passed].map(toCase);
+  const gate = new SafetyGate(trials, request.listFindings);
+  const searcher = new FixSearcher(trials, own, gate, {
     meetsFailovers: true,
+    proposed: listUndoMoves(worst, undo),
   });
-  // One change for all is the fewest. Then each gets its turn, so that one which nothing cures blocks no other.
-  const goal = [deciding, ...[...deciding, ...confirming].map((each) => [each])].flatMap((cases) =>
-    goalMeasures.map((measure) => ({ measure, cases, isTolerated: (size: number) => size === 0 })),
-  );
-  const scope = {
-    allow: (measure: GoalMeasure) => [
-      ...allowCures(measure),
-      ...(allowsChoices ? (['choice'] as const) : []),
-    ],
-    proposed: listUndoPlans(worst, undo),
+  const limits = CURE_ORDER.map((measure) => ({
+    measure,
+    isTolerated: (size: number) => size === 0,
+    isPresent: true,
+    isExpected: true,
+  }));
+  const chooser = new StepChooser(searcher);
+  yield* perform(chooser.cure(limits));
+  // A step for one failure can make another fail, so all are run again until none gets a further step.
+  for (let known = -1; known < chooser.steps.length;) {
+    known = chooser.steps.length;
+    yield* perform(chooser.cover(limits, [own, ...others]));
+  }
+  const choosing = new StepChooser(searcher, chooser.plan, listChoices);
+  if (allowsChoices) yield* perform(choosing.cover(limits, [own, ...others]));
+  if (choosing.plan.length === 0) return null;
+  const cases = {
+    own,
+    varied: [],
+    others: others.slice(0, failed.length - 1),
+    longer: [],
+    failsElsewhere: false,
   };
-  // Returning or parking the messages often passes too, but saves none of them.
-  const saving = yield* perform(
-    searcher.findSafeSteps(goal, { ...scope, isWorthTrying: (edits) => !edits.some(onlyContains) }),
-  );
-  const found = [
-    ...saving,
-    ...(yield* perform(searcher.findSafeSteps(goal, { ...scope, base: listNeededMoves(saving) }))),
-  ];
-  const select = (isChoice: boolean): readonly CureStep[] =>
-    found
-      .map((step) => ({
-        ...step,
-        moves: step.moves.filter((move) => (findIntent(move) !== undefined) === isChoice),
-      }))
-      .filter(({ moves, isNeeded }) => isNeeded && moves.length > 0);
-  if (found.length === 0) return null;
-  const cases = { compared: deciding, deciding, confirming, races: [] };
   const cure = {
     searcher,
     cases,
-    goal,
-    steps: select(false),
-    choices: select(true),
+    limits,
+    steps: chooser.steps,
+    choices: choosing.steps,
+    mayHarden: false,
+    risks: [],
     hardening: null,
-    otherFaults: [],
-    options: [],
-    meanwhile: [],
   };
   return {
-    edits: omitFaults(searcher.complete(listNeededMoves(cure.steps))),
+    edits: omitFaults(searcher.complete(chooser.plan)),
     listParts: () => perform(listSafeParts(cure)),
     advise: () => perform(adviseOnCure({ cure, scenario: worst, run, runner: { command }, options: {} })),
   };

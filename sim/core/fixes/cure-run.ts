@@ -1,6 +1,5 @@
 /** The recovery and the cure of one run: reduce it, search, confirm the result as written, and write the advice. */
 import { fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
-import { isSystem } from '../analysis/result/service-tree.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
@@ -10,31 +9,26 @@ import { type CureContext, listPatchedMoves } from './advice/context.ts';
 import { describeTriedChanges, describeVariedRuns } from './advice/other-runs.ts';
 import { compareDamages, failureMeasures, goalMeasures } from './search/compare.ts';
 import { findRunCure } from './search/cure.ts';
-import { type FixCase, createOwnCase } from './search/fix-case.ts';
 import { type CheckedRun, type DamageLimit, listDamageLimits } from './search/goals.ts';
 import { type FullSize, createFullSizeCase } from './search/full-size.ts';
 import {
   type ReductionTools,
   type ScenarioReduction,
   endsAlike,
-  findUnrecoveredPart,
   reduceScenario,
   scaleLimits,
 } from './search/reduction.ts';
-import { FixSearcher } from './search/searcher.ts';
 import { measureSizes } from './search/sizes.ts';
-import { listUndoPlans } from './search/undo.ts';
+import { listUndoMoves } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
-import { needsLoad } from './large-clusters/needs-load.ts';
 import { hasLostRace } from './measures/lost-race.ts';
-import { isLargeRun, isSmallRun } from './measures/needs-fix.ts';
+import { isLargeRun } from './measures/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
 import { RECOVERY_EFFORT, addRecovery, planRecovery, type RecoveryOutcome } from './recovery/recover.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
 import { type FixSearchOptions, type Sought, fitToScenario } from './search-request.ts';
 import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
-import { prepareRunCases } from './search/run-cases.ts';
 
 const NOT_NEEDED = 'No fix is needed, because every message was processed.';
 
@@ -42,12 +36,6 @@ type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
   readonly options: FixSearchOptions;
 };
-
-interface ReducedSearch {
-  readonly toFullSize?: (reduced: Trials) => FullSize;
-  /** True if each queue and client stands for a class of them, which a change has to cover. */
-  readonly hasClasses?: boolean;
-}
 
 export function* cureRun(
   scenario: Scenario,
@@ -88,12 +76,7 @@ export function* recoverRun(
   if (onlyPrevention === true || !(needsRecovery(result) || (hasLostRoute(result) && !isLargeRun(run))))
     return null;
   const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
-  const steps = planRecovery(
-    trials,
-    runner.command,
-    hasOwnGuesses(scenario),
-    findUnrecoveredPart(scenario, run),
-  );
+  const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario));
   const planned = fitToRelease(
     yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined }),
     result.release,
@@ -121,23 +104,19 @@ export function* recoverRun(
 function* searchAsWritten(
   written: WrittenRun,
   limits: readonly DamageLimit[],
-  { toFullSize, hasClasses = false }: ReducedSearch = {},
+  toFullSize?: (reduced: Trials) => FullSize,
 ): Pausing<CureContext> {
   const { scenario, run, runner, options } = written;
   const { effort, madeTrials, listFindings, goal = 'hardening', proposed = [], undo = [] } = options;
   const trials = new Trials(scenario, run, runner.read, effort, madeTrials);
-  const isOfServices = isSystem(run.result.services) && !hasClasses && runner.representatives === undefined;
-  const searcher = new FixSearcher(trials, createOwnCase(trials), new SafetyGate(trials, listFindings), {
-    system: isOfServices ? { mayThin: !needsLoad(scenario, run) && !isSmallRun(run) } : undefined,
-  });
-  const steps = findRunCure(searcher, {
-    ...options,
+  const steps = findRunCure(trials, new SafetyGate(trials, listFindings), {
     limits,
+    variationsMax: options.variationsMax,
     fullSize: toFullSize?.(trials),
     hardens: goal === 'hardening',
     proposed: [
-      ...listUndoPlans(scenario, undo),
-      ...proposed.map((fix) => [[createEdit({ ...fix, isWritten: true, isCited: true })]]),
+      ...listUndoMoves(scenario, undo),
+      ...proposed.map((fix) => [createEdit({ ...fix, isWritten: true, isCited: true })]),
     ],
   });
   return { ...written, cure: yield* performSteps(steps, trials, runner) };
@@ -157,15 +136,12 @@ function* searchReduced(
   const { cure } = yield* searchAsWritten(
     { ...reduction, options },
     scaleLimits(limits, run.result, reduction.run.result),
-    {
-      toFullSize: (small) => ({
-        limits,
-        each: createFullSizeCase(trials, extend, () => void (small.hasSkippedRuns = true)),
-      }),
-      hasClasses: reduction.changes === null,
-    },
+    (small) => ({
+      limits,
+      each: createFullSizeCase(trials, extend, () => void (small.hasSkippedRuns = true)),
+    }),
   );
-  const reduced = { ...reduction, extend, compared: yield* varyAsWritten(written, reduction) };
+  const reduced = { ...reduction, extend };
   const plan = listPatchedMoves(cure);
   if (plan.length === 0) return { ...written, cure, reduced };
   const quietly = { ...runner, onRunsLeft: () => runner.onRunsLeft?.(0) };
@@ -173,17 +149,6 @@ function* searchReduced(
   return confirmed === null || isWorse(run, confirmed.run)
     ? yield* searchAsWritten(written, limits)
     : { ...written, cure, reduced: { ...reduced, confirmed } };
-}
-
-/** A scenario with many queues is only run as written and as fixed. */
-function* varyAsWritten(
-  { scenario, run, runner, options }: WrittenRun,
-  { changes }: ScenarioReduction,
-): Pausing<readonly FixCase[]> {
-  if (options.omitsDetails || changes === null) return [];
-  const trials = new Trials(scenario, run, runner.read, options.effort, options.madeTrials);
-  const steps = prepareRunCases(trials, createOwnCase(trials), true, options.variationsMax);
-  return (yield* performSteps(steps, trials, runner)).compared;
 }
 
 /** Waits and refusals are the price of some cures, and a lost race says nothing about a change. */
@@ -196,9 +161,12 @@ function* writeAnswer(context: CureContext): Steps<Sought> {
   const advice = yield* adviseOnCure(context);
   const varied = yield* describeVariedRuns(context);
   // The runs for details come last, so that their share of the budget cannot change the first screen.
-  const { remedies, ...tables } = yield* describeTriedChanges(context);
+  const { remedies, secondChoice, ...tables } = yield* describeTriedChanges(context);
   const { answer } = context.run.result;
-  if (advice !== null) return { remedies, answer: { ...answer, ...varied, ...tables, do_this: advice } };
+  if (advice !== null) {
+    const withChoice = { ...advice, ...(secondChoice && { second_choice: secondChoice }) };
+    return { remedies, answer: { ...answer, ...varied, ...tables, do_this: withChoice } };
+  }
   return {
     remedies: remedies.map((cause) => ({ ...cause, advice: NOT_NEEDED })),
     answer: Object.keys(varied).length === 0 ? answer : { ...answer, ...varied },

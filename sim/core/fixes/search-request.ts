@@ -30,7 +30,7 @@ export interface FixSearchOptions extends AdviceOptions {
   readonly onlyPrevention?: boolean | undefined;
   /** Gets the way out of a bad ending, before the search for a fix begins. */
   readonly onRecovery?: ((plan: RecoveryPlan) => void) | undefined;
-  /** Tried before everything else, and judged, shrunk and checked like everything else. */
+  /** Tried before everything else, and judged and checked like everything else. */
   readonly proposed?: readonly ProposedFix[] | undefined;
   /** The share of the usual budget of trials; 1 if absent. */
   readonly effort?: number | undefined;
@@ -40,7 +40,7 @@ export interface FixSearchOptions extends AdviceOptions {
   readonly madeTrials?: MadeTrials | undefined;
   /** For Watership's own features: the rules of `audit`, so that no fix brings a new finding. */
   readonly listFindings?: ((scenario: Scenario) => ReadonlyMap<string, string>) | undefined;
-  /** From the same rules: how many risks of a setup fail `survives`. */
+  /** Has no effect: the catalog's practices say which risks hardening removes. */
   readonly countRisks?: ((scenario: Scenario) => number) | undefined;
 }
 

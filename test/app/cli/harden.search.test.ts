@@ -6,7 +6,6 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 import { findFix, parse, simulate } from '../../../sim/app/api/index.ts';
-import { countFailingRisks } from '../../../sim/core/experiments/setup-risks.ts';
 import { applyAdvice } from '../../../sim/core/features/run/apply-advice.ts';
 import { findSetupRisks } from '../../../sim/tools/review/rules/setup-risks.ts';
 
@@ -36,9 +35,9 @@ test('JSON has the optional steps unless --no-harden is given, after the same cu
 
 test('a plain run names the options that patch what it shows', async () => {
   const { out } = await perform(['run', file]);
-  expect(out).not.toContain('(optional)');
+  expect(out).not.toContain('optional)');
   expect(out).toContain('--patch fix.diff --no-harden');
-  expect((await perform(['run', file, '--harden'])).out).toContain('(optional)');
+  expect((await perform(['run', file, '--harden'])).out).toContain('optional)');
 });
 
 test('a patch has the optional steps unless --no-harden is given', async () => {
@@ -70,8 +69,10 @@ workloads:
 chaos: [{ at: 5s, kill: mq3, for: 20s }]
 `);
   const { set, step_table: table } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
-  expect(countFailingRisks(findSetupRisks(scenario!))).toBeGreaterThan(0);
-  expect(countFailingRisks(findSetupRisks(applyAdvice(scenario!, set!)))).toBe(0);
+  const failsSurvives = [scenario!, applyAdvice(scenario!, set!)].map((each) =>
+    findSetupRisks(each).risks.some((risk) => risk.failsSurvives),
+  );
+  expect(failsSurvives).toEqual([true, false]);
   expect(table!.rows.find(({ changes }) => changes.includes('queues.orders.type=quorum'))!.role).toBe(
     'optional',
   );

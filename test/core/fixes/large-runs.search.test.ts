@@ -49,7 +49,7 @@ test('the trials of a run with many messages are fast-forwarded', () => {
   expect(ofOwnFault.filter(({ fastForward }) => fastForward).length).toBeGreaterThan(5);
   // The whole fix is confirmed as written.
   expect(ofOwnFault.filter(({ fastForward }) => !fastForward)).toHaveLength(1);
-  expect(advice?.step_table?.title).toBe('With fast-forward');
+  expect(advice?.coverage).toMatch(/^The search ran with fast-forward/);
 });
 
 test('duplicates that need busy handlers are searched at a lower rate with slower handlers', () => {
@@ -60,16 +60,17 @@ workloads:
   - { name: till, consume: { queue: orders, concurrency: 20, prefetch: 20, processing_time: 50ms } }
 chaos: [{ at: 5.2s, reset: till }]
 `;
-  const { title, as_written: before, rows } = searched(text, { events: 300_000 }).advice!.step_table!;
-  expect(title).toBe('At 25 messages/s, with slower handlers');
+  const { coverage, step_table: table } = searched(text, { events: 300_000 }).advice!;
+  const { as_written: before, rows } = table!;
+  expect(coverage).toMatch(/^The search ran at 25 messages\/s, with slower handlers/);
   expect(before.scorecard.duplicates).toBeGreaterThanOrEqual(9);
   expect(rows.at(-1)!.run!.scorecard.duplicates).toBe(0);
 });
 
-test('the variations in JSON have the rate as written', () => {
+test('the first variation in JSON has the rate as written', () => {
   const text = restart('stop: 60s').replace('5/s', '10/s');
   const { advice, variations } = searched(text, { events: 900_000 }, false);
-  expect(advice!.step_table!.title).toBe('At 4 messages/s');
+  expect(advice!.coverage).toMatch(/^The search ran at 4 messages\/s/);
   expect(variations!.length).toBeGreaterThan(1);
   expect(variations![0]!.scorecard).toEqual(advice!.compared_runs![0]!.before.scorecard);
 });
@@ -83,18 +84,15 @@ workloads:
 chaos: [{ at: 1s, kill: rabbit1, for: 1s }, { at: 11.2s, reset: till }]
 `;
   const { step_table: table, compared_runs: compared } = searched(text, { events: 300_000 }).advice!;
-  expect(table!.as_written.scorecard.duplicates).toBe(0);
-  expect(table!.rows.at(-1)).toMatchObject({
-    changes: ['workloads.till.consume.dedupe=shared'],
-    needed_in: { fault: 'the run at full size', measure: 'duplicates' },
-  });
+  expect(table!.as_written.scorecard.duplicates).toBeGreaterThan(0);
+  expect(table!.rows.at(-1)!.changes).toEqual(['workloads.till.consume.dedupe=shared']);
   expect(compared![0]!.after.scorecard).toMatchObject({ lost: 0, duplicates: 0 });
 });
 
-test('a run that is larger than the budget gets no trial, but the least disruptive remedy', () => {
+test('a run that is larger than the budget gets no trial, but the first practice that it calls for', () => {
   const { trials, advice } = searched(restart('stop: 70s'), { events: 9_000_000, trialEvents: 9_000_000 });
   expect(trials).toHaveLength(0);
-  expect(advice?.sentence).toMatch(/^Not tested, because the search ran out of its budget: .*republish/);
+  expect(advice?.sentence).toMatch(/^Not tested, because the search ran out of its budget: .*quorum queue/);
 });
 
 test('a search ends when its budget is used up', () => {

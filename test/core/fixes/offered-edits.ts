@@ -1,5 +1,5 @@
 /** The edits that the search would try, without a search. */
-import type { RecipeName } from '../../../sim/model/catalog/rules/preventions.ts';
+import type { RecipeName } from '../../../sim/model/catalog/rules/practices.ts';
 import { listNamedQueues } from '../../../sim/core/fixes/edits/declarations.ts';
 import type { Edits } from '../../../sim/core/fixes/edits/edit.ts';
 import { applyRecipe } from '../../../sim/core/fixes/candidates/recipes.ts';

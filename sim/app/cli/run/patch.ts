@@ -17,7 +17,7 @@ export async function writePatch(
   { set = [], kind }: Pick<Advice, 'set' | 'kind'>,
   warn: (text: string) => void,
 ): Promise<string | null> {
-  if (set.length === 0) return 'the run has no tested fix';
+  if (set.length === 0) return kind === 'no_change' ? 'the run needs no change' : 'the run has no tested fix';
   const outside = 'git can only patch a file below the working directory';
   const { file: named, text } = scenario.source;
   if (isStream(named)) return outside;

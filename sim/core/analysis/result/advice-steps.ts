@@ -15,8 +15,8 @@ export interface StepTable {
 
 export interface AdviceStep {
   /**
-   * `interim`: a later step makes it needless, so the patch lacks it. `optional`: it hardens against other faults.
-   * Only a search with a goal says this.
+   * `optional`: it hardens against other faults. Only results before 2.8 have `interim`, for a step that the patch
+   * lacks.
    */
   readonly role?: 'cure' | 'interim' | 'optional';
   /** A sentence. Changes that only work together are one step. */
@@ -25,6 +25,8 @@ export interface AdviceStep {
   readonly parts?: readonly StepPart[];
   /** A clause that can follow `instruction`. */
   readonly reason: string;
+  /** The run that needs it if that is not the user's, and its price. It may be empty. Absent before 2.8. */
+  readonly note?: string;
   /** This step alone, as arguments of `--set`. */
   readonly changes: readonly string[];
   /** Present if a developer has to write code for it, because no option of the client provides it. */
@@ -33,12 +35,9 @@ export interface AdviceStep {
   readonly set: readonly string[];
   /** The run with `set`. In a very large scenario, only the last step has one. */
   readonly run?: StepRun;
-  /**
-   * A run that is worse with only the other steps (`before`) than with all (`after`). Absent if the scenario is too
-   * large for such runs, or if later steps hide the mistake that this one corrects.
-   */
+  /** Before 2.8: a run that is worse with only the other steps (`before`) than with all (`after`). */
   readonly needed_in?: BeforeAndAfter<StepRun> & { readonly fault: string; readonly measure: StepMeasure };
-  /** Present if the step only helps under another fault: `needed_in` in words. */
+  /** Before 2.8: present if the step only helps under another fault: `needed_in` in words. */
   readonly other_gain?: string;
 }
 

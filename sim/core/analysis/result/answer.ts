@@ -14,6 +14,7 @@ import type { Gravity, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { StepTable } from './advice-steps.ts';
+import type { OtherRuns } from './other-runs.ts';
 import type { HitServices } from './hit-services.ts';
 import type { DamageCause, DelayCause } from './damage-cause.ts';
 
@@ -178,23 +179,27 @@ export interface Advice {
   readonly one_run?: AnswerTable;
   /** That run after each step. Absent if no change was tested, and from results of earlier releases. */
   readonly step_table?: StepTable;
+  /** The same fault with other seeds, lengths and nodes, as written and fixed. Absent with fewer than two such runs. */
+  readonly other_runs?: OtherRuns;
+  /** The known risks that this fault did not meet, as nouns. Hardening removes them. Absent if there are none. */
+  readonly other_risks?: readonly string[];
   /** `sentence` as steps, in a sentence each. */
   readonly instructions?: readonly string[];
   /** Why each of the tested `instructions` is advised. */
   readonly reasons?: readonly StepReason[];
-  /** `Checked` and `Remains`, with their runs. Absent if there was no search. */
+  /** `Remains`, and the other runs in which the fix holds. Absent if there was no search. */
   readonly claims?: readonly Claim[];
-  /** Further changes that were tested in one run, but are not advised, in a sentence each. */
+  /** Further changes that were tested in one run, but are not advised. Empty since 2.8. */
   readonly options?: readonly string[];
   /** What the search could not test, in a sentence each. */
   readonly caveats?: readonly string[];
   /** The texts of `Remains`, `options`, `caveats` and `choice`. */
   readonly remains?: readonly string[];
-  /** One of `options`, or a change that was refused for other runs. `set` includes the change itself. */
+  /** A practice that also helped in the user's run, and was not chosen. `set` has all its changes. */
   readonly second_choice?: {
     readonly sentence: string;
     readonly set: readonly string[];
-    /** The index in `options` of the one that says the same, and what came of it. */
+    /** Absent since 2.8. */
     readonly option_index?: number;
   };
   /** The tested way out, if the run ends badly. The `sentence` of a run's advice begins with it. */

@@ -53,6 +53,8 @@ export interface TriedVariation {
   readonly isUnsettled?: true;
   /** Present if publishers go on for longer than the scenario says, so that they outlast the longer fault. */
   readonly hasMoreTraffic?: true;
+  /** Present if it has less traffic than the scenario, so that its counts are lower too. */
+  readonly isLight?: true;
   /** Present if the fault comes so much later than the scenario says, so that it falls on a publish. */
   readonly delaySeconds?: number;
   readonly seed: number;

@@ -161,3 +161,4 @@ export type {
   WorstRun,
   WrittenFault,
 } from './sweep/sweep.ts';
+export { tabulateOtherRuns } from './scorecard/other-runs-table.ts';

@@ -84,9 +84,12 @@ function layOutRows(table: TableBlock, space: TerminalSpace, footnote: string): 
     ...rows.flatMap((row) => {
       const lines = hang(formatMark(row, paint) ?? blank, margin, layOut(row.cells, false));
       const remark = row.remark ? ['(', ...listSpans(row.remark), ')'] : null;
+      const indent = margin + widths[0]! + GAP.length;
+      const note = row.note ? wrapText([tint('muted', row.note)], paint, space.proseColumns - indent) : [];
       return [
         ...lines.map((line) => (row.role ? paint(row.role === 'recommended' ? 'bold' : 'dim', line) : line)),
         ...(remark ? hang(blank, margin, wrapText(remark, paint, space.proseColumns - margin - 2)) : []),
+        ...note.map((line) => ' '.repeat(indent) + line),
       ];
     }),
     ...(footnote === '' ? [] : [blank + footnote]),

@@ -1,4 +1,4 @@
-/** The faults that a fix must not make worse. They are short, because each fix that is advised meets them all. */
+/** The other faults in which a fix is run. They are short, because hardening and JSON run them for each answer. */
 import { SECOND_US } from '../../../model/time.ts';
 import type { AdviceSafetyCheck } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -37,8 +37,6 @@ export interface StagedFailure {
 
 export interface OtherFailure extends StagedFailure {
   readonly kind: AdviceSafetyCheck['kind'];
-  /** True for a freeze that the other nodes notice. How it ends is a race. */
-  readonly isRace?: boolean;
   readonly isPartial?: true;
 }
 
@@ -96,7 +94,6 @@ export function selectFixFaults(original: Scenario, fixed: Scenario, node: strin
     ...cutOff(name, lastsS),
     kind: 'freeze',
     plainName: `a freeze of ${frozen}`,
-    isRace: lastsS > noticedS,
     listSteps: () => writeSteps(freezeNode(frozen, lastsS * SECOND_US)),
   });
   const freezes = [

@@ -8,7 +8,7 @@ import { hasMoreToTry } from '../../fixes/measures/needs-fix.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
 import type { BrokenTrial } from './trial-command.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
-import { countFailingRisks, selectCritical } from '../../experiments/setup-risks.ts';
+import { selectCritical } from '../../experiments/setup-risks.ts';
 import type { FixSearchOptions } from '../../fixes/search-request.ts';
 
 /** Returns the run with its remedies, and with the best one as the advice of its answer. */
@@ -36,7 +36,6 @@ export async function addFix(
   const steps = addRemediesInSteps(scenario, run, {
     ...options,
     listFindings: findRisks && ((changed) => selectCritical(findRisks(changed))),
-    countRisks: findRisks && ((changed) => countFailingRisks(findRisks(changed))),
     runScenario: (changed, { seed: own = seed }) => {
       trials += 1;
       const onProgress = trackProgress(`Testing fixes, trial ${trials}`, changed, own);

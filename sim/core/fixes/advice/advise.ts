@@ -1,7 +1,12 @@
 /** Writes a found cure as the advice of an answer. It makes runs for figures, but searches no further. */
 import { NOT_TESTED, formatCoverage, formatSafety, recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
-import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
+import { practices } from '../../../model/catalog/rules/practices.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
+import type { Claim } from '../../analysis/result/claim.ts';
+import { getVerb } from '../../scenario/chaos/verbs.ts';
+import type { FixCase } from '../search/fix-case.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { compareScorecards, contrastScorecards, isSerious } from '../../analysis/verdict/index.ts';
 import { formatCounted, list } from '../../analysis/words/phrases.ts';
@@ -23,20 +28,30 @@ import { type Edit, type Edits, formatLabel, isCorrection, listChanges, listLine
 import { expandLines, expandQueues } from '../edits/representatives.ts';
 import type { RefusedFix } from '../safety/safety-gate.ts';
 import type { FoundCure } from '../search/cure.ts';
+import { type DamageLimit, isFailure } from '../search/goals.ts';
+import { toScorecardColumn } from '../search/sizes.ts';
 import { movesMessages } from '../measures/moved-messages.ts';
 import { needsFix } from '../measures/needs-fix.ts';
 import { createPatch } from '../patch-file/patch.ts';
 import { showPatch } from '../patch-file/show-patch.ts';
-import type { Steps, Trial } from '../trials/trials.ts';
-import { describeChoice, describeMeanwhile, describeOptions } from './asides.ts';
-import { claimUncured, collectEvidence } from './claims.ts';
-import { type CureContext, extendEdits, formatEdits, joinSentences, recordRun } from './context.ts';
+import type { Steps } from '../trials/trials.ts';
+import { describeChoice } from './choices.ts';
+import { claimChecked, claimRemains, claimUncured } from './claims.ts';
+import { type ComparedCase, compareCases, listChecks, tabulateEvidence } from './evidence.ts';
+import { describeReplay } from './parked.ts';
+import {
+  type CureContext,
+  extendEdits,
+  formatEdits,
+  joinSentences,
+  listPatchedMoves,
+  recordRun,
+} from './context.ts';
 import { type CureRow, arrangeRows } from './rows.ts';
-import { type ComparedTrials, labelLines, tabulateGains, tabulateRows } from './tables.ts';
+import { labelLines, tabulateGains, tabulateRows } from './tables.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
-const PARTLY_CURES = 'This lessens the damage, but does not remove it.';
 const NOT_AUDITED = 'Not checked for new audit findings.';
 const BLANK = { gain: '', price: '', lines: [], command: '', checks: [] };
 
@@ -46,81 +61,102 @@ export function* adviseOnCure(context: CureContext): Steps<Advice | null> {
   const { trials, untested } = cure.searcher;
   const rows = yield* arrangeRows(context);
   const choice = yield* describeChoice(context);
-  const omitsHardening = cure.hardening === null && cure.otherFaults.length > 0;
+  const risks = cure.hardening === null ? cure.risks.map(([edit]) => practices[edit!.practice!].risk!) : [];
+  const omitsHardening = cure.hardening === null && cure.mayHarden;
   const isHarmless = !needsFix(run.result) && describeOpenFactor(run.result) === '';
   if (rows.length === 0 && choice === undefined && !omitsHardening && isHarmless) return null;
   const advice = rows.length > 0 ? yield* describeFix(context, rows) : describeNoFix(context, choice);
-  const further = yield* describeOptions(context);
-  const { claims = [], caveats = [] } = advice;
+  const { claims = [] } = advice;
+  const caveats = [...(advice.caveats ?? []), ...describeReplay(run.result, rows.at(-1)?.trial?.run.result)];
   const remaining = claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : []));
   return {
     ...advice,
-    ...further,
     ...(choice && { choice }),
     ...(omitsHardening && { omits_hardening: true }),
+    ...(risks.length > 0 && { other_risks: risks }),
+    options: [],
     tried: cure.searcher.countTried(),
     settled: untested.length === 0 && !trials.hasSkippedRuns,
     claims,
     caveats,
-    remains: [
-      ...remaining,
-      ...further.options,
-      ...caveats,
-      ...(choice && rows.length > 0 ? [choice.sentence] : []),
-    ],
+    remains: [...remaining, ...caveats, ...(choice && rows.length > 0 ? [choice.sentence] : [])],
   };
 }
 
 function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Advice> {
   const { cure, scenario, run, reduced, options } = context;
-  const { searcher } = cure;
+  const { searcher, cases } = cure;
+  const plan = listPatchedMoves(cure);
   const patch = rows.at(-1)!.applied;
-  const safety = yield* searcher.gate.examine(patch);
-  const evidence = yield* collectEvidence(context, safety);
-  const pairs = yield* compareVariations(cure, patch);
-  const table = tabulateRows(context, rows, pairs[0]!);
-  const after = reduced?.confirmed ?? pairs[0]!.after;
+  const own = { each: searcher.own, before: searcher.trials.baseline, after: (yield* searcher.run(plan))! };
+  const others = yield* compareCases(context, cases.others);
+  const asWritten = reduced?.confirmed
+    ? { each: cure.fullSize!.each, before: context, after: reduced.confirmed }
+    : own;
+  const main = findMainDamage(cure, run.result);
+  const checks = yield* listChecks(context, [own, ...others], main);
+  const claims = [
+    ...claimChecked(context, others, (main && toScorecardColumn(main.measure)) ?? 'lost'),
+    ...(yield* listRemains(
+      context,
+      isQuotable(asWritten.after.run.result) ? [asWritten, ...others] : others,
+    )),
+  ];
+  // These runs come last, so that their share of the budget cannot change what people read.
+  const safety = options.omitsDetails
+    ? { checks: [], runs: [] }
+    : yield* searcher.gate.runOtherFailures(patch);
+  const table = tabulateRows(context, rows);
+  const evidence = tabulateEvidence(context, others);
+  const { after } = asWritten;
   const { unconvertible, ...change } = describePatch(context, patch, after.scenario);
   const sparesCause = hasLeak(run.result) && !patch.some(endsLeak);
   const onlyMoves = movesMessages(run.result, after.run.result);
   const leavesCause = sparesCause || patch.some(({ isStopgap }) => isStopgap);
-  const mitigates = leavesCause || !evidence.isCure;
+  const returns = checks.some(
+    ({ kind, holds }) =>
+      !holds && (kind === 'same_fault' || (kind === 'longer_fault' && main!.measure !== 'split')),
+  );
+  const mitigates = leavesCause || returns;
   const procedure = describeInstruction(scenario, run, options.hasRecovery);
   // A change of the setup does not excuse the operator's mistake that the catalog names first.
   const isUrgent =
     sparesCause ||
-    (prefersProcedure(scenario, findExplainedHazard(run)) &&
-      cure.cases.races.length === 0 &&
-      !options.hasRecovery);
+    (prefersProcedure(scenario, findExplainedHazard(run)) && !hasPartition(scenario) && !options.hasRecovery);
   const remarks = [
-    ...table.remarks,
-    ...(yield* describeMeanwhile(context)),
-    onlyMoves ? ONLY_MOVES : mitigates && (leavesCause ? ONLY_MITIGATES : PARTLY_CURES),
-    formatTradeOff(listCosts(patch)),
+    reduced && rows.length > 1 && `The steps were chosen ${reduced.words}.`,
+    onlyMoves ? ONLY_MOVES : leavesCause && ONLY_MITIGATES,
     unconvertible,
     (isUrgent && procedure) || describeOpenFactor(run.result, after.run.result),
   ];
-  const patched = table.rows.filter(({ role }) => role !== 'interim');
-  const own = { ...evidence.checks[0]!, set: change.set, command: change.command, result: after.run.result };
+  const ownCheck = {
+    ...checks[0]!,
+    holds: true,
+    set: change.set,
+    command: change.command,
+    result: after.run.result,
+  };
+  const unproven = others.length === 0 && cases.others.length > 0;
   return {
     ...change,
-    ...tabulateGains(context, rows, pairs, safety),
-    ...recordChecks(run.result, [own, ...(reduced ? [] : evidence.checks.slice(1))]),
-    sentence: patched
+    ...tabulateGains(context, rows, [own, ...others], safety),
+    ...recordChecks(run.result, [ownCheck, ...(reduced ? [] : checks.slice(1))]),
+    sentence: table.rows
       .map(({ instruction, role }) =>
         role === 'optional' ? `Optionally, ${toClause(instruction)}` : instruction,
       )
       .join(' '),
-    instructions: patched.map(({ instruction }) => instruction),
-    reasons: patched.map(({ instruction, reason, role }) => ({
+    instructions: table.rows.map(({ instruction }) => instruction),
+    reasons: table.rows.map(({ instruction, reason, role }) => ({
       instruction,
       reason,
       is_hardening: role === 'optional',
     })),
     step_table: { ...table, remarks: remarks.flatMap((text) => text || []) },
+    ...(evidence && { other_runs: evidence }),
     lines: [
       ...labelLines(context, rows, change.lines),
-      ...listAssumedLines(pairs.map((pair) => pair.after.run.result)),
+      ...listAssumedLines([own, ...others].map((pair) => pair.after.run.result)),
     ],
     price: joinSentences(
       formatTradeOff([describeOwnPrice(run.result, after.run.result), ...listCosts(patch)]),
@@ -129,16 +165,19 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
     ),
     coverage: joinSentences(
       reduced && `The search ran ${reduced.words}.`,
-      formatCoverage(evidence.checks),
+      formatCoverage([ownCheck, ...checks.slice(1)]),
       formatSafety(safety.checks),
-      safety.omitted,
-      !safety.isAudited && NOT_AUDITED,
+      'omitted' in safety && safety.omitted,
+      !searcher.gate.isAudited(patch) && NOT_AUDITED,
       mitigates && !isUrgent && procedure,
     ),
-    ...recordComparedRuns(context, pairs),
-    claims: evidence.claims,
+    ...recordComparedRuns(context, reduced ? [asWritten] : [own, ...others]),
+    claims,
     caveats: [
-      ...evidence.caveats,
+      isCutOff(own.after.run.result)
+        ? 'With the change, "settle" ends the run before the cluster has settled.'
+        : '',
+      unproven ? 'No other run of the fix could be made to its end.' : '',
       ...(onlyMoves ? describeUnsafe(searcher.refused) : []),
       describeUnmet(run.result, after.run.result),
       describeUntested(searcher, patch),
@@ -149,32 +188,52 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
   };
 }
 
+/** The damage of the headline if a step is for it, or else that of the first step. */
+function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): DamageLimit | undefined {
+  const measures = steps.flatMap(({ need }) => need?.measure ?? []);
+  const explained = findExplainedEffect(answer)?.column;
+  const main =
+    measures.find((measure) => explained && toScorecardColumn(measure) === explained) ?? measures[0];
+  return limits.find(({ measure }) => measure === main);
+}
+
+/** What is left of the user's own fault, and after hardening the worst that another fault still does. */
+function* listRemains(context: CureContext, compared: readonly ComparedCase[]): Steps<readonly Claim[]> {
+  const { limits, hardening, searcher } = context.cure;
+  const claims = yield* claimRemains(context, compared, limits);
+  const open = limits.filter(
+    (limit) =>
+      isFailure(limit) && !claims.some(({ measure }) => measure === toScorecardColumn(limit.measure)),
+  );
+  const failing: FixCase[] = [];
+  for (const each of hardening?.faults ?? [])
+    for (const limit of open)
+      if (yield* searcher.isLeft(listPatchedMoves(context.cure), limit, each)) failing.push(each);
+  const ofOthers = yield* claimRemains(context, yield* compareCases(context, failing), open);
+  return [...claims, ...ofOthers.slice(0, 1)];
+}
+
+/** Nodes may only be down at the end because they had no time to rejoin. */
+function isCutOff({ unsettled, scorecard }: RunResult): boolean {
+  return unsettled?.ended_by === 'settle' && scorecard.ends.length > 0;
+}
+
+function hasPartition({ chaos }: Scenario): boolean {
+  return chaos.some(({ action }) => getVerb(action).threat === 'partition');
+}
+
 function endsLeak(edit: Edit): boolean {
-  const { prevention, key, standsFor = [key] } = edit;
-  return isCorrection(edit) || prevention === 'counted_tries' || standsFor.includes('refuse_with');
+  const { practice, key, standsFor = [key] } = edit;
+  return isCorrection(edit) || practice === 'counted_tries' || standsFor.includes('refuse_with');
 }
 
-function* compareVariations(
-  { cases: { compared, deciding, confirming } }: FoundCure,
-  patch: Edits,
-): Steps<ComparedTrials> {
-  const pairs: BeforeAndAfter<Trial>[] = [];
-  for (const each of compared.filter((one) => deciding.includes(one) || confirming.includes(one))) {
-    const [before, after] = [yield* each.run([]), yield* each.run(patch)];
-    if (before !== null && after !== null) pairs.push({ before, after });
-  }
-  return pairs;
-}
-
-/** Runs of a reduced scenario do not compare with the user's. */
 function recordComparedRuns(
-  { reduced, ...whole }: CureContext,
-  pairs: ComparedTrials,
+  { reduced: _, ...whole }: CureContext,
+  pairs: readonly ComparedCase[],
 ): Pick<Advice, 'compared_runs'> {
   if (whole.runner.representatives !== undefined) return {};
-  const compared = reduced?.confirmed ? [{ before: whole, after: reduced.confirmed }] : pairs;
   return {
-    compared_runs: compared.map(({ before, after }) => ({
+    compared_runs: pairs.map(({ before, after }) => ({
       before: recordRun(whole, before),
       after: recordRun(whole, after),
     })),
@@ -233,7 +292,7 @@ function describeUnsafe(refused: readonly RefusedFix[]): readonly string[] {
 
 function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
   const { cure, scenario, run, options } = context;
-  const { searcher, goal } = cure;
+  const { searcher, limits } = cure;
   const procedure = describeInstruction(scenario, run, options.hasRecovery);
   if (choice !== undefined) {
     const isUrgent = prefersProcedure(scenario, findExplainedHazard(run));
@@ -245,16 +304,16 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
     };
   }
   const count = searcher.countTried();
-  const inVain =
+  const coverage =
     ['', 'The only tested change did not help.'][count] ??
     `None of ${formatCounted(count, 'tested change')} helped.`;
-  const coverage = cure.options[0]?.failsIn ? 'No tested change held in the other runs.' : inVain;
   const caveats = describeUnsafe(searcher.refused);
   // A note of the run knows its case better than the catalog does.
   const { do_this: ofNote } = run.result.answer;
   if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats, checks: [] };
   const sentence = joinSentences(describeUntested(searcher), procedure || describeOpenFactor(run.result));
-  const isMinor = goal.length === 0 && sentence === '' && !isSerious(run.result.scorecard);
+  const isMinor =
+    !limits.some(({ isPresent }) => isPresent) && sentence === '' && !isSerious(run.result.scorecard);
   return isMinor
     ? { ...BLANK, sentence: 'No change is needed for this run.', coverage: '', kind: 'no_change' }
     : {

@@ -1,11 +1,11 @@
 /** The changes that were tried with the user's own run, as rows of a table and as remedies of its causes. */
 import { tabulateTried, type TriedChange } from '../../analysis/answer/index.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { Advice, Answer } from '../../analysis/result/answer.ts';
 import type { CauseRemedies, Remedy } from '../../analysis/result/result.ts';
 import { measureScorecard, summariseScorecards } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type Change, formatChange, toRereadOptions } from '../edits/change.ts';
-import { type Edits, formatName, listChanges } from '../edits/edit.ts';
+import { type Edit, type Edits, formatInstruction, formatName, listChanges } from '../edits/edit.ts';
 import { expandChanges } from '../edits/representatives.ts';
 import { listCausesToRemedy } from '../candidates/causes-to-remedy.ts';
 import { describeInstruction, findExplainedHazard } from './untested-advice.ts';
@@ -72,6 +72,15 @@ export class Alternatives {
         .map((trial) => describe(trial, trial === this.advised ? 'advice' : 'other')),
       ...this.useless.slice(0, SHOWN.useless).map((trial) => describe(trial, 'in_vain')),
     ]);
+  }
+
+  /** The first practice that helped in the user's run, and that the fix does without. */
+  findSecondChoice(): Advice['second_choice'] {
+    const advised = this.advised?.edits.map(({ target }) => target) ?? [];
+    const isOther = ({ practice, target }: Edit): boolean =>
+      practice !== undefined && !advised.includes(target);
+    const trial = this.helpful.find(({ edits }) => edits.every(isOther));
+    return trial && { sentence: `${formatInstruction(trial.edits)}.`, set: this.describeRemedy(trial).set };
   }
 
   listByCause(run: TriedRun, hasRecovery = false): readonly CauseRemedies[] {

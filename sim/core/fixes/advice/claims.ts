@@ -1,271 +1,200 @@
-/** `Checked` and `Remains`: runs exactly the patch in every case, and claims what those runs show. */
-import type { TriedCheck } from '../../analysis/answer/index.ts';
-import type { Claim } from '../../analysis/result/claim.ts';
+/** `Remains`: a sentence for each substantial damage that runs with exactly the patch still have. */
+import { remainingCauses } from '../../../model/catalog/rules/instructions.ts';
+import type { Claim, ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import {
+  type BadEnding,
   type Scorecard,
   type ScorecardColumn,
-  contrastScorecards,
+  compareScorecards,
   createClaim,
+  describeWayOut,
+  findColumnHazards,
+  nameAmount,
   readMeasure,
 } from '../../analysis/verdict/index.ts';
-import { formatCounted } from '../../analysis/words/phrases.ts';
-import { formatChanges } from './alternatives.ts';
-import {
-  type FixedRun,
-  type Remainder,
-  claimChecked,
-  claimFewDuplicates,
-  claimRemainder,
-  exceeds,
-  findGravest,
-  keepWorst,
-  listUnshown,
-  listWaysOut,
-} from './fix-claims.ts';
-import { formatChange } from '../edits/change.ts';
-import { type FixCase, type FixGoal, createFailureCase } from '../search/fix-case.ts';
-import { findFirst } from '../search/minimise.ts';
+import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
+import { mayRepeat, onlyContains } from '../edits/edit.ts';
+import { DETECTED_OUTAGE_S } from '../measures/run-metrics.ts';
+import { type GoalMeasure, compareSizes } from '../search/compare.ts';
+import type { DamageLimit } from '../search/goals.ts';
 import { findCauseKind, toScorecardColumn } from '../search/sizes.ts';
-import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
-import type { Safety } from '../safety/safety-gate.ts';
-import { endsBadly } from '../trials/races.ts';
-import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
-import { type CureContext, formatEdits, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
-import { remarkOnPlacement } from './placement-remark.ts';
-import { isSetback } from './tables.ts';
-import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
-import { isSubstantial } from '../../analysis/result/substantial.ts';
+import type { Steps, TriedRun } from '../trials/trials.ts';
+import { type CureContext, joinSentences, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
+import type { ComparedCase } from './evidence.ts';
+import { nameStillHit } from './still-hit.ts';
 
-interface PatchedRun extends FixedRun {
-  readonly each: FixCase;
-  readonly trial: Trial;
-}
+const ENDINGS: Readonly<Record<BadEnding, string>> = {
+  cluster_down: 'the cluster down',
+  queue_down: 'a queue unavailable',
+  partitioned: 'the cluster partitioned',
+  node_down: 'a node down',
+};
 
-type PatchedRemainder = Remainder<PatchedRun>;
+/** Two lines of the screen. */
+const CAUSE_CHARACTERS_MAX = 140;
 
-export interface CureEvidence {
-  readonly claims: readonly Claim[];
-  readonly caveats: readonly string[];
-  readonly checks: readonly TriedCheck[];
-  /** True if the main damage is gone with every seed and length. */
-  readonly isCure: boolean;
-}
-
-export function* collectEvidence(context: CureContext, safety: Safety): Steps<CureEvidence> {
-  const { cure, reduced } = context;
-  const { searcher, cases } = cure;
+/** `compared` begins with the user's run. Each claim quotes the first of the worst runs. */
+export function* claimRemains(
+  context: CureContext,
+  compared: readonly ComparedCase[],
+  limits: readonly DamageLimit[],
+): Steps<readonly Claim[]> {
+  const { cure } = context;
+  const claims: Claim[] = [];
+  const quoted = new Set<ComparedCase>();
   const plan = listPatchedMoves(cure);
-  const wanted = [...new Set([...cases.deciding, ...cases.confirming])];
-  const ofFailure = yield* runPatch(context, wanted);
-  const own = ofFailure[0]!;
-  const others = [...ofFailure.slice(1), ...(yield* runRaceCases(context, ofFailure))].filter(isSettled);
-  const distinct = [...new Map(others.map((run) => [run.trial.run, run])).values()].filter(
-    ({ trial }) => trial.run !== own.trial.run,
-  );
-  const ofOthers = [
-    ...(yield* runPatch(context, cure.otherFaults)),
-    ...(yield* runSetbacks(context, safety)),
-  ].filter(isSettled);
-  const main = yield* findMainDamage(context);
-  const failing = new Set<FixCase>();
-  for (const { each } of ofFailure)
-    if (main && (yield* searcher.isLeft(plan, { damage: main, each }))) failing.add(each);
-  const stillFailing = ofFailure.filter(isSettled).flatMap(({ each }) => (failing.has(each) ? each : []));
-  // Its nodes may only be down because they had no time to rejoin.
-  const isCutOff =
-    !isSettled(own) && own.trial.run.result.unsettled?.ended_by === 'settle' && endsBadly(own.trial);
-  const quotable = isCutOff ? distinct : [{ ...own, subject: 'this scenario' }, ...distinct];
-  const ofSameFault = keepWorst([
-    ...(yield* listLeft(context, quotable)),
-    ...listUnshown(distinct, own.scorecard),
-    ...[findGravest(distinct, own.scorecard) ?? []].flat(),
-    ...listReturningWaits(searcher.trials.baseline.run.result.scorecard, own, distinct),
-  ]);
-  const remains: Claim[] = [];
-  for (const each of ofSameFault) remains.push(yield* attribute(each, cases.compared));
-  // The way out of another fault's hazard is part of hardening.
-  const named = cure.hardening === null ? ofOthers.map((run) => ({ ...run, waysOut: {} })) : ofOthers;
-  const ofOtherFault = findGravest(named, own.scorecard);
-  // What is left of the user's own failure comes before any other fault.
-  if (ofOtherFault && !remains.some(({ measure }) => measure === ofOtherFault.measure))
-    remains.push(yield* attribute(ofOtherFault, []));
-  const column = main && toScorecardColumn(main.measure);
-  const isFew =
-    column === 'duplicates' &&
-    failing.size === 0 &&
-    [own, ...distinct].some(({ scorecard }) => scorecard.duplicates > 0);
-  const checked = isFew
-    ? claimFewDuplicates(distinct)
-    : claimChecked(distinct, own.scorecard, column ?? 'lost');
-  const unproven = wanted.length - 1 - ofFailure.slice(1).filter(isSettled).length;
-  return {
-    claims: [
-      ...(reduced?.confirmed ? [claimConfirmed(context, reduced.confirmed, column ?? 'lost')] : []),
-      ...(checked ? [checked] : []),
-      ...remains,
-    ],
-    caveats: [
-      ...remarkOnPlacement(stillFailing),
-      ...(main?.measure === 'latency' ? remarkOnLateness(stillFailing, searcher.own) : []),
-      ...(isCutOff ? ['With the change, "settle" ends the run before the cluster has settled.'] : []),
-      ...(unproven === 0 ? [] : [`${formatCounted(unproven, 'variation')} could not be run to the end.`]),
-    ],
-    checks: ofFailure.flatMap(({ each, trial, command }) => {
-      const set = [...formatEdits(context, trial.edits).set, ...trial.variation.map(formatChange)];
-      const holds = each === searcher.own || !failing.has(each);
-      return each.check === undefined
-        ? []
-        : { kind: each.check, fault: each.subject, holds, set, command, result: trial.run.result };
-    }),
-    isCure: !cases.deciding.some(
-      (each) => failing.has(each) && (each === searcher.own || main!.measure !== 'split'),
-    ),
-  };
-}
-
-/** Lateness has no column, and so no claim. The table says if it is left in the user's own run. */
-function remarkOnLateness([first]: readonly FixCase[], own: FixCase): readonly string[] {
-  return first === undefined || first === own || first.check === 'other_node'
-    ? []
-    : [`With the fix, messages are still late with ${first.subject}.`];
-}
-
-/** The damage that `Checked` is about: that of the headline if the patch acts on it, or else the most serious one. */
-function* findMainDamage({ cure, run }: CureContext): Steps<FixGoal[number] | undefined> {
-  const { searcher, goal, steps } = cure;
-  const explained = findExplainedEffect(run.result.answer)?.column;
-  const ofHeadline = goal.filter(({ measure }) => explained && toScorecardColumn(measure) === explained);
-  const main = yield* findFirst([...ofHeadline, ...goal], function* (damage) {
-    if (damage.cases.length > 1 && steps.some((step) => step.damage === damage)) return true;
-    const left = { damage, each: searcher.own };
-    return (yield* searcher.isLeft([], left)) && !(yield* searcher.isLeft(listPatchedMoves(cure), left));
-  });
-  return main ?? steps[0]?.damage;
-}
-
-function isSettled({ trial }: PatchedRun): boolean {
-  return isQuotable(trial.run.result);
-}
-
-function* runPatch(context: CureContext, cases: readonly FixCase[]): Steps<readonly PatchedRun[]> {
-  const { cure, reduced } = context;
-  const made = yield* joinSteps(cases.map((each) => cure.searcher.run(listPatchedMoves(cure), each)));
-  return made.flatMap((trial, nth) => {
-    if (trial === null) return [];
-    const each = cases[nth]!;
-    const traffic = reduced ? 'light' : each.traffic;
-    return {
-      ...recordRun(context, trial),
-      each,
-      trial,
-      subject: each.subject,
-      traffic,
-      services: trial.run.result.services,
-      waysOut: listWaysOut(trial.run),
-    };
-  });
-}
-
-/** So many have the lengths at which nodes react. The others only matter to a cure of a split. */
-const REACTING_RACES = 4;
-
-/** The variations were aimed at the setup as written, and can miss the races of this one. */
-function* runRaceCases(context: CureContext, known: readonly PatchedRun[]): Steps<readonly PatchedRun[]> {
-  const { cases, steps } = context.cure;
-  if (steps.some(({ damage }) => damage.measure === 'split')) return yield* runPatch(context, cases.races);
-  const runs: PatchedRun[] = [];
-  for (const each of cases.races.slice(0, REACTING_RACES))
-    if (![...known, ...runs].some(({ trial }) => endsBadly(trial)))
-      runs.push(...(yield* runPatch(context, [each])));
-  return runs;
-}
-
-/** The gate's runs have no command, so those that the change makes worse are made again from overrides. */
-function* runSetbacks(context: CureContext, { runs = [] }: Safety): Steps<readonly PatchedRun[]> {
-  const { trials } = context.cure.searcher;
-  const made: PatchedRun[] = [];
-  for (const { failure } of runs.filter(isSetback)) {
-    // A single node loses whatever its disk holds, with or without the change.
-    if (failure.kind === 'lost_disk' && trials.scenario.nodes.length === 1) continue;
-    made.push(...(yield* runPatch(context, [createFailureCase(trials, failure)])));
-  }
-  return made;
-}
-
-/** Each damage of the goal that is left, in every run that has it. */
-function* listLeft({ cure }: CureContext, runs: readonly PatchedRun[]): Steps<readonly PatchedRemainder[]> {
-  const left: PatchedRemainder[] = [];
-  for (const damage of cure.goal)
-    for (const run of runs) {
-      const { each } = run;
-      const measure = toStepMeasure(damage.measure, run.trial);
+  const announcesRepeats = mayRepeat(cure.searcher.complete(plan));
+  // Messages that are parked on our advice are no damage. A note says how to replay them.
+  const advisesParking = cure.searcher.complete(plan).some(onlyContains);
+  for (const limit of limits.filter(({ measure }) => measure !== 'parked' || !advisesParking)) {
+    const left: { readonly one: ComparedCase; readonly measure: ClaimedMeasure; readonly size: number }[] =
+      [];
+    for (const one of compared) {
+      const { each, after } = one;
+      const measure = toStepMeasure(limit.measure, after);
       if (measure === 'expectations' || measure === 'other_metric') continue;
-      if (readMeasure(run.scorecard, measure) === 0) continue;
-      if (!damage.cases.includes(each) && damage.cases.length === 1) continue;
-      if (measure === 'outage' && isExpectedWait(run, each === cure.searcher.own)) continue;
-      if (yield* cure.searcher.isLeft(listPatchedMoves(cure), { damage, each })) left.push({ run, measure });
+      const isOwn = each === cure.searcher.own || each === cure.fullSize?.each;
+      // The note below a step has said that messages can be repeated, and the table of other runs counts them.
+      if (measure === 'duplicates' && announcesRepeats && !isOwn) continue;
+      const size = readMeasure(after.run.result.scorecard, measure);
+      // The waits of a run follow from the graver damage that it is quoted for.
+      const follows = quoted.has(one) && (measure === 'outage' || measure === 'not_recovered');
+      if (size === 0 || follows || (measure === 'outage' && isExpectedWait(one, isOwn))) continue;
+      // The limits of a reduced scenario are scaled to its traffic.
+      const unscaled =
+        each === cure.fullSize?.each && cure.fullSize.limits.find((own) => own.measure === limit.measure);
+      if (yield* cure.searcher.isLeft(plan, unscaled || limit, each)) left.push({ one, measure, size });
     }
-  return left;
-}
-
-/** A table that shows an outage as gone must not owe that to its seed. */
-function listReturningWaits(
-  before: Scorecard,
-  own: PatchedRun,
-  others: readonly PatchedRun[],
-): readonly PatchedRemainder[] {
-  const waits = (scorecard: Scorecard): boolean => isSubstantial('outage', readMeasure(scorecard, 'outage'));
-  if (!waits(before) || waits(own.scorecard)) return [];
-  return others.flatMap((run) => (waits(run.scorecard) ? { run, measure: 'outage' } : []));
-}
-
-/**
- * Tells what the change leaves from what it causes. `compared` begins with the user's run, and has been run as written
- * already. If one of those fares as badly, the damage is not new, and the change may only have reshuffled a race.
- */
-function* attribute(remainder: PatchedRemainder, compared: readonly FixCase[]): Steps<Claim> {
-  let asWritten: Scorecard | undefined;
-  // A wait follows from the length of the fault, and a count from the traffic.
-  const alike = compared.filter(
-    ({ traffic }, nth) => nth === 0 || (traffic === 'own' && remainder.measure !== 'outage'),
-  );
-  for (const each of [...alike, remainder.run.each]) {
-    const result = (yield* each.run([]))?.run.result;
-    asWritten = result?.scorecard;
-    if (asWritten !== undefined && !exceeds(remainder, asWritten)) break;
-    // The figures of a run that has not settled could still grow.
-    if (result !== undefined && !isQuotable(result)) asWritten = undefined;
+    const worst = left.find(({ size }) =>
+      left.every((other) => size >= other.size || isNoise(limit.measure, size, other.size)),
+    );
+    if (worst === undefined || claims.some(({ measure }) => measure === worst.measure)) continue;
+    for (const { one } of left) quoted.add(one);
+    claims.push(claimRemainder(context, worst.one, worst.measure, compared));
   }
-  return claimRemainder(remainder, asWritten);
+  return claims;
+}
+
+function isNoise(measure: GoalMeasure, size: number, larger: number): boolean {
+  return Number.isFinite(larger) && compareSizes(measure, size, larger) === 0;
 }
 
 /** Neither the downtime that the scenario gives to a client, nor a quick failover in another run, is news. */
-function isExpectedWait({ scorecard, trial }: PatchedRun, isOwn: boolean): boolean {
+function isExpectedWait({ after: { run } }: ComparedCase, isOwn: boolean): boolean {
   return (
-    findCauseKind(trial.run.result, 'outage') === 'wait_process_restart' ||
-    (!isOwn && readMeasure(scorecard, 'outage') < LONG_OUTAGE_S)
+    findCauseKind(run.result, 'outage') === 'wait_process_restart' ||
+    (!isOwn && readMeasure(run.result.scorecard, 'outage') <= DETECTED_OUTAGE_S)
   );
 }
 
-/** For a search that found nothing, not even an option. */
+function claimRemainder(
+  context: CureContext,
+  one: ComparedCase,
+  measure: ClaimedMeasure,
+  compared: readonly ComparedCase[],
+): Claim {
+  const { each, after } = one;
+  const { reduced, ...whole } = context;
+  const isOwn = each === (context.cure.fullSize?.each ?? context.cure.searcher.own);
+  const subject = isOwn ? 'this run' : each.subject;
+  const outcome = describeOutcome(one, measure, isOwn || (each.traffic === 'own' && !reduced));
+  const wayOut = findWayOut(after.run, measure);
+  // A change can reshuffle a race, so a bad ending is only new if no run as written has one.
+  const isNew = (measure === 'outage' ? [one] : compared).every(
+    ({ before: { run } }) =>
+      isQuotable(run.result) && exceeds(after.run.result.scorecard, run.result.scorecard, measure),
+  );
+  const isLeft =
+    !isNew && (measure === 'at_stake' || !isOwn || readMeasure(one.before.run.result.scorecard, measure) > 0);
+  const text = isLeft ? `${capitalise(subject)} still ${outcome}.` : `With the fix, ${subject} ${outcome}.`;
+  return {
+    ...createClaim('remains', joinSentences(text, wayOut || quoteCause(after.run, measure)), measure, [
+      recordRun(isOwn ? whole : context, after),
+    ]),
+    ...(isNew ? { is_trade_off: true } : wayOut !== '' && { way_out: wayOut }),
+  };
+}
+
+/** True if `written` has clearly less of this damage, and no graver one that the fix has merely renamed. */
+function exceeds(fixed: Scorecard, written: Scorecard, measure: ClaimedMeasure): boolean {
+  if (measure === 'at_stake') return written.lost + (written.atStake ?? 0) === 0;
+  // The length of a wait that has not ended is only a lower bound.
+  if (measure === 'outage' && written.outage.end !== 'recovered') return false;
+  const isRenamed =
+    !['lost', 'outage', 'ends', 'duplicates'].includes(measure) &&
+    written.lost >= readMeasure(fixed, measure);
+  return !isRenamed && compareScorecards([written], [fixed]).worse.includes(measure);
+}
+
+/** Why the damage is left and what would help, as far as the catalog knows that for the recorded cause. */
+function findWayOut(run: TriedRun, measure: ClaimedMeasure): string {
+  if (measure === 'at_stake') return '';
+  const ofHazards = findColumnHazards(run, measure).map((name) => describeWayOut(name, run.result.rabbitmq));
+  const kind = run.result.answer.columns?.find(({ column }) => column === measure)?.cause?.kind;
+  return ofHazards.join(' ') || (remainingCauses[kind ?? ''] ?? '');
+}
+
+/** The recorded cause, if it takes one short sentence. */
+function quoteCause({ result }: TriedRun, measure: ClaimedMeasure): string {
+  const { text = '' } = result.answer.columns?.find(({ column }) => column === measure)?.cause ?? {};
+  return text.length <= CAUSE_CHARACTERS_MAX ? text : '';
+}
+
+/** A predicate in the present tense. A count at another rate says little about the user's own, so it is left out. */
+function describeOutcome({ after }: ComparedCase, measure: ClaimedMeasure, hasOwnTraffic: boolean): string {
+  const { scorecard, services } = after.run.result;
+  const value = readMeasure(scorecard, measure);
+  const hit = nameStillHit(services, scorecard, measure);
+  const affecting = hit && `, affecting ${hit}`;
+  const messages = hasOwnTraffic ? formatCounted(value, 'message') : 'messages';
+  switch (measure) {
+    case 'ends':
+      return `leaves ${ENDINGS[scorecard.ends[0]!]}`;
+    case 'not_recovered':
+      return `keeps ${value === 1 ? 'a client' : 'clients'} from recovering`;
+    case 'outage':
+      if (value === Infinity) return `causes an outage that never ends${affecting}`;
+      return `makes ${hit || 'clients'} wait ${scorecard.outage.end === 'cut_short' ? 'at least ' : ''}${formatSeconds(value)}`;
+    case 'lost':
+      return `loses ${messages}${affecting}`;
+    case 'dropped':
+      return `makes a queue drop ${messages}${affecting}`;
+    case 'at_stake':
+      return `causes a split-brain that puts ${messages} at stake`;
+    default:
+      return `leaves ${nameAmount(hasOwnTraffic ? formatNumber(value) : 'some', measure, [scorecard])}${affecting}`;
+  }
+}
+
+/** For JSON: the other runs in which the fix leaves none of its main damage. Empty for a wait, which is never none. */
+export function claimChecked(
+  context: CureContext,
+  others: readonly ComparedCase[],
+  column: ScorecardColumn,
+): readonly Claim[] {
+  const held = others.filter(({ after }) => readMeasure(after.run.result.scorecard, column) === 0);
+  if (column === 'outage' || held.length === 0) return [];
+  const outcome = column === 'ends' ? 'a working cluster at the end' : nameAmount('no', column);
+  const text = `${formatNumber(held.length)} of ${formatCounted(others.length, 'other run')} of the fix had ${outcome}.`;
+  return [
+    createClaim(
+      'checked',
+      text,
+      column,
+      held.map(({ after }) => recordRun(context, after)),
+    ),
+  ];
+}
+
+/** For a search that found nothing. */
 export function claimUncured(context: CureContext): readonly Claim[] {
   const { reduced: _, ...whole } = context;
   const own = recordRun(whole, whole);
-  const column = whole.cure.goal
-    .flatMap(({ measure }) => toScorecardColumn(measure) ?? [])
+  const column = whole.cure.limits
+    .flatMap(({ measure, isPresent }) => (isPresent ? (toScorecardColumn(measure) ?? []) : []))
     .find((each) => readMeasure(own.scorecard, each) > 0);
-  if (column === undefined || whole.cure.options.length > 0) return [];
-  return [{ ...createClaim('remains', 'No tested change prevents this.', column, [own]), as_written: true }];
-}
-
-/** The one run of the whole fix on the scenario as written. */
-function claimConfirmed(context: CureContext, { edits, run }: Trial, column: ScorecardColumn): Claim {
-  const { seed, scorecard } = run.result;
-  const { command } = formatChanges(context.scenario, context.runner, edits);
-  const text = `At full size: ${contrastScorecards([context.run.result.scorecard], [scorecard])}.`;
-  const size = readMeasure(scorecard, column);
-  const isGone = column === 'duplicates' ? !isSubstantial(column, size) : size === 0;
-  const kind = column === 'outage' || isGone ? 'checked' : 'remains';
-  return createClaim(kind, text, column, [{ seed, scorecard, command }]);
+  if (column === undefined) return [];
+  const text = joinSentences('No tested change prevents this.', findWayOut(whole.run, column));
+  return [{ ...createClaim('remains', text, column, [own]), as_written: true }];
 }

@@ -12,7 +12,7 @@ import { toRereadOptions } from '../edits/change.ts';
 import type { Edits } from '../edits/edit.ts';
 import type { GoalMeasure } from '../search/compare.ts';
 import type { FoundCure } from '../search/cure.ts';
-import { type FixCase, listNeededMoves } from '../search/fix-case.ts';
+import { listMoves } from '../search/choose-steps.ts';
 import type { ScenarioReduction } from '../search/reduction.ts';
 import { toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
@@ -26,11 +26,9 @@ export interface CureContext {
   readonly runner: ChangeWriter;
   readonly options: AdviceOptions;
   /** Present if the search ran on a reduced scenario. */
-  readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words'> & {
+  readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words' | 'changes'> & {
     /** Makes edits for all queues. */
     readonly extend: (edits: Edits) => Edits;
-    /** Variations of the scenario as written. Only JSON has them. */
-    readonly compared: readonly FixCase[];
     /** The run as written with the whole fix. */
     readonly confirmed?: Trial;
   };
@@ -38,7 +36,7 @@ export interface CureContext {
 
 /** The moves of the patch. */
 export function listPatchedMoves({ steps, hardening }: FoundCure): Plan {
-  return listNeededMoves([...steps, ...(hardening ?? [])]);
+  return listMoves([...steps, ...(hardening?.steps ?? [])]);
 }
 
 export function extendEdits({ reduced }: CureContext, edits: Edits): Edits {

@@ -1,15 +1,15 @@
 /** What an answer has beside its advice: the variations as written, and the changes that were tried. */
 import { describeStakes } from '../../analysis/answer/index.ts';
-import type { Answer, AnswerTable } from '../../analysis/result/answer.ts';
+import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import type { CauseRemedies } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { buildRangesField, createClaim, findWorseClaim } from '../../analysis/verdict/index.ts';
 import { isResized, markMoreTraffic } from '../../experiments/fault-lengths.ts';
 import { Alternatives, attachToWholeRun } from './alternatives.ts';
-import { tryCitedSettings } from './cited-settings.ts';
 import { compareDamages } from '../search/compare.ts';
-import { type FixCase, listNeededMoves } from '../search/fix-case.ts';
+import { listMoves } from '../search/choose-steps.ts';
+import type { FixCase } from '../search/fix-case.ts';
 import { measureSizes } from '../search/sizes.ts';
 import type { Steps } from '../trials/trials.ts';
 import { type CureContext, listPatchedMoves, qualifyTitle, recordRun } from './context.ts';
@@ -19,17 +19,19 @@ export function* describeVariedRuns(
 ): Steps<Pick<Answer, 'variations' | 'risk_ranges' | 'claims'>> {
   const { reduced, ...whole } = context;
   const { result } = whole.run;
-  const searched = yield* recordVariations(context, whole.cure.cases.compared);
-  const variations = reduced ? yield* recordVariations(whole, reduced.compared) : searched;
+  const { cases } = whole.cure;
   const own = recordRun(whole, whole);
-  const worse = findWorseClaim([{ ...searched[0]!, ...own }, ...searched.slice(1)]);
+  const [first, ...others] = yield* recordVariations(context, [cases.own, ...cases.varied]);
+  const { isLight: _, ...written } = first!;
+  const all = [{ ...written, ...own }, ...others];
+  // No command repeats a run on fewer queues.
+  const variations = reduced?.changes === null ? [] : all;
+  const worse = findWorseClaim(all);
   const claims = [
     ...describeStakes(result.at_stake ?? [])
       .filter((text) => result.answer.caveats.includes(text))
       .map((text) => createClaim('could_lose', text, 'at_stake', [own])),
-    ...(worse === null
-      ? []
-      : [reduced ? { ...worse, text: `${worse.text} That run was ${reduced.words}.` } : worse]),
+    ...(worse === null ? [] : [worse]),
   ];
   return {
     ...(variations.length > 1 && { variations, ...buildRangesField(variations) }),
@@ -52,6 +54,7 @@ function* recordVariations(
       isResized: isResized(variation),
       ...(delaySeconds !== undefined && { delaySeconds }),
       ...markMoreTraffic(variation),
+      ...((each.traffic === 'light' || context.reduced) && { isLight: true }),
       ...(!isQuotable(trial.run.result) && { isUnsettled: true }),
       ...recordRun(context, trial),
     });
@@ -59,20 +62,22 @@ function* recordVariations(
   return variations;
 }
 
-export function* describeTriedChanges(
-  context: CureContext,
-): Steps<Pick<Answer, 'table' | 'trials'> & { readonly remedies: readonly CauseRemedies[] }> {
+interface TriedChanges extends Pick<Answer, 'table' | 'trials'> {
+  readonly remedies: readonly CauseRemedies[];
+  readonly secondChoice: Advice['second_choice'];
+}
+
+export function* describeTriedChanges(context: CureContext): Steps<TriedChanges> {
   const { cure, scenario, run, runner, reduced, options } = context;
   const { trials, refused } = cure.searcher;
   const { result } = trials.baseline.run;
   const plan = listPatchedMoves(cure);
-  if (!options.omitsDetails && plan.length + cure.choices.length > 0) yield* tryCitedSettings(trials);
   const alternatives = new Alternatives(
     trials,
     reduced ? { ...runner, whole: { scenario, extend: reduced.extend } } : runner,
     plan.length === 0 ? null : yield* cure.searcher.run(plan),
     refused,
-    cure.choices.length === 0 ? null : yield* cure.searcher.run([...plan, ...listNeededMoves(cure.choices)]),
+    cure.choices.length === 0 ? null : yield* cure.searcher.run([...plan, ...listMoves(cure.choices)]),
     (trial) =>
       compareDamages(measureSizes(result), measureSizes(trial.run.result, result))?.isBetter === true,
   );
@@ -80,6 +85,7 @@ export function* describeTriedChanges(
   const qualify = (each: AnswerTable): AnswerTable => ({ ...each, title: qualifyTitle(context, each.title) });
   const remedies = alternatives.listByCause(trials.baseline.run, options.hasRecovery);
   return {
+    secondChoice: plan.length === 0 ? undefined : alternatives.findSecondChoice(),
     table: table && qualify(table),
     ...(tried && { trials: qualify(tried) }),
     remedies: reduced

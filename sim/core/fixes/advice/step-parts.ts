@@ -79,6 +79,7 @@ export function omitFrameworkKeys(edit: Edit): Edit {
 function describeFrameworkEdit({ standsFor: [key = ''] = [], direction, replacesZero }: Edit): string {
   const isScaled = direction !== undefined && !replacesZero;
   if (!isScaled && key in SWITCHES) return SWITCHES[key]!;
+  if (key === 'prefetch' && replacesZero) return 'limit the prefetch of {name}';
   if (!(key in TOPICS)) return 'change the settings of {name}';
   return `${isScaled ? { higher: 'raise', lower: 'lower' }[direction] : 'change'} the ${TOPICS[key]} of {name}`;
 }

@@ -5,13 +5,13 @@ import { listGraphDamage, type ServiceDamage, type ServiceGraph } from '../../an
 import { getColumn, type Scorecard } from '../../analysis/verdict/index.ts';
 import { formatSeconds, formatShortList, list, NAMES_MAX, quote } from '../../analysis/words/phrases.ts';
 
-/** Empty unless the run is of a system whose graph shows who was hit. Those at which the damage began come first. */
+/** Empty unless the graph shows who waited, or who was hit in a system. Those at which the damage began come first. */
 export function nameStillHit(
   graph: ServiceGraph | undefined,
   scorecard: Scorecard,
   measure: ClaimedMeasure,
 ): string {
-  if (!isSystem(graph)) return '';
+  if (graph === undefined || (measure !== 'outage' && !isSystem(graph))) return '';
   const hit = measure === 'outage' ? listWaiting(graph, scorecard) : listDamaged(graph, measure);
   const names = [...new Set(hit)].map(quote);
   return names.length > NAMES_MAX ? formatShortList(names, NAMES_MAX) : list(names);

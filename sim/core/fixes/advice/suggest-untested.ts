@@ -6,6 +6,7 @@ import { listCandidates } from '../candidates/candidates.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { findIntent, formatInstruction, listLines } from '../edits/edit.ts';
 import { goalMeasures } from '../search/compare.ts';
+import { isAdvisable } from '../search/offers.ts';
 import { measureSizes } from '../search/sizes.ts';
 import { admitMove } from '../search/vetoes.ts';
 import type { TriedRun } from '../trials/trials.ts';
@@ -16,7 +17,10 @@ import { toMildest } from './untested-advice.ts';
  */
 export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | null {
   const candidates = tryIfValid(() => listCandidates(scenario, run));
-  const moves = candidates === null ? [] : [...candidates.cited, ...candidates.preventions];
+  const moves =
+    candidates === null
+      ? []
+      : [...candidates.cited, ...candidates.preventions].filter(([edit]) => isAdvisable(edit!));
   const sizes = measureSizes(run.result);
   const offer = {
     scenario,
@@ -25,7 +29,6 @@ export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | nul
     run,
     measure: goalMeasures.find((each) => sizes[each] > 0) ?? 'outage',
     hasChoice: moves.some((move) => findIntent(move) !== undefined),
-    isAlone: true,
   };
   const edits = toMildest(
     moves

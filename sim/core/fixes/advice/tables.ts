@@ -3,7 +3,6 @@ import type { AdviceStep, StepPart, StepRun, StepTable } from '../../analysis/re
 import type { Advice, AdviceLine, AnswerTable } from '../../analysis/result/answer.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import {
   type Scorecard,
@@ -13,6 +12,7 @@ import {
   contrastScorecards,
 } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
+import { listStepNotes } from './step-notes.ts';
 import { findReason } from './step-reasons.ts';
 import { type Edits, formatInstruction, formatLabel, listChanges, listLines } from '../edits/edit.ts';
 import { expandInstruction } from '../edits/representatives.ts';
@@ -21,69 +21,46 @@ import { measureSizes, toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { Safety } from '../safety/safety-gate.ts';
 import type { Trial } from '../trials/trials.ts';
-import {
-  type CureContext,
-  contrastRuns,
-  extendEdits,
-  formatEdits,
-  qualifyTitle,
-  recordRun,
-} from './context.ts';
+import { type CureContext, extendEdits, formatEdits, qualifyTitle, recordRun } from './context.ts';
+import type { ComparedCase } from './evidence.ts';
 import type { CureRow } from './rows.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from './step-parts.ts';
 
-export type ComparedTrials = readonly BeforeAndAfter<Trial>[];
-
-/** A row only has figures of the table's run. Those of the run that it is for stand below. */
-export function tabulateRows(
-  context: CureContext,
-  rows: readonly CureRow[],
-  { before, after }: BeforeAndAfter<Trial>,
-): StepTable {
-  const isAboutMetric = rows.some(
-    ({ measure, purpose }) => !purpose && toScorecardColumn(measure) === undefined,
-  );
-  const { read } = findOtherMetric(before.run.result, after.run.result, isAboutMetric);
-  const record = (trial: Trial): StepRun => ({
-    ...recordRun(context, trial),
+/** In a reduced scenario, only the first and the last run have the user's traffic, so the rows between are blank. */
+export function tabulateRows(context: CureContext, rows: readonly CureRow[]): StepTable {
+  const { reduced, ...whole } = context;
+  const last = reduced?.confirmed ?? rows.at(-1)!.trial;
+  const isAboutMetric = rows.some(({ steps: [{ need } = {}] }) => need && !toScorecardColumn(need.measure));
+  const read = last ? findOtherMetric(whole.run.result, last.run.result, isAboutMetric).read : undefined;
+  const record = (trial: Pick<Trial, 'scenario' | 'run'>): StepRun => ({
+    ...recordRun(whole, trial),
     ...(read && { other_metric: read(trial.run.result).other_metric }),
     ...(!isQuotable(trial.run.result) && { is_unsettled: true }),
   });
-  const steps = rows.map(({ role, edits, applied, trial, need }, nth): AdviceStep => ({
-    role,
-    instruction: `${instruct(context, edits)}.`,
-    parts: describeParts(context, rows[nth]!, nth),
-    reason: list([...new Set(edits.flatMap((edit) => findReason(edit)?.reason ?? []))]),
-    changes: formatEdits(context, edits).set,
-    set: formatEdits(context, applied).set,
-    ...(edits.some(({ isCode }) => isCode) && { needs_code: true }),
-    ...(trial && { run: record(trial) }),
-    ...(need && {
-      needed_in: {
-        fault: need.each.subject,
-        measure: need.measure,
-        before: record(need.before),
-        after: record(need.after),
-      },
-    }),
-    ...(need && need.each !== context.cure.searcher.own && { other_gain: describeNeed(need) }),
-  }));
-  return {
-    title: qualifyTitle(context, ''),
-    as_written: record(before),
-    rows: steps,
-    remarks: steps.flatMap(({ other_gain: gain }, nth) => {
-      const purpose = gain ?? rows[nth]!.purpose;
-      return purpose === undefined ? [] : `Step ${nth + 1} is for ${purpose}.`;
-    }),
-  };
+  const notes = listStepNotes(context, rows);
+  const steps = rows.map((row, nth): AdviceStep => {
+    const { role, edits, applied } = row;
+    const trial = nth === rows.length - 1 ? last : reduced ? null : row.trial;
+    return {
+      role,
+      instruction: `${instruct(context, edits)}.`,
+      parts: describeParts(context, row, nth),
+      reason: list([...new Set(edits.flatMap((edit) => findReason(edit)?.reason ?? []))]),
+      note: notes[nth]!,
+      changes: formatEdits(context, edits).set,
+      set: formatEdits(context, applied).set,
+      ...(edits.some(({ isCode }) => isCode) && { needs_code: true }),
+      ...(trial && { run: record(trial) }),
+    };
+  });
+  const asWritten = reduced ? whole : whole.cure.searcher.trials.baseline;
+  return { title: '', as_written: record(asWritten), rows: steps, remarks: [] };
 }
 
 function describeParts(context: CureContext, row: CureRow, nth: number): readonly StepPart[] {
   return listParts(omitRepeatedCompanions(row.edits), nth).map(({ label, edits }) => {
     const extended = extendEdits(context, edits);
-    // The lines below the table are those of the patch.
-    const worded = row.role === 'interim' ? extended : extended.map(omitFrameworkKeys);
+    const worded = extended.map(omitFrameworkKeys);
     const { instruction, unnamed } = instructPart(worded, (text) => noteExpansion(context, edits, text));
     return {
       label,
@@ -141,19 +118,12 @@ function noteExpansion(context: CureContext, edits: Edits, instruction: string):
   return isExpanded ? expandInstruction(instruction) : instruction;
 }
 
-function describeNeed(need: NonNullable<CureRow['need']>): string {
-  const { each, measure } = need;
-  // A count grows with the rate.
-  const isOfOtherRate = each.traffic === 'light' && [...countColumns, 'at_stake'].includes(measure);
-  return `${each.subject}: ${contrastRuns(need, measure)}${isOfOtherRate ? ' in light traffic' : ''}`;
-}
-
 /** `pairs` begins with the user's own run. */
 export function tabulateGains(
   context: CureContext,
   rows: readonly CureRow[],
-  pairs: ComparedTrials,
-  { runs = [] }: Safety,
+  pairs: readonly ComparedCase[],
+  { runs }: Safety,
 ): Pick<Advice, 'gain' | 'steps' | 'seeds' | 'comparison' | 'one_run' | 'worse_in'> {
   const patch = rows.at(-1)!.applied;
   const { set } = formatEdits(context, patch);
@@ -206,12 +176,12 @@ export function tabulateGains(
 }
 
 /** True if messages or the cluster fare worse with the change. */
-export function isSetback({ before, after }: BeforeAndAfter<RunResult>): boolean {
+function isSetback({ before, after }: BeforeAndAfter<RunResult>): boolean {
   return (
     compareDamages(measureSizes(before), measureSizes(after, before), failureMeasures)?.isBetter === false
   );
 }
 
-function score({ run }: Trial): Scorecard {
+function score({ run }: Pick<Trial, 'run'>): Scorecard {
   return run.result.scorecard;
 }

@@ -13,7 +13,7 @@ import { findImpactLink } from '../../analysis/why/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { list } from '../../analysis/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { listPreventions } from '../candidates/preventions.ts';
+import { listPreventions } from '../candidates/own-preventions.ts';
 import { type Edits, formatInstruction } from '../edits/edit.ts';
 import type { FixSearcher } from '../search/searcher.ts';
 import type { TriedRun } from '../trials/trials.ts';

@@ -1,5 +1,5 @@
 /** Edits that would keep messages away from a broken route, instead of repairing it. */
-import { bypasses } from '../../../model/catalog/rules/link-preventions.ts';
+import { bypasses } from '../../../model/catalog/rules/cause-traits.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import type { Edit } from '../edits/edit.ts';

@@ -7,12 +7,11 @@ import type { Scenario } from '../../scenario/model.ts';
 import { findAffected, listIdleQueues, listShortages } from '../trials/affected.ts';
 import { hasLeak, isBeyondSettings, listCitedPaths } from './causes.ts';
 import type { Edit, Edits } from '../edits/edit.ts';
-import { realisePreventions } from './preventions.ts';
+import { realisePreventions } from './own-preventions.ts';
 import { listEdits } from './setting-edits.ts';
 import { classifySite, listSites, type SettingSite } from '../edits/sites.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { isBypass } from './bypasses.ts';
-import type { PreventionKind } from '../../../model/catalog/rules/preventions.ts';
 
 /** Each candidate makes the same edit wherever that applies. */
 export interface Candidates {
@@ -30,12 +29,7 @@ interface RankedEdit {
   readonly rank: number;
 }
 
-/** `further` are preventions to offer although no cause names them. */
-export function listCandidates(
-  scenario: Scenario,
-  run: TriedRun,
-  further: readonly PreventionKind[] = [],
-): Candidates {
+export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   if (isBeyondSettings(run.result)) return { preventions: [], cited: [] };
   const affected = findAffected(scenario, run);
   const paths = listCitedPaths(run.result);
@@ -76,7 +70,6 @@ export function listCandidates(
     preventions: realisePreventions(
       { scenario, run, affected, edits },
       [cited, others].flatMap(groupOffers),
-      further,
     ).filter(isRemedy),
     cited: groupOffers(cited).filter(isRemedy),
   };

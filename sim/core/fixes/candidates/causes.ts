@@ -1,5 +1,5 @@
 /** What the recorded causes of a run point to: those of "Why", and then those of the lesser impacts. */
-import { beyondSettings, leaks } from '../../../model/catalog/rules/link-preventions.ts';
+import { beyondSettings, leaks } from '../../../model/catalog/rules/cause-traits.ts';
 import type { ChainLink } from '../../analysis/result/chain.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { isSerious, measureScorecard } from '../../analysis/verdict/index.ts';
@@ -25,7 +25,7 @@ export function listLinkKinds(result: RunResult): readonly string[] {
   return listLinks(result).map(({ kind }) => kind);
 }
 
-/** What became of the messages, in the words of the catalog's `outcomePreventions`. */
+/** What became of the messages, in the words of the `outcomes` of the catalog's practices. */
 export function listOutcomes(result: RunResult): readonly string[] {
   const [latencyS, longS] = [measureLatency(result), LONG_DELAY_US / SECOND_US];
   const scorecard = measureScorecard(result);

@@ -35,7 +35,7 @@ export function splitsEvenly(scenario: Scenario): boolean {
 }
 
 /** For each step: the nodes that it takes away, or the larger side of its partition. */
-export function countHitNodes(scenario: Scenario): readonly number[] {
+function countHitNodes(scenario: Scenario): readonly number[] {
   return scenario.chaos.map(({ action }) => {
     const zone = listZones(scenario).find(({ name }) => name === findActionZone(action));
     if (zone !== undefined) return zone.nodes.length;

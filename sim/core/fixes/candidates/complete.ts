@@ -1,15 +1,18 @@
 /** Completes changes with what they need, before they are measured. The catalog says what that is. */
 import {
-  companions,
-  type SetupPart,
-  setupParts,
-  transitionalCompanions,
-} from '../../../model/catalog/rules/companions.ts';
+  practices,
+  type StandardPractice,
+  standardPractices,
+} from '../../../model/catalog/rules/practices.ts';
 import { assessMemoryLimit } from '../../scenario/predictions/container-limit.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
-import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
 import { listCandidates } from './candidates.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import { listAffectedCluster } from '../trials/affected.ts';
+import { MAJORITY_NODES } from './cluster-size.ts';
 import {
+  createEdit,
   type Edit,
   type Edits,
   isCorrection,
@@ -30,7 +33,7 @@ import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
 export type Plan = readonly Edits[];
 
 export class Completer {
-  private readonly partsByTarget: ReadonlyMap<string, SetupPart>;
+  private readonly partsByTarget: ReadonlyMap<string, StandardPractice>;
   /** The edits that the catalog names against the hazards of the user's run. */
   private readonly preventions: Edits;
 
@@ -38,68 +41,64 @@ export class Completer {
     private readonly trials: Trials,
     readonly parts: MissingParts,
     private readonly meetsFailovers: boolean,
-    /** If true, a change only brings the companions of its own client or queue. */
-    private readonly isSystem: boolean,
   ) {
     this.preventions = listCandidates(trials.baseline.scenario, trials.baseline.run).preventions.flat();
     this.partsByTarget = new Map(
-      setupParts.flatMap((part) => parts[part].map(({ target }) => [target, part] as const)),
+      standardPractices.flatMap((part) => parts[part].map(({ target }) => [target, part] as const)),
     );
   }
 
-  findPart({ target }: Edit): SetupPart | undefined {
+  /** The practice of the standard setup that changes the same setting. */
+  findPart({ target }: Edit): StandardPractice | undefined {
     return this.partsByTarget.get(target);
   }
 
   /** Of two edits of one setting, the later one counts. */
   complete(plan: Plan): Edits {
     const own = mergeEdits(plan.flat().toReversed()).toReversed();
-    const needed = this.listNeeded(own);
-    // More nodes concern every client and queue.
-    const isLocal = this.isSystem && !needed.includes('odd_nodes');
-    const parts = isLocal ? [] : needed;
-    // Replicas spare a client this failure, but not the next cancellation or lost connection.
-    const converts = this.meetsFailovers && needed.includes('quorum_queues');
-    const edits = this.arrange(
-      this.addValid(own, [
-        ...(isLocal ? this.listCompanions(own) : parts.map((part) => this.parts[part])).map((part) =>
-          part.filter((edit) => !isLeftToOutbox(edit, own)),
-        ),
-        this.listTransitional(own),
-        listPrefetchLimits(this.trials, own),
-        converts || own.some(isEssential) ? this.listOtherEssentials(own) : [],
-      ]),
-    );
-    // A quorum queue has no mirrors.
-    const converted = edits
+    const companions = this.listCompanions(own);
+    const all = [...own, ...companions.flat()];
+    const converted = all
       .filter(({ key }) => QUEUE_TYPE_KEYS.includes(key))
       .map(({ entryName }) => entryName);
-    const isMoot = ({ key, entryName }: Edit): boolean =>
-      key === 'mirrors'
-        ? converted.includes(entryName)
-        : parts.includes('quorum_queues') && isMirroringKey(key);
-    return this.restoreAlarm(this.leaveWaitsToWatchdogs(edits.filter((edit) => !isMoot(edit))));
+    // Replicas spare a client this failure, but not the next cancellation or lost connection.
+    const hidesDefects = (this.meetsFailovers && converted.length > 0) || own.some(isEssential);
+    const edits = this.arrange(
+      this.addValid(own, [
+        ...companions,
+        listPrefetchLimits(this.trials, all),
+        hidesDefects ? this.listOtherEssentials(own) : [],
+        this.listConfirmTimeouts(all),
+      ]),
+    );
+    // A quorum queue has no mirrors, and an outbox republishes by itself.
+    const isMoot = (edit: Edit): boolean =>
+      edit.key === 'mirrors'
+        ? converted.includes(edit.entryName)
+        : (converted.length > 0 && isMirroringKey(edit.key) && this.convertsAll(all)) ||
+          isLeftToOutbox(edit, edits);
+    return this.restoreAlarm(edits.filter((edit) => !isMoot(edit)));
   }
 
-  /** Beside a watchdog, a longer confirm timeout never expires, and a shorter one keeps the watchdog from firing. */
-  private leaveWaitsToWatchdogs(edits: Edits): Edits {
-    // A watchdog that fires repeats messages, which is only worth it if a wait is what has to be cured.
-    const isAboutWait = findExplainedEffect(this.trials.baseline.run.result.answer)?.column === 'outage';
-    const watched = edits
-      .filter((edit) => this.findPart(edit) === 'publisher_timeout')
-      .map(({ entryName }) => entryName);
-    return edits.flatMap((edit) => {
-      const { key, direction, entryName, target, isWritten } = edit;
-      if (key !== 'confirm_timeout' || direction !== 'higher' || !watched.includes(entryName)) return edit;
-      if (!isWritten || !isAboutWait) return [];
-      return {
-        ...edit,
+  private convertsAll(edits: Edits): boolean {
+    return this.parts.quorum_queue.every(({ target }) => edits.some((edit) => edit.target === target));
+  }
+
+  /** A confirm timeout that expires first would keep the new watchdog of its publisher from firing. */
+  private listConfirmTimeouts(edits: Edits): Edits {
+    return this.trials.scenario.workloads.filter(isPublisher).flatMap(({ name, confirmTimeoutUs }) => {
+      const isWatched = edits.some((edit) => edit.entryName === name && edit.practice === 'connect_anew');
+      const target = `workloads.${name}.publish.confirm_timeout`;
+      if (!isWatched || confirmTimeoutUs === null) return [];
+      return createEdit({
+        target,
+        key: 'confirm_timeout',
+        entryName: name,
         changes: [{ path: target, value: 'never' }],
-        label: `${key}: never`,
-        instruction: `set ${key} of {name} to never`,
-        lines: [{ place: 'clients', text: `remove the confirm timeout of "${entryName}"` }],
-        milder: [],
-      };
+        label: 'no confirm timeout',
+        instruction: 'remove the confirm timeout of {name}',
+        lines: [{ place: 'clients', text: `remove the confirm timeout of "${name}"` }],
+      });
     });
   }
 
@@ -117,44 +116,46 @@ export class Completer {
   /** The repair of one essential defect would hide the others. */
   private listOtherEssentials(edits: Edits): Edits {
     return this.preventions.filter(
-      (each) => isEssential(each) && !edits.some(({ prevention }) => prevention === each.prevention),
+      (each) => isEssential(each) && !edits.some(({ practice }) => practice === each.practice),
     );
   }
 
-  private listTransitional(edits: Edits): Edits {
-    const needed = this.preventions
-      .filter(({ target }) => edits.some((edit) => edit.target === target))
-      .flatMap(({ prevention }) => (prevention && transitionalCompanions[prevention]) ?? []);
-    return this.preventions.filter(({ prevention }) => prevention && needed.includes(prevention));
-  }
-
-  private listNeeded(edits: Edits): readonly SetupPart[] {
-    const own = new Set(edits.flatMap((edit) => this.findPart(edit) ?? []));
-    const needed = new Set(own);
-    // A quorum queue on two nodes stops whichever of them fails.
-    const isPair = this.meetsFailovers && this.trials.scenario.nodes.length === 2;
-    if (isPair && edits.some(({ key }) => QUEUE_TYPE_KEYS.includes(key))) needed.add('odd_nodes');
-    for (const part of needed) for (const other of companions[part] ?? []) needed.add(other);
-    return [...needed].filter((part) => !own.has(part) || (this.meetsFailovers && part !== 'heartbeat'));
-  }
-
-  /** For each part, the edits of the same clients and queues, and of the consumers of those queues. */
+  /** The edits that come with these, and with those in turn, as one move for each practice. */
   private listCompanions(edits: Edits): Plan {
     const { workloads } = this.trials.scenario;
+    // An edit of the whole cluster concerns every client and queue, and an edit of a queue its consumers.
     const concerns = ({ entryName }: Edit, other: Edit): boolean =>
+      [entryName, other.entryName].includes('') ||
       other.entryName === entryName ||
       workloads.some((each) => each.name === other.entryName && getWorkloadQueues(each).includes(entryName));
-    const brings = (edit: Edit, part: SetupPart): boolean =>
-      part !== this.findPart(edit) && this.listNeeded([edit]).includes(part);
-    return setupParts.map((part) => {
-      const bringing = edits.filter((edit) => brings(edit, part));
-      return this.parts[part].filter((other) => bringing.some((edit) => concerns(edit, other)));
-    });
+    const known = [
+      ...this.preventions.filter((edit) => !this.findPart(edit)),
+      ...Object.values(this.parts).flat(),
+    ];
+    // The set grows while it is walked.
+    const reached = new Set(edits);
+    for (const edit of reached) {
+      const practice = this.findPart(edit) ?? edit.practice;
+      const wanted = (practice && practices[practice].comesWith) ?? [];
+      for (const other of known)
+        if (wanted.includes(other.practice!) && concerns(edit, other) && this.mayAccompany(edit, other))
+          reached.add(other);
+    }
+    const added = [...reached].filter(({ target }) => !edits.some((edit) => edit.target === target));
+    return [...groupBy(added, ({ practice }) => practice).values()];
+  }
+
+  /** Clients only leave their node if nodes fail. Only a pair has to grow then, because neither node is a majority. */
+  private mayAccompany(edit: Edit, { practice }: Edit): boolean {
+    const { scenario, baseline } = this.trials;
+    if (practice !== 'three_or_five_nodes')
+      return this.meetsFailovers || edit.practice !== 'shorter_heartbeat';
+    return this.meetsFailovers && listAffectedCluster(scenario, baseline.run).length < MAJORITY_NODES;
   }
 
   /** In the order of the steps, and without the edits that others make pointless. */
   private arrange(edits: Edits): Edits {
-    const grows = edits.some((edit) => this.findPart(edit) === 'odd_nodes');
+    const grows = edits.some((edit) => this.findPart(edit) === 'three_or_five_nodes');
     const covered = new Set(
       edits
         .filter(({ key }) => key === '' || key === 'republish_unconfirmed')
@@ -162,12 +163,12 @@ export class Completer {
     );
     const rank = (edit: Edit): number => {
       const part = this.findPart(edit);
-      if (part !== undefined) return setupParts.indexOf(part);
+      if (part !== undefined) return standardPractices.indexOf(part);
       if (edit.target === 'rabbitmq') return -3;
       // A dead-letter queue has to exist before consumers reject messages.
       if (edit.changes[0]?.path.endsWith('.+')) return -2;
       if (isCorrection(edit)) return -1;
-      return isOfClients(edit) ? setupParts.length : setupParts.indexOf('republishing') - 1 / 2;
+      return isOfClients(edit) ? standardPractices.length : standardPractices.indexOf('failover') - 1 / 2;
     };
     return (
       edits

@@ -7,8 +7,6 @@ import { fingerprint, type Trials } from '../trials/trials.ts';
 export function omitIdleEdits(trials: Trials, edits: Edits): Edits {
   let kept = edits;
   for (const group of groupBy(edits.filter(replacesClientDefault), ({ key }) => key).values()) {
-    // The search judges a change that has only one client.
-    if (kept.filter(({ key }) => key === group[0]!.key).length === 1) continue;
     const fixed = trials.apply(listChanges(kept));
     const without = trials.apply(listChanges(kept.filter((edit) => !group.includes(edit))));
     if (fixed === null || without === null) continue;

@@ -1,5 +1,5 @@
 /** Without a prefetch limit, a consumer holds its whole queue, and each failure redelivers all of it. */
-import { type Edits, listChanges } from '../edits/edit.ts';
+import { type Edits, listChanges, sets } from '../edits/edit.ts';
 import { listSites } from '../edits/sites.ts';
 import type { Trials } from '../trials/trials.ts';
 import { createSettingEdit } from './setting-edits.ts';
@@ -12,7 +12,7 @@ const MANY_REDELIVERIES = 10 * PREFETCH_MIN;
 export function listPrefetchLimits(trials: Trials, edits: Edits): Edits {
   const hasMany = trials.baseline.run.result.messages.redelivered >= MANY_REDELIVERIES;
   const names = edits
-    .filter(({ key }) => key === 'ack' || (key === 'dedupe' && hasMany))
+    .filter((edit) => sets(edit, 'ack') || (edit.key === 'dedupe' && hasMany))
     .map(({ entryName }) => entryName);
   const fixed = names.length === 0 ? null : trials.apply(listChanges(edits));
   if (fixed === null) return [];
@@ -21,8 +21,10 @@ export function listPrefetchLimits(trials: Trials, edits: Edits): Edits {
   );
   return listSites(fixed, [])
     .filter(
-      ({ context, entryName }) =>
-        context.key === 'prefetch' && unlimited.some(({ name }) => name === entryName),
+      ({ context, setting: { standsFor = [context.key] }, entryName, defaultValue }) =>
+        standsFor.includes('prefetch') &&
+        (context.value ?? defaultValue) === 0 &&
+        unlimited.some(({ name }) => name === entryName),
     )
     .flatMap((site) => {
       const { concurrency = 1, batch, global_prefetch: shared } = site.context.siblings;

@@ -1,7 +1,9 @@
 /** Structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
 import { buildAdviceLines } from '../../analysis/answer/index.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
-import type { RecipeName } from '../../../model/catalog/rules/preventions.ts';
+import { DELIVERY_LIMIT_SINCE, type RecipeName } from '../../../model/catalog/rules/practices.ts';
+import { compareVersions, getVersion } from '../../../model/catalog/versions/versions.ts';
+import { losesDependency } from '../../scenario/dependency-outages.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
 import { type DataMap, toMap } from '../../scenario/text/document.ts';
 import type { FieldTable, Queue, Scenario } from '../../scenario/model.ts';
@@ -121,7 +123,7 @@ export function switchStrategy(scenario: Scenario, strategy: string): Edits {
 /** A zone that is partitioned closes no connection, so clients have to notice the silence themselves. */
 const spreadZones: FixRecipe = (ingredients) => {
   const zones = pick(ingredients, 'machines');
-  return zones.length === 0 ? [] : [[...zones, ...pick(ingredients, 'heartbeat', 'watchdog')]];
+  return zones.length === 0 ? [] : [[...zones, ...pick(ingredients, 'heartbeat')]];
 };
 
 /** A full queue nacks new messages instead of dropping old ones, and publishers try again. */
@@ -164,6 +166,19 @@ function addDeadLetterQueue(scenario: Scenario, queue: NamedQueue): Edits {
   return [
     deriveEdit(scenario, { label: 'a dead-letter queue', instruction, entryName: queue.name, changes }),
   ];
+}
+
+/** A dead-letter queue for each converted queue that the default delivery limit could make drop failed messages. */
+export function keepExhausted(ingredients: Ingredients, conversions: Edits): Edits {
+  const { scenario } = ingredients;
+  if (compareVersions(getVersion(scenario.rabbitmq).name, DELIVERY_LIMIT_SINCE) < 0) return [];
+  const failing = scenario.workloads
+    .filter((each) => losesDependency(scenario, each.name) || ('poison' in each && Boolean(each.poison)))
+    .flatMap(getWorkloadQueues);
+  return listQueues(ingredients)
+    .filter(({ name }) => failing.includes(name) && conversions.some(({ entryName }) => entryName === name))
+    .flatMap((queue) => addDeadLetterQueue(scenario, queue))
+    .map((edit) => ({ ...edit, recipe: 'dead_letter_queue' }));
 }
 
 /** Failed messages leave the queue, and are kept. */

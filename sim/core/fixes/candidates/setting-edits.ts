@@ -101,7 +101,7 @@ export function listEdits(site: SettingSite): SiteEdits {
         ...edit,
         isStopgap: context.scenario.chaos.some(({ action }) => getVerb(action).silencesNodes),
       };
-    return { ...edit, drawback: setting.drawbackIfRaised, isStopgap: true };
+    return { ...edit, drawback: setting.drawbackIfRaised, isStopgap: context.scenario.chaos.length > 0 };
   };
   const createMilder = (value: Data): Edit => {
     // Rounding must not take the headroom from a small count.
@@ -123,7 +123,9 @@ export function listEdits(site: SettingSite): SiteEdits {
   const isNew = (value: Data): boolean =>
     !known.has(formatFlowValue(value)) && Boolean(known.add(formatFlowValue(value)));
   const listed = values.filter(isNew).map(create);
-  const scaled = [...(removesLimit ? [] : larger.slice(-1)), ...smaller].filter(isNew).map(create);
+  const scaled = [...(removesLimit ? [] : larger.slice(-1)), ...smaller]
+    .filter(isNew)
+    .map((value) => ({ ...create(value), isScaled: true }));
   return isWritten || purpose === 'room'
     ? { edits: [...listed, ...scaled], rescaled: [] }
     : { edits: listed, rescaled: scaled };
@@ -237,14 +239,6 @@ function formatReplacedDefault(
 
 function formatInUnit(value: number, unit: NonNullable<Setting['unit']>): string {
   return unit === 'ms' ? formatSeconds(value / 1_000) : formatConfiguredBytes(value);
-}
-
-/** Null if the setting declares no such value, or is as low already. */
-export function createEditBelowRange(site: SettingSite): Edit | null {
-  const { belowRange } = site.setting;
-  return belowRange && measure(belowRange.value) < measure(site.context.value ?? site.defaultValue)
-    ? { ...createSettingEdit(site, belowRange.value), drawback: belowRange.drawback }
-    : null;
 }
 
 /** A longer value is left to the diff. */

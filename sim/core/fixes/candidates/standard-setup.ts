@@ -1,22 +1,28 @@
-/** The setup that RabbitMQ engineers work towards, as the parts that a scenario lacks. */
-import type { SetupPart } from '../../../model/catalog/rules/companions.ts';
+/** The setup that RabbitMQ engineers work towards, as the edits that each of its practices needs in a scenario. */
+import {
+  practices,
+  type StandardPractice,
+  standardPractices,
+} from '../../../model/catalog/rules/practices.ts';
 import { listFaults, measureFault, shutsDown } from '../../experiments/fault-lengths.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
-import { isSilentFault } from '../../scenario/chaos/traits.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';
 import { formatTime } from '../../scenario/units.ts';
 import { findAffected, listAffectedCluster, listIdleQueues } from '../trials/affected.ts';
-import { createEdit, type Edit, type Edits, joinEffects } from '../edits/edit.ts';
-import { growCluster, splitsEvenly } from './cluster-size.ts';
-import { pickQuorum, secureDelayQueues } from './recipes.ts';
+import { createEdit, type Edit, type Edits, joinEffects, sets } from '../edits/edit.ts';
+import { growCluster, MAJORITY_NODES, splitsEvenly } from './cluster-size.ts';
+import { keepExhausted, pickQuorum, secureDelayQueues, switchStrategy } from './recipes.ts';
+import { listMirroredQueues } from './upgrade-edits.ts';
 import { createSettingEdit, listEdits } from './setting-edits.ts';
+import { toQueueId } from '../edits/declarations.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import type { TriedRun } from '../trials/trials.ts';
 
 /** Empty for a part that the scenario has, or cannot have. */
-export type MissingParts = Readonly<Record<SetupPart, Edits>>;
+export type MissingParts = Readonly<Record<StandardPractice, Edits>>;
 
 /** True if a node or a link fails. A rehearsed upgrade has to work for the cluster as it is. */
 export function isAboutFailover({ chaos }: Scenario): boolean {
@@ -40,63 +46,89 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
     .filter(({ path, entryName }) => !(path.startsWith('queues.') && idle.has(entryName)))
     .filter(({ entryName }) => coversAll || entryName === '' || affected.has(entryName));
   const edits = sites.flatMap((site) => listEdits(site).edits.slice(0, 1));
-  const pick = (...keys: readonly string[]): Edits =>
-    edits.filter(({ key, standsFor = [key] }) => standsFor.some((each) => keys.includes(each)));
-  // A timeout that is short already stays as it is. Republishing brings the confirms that it needs.
-  const tighten = (key: string): Edits =>
-    pick(key)
-      .filter(({ target }) => target.startsWith('workloads.'))
-      .filter(({ isWritten, direction, entersRange }) => !isWritten || entersRange || direction === 'lower')
-      .map((edit) => ({ ...edit, companions: [] }));
-  const isOfPublisher = ({ target }: Edit): boolean => /\.publish\.(?:watchdog$|settings\.)/.test(target);
+  const pick = (...keys: readonly string[]): Edits => edits.filter((edit) => sets(edit, ...keys));
   const republishing = pick('republish_unconfirmed');
   // A framework may retry by itself, but only learns from a confirm that it has to.
   const confirms = pick('confirms').filter(
-    ({ frameworkKey, entryName, target }) =>
-      frameworkKey !== undefined &&
-      !target.includes('.consume.') &&
-      !republishing.some((edit) => edit.entryName === entryName),
+    (edit) =>
+      edit.frameworkKey !== undefined &&
+      isOfPublisher(edit) &&
+      !republishing.some(({ entryName }) => entryName === edit.entryName),
   );
   const { length } = listAffectedCluster(scenario, run);
-  const quorum = pickQuorum({ scenario, run, affected, edits });
+  const ingredients = { scenario, run, affected: new Set(sites.map(({ entryName }) => entryName)), edits };
+  const quorum = pickQuorum({ ...ingredients, affected });
   const pods = edits.filter(({ target }) => target === 'nodes.replicas' && (length < 3 || length % 2 === 0));
   const nodes = length < 3 || splitsEvenly(scenario) ? [growCluster(scenario, 3, quorum) ?? pods].flat() : [];
-  const hasMajority = length > 2 || nodes.length > 0;
+  const hasMajority = length >= MAJORITY_NODES || nodes.length > 0;
+  const conversions = hasMajority ? quorum : [];
   // A client that knows most nodes always knows one of the majority.
   const connected = new Set(
     scenario.workloads.flatMap(({ name, via }) => (2 * via.length > length ? name : [])),
   );
-  return {
-    republishing: [...republishing, ...confirms],
-    manual_acks: pick('ack').filter(
-      ({ isWritten, standsFor }) => isWritten === true || standsFor !== undefined,
-    ),
-    stored_offset: pick('track_offset'),
+  const hasUnsafeStrategy = length > 1 && needsStrategy(scenario, conversions, idle);
+  const special: Partial<MissingParts> = {
+    pause_minority: hasUnsafeStrategy && hasMajority ? switchStrategy(scenario, 'pause_minority') : [],
+    // Both nodes of a pair would pause.
+    autoheal: hasUnsafeStrategy && !hasMajority ? switchStrategy(scenario, 'autoheal') : [],
     consumer_prefetch: pick('global_prefetch').map((edit) => keepPrefetch(edit, sites)),
-    quorum_queues: hasMajority ? quorum : [],
-    safe_dead_lettering: hasMajority
-      ? secureDelayQueues({
-          scenario,
-          run,
-          affected: new Set(sites.map(({ entryName }) => entryName)),
-          edits,
-        })
-      : [],
-    every_address: pick('via', 'servers').filter(({ entryName }) => !connected.has(entryName)),
-    odd_nodes: nodes,
-    // A node that closes its connections needs no proxy to do so.
-    health_checks: scenario.chaos.some(({ action }) => isSilentFault(getVerb(action)))
-      ? pick('check').filter(({ entryName }) => isShared(scenario, entryName))
-      : [],
-    heartbeat: [...tighten('heartbeat'), ...tighten('connection_timeout')],
-    publisher_timeout: tighten('watchdog').filter(isOfPublisher),
-    consumer_timeout: tighten('watchdog').filter((edit) => !isOfPublisher(edit)),
+    quorum_queue: conversions,
+    three_or_five_nodes: nodes,
+    keep_exhausted: keepExhausted(ingredients, conversions),
+    safe_delay_queues: hasMajority ? secureDelayQueues(ingredients) : [],
+    failover: pick('via', 'servers').filter(({ entryName }) => !connected.has(entryName)),
+    shorter_heartbeat: pick('heartbeat').filter(shortensTimeout),
+    connection_timeout: pick('connection_timeout').filter(shortensTimeout),
+    send_again: [...republishing, ...confirms],
+    // Resending brings the confirms that a watchdog needs.
+    connect_anew: pick('watchdog')
+      .filter((edit) => isOfPublisher(edit) && shortensTimeout(edit))
+      .map((edit) => ({ ...edit, companions: [] })),
+    manual_acks: pick('ack')
+      .filter(({ isWritten, standsFor }) => isWritten === true || standsFor !== undefined)
+      .map((edit) => addSecondKey(edit, pick('lost_handler'))),
+    confirmed_outputs: pick('confirms').filter(({ target }) => /\.(?:service|rpc)\./.test(target)),
   };
+  const pickListed = (name: StandardPractice): Edits => pick(...Object.keys(practices[name].settings ?? {}));
+  return Object.fromEntries(
+    standardPractices.map((practice): [StandardPractice, Edits] => [
+      practice,
+      (special[practice] ?? pickListed(practice)).map((edit) => ({ ...edit, practice, milder: [] })),
+    ]),
+  ) as MissingParts;
 }
 
-/** True if the proxy can spare several clients a change of their own. */
-function isShared({ workloads }: Scenario, proxy: string): boolean {
-  return workloads.filter(({ via }) => via.some(({ name }) => name === proxy)).length > 1;
+export function isOfPublisher({ target, entryName }: Edit): boolean {
+  return target.startsWith(`workloads.${entryName}.publish.`);
+}
+
+/** A timeout that is short already stays as it is, unless it is below the recommended range. */
+function shortensTimeout({ target, isWritten, isAdvised, direction, entersRange }: Edit): boolean {
+  return (
+    target.startsWith('workloads.') &&
+    !isAdvised &&
+    (!isWritten || entersRange === true || direction === 'lower')
+  );
+}
+
+/** Autoheal discards what only one side's mirrors have, so it is only safe once no mirrored queue is in use. */
+function needsStrategy(scenario: Scenario, conversions: Edits, idle: ReadonlySet<string>): boolean {
+  if (chooseMetadataStore(scenario) !== 'mnesia') return false;
+  if (scenario.partitionHandling.kind !== 'autoheal') return true;
+  const converted = new Set(
+    conversions.flatMap(({ changes }) => changes.flatMap(({ use }) => use?.queueId ?? [])),
+  );
+  return listMirroredQueues(scenario).some(
+    (queue) => !idle.has(queue.name) && !converted.has(toQueueId(queue)),
+  );
+}
+
+/** A framework that acknowledges late may still acknowledge the task of a lost worker, unless it is told not to. */
+function addSecondKey(ack: Edit, ofLostHandlers: Edits): Edit {
+  const second = ofLostHandlers.filter(
+    ({ entryName, isWritten }) => entryName === ack.entryName && !isWritten,
+  );
+  return { ...ack, ...joinEffects([ack, ...second]) };
 }
 
 /** Removing a global prefetch must not leave the consumer without any limit. */

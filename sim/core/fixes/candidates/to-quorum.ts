@@ -118,7 +118,7 @@ function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: rea
 }
 
 /** For advice that converts queues: the declarations of those that have to stay classic queues. */
-export function listUnconvertible(fixed: Scenario, edits: Edits): readonly WrittenDeclaration[] {
+function listUnconvertible(fixed: Scenario, edits: Edits): readonly WrittenDeclaration[] {
   const changes = edits.flatMap((edit) => edit.changes);
   if (!changes.some(({ path, value }) => value === 'quorum' && TYPE_PATH.test(path))) return [];
   // Nobody expects an exclusive queue to outlive its connection.

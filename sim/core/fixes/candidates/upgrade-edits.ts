@@ -94,10 +94,14 @@ function isMirrored(scenario: Scenario, queue: NamedQueue): boolean {
   return findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined;
 }
 
+export function listMirroredQueues(scenario: Scenario): readonly NamedQueue[] {
+  return listNamedQueues(scenario).filter((queue) => isMirrored(scenario, queue));
+}
+
 function describeLostMirrors(scenario: Scenario, migration: Edits): string | undefined {
   const migrated = new Set(joinEffects(migration).changes.map(({ use }) => use?.queueId));
-  const names = listNamedQueues(scenario)
-    .filter((queue) => isMirrored(scenario, queue) && !migrated.has(toQueueId(queue)))
+  const names = listMirroredQueues(scenario)
+    .filter((queue) => !migrated.has(toQueueId(queue)))
     .map(({ vhost, name }) => quote(formatDisplayName(vhost, name)));
   return names.length === 0
     ? undefined

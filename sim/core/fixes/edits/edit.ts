@@ -1,11 +1,7 @@
 /** The unit of the search: one thing that a person changes. A fix is a list of edits. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { capitalise, list, quoteFew } from '../../analysis/words/phrases.ts';
-import {
-  type PreventionKind,
-  preventions,
-  type RecipeName,
-} from '../../../model/catalog/rules/preventions.ts';
+import { type PracticeName, practices, type RecipeName } from '../../../model/catalog/rules/practices.ts';
 import type { Intent, SettingPurpose } from '../../../model/catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Setting } from '../../scenario/settings/setting.ts';
@@ -45,6 +41,8 @@ export interface Edit {
   readonly isCited?: boolean;
   /** For a number or a time: whether the new value is above or below the present one. */
   readonly direction?: 'higher' | 'lower' | undefined;
+  /** True if the new value is a multiple of the present one, and none that the setting declares. */
+  readonly isScaled?: boolean;
   /** True if the present value is zero, which often means off or unlimited. */
   readonly replacesZero?: boolean;
   /** True if the present value is outside the recommended range, and the new one is inside. */
@@ -53,8 +51,8 @@ export interface Edit {
   readonly isSound?: boolean;
   /** True if the present value is the one that the search would advise first. */
   readonly isAdvised?: boolean;
-  /** The prevention of the catalog that the edit realises, for a hazard of the run. */
-  readonly prevention?: PreventionKind | undefined;
+  /** The practice of the catalog that the edit realises. */
+  readonly practice?: PracticeName | undefined;
   readonly recipe?: RecipeName;
   /** Smaller steps in the same direction, the smallest first. */
   readonly milder?: readonly Edit[];
@@ -85,18 +83,23 @@ export function createEdit(edit: Pick<Edit, 'label' | 'instruction' | 'changes'>
 }
 
 /** True if the edit undoes a likely mistake. Giving a sound number another value is only tuning. */
-export function isCorrection({ isWritten, isSound, isCited, prevention }: Edit): boolean {
-  return isWritten === true && isSound !== true && (isCited === true || prevention !== undefined);
+export function isCorrection({ isWritten, isSound, isCited, practice }: Edit): boolean {
+  return isWritten === true && isSound !== true && (isCited === true || practice !== undefined);
 }
 
 /** True if the edit repairs a cited defect that other changes would only keep from showing. */
-export function isEssential({ prevention, isCited }: Edit): boolean {
-  return isCited === true && prevention !== undefined && preventions[prevention].isEssential === true;
+export function isEssential({ practice, isCited }: Edit): boolean {
+  return isCited === true && practice !== undefined && practices[practice].isEssential === true;
 }
 
 /** True if the messages still fail with the edit, but no longer unnoticed. */
-export function onlyContains({ prevention }: Edit): boolean {
-  return prevention !== undefined && preventions[prevention].onlyContains === true;
+export function onlyContains({ practice }: Edit): boolean {
+  return practice !== undefined && practices[practice].onlyContains === true;
+}
+
+/** True if messages can arrive twice with these edits. */
+export function mayRepeat(edits: Edits): boolean {
+  return edits.some(({ practice }) => practice !== undefined && practices[practice].mayRepeat === true);
 }
 
 /** Defined if the move changes what the application is meant to do, which only its owner can decide. */
@@ -105,8 +108,8 @@ export function findIntent([first]: Edits): Intent | undefined {
 }
 
 /** A queue without a limit has none that the user chose. */
-export function isNewLimit({ prevention, isWritten }: Edit): boolean {
-  return prevention === 'byte_limit' && isWritten !== true;
+export function isNewLimit({ practice, isWritten }: Edit): boolean {
+  return practice === 'byte_limit' && isWritten !== true;
 }
 
 /** Two changes of one path replace each other. Entries that are added to a list do not. */
@@ -240,13 +243,6 @@ export function identifyEdits(edits: Edits): string {
 
 export function isOfClients({ target }: Edit): boolean {
   return target.startsWith('workloads.');
-}
-
-/** True if only queues and clients change, which have no say in how nodes rejoin. */
-export function sparesNodes(edits: Edits): boolean {
-  return listChanges(edits).every(({ path }) =>
-    /^(?:queues|policies|exchanges|bindings|workloads)\b/.test(path),
-  );
 }
 
 /** True for one of these keys, or a framework's key that stands for it. */

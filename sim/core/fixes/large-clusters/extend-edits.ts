@@ -8,7 +8,7 @@
  *   another prefetch for its consumer      a setting of an entry          that value, for affected entries of its class
  *   pause_minority                         a setting of the cluster       unchanged
  */
-import { setupParts } from '../../../model/catalog/rules/companions.ts';
+import { standardPractices } from '../../../model/catalog/rules/practices.ts';
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { findAffected } from '../trials/affected.ts';
 import { listCandidates } from '../candidates/candidates.ts';
@@ -31,7 +31,7 @@ export function createExtender(small: RanScenario, { scenario, run }: RanScenari
   let recipes: Edits | undefined;
   const extend = (edit: Edit): Edits => {
     const { target, recipe, entryName, changes } = edit;
-    const part = setupParts.find((each) =>
+    const part = standardPractices.find((each) =>
       ofSmall[each].some((own) => identifyEdit(own) === identifyEdit(edit)),
     );
     if (part !== undefined) return ofWhole[part];

@@ -17,7 +17,7 @@ const LIGHT = { ratePerSecond: 0.5, instances: 2, backlog: 20 };
 /** Empty if the load is light enough. A sample of the queues no longer has its real load, so it always gets less. */
 export function lightenLoad(scenario: Scenario, isSample: boolean): readonly Change[] {
   return [
-    ...lowerRates(scenario, isSample ? 0 : TOTAL_RATE_PER_SECOND_MAX),
+    ...lightenPublishers(scenario, isSample ? 0 : TOTAL_RATE_PER_SECOND_MAX),
     ...shortenBacklogs(scenario),
     ...(isSample ? startSooner(scenario) : []),
   ];
@@ -35,7 +35,7 @@ function startSooner({ workloads, chaos }: Scenario): readonly Change[] {
   });
 }
 
-function lowerRates(scenario: Scenario, totalMax: number): readonly Change[] {
+function lightenPublishers(scenario: Scenario, totalMax: number): readonly Change[] {
   // An added fault spreads a burst over its own length.
   const faultSeconds = computeDetectionUs(scenario) / SECOND_US;
   const publishers = scenario.workloads.filter(isOriginator).map((workload) => ({

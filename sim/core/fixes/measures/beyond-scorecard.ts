@@ -9,7 +9,6 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber, formatSeconds, list } from '../../analysis/words/phrases.ts';
 import { SECOND_US } from '../../../model/time.ts';
-import { measureLongestWait } from '../../analysis/result/waits.ts';
 import type { AnswerRow } from '../../analysis/result/answer.ts';
 import { measureConfirmWait, measureLatency } from './run-metrics.ts';
 
@@ -47,12 +46,7 @@ export function findOtherMetric(before: RunResult, after: RunResult, isTie: bool
   const isAboutLatency =
     measureLatency(before) > Math.max(1.5 * measureLatency(after), 2 * outage.seconds + LONG_DELAY_S);
   if (isAboutLatency || breaksTie(measureLatency)) return state('latency', measureLatency, formatSeconds);
-  // A consumer's longer wait can hide what publishers gain.
-  const isHidden =
-    measureConfirmWait(before) > 2 * measureConfirmWait(after) + LONG_DELAY_S &&
-    2 * measureLongestWait(after) > measureLongestWait(before);
-  if (isHidden || breaksTie(measureConfirmWait))
-    return state('wait for a confirm', measureConfirmWait, formatSeconds);
+  if (breaksTie(measureConfirmWait)) return state('wait for a confirm', measureConfirmWait, formatSeconds);
   if (isTie && after.failures.length < before.failures.length)
     return state('failed expectations', ({ failures }) => failures.length, formatNumber);
   return { remarks: [{ remark: '' }, { remark: '' }] };

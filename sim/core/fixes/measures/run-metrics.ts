@@ -1,19 +1,16 @@
 /** What the search reads from a run besides its scorecard. */
-import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { countDueJobs } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
-import { seriousColumns } from '../../analysis/verdict/index.ts';
 
 /** A shorter outage is a quick failover. */
 export const LONG_OUTAGE_S = 20;
 
+/** A client with the advised heartbeat timeout of 10 s can take this long to notice a dead node. */
+export const DETECTED_OUTAGE_S = 30;
+
 /** Runs that differ only in timing differ by these shares of their jobs, and of their early acknowledgements. */
 const NOISE_SHARES = { jobs: 0.01, early: 0.1 };
-
-export function isSeriousMeasure(measure: ClaimedMeasure): boolean {
-  return measure === 'at_stake' || seriousColumns.includes(measure);
-}
 
 export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[]): number {
   return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);

@@ -13,6 +13,7 @@ import { forceBoot, forceStandalone, rejoinNode } from './moves/membership.ts';
 import {
   killHungNodes,
   powerZones,
+  recreateStatefulSet,
   restartCluster,
   restartQueueNodes,
   restartSide,
@@ -30,6 +31,7 @@ const CLUSTER_ROWS = [
   resumeHosts,
   startHosts,
   reverseCommands,
+  recreateStatefulSet,
   killHungNodes,
   restartSide,
   restartSideInTurn,

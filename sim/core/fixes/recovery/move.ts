@@ -24,6 +24,7 @@ export const MOVE_NAMES = [
   'kill_and_start',
   'restart',
   'restart_in_turn',
+  'recreate_stateful_set',
   'force_boot',
   'force_standalone',
   'forget_cluster_node',

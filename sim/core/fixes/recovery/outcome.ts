@@ -9,7 +9,7 @@ import type { FoundRecovery, TemptingMistake } from './search.ts';
 
 /** `least` and `most` are the runs without probes that lost the fewest and the most messages. */
 export function describePlanOutcome(
-  { runs, part }: FoundRecovery,
+  { runs }: FoundRecovery,
   written: RunResult,
   { discards = [], missing_replicas: gaps = [] }: Pick<RecoveryPlan, 'discards' | 'missing_replicas'>,
   [least, most]: readonly [PlanRun, PlanRun],
@@ -32,10 +32,8 @@ export function describePlanOutcome(
       : `up to ${loss}`;
   const [gap] = gaps;
   const replicas = gaps.length === 1 ? `${gap!.replicas} of ${gap!.wanted}` : 'too few';
-  const ofPart = part ? ` (${runs.length - 1} ${describePart(part.start, most)})` : '';
-  const timings = `with ${runs.length} timings${ofPart}`;
   return [
-    `Tested ${runs.length === 1 ? 'once' : timings}${traffic}: ${list(gains)}.`,
+    `Tested ${runs.length === 1 ? 'once' : `with ${runs.length} timings`}${traffic}: ${list(gains)}.`,
     isAssumed
       ? 'The traffic is assumed, so messages may still be lost.'
       : most.lost > 0 && `The plan loses ${amount}.`,
@@ -48,14 +46,6 @@ export function describePlanOutcome(
   ]
     .filter(Boolean)
     .join(' ');
-}
-
-function describePart(part: PlanRun, whole: PlanRun): string {
-  const listRates = ({ clients }: PlanRun) =>
-    new Map(clients.all.filter(isOriginator).map(({ name, ratePerSecond }) => [name, ratePerSecond]));
-  const written = listRates(whole);
-  const isLight = [...listRates(part)].some(([name, rate]) => rate !== written.get(name));
-  return `on the affected services alone${isLight ? ', with less traffic' : ''}`;
 }
 
 function formatLoss({ lost, losingQueues }: PlanRun, more = ''): string {

@@ -3,7 +3,7 @@ import { recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
-import type { ScenarioRunner, ScenarioStage, Steps, Trials } from '../trials/trials.ts';
+import type { ScenarioRunner, Steps, Trials } from '../trials/trials.ts';
 import { describeDoneWhen } from './done-when.ts';
 import type { EndState } from './end-state.ts';
 import { listPlanSteps, type RecoveryMove } from './move.ts';
@@ -27,11 +27,10 @@ export function* planRecovery(
   trials: Trials,
   formatCommand: ScenarioRunner['command'],
   isAssumed: boolean,
-  toPart?: ScenarioStage,
 ): Steps<RecoveryOutcome> {
   const { result } = trials.baseline.run;
   const rehearsals = yield* prepareRehearsals(trials);
-  const search = rehearsals && new RecoverySearch(rehearsals, isAssumed, toPart);
+  const search = rehearsals && new RecoverySearch(rehearsals, isAssumed);
   const found = search && (yield* search.findPlan());
   const most = found && (yield* rehearsals.replay(found.worst));
   // Without a further message, a publisher that had stalled does not show that it works again.

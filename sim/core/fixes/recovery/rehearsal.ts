@@ -9,7 +9,7 @@ import { UNSET } from '../../scenario/settings/setting.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { isOriginator, isPublisher } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
-import type { ScenarioStage, Steps, Trials } from '../trials/trials.ts';
+import type { Steps, Trials } from '../trials/trials.ts';
 import { ClientCopies } from './client-copies.ts';
 import { type EndState, listForgottenNodes, listNodesApart } from './end-state.ts';
 import { measureLosses, type PlanLosses } from './losses.ts';
@@ -75,20 +75,6 @@ export class Rehearsals {
     if (!this.made.has(key)) this.made.set(key, yield* this.pace(moves, timing));
     const run = this.made.get(key) ?? null;
     return run && { ...run, moves };
-  }
-
-  /** The same on a part of the system. Null unless that ends with the same problems. */
-  *restrict(stage: ScenarioStage): Steps<Rehearsals | null> {
-    const { trials } = this;
-    const small = yield* trials.run(
-      { ...stage(trials.scenario), seed: trials.own.seed, rehearsal: [] },
-      '',
-      null,
-    );
-    if (small?.rehearsal === undefined) return null;
-    const part = new Rehearsals(trials.restrict(stage, small), small.rehearsal);
-    const [own, all] = [part.start, this.start].map(({ problems }) => problems.toSorted().join());
-    return own === all ? part : null;
   }
 
   private *pace(moves: readonly RecoveryMove[], timing: number): Steps<PlanRun | null> {

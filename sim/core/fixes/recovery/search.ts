@@ -2,7 +2,7 @@
  * Chooses a plan by running it. Each run shows what is still wrong, and the catalog offers the next moves for that.
  * Of the plans that recover with every timing, the one that keeps the most wins, and then the simplest.
  */
-import type { ScenarioStage, Steps } from '../trials/trials.ts';
+import type { Steps } from '../trials/trials.ts';
 import { listPrerequisites, listRecoveryOffers } from './catalog.ts';
 import { needsRecovery } from './end-state.ts';
 import { identifyMoves, type RecoveryMove, type RecoveryOffer } from './move.ts';
@@ -22,8 +22,6 @@ export interface FoundRecovery {
   readonly runs: readonly PlanRun[];
   /** The runs after each of its stages, beginning with the run as written. */
   readonly path: readonly PlanRun[];
-  /** Present if the plan was found on a part of the system. Only `worst` is then a run of the whole. */
-  readonly part?: Rehearsals;
 }
 
 export interface TemptingMistake {
@@ -45,14 +43,10 @@ export class RecoverySearch {
   /** The cheapest plan that has led to each state. */
   private readonly reached = new Map<string, PlanRun>();
 
-  /**
-   * With `isAssumed`, runs do not show where messages are, so every side is rescued before it is restarted. `toPart`
-   * keeps the services that need recovering, on which a plan is sought first.
-   */
+  /** With `isAssumed`, runs do not show where messages are, so every side is rescued before it is restarted. */
   constructor(
     private readonly rehearsals: Rehearsals,
     private readonly isAssumed: boolean,
-    private readonly toPart?: ScenarioStage,
   ) {}
 
   *findPlan(): Steps<FoundRecovery | null> {
@@ -61,25 +55,13 @@ export class RecoverySearch {
       const probed = yield* this.rehearsals.run([], 0);
       if (probed === null || hasRecovered(probed)) return null;
     }
-    const ofPart = yield* this.findPlanOfPart();
-    if (ofPart !== null) return ofPart;
     yield* this.extend([start]);
     if (this.best !== null) yield* this.dropStages(this.best);
     return this.best;
   }
 
-  /** Null unless the plan gives up nothing, also in the whole system. A part's losses would be too small. */
-  private *findPlanOfPart(): Steps<FoundRecovery | null> {
-    const part = this.toPart && (yield* this.rehearsals.restrict(this.toPart));
-    const found = part && (yield* new RecoverySearch(part, this.isAssumed).findPlan());
-    if (!found || !found.runs.every(isHarmless)) return null;
-    const worst = yield* this.rehearsals.run(found.worst.moves, found.worst.timing);
-    if (worst === null || !hasRecovered(worst) || !isHarmless(worst)) return null;
-    return { ...found, worst, runs: found.runs.map((run) => (run === found.worst ? worst : run)), part };
-  }
-
   /** The tempting move on the way that costs the most. Its commands must have finished, and its run settled. */
-  *findMistake({ path, part }: FoundRecovery, plan: PlanRun): Steps<TemptingMistake | null> {
+  *findMistake({ path }: FoundRecovery, plan: PlanRun): Steps<TemptingMistake | null> {
     for (const [cost, applies] of MISTAKES)
       for (const state of path)
         for (const { moves, temptation } of listRecoveryOffers(state)) {
@@ -88,7 +70,6 @@ export class RecoverySearch {
             continue;
           const isProof = (run: PlanRun | null): run is PlanRun =>
             run !== null && run.progress !== 'abandoned' && !run.hasFailedStep && applies(run, plan, state);
-          if (part !== undefined && !isProof(yield* part.run(tempting, 0))) continue;
           const paced = yield* this.rehearsals.run(tempting, 0);
           const run = isProof(paced) ? yield* this.rehearsals.replay(paced) : null;
           if (isProof(run) && !run.result.unsettled) return { temptation, run, cost };
@@ -196,10 +177,6 @@ function isDone({ progress, hasFailedStep }: PlanRun): boolean {
 
 export function hasRecovered(run: PlanRun): boolean {
   return run.problems.length === 0 && isDone(run);
-}
-
-function isHarmless({ lost, discarded, replicaGaps }: PlanRun): boolean {
-  return lost + discarded.length + replicaGaps.length === 0;
 }
 
 type RankedPlan = Pick<PlanRun, 'moves' | 'lost' | 'discarded' | 'replicaGaps'>;

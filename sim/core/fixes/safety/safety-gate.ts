@@ -1,21 +1,18 @@
-/** A change that cures one failure must not make the cluster less safe in others. */
+/** Refuses changes that make the cluster less safe, and measures a fix in other failures. */
 import type { AdviceSafetyCheck } from '../../analysis/result/answer.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { formatCounted, list } from '../../analysis/words/phrases.ts';
+import { list } from '../../analysis/words/phrases.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import { measureScorecard } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { ObservedQueue } from '../../../model/world/records/observation.ts';
 import { chooseNode } from '../trials/affected.ts';
 import { listNeighbours } from '../candidates/candidates.ts';
-import { listUnconvertible } from '../candidates/to-quorum.ts';
 import { tryIfValid } from '../edits/change.ts';
-import { type Edits, listChanges, mergeEdits } from '../edits/edit.ts';
+import { type Edits, listChanges, mergeEdits, sets } from '../edits/edit.ts';
 import { hasLostRace } from '../measures/lost-race.ts';
 import { stageFailure } from '../trials/other-failures.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
-import { listClassicKeys } from '../edits/policies.ts';
+import { isMirroringKey, listClassicKeys } from '../edits/policies.ts';
 import { CASE_SEED, type Steps, type TrialCase, type Trials, type TriedRun } from '../trials/trials.ts';
 import {
   describeOmittedFixFaults,
@@ -34,24 +31,18 @@ export interface RefusedFix {
 /** One failure without and with the fix. */
 interface SafetyRuns extends BeforeAndAfter<RunResult> {
   readonly failure: OtherFailure;
-  readonly isLossier: boolean;
 }
 
 export interface Safety {
-  /** Why the fix must not be advised, as a predicate: `loses 12 more messages in a partition`. Null if it is safe. */
-  readonly objection: string | null;
   readonly checks: readonly AdviceSafetyCheck[];
-  readonly runs?: readonly SafetyRuns[];
+  readonly runs: readonly SafetyRuns[];
   /** A sentence about the usual faults that are not among the checks. */
   readonly omitted?: string;
-  /** True if the rules of `audit` were applied to the fix. */
-  readonly isAudited: boolean;
 }
 
 /** Beyond three replicas, fewer are a choice and not a risk. */
 const SAFE_REPLICAS = 3;
-/** Runs that differ only in timing differ by about this share of their losses. */
-const NOISE = 0.1;
+const REPLICA_KEYS = ['members', 'x-quorum-initial-group-size', 'x-initial-cluster-size', 'pattern'];
 
 export class SafetyGate {
   private readonly cases = new Map<string, TrialCase>();
@@ -62,31 +53,33 @@ export class SafetyGate {
     private readonly listFindings?: (scenario: Scenario) => ReadonlyMap<string, string>,
   ) {}
 
-  /** The edits have to be valid. */
-  *examine(edits: Edits): Steps<Safety> {
-    const inspected = this.inspect(edits);
-    if (inspected.objection !== null) return inspected;
-    const fixed = this.trials.apply(listChanges(edits))!;
-    if (yield* this.bringsSplit(fixed, edits)) return { ...inspected, objection: describeSplit(fixed) };
-    return { ...inspected, ...(yield* this.runOtherFailures(fixed, edits)) };
-  }
-
-  /** A cluster that exists may lose a race with or without further nodes. A single node had none to lose. */
-  private *bringsSplit(fixed: Scenario, edits: Edits): Steps<boolean> {
+  /**
+   * Why a fix must not be advised, as a predicate: `leaves "orders" with fewer replicas`. Null if it is safe. The edits
+   * have to be valid. It makes no run but the user's own.
+   */
+  *findObjection(edits: Edits): Steps<string | null> {
     const { scenario, baseline } = this.trials;
-    const isSplit = ({ result }: TriedRun): boolean => result.scorecard.ends.includes('partitioned');
-    if (fixed.nodes.length <= scenario.nodes.length || isSplit(baseline.run)) return false;
-    const after = (yield* this.trials.test(edits))?.run;
-    return after !== undefined && isSplit(after) && (scenario.nodes.length === 1 || !hasLostRace(after));
+    const fixed = this.trials.apply(listChanges(edits))!;
+    const [finding] = this.listNewFindings(fixed) ?? [];
+    const objection =
+      findDeactivatedPolicy(scenario, fixed, edits) ??
+      (finding && `brings a critical audit finding (${finding})`);
+    if (objection) return objection;
+    const mayThin = edits.some((edit) => isMirroringKey(edit.key) || sets(edit, ...REPLICA_KEYS));
+    const grows = fixed.nodes.length > scenario.nodes.length;
+    const after = mayThin || grows ? (yield* this.trials.test(edits))?.run : undefined;
+    if (after === undefined) return null;
+    const thinned = mayThin ? findThinnedQueue(baseline.run.result, after.result) : null;
+    if (thinned !== null) return `leaves "${thinned}" with fewer replicas`;
+    // A cluster that exists may lose a race with or without further nodes. A single node had none to lose.
+    const bringsSplit =
+      isSplit(after) && !isSplit(baseline.run) && (scenario.nodes.length === 1 || !hasLostRace(after));
+    return grows && bringsSplit ? describeSplit(fixed) : null;
   }
 
-  /** The part of `examine` that takes no run. */
-  private inspect(edits: Edits): Safety {
-    const fixed = this.trials.apply(listChanges(edits))!;
-    const findings = this.listNewFindings(fixed);
-    const ofAudit = findings?.[0] === undefined ? null : `brings a critical audit finding (${findings[0]})`;
-    const objection = findDeactivatedPolicy(this.trials.scenario, fixed, edits) ?? ofAudit;
-    return { objection, checks: [], isAudited: findings !== null };
+  /** True if the rules of `audit` can be applied to the fix. */
+  isAudited(edits: Edits): boolean {
+    return this.listNewFindings(this.trials.apply(listChanges(edits))!) !== null;
   }
 
   /** The fewest further settings with which a fix brings no new finding, as `Parallel` pods need a preStop hook. */
@@ -119,40 +112,22 @@ export class SafetyGate {
     });
   }
 
-  private *runOtherFailures(fixed: Scenario, edits: Edits): Steps<Omit<Safety, 'isAudited'>> {
-    const { trials } = this;
-    const { scenario, baseline } = trials;
+  /** Runs the usual failures without and with the fix. JSON reports them, and they decide nothing. */
+  *runOtherFailures(edits: Edits): Steps<Safety> {
+    const { scenario, baseline } = this.trials;
+    const fixed = this.trials.apply(listChanges(edits))!;
     const checks: AdviceSafetyCheck[] = [];
     const runs: SafetyRuns[] = [];
-    let endsWorseInFreeze = false;
-    let loss: Pick<Safety, 'objection'> | undefined;
     const failures = selectFixFaults(scenario, fixed, chooseNode(scenario, baseline.run));
     for (const failure of failures) {
-      if (failure.isRace && endsWorseInFreeze) continue;
       const before = yield* this.run([], failure);
       const after = before && (yield* this.run(edits, failure));
       const lost = after && { before: countLost(before.result), after: countLost(after.result) };
       checks.push({ kind: failure.kind, failure: failure.name, lost });
-      if (before === null || after === null) continue;
-      const isLossier = losesMore(scenario, before.result, after.result);
-      if (isLossier) {
-        const more = formatCounted(lost!.after - lost!.before, 'more message');
-        loss ??= { objection: `lost ${more} in a test with ${failure.name}` };
-      }
-      const [own, changed] = [measureScorecard(before.result), measureScorecard(after.result)];
-      const endsWorse = changed.ends.length > 0 && own.ends.length === 0;
-      endsWorseInFreeze ||= endsWorse && failure.isRace === true;
-      runs.push({ failure, before: before.result, after: after.result, isLossier });
-      const thinned =
-        failure.kind === 'rolling_restart' ? findThinnedQueue(before.result, after.result) : null;
-      if (thinned !== null) return { objection: `leaves "${thinned}" with fewer replicas`, ...loss, checks };
+      if (before !== null && after !== null)
+        runs.push({ failure, before: before.result, after: after.result });
     }
-    // A few queues that cannot be replicated must not keep all others from it. Their loss is stated as a trade-off.
-    const sum = (side: 'before' | 'after'): number =>
-      checks.reduce((total, { lost }) => total + (lost?.[side] ?? 0), 0);
-    const isOutweighed = listUnconvertible(fixed, edits).length > 0 && sum('after') < sum('before');
-    const omitted = describeOmittedFixFaults(fixed, failures);
-    return { objection: null, ...(!isOutweighed && loss), checks, runs, omitted };
+    return { checks, runs, omitted: describeOmittedFixFaults(fixed, failures) };
   }
 
   private *run(edits: Edits, failure: OtherFailure): Steps<TriedRun | null> {
@@ -186,22 +161,8 @@ function countLost({ work }: RunResult): number {
   );
 }
 
-/**
- * True if `after` loses more messages, and also a larger share of those that the cluster accepted: a fix that lets more
- * messages in exposes more, but makes none less safe. Each publisher may have one more message in flight. A message
- * that was acknowledged before its work had merely left the broker sooner.
- */
-function losesMore({ workloads }: Scenario, before: RunResult, after: RunResult): boolean {
-  const inFlight = workloads.filter(isOriginator).reduce((sum, { count }) => sum + count, 0);
-  const computeShare = (result: RunResult): number =>
-    countLost(result) / (result.work.total - result.work.refused);
-  return (
-    countLost(after) >
-      countLost(before) +
-        inFlight +
-        Math.max(0, before.work.acknowledged_early - after.work.acknowledged_early) &&
-    computeShare(after) > (1 + NOISE) * computeShare(before)
-  );
+function isSplit({ result }: TriedRun): boolean {
+  return result.scorecard.ends.includes('partitioned');
 }
 
 function findThinnedQueue(before: RunResult, after: RunResult): string | null {

@@ -1,247 +1,141 @@
-/** The searches behind one answer. They differ only in their goals, and in the offers that they may use. */
-import { isSerious } from '../../analysis/verdict/index.ts';
+/** The procedure behind the advice for one run. `choose-steps.ts` finds each step. */
+import { practices, standardPractices } from '../../../model/catalog/rules/practices.ts';
 import type { Plan } from '../candidates/complete.ts';
-import { needsLoad } from '../large-clusters/needs-load.ts';
+import { isAboutFailover } from '../candidates/standard-setup.ts';
+import type { Edits } from '../edits/edit.ts';
+import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trials } from '../trials/trials.ts';
-import { type GoalMeasure, failureMeasures } from './compare.ts';
-import { type CureStep, type FixCase, type FixGoal, listNeededMoves } from './fix-case.ts';
-import {
-  type DamageLimit,
-  buildCureGoal,
-  buildHardeningGoal,
-  buildIdleClientGoal,
-  includeLoss,
-} from './goals.ts';
-import { type SmallerCure, dropUnprovenSteps, findOwnCure, findSmallerCures } from './meanwhile.ts';
-import { findFirst } from './minimise.ts';
-import type { OfferKind } from './offers.ts';
+import { type CureStep, StepChooser, listMoves } from './choose-steps.ts';
+import { compareDamages, failureMeasures } from './compare.ts';
+import { type FixCase, createOwnCase } from './fix-case.ts';
+import type { FullSize } from './full-size.ts';
+import { type DamageLimit, isFailure, selectForOtherRuns } from './goals.ts';
+import { listChoices } from './offers.ts';
 import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
-import type { FixSearcher } from './searcher.ts';
-import { type FullSize, buildFullSizeGoal, isWorthFullSize, needsFullSize } from './full-size.ts';
-import { removeKnownRisks } from './known-risks.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import { groupPlaces } from './places.ts';
+import { FixSearcher } from './searcher.ts';
 
 export interface FoundCure {
   readonly searcher: FixSearcher;
   readonly cases: RunCases;
-  readonly goal: FixGoal;
+  readonly limits: readonly DamageLimit[];
+  /** Present if the scenario is a reduced one. */
+  readonly fullSize?: FullSize | undefined;
+  /** The required steps. */
   readonly steps: readonly CureStep[];
-  /** The steps against other faults; null if they were not searched for. */
-  readonly hardening: readonly CureStep[] | null;
-  readonly otherFaults: readonly FixCase[];
+  /** True if hardening has anything to add or to run. */
+  readonly mayHarden: boolean;
+  /** The practices against known risks that the steps leave. */
+  readonly risks: Plan;
+  /** The optional steps, and the other faults that they were run in. Null if hardening was not asked for. */
+  readonly hardening: { readonly steps: readonly CureStep[]; readonly faults: readonly FixCase[] } | null;
   /** Values that are the user's to choose, against what the steps leave. */
   readonly choices: readonly CureStep[];
-  /** Stopgaps and redesigns against that. Without a fix, it may be a cure of the user's run that other runs refute. */
-  readonly options: readonly (CureStep & Partial<SmallerCure>)[];
-  /** Smaller cures of damage that otherwise has to wait for a migration. */
-  readonly meanwhile: readonly SmallerCure[];
 }
 
 interface CureRequest {
   readonly limits: readonly DamageLimit[];
   readonly hardens: boolean;
-  readonly countRisks?: ((scenario: Scenario) => number) | undefined;
   /** Present if the scenario is a reduced one. */
   readonly fullSize?: FullSize | undefined;
-  readonly proposed: readonly Plan[];
+  readonly proposed: Plan;
   readonly variationsMax?: number | undefined;
-  readonly omitsDetails?: boolean | undefined;
 }
 
-/** Only saved messages and a working cluster pay for a redesign. */
-export function allowCures(measure: GoalMeasure): readonly OfferKind[] {
-  return failureMeasures.includes(measure) && measure !== 'split' ? ['fix', 'redesign'] : ['fix'];
-}
+export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequest): Steps<FoundCure> {
+  const { limits, fullSize, proposed } = request;
+  const cases = yield* prepareRunCases(trials, createOwnCase(trials), limits, request.variationsMax);
+  const searcher = new FixSearcher(trials, cases.own, gate, { proposed, longer: cases.longer });
 
-/** What the phases so far have found, and what they all ask about. */
-interface CureState extends FoundCure {
-  readonly request: CureRequest;
-  /** The damage of the user's run, in that run alone. */
-  readonly ofOwnRun: FixGoal;
-  readonly ofIdleClients: FixGoal;
-  readonly ofFullSize: FixGoal;
-  /** True if the failure is only serious with another seed or length. */
-  readonly failsElsewhere: boolean;
-}
+  // 1. The user's run. 2. The same fault with other seeds, lengths and nodes. 3. What those steps bring in the first.
+  const chooser = new StepChooser(searcher);
+  yield* chooser.cure(limits);
+  const ofOwnRun = [...chooser.steps];
+  yield* chooser.cover(selectForOtherRuns(limits), cases.others);
+  yield* chooser.cure(limits);
+  // 4. What only shows at full size. One run cannot tell how a race ends, and a wait does not grow with the rate.
+  const ofFullSize =
+    fullSize?.limits.filter(({ measure }) => !['split', 'outage', 'latency'].includes(measure)) ?? [];
+  if (fullSize) yield* chooser.cure(ofFullSize, fullSize.each);
+  const further = yield* omitHarmful(searcher, listMoves(ofOwnRun), chooser.steps.slice(ofOwnRun.length));
+  const steps = yield* omitHarmful(searcher, [], [...ofOwnRun, ...further]);
 
-interface CurePhase {
-  readonly applies?: (state: CureState) => boolean;
-  readonly find: (state: CureState) => Steps<Partial<CureState>>;
-}
+  // A shorter wait is no reason to question a value of intent.
+  const choosing = new StepChooser(searcher, listMoves(steps), listChoices);
+  yield* choosing.cure(limits.filter(({ measure }) => measure !== 'outage' && measure !== 'latency'));
+  if (fullSize) yield* choosing.cure(ofFullSize, fullSize.each);
 
-/** In the order in which they spend the budget. */
-const PHASES: Readonly<Record<string, CurePhase>> = {
-  cure: {
-    *find({ searcher, goal, request: { proposed } }) {
-      return { steps: yield* searcher.findSafeSteps(goal, { allow: allowCures, proposed }) };
-    },
-  },
-  // If nothing helps this run, it may still have been the luckiest form of its failure.
-  cureOfOtherRuns: {
-    applies: ({ steps, goal, failsElsewhere }) => steps.length === 0 && goal.length > 0 && failsElsewhere,
-    *find({ searcher, request, cases, ofIdleClients }) {
-      const goal = [...buildCureGoal(includeLoss(request.limits), cases), ...ofIdleClients];
-      return { goal, steps: yield* searcher.findSafeSteps(goal, { allow: allowCures }) };
-    },
-  },
-  stopgap: {
-    applies: ({ steps }) => steps.length === 0,
-    *find({ searcher, ofOwnRun }) {
-      return { steps: yield* searcher.findSafeSteps(ofOwnRun, { allow: () => ['stopgap'] }) };
-    },
-  },
-  proof: {
-    *find({ searcher, goal, steps, request: { fullSize } }) {
-      const testable = steps.filter((step) => step.isNeeded || !needsFullSize(step, fullSize));
-      return { steps: yield* dropUnprovenSteps(searcher, testable, goal) };
-    },
-  },
-  fullSize: {
-    applies: ({ request }) => request.fullSize !== undefined,
-    *find({ searcher, steps, request }) {
-      const base = listNeededMoves(steps);
-      const ofFullSize = yield* buildFullSizeGoal(searcher, base, request.fullSize!);
-      const scope = { base, allow: allowCures, isWorthTrying: isWorthFullSize };
-      return { ofFullSize, steps: [...steps, ...(yield* searcher.findSafeSteps(ofFullSize, scope))] };
-    },
-  },
-  choices: {
-    *find({ searcher, goal, ofFullSize, steps }) {
-      // A shorter wait is no reason to question a value of intent.
-      const ofMessages = [...goal, ...ofFullSize].filter(
-        ({ measure }) => measure !== 'outage' && measure !== 'latency',
-      );
-      const scope = { base: listNeededMoves(steps), allow: () => ['choice'] as const, isAside: true };
-      return { choices: yield* searcher.findSteps(ofMessages, scope) };
-    },
-  },
-  meanwhile: {
-    *find({ searcher, goal, steps, request: { fullSize } }) {
-      const cures = yield* findSmallerCures(searcher, steps, goal);
-      return { meanwhile: cures.filter((step) => !needsFullSize(step, fullSize)) };
-    },
-  },
   // Steps against other faults would read as the cure of a failure that has none.
-  otherFaults: {
-    applies: ({ steps, failsElsewhere }) => steps.length > 0 || failsElsewhere,
-    *find(state) {
-      const { searcher, request } = state;
-      const otherFaults = listOtherFaults(searcher.trials, request.hardens);
-      return { otherFaults, hardening: request.hardens ? yield* harden({ ...state, otherFaults }) : null };
-    },
-  },
-  options: {
-    applies: (state) => !state.request.omitsDetails || !hasFix(state),
-    *find(state) {
-      const { searcher, ofOwnRun, cases } = state;
-      const base = listAllMoves(state);
-      const options = yield* searcher.findSteps(ofOwnRun, {
-        base,
-        allow: () => ['stopgap', 'redesign', 'option'],
-      });
-      const seeksRace = base.length > 0 && options.length === 0;
-      return { options: seeksRace ? yield* findRaceOption(searcher, base, cases) : options };
-    },
-  },
-  cureOfOwnRun: {
-    applies: (state) => !hasFix(state),
-    *find({ searcher, ofOwnRun, cases }) {
-      const options = yield* findOwnCure(searcher, ofOwnRun, cases.deciding, allowCures);
-      return options.length > 0 ? { options } : {};
-    },
-  },
-};
-
-export function* findRunCure(searcher: FixSearcher, request: CureRequest): Steps<FoundCure> {
-  let state = yield* prepareCure(searcher, request);
-  for (const { applies = () => true, find } of Object.values(PHASES))
-    if (applies(state)) state = { ...state, ...(yield* find(state)) };
-  return state;
+  const isDamaged = steps.length > 0 || cases.failsElsewhere;
+  const risks = isDamaged ? listKnownRisks(searcher, listMoves(steps)) : [];
+  const faults = isDamaged ? listOtherFaults(trials) : [];
+  const hardening = request.hardens
+    ? { faults, steps: yield* harden(searcher, steps, risks, limits, faults) }
+    : null;
+  const mayHarden = risks.length + faults.length > 0;
+  return { searcher, cases, limits, fullSize, steps, mayHarden, risks, hardening, choices: choosing.steps };
 }
 
-function* prepareCure(searcher: FixSearcher, request: CureRequest): Steps<CureState> {
-  const { trials, own, system } = searcher;
-  const { limits, hardens, variationsMax } = request;
-  const present = limits.filter(({ isPresent }) => isPresent);
-  const needsTraffic =
-    needsLoad(trials.scenario, trials.baseline.run) ||
-    (present[0]?.measure === 'duplicates' && !(system && (yield* hasDuplicatesWhenLight(trials))));
-  const cases = yield* prepareRunCases(trials, own, needsTraffic, variationsMax, system !== undefined);
-  const failing = yield* findFirst(cases.compared, failsAsWritten);
-  const ofIdleClients = yield* buildIdleClientGoal(limits, cases);
-  return {
-    searcher,
-    request,
-    cases,
-    goal: [...buildCureGoal(limits, cases), ...ofIdleClients],
-    ofOwnRun: present.map((limit) => ({ ...limit, cases: [own] })),
-    ofIdleClients,
-    ofFullSize: [],
-    failsElsewhere: failing !== undefined && failing !== own,
-    steps: [],
-    hardening: hardens ? [] : null,
-    otherFaults: [],
-    choices: [],
-    options: [],
-    meanwhile: [],
-  };
-}
-
-/** Duplicates need messages in flight. Light traffic has enough if each service that had duplicates still has some. */
-function* hasDuplicatesWhenLight(trials: Trials): Steps<boolean> {
-  const light = yield* trials.test([], trials.lighten(trials.own));
-  const [all, shown] = [trials.baseline, light].map((trial) =>
-    trial === null
-      ? []
-      : groupPlaces(trial.run.result, { measure: 'duplicates', isTolerated: () => false }).flatMap(
-          ({ places }) => places,
-        ),
-  );
-  return all!.length > 0 && all!.every((place) => shown!.includes(place));
-}
-
-function listAllMoves({ steps, hardening }: FoundCure): Plan {
-  return listNeededMoves([...steps, ...(hardening ?? [])]);
-}
-
-function hasFix(cure: FoundCure): boolean {
-  return listAllMoves(cure).length > 0;
-}
-
-function* harden({ searcher, request, cases, steps, otherFaults }: CureState): Steps<readonly CureStep[]> {
-  const { limits, countRisks } = request;
-  const goal = [
-    ...buildHardeningGoal(searcher.trials.scenario, cases, otherFaults),
-    ...limits.map((limit) => ({ ...limit, cases: [searcher.own] })),
-  ];
-  const ofRisks =
-    countRisks && otherFaults.length > 0
-      ? yield* removeKnownRisks(searcher, listNeededMoves(steps), countRisks)
-      : [];
-  const base = listNeededMoves([...steps, ...ofRisks]);
-  return [
-    ...ofRisks,
-    ...(yield* searcher.findSafeSteps(goal, { base, allow: () => ['fix'], coversAll: true })),
-  ];
-}
-
-/** The way out of a race that the fix only loses with other seeds or lengths. */
-function* findRaceOption(
+/** If the steps make the user's run worse than it is with `base`, this leaves out steps until it does not, the last one first. */
+function* omitHarmful(
   searcher: FixSearcher,
   base: Plan,
-  { deciding, confirming, races }: RunCases,
+  steps: readonly CureStep[],
 ): Steps<readonly CureStep[]> {
-  const damage = { measure: 'split', cases: [], isTolerated: (size: number) => size === 0 } as const;
-  const lost = yield* findFirst([...deciding, ...confirming, ...races], (each) =>
-    searcher.isLeft(base, { damage, each }),
-  );
-  return lost
-    ? yield* searcher.findSteps([{ ...damage, cases: [lost] }], { base, allow: () => ['option'] })
-    : [];
+  const before = (yield* searcher.measure(base, searcher.own, 'lost'))!;
+  function* harms(some: readonly CureStep[]): Steps<boolean> {
+    const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
+    return after === null || compareDamages(before, after, failureMeasures)?.isBetter === false;
+  }
+  if (steps.length === 0 || !(yield* harms(steps))) return steps;
+  for (const step of steps.toReversed()) {
+    const others = steps.filter((each) => each !== step);
+    if (!(yield* harms(others))) return others;
+  }
+  return yield* omitHarmful(searcher, base, steps.slice(0, -1));
 }
 
-function* failsAsWritten(each: FixCase): Steps<boolean> {
-  const { scorecard } = (yield* each.run([]))!.run.result;
-  return isSerious(scorecard) || scorecard.atStake !== undefined;
+/** The missing practices whose lack is a known risk. Only those of consumers apply unless a node or a link fails. */
+function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
+  const { scenario } = searcher.trials;
+  if (scenario.chaos.length === 0) return [];
+  const risks: Edits[] = [];
+  for (const name of standardPractices) {
+    const { risk, signs = [] } = practices[name];
+    const isOfConsumers = name === 'manual_acks' || name === 'confirmed_outputs';
+    // Making a cluster of a single node is a decision of its own.
+    const needsCluster = signs.includes('queue_failed') && scenario.nodes.length === 1;
+    if (risk === undefined || needsCluster || !(isOfConsumers || isAboutFailover(scenario))) continue;
+    const taken = searcher.complete([...plan, ...risks]);
+    const isMade = ({ target, changes }: Edits[number]): boolean =>
+      searcher.complete([...plan, ...risks, searcher.parts[name]]).every((edit) => edit.target !== target) ||
+      taken.some(
+        (edit) => edit.target === target || edit.changes.some(({ path }) => path === changes[0]!.path),
+      );
+    const missing = searcher.parts[name].filter((edit) => !isMade(edit));
+    if (missing.length > 0) risks.push(missing);
+  }
+  return risks;
+}
+
+/** Removes the known risks, and then what the usual faults of `survives` still do. */
+function* harden(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  risks: Plan,
+  limits: readonly DamageLimit[],
+  faults: readonly FixCase[],
+): Steps<readonly CureStep[]> {
+  const base = listMoves(steps);
+  const ofRisks: CureStep[] = [];
+  for (const move of risks)
+    if (yield* searcher.isSafe([...base, ...listMoves(ofRisks), move])) ofRisks.push({ moves: [move] });
+  const chooser = new StepChooser(searcher, [...base, ...listMoves(ofRisks)]);
+  const goal = limits.flatMap((limit) => {
+    if (limit.measure === 'outage' && limit.isExpected) return limit;
+    const isTolerated = limit.isExpected ? limit.isTolerated : (size: number) => size === 0;
+    return isFailure(limit) ? { ...limit, isTolerated } : [];
+  });
+  yield* chooser.cover(goal, faults);
+  if (ofRisks.length + chooser.steps.length > 0) yield* chooser.cure(limits);
+  return yield* omitHarmful(searcher, base, [...ofRisks, ...chooser.steps]);
 }

@@ -5,20 +5,11 @@ import { disablesStep } from '../../analysis/result/skipped-steps.ts';
 import { type FaultVariation, describeOwnRun } from '../../experiments/fault-lengths.ts';
 import type { StagedFailure } from '../../faults/selections/fixes.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import type { Plan } from '../candidates/complete.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
 import { nameFailure, specifyFault } from '../trials/fault-names.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
-import {
-  CASE_SEED,
-  type ScenarioStage,
-  type Steps,
-  type Trial,
-  type TrialCase,
-  type Trials,
-} from '../trials/trials.ts';
+import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from '../trials/trials.ts';
 import type { DamageSizes } from './compare.ts';
-import type { FoundStep, GoalDamage } from './search-terms.ts';
 
 export interface FixCase {
   /** How it differs from the user's run, as a noun phrase: `the same fault on mq2`. */
@@ -27,26 +18,11 @@ export interface FixCase {
   readonly traffic: 'own' | 'light' | 'extended';
   /** Null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
-  /** The same case on a scenario that `stage` makes of the user's. Absent if it cannot be reduced. */
-  readonly within?: (stage: ScenarioStage) => FixCase;
-  /** Present if it only simulates a part of a system. */
-  readonly part?: {
-    readonly of: FixCase;
-    /** The names of the workloads and queues that it lacks. */
-    readonly omitted: ReadonlySet<string>;
-    /** The user's run of the same part. */
-    readonly findOwn: () => FixCase;
-  };
   /** For a caller that decides by itself what is damage. */
   readonly judge?: (trial: Trial) => DamageSizes;
-  /** True if `judge` reads the setup, so that no run has figures for it. */
-  readonly isStatic?: boolean;
   readonly variation?: FaultVariation;
   readonly check?: AdviceCheck['kind'];
 }
-
-export type FixGoal = readonly GoalDamage<FixCase>[];
-export type CureStep = FoundStep<FixCase, Edits>;
 
 /** `place` gets the scenario with the edits, so that the fault fits its nodes and its timers. */
 export function createCase(
@@ -57,11 +33,6 @@ export function createCase(
   const places = new Map<Scenario, TrialCase | undefined>();
   return {
     ...about,
-    within: (stage) =>
-      createCase(trials, about, (fixed, edits) => {
-        const each = place(fixed, edits);
-        return each && { ...each, stage };
-      }),
     *run(edits) {
       const fixed = trials.apply(listChanges(edits));
       const each = fixed && getOrInsert(places, fixed, () => place(fixed, edits));
@@ -88,8 +59,4 @@ export function createFailureCase(trials: Trials, failure: StagedFailure): FixCa
     changes: listFailureChanges(fixed, failure),
     isLight: true,
   }));
-}
-
-export function listNeededMoves(steps: readonly CureStep[]): Plan {
-  return steps.flatMap(({ moves, isNeeded }) => (isNeeded ? moves : []));
 }

@@ -1,4 +1,4 @@
-/** What the search is to remove from a run, and from other faults. */
+/** What the search is to remove from a run. */
 import { SECOND_US } from '../../../model/time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
@@ -7,36 +7,37 @@ import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listOutcomes } from '../candidates/causes.ts';
 import { isLargeRun, needsFix } from '../measures/needs-fix.ts';
-import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
-import type { Steps, TriedRun } from '../trials/trials.ts';
-import { type GoalMeasure, failureMeasures, listGraver } from './compare.ts';
-import type { FixCase, FixGoal } from './fix-case.ts';
-import type { RunCases } from './run-cases.ts';
-import type { GoalDamage } from './search-terms.ts';
+import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import type { TriedRun } from '../trials/trials.ts';
+import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { measureLateness, measureSizes, toScorecardColumn } from './sizes.ts';
 
 /** `expectations`: only what fails one. `damage`: every substantial damage. `hardening`: other faults too. */
 export type SearchGoalName = 'expectations' | 'damage' | 'hardening';
 
-export type DamageLimit = Omit<GoalDamage<FixCase>, 'cases'> & {
+export interface DamageGoal {
+  readonly measure: GoalMeasure;
+  readonly isTolerated: (size: number) => boolean;
+}
+
+export interface DamageLimit extends DamageGoal {
   /** True if the run as written has the damage. Any other only needs a cure if a step brings it about. */
   readonly isPresent: boolean;
-};
+  /** True if the user's own check sets the limit. */
+  readonly isExpected?: boolean;
+}
 
 export type CheckedRun = TriedRun & {
   readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
 };
 
-/**
- * A split comes before the messages that it strands. Duplicates come before waits, because the migration that ends a
- * wait would hide their smaller cure.
- */
-const ORDER: readonly GoalMeasure[] = [
+/** A split comes before the messages that it strands. Duplicates come late, because most other steps can add some. */
+export const CURE_ORDER: readonly GoalMeasure[] = [
   ...new Set<GoalMeasure>(['lost', 'dropped', 'split', ...failureMeasures]),
-  'duplicates',
   'outage',
   'refused',
   'unroutable',
+  'duplicates',
   'latency',
   'redelivered',
   'expectations',
@@ -62,12 +63,13 @@ export function listDamageLimits(
     // Beside a loss, a backlog that no fault has caused is only the scene of the incident.
     (isSubstantial('outage', measureLateness(result)) ||
       (sizes.lost === 0 && listOutcomes(result).includes('late')));
-  return ORDER.flatMap((measure): DamageLimit | [] => {
+  return CURE_ORDER.flatMap((measure): DamageLimit | [] => {
     const hasFailed =
       measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
     const size = sizes[measure];
     const expected = findExpectedLimit(scenario, measure);
-    if (expected !== undefined) return { measure, isTolerated: expected, isPresent: !expected(size) };
+    if (expected !== undefined)
+      return { measure, isTolerated: expected, isPresent: !expected(size), isExpected: true };
     const isLargeShare =
       (measure === 'refused' || measure === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
     // No reconnect makes a queue drop messages, and without a fault nothing is its ordinary price.
@@ -81,10 +83,16 @@ export function listDamageLimits(
     if (isUnwanted) return [];
     const isPresent = isDamage(size);
     if (measure === 'outage' && (!isPresent || !isQuick(size)))
-      return { measure, isPresent, isTolerated: isQuick };
+      return {
+        measure,
+        isPresent,
+        isExpected: hasFailed,
+        isTolerated: (each) => isQuick(each) || isDetected(each, size),
+      };
     return {
       measure,
       isPresent,
+      isExpected: hasFailed,
       isTolerated: isPresent && failureMeasures.includes(measure) ? isNone : (each) => !isDamage(each),
     };
   });
@@ -103,6 +111,11 @@ function isNone(size: number): boolean {
 /** No timeout of a client makes such a failover much shorter. */
 function isQuick(seconds: number): boolean {
   return seconds < LONG_OUTAGE_S;
+}
+
+/** A wait that heartbeats have cut to this is not worth further code. */
+function isDetected(seconds: number, writtenSeconds: number): boolean {
+  return seconds <= Math.min(DETECTED_OUTAGE_S, writtenSeconds / 2);
 }
 
 function isSubstantialSize(measure: GoalMeasure, size: number, countsAny: boolean): boolean {
@@ -129,56 +142,22 @@ function findExpectedLimit(
   return (size) => limit.bounds.every((bound) => satisfies(size, bound));
 }
 
-/** The confirming cases come last, so that they only meet a plan that is otherwise complete. */
-export function buildCureGoal(
-  limits: readonly DamageLimit[],
-  { deciding, confirming, races }: RunCases,
-): FixGoal {
+export function isFailure({ measure }: DamageGoal): boolean {
+  return failureMeasures.includes(measure);
+}
+
+/**
+ * What the other runs of a fault must not have. Any failover costs a wait, a few unsent messages and duplicates, so
+ * those only count if the user's run has them too, and duplicates only if they are not beside a failure.
+ */
+export function selectForOtherRuns(limits: readonly DamageLimit[]): readonly DamageLimit[] {
   const present = limits.filter(({ isPresent }) => isPresent);
-  if (present.length === 0) return [];
-  return [
-    ...limits.map((limit) => ({
-      ...limit,
-      cases: limit.isPresent
-        ? [...deciding, ...(limit.measure === 'split' ? races : [])]
-        : deciding.slice(0, 1),
-    })),
-    ...present
-      .filter(({ measure }, nth) =>
-        measure === 'duplicates' ? nth === 0 : measure !== 'split' && failureMeasures.includes(measure),
-      )
-      .map((limit) => ({ ...limit, cases: [...deciding, ...confirming] })),
-  ];
-}
-
-/** A client that another seed or length leaves idle for good is a defect of the setup, and no matter of luck. */
-export function* buildIdleClientGoal(limits: readonly DamageLimit[], { compared }: RunCases): Steps<FixGoal> {
-  const limit = limits.find(({ measure, isPresent }) => measure === 'not_recovered' && !isPresent);
-  if (limit === undefined) return [];
-  const cases: FixCase[] = [];
-  for (const each of compared) {
-    const { scorecard } = (yield* each.run([]))!.run.result;
-    // No client recovers from a cluster that does not.
-    if (scorecard.ends.length === 0 && !limit.isTolerated(scorecard.not_recovered)) cases.push(each);
-  }
-  return cases.length === 0 ? [] : [{ ...limit, cases }];
-}
-
-/** The same limits for a run whose failure loses messages with other seeds or lengths. */
-export function includeLoss(limits: readonly DamageLimit[]): readonly DamageLimit[] {
-  return limits.map((limit) => (limit.measure === 'lost' ? { ...limit, isPresent: true } : limit));
-}
-
-/** Nothing is lost, unconfirmed or stuck, and failovers are quick. Each case stands alone, except in a race. */
-export function buildHardeningGoal(
-  scenario: Scenario,
-  { deciding, confirming, races }: RunCases,
-  others: readonly FixCase[],
-): FixGoal {
-  const all = [...others, ...deciding, ...confirming];
-  return [...listGraver('parked'), 'outage' as const].flatMap((measure): FixGoal => {
-    const isTolerated = findExpectedLimit(scenario, measure) ?? (measure === 'outage' ? isQuick : isNone);
-    if (measure === 'split') return [{ measure, isTolerated, cases: [...others, ...races] }];
-    return (measure === 'outage' ? others : all).map((each) => ({ measure, isTolerated, cases: [each] }));
+  return limits.flatMap((limit) => {
+    const { measure, isPresent, isExpected, isTolerated } = limit;
+    if (isFailure(limit)) return limit;
+    const isMinor = measure === 'duplicates' && !isExpected && present.some(isFailure);
+    if (!isPresent || isMinor || measure === 'expectations') return [];
+    if (measure !== 'outage' || isExpected) return limit;
+    return { ...limit, isTolerated: (size: number) => isTolerated(size) || size <= DETECTED_OUTAGE_S };
   });
 }

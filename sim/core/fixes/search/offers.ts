@@ -1,183 +1,160 @@
-/** The candidates against one damage of one run: cited settings, the catalog's preventions, and the standard setup. */
-import type { SetupPart } from '../../../model/catalog/rules/companions.ts';
-import type { PreventionKind } from '../../../model/catalog/rules/preventions.ts';
-import { isDeadline } from '../../../model/catalog/rules/setting-purposes.ts';
+/** What is offered against one damage of one run, in the order in which it is tried. Nothing else can be advised. */
+import {
+  practices,
+  type StandardPractice,
+  standardPractices,
+} from '../../../model/catalog/rules/practices.ts';
+import { endsInSetting, isDeadline } from '../../../model/catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { measureDamage } from '../../analysis/result/ordering.ts';
 import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
-import { readMeasure } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { UNSET } from '../../scenario/settings/setting.ts';
-import { isPublisher } from '../../scenario/workload-roles.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { listLaterFeatures } from '../candidates/later-features.ts';
-import { listKhepriUpgrades, listLargerClusters, listShorterTimeouts } from '../candidates/options.ts';
-import { switchStrategy, STRATEGY_KEY } from '../candidates/recipes.ts';
-import { type MissingParts, staggerMaintenance } from '../candidates/standard-setup.ts';
-import { QUEUE_TYPE_KEYS } from '../candidates/to-quorum.ts';
+import { STRATEGY_KEY } from '../candidates/recipes.ts';
+import { listEdits } from '../candidates/setting-edits.ts';
+import { isOfPublisher, staggerMaintenance } from '../candidates/standard-setup.ts';
 import {
   type Edit,
   type Edits,
   findIntent,
   identifyEdits,
   isCorrection,
-  isEssential,
   isNewLimit,
   isOfClients,
   listChanges,
+  mayRepeat,
+  onlyContains,
   sets,
 } from '../edits/edit.ts';
-import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
-import type { Trials, TriedRun } from '../trials/trials.ts';
+import { listSites } from '../edits/sites.ts';
+import type { Trial, TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures, goalMeasures } from './compare.ts';
-import type { FixCandidate, FixDisruption } from './search-terms.ts';
-import { findCauseKind, toScorecardColumn } from './sizes.ts';
-import { admitMove, type OfferedMove } from './vetoes.ts';
+import type { DamageLimit } from './goals.ts';
+import { listHitServices } from './places.ts';
+import type { FixSearcher } from './searcher.ts';
+import { type DamageSigns, readSigns } from './signs.ts';
+import { toScorecardColumn } from './sizes.ts';
+import { admitMove } from './vetoes.ts';
 
-/**
- * Only a `fix` is always patched. A `choice` changes what the application is meant to do. A `stopgap` keeps this fault
- * from being noticed. A `redesign` is an upgrade, or makes a cluster of a single node. An `option` is never patched.
- */
-export type OfferKind = 'fix' | 'choice' | 'stopgap' | 'redesign' | 'option';
-
-export interface OfferContext extends Omit<OfferedMove, 'edit' | 'asWritten' | 'hasChoice' | 'isAlone'> {
-  readonly trials: Trials;
-  /** Null unless a node or a link fails. */
-  readonly parts: MissingParts | null;
-  readonly kinds: readonly OfferKind[];
+export interface FixOffer {
+  readonly move: Edits;
+  /**
+   * `own`: a correction or the cause's own prevention, which has to remove that cause. `standard`: a practice of the
+   * standard setup, which may only gain together with the next one. `fallback`: it only has to lessen the damage.
+   */
+  readonly kind: 'own' | 'standard' | 'fallback';
 }
 
-const FAILOVER: readonly SetupPart[] = [
-  'health_checks',
-  'every_address',
-  'publisher_timeout',
-  'heartbeat',
-  'consumer_timeout',
-  'quorum_queues',
-];
+/** The hazards of a damage can name many preventions, and a large topology has dozens of routing keys. */
+const PRACTICES_MAX = 3;
+const CHOICES_MAX = 4;
 
-/** The parts of the standard setup that can matter to each damage, the most usual first. */
-const PARTS: Readonly<Partial<Record<GoalMeasure, readonly SetupPart[]>>> = {
-  lost: ['republishing', 'manual_acks', 'stored_offset', 'quorum_queues', 'safe_dead_lettering'],
-  // A stream refuses a consumer with automatic acknowledgements.
-  stuck: [...FAILOVER, 'manual_acks'],
-  down: ['quorum_queues'],
-  // A paused or restarted node takes its clients and its mirrors with it.
-  split: ['every_address', 'quorum_queues'],
-  not_recovered: FAILOVER,
-  unconfirmed: ['health_checks', 'republishing', 'every_address', 'publisher_timeout', 'quorum_queues'],
-  expectations: ['republishing', 'manual_acks', ...FAILOVER],
-  outage: FAILOVER,
-  refused: ['health_checks', 'republishing', 'every_address'],
-};
+/** `trial` is the run that has the damage, with the steps so far. */
+export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
+  const damage = { ...limit, measure: findBrokenMeasure(limit.measure, trial.run) };
+  const { scenario, called, admit } = listCalledMoves(searcher, trial, damage.measure);
+  const changes = called.filter((move) => findIntent(move) === undefined);
+  const own = sortOwn(
+    limitAlternatives(admit(changes.filter((move) => !isStandard(searcher, move)))),
+    scenario,
+  );
+  // A practice that can repeat messages may lessen the duplicates of one run, but it is no cure for them.
+  const standard = listStandardMoves(searcher, trial, readSigns(trial, damage), changes).filter(
+    (move) => damage.measure !== 'duplicates' || !mayRepeat(move),
+  );
+  const isRedesign = (move: Edits): boolean =>
+    move.some((edit) => edit.target === 'rabbitmq' || (scenario.nodes.length === 1 && needsCluster(edit)));
+  const postponed = standard.flat().flatMap(({ practice }) => practices[practice!].precedes ?? []);
+  const isFallback = ({ practice, isStopgap }: Edit): boolean =>
+    isStopgap === true ||
+    (practice !== undefined && (practices[practice].isFallback || postponed.includes(practice)));
+  const comesLast = (move: Edits): boolean =>
+    isRedesign(move) || move.some((edit) => onlyContains(edit) || isFallback(edit));
+  // An upgrade or a new cluster is only advised against loss or a broken cluster. A wait does not justify that work.
+  const allowsRedesign = failureMeasures.includes(damage.measure) && damage.measure !== 'split';
+  const fallbacks = [
+    ...own.filter((move) => !isRedesign(move) && !move[0]!.isStopgap),
+    // The standard setup keeps autoheal beside quorum queues, although the losing side's declarations are lost too.
+    ...(damage.measure === 'lost'
+      ? admit(changes.filter(([edit]) => edit!.practice === 'pause_minority'))
+      : []),
+    ...(allowsRedesign
+      ? [...standard, ...own, ...listLaterFeatures(searcher.trials)].filter(isRedesign)
+      : []),
+    ...(trial.edits.length === 0 ? own.filter(([edit]) => edit!.isStopgap) : []),
+    ...(limit.isExpected ? [listConsumerWatchdogs(scenario, trial, damage)] : []),
+  ];
+  const offer = (kind: FixOffer['kind'], moves: Plan): readonly FixOffer[] =>
+    moves.filter(({ length }) => length > 0).map((move) => ({ kind, move }));
+  return [
+    ...offer('own', [...searcher.proposed, ...own.filter((move) => !comesLast(move))]),
+    ...offer(
+      'standard',
+      admit(standard).filter((move) => !isRedesign(move)),
+    ),
+    ...offer('fallback', [...searcher.proposed, ...admit(fallbacks)]),
+  ];
+}
 
-/** What helps against a damage whatever its cause. */
-export const LAST_RESORTS: Readonly<Partial<Record<GoalMeasure, PreventionKind>>> = {
-  duplicates: 'idempotent_consumer',
-  refused: 'keep_unsent',
-};
+function needsCluster({ target, practice }: Edit): boolean {
+  const signs = practice === undefined ? [] : (practices[practice].signs ?? []);
+  return /^nodes\b(?:$|\.replicas)/.test(target) || signs.includes('queue_failed');
+}
 
-/** Large topologies offer dozens of values for a key such as `routing_key`. */
-const VALUES_MAX = 4;
+/** Other values of a delay, a TTL, routing or a limit. They are the user's to choose, so no patch has them. */
+export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
+  const { called, admit } = listCalledMoves(searcher, trial, findBrokenMeasure(limit.measure, trial.run));
+  const choices = admit(called.filter((move) => findIntent(move) !== undefined));
+  const moves = [...groupBy(choices, ([edit]) => edit!.key || edit).values()].flatMap((alike) =>
+    alike.slice(0, CHOICES_MAX),
+  );
+  return (['own', 'fallback'] as const).flatMap((kind) => moves.map((move) => ({ kind, move })));
+}
 
 /** The limit of a workload needs the cure of the damage that has broken it. */
-export function findOfferMeasure(measure: GoalMeasure, { impacts }: TriedRun): GoalMeasure {
+function findBrokenMeasure(measure: GoalMeasure, { impacts }: TriedRun): GoalMeasure {
   if (measure !== 'expectations') return measure;
   const { column } = impacts.find(({ failsWorkload }) => failsWorkload) ?? {};
   return goalMeasures.find((each) => each === column) ?? measure;
 }
 
-export function offerCandidates(context: OfferContext): readonly FixCandidate<Edits>[] {
-  const { scenario, kinds } = context;
-  const asWritten = context.trials.scenario;
-  const ofCauses = listCauseMoves(context);
-  const hasChoice = ofCauses.some((move) => findIntent(move) !== undefined);
-  const admit = (moves: Plan, isAlone = false, setup = scenario): Plan =>
-    moves
-      .map((move) => admitMove(move, { ...context, scenario: setup, asWritten, hasChoice, isAlone }))
-      .filter((move) => move.length > 0 && kinds.includes(classifyOffer(move, scenario)));
-  const { parts, nodes, strategies } = listStandardMoves(context);
-  const singles = limitValues(admit([...ofCauses, ...parts, ...strategies, ...nodes], true));
-  const standard = admit([...parts, ...strategies.slice(0, 1)]);
-  const grown = context.trials.apply(listChanges([...context.taken, ...nodes.flat()])) ?? scenario;
-  const cited = limitValues(
-    singles.filter(
-      ([edit]) => (isCorrection(edit!) || edit!.isCited) && edit!.cost !== 'high' && !edit!.drawback,
-    ),
-    1,
-  );
-  const corrections = cited.filter(([edit]) => isCorrection(edit!) || isEssential(edit!));
-  // Two defects can each cause the same damage, so that neither change gains anything alone.
-  const bundles = [
-    corrections,
-    cited,
-    [...corrections, ...standard.filter((move) => move.every(isOfClients))],
-    [...corrections, ...standard],
-    admit(nodes).length === 0
-      ? []
-      : [...corrections, ...admit([...parts, ...nodes, ...strategies.slice(0, 1)], false, grown)],
-    // The catalog's strategy may be one that only a third node allows.
-    admit(nodes).length > 0 && ofCauses.some(([edit]) => edit!.key === STRATEGY_KEY)
-      ? admit(
-          [
-            ...limitValues(
-              ofCauses.filter(([edit]) => edit!.prevention !== undefined),
-              1,
-            ),
-            ...nodes,
-          ],
-          false,
-          grown,
-        )
-      : [],
-  ].filter(({ length }) => length > 1);
-  // One line in a proxy comes before the same edit in each of its clients.
-  const ofProxies = singles.filter(([edit]) =>
-    context.parts?.health_checks.some(({ target }) => target === edit!.target),
-  );
-  return [
-    ...ofProxies.map((move) => ({ ...toCandidate(move, scenario), isCited: true })),
-    ...singles
-      .filter((move) => !ofProxies.includes(move))
-      .toSorted((a, b) => rankCatch(a, scenario) - rankCatch(b, scenario))
-      .map((move) => toCandidate(move, scenario)),
-    ...bundles.map((moves) => ({
-      moves: moves.toReversed(),
-      disruption: rateDisruption(moves.flat()),
-      isCited: moves === corrections,
-    })),
-    ...(kinds.includes('option') ? listOptions(context) : []).map((edit) => toCandidate([edit], scenario)),
-  ];
-}
-
-function listOptions({ trials, scenario, taken, run, measure, parts }: OfferContext): Edits {
-  if (parts === null) return [];
-  const isLong = measure === 'outage' && readMeasure(run.result.scorecard, measure) >= LONG_OUTAGE_S;
-  return [
-    ...(measure === 'split' ? listKhepriUpgrades(trials, scenario, taken) : []),
-    ...(isLong ? listShorterTimeouts(scenario, run) : []),
-    ...(isLong || measure === 'down' ? listLargerClusters(scenario) : []),
-  ].filter((edit) => !taken.some(({ target }) => target === edit.target));
-}
-
-function listCauseMoves({ scenario, run, measure, trials, kinds }: OfferContext): Plan {
-  const lastResort = LAST_RESORTS[measure];
-  const own = listCandidates(scenario, focusOnDamage(run, measure), lastResort && [lastResort]);
+/** The practices that the recorded causes call for, and the corrections of the settings that they cite. */
+function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, measure: GoalMeasure) {
+  const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
+  const own = listCandidates(scenario, focusOnDamage(run, measure));
   // What fails messages often lies behind another effect, such as the outage that let them expire.
   const others = failureMeasures.includes(measure)
     ? Object.values({ ...listCandidates(scenario, run) }).flat()
     : [];
-  const staggered = staggerMaintenance(scenario);
-  return [
-    ...(staggered ? [[staggered]] : []),
+  const all = [
+    [staggerMaintenance(scenario) ?? []].flat(),
     ...own.preventions.filter(([edit]) => edit!.isCited),
     ...own.cited.filter(([edit]) => edit!.isWritten),
     ...own.preventions,
     ...own.cited,
     ...others.filter(([edit]) => edit!.key !== STRATEGY_KEY),
-    ...(kinds.includes('redesign') ? listLaterFeatures(trials) : []),
-  ];
+  ].filter((move) => move.length > 0 && isAdvisable(move[0]!));
+  const called = [...groupBy(all, identifyEdits).values()].map(([first]) => first!);
+  // A delivery limit only ends the attempts of a handler that fails, so it is not what makes messages fail.
+  const hasChoice = called.some(
+    (move) => findIntent(move) !== undefined && !endsInSetting(move[0]!.target, 'delivery-limit'),
+  );
+  const context = { scenario, asWritten: trials.scenario, taken, run, measure, hasChoice };
+  const admit = (moves: Plan): Plan =>
+    moves.map((move) => admitMove(move, context)).filter(({ length }) => length > 0);
+  return { scenario, called, admit };
+}
+
+/** True for a practice, for the usual value of a written mistake, and for a size that a run can measure. */
+export function isAdvisable(edit: Edit): boolean {
+  if (sets(edit, 'watchdog') && !isOfPublisher(edit)) return false;
+  const isSize =
+    edit.purpose !== undefined || isDeadline([edit.target, ...(edit.standsFor ?? [])]) || edit.isStopgap;
+  if (edit.isScaled && !edit.entersRange) return isSize === true || edit.practice !== undefined;
+  return (
+    edit.practice !== undefined || isCorrection(edit) || isSize === true || edit.frameworkKey !== undefined
+  );
 }
 
 /** The run with only the causes of this damage. */
@@ -213,117 +190,98 @@ function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
   };
 }
 
-function listStandardMoves({
-  scenario,
-  run,
-  measure,
-  parts,
-}: OfferContext): Readonly<Record<'parts' | 'nodes' | 'strategies', Plan>> {
-  // No setup shortens the downtime that the scenario gives to a client.
-  if (parts === null || findCauseKind(run.result, measure) === 'wait_process_restart')
-    return { parts: [], nodes: [], strategies: [] };
-  const { lost } = run.result.scorecard;
-  // No publisher sends again what the broker has confirmed.
-  const wasConfirmed = measure === 'lost' && (measureDamage(run.result).confirmedLost ?? 0) >= lost;
-  const names = (PARTS[measure] ?? []).filter((name) => name !== 'republishing' || !wasConfirmed);
-  const isSplit = run.result.scorecard.ends.includes('partitioned');
-  return {
-    parts: names.map((name) => parts[name].map((edit) => ({ ...edit, milder: [] }))),
-    nodes: names.includes('quorum_queues') || isSplit ? [parts.odd_nodes] : [],
-    strategies: (isSplit ? ['pause_minority', 'autoheal'] : []).map((name) => switchStrategy(scenario, name)),
+/** The practice of the standard setup that makes this edit, with its own value and for everyone who is exposed. */
+function findStandard({ parts }: FixSearcher, { target }: Edit): StandardPractice | undefined {
+  const makes = (matches: (edit: Edit) => boolean) =>
+    standardPractices.find((name) => parts[name].some(matches));
+  return (
+    makes((edit) => edit.target === target) ??
+    (target.endsWith('.confirms')
+      ? makes(({ changes }) => changes.some(({ path }) => path === target))
+      : undefined)
+  );
+}
+
+/** A recipe that needs such a setting among others is an alternative of its own. */
+function isStandard(searcher: FixSearcher, move: Edits): boolean {
+  return move.every((edit) => edit.key === STRATEGY_KEY || findStandard(searcher, edit) !== undefined);
+}
+
+/** A setting covers everyone who lacks it. Code goes to the clients that show a sign, or else that the cause names. */
+function listStandardMoves(
+  searcher: FixSearcher,
+  { edits: taken }: Trial,
+  signs: DamageSigns,
+  called: Plan,
+): Plan {
+  const named = groupBy(called.filter((move) => isStandard(searcher, move)).flat(), (edit) =>
+    findStandard(searcher, edit),
+  );
+  return standardPractices.map((name) => {
+    const shown = (practices[name].signs ?? []).map((sign) => signs[sign]);
+    const missing = searcher.parts[name].filter(
+      ({ target }) => !taken.some((edit) => edit.target === target),
+    );
+    const select = (entries: readonly string[]): Edits =>
+      missing.filter(({ entryName }) => entries.includes(entryName));
+    const showing = shown.flatMap((sign) => (typeof sign === 'boolean' ? [] : sign));
+    const needy = select(
+      showing.length > 0 ? showing : (named.get(name) ?? []).map(({ entryName }) => entryName),
+    );
+    if (shown.includes(true)) return missing;
+    return needy.length === 0 ? [] : missing.filter((edit) => !edit.isCode || needy.includes(edit));
+  });
+}
+
+/** Each setting has one value. Corrections and sizes are all tried, and other practices up to a limit. */
+function limitAlternatives(moves: Plan): Plan {
+  const isSized = ([edit]: Edits): boolean => edit!.isScaled === true && edit!.direction === 'higher';
+  const single = [
+    ...groupBy(moves, (move) =>
+      move[0]!.key ? `${move.map(({ target }) => target).join()} ${isSized(move)}` : move,
+    ).values(),
+  ].map(([first]) => first!);
+  const isFree = ([edit]: Edits): boolean => isCorrection(edit!) || edit!.isCited === true || !edit!.practice;
+  const names = [...new Set(single.flatMap((move) => (isFree(move) ? [] : move[0]!.practice)))];
+  return single.filter((move) => isFree(move) || names.indexOf(move[0]!.practice) < PRACTICES_MAX);
+}
+
+/** What corrects the cause comes first, then the cheapest change. More capacity absorbs any backlog, so it is last. */
+function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
+  const rank = (move: Edits): number => {
+    const first = move[0]!;
+    // Clients that fail over would only work around a bug or a saturated link.
+    if (first.practice === 'patch_release' || first.practice === 'faster_links') return -2;
+    return [
+      !isCorrection(first) && !first.isCited,
+      move.some(({ isCode }) => isCode) && !isCorrection(first),
+      move.some(({ drawback }) => drawback !== undefined) && !isCorrection(first),
+      isDeadline([first.target]),
+      // Without a fault, whatever has stopped a client will do so again.
+      chaos.length === 0 && move.every(onlyRecovers),
+      move.some((edit) => edit.cost === 'high' || addsCapacity(edit) || isNewLimit(edit)),
+    ].lastIndexOf(true);
   };
+  return moves.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** Without repeats, and with the first few values of each key. */
-function limitValues(moves: Plan, most = VALUES_MAX): Plan {
-  const distinct = [...groupBy(moves, identifyEdits).values()].map(([first]) => first!);
-  const byKey = groupBy(distinct, ([edit]) => edit!.key || edit);
-  const kept = new Set([...byKey.values()].flatMap((own) => own.slice(0, most)));
-  return distinct.filter((move) => kept.has(move));
-}
-
-/** Orders the candidates that are equally disruptive. */
-function rankCatch(move: Edits, scenario: Scenario): number {
-  return [
-    hasCatch(move),
-    isDeadline([move[0]!.target]),
-    move.some(addsCapacity),
-    move.some(isNewLimit),
-    onlyRecovers(move, scenario),
-  ].lastIndexOf(true);
-}
-
-/** More hardware or handlers absorb any backlog, whatever has caused it. */
 function addsCapacity(edit: Edit): boolean {
-  const { purpose, cost, prevention, isWritten } = edit;
+  return edit.practice === 'keep_up' && !edit.isWritten && !sets(edit, 'prefetch');
+}
+
+function onlyRecovers(edit: Edit): boolean {
   return (
-    (purpose === 'room' && cost === 'high') ||
-    (prevention === 'keep_up' && !isWritten && !sets(edit, 'prefetch'))
+    sets(edit, 'reconnect', 'supervisor', 'exit_on_channel_error') || edit.target.includes('.supervisor.')
   );
 }
 
-/** A higher limit may only suit this run. */
-function hasCatch(move: Edits): boolean {
-  return move.some(({ drawback, direction }) => drawback !== undefined || direction === 'higher');
-}
-
-/** Without a fault, whatever has stopped a client will do so again. */
-function onlyRecovers(move: Edits, { chaos }: Scenario): boolean {
-  return (
-    chaos.length === 0 &&
-    move.every(
-      (edit) =>
-        sets(edit, 'reconnect', 'supervisor', 'exit_on_channel_error') ||
-        edit.target.includes('.supervisor.'),
-    )
-  );
-}
-
-function classifyOffer(move: Edits, { nodes }: Scenario): OfferKind {
-  const { target, isStopgap } = move[0]!;
-  if (findIntent(move) !== undefined) return 'choice';
-  if (isStopgap === true) return 'stopgap';
-  return target === 'rabbitmq' || (target === 'nodes' && nodes.length === 1) ? 'redesign' : 'fix';
-}
-
-/** Upgrades, capacity and a new limit, which refuses messages, rank with more nodes. */
-export function rateDisruption(edits: Edits): FixDisruption {
-  if (edits.some((edit) => addsCapacity(edit) || isNewLimit(edit))) return 'more_nodes';
-  const costly = edits.filter(({ cost }) => cost === 'high');
-  if (costly.some(({ key }) => !QUEUE_TYPE_KEYS.includes(key))) return 'more_nodes';
-  if (costly.length > 0) return 'migration';
-  return edits.some(({ isCode }) => isCode) ? 'client_code' : 'setting';
-}
-
-function addressesCause(move: Edits, scenario: Scenario): boolean {
-  const first = move[0]!;
-  // Clients that fail over would only work around a bug or a saturated link.
-  if (first.prevention === 'patch_release' || first.prevention === 'faster_links') return true;
-  // A handler's deadline is only raised if no other setting meets it.
-  if (first.cost === 'high' || isDeadline([first.target]) || onlyRecovers(move, scenario)) return false;
-  return (
-    isCorrection(first) ||
-    (first.isCited === true && first.prevention !== undefined && rankCatch(move, scenario) < 0)
-  );
-}
-
-function toCandidate(move: Edits, scenario: Scenario): FixCandidate<Edits> {
-  const { chaos, workloads } = scenario;
-  const first = move[0]!;
-  // Traffic that reaches a limit without any outage may reach a higher one after the run, so that limit stays removed.
-  const isUndisturbed =
-    chaos.length === 0 && workloads.every((each) => isPublisher(each) || each.startUs === 0);
-  const milder = (isUndisturbed && first.changes[0]?.value === UNSET ? [] : (first.milder ?? [])).map(
-    (_, nth) => move.map((edit) => ({ ...edit, ...edit.milder?.[nth], milder: [] })),
-  );
-  return {
-    moves: [move],
-    disruption: rateDisruption(move),
-    isCited: addressesCause(move, scenario),
-    isEssential: first.entersRange === true || isEssential(first),
-    milder: milder.map((form) => ({
-      moves: [form],
-      tight: [form.map((edit) => edit.withoutHeadroom ?? edit)],
-    })),
-  };
+/** Such a consumer also reconnects whenever its queue is idle, so only a limit in `expect` is a reason for it. */
+function listConsumerWatchdogs(scenario: Scenario, { run }: Trial, damage: DamageLimit): Edits {
+  const goal =
+    damage.measure === 'expectations' ? ({ measure: 'outage', isTolerated: () => false } as const) : damage;
+  const hit = listHitServices(run.result, goal).flatMap(({ workloads }) => workloads);
+  return listSites(scenario, [])
+    .filter(({ context, entryName }) => context.key === 'watchdog' && hit.includes(entryName))
+    .flatMap((site) => listEdits(site).edits.slice(0, 1))
+    .filter((edit) => isOfClients(edit) && !isOfPublisher(edit) && !edit.isWritten);
 }

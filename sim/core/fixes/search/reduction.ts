@@ -1,31 +1,25 @@
 /**
- * Makes a run smaller for the search: fewer queues or services, only the time around the faults, and lower rates. A
+ * Makes a run smaller for the search: fewer queues, only the time around the faults, and lower rates. A
  * reduced scenario stands for the whole while it shows the same kinds of damage, with the same causes.
  */
 import { SECOND_US } from '../../../model/time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
-import { isSystem } from '../../analysis/result/service-tree.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
-import { thinTraffic } from '../../experiments/aim-variations.ts';
+import { listTotalRates, lowerRates, slowDown } from '../../experiments/lower-rates.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { isOriginator } from '../../scenario/workload-roles.ts';
 import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
-import { needsLoad } from '../large-clusters/needs-load.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
 import { needsRecovery } from '../recovery/end-state.ts';
 import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
 import type { Pausing } from '../trials/perform-steps.ts';
-import { type ScenarioRunner, type ScenarioStage, type TriedRun, toTriedRun } from '../trials/trials.ts';
+import { type ScenarioRunner, type TriedRun, toTriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { findCauseKind, measureSizes } from './sizes.ts';
 import type { DamageLimit } from './goals.ts';
-import { limitRates, listRates, slowDown } from './lower-rates.ts';
-import { type PlacedDamage, groupPlaces } from './places.ts';
-import { type SystemPart, addSiblings, findSystemPart } from './system-part.ts';
 
 export interface ScenarioReduction {
   readonly scenario: Scenario;
@@ -109,7 +103,7 @@ function listForms(
     (Object.keys(whole.matrix).length === 0 ? keepQueues?.(whole, new Set(damaged)) : null) ?? whole;
   const runner = createRunner(base);
   const window = findWindow(base, duration * SECOND_US);
-  const fastest = Math.max(0, ...listRates(base));
+  const fastest = Math.max(0, ...listTotalRates(base));
   const mayCompute =
     computed === undefined &&
     messages.published >= FAST_FORWARD_MESSAGES &&
@@ -142,8 +136,13 @@ function listForms(
   });
 }
 
+/** No publisher exceeds the rate, and consumers have less to do. */
+function limitRates(scenario: Scenario, ratePerSecondMax: number): readonly Change[] {
+  return lowerRates(scenario, (_, count) => ratePerSecondMax / count);
+}
+
 function describeRate(scenario: Scenario): string {
-  const total = listRates(scenario).reduce((sum, rate) => sum + rate, 0);
+  const total = listTotalRates(scenario).reduce((sum, rate) => sum + rate, 0);
   return `at ${formatNumber(Math.round(total))} messages/s`;
 }
 
@@ -156,27 +155,6 @@ function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly 
     if (nth > 0 && (isInFlight || !failureMeasures.includes(measure))) return true;
     return part[measure] > 0 && findCauseKind(whole, measure) === findCauseKind(small, measure);
   });
-}
-
-/** The parts of a system that may show the damage of these services, the smallest first. Each saves something. */
-export function listSystemParts(
-  whole: Scenario,
-  { services }: RunResult,
-  places: readonly string[],
-  isThin: boolean,
-): readonly SystemPart[] {
-  return [places, addSiblings(services!, places)]
-    .map((kept) => findSystemPart(whole, services!, kept))
-    .filter(({ extract, omitted }) => (isThin ? canThin(extract(whole)) : omitted.size > 0));
-}
-
-function canThin(scenario: Scenario): boolean {
-  const { workloads } = thinTraffic(scenario);
-  return workloads.some((workload, nth) => isOriginator(workload) && workload !== scenario.workloads[nth]);
-}
-
-export function showsSameDamageAt(whole: RunResult, small: RunResult, damage: PlacedDamage): boolean {
-  return groupPlaces(whole, damage)[0]?.cause === groupPlaces(small, damage)[0]?.cause;
 }
 
 /** A few messages in the reduced run stand for many in the whole one. Expectations only fit the latter. */
@@ -197,18 +175,6 @@ export function scaleLimits(
 
 function isCount(measure: GoalMeasure): boolean {
   return countColumns.some((column) => column === measure);
-}
-
-/** Keeps the services of a system that end badly. Undefined if the cluster does too, or if they need all others. */
-export function findUnrecoveredPart(scenario: Scenario, run: TriedRun): ScenarioStage | undefined {
-  const { services, scorecard } = run.result;
-  if (!isSystem(services) || scorecard.ends.length > 0) return undefined;
-  const places = (['not_recovered', 'stuck'] as const)
-    .flatMap((measure) => groupPlaces(run.result, { measure, isTolerated: () => false }))
-    .flatMap((alike) => alike.places);
-  const { omitted, extract } = findSystemPart(scenario, services, places);
-  if (places.length === 0 || omitted.size === 0) return undefined;
-  return needsLoad(scenario, run) ? extract : (whole) => thinTraffic(extract(whole));
 }
 
 /** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */

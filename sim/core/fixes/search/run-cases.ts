@@ -1,20 +1,16 @@
-/** The cases of one failure: other seeds, lengths and nodes. And the other faults that hardening is for. */
+/** The other runs of one fault: other seeds, lengths and nodes. And the other faults that hardening is for. */
+import { isSystem } from '../../analysis/result/service-tree.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { findWorseKind } from '../../analysis/verdict/index.ts';
+import { findWorseKind, isSerious } from '../../analysis/verdict/index.ts';
 import { RUN_BUDGET, aimVariations } from '../../experiments/aim-variations.ts';
 import { type FaultVariation, markMoreTraffic } from '../../experiments/fault-lengths.ts';
-import { selectFixFaults, selectStepFaults } from '../../faults/selections/fixes.ts';
-import { getVerb } from '../../scenario/chaos/verbs.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';
-import { listCandidates } from '../candidates/candidates.ts';
+import { selectStepFaults } from '../../faults/selections/fixes.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Change } from '../edits/change.ts';
-import { isCorrection, isOfClients } from '../edits/edit.ts';
-import { isSmallRun, needsFix } from '../measures/needs-fix.ts';
+import { needsLoad } from '../large-clusters/needs-load.ts';
+import { isSmallRun } from '../measures/needs-fix.ts';
 import { chooseNode } from '../trials/affected.ts';
 import { nameVariedFault, specifyFault } from '../trials/fault-names.ts';
-import { listRaces } from '../trials/races.ts';
 import {
   CASE_SEED,
   type Steps,
@@ -25,92 +21,89 @@ import {
 } from '../trials/trials.ts';
 import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
 import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
+import type { DamageLimit } from './goals.ts';
 
 const VARIATIONS = {
   most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
   /** What one run of every variation may take. */
   budgetShare: 0.15,
-  /** Every cure meets so many: one aimed length, another seed and a longer fault. */
-  first: 3,
-  /** In a system, which takes longer to run, so many of those have the user's traffic. */
-  ofSystem: 1,
-  /** And the whole fix so many. */
-  confirming: 7,
+  /** So many are also run with the fix, besides those that are worse than the user's run. */
+  compared: 7,
 };
 /** Further nodes mostly repeat these. */
 const NODES_MAX = 3;
 
 export interface RunCases {
-  /** The variations that were run as written, after the user's own run. */
-  readonly compared: readonly FixCase[];
-  /** A step is only a cure if it holds in these. The user's own run is the first. */
-  readonly deciding: readonly FixCase[];
-  /** Further seeds and lengths, some with the user's traffic, and the fault on other nodes. */
-  readonly confirming: readonly FixCase[];
-  /** Short runs in which a partition handling strategy may lose its race. */
-  readonly races: readonly FixCase[];
+  readonly own: FixCase;
+  /** The other seeds and lengths that were run as written. */
+  readonly varied: readonly FixCase[];
+  /** The runs that are made as written and with the fix: some of `varied`, `longer`, and the fault on other nodes. */
+  readonly others: readonly FixCase[];
+  readonly longer: readonly FixCase[];
+  /** True if the fault is only serious with another seed or length. */
+  readonly failsElsewhere: boolean;
 }
 
-/**
- * `needsTraffic` is true if light traffic would hide the damage. `most` limits the variations. With 0, the caller
- * varies the fault itself. With `inParts`, candidates meet the deciding cases on a part of the system, and only the
- * whole fix meets them as they are.
- */
+/** `most` limits the variations. With 0, the caller varies the fault itself. */
 export function* prepareRunCases(
   trials: Trials,
   own: FixCase,
-  needsTraffic: boolean,
+  limits: readonly DamageLimit[],
   most = Infinity,
-  inParts = false,
 ): Steps<RunCases> {
-  const { scenario, baseline } = trials;
-  const loses = (trial: Trial | null): boolean => (trial?.run.result.scorecard.lost ?? 0) > 0;
+  const { baseline } = trials;
+  const { result } = baseline.run;
   const affordable = trials.countRunsLeft(VARIATIONS.budgetShare);
+  let hasLoss = result.scorecard.lost > 0;
   const aimed = yield* aim(
     trials,
-    Math.min(most, affordable, loses(baseline) ? VARIATIONS.confirming : VARIATIONS.most),
+    Math.min(most, affordable, hasLoss ? VARIATIONS.compared : VARIATIONS.most),
   );
-  const isLight = !needsTraffic && !isSmallRun(baseline.run);
-  const withTraffic = inParts && isLight ? VARIATIONS.ofSystem : VARIATIONS.first;
-  const compared: FixCase[] = [];
-  const confirming: FixCase[] = [];
-  // Runs as written look for something worse than the user's, and nothing is worse than a loss.
-  let hasLoss = loses(baseline);
-  // A system that needs a fix anyway meets further seeds only with that fix.
-  const sparesSeeds = inParts && isLight && needsFix(baseline.run.result);
+  const isLight = yield* showsDamageWhenLight(trials, limits);
+  // Light traffic can miss a brief loss. A system with damage of its own takes too long to look for one at its rate.
+  const seeksLoss = !isSystem(result.services) || !limits.some(({ isPresent }) => isPresent);
+  const varied: FixCase[] = [];
+  const others: FixCase[] = [];
+  let failsElsewhere = false;
   for (const [nth, variation] of aimed.entries()) {
-    const isWanted = nth < VARIATIONS.confirming || variation.delaySeconds !== undefined;
-    const each = createVariedCase(trials, variation);
-    const isSpareSeed = sparesSeeds && variation.changes.length === 0;
-    if ((hasLoss || isSpareSeed) && nth >= withTraffic && variation.delaySeconds === undefined) {
-      if (isWanted) confirming.push(createLightCase(trials, each.subject, variation));
+    const meetsPublish = variation.delaySeconds !== undefined;
+    const isCompared = nth < VARIATIONS.compared || meetsPublish;
+    // Runs as written look for something worse than the user's, and nothing is worse than a loss.
+    if (hasLoss && !isCompared) continue;
+    const each = createVariedCase(trials, variation, isLight && !meetsPublish && (hasLoss || !seeksLoss));
+    const run = (yield* each.run([]))?.run;
+    if (run === undefined || run === baseline.run || (isQuotable(result) && !isQuotable(run.result)))
       continue;
-    }
-    const trial = yield* each.run([]);
-    if (trial === null || trial.run === baseline.run) continue;
-    if (isQuotable(baseline.run.result) && !isQuotable(trial.run.result)) continue;
-    hasLoss ||= loses(trial);
-    compared.push(each);
-    const isWorse = findWorseKind(trial.run.result.scorecard, baseline.run.result.scorecard) !== undefined;
-    const isFurther =
-      inParts && isLight && compared.length > withTraffic && variation.delaySeconds === undefined;
-    if (isWorse || (isWanted && !isFurther)) confirming.push(each);
-    else if (isWanted) confirming.push(createLightCase(trials, each.subject, variation));
+    const { scorecard } = run.result;
+    hasLoss ||= scorecard.lost > 0;
+    failsElsewhere ||= fails(run);
+    varied.push(each);
+    if (isCompared || findWorseKind(scorecard, result.scorecard) !== undefined) others.push(each);
   }
-  const first = (inParts ? confirming : compared).slice(0, VARIATIONS.first);
-  const varied =
-    isLight && !inParts
-      ? first.map(({ subject, variation }) => createLightCase(trials, subject, variation!))
-      : first;
+  const longer = affordable === 0 ? [] : listLongerCases(trials, isLight);
+  const isHarmless = !failsElsewhere && !limits.some(({ isPresent }) => isPresent);
   return {
-    compared: [own, ...compared],
-    deciding: [own, ...varied, ...(affordable === 0 ? [] : listLongerCases(trials, isLight))],
-    confirming: [
-      ...confirming.filter((each) => !varied.includes(each)),
-      ...(aimed.length === 0 ? [] : listOtherNodes(trials, isLight)),
-    ],
-    races: aimed.length > 0 && mayLoseRace(scenario) ? listRaceCases(trials) : [],
+    own,
+    varied,
+    others: isHarmless
+      ? []
+      : [...others, ...longer, ...(aimed.length === 0 ? [] : listOtherNodes(trials, isLight))],
+    longer,
+    failsElsewhere: failsElsewhere && !fails(baseline.run),
   };
+}
+
+function fails({ result: { scorecard } }: Trial['run']): boolean {
+  return isSerious(scorecard) || scorecard.atStake !== undefined;
+}
+
+/** Duplicates need messages in flight, so a run has to show that light traffic has enough. */
+function* showsDamageWhenLight(trials: Trials, limits: readonly DamageLimit[]): Steps<boolean> {
+  const { scenario, baseline } = trials;
+  if (isSmallRun(baseline.run) || needsLoad(scenario, baseline.run)) return false;
+  if (limits.find(({ isPresent }) => isPresent)?.measure !== 'duplicates') return true;
+  const light = yield* trials.test([], trials.lighten(trials.own));
+  return (light?.run.result.scorecard.duplicates ?? 0) > 0;
 }
 
 function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
@@ -131,45 +124,33 @@ function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
   return variations.concat(alignWithPublish(scenario, findBlamedLine(baseline.run), freeSeed) ?? []);
 }
 
-function createVariedCase(trials: Trials, variation: FaultVariation): FixCase {
+function createVariedCase(trials: Trials, variation: FaultVariation, isLight: boolean): FixCase {
   const subject = specifyFault(nameVariedFault(variation), trials.scenario);
-  const traffic = markMoreTraffic(variation).hasMoreTraffic ? 'extended' : 'own';
-  return createCase(trials, { subject, traffic, variation }, () => variation);
-}
-
-function createLightCase(trials: Trials, subject: string, each: TrialCase): FixCase {
-  const light = trials.lighten(each);
-  return createCase(trials, { subject, traffic: light.isLight ? 'light' : 'own' }, () => light);
+  const each = isLight ? trials.lighten(variation) : variation;
+  const written = markMoreTraffic(variation).hasMoreTraffic ? 'extended' : 'own';
+  const traffic = 'isLight' in each && each.isLight ? 'light' : written;
+  return createCase(trials, { subject, traffic, variation }, () => each);
 }
 
 /** A timer or a limit that merely outlasts the written fault, or else the written traffic, fails in these. */
 function listLongerCases(trials: Trials, isLight: boolean): readonly FixCase[] {
   const all = listVariations(trials.scenario, findBlamedLine(trials.baseline.run));
   const ofFaults = all.filter(({ kind }) => kind === 'longer_fault');
-  return (ofFaults.length > 0 ? ofFaults : all.filter(({ kind }) => kind !== 'other_node')).map(
-    ({ kind, fault, changes }) =>
-      createCase(trials, { subject: fault, traffic: isLight ? 'light' : 'extended', check: kind }, () =>
-        placeVariation(trials, changes, isLight),
-      ),
+  return (ofFaults.length > 0 ? ofFaults : all).map(({ kind, fault, changes }) =>
+    createCase(trials, { subject: fault, traffic: isLight ? 'light' : 'extended', check: kind }, () =>
+      placeVariation(trials, changes, isLight),
+    ),
   );
 }
 
-/** A timer may only be reached on another node, so a cited one meets the longer fault there too. */
 function listOtherNodes(trials: Trials, isLight: boolean): readonly FixCase[] {
   const { scenario, baseline } = trials;
-  const line = findBlamedLine(baseline.run);
-  const mayRaise = listCandidates(scenario, baseline.run).cited.some(
-    ([edit]) => isCorrection(edit!) && isOfClients(edit!) && edit!.direction === 'higher',
-  );
-  const longer = mayRaise ? listVariations(scenario, line).filter(({ kind }) => kind === 'longer_fault') : [];
-  return [undefined, ...longer.slice(0, 1)].flatMap((length) =>
-    moveToOtherNodes(scenario, line).map(({ fault, kind, place }) => {
-      const traffic = length ? 'extended' : 'own';
-      const subject = specifyFault(fault, (length && trials.apply(length.changes)) ?? scenario);
-      return createCase(trials, { subject, traffic: isLight ? 'light' : traffic, check: kind }, (fixed) =>
-        placeVariation(trials, [...place(fixed), ...(length?.changes ?? [])], isLight),
-      );
-    }),
+  return moveToOtherNodes(scenario, findBlamedLine(baseline.run)).map(({ fault, kind, place }) =>
+    createCase(
+      trials,
+      { subject: specifyFault(fault, scenario), traffic: isLight ? 'light' : 'own', check: kind },
+      (fixed) => placeVariation(trials, place(fixed), isLight),
+    ),
   );
 }
 
@@ -178,34 +159,15 @@ function placeVariation(trials: Trials, changes: readonly Change[], isLight: boo
   return isLight ? trials.lighten(each) : each;
 }
 
-function mayLoseRace(scenario: Scenario): boolean {
-  const { chaos, nodes } = scenario;
-  const separates = chaos.some(({ action }) => getVerb(action).threat === 'partition');
-  return separates && nodes.length > 1 && chooseMetadataStore(scenario) === 'mnesia';
-}
-
-function listRaceCases(trials: Trials): readonly FixCase[] {
-  const { written, reacting } = listRaces(trials);
-  return [...reacting, ...written].map((race) => createLightCase(trials, race.fault, race));
-}
-
-/**
- * The usual faults of the affected node. For hardening also those of the clients' nodes, and some that meet a backlog.
- */
-export function listOtherFaults(trials: Trials, isForHardening: boolean): readonly FixCase[] {
+/** The usual faults of the affected node and of the clients' nodes, with light traffic. */
+export function listOtherFaults(trials: Trials): readonly FixCase[] {
   const { scenario, baseline } = trials;
   if (!isAboutFailover(scenario)) return [];
-  const node = chooseNode(scenario, baseline.run);
   const names = scenario.nodes.map(({ name }) => name);
   // Behind a proxy, a client may be on any node.
   const ofClients = scenario.workloads.flatMap(
     ({ via }) => names.find((name) => name === via[0]?.name) ?? names,
   );
-  const failures = isForHardening
-    ? [
-        ...selectStepFaults(scenario, [...new Set([node, ...ofClients])].slice(0, NODES_MAX)),
-        ...selectFixFaults(scenario, scenario, node).filter(({ kind }) => kind !== 'lost_disk'),
-      ]
-    : selectStepFaults(scenario, [node]);
-  return failures.map((failure) => createFailureCase(trials, failure));
+  const nodes = [...new Set([chooseNode(scenario, baseline.run), ...ofClients])].slice(0, NODES_MAX);
+  return selectStepFaults(scenario, nodes).map((failure) => createFailureCase(trials, failure));
 }

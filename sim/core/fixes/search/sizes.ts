@@ -7,7 +7,7 @@ import { listShortages } from '../trials/affected.ts';
 import type { DamageSizes, GoalMeasure } from './compare.ts';
 
 /** Stands for an outage that never ends. Unlike infinity, it can be added up. */
-export const ENDLESS_S = 1e9;
+const ENDLESS_S = 1e9;
 
 /** A scenario that demonstrates a loss expects it, so only the expectations that fail in `asWritten` count. */
 export function measureSizes(result: RunResult, asWritten = result): DamageSizes {

@@ -15,8 +15,8 @@ const ENTRY_NOUNS: Readonly<Record<string, string>> = {
   'bindings.+': 'binding',
 };
 
-/** `undo` has their earlier values. Each is tried alone, and then all together. Traffic and faults are no settings. */
-export function listUndoPlans(scenario: Scenario, undo: readonly Change[]): readonly Plan[] {
+/** `undo` has their earlier values. Each is a move, and so are all together. Traffic and faults are no settings. */
+export function listUndoMoves(scenario: Scenario, undo: readonly Change[]): Plan {
   const ofSettings = (undo.length === 0 ? [] : listSites(scenario, [])).flatMap((site) =>
     undo
       .filter(({ path }) => path === site.path)
@@ -27,7 +27,7 @@ export function listUndoPlans(scenario: Scenario, undo: readonly Change[]): read
     .filter(({ path }) => path.endsWith('.+'))
     .map((change) => [restoreEntry(scenario, change)]);
   const moves = [...ofSettings, ...ofEntries];
-  return [...moves.map((move) => [move]), ...(moves.length > 1 ? [moves] : [])];
+  return [...moves, ...(moves.length > 1 ? [moves.flat()] : [])];
 }
 
 function restoreEntry({ rabbitmq }: Scenario, change: Change): Edit {

@@ -5,30 +5,16 @@ import { readMeasure } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { losesDependency } from '../../scenario/dependency-outages.ts';
-import { findPolicy } from '../../scenario/queries/queue-policy.ts';
-import { toMap } from '../../scenario/text/document.ts';
 import { describeRole } from '../../scenario/workload-roles.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
-import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
 import { onlyLacksDurability, TRANSIENT_QUEUES } from '../candidates/denied-features.ts';
 import { addsHandlers, addsSpareHandlers, hasExcessHandlers } from '../candidates/handler-count.ts';
-import { STRATEGY_KEY } from '../candidates/recipes.ts';
-import { listNamedQueues } from '../edits/declarations.ts';
-import {
-  type Edit,
-  type Edits,
-  isCorrection,
-  sparesNodes,
-  isOfClients,
-  listChanges,
-  onlyContains,
-  sets,
-} from '../edits/edit.ts';
+import { type Edit, type Edits, isCorrection, isOfClients, onlyContains, sets } from '../edits/edit.ts';
 import { relabelsLoss } from '../measures/moved-messages.ts';
 import { countEvaded, countJobs, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
-import { listAffectedCluster, listShortages } from '../trials/affected.ts';
+import { listShortages } from '../trials/affected.ts';
 import type { TriedRun } from '../trials/trials.ts';
-import { type GoalMeasure, compareSizes, failureMeasures } from './compare.ts';
+import { type GoalMeasure, compareSizes } from './compare.ts';
 import { measureSizes } from './sizes.ts';
 
 export interface OfferedMove {
@@ -43,8 +29,6 @@ export interface OfferedMove {
   readonly measure: GoalMeasure;
   /** True if a value that is the user's to choose is among the candidates. */
   readonly hasChoice: boolean;
-  /** False for a part of the standard setup that is tried with the others. */
-  readonly isAlone: boolean;
 }
 
 interface TriedMove extends BeforeAndAfter<RunResult> {
@@ -62,12 +46,7 @@ interface FixVeto {
   readonly ofOffer?: (offer: OfferedMove) => boolean;
   /** Decides on the case that the change is for. */
   readonly ofRuns?: (tried: TriedMove) => boolean;
-  /** Decides on the user's own run. */
-  readonly ofOwnRuns?: (tried: TriedMove) => boolean;
 }
-
-/** Reconnects and elections vary by about this much between similar runs. */
-const WAIT_NOISE_S = 5;
 
 export const vetoes: readonly FixVeto[] = [
   {
@@ -80,13 +59,6 @@ export const vetoes: readonly FixVeto[] = [
       ),
   },
   {
-    name: 'changes an entry that an earlier step has added',
-    ofOffer: ({ edit: { target, entryName }, taken }) =>
-      listChanges(taken).some(
-        ({ path, value }) => path === `${target.split('.')[0]}.+` && toMap(value)['name'] === entryName,
-      ),
-  },
-  {
     // A longer one also seems to save messages, because a write to a dead socket counts as sent.
     name: 'tunes a sound timeout to this fault',
     ofOffer: ({ edit, scenario }) =>
@@ -94,59 +66,6 @@ export const vetoes: readonly FixVeto[] = [
       sets(edit, 'watchdog', 'heartbeat') &&
       (edit.isAdvised === true ||
         (edit.direction === 'higher' && (edit.isSound === true || !edit.isWritten))),
-  },
-  {
-    name: 'puts a second limit on the wait for a confirm',
-    ofOffer: ({ edit, taken, measure }) =>
-      sets(edit, 'confirm_timeout') &&
-      !edit.isWritten &&
-      (measure === 'duplicates' ||
-        taken.some((each) => each.entryName === edit.entryName && sets(each, 'watchdog'))),
-  },
-  {
-    name: 'pauses both nodes of a pair',
-    ofOffer: ({ edit, scenario, run }) =>
-      switchesTo(edit, 'pause_minority') && listAffectedCluster(scenario, run).length < MAJORITY_NODES,
-  },
-  {
-    name: "discards what only one side's mirrors have",
-    ofOffer: ({ edit, scenario }) =>
-      switchesTo(edit, 'autoheal') && scenario.nodes.length >= MAJORITY_NODES && hasMirrors(scenario),
-  },
-  {
-    // The next seed would swap them back. A freeze is no race: the node never sees itself in a minority.
-    name: "swaps pause_minority's race for that of autoheal",
-    ofOffer: ({ edit, scenario, measure }) =>
-      switchesTo(edit, 'autoheal') &&
-      measure !== 'down' &&
-      scenario.partitionHandling.kind === 'pause_minority' &&
-      scenario.nodes.length % 2 === 1 &&
-      !freezesNode(scenario),
-  },
-  {
-    name: 'gives up autoheal, although a frozen node never pauses',
-    ofOffer: ({ edit, scenario }) =>
-      switchesTo(edit, 'pause_minority') &&
-      scenario.partitionHandling.kind === 'autoheal' &&
-      freezesNode(scenario) &&
-      !hasMirrors(scenario),
-  },
-  {
-    name: 'trades consistency for a shorter wait',
-    ofOffer: ({ edit, measure, scenario }) =>
-      edit.key === STRATEGY_KEY &&
-      !failureMeasures.includes(measure) &&
-      scenario.nodes.length >= MAJORITY_NODES,
-  },
-  {
-    name: 'only reshuffles the race of nodes that rejoin',
-    ofOffer: ({ edit, measure, run, isAlone }) =>
-      isAlone &&
-      measure === 'split' &&
-      run.result.scorecard.ends.includes('partitioned') &&
-      sparesNodes([edit]),
-    ofRuns: ({ edits, measure, before }) =>
-      measure === 'split' && before.scorecard.ends.includes('partitioned') && sparesNodes(edits),
   },
   {
     name: 'hides the value that makes messages fail',
@@ -164,7 +83,7 @@ export const vetoes: readonly FixVeto[] = [
     name: 'adds capacity only to shorten a backlog',
     ofOffer: ({ edit, measure, taken, scenario, run }) =>
       measure === 'latency' &&
-      edit.prevention === 'keep_up' &&
+      edit.practice === 'keep_up' &&
       !edit.replacesZero &&
       (!edit.isWritten ||
         (addsSpareHandlers(edit, scenario, run.result) && listFaults(scenario).length > 0)) &&
@@ -178,6 +97,15 @@ export const vetoes: readonly FixVeto[] = [
       edit.direction === 'higher' &&
       !edit.replacesZero &&
       (measure === 'lost' || measure === 'duplicates') &&
+      listFaults(scenario).length > 0,
+  },
+  {
+    name: 'slows a consumer down, only so that a fault redelivers fewer messages',
+    ofOffer: ({ edit, measure, scenario }) =>
+      measure === 'duplicates' &&
+      sets(edit, 'prefetch') &&
+      edit.direction === 'lower' &&
+      edit.isSound === true &&
       listFaults(scenario).length > 0,
   },
   {
@@ -232,7 +160,7 @@ export const vetoes: readonly FixVeto[] = [
     ofRuns: ({ before, after, measure, edits, scenario, scenarioBefore }) => {
       // A second mistake may discard the messages that the correction of the first has saved.
       const corrects = edits.every(
-        (edit) => isCorrection(edit) && edit.prevention !== undefined && edit.purpose === undefined,
+        (edit) => isCorrection(edit) && edit.practice !== undefined && edit.purpose === undefined,
       );
       if (measure === 'lost' && corrects && after.work.total >= before.work.total) return false;
       const known = listAcknowledgingEarly(scenarioBefore);
@@ -250,7 +178,7 @@ export const vetoes: readonly FixVeto[] = [
     ofRuns: ({ before: { scorecard: before }, after: { scorecard: after }, measure, edits }) =>
       measure === 'dropped' &&
       after.stuck - before.stuck >= before.dropped - after.dropped &&
-      !edits.some(isCorrection),
+      !edits.some((edit) => isCorrection(edit) && edit.cost !== 'high'),
   },
   {
     name: 'only leaves the stuck messages to a consumer that has stopped',
@@ -287,21 +215,8 @@ export const vetoes: readonly FixVeto[] = [
       readMeasure(run.result.scorecard, 'outage') < LONG_OUTAGE_S,
   },
   {
-    name: 'makes this run wait much longer, to win a race in another',
-    ofOwnRuns: ({ before: { scorecard: before }, after: { scorecard: after }, measure }) =>
-      measure === 'split' &&
-      before.ends.length === 0 &&
-      readMeasure(after, 'outage') > Math.max(LONG_OUTAGE_S, 2 * readMeasure(before, 'outage')),
-  },
-  {
-    name: "shortens one service's wait, and lengthens the longest",
-    ofOwnRuns: ({ before, after, measure }) =>
-      measure === 'outage' &&
-      readMeasure(after.scorecard, measure) > readMeasure(before.scorecard, measure) + WAIT_NOISE_S,
-  },
-  {
-    name: 'loses more messages in this run',
-    ofOwnRuns: ({ before, after, measure }) =>
+    name: 'loses more messages',
+    ofRuns: ({ before, after, measure }) =>
       // Sending more messages is no gain if they are then dropped, however few they are.
       measure === 'refused'
         ? after.work.gone > before.work.gone
@@ -324,24 +239,10 @@ export function admitMove(move: Edits, offer: Omit<OfferedMove, 'edit'>): Edits 
   });
 }
 
-function switchesTo({ key, changes }: Edit, strategy: string): boolean {
-  return key === STRATEGY_KEY && changes[0]?.value === strategy;
-}
-
 function listAcknowledgingEarly({ workloads }: Scenario): readonly string[] {
   return workloads
     .filter((each) => describeRole(each).intake?.ack === 'auto' || 'acksEarly' in each)
     .map(({ name }) => name);
-}
-
-function freezesNode({ chaos }: Scenario): boolean {
-  return chaos.some(({ action }) => action.verb === 'freeze');
-}
-
-function hasMirrors(scenario: Scenario): boolean {
-  return listNamedQueues(scenario).some(
-    (queue) => findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined,
-  );
 }
 
 function hasGrowingOutbox({ outbox_waits: waits = [] }: RunResult): boolean {

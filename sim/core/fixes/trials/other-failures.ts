@@ -50,7 +50,7 @@ export function listFailureChanges(scenario: Scenario, failure: StagedFailure): 
 }
 
 /** Reads a changed copy of a scenario as a single run without expectations. Null if it is not valid. */
-export function loadDraft(scenario: Scenario, draft: Draft): Scenario | null {
+function loadDraft(scenario: Scenario, draft: Draft): Scenario | null {
   const text = JSON.stringify(setKeys(draft, { expect: undefined, matrix: undefined }));
   const { file, allowUnmodelled = false } = scenario.source;
   const options = { allowUnmodelled, readDefinitions: createCopyReader(scenario) };

@@ -7,14 +7,13 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import type { DescribedCause } from '../../analysis/why/index.ts';
 import type { Impact } from '../../analysis/verdict/index.ts';
 import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
-import { thinTraffic } from '../../experiments/aim-variations.ts';
+import { RATE_PER_SECOND_MIN, lowerRates } from '../../experiments/lower-rates.ts';
 import type { Rounds } from '../../experiments/rounds.ts';
 import { hashText } from '../../../model/kernel/digest.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { RehearsalOutcome } from '../../scenario/rehearsal.ts';
 import { countPlannedMessages } from '../../scenario/queries/planned-size.ts';
-import { isOriginator } from '../../scenario/workload-roles.ts';
 import {
   type Change,
   formatChange,
@@ -111,9 +110,6 @@ export function* toRounds<Result>(steps: Steps<Result>, onRun?: (run: ScenarioRu
   return step.value;
 }
 
-/** Makes a smaller scenario of the user's, with any edits. */
-export type ScenarioStage = (scenario: Scenario) => Scenario;
-
 /** The circumstances in which a setup is run. */
 export interface TrialCase {
   readonly seed: number;
@@ -196,13 +192,6 @@ export class Trials {
     this.budget = effort * BUDGET.total;
   }
 
-  /** The trials of what `stage` makes of the scenario, whose run is `run`. They may spend what is left here. */
-  restrict(stage: ScenarioStage, run: TriedRun): Trials {
-    const effort = Math.max(0, this.budget - this.spent) / BUDGET.total;
-    const read: ScenarioRunner['read'] = (reading) => this.read(reading).map((each) => stage(each));
-    return new Trials(stage(this.scenario), run, read, effort, this.made);
-  }
-
   /** About how many runs this share of the remaining budget allows. */
   countRunsLeft(share = 1): number {
     const cost = this.baseline.run.events + this.overhead;
@@ -240,15 +229,7 @@ export class Trials {
 
   /** The same seed and fault with light traffic. */
   lighten({ seed, changes }: TrialCase): TrialCase {
-    const { workloads } = this.scenario;
-    const lighter = thinTraffic(this.scenario).workloads.flatMap((workload, nth): readonly Change[] => {
-      if (workload === workloads[nth] || !isOriginator(workload)) return [];
-      const { name, kind, ratePerSecond, messages } = workload;
-      return [
-        { path: `workloads.${name}.${kind}.rate`, value: `${ratePerSecond}/s` },
-        ...(messages === null ? [] : [{ path: `workloads.${name}.${kind}.messages`, value: messages }]),
-      ];
-    });
+    const lighter = lowerRates(this.scenario, () => RATE_PER_SECOND_MIN);
     return { seed, changes: [...changes, ...lighter], isLight: lighter.length > 0 };
   }
 

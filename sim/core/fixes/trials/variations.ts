@@ -27,8 +27,6 @@ export interface Variation {
   /** The fault as a noun phrase: `a partition of 80 s`. */
   readonly fault: string;
   readonly changes: readonly Change[];
-  /** How many times as long the fault or the traffic lasts. */
-  readonly factor: number;
 }
 
 /** Damage can take two faults, such as a partition and a restart, and a fix may merely outlast either. */
@@ -42,7 +40,6 @@ export function listVariations(scenario: Scenario, blamedLine: number | undefine
   const kinds = [...groupBy(spans, ({ row }) => row.action.verb).values()].slice(0, LONGER_FAULTS_MAX);
   return [
     ...kinds.map(([fault]) => prolongFault(scenario, fault!)),
-    ...moveToOtherNodes(scenario, blamedLine).slice(0, 1),
     ...(faults.length === 0 ? [] : shiftFaults(scenario, faults)),
     ...prolongTraffic(scenario),
   ];
@@ -116,7 +113,7 @@ function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]
   const shiftUs = comesEarlier ? earliestUs - firstUs : SHIFT_US;
   const changes = moveSteps(chaos, comesEarlier ? firstUs : 0, shiftUs);
   const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;
-  return changes.length === 0 ? [] : [{ kind: 'other_moment', fault, changes, factor: 1 }];
+  return changes.length === 0 ? [] : [{ kind: 'other_moment', fault, changes }];
 }
 
 /** Doubles the time of the traffic. A backlog that keeps growing then uses up a larger limit, too. */
@@ -132,7 +129,7 @@ function prolongTraffic({ workloads }: Scenario): readonly Variation[] {
       ...(messages === null ? [] : [{ path: `workloads.${name}.${kind}.messages`, value: 2 * messages }]),
     ];
   });
-  return endUs === 0 ? [] : [{ kind: 'longer_run', fault: 'a run of twice the length', changes, factor: 2 }];
+  return endUs === 0 ? [] : [{ kind: 'longer_run', fault: 'a run of twice the length', changes }];
 }
 
 /** 0 for a client without a steady rate, and for one that goes on until the run ends. */
@@ -158,7 +155,6 @@ function prolongFault(scenario: Scenario, fault: FaultWithLength): Variation {
     kind: 'longer_fault',
     fault: `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun} of ${formatSeconds(longerUs / 1_000_000)}`,
     ...lengthenFault(scenario, fault, longerUs),
-    factor: longerUs / lastsUs,
   };
 }
 
@@ -177,7 +173,6 @@ export function moveToOtherNodes(
       kind: 'other_node',
       fault: `the same fault ${each.where}`,
       changes: each.place(scenario),
-      factor: 1,
     }));
   }
   return [];

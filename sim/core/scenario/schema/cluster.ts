@@ -66,7 +66,6 @@ const ticktimeSetting = {
   recommended: { min: '60s', max: '120s' },
   values: ({ value }) => (value === undefined ? [] : ['60s']),
   drawbackIfRaised: 'a failed node is detected later',
-  belowRange: { value: '15s', drawback: 'a node that stalls for that long causes a partition' },
   applies: canPartition,
   write: (ticktime) => `net_ticktime = ${Number.parseInt(formatFlowValue(ticktime), 10)}`,
 } satisfies Parameters<typeof setting>[1];

@@ -106,8 +106,6 @@ export interface Setting {
   readonly drawback?: SettingText;
   /** For a protective timeout or bound: the drawback of raising a sound value, which only hides a fault. */
   readonly drawbackIfRaised?: string;
-  /** A value below the recommended range that shortens outages. It is only ever an option. */
-  readonly belowRange?: { readonly value: string; readonly drawback: string };
   /** The line for the real world. By default `KEY = VALUE` in `rabbitmq.conf`, and `KEY: VALUE` elsewhere. */
   readonly write?: (value: Data, context: SettingContext, entry: SettingEntry) => string;
   /** For a general key of clients: its line in the configuration of their framework, if they have one. */

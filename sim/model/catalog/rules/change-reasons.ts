@@ -3,7 +3,7 @@
  * the same line. It has to hold for every scenario in which the change can win.
  */
 import { BELOW_LIMIT, BROKER_SETTINGS, either, settingRows } from '../versions/settings/rows.ts';
-import type { RecipeName } from './preventions.ts';
+import type { RecipeName } from './practices.ts';
 import { endsInSetting } from './setting-purposes.ts';
 
 export interface ChangeReason {
@@ -192,7 +192,10 @@ const settingReasons: Readonly<Record<string, string | ReasonRow>> = {
   podAntiAffinity: 'so that a worker node holds only one pod',
   podManagementPolicy: {
     OrderedReady: 'to start one pod at a time',
-    any: 'so that no pod waits for an unready one',
+    any: {
+      reason: 'so that no pod waits for an unready one',
+      givesUp: 'the StatefulSet has to be deleted with --cascade=orphan, and created again',
+    },
   },
   minReadySeconds: 'so that replicas catch up between restarts',
   updateStrategy: 'so that pods are replaced one by one',

@@ -2,7 +2,7 @@
  * The format of the registry's chapters. A chapter is a string in which each entry starts with its ID, followed by
  * indented lines. Double quotes represent the backticks around code.
  */
-import { type Prevention, type PreventionKind, preventions } from './preventions.ts';
+import { type Prevention, type PracticeName, practices } from './practices.ts';
 import { type HazardId, isHazardId } from './hazard-id.ts';
 
 /**
@@ -148,7 +148,7 @@ function parseLabelledLines(lines: readonly string[]): Partial<HazardWords> {
 function parsePrevention(written: string): Prevention {
   const [, name, own, rest = ''] = /^\{(\w+)(?:: ([^}]+))?\}(.*)$/.exec(written) ?? [];
   if (name === undefined) return { kind: null, text: written };
-  if (!Object.hasOwn(preventions, name)) throw new Error(`no way to prevent a hazard is called ${name}`);
-  const kind = name as PreventionKind;
-  return { kind, text: `${own ?? preventions[kind].text}${rest}` };
+  if (!Object.hasOwn(practices, name)) throw new Error(`no way to prevent a hazard is called ${name}`);
+  const kind = name as PracticeName;
+  return { kind, text: `${own ?? practices[kind].text}${rest}` };
 }

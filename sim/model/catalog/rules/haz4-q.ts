@@ -68,7 +68,7 @@ HAZ4-Q-21 duplicate: Deliveries exceed the consumer timeout
 HAZ4-Q-22 duplicate: A publisher retries too early
   When: During an election or a partition, a publisher times out waiting for confirms and republishes
   What: The queue stores both copies, the original once a leader is available again
-  Prevented by: {longer_confirm_timeout}; {idempotent_consumer}
+  Prevented by: a confirm timeout that is longer than a failover; {idempotent_consumer}
   Follows from: CLI-19 QQ-7
   Told as: HAZ-32
 HAZ4-Q-23 duplicate: A nacked message is redelivered endlessly

@@ -241,3 +241,9 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
   'KB-HAZ-24': always('Set `cluster_formation.node_cleanup.only_log_warning` to true'),
   'KB-HAZ-25': always('Keep a fixed Erlang cookie in a Secret'),
 };
+
+/** By the kind of a recorded cause that no practice removes: why its damage is left, and what would help. */
+export const remainingCauses: Readonly<Record<string, string>> = {
+  found_cutOff: 'An isolated node delivers nothing, so also consume on another node.',
+  found_onOtherSide: 'The queue is on the other side, so also consume on another node.',
+};

@@ -38,7 +38,7 @@ P-HAZ-7 stall: Two MQTT clients share a client ID
 P-HAZ-8 stall: An AMQP 1.0 receiver gets nothing after a failover
   When: Before 4.0, the classic queue of a receiver returns from a crash, or fails over to another node
   What: The link stays attached and the queue counts a consumer, but the link has no credit
-  Prevented by: {quorum_queue}; {upgrade: RabbitMQ 4.0 or later}; {delivery_watchdog}
+  Prevented by: {quorum_queue}; {upgrade: RabbitMQ 4.0 or later}; reconnecting when no message has arrived for a while
   Follows from: A1-4 A1-16
 P-HAZ-9 stall: A refused message ends the publisher's connection
   When: A queue is full or down, and the publisher uses STOMP with receipts, or the AMQP 1.0 plugin

@@ -43,24 +43,6 @@ chaos: [{ at: 30s, power_off: a }]`,
   expect(advice!.kind).toBe('mitigation');
   expect(advice!.set).toContain('workloads.board.consume.heartbeat=10s');
   expect(advice!.set!.join()).not.toContain('net_ticktime');
-  expect(advice!.options).toContainEqual(expect.stringContaining('net_ticktime to 15 s'));
-});
-
-test('the keys of a policy that a step sets are tried too', () => {
-  const { table } = advise(
-    `rabbitmq: "3.13"
-nodes: [a, b, c]
-queues: [{ name: q, declare_on: a, backlog: 4 }]
-workloads: [{ name: board, consume: { queue: q, via: c, start: 25s } }]
-chaos:
-  - at: 4s
-    rabbitmqctl: set_policy --priority 2 ha ^q '{"ha-mode":"all"}'
-  - { at: 15s, kill: a }`,
-    false,
-  );
-  expect(table!.rows.flatMap(({ role, set }) => (role === 'other' ? set : []))).toContainEqual(
-    expect.stringMatching(/^chaos\.0\.rabbitmqctl=.*--priority 2.*ha-sync-mode.*automatic/),
-  );
 });
 
 test('a change of queues does not vouch for a node that hangs in its boot', () => {

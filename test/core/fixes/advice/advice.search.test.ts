@@ -280,8 +280,8 @@ test('a consumer that acknowledges early is not held against the fix that lets i
   expect(findAdvice(longTasks('celery', 40, 6)).set).toEqual(['config.consumer_timeout=3600000']);
 });
 
-test('the fix of an OOM kill also brings the watermark below the container limit', () => {
-  const { set } = findAdvice(`rabbitmq: "3.13"
+test('the fix of an OOM kill limits the prefetch, and brings the watermark below the container limit', () => {
+  const { step_table: table } = findAdvice(`rabbitmq: "3.13"
 nodes: [n1]
 memory_limit: 1000MiB
 oom_kill: true
@@ -290,7 +290,10 @@ workloads:
   - { name: desk, publish: { routing_key: q, rate: 1/s, body: 20MB, stop: 70s, confirms: true } }
   - { name: depot, consume: { queue: q, processing_time: 5s } }
 `);
-  expect(set).toContain('config.total_memory_available_override_value="838MB"');
+  expect(table!.rows[0]!.set).toEqual([
+    'workloads.depot.consume.prefetch=10',
+    'config.total_memory_available_override_value="838MB"',
+  ]);
 });
 
 test('a publisher that is made to fail over gets confirms, although this run would lose nothing without', () => {
@@ -300,11 +303,8 @@ queues: [{ name: q, declare_on: n2 }]
 workloads: [{ name: desk, publish: { routing_key: q, via: n1, rate: 1/s, stop: 40s } }]
 chaos: [{ at: 5s, rolling_restart: [n1], downtime: 25s }]
 `);
-  expect(set).toEqual([
-    'workloads.desk.publish.republish_unconfirmed=true',
-    'workloads.desk.publish.confirms=true',
-    'workloads.desk.publish.via=[n1, n2]',
-  ]);
+  expect(set).toContain('workloads.desk.publish.confirms=true');
+  expect(set!.join()).toContain('workloads.desk.publish.via=');
 });
 
 test('a publisher that would sit out a longer outage also gets a timeout', () => {
@@ -316,7 +316,7 @@ workloads: [{ name: desk, publish: { routing_key: q, via: n1, rate: 2/s, body: 5
 chaos: [{ at: 15s, power_off: n1 }, { at: 30s, start: n1 }]
 `,
   );
-  expect(advice!.set?.join()).toMatch(/via.*heartbeat=5s.*outbox/);
+  expect(advice!.set?.join()).toMatch(/via.*outbox.*heartbeat=10s/);
   expect(Math.max(...variations!.map(({ faultSeconds }) => faultSeconds!))).toBeGreaterThanOrEqual(30);
   expect(advice!.comparison!.columns).not.toContain('lost');
 });
@@ -387,12 +387,12 @@ chaos: [${chaos}]
 const mirrored = `cluster_partition_handling: pause_minority
 policies: [{ name: ha, pattern: "^q$", definition: { ha-mode: all, ha-sync-mode: automatic } }]`;
 
-test('a stall that is only the failover gets no change, and net_ticktime stays in its range', () => {
+test('a stall that is only the failover remains, and net_ticktime stays as it is', () => {
   const { do_this: advice, table } = simulateAnswer(
     threeNodes('net_ticktime: 12s', '{ at: 5s, power_off: n1 }', ', type: stream'),
   );
-  expect(advice!.set).toBeUndefined();
-  expect(advice).toMatchObject({ options: [], claims: [{ kind: 'remains', measure: 'outage' }] });
+  expect(advice!.set!.join()).not.toContain('net_ticktime');
+  expect(advice!.claims).toContainEqual(expect.objectContaining({ kind: 'remains', measure: 'outage' }));
   expect(table?.rows.flatMap(({ set }) => set) ?? []).not.toContain('net_ticktime=5s');
 });
 

@@ -113,10 +113,10 @@ describe('the fix of a classic queue beside an idle one', () => {
   const { answer, advice, check } = detailed;
   const [checked] = advice.claims!;
   const table = advice.step_table!;
-  const nth = table.rows.findIndex((row) => row.needed_in !== undefined);
-  const { run: first, needed_in: need } = table.rows[nth]!;
+  const others = advice.other_runs!;
+  const { run: first } = table.rows[0]!;
   const forgeStep = (fields: Partial<AdviceStep>): Partial<Advice> => ({
-    step_table: { ...table, rows: table.rows.with(nth, { ...table.rows[nth]!, ...fields }) },
+    step_table: { ...table, rows: table.rows.with(0, { ...table.rows[0]!, ...fields }) },
   });
   const forge = (fields: Partial<Claim>): Partial<Advice> => ({ claims: [{ ...checked!, ...fields }] });
 
@@ -137,8 +137,14 @@ describe('the fix of a classic queue beside an idle one', () => {
     ['step: not the patch', { set: ['net_ticktime=5s'] }],
     ['step: wrong figure', forgeStep({ run: { ...first!, scorecard: table.as_written.scorecard } })],
     ['step: another run', forgeStep({ run: table.as_written })],
-    ['step: not left out', forgeStep({ changes: ['net_ticktime=5s'] })],
-    ['step: gains nothing', forgeStep({ needed_in: { ...need!, measure: 'parked' } })],
+    [
+      'other runs: wrong figure',
+      { other_runs: { ...others, rows: others.rows.map((row) => ({ ...row, after: row.before })) } },
+    ],
+    [
+      'other runs: not the patch',
+      { other_runs: { ...others, runs: others.runs.map((run) => ({ ...run, after: run.before })) } },
+    ],
     ['claim: no run', forge({ runs: [] })],
     ['claim: another setup', forge({ runs: [advice.compared_runs![0]!.before] })],
     ['advice: wrong table', { one_run: { ...advice.comparison!, title: 'This run' } }],
@@ -151,7 +157,7 @@ describe('the fix of a classic queue beside an idle one', () => {
   });
 });
 
-test('a change that only cures the written run is shown with what it leaves, and is not patched', () => {
+test('a change that only cures the written run is shown with what it leaves', () => {
   const scenario = loadText(
     'own.yaml',
     `name: own
@@ -172,7 +178,9 @@ chaos: [{ at: 8s, restart: n1, downtime: 1s }]`,
       return run.result.seed === scenario.seed ? run : { ...run, result: { ...run.result, scorecard } };
     },
   }).result.answer;
-  expect([advice!.set ?? [], advice!.claims]).toEqual([[], []]);
-  expect(advice!.second_choice!.set).toEqual(['workloads.desk.publish.persistent=true']);
-  expect(advice!.options![0]).toMatch(/lost 5 → 0.* not in the patch.*500/);
+  expect(advice!.set).toContain('workloads.desk.publish.persistent=true');
+  expect(advice!.claims).toContainEqual(
+    expect.objectContaining({ kind: 'remains', measure: 'lost', value: 500 }),
+  );
+  expect(advice!.other_runs!.rows[0]).toMatchObject({ columns: ['lost'], after: { value: 2 } });
 });

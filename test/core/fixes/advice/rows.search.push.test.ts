@@ -10,7 +10,7 @@ workloads:
   - { name: depot, consume: { queue: q, ${consume} } }
 ${rest}`;
 
-test('the cure of a failed expectation is the first step, and no step contradicts another', () => {
+test('the steps meet a failed expectation, and no step contradicts another', () => {
   const { step_table: table, set } = adviseInSteps(
     cluster(
       'confirms: true, confirm_timeout: 4s, republish_unconfirmed: true',
@@ -18,22 +18,17 @@ test('the cure of a failed expectation is the first step, and no step contradict
       'chaos: [{ at: 5s, freeze: n1, for: 25s }]\nexpect: { duplicates: 0 }',
     ),
   );
-  expect(table!.rows.filter(({ run }) => run!.scorecard.duplicates > 0)).toEqual([]);
-  expect(set!.filter((change) => /publish\.(?:confirm_timeout|watchdog)=/.test(change)).length).toBeLessThan(
-    2,
-  );
+  expect(table!.rows.at(-1)!.run!.scorecard.duplicates).toBe(0);
+  expect(set!.filter((change) => /publish\.(?:confirm_timeout|watchdog)=\d/.test(change))).toHaveLength(1);
 });
 
-test('a step for another fault follows the cure, with its gain there', () => {
+test('a step for another fault follows the cure', () => {
   const { step_table: table } = adviseInSteps(
     cluster('confirms: true', 'via: [n2, n3, n1], ack: auto', 'chaos: [{ at: 5s, power_off: n1, for: 30s }]'),
   );
-  expect(table!.rows[0]!.other_gain).toBeUndefined();
-  expect(table!.rows.find(({ role }) => role === 'optional')).toMatchObject({
-    changes: expect.arrayContaining(['workloads.depot.consume.ack=manual']),
-    needed_in: { measure: 'lost' },
-    other_gain: expect.stringMatching(/lost \d+ → 0/),
-  });
+  expect(table!.rows[0]!.role).toBe('cure');
+  const acks = table!.rows.find(({ changes }) => changes.includes('workloads.depot.consume.ack=manual'));
+  expect(acks!.role).toBe('optional');
 });
 
 test('confirms that would only rename a loss come with the outbox that cures it', () => {
@@ -72,8 +67,8 @@ workloads:
   expect(changes.includes('rabbitmq="3.13"')).toBe(upgrades);
 });
 
-test('a client that reconnects by default is not told to, and steps that one other run needs share a row', () => {
-  const { set, step_table: table } = adviseInSteps(`rabbitmq: "4.2"
+test('a client that reconnects by default is not told to', () => {
+  const { set } = adviseInSteps(`rabbitmq: "4.2"
 nodes: [n1, n2, n3]
 queues: [{ name: q, declare_on: n1 }]
 workloads:
@@ -83,11 +78,6 @@ chaos: [{ at: 5s, kill: n2, for: 3s }]`);
   expect(set!.filter((change) => change.includes('.reconnect='))).toEqual([
     'workloads.depot.consume.reconnect=1s',
   ]);
-  const needs = table!.rows.flatMap(({ other_gain: gain, needed_in: need }) =>
-    gain === undefined ? [] : `${need!.fault} ${need!.measure}`,
-  );
-  expect(needs).not.toEqual([]);
-  expect(needs).toEqual([...new Set(needs)]);
 });
 
 test('mirrors are replaced, although timeouts alone cure a fault beside their leader', () => {

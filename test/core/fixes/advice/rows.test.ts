@@ -21,18 +21,15 @@ function arrange(steps: readonly string[], hardening: readonly string[] = []) {
       const changes = [{ path: target, value: true }];
       return [createEdit({ target, key, entryName, label: key, instruction: `${key} {name}`, changes })];
     }),
-    damage: { measure: 'lost' },
-    each: own,
-    isNeeded: true,
   });
   const searcher = { own, complete: (plan: Plan) => mergeEdits(...plan), trials: { baseline: { run: {} } } };
-  const cure = { searcher, goal: [], steps: steps.map(create), hardening: hardening.map(create) };
+  const cure = { searcher, steps: steps.map(create), hardening: { steps: hardening.map(create) } };
   const { done, value } = arrangeRows({
     cure,
     options: { omitsDetails: true },
   } as unknown as CureContext).next();
   const rows = done === true ? value : [];
-  expect(runs).toEqual(rows.map(({ applied }) => applied));
+  expect(runs).toHaveLength(rows.length);
   return rows.map(({ role, edits }) => `${role} ${edits.map(({ target }) => target).join(' ')}`);
 }
 

@@ -16,7 +16,7 @@ import { scenario as schema } from '../../../../sim/core/scenario/schema/scenari
 import { confSettings } from '../../../../sim/core/scenario/settings/conf-keys.ts';
 import { findDeclaration, type SettingContext } from '../../../../sim/core/scenario/settings/setting.ts';
 import type { Data } from '../../../../sim/core/scenario/text/document.ts';
-import { preventions } from '../../../../sim/model/catalog/rules/preventions.ts';
+import { practices } from '../../../../sim/model/catalog/rules/practices.ts';
 
 /** Together, these make each free-form map declare all of its keys. Those of frameworks have a test of their own. */
 const CONTEXTS = ['shovel', 'federation-upstream'].map(
@@ -63,7 +63,7 @@ test.each(Object.entries(FRAMEWORKS))('every setting of %s has a reason', (_, { 
 });
 
 test('every recipe has a reason, and an unknown setting has none', () => {
-  const recipes = Object.values(preventions).flatMap((each) => each.recipes ?? []);
+  const recipes = Object.values(practices).flatMap((each) => each.recipes ?? []);
   expect(recipes.filter((recipe) => lacksReason({ recipe }))).toEqual([]);
   expect(lacksReason({ target: 'config.unheard_of', key: 'unheard_of' })).toBe(true);
 });

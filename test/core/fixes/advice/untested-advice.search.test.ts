@@ -4,14 +4,18 @@ import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts'
 import { describeInstruction } from '../../../../sim/core/fixes/advice/untested-advice.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
-import { preventions } from '../../../../sim/model/catalog/rules/preventions.ts';
+import { practices, standardPractices } from '../../../../sim/model/catalog/rules/practices.ts';
 
 const read = (text: string): Scenario => parse(`name: advice\n${text}`)[0]!;
 const findFix = (scenario: Scenario) =>
   withRemedies(scenario, simulate(scenario)).result.answer.do_this?.set?.join(' ');
 
 test('every named prevention can be simulated', () => {
-  const untestable = Object.entries(preventions).filter(([, { settings, recipes }]) => !settings && !recipes);
+  // The edits of the standard setup are made together, in standard-setup.ts.
+  const untestable = Object.entries(practices).filter(
+    ([name, { settings, recipes }]) =>
+      !settings && !recipes && !standardPractices.some((each) => each === name),
+  );
   expect(untestable.map(([name]) => name)).toEqual(['none']);
 });
 

@@ -45,6 +45,8 @@ const RELEASES: Readonly<Record<string, readonly RecoveryMove['name'][]>> = {
   '3.13.7': ['force_standalone'],
   '4.2.5': ['force_boot', 'sync_queue'],
 };
+/** These need Kubernetes, so only simulated runs take them. */
+const OF_KUBERNETES: readonly RecoveryMove['name'][] = ['recreate_stateful_set'];
 /** What a move only prints in some states, and a move that applies to the same releases. */
 const VARIANTS = [
   ['force_reset', 'force_boot'],
@@ -294,6 +296,8 @@ for (const [release, exempt] of Object.entries(RELEASES))
         expect.soft(await useChannel('a', (channel) => channel.get('jobs'))).toBeTruthy();
 
       for (const [variant, move] of VARIANTS) if (applies(move)) expect.soft(lines.join()).toContain(variant);
-      expect.soft(typed).toEqual(new Set(MOVE_NAMES.filter(applies)));
+      expect
+        .soft(typed)
+        .toEqual(new Set(MOVE_NAMES.filter((name) => applies(name) && !OF_KUBERNETES.includes(name))));
     },
   );

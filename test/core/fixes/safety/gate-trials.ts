@@ -24,7 +24,7 @@ const trials = new Trials(scenario!, simulate(scenario!), ({ overrides }) =>
   loadText('s.yaml', text, { overrides }),
 );
 
-export function finish<Result>(steps: Steps<Result>): Result {
+function finish<Result>(steps: Steps<Result>): Result {
   let step = steps.next();
   while (step.done !== true) step = steps.next(step.value.scenarios.map((each) => simulate(each)));
   return step.value;
@@ -35,5 +35,5 @@ export function findObjection(
   listFindings?: ConstructorParameters<typeof SafetyGate>[1],
 ): string | null {
   const edits = [createEdit({ label: '', instruction: '', changes })];
-  return finish(new SafetyGate(trials, listFindings).examine(edits)).objection;
+  return finish(new SafetyGate(trials, listFindings).findObjection(edits));
 }

@@ -56,10 +56,8 @@ workloads:
   - { name: van, consume: { queue: loaves, via: a, prefetch: 5 } }
 chaos: [{ at: 5s, power_off: c, for: 40s }]`;
 
-test('a step that a migration makes needless comes first, and stays out of the patch', () => {
-  const advice = advise(IMPATIENT, { variationsMax: 0 });
-  expect(listRows(advice)).toEqual(['interim confirm_timeout', 'cure type']);
-  expect(advice.set!.join()).not.toContain('confirm_timeout');
+test('a migration that ends both the wait and the duplicates is the only step', () => {
+  expect(listRows(advise(IMPATIENT, { variationsMax: 0 }))).toEqual(['cure type']);
 });
 
 test.each([
@@ -67,7 +65,7 @@ test.each([
   ['expectations', 'duplicates: 0'],
 ] as const)('the goal "%s" leaves the wait alone if the file expects %s', (goal, expected) => {
   expect(listRows(advise(`${IMPATIENT}\nexpect: { ${expected} }`, { goal, variationsMax: 0 }))).toEqual([
-    'cure confirm_timeout',
+    'cure dedupe',
   ]);
 });
 
@@ -81,7 +79,7 @@ workloads:
 chaos: [{ at: 50s, restart: a, downtime: 1s }]`);
   const { before, after } = advice.compared_runs![0]!;
   expect(listRows(advice)).toEqual(['cure reconnect']);
-  expect(advice.step_table!.title).toBe('At 4 messages/s');
+  expect(advice.coverage).toMatch(/^The search ran at 4 messages\/s/);
   expect(advice.first_step!.set).toContain('workloads.oven.publish.rate=4/s');
   expect([before.scorecard.stuck > 4_000, after.scorecard.stuck]).toEqual([true, 0]);
 });
@@ -89,28 +87,33 @@ chaos: [{ at: 50s, restart: a, downtime: 1s }]`);
 test.each([
   [[], 'republish_unconfirmed=true'],
   [[{ path: 'workloads.oven.publish.buffer', was: 'outbox', is: null }], 'buffer=outbox'],
-])('failed cells get the one change that passes, and first the undoing of %j', async (edits, change) => {
-  const scenario = load(`rabbitmq: "4.2"
+])(
+  'failed cells get the one change of code that passes, and first the undoing of %j',
+  async (edits, change) => {
+    const scenario = load(`rabbitmq: "4.2"
 nodes: [a]
 queues: [{ name: loaves, type: quorum }]
 workloads:
   - { name: oven, publish: { routing_key: loaves, rate: 1/s, stop: 10s, confirms: true } }
   - { name: van, consume: { queue: loaves, prefetch: 5 } }
 expect: { survives: any_node, accept: too_few_nodes }`);
-  const check = new SurvivalCheck(
-    planRuns([{ file: 'cure.yaml', scenarios: [scenario] }], { seed: null, seeds: null })[0]!,
-  );
-  for (const { cell, seed } of check.jobs()) check.add(cell, simulate(cell.scenario, { seed }));
-  const rounds = findGridFix(check, {
-    undo: listEarlierValues(edits),
-    findRisks: undefined,
-  });
-  let round = await rounds.next();
-  for (; round.done !== true; round = await rounds.next())
-    for (const [nth, each] of round.value.scenarios.entries())
-      round.value.onRun(nth, simulate(each, { seed: round.value.getSeed?.(nth) ?? each.seed }));
-  expect(round.value!.set).toEqual([`workloads.oven.publish.${change}`]);
-});
+    const check = new SurvivalCheck(
+      planRuns([{ file: 'cure.yaml', scenarios: [scenario] }], { seed: null, seeds: null })[0]!,
+    );
+    for (const { cell, seed } of check.jobs()) check.add(cell, simulate(cell.scenario, { seed }));
+    const rounds = findGridFix(check, {
+      undo: listEarlierValues(edits),
+      findRisks: undefined,
+    });
+    let round = await rounds.next();
+    for (; round.done !== true; round = await rounds.next())
+      for (const [nth, each] of round.value.scenarios.entries())
+        round.value.onRun(nth, simulate(each, { seed: round.value.getSeed?.(nth) ?? each.seed }));
+    expect(round.value!.set!.filter((each) => !each.includes('heartbeat'))).toEqual([
+      `workloads.oven.publish.${change}`,
+    ]);
+  },
+);
 
 test('many alike queues are searched on a few, and the fix is confirmed on all', () => {
   const scenario = load(`nodes: [a]
@@ -125,7 +128,7 @@ chaos: [{ at: 6s, restart: a, downtime: 1s }]`);
   const { published } = large.result.messages;
   expect(listRows(advice)).toEqual(['cure persistent']);
   expect([advice.step_table!.as_written, before, after].map(({ scorecard }) => scorecard.lost)).toEqual([
-    published / 4,
+    published,
     published,
     0,
   ]);

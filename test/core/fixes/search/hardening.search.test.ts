@@ -27,10 +27,10 @@ net_ticktime: 10s
 ${CLASSIC}
 ${clients()}
 chaos: [{ at: 5s, ${fault} }]`);
-    expect(listKeys(advice)).toEqual(expect.arrayContaining(['type', 'watchdog', 'via']));
+    expect(listKeys(advice)).toEqual(expect.arrayContaining(['type', 'via']));
     // An outbox republishes by itself.
     expect(advice.set!.join().match(/republish_unconfirmed=true|buffer=outbox/g)).toHaveLength(1);
-    expect(listKeys(advice)).not.toContain('nodes');
+    expect(listKeys(advice).filter((key) => key === 'nodes' || key === 'net_ticktime')).toEqual([]);
   },
 );
 

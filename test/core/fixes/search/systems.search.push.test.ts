@@ -1,4 +1,4 @@
-// Advice for systems of several services: each place where damage began gets its own change, and nobody else does.
+// Advice for systems of several services: a setting covers everyone who is exposed, and code goes where damage began.
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { addRemedies } from '../../../../sim/core/fixes/with-remedies.ts';
@@ -6,22 +6,17 @@ import { loadText } from '../../../../sim/core/scenario/load.ts';
 
 function advise(text: string) {
   const scenario = loadText('system.yaml', text, {})[0]!;
-  const sizes: number[] = [];
   const { result } = addRemedies(scenario, simulate(scenario), {
     goal: 'damage',
     omitsDetails: true,
     variationsMax: 4,
-    runScenario(changed, options) {
-      sizes.push(changed.workloads.length);
-      return simulate(changed, options);
-    },
   });
   const { set = [], step_table: table } = result.answer.do_this!;
-  return { set, paths: set.map((change) => change.split('=')[0]!), table, sizes };
+  return { set, paths: set.map((change) => change.split('=')[0]!), table };
 }
 
-test('of two queues that share a fault, only the one that it stops is converted, and trials leave out the other pipeline', () => {
-  const { paths, sizes, table } = advise(`
+test('a queue that the same fault would stop on another node is converted too', () => {
+  const { paths, table } = advise(`
 name: gallery
 rabbitmq: "3.13"
 nodes: [mq1, mq2, mq3]
@@ -33,8 +28,7 @@ workloads:
   - { name: tallier, consume: { via: [mq3, mq1], queue: likes, prefetch: 4 } }
 chaos: [{ at: 10s, kill: mq2, for: 25s }]
 `);
-  expect(paths).toEqual(['queues.previews.type']);
-  expect(sizes).toContain(2);
+  expect(paths).toEqual(['queues.previews.type', 'queues.likes.type']);
   expect(table!.rows.at(-1)!.run!.scorecard.outage.seconds).toBeLessThan(10);
 });
 
@@ -54,7 +48,6 @@ chaos:
 `);
   expect(paths).toEqual(['workloads.loader.consume.via']);
   expect(table!.rows.at(-1)!.run!.scorecard.outage.seconds).toBeGreaterThan(30);
-  expect(table!.remarks).toContainEqual(expect.stringMatching(/^Step 1 is for "loader": outage 3\d s → /));
 });
 
 test('a framework gets its retries beside other services that fail with it', () => {
@@ -148,14 +141,11 @@ workloads:
 chaos: [{ at: 5s, kill: mq1, for: 5s }]
 `;
 
-test('a recovery that was found on the affected services says so, and its command runs the whole system', () => {
+test('a recovery only restarts the affected service, and its command runs the whole system', () => {
   const scenario = loadText('system.yaml', TWO_PIPELINES, {})[0]!;
   const options = { goal: 'damage', omitsDetails: true, variationsMax: 0 } as const;
   const plan = addRemedies(scenario, simulate(scenario), options).result.answer.do_this!.first_step!;
   expect(plan.sentence).toBe('Restart "saw".');
-  expect(plan.outcome).toMatch(
-    /^Tested with 4 timings \(3 on the affected services alone, with less traffic\)/,
-  );
   const overrides = plan.set.map((change) => change.split(/=(.*)/s, 2) as [string, string]);
   const { result } = simulate(loadText('system.yaml', scenario.source.text, { overrides })[0]!);
   expect(result.work.by_consumer).toMatchObject({ saw: { waiting: 0 }, joiner: { waiting: 0 } });

@@ -6,7 +6,7 @@ import {
 } from '../../../../sim/core/features/test/settings.ts';
 import { listChanges } from '../../../../sim/core/fixes/edits/edit.ts';
 import { reread } from '../../../../sim/core/fixes/edits/reread.ts';
-import { listUndoPlans } from '../../../../sim/core/fixes/search/undo.ts';
+import { listUndoMoves } from '../../../../sim/core/fixes/search/undo.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 
 const load = (text: string) =>
@@ -20,6 +20,6 @@ bindings: [{ source: sales, destination: q, routing_key: k }]`,
 ])('removed entries are restored from a baseline: %s', (removed) => {
   const [baseline, edited] = [collectSettings(load(removed)), load('')];
   const undo = listEarlierValues(listChangedSettings(baseline, collectSettings(edited)));
-  const whole = listUndoPlans(edited, undo).at(-1)!;
-  expect(collectSettings(reread(edited, listChanges(whole.flat())))).toEqual(baseline);
+  const whole = listUndoMoves(edited, undo).at(-1)!;
+  expect(collectSettings(reread(edited, listChanges(whole)))).toEqual(baseline);
 });

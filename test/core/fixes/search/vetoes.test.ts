@@ -13,17 +13,13 @@ type Situation = Partial<
     Record<'before' | 'after', RunResult> & { scenarioBefore: OfferedMove['scenario'] }
 >;
 
-const load = (text = '', nodes = 'a, b, c') =>
-  loadText(
-    'veto.yaml',
-    `name: veto\nrabbitmq: "3.13"\nnodes: [${nodes}]\nqueues: [{ name: q }]\n${text}`,
-  )[0]!;
+const load = (text = '') =>
+  loadText('veto.yaml', `name: veto\nrabbitmq: "3.13"\nnodes: [a, b, c]\nqueues: [{ name: q }]\n${text}`)[0]!;
 const oversized = simulate(
   load('workloads: [{ name: desk, publish: { routing_key: q, messages: 3, confirms: true, body: 200MB } }]'),
 ).result;
 const healthy = load();
 const failing = load('chaos: [{ at: 1s, kill: a }]');
-const mirrored = load('policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]');
 const run = simulate(healthy);
 
 function score(metrics: Partial<Scorecard>, work: Partial<RunResult['work']> = {}): RunResult {
@@ -40,11 +36,6 @@ function set(key: string, traits: Partial<Edit> = {}): Edit {
     changes: [{ path, value: 1 }],
     ...traits,
   });
-}
-
-function switchTo(value: string): Edit {
-  const path = 'cluster_partition_handling';
-  return set(path, { target: path, changes: [{ path, value }] });
 }
 
 function runHandlers(key: string, value: number): Edit {
@@ -83,7 +74,6 @@ function listVetoes(situation: Situation): readonly string[] {
     scenarioBefore: healthy,
     taken: [],
     hasChoice: false,
-    isAlone: true,
   };
   const move = {
     ...usual,
@@ -96,9 +86,7 @@ function listVetoes(situation: Situation): readonly string[] {
     run: { ...run, result: before },
   };
   return vetoes
-    .filter(({ ofOffer, ofRuns, ofOwnRuns }) =>
-      [ofOffer, ofRuns, ofOwnRuns].some((applies) => applies?.(move)),
-    )
+    .filter(({ ofOffer, ofRuns }) => [ofOffer, ofRuns].some((applies) => applies?.(move)))
     .map(({ name }) => name);
 }
 
@@ -114,33 +102,8 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     { scenario: healthy },
   ],
   [
-    'puts a second limit on the wait for a confirm',
-    { edit: set('confirm_timeout'), taken: [set('watchdog')] },
-    { taken: [] },
-  ],
-  [
-    'pauses both nodes of a pair',
-    { edit: switchTo('pause_minority'), scenario: load('', 'a, b') },
-    { scenario: healthy },
-  ],
-  [
-    "discards what only one side's mirrors have",
-    { edit: switchTo('autoheal'), scenario: mirrored },
-    { scenario: healthy },
-  ],
-  [
-    'trades consistency for a shorter wait',
-    { edit: switchTo('autoheal'), measure: 'outage' },
-    { measure: 'split' },
-  ],
-  [
-    'only reshuffles the race of nodes that rejoin',
-    { measure: 'split', before: score({ ends: ['partitioned'] }) },
-    { edit: switchTo('autoheal') },
-  ],
-  [
     'hides the value that makes messages fail',
-    { edit: set('mandatory', { prevention: 'mandatory' }), hasChoice: true },
+    { edit: set('mandatory', { practice: 'mandatory' }), hasChoice: true },
     { hasChoice: false },
   ],
   [
@@ -150,7 +113,7 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   ],
   [
     'adds capacity only to shorten a backlog',
-    { edit: set('count', { prevention: 'keep_up' }), measure: 'latency', taken: [set('via')] },
+    { edit: set('count', { practice: 'keep_up' }), measure: 'latency', taken: [set('via')] },
     { taken: [] },
   ],
   [
@@ -179,12 +142,13 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     { after: score({ stuck: 1 }) },
   ],
   [
-    'changes an entry that an earlier step has added',
+    'slows a consumer down, only so that a fault redelivers fewer messages',
     {
-      taken: [set('', { changes: [{ path: 'workloads.+', value: { name: 'desk' } }] })],
-      edit: set('via', { entryName: 'desk' }),
+      edit: set('prefetch', { direction: 'lower', isSound: true }),
+      measure: 'duplicates',
+      scenario: failing,
     },
-    { edit: set('via', { entryName: 'till' }) },
+    { scenario: healthy },
   ],
   [
     'adds handlers against the outage of a fault',
@@ -201,23 +165,6 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
       scenario: load('workloads: [{ name: depot, consume: { queue: q, fail: 5%, refuse_with: nothing } }]'),
     },
     { scenario: healthy },
-  ],
-  [
-    "swaps pause_minority's race for that of autoheal",
-    {
-      edit: switchTo('autoheal'),
-      measure: 'split',
-      scenario: load('cluster_partition_handling: pause_minority'),
-    },
-    { scenario: load('cluster_partition_handling: pause_minority\nchaos: [{ at: 1s, freeze: a }]') },
-  ],
-  [
-    'gives up autoheal, although a frozen node never pauses',
-    {
-      edit: switchTo('pause_minority'),
-      scenario: load('cluster_partition_handling: autoheal\nchaos: [{ at: 1s, freeze: a }]'),
-    },
-    { scenario: load('cluster_partition_handling: autoheal') },
   ],
   [
     EXCESS,
@@ -266,22 +213,12 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
     { before: wait(20) },
   ],
   [
-    'makes this run wait much longer, to win a race in another',
-    { measure: 'split', before: wait(15), after: wait(31) },
-    { after: wait(30) },
-  ],
-  [
-    "shortens one service's wait, and lengthens the longest",
-    { measure: 'outage', before: wait(23), after: wait(30) },
-    { after: wait(25) },
-  ],
-  [
     'only slows down the attempts on a poison message',
     { edit: set('retry', { entryName: 'depot' }), before: poisoned, after: poisoned },
     { after: run.result },
   ],
   [
-    'loses more messages in this run',
+    'loses more messages',
     { measure: 'stuck', before: score({ stuck: 90 }), after: score({}, { gone: 1 }) },
     { after: score({}) },
   ],
@@ -333,7 +270,7 @@ test('early acknowledgements only count against a change that introduces them', 
 
 test('a refused value gives way to the boldest that passes', () => {
   const scenario = crew(3);
-  const offer = { scenario, asWritten: scenario, taken: [], run, hasChoice: false, isAlone: true };
+  const offer = { scenario, asWritten: scenario, taken: [], run, hasChoice: false };
   const milder = [6, 12, 30].map((value) => runHandlers('count', value));
   const admitted = admitMove([{ ...runHandlers('count', 300), milder }], { ...offer, measure: 'latency' });
   expect(admitted).toEqual([{ ...milder[1], milder: [milder[0]] }]);

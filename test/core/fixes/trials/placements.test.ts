@@ -1,6 +1,5 @@
 // Promise: a fault is tried wherever clients or leaders differ, and nowhere twice.
 import { expect, test } from 'vitest';
-import { remarkOnPlacement } from '../../../../sim/core/fixes/advice/placement-remark.ts';
 import { reread } from '../../../../sim/core/fixes/edits/reread.ts';
 import { moveToOtherNodes } from '../../../../sim/core/fixes/trials/variations.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
@@ -63,11 +62,4 @@ test.each<[string, Parameters<typeof load>[0], readonly string[]]>([
 test('a client that is moved keeps the addresses that a fix has given it', () => {
   const [apart] = moveToOtherNodes(load({ packer: '[a, b]' }));
   expect(apart!.place(load({}))).toEqual([{ path: 'workloads.packer.consume.via', value: ['b', 'c', 'a'] }]);
-});
-
-test('a fix is said to depend on the placement only if it fails nowhere else', () => {
-  const moved = { check: 'other_node', subject: 'a freeze on b' } as const;
-  expect(remarkOnPlacement([moved])).toEqual([expect.stringContaining(moved.subject)]);
-  expect(remarkOnPlacement([moved, { subject: 'a freeze of 9 s' }])).toEqual([]);
-  expect(remarkOnPlacement([])).toEqual([]);
 });

@@ -54,11 +54,16 @@ export function findWorseClaim([own, ...others]: readonly TriedVariation[]): Cla
 
 function claimWorse(variation: TriedVariation, measure: ClaimedMeasure): Claim {
   const isCount = measure !== 'ends' && measure !== 'outage' && measure !== 'not_recovered';
-  const traffic = variation.hasMoreTraffic && isCount ? ', with traffic extended to match' : '';
+  const traffic = isCount ? remarkOnTraffic(variation) : '';
   const { scorecard } = variation;
   const loss = measure !== 'lost' && scorecard.lost > 0 ? `${formatMeasure(scorecard, 'lost')}, ` : '';
   const text = `${nameVariation(variation)}: ${loss}${formatMeasure(scorecard, measure)}${traffic}.`;
   return createClaim('worse', capitalise(text), measure, [variation]);
+}
+
+function remarkOnTraffic({ isLight, hasMoreTraffic }: TriedVariation): string {
+  if (isLight) return ', in light traffic';
+  return hasMoreTraffic ? ', with traffic extended to match' : '';
 }
 
 function formatMeasure(run: Scorecard, measure: ClaimedMeasure): string {

@@ -191,8 +191,9 @@ function describeFix({
   }
   // The last row of the map has the other runs of the fix.
   const isOnMap = map !== undefined && dependsOnLength(map) && map.rows.at(-1)!.isFix;
+  const { other_runs: _, ...withoutTable } = advice;
   const shown = isOnMap
-    ? { ...advice, claims: advice.claims?.filter(({ kind }) => kind !== 'checked') }
+    ? { ...withoutTable, claims: advice.claims?.filter(({ kind }) => kind !== 'checked') }
     : advice;
   return [
     describeChange(

@@ -7,6 +7,7 @@ import {
   changeTime,
   type FaultWithLength,
 } from '../../../experiments/fault-lengths.ts';
+import { lowerRates } from '../../../experiments/lower-rates.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
 
 const LIGHT_RATE_PER_SECOND = 1;
@@ -53,17 +54,8 @@ function moveStops({ workloads }: Scenario, atUs: number, lengthUs: number): rea
 }
 
 /** Empty if the traffic is light already. */
-export function lightenTraffic({ workloads }: Scenario): readonly Change[] {
-  return workloads.filter(isOriginator).flatMap(({ name, kind, ratePerSecond: rate, messages }) => {
-    if (rate === null || rate <= LIGHT_RATE_PER_SECOND) return [];
-    const path = `workloads.${name}.${kind}`;
-    return [
-      { path: `${path}.rate`, value: `${LIGHT_RATE_PER_SECOND}/s` },
-      ...(messages === null
-        ? []
-        : [{ path: `${path}.messages`, value: Math.ceil((messages * LIGHT_RATE_PER_SECOND) / rate) }]),
-    ];
-  });
+export function lightenTraffic(scenario: Scenario): readonly Change[] {
+  return lowerRates(scenario, () => LIGHT_RATE_PER_SECOND);
 }
 
 /** The rate of each publisher; null for one without a limit. */

@@ -24,6 +24,9 @@ import {
 import { awaitSteadyCluster } from './faults.ts';
 import { copyDataDirectories, exportDefinitions } from './precautions.ts';
 
+// A scenario has no namespace, and the current one may have another pod of the same name.
+const IN_NAMESPACE = '-n "${NAMESPACE:?}"';
+const KUBECTL_NOTE = 'Type kubectl outside the pod, and set NAMESPACE first.';
 const WITHOUT_WAITING = ', without waiting for a boot to finish';
 
 export const stopApp = (node: string): OperatorAct => typeCommand(node, ['rabbitmqctl', 'stop_app']);
@@ -187,11 +190,7 @@ export function killHungNodes(state: EndState): readonly RecoveryOffer[] {
     hasPods
       ? addStep(
           { kubectl: `delete pod ${node}` },
-          {
-            node,
-            // A scenario has no namespace, and the current one may have another pod of this name.
-            text: `kubectl delete pod ${node} -n "\${NAMESPACE:?}"`,
-          },
+          { node, text: `kubectl delete pod ${node} ${IN_NAMESPACE}` },
         )
       : killVm(node);
   return offerMove({
@@ -201,6 +200,28 @@ export function killHungNodes(state: EndState): readonly RecoveryOffer[] {
       : `Kill the Erlang VM on ${list(hung)}, and start it again`,
     acts: [...hung.map(kill), ...(hasPods ? [] : hung.map((node) => startHost(state, node)))],
     doneWhen: { kind: 'running', nodes: hung },
-    notes: hasPods ? ['Type kubectl outside the pod, and set NAMESPACE first.'] : [],
+    notes: hasPods ? [KUBECTL_NOTE] : [],
+  });
+}
+
+/**
+ * With OrderedReady, no later pod is created while the first one waits for its peers. Kubernetes refuses to change that
+ * policy, so the StatefulSet is deleted without its pods and volumes, and is created again.
+ */
+export function recreateStatefulSet(state: EndState): readonly RecoveryOffer[] {
+  const { statefulSet: set, nodes } = state.scenario;
+  const [node] = listNodes(state, 'booting');
+  if (set?.podManagementPolicy !== 'OrderedReady' || node === undefined) return [];
+  const orphan = { node, text: `kubectl delete statefulset ${set.name} --cascade=orphan ${IN_NAMESPACE}` };
+  const place =
+    set.builtBy?.kind === 'operator'
+      ? "the RabbitmqCluster's StatefulSet override"
+      : 'the manifest or its values';
+  return offerMove({
+    name: 'recreate_stateful_set',
+    instruction: `Delete StatefulSet ${set.name} with --cascade=orphan, and create it again with podManagementPolicy: Parallel`,
+    acts: [addStep({ apply: { podManagementPolicy: 'Parallel' } }, orphan)],
+    doneWhen: { kind: 'running', nodes: nodes.map(({ name }) => name) },
+    notes: [KUBECTL_NOTE, `Set the policy in ${place}, and apply that after the command.`],
   });
 }

@@ -1,11 +1,12 @@
 /** Turns the catalog's preventions of the hazards of a run into candidates. Trials decide whether they help. */
 import {
   type Prevention,
-  type PreventionKind,
-  preventions,
+  type PracticeName,
+  practiceNames,
+  practices,
+  standardPractices,
   type WantedValue,
-} from '../../../model/catalog/rules/preventions.ts';
-import { linkPreventions, outcomePreventions } from '../../../model/catalog/rules/link-preventions.ts';
+} from '../../../model/catalog/rules/practices.ts';
 import { endsInSetting } from '../../../model/catalog/rules/setting-purposes.ts';
 import { listLinkKinds, listOutcomes } from './causes.ts';
 import { findVersionHazard, hazards, listValidVersions } from '../../../model/catalog/rules/registry.ts';
@@ -16,7 +17,6 @@ import { listCausesToRemedy } from './causes-to-remedy.ts';
 import { onlyLacksDurability } from './denied-features.ts';
 import { applyRecipe, type Ingredients } from './recipes.ts';
 import type { TriedRun } from '../trials/trials.ts';
-import { isPublisher } from '../../scenario/workload-roles.ts';
 
 /** Lesser hazards get their turn in a later step, if the fix of the worst ones leaves them. */
 const HAZARDS_MAX = 3;
@@ -44,55 +44,51 @@ export function listPreventions(scenario: Scenario, id: string): readonly Preven
 }
 
 /** The preventions of the causes that belong to no hazard. */
-function listLinkPreventions({ result }: TriedRun): readonly PreventionKind[] {
-  const ofLinks = listLinkKinds(result).flatMap((kind) => linkPreventions[kind] ?? []);
-  const ofMessages = listOutcomes(result).flatMap((outcome) => outcomePreventions[outcome] ?? []);
+function listLinkPreventions({ result }: TriedRun): readonly PracticeName[] {
+  const ofLinks = listLinkKinds(result).flatMap((kind) =>
+    practiceNames.filter((name) => practices[name].causes?.includes(kind)),
+  );
+  const ofMessages = listOutcomes(result).flatMap((outcome) =>
+    practiceNames.filter((name) => practices[name].outcomes?.includes(outcome)),
+  );
   return [...new Set([...ofLinks, ...ofMessages])];
 }
 
 /** `offers` are the candidates of the single settings that concern the affected queues and clients. */
-export function realisePreventions(
-  ingredients: Ingredients,
-  offers: readonly Edits[],
-  further: readonly PreventionKind[],
-): readonly Edits[] {
+export function realisePreventions(ingredients: Ingredients, offers: readonly Edits[]): readonly Edits[] {
   const { scenario, run } = ingredients;
   const [ofHeadline = [], ...ofOthers] = listHazards(scenario, run).map((id) =>
     listPreventions(scenario, id).flatMap(({ kind }) => kind ?? []),
   );
-  // What stays unconfirmed although it is republished went with the publisher's memory.
-  const needsOutbox =
-    run.result.scorecard.unconfirmed > 0 &&
-    scenario.workloads.some((each) => isPublisher(each) && each.republishUnconfirmed);
   // Until such deliveries fill the prefetch, no wait records them as a cause.
   const leavesUnsettled =
     run.result.scorecard.stuck > 0 &&
     scenario.workloads.some((each) => 'leavesUnanswered' in each && each.leavesUnanswered);
   // A simulated bug, or the unreplicated queue of a link, can be behind any hazard.
-  const main: readonly PreventionKind[] = [
+  const main: readonly PracticeName[] = [
     'patch_release',
     'upstream_replicas',
     ...ofHeadline,
     ...(onlyLacksDurability(scenario) ? ['durable_queue' as const] : []),
     ...listLinkPreventions(run),
-    ...(needsOutbox ? ['keep_unsent' as const] : []),
     ...(leavesUnsettled ? ['counted_tries' as const] : []),
   ];
   // A lesser hazard is no reason for a migration.
-  const isInProportion = ([edit]: Edits): boolean =>
-    edit!.cost !== 'high' || main.includes(edit!.prevention!);
+  const isInProportion = ([edit]: Edits): boolean => edit!.cost !== 'high' || main.includes(edit!.practice!);
   const postponed = listLinkPreventions(run).flatMap((kind) => {
-    const { precedes } = preventions[kind];
-    return precedes !== undefined && realise(kind, ingredients, offers).length > 0 ? precedes : [];
+    const { precedes } = practices[kind];
+    // A practice of the standard setup may not help, so what it precedes is only tried later, and not left out.
+    const isOwn = !standardPractices.some((name) => name === kind);
+    return precedes !== undefined && isOwn && realise(kind, ingredients, offers).length > 0 ? precedes : [];
   });
-  return [...new Set([...main, ...ofOthers.flat(), ...further])]
+  return [...new Set([...main, ...ofOthers.flat()])]
     .filter((kind) => !postponed.includes(kind))
     .flatMap((kind) => realise(kind, ingredients, offers))
     .filter(isInProportion);
 }
 
-function realise(kind: PreventionKind, ingredients: Ingredients, offers: readonly Edits[]): readonly Edits[] {
-  const { settings = {}, recipes = [], isWhole = false } = preventions[kind];
+function realise(kind: PracticeName, ingredients: Ingredients, offers: readonly Edits[]): readonly Edits[] {
+  const { settings = {}, recipes = [], isWhole = false } = practices[kind];
   const bySetting = Object.entries(settings).map(([name, wanted]) =>
     offers.filter(([edit]) => realises(edit!, name, wanted)),
   );
@@ -101,7 +97,7 @@ function realise(kind: PreventionKind, ingredients: Ingredients, offers: readonl
     ? own.map((edits) => [...edits, ...others.flatMap(([first]) => first!)])
     : bySetting.flat();
   const ofRecipes = recipes.flatMap((name) => applyRecipe(name, ingredients));
-  return [...ofSettings, ...ofRecipes].map((edits) => edits.map((edit) => ({ ...edit, prevention: kind })));
+  return [...ofSettings, ...ofRecipes].map((edits) => edits.map((edit) => ({ ...edit, practice: kind })));
 }
 
 function realises(

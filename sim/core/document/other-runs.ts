@@ -1,0 +1,25 @@
+/** The other runs of a fix: their table, and each run with its commands. */
+import type { OtherRuns } from '../analysis/result/other-runs.ts';
+import { summariseScorecards } from '../analysis/verdict/index.ts';
+import { capitalise } from '../analysis/words/phrases.ts';
+import { type Blocks, code, column, details, field, table } from './blocks.ts';
+
+export function describeOtherRunsTable({ title, rows }: OtherRuns): Blocks {
+  const columns = [column('text'), column('number', 'as written'), column('number', 'fixed')];
+  const cells = rows.map(({ label, before, after }) => [label, before.text, after.text]);
+  return field('Checked', `${title}:`, { ...table(columns, cells), isByMeasure: true });
+}
+
+/** For `--details` and pages. */
+export function describeEachOtherRun({ runs }: OtherRuns): Blocks {
+  return details(
+    { title: 'Other runs of the fix', summary: 'their figures and commands' },
+    runs.map(({ fault, is_light: isLight, before, after }, nth) =>
+      field(
+        `Run ${nth + 1}`,
+        `${capitalise(fault)}${isLight ? ', in light traffic' : ''}. As written: ${summariseScorecards([before.scorecard])}. Fixed: ${summariseScorecards([after.scorecard])}.`,
+        before.command !== '' && code([before.command, after.command], 'sh'),
+      ),
+    ),
+  );
+}

@@ -1,0 +1,41 @@
+/** The values that were tested and are left to the user, because they say what the application is meant to do. */
+import type { Advice } from '../../analysis/result/answer.ts';
+import { compareScorecards } from '../../analysis/verdict/index.ts';
+import { list } from '../../analysis/words/phrases.ts';
+import { findIntent, identifyEdit } from '../edits/edit.ts';
+import { listMoves } from '../search/choose-steps.ts';
+import type { Steps } from '../trials/trials.ts';
+import {
+  type CureContext,
+  contrastRuns,
+  formatEdits,
+  listPatchedMoves,
+  recordRun,
+  toStepMeasure,
+} from './context.ts';
+import { toClause } from './step-reasons.ts';
+import { instruct } from './tables.ts';
+
+export function* describeChoice(context: CureContext): Steps<Advice['choice']> {
+  const { searcher, choices } = context.cure;
+  if (choices.length === 0) return undefined;
+  const { each, measure } = choices[0]!.need!;
+  const base = listPatchedMoves(context.cure);
+  const plan = [...base, ...listMoves(choices)];
+  const [before, after] = [yield* searcher.run(base, each), yield* searcher.run(plan, each)];
+  const known = searcher.complete(base).map(identifyEdit);
+  const edits = searcher.complete(plan).filter((edit) => !known.includes(identifyEdit(edit)));
+  if (before === null || after === null || edits.length === 0) return undefined;
+  const { worse } = compareScorecards([before.run.result.scorecard], [after.run.result.scorecard]);
+  const contrasts = [...new Set([toStepMeasure(measure, before), ...worse])]
+    .map((one) => contrastRuns({ before, after }, one))
+    .filter(Boolean);
+  const isOwn = each.check === 'same_fault' && !each.judge;
+  const place = isOwn ? (context.reduced?.words ?? 'in this run') : `with ${each.subject}`;
+  const intents = list([...new Set(listMoves(choices).flatMap((move) => findIntent(move) ?? []))]);
+  return {
+    sentence: `Unless you need the current ${intents}, ${toClause(instruct(context, edits))} (${place}: ${contrasts.join(', ')}).`,
+    set: formatEdits(context, after.edits).set,
+    command: recordRun(context, after).command,
+  };
+}

@@ -1,0 +1,74 @@
+/** The other runs of the user's fault, as written and with exactly the patch, and the table that sums them up. */
+import type { TriedCheck } from '../../analysis/answer/index.ts';
+import type { OtherRuns } from '../../analysis/result/other-runs.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import { tabulateOtherRuns } from '../../analysis/verdict/index.ts';
+import { describeOwnRun } from '../../experiments/fault-lengths.ts';
+import { formatChange } from '../edits/change.ts';
+import type { FixCase } from '../search/fix-case.ts';
+import type { DamageGoal } from '../search/goals.ts';
+import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
+import { type CureContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
+
+export interface ComparedCase {
+  readonly each: FixCase;
+  readonly before: Pick<Trial, 'scenario' | 'run'>;
+  readonly after: Trial;
+}
+
+/** The cases whose two runs could be made and have settled. Cases with the same run count once. */
+export function* compareCases(
+  { cure }: CureContext,
+  cases: readonly FixCase[],
+): Steps<readonly ComparedCase[]> {
+  const { searcher } = cure;
+  const fixed = yield* joinSteps(cases.map((each) => searcher.run(listPatchedMoves(cure), each)));
+  const written = yield* joinSteps(cases.map((each) => each.run([])));
+  const seen = new Set([searcher.trials.baseline.run]);
+  return cases.flatMap((each, nth) => {
+    const [before, after] = [written[nth], fixed[nth]];
+    if (!before || !after || seen.has(before.run) || !isQuotable(after.run.result)) return [];
+    seen.add(before.run);
+    return { each, before, after };
+  });
+}
+
+/** Undefined if there are too few runs for a table, or if a caller judges them itself. */
+export function tabulateEvidence(
+  context: CureContext,
+  compared: readonly ComparedCase[],
+): OtherRuns | undefined {
+  if (compared.length < 2 || compared.some(({ each }) => each.judge)) return undefined;
+  const parksHealthy = compared.some(({ before }) => before.run.result.work.parked_healthy > 0);
+  const runs = compared.map(({ each, before, after }) => ({
+    fault: each.subject,
+    fault_seconds: describeOwnRun(before.scenario).faultSeconds,
+    ...(each.check === 'other_node' && ({ is_elsewhere: true } as const)),
+    ...((each.traffic === 'light' || context.reduced) && ({ is_light: true } as const)),
+    before: recordRun(context, before),
+    after: recordRun(context, after),
+  }));
+  return tabulateOtherRuns(runs, parksHealthy);
+}
+
+/** The runs that JSON lists as `checks`. `main` is the damage that the fix is for. */
+export function* listChecks(
+  context: CureContext,
+  compared: readonly ComparedCase[],
+  main: DamageGoal | undefined,
+): Steps<readonly TriedCheck[]> {
+  const { cure } = context;
+  const checks: TriedCheck[] = [];
+  for (const { each, after } of compared) {
+    if (each.check === undefined) continue;
+    checks.push({
+      kind: each.check,
+      fault: each.subject,
+      holds: main === undefined || !(yield* cure.searcher.isLeft(listPatchedMoves(cure), main, each)),
+      set: [...formatEdits(context, after.edits).set, ...after.variation.map(formatChange)],
+      command: recordRun(context, after).command,
+      result: after.run.result,
+    });
+  }
+  return checks;
+}

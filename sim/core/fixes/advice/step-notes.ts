@@ -1,0 +1,38 @@
+/** The one line below a step: the run that needs it if that is not the user's, and what it costs. */
+import { capitalise, quoteFew } from '../../analysis/words/phrases.ts';
+import { isIdempotent, isSubscriber } from '../../scenario/workload-roles.ts';
+import { type Edits, listChanges, mayRepeat } from '../edits/edit.ts';
+import { type CureContext, joinSentences } from './context.ts';
+import { listMigrations } from './migrations.ts';
+import type { CureRow } from './rows.ts';
+import { listCosts } from './step-reasons.ts';
+
+const REPEATS = 'Consumers must tolerate repeats.';
+
+/** A note for each row, which may be empty. A price that several steps have is stated with the first. */
+export function listStepNotes(context: CureContext, rows: readonly CureRow[]): readonly string[] {
+  const { trials, own } = context.cure.searcher;
+  const apply = (edits: Edits = []) => trials.apply(listChanges(edits)) ?? trials.scenario;
+  const toleratesRepeats = apply(rows.at(-1)!.applied).workloads.filter(isSubscriber).every(isIdempotent);
+  const stated = new Set<string>();
+  return rows.map(({ steps: [{ need } = {}], edits, applied }, nth) => {
+    const migrated = listMigrations(apply(rows[nth - 1]?.applied), apply(applied));
+    const prices = [
+      ...(migrated.length === 0
+        ? []
+        : [describeMigration(migrated, edits, context.reduced?.changes === null)]),
+      ...(mayRepeat(edits) && !toleratesRepeats ? [REPEATS] : []),
+      ...listCosts(edits).map((clause) => `${capitalise(clause)}.`),
+    ];
+    const price = prices.find((text) => !stated.has(text));
+    if (price !== undefined && migrated.length === 0) stated.add(price);
+    return joinSentences(need && need.each !== own && `For ${need.each.subject}.`, price);
+  });
+}
+
+/** A real broker refuses a changed declaration of a queue that exists. */
+function describeMigration(queues: readonly string[], edits: Edits, standForMany: boolean): string {
+  const isNamed = queues.every((queue) => edits.some(({ entryName }) => entryName === queue));
+  const pronoun = queues.length > 1 || standForMany ? 'the queues' : 'the queue';
+  return `Drain, delete and redeclare ${isNamed || standForMany ? pronoun : quoteFew(queues, 'queues')}.`;
+}

@@ -1,0 +1,272 @@
+/**
+ * Chooses the steps of a fix from what `offers.ts` lists for each damage. Runs confirm or drop a step, and invent none.
+ * docs/internals/fix-search.md describes the same procedure.
+ */
+import { practices } from '../../../model/catalog/rules/practices.ts';
+import { isSubstantial } from '../../analysis/result/substantial.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { type Edits, findIntent, identifyEdits, isCorrection, isEssential } from '../edits/edit.ts';
+import { type Steps, joinSteps } from '../trials/trials.ts';
+import { type GoalMeasure, compareSizes, failureMeasures, listGraver } from './compare.ts';
+import type { FixCase } from './fix-case.ts';
+import type { DamageLimit } from './goals.ts';
+import { type FixOffer, listOffers } from './offers.ts';
+import type { FixSearcher } from './searcher.ts';
+import { findCauseKind } from './sizes.ts';
+
+export interface CureStep {
+  /** Several if they only gain together. */
+  readonly moves: Plan;
+  /** The damage that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
+  readonly need?: { readonly measure: GoalMeasure; readonly each: FixCase };
+}
+
+/** Messages that end up in these have not been saved. */
+const STRANDED: readonly GoalMeasure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
+
+export function listMoves(steps: readonly CureStep[]): Plan {
+  return steps.flatMap(({ moves }) => moves);
+}
+
+/** Adds steps to `base`, the moves that are decided already. */
+export class StepChooser {
+  readonly steps: CureStep[] = [];
+  /** The damages of each case against which no offer is left. */
+  private readonly exhausted = new Set<string>();
+
+  constructor(
+    private readonly searcher: FixSearcher,
+    private readonly base: Plan = [],
+    private readonly offer: typeof listOffers = listOffers,
+  ) {}
+
+  get plan(): Plan {
+    return [...this.base, ...listMoves(this.steps)];
+  }
+
+  /** Takes the most serious damage that the case has left, until none is left that an offer lessens. */
+  *cure(limits: readonly DamageLimit[], each = this.searcher.own): Steps<void> {
+    for (const limit of limits) {
+      if (!(yield* this.searcher.isLeft(this.plan, limit, each))) continue;
+      const { run } = (yield* this.searcher.run(this.plan, each))!;
+      // The same cause in another case would meet the same offers.
+      const question = JSON.stringify([
+        limit.measure,
+        each === this.searcher.own || each.judge ? each.subject : null,
+        findCauseKind(run.result, limit.measure),
+        failureMeasures.includes(limit.measure) && this.steps.length,
+        limit.measure === 'outage' && run.result.standstills.flatMap(({ clients }) => clients).toSorted(),
+      ]);
+      if (this.exhausted.has(question)) continue;
+      const step = yield* this.findStep(limit, each);
+      if (step === undefined) {
+        this.exhausted.add(question);
+        continue;
+      }
+      this.steps.push(step);
+      return yield* this.cure(limits, each);
+    }
+  }
+
+  /** Runs the fix so far in all cases, and cures those in which it leaves damage. */
+  *cover(limits: readonly DamageLimit[], cases: readonly FixCase[]): Steps<void> {
+    const { searcher, plan } = this;
+    yield* joinSteps(cases.map((each) => searcher.run(plan, each)));
+    for (const limit of limits)
+      for (const each of cases) if (yield* searcher.isLeft(plan, limit, each)) yield* this.cure(limits, each);
+  }
+
+  /**
+   * Tries the offers in their order, and returns the first with which the damage shrinks and nothing more serious
+   * grows. An offer that is called for but gains nothing yet is held, and the next ones are tried together with it.
+   */
+  private *findStep(damage: DamageLimit, each: FixCase): Steps<CureStep | undefined> {
+    const { searcher, plan } = this;
+    const tried = new Set<string>();
+    let held: readonly FixOffer[] = [];
+    const extend = (offers: readonly FixOffer[]): Plan => [...plan, ...offers.map(({ move }) => move)];
+    for (;;) {
+      // If the held offers bring a more serious damage, or turn this one into another, that calls for the next offer.
+      const setback =
+        (yield* this.findSetback(extend(held), damage.measure, each)) ??
+        ((yield* searcher.isLeft(extend(held), damage, each))
+          ? undefined
+          : yield* this.findSetback(extend(held), 'expectations', each));
+      const wanted = setback
+        ? { measure: setback, isTolerated: (size: number) => size === 0, isPresent: true }
+        : damage;
+      const trial = (yield* searcher.run(extend(held), each))!;
+      // An offer that did nothing against one cause may remove the next.
+      const identify = ({ kind, move }: FixOffer): string =>
+        [
+          kind,
+          kind === 'fallback' && findCauseKind(trial.run.result, damage.measure),
+          identifyEdits(move),
+        ].join();
+      const offer = this.offer(searcher, trial, wanted).find(
+        (one) => !tried.has(identify(one)) && !(setback && one.kind === 'fallback'),
+      );
+      if (offer === undefined && held.length === 0) return undefined;
+      if (
+        offer === undefined ||
+        (offer.kind === 'fallback' && held.some(({ kind }) => kind === 'standard'))
+      ) {
+        held = offer === undefined ? held.slice(0, -1) : held.filter(({ kind }) => kind !== 'standard');
+        continue;
+      }
+      tried.add(identify(offer));
+      if (searcher.trials.isExhausted) {
+        if (searcher.untested.length === 0 && !findIntent(offer.move)) searcher.untested = offer.move;
+        return undefined;
+      }
+      const verdict = yield* this.judge(offer, extend(held), damage, each);
+      if (verdict === 'hold') held = [...held, offer];
+      if (verdict !== 'take') continue;
+      const needed = yield* this.omitNeedless(held, offer, damage, each);
+      const move = yield* this.chooseSize(extend(needed), offer.move, damage, each);
+      return { moves: [...needed.map((one) => one.move), move], need: { measure: damage.measure, each } };
+    }
+  }
+
+  /** `before` has the steps so far and the held offers. */
+  private *judge(
+    { kind, move }: FixOffer,
+    before: Plan,
+    damage: DamageLimit,
+    each: FixCase,
+  ): Steps<'take' | 'hold' | 'drop'> {
+    const { searcher, plan } = this;
+    const { measure } = damage;
+    const after = [...before, move];
+    if (!(yield* searcher.isSafe(after))) return 'drop';
+    const [from, to] = [yield* searcher.run(before, each), yield* searcher.run(after, each)];
+    if (to === null || to.run === from!.run) return 'drop';
+    const { practice } = move[0]!;
+    if (kind === 'standard' && practices[practice!].needsNoGain) return 'take';
+    const [had, has] = [
+      (yield* searcher.measure(before, each, measure))!,
+      (yield* searcher.measure(after, each, measure))!,
+    ];
+    const removesCause = findCauseKind(from!.run.result, measure) !== findCauseKind(to.run.result, measure);
+    const grown = STRANDED.filter(
+      (other) => other !== measure && compareSizes(other, had[other], has[other]) > 0,
+    );
+    const isDefect = move.every((edit) => isEssential(edit) || edit.entersRange === true);
+    const isEnough =
+      kind === 'own'
+        ? (damage.isTolerated(has[measure]) || removesCause || isDefect) && grown.length === 0
+        : findIntent(move) === undefined || !grown.includes('stuck');
+    const gains = isEnough && (yield* searcher.gains(plan, after, damage, each));
+    // The next offer may remove what this one brings, as a dead-letter queue can need at-least-once dead-lettering.
+    if (gains && (yield* this.findSetback(after, measure, each)) !== undefined) return 'hold';
+    if (
+      gains &&
+      (yield* this.findSetback(after, measure, searcher.own)) === undefined &&
+      (kind !== 'own' || (yield* this.outlasts(after, move, damage))) &&
+      !(yield* searcher.isVetoed(plan, after, measure, each))
+    )
+      return 'take';
+    // Two mistakes can each cause the same damage, so that neither correction gains anything alone.
+    const uncovers = move.every(isCorrection) && (removesCause || (kind === 'own' && isDefect));
+    const isWorse = compareSizes(measure, had[measure], has[measure]) > 0;
+    return (kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
+  }
+
+  /** The most serious damage above `measure` that is worse with these moves than with the steps so far. */
+  private *findSetback(moves: Plan, measure: GoalMeasure, each: FixCase): Steps<GoalMeasure | undefined> {
+    const before = yield* this.searcher.measure(this.plan, each, measure);
+    const after = yield* this.searcher.measure(moves, each, measure);
+    if (before === null || after === null) return undefined;
+    return listGraver(measure).find(
+      (other) =>
+        compareSizes(other, before[other], after[other]) > 0 &&
+        // A message that is no longer refused has to wait a little, and the longest latency varies with the seed.
+        (other !== 'outage' || isSubstantial(other, after[other])) &&
+        (other !== 'latency' || each === this.searcher.own),
+    );
+  }
+
+  /** Of the offers that were held on suspicion, only cheap standard settings stay if the rest gains as much. */
+  private *omitNeedless(
+    held: readonly FixOffer[],
+    last: FixOffer,
+    damage: DamageLimit,
+    each: FixCase,
+  ): Steps<readonly FixOffer[]> {
+    const extend = (offers: readonly FixOffer[]): Plan => [
+      ...this.plan,
+      ...[...offers, last].map(({ move }) => move),
+    ];
+    let kept = held;
+    const needsProof = ({ kind, move }: FixOffer): boolean =>
+      kind === 'own' || (kind === 'standard' && move.some(({ cost, isCode }) => cost === 'high' || isCode));
+    for (const offer of held.filter(needsProof)) {
+      const fewer = kept.filter((other) => other !== offer);
+      const isNeeded =
+        !(yield* this.searcher.gains(this.plan, extend(fewer), damage, each)) ||
+        (yield* this.searcher.gains(extend(fewer), extend(held), damage, each)) ||
+        (yield* this.findSetback(extend(fewer), damage.measure, each)) !== undefined;
+      if (!isNeeded) kept = fewer;
+    }
+    return kept;
+  }
+
+  /** False for a higher value that cures the user's run, but not a longer one. */
+  private *outlasts(moves: Plan, [edit]: Edits, damage: DamageLimit): Steps<boolean> {
+    if (edit!.direction !== 'higher' || edit!.entersRange || edit!.replacesZero) return true;
+    for (const each of this.searcher.longer)
+      if (
+        (yield* this.searcher.isLeft(moves, damage, each)) &&
+        !(yield* this.searcher.gains(this.plan, moves, damage, each))
+      )
+        return false;
+    return true;
+  }
+
+  /** A size is offered with its boldest value. This finds the mildest that does as well, with headroom. */
+  private *chooseSize(before: Plan, boldest: Edits, damage: DamageLimit, each: FixCase): Steps<Edits> {
+    const { chaos, workloads } = this.searcher.trials.scenario;
+    const first = boldest[0]!;
+    // Traffic that reaches a limit without any outage may reach a higher one after the run, so that limit stays removed.
+    const isUndisturbed =
+      chaos.length === 0 && workloads.every((one) => isPublisher(one) || one.startUs === 0);
+    const milder = (isUndisturbed && first.changes[0]?.value === UNSET ? [] : (first.milder ?? [])).map(
+      (_, nth) => boldest.map((edit) => ({ ...edit, ...edit.milder?.[nth], milder: [] })),
+    );
+    let least = boldest;
+    // A bisection, since a bolder value does what a milder one does.
+    for (let [low, high] = [0, milder.length]; low < high;) {
+      const middle = Math.floor((low + high) / 2);
+      const tight = milder[middle]!.map((edit) => edit.withoutHeadroom ?? edit);
+      if (yield* this.matches([...before, tight], [...before, boldest], damage, each))
+        [least, high] = [milder[middle]!, middle];
+      else low = middle + 1;
+    }
+    return (yield* this.searcher.gains(this.plan, [...before, least], damage, each)) ? least : boldest;
+  }
+
+  /** True if `mild` leaves no more damage than `bold`, also in the longer runs. */
+  private *matches(
+    mild: Plan,
+    bold: Plan,
+    { measure, isTolerated }: DamageLimit,
+    each: FixCase,
+  ): Steps<boolean> {
+    for (const one of new Set([each, ...this.searcher.longer])) {
+      const best = yield* this.searcher.measure(bold, one, measure);
+      if (best === null) continue;
+      const sizes = yield* this.searcher.measure(mild, one, measure);
+      if (sizes === null) return false;
+      const exceeds = (other: GoalMeasure): boolean => compareSizes(other, best[other], sizes[other]) > 0;
+      // Messages that the bolder value saves at once must not need a second attempt.
+      const repeatsWork =
+        one === each && failureMeasures.includes(measure) && best.redelivered === 0 && sizes.redelivered > 0;
+      const fallsShort = !isTolerated(sizes[measure]) && (isTolerated(best[measure]) || exceeds(measure));
+      if (fallsShort || repeatsWork || STRANDED.some((other) => other !== measure && exceeds(other)))
+        return false;
+    }
+    return true;
+  }
+}

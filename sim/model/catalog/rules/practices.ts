@@ -1,0 +1,555 @@
+/**
+ * The practices: every change that can be advised, apart from undoing a mistake and sizing a value. A row says what
+ * calls for it, what it changes and what comes with it. A hazard calls for one by naming it in braces, with the usual
+ * words (`{quorum_queue}`) or with its own (`{quorum_queue: a replicated queue}`). Runs then confirm or drop it.
+ */
+
+/** The structural changes of `sim/core/fixes/candidates/recipes.ts`. */
+export type RecipeName =
+  | 'alternate_exchange'
+  | 'at_least_once'
+  | 'back_pressure'
+  | 'binding'
+  | 'consumer'
+  | 'dead_letter_queue'
+  | 'delivery_limit'
+  | 'failover'
+  | 'no_delivery_limit'
+  | 'patch_release'
+  | 'pause_minority'
+  | 'predeclared_queue'
+  | 'quorum_queue'
+  | 'replicas'
+  | 'shovel_source'
+  | 'three_nodes'
+  | 'upgrade'
+  | 'upstream_replicas'
+  | 'zones';
+
+/** Which of the values that a setting declares: all, those in one direction, or just this one. */
+export type WantedValue = 'any' | 'higher' | 'lower' | { readonly is: string | boolean };
+
+/** What a run shows of one damage, whatever its hazard. `sim/core/fixes/search/signs.ts` reads these. */
+export type DamageSign =
+  | 'volume_lost'
+  | 'split_brain'
+  | 'queue_failed'
+  | 'client_stalled'
+  | 'silent_peer'
+  | 'publish_failed'
+  | 'publisher_stalled'
+  | 'never_sent'
+  | 'work_interrupted'
+  | 'duplicates'
+  | 'repeated_outputs';
+
+/** Each setting and each recipe is one alternative. A setting gets the first value that its key declares. */
+export interface Practice {
+  /** A noun phrase. */
+  readonly text: string;
+  /** By the end of their paths. `max-length` also stands for the argument `x-max-length`. */
+  readonly settings?: Readonly<Record<string, WantedValue>>;
+  readonly recipes?: readonly RecipeName[];
+  /** True if the settings are no alternatives, but only work together. */
+  readonly isWhole?: true;
+  /** The kinds of the links in "Why" that call for it. */
+  readonly causes?: readonly string[];
+  /**
+   * What became of messages that calls for it. `waited`: they were processed after a long time. `late`: after a much
+   * longer time than any outage lasted. `memory` and `disk`: they filled a node.
+   */
+  readonly outcomes?: readonly string[];
+  /** For the standard setup: what else calls for it. */
+  readonly signs?: readonly DamageSign[];
+  /** The practices that the same client or queue needs with it, whether or not a run shows that. */
+  readonly comesWith?: readonly string[];
+  /** Practices that wait while a cause calls for this one. */
+  readonly precedes?: readonly string[];
+  /** True if messages still fail, and are only kept or reported. That hides a value which makes them fail. */
+  readonly onlyContains?: true;
+  /** True if it is only tried where the standard setup does not help. */
+  readonly isFallback?: true;
+  /** True if its lack is a defect wherever "Why" cites it, which other changes would only keep from showing. */
+  readonly isEssential?: true;
+  /** True if it is advised without a gain in the run, because a race decides how each run ends. */
+  readonly needsNoGain?: true;
+  /** What its lack is called, if that is a known risk. Hardening then adds it. */
+  readonly risk?: string;
+  /** True if messages can then arrive twice. `change-reasons.ts` has the purpose and other costs of each change. */
+  readonly mayRepeat?: true;
+}
+
+/** From this series on, a quorum queue has a delivery limit by default. */
+export const DELIVERY_LIMIT_SINCE = '4.0';
+
+/**
+ * The standard setup, in the order in which it is tried. Each setting covers every queue or client that is exposed, and
+ * code goes to the clients that a run shows to need it. Rows without a call only come with others.
+ */
+const standardSetup = {
+  persistent_volumes: {
+    text: 'persistent volumes',
+    settings: { volumes: 'any' },
+    causes: ['found_foundedCluster'],
+    signs: ['volume_lost'],
+  },
+  pause_minority: {
+    text: '`pause_minority`',
+    recipes: ['pause_minority'],
+    signs: ['split_brain'],
+    comesWith: ['three_or_five_nodes'],
+    needsNoGain: true,
+    risk: 'unsafe partition handling',
+  },
+  autoheal: { text: '`autoheal`', signs: ['split_brain'], needsNoGain: true },
+  // Quorum queues refuse a global prefetch.
+  consumer_prefetch: { text: 'a prefetch per consumer' },
+  quorum_queue: {
+    text: 'a quorum queue',
+    recipes: ['quorum_queue'],
+    signs: ['queue_failed'],
+    comesWith: ['three_or_five_nodes', 'consumer_prefetch', 'keep_exhausted'],
+    risk: 'classic queues',
+  },
+  three_or_five_nodes: {
+    text: 'three or five nodes',
+    settings: { replicas: 'higher' },
+    recipes: ['three_nodes', 'zones'],
+    signs: ['queue_failed'],
+    comesWith: ['quorum_queue', 'safe_delay_queues', 'failover'],
+    risk: 'too few nodes',
+  },
+  // The default delivery limit of a quorum queue drops the failed messages that a classic queue kept.
+  keep_exhausted: { text: 'a dead-letter queue' },
+  // Every message of a delay queue is dead-lettered, and by default is lost if its target has no leader just then.
+  safe_delay_queues: {
+    text: 'at-least-once dead-lettering for delay queues',
+    signs: ['queue_failed'],
+    comesWith: ['quorum_queue'],
+  },
+  closing_proxy: {
+    text: 'a proxy that closes the sessions of a failed node',
+    settings: { check: 'any' },
+    signs: ['silent_peer'],
+  },
+  // A client that leaves its node has to know what its old connection has lost, and where it was in a stream.
+  failover: {
+    text: 'clients that switch to another node',
+    recipes: ['failover'],
+    signs: ['client_stalled'],
+    comesWith: ['send_again', 'track_offset'],
+    risk: 'clients that know one node',
+  },
+  shorter_heartbeat: {
+    text: 'a shorter heartbeat timeout',
+    settings: { heartbeat: 'any' },
+    causes: ['proxy_timed_out'],
+    signs: ['silent_peer'],
+    comesWith: ['send_again', 'track_offset'],
+    precedes: ['longer_idle_timeout'],
+  },
+  connection_timeout: {
+    text: 'a connection timeout',
+    settings: { connection_timeout: 'lower' },
+    signs: ['silent_peer'],
+  },
+  send_again: {
+    text: 'publishers that republish unconfirmed messages',
+    settings: { republish_unconfirmed: 'any' },
+    signs: ['publish_failed'],
+    risk: 'publishers that do not resend',
+    mayRepeat: true,
+  },
+  connect_anew: {
+    text: 'clients that reconnect after a period of inactivity',
+    settings: { watchdog: 'any' },
+    signs: ['publisher_stalled'],
+    comesWith: ['failover', 'send_again'],
+    mayRepeat: true,
+  },
+  keep_unsent: {
+    text: 'a publisher that keeps each message in an outbox until it is confirmed',
+    settings: { buffer: 'any' },
+    outcomes: ['unsent'],
+    signs: ['never_sent', 'publish_failed'],
+    mayRepeat: true,
+  },
+  manual_acks: {
+    text: 'manual acknowledgements',
+    settings: { ack: 'any' },
+    signs: ['work_interrupted'],
+    comesWith: ['confirmed_outputs'],
+    risk: 'acknowledging before processing',
+    mayRepeat: true,
+  },
+  confirmed_outputs: {
+    text: 'services that acknowledge only after their output is confirmed',
+    settings: { confirms: 'any' },
+    signs: ['publish_failed'],
+    comesWith: ['manual_acks'],
+    risk: 'unconfirmed outputs',
+  },
+  track_offset: {
+    text: "storing the next offset together with the application's results",
+    settings: { track_offset: 'any' },
+    signs: ['work_interrupted'],
+  },
+  // A service that skips a repeated input never sends again an output that was lost.
+  idempotent_consumer: {
+    text: 'an idempotent consumer',
+    settings: { dedupe: 'any' },
+    signs: ['duplicates'],
+    comesWith: ['confirmed_outputs'],
+  },
+  kept_ids: {
+    text: 'services that pass on message IDs',
+    settings: { keep_id: 'any' },
+    signs: ['repeated_outputs'],
+  },
+} as const satisfies Record<string, Practice>;
+
+/** Each of these prevents particular causes. */
+const ownPreventions = {
+  none: { text: 'none' },
+
+  durable_queue: { text: 'a durable queue', settings: { durable: 'any' } },
+  lasting_queue: {
+    text: 'a durable named queue',
+    settings: { auto_delete: 'any', exclusive: 'any', durable: 'any' },
+    precedes: ['mandatory'],
+    causes: ['queue_deleted'],
+  },
+  binding: {
+    text: 'a binding for every routing key',
+    settings: { routing_key: 'any' },
+    recipes: ['binding'],
+    causes: ['found_unroutable'],
+  },
+  predeclared_queue: {
+    text: 'declaring queues before publishers start',
+    recipes: ['predeclared_queue'],
+    causes: ['found_unroutable'],
+  },
+  alternate_exchange: {
+    text: 'an alternate exchange',
+    settings: { 'alternate-exchange': 'any' },
+    recipes: ['alternate_exchange'],
+  },
+  matching_policy: {
+    text: 'a policy whose pattern matches its queues or exchanges',
+    settings: { pattern: 'any' },
+    causes: ['found_unroutable'],
+  },
+  shovel_queue: {
+    text: 'a durable source queue for the shovel',
+    recipes: ['shovel_source'],
+    causes: ['found_queue_went_with_link'],
+  },
+  lasting_shovel: {
+    text: 'a shovel that does not delete itself',
+    settings: { 'src-delete-after': 'any', 'delete-after': 'any' },
+    causes: ['link_terminated'],
+  },
+  keep_upstream_queue: {
+    text: '`resource-cleanup-mode: never` on the upstream',
+    settings: { 'resource-cleanup-mode': 'any' },
+    causes: ['link_cleaned_up'],
+  },
+  upstream_replicas: {
+    text: 'a replicated queue for the federation link',
+    recipes: ['upstream_replicas'],
+  },
+  no_delivery_limit: {
+    text: 'a source queue without a delivery limit',
+    recipes: ['no_delivery_limit'],
+    causes: ['link_requeued'],
+  },
+  longer_expiry: { text: 'a longer queue TTL', settings: { expires: 'higher' } },
+  larger_limits: {
+    text: 'higher limits',
+    settings: {
+      'max-length': 'higher',
+      'max-length-bytes': 'higher',
+      'message-ttl': 'higher',
+      expiration: 'higher',
+    },
+  },
+  more_connections: {
+    text: 'a higher connection limit',
+    settings: { 'max-connections': 'any' },
+    causes: ['client_refused'],
+  },
+  larger_messages: {
+    text: 'a higher `max_message_size`',
+    settings: { max_message_size: 'any' },
+    causes: ['channel_closed', 'found_channel_closed', 'link_refused'],
+  },
+  permitted_features: {
+    text: 'permitting the deprecated features that clients declare',
+    settings: {
+      'deprecated_features.permit.queue_master_locator': 'any',
+      'deprecated_features.permit.transient_nonexcl_queues': 'any',
+    },
+    isWhole: true,
+    causes: ['connection_lost'],
+  },
+  longer_retention: {
+    text: 'longer retention',
+    settings: { 'max-age': 'any', 'max-length-bytes': 'higher' },
+  },
+  reject_publish: { text: '`overflow: reject-publish`', recipes: ['back_pressure'] },
+  byte_limit: { text: '`max-length-bytes` with `reject-publish`', settings: { 'max-length-bytes': 'any' } },
+  delivery_limit: { text: 'a higher `delivery-limit`', settings: { 'delivery-limit': 'higher' } },
+  dead_letter_exchange: {
+    text: 'a dead-letter exchange',
+    recipes: ['dead_letter_queue'],
+    onlyContains: true,
+  },
+  dead_letter_route: {
+    text: 'a dead-letter route that ends in a queue',
+    settings: { 'dead-letter-routing-key': 'any', 'dead-letter-exchange': 'any' },
+    causes: ['dead_letter_unrouted'],
+  },
+  at_least_once: {
+    text: 'a quorum queue with at-least-once dead-lettering',
+    settings: { 'dead-letter-strategy': 'any' },
+    recipes: ['at_least_once'],
+  },
+  retry: { text: 'retries with a growing delay', settings: { retry: 'any' }, causes: ['handler_failed'] },
+  longer_backoff: {
+    text: 'more attempts, with a growing delay',
+    settings: { 'retry.attempts': 'higher', 'retry.multiplier': 'any' },
+    isWhole: true,
+    causes: ['handler_failed'],
+  },
+  counted_tries: {
+    text: 'dead-lettering after a few attempts',
+    settings: { requeue: { is: false }, refuse_with: 'any', error_queue: 'any' },
+    recipes: ['dead_letter_queue', 'delivery_limit'],
+    onlyContains: true,
+    causes: ['handler_failed', 'consumer_died'],
+  },
+
+  // Only a policy that exists is corrected: new mirrors are advised only on releases without quorum queues.
+  mirrors: { text: 'mirrors', settings: { 'ha-params': 'any', 'ha-mode': 'any', pattern: 'any' } },
+  promote_when_synced: {
+    text: '`ha-promote-on-failure: when-synced`',
+    settings: { 'ha-promote-on-failure': { is: 'when-synced' } },
+  },
+  shut_down_when_synced: {
+    text: 'the default, `when-synced`',
+    settings: { 'ha-promote-on-shutdown': { is: 'when-synced' } },
+  },
+  sync_automatically: {
+    text: '`ha-sync-mode: automatic`',
+    settings: { 'ha-sync-mode': { is: 'automatic' } },
+  },
+  more_replicas: {
+    text: 'three or five replicas',
+    settings: {
+      'quorum-initial-group-size': 'higher',
+      'initial-cluster-size': 'higher',
+      members: 'any',
+    },
+    recipes: ['replicas', 'three_nodes', 'zones'],
+    causes: ['found_hook_awaits_others'],
+  },
+  lower_net_ticktime: {
+    text: 'a lower `net_ticktime`',
+    settings: { net_ticktime: 'lower' },
+  },
+  default_net_ticktime: {
+    text: 'a `net_ticktime` that outlasts short stalls, such as the default',
+    settings: { net_ticktime: 'higher' },
+  },
+  upgrade: { text: 'a later version of RabbitMQ', recipes: ['upgrade'], outcomes: ['disk'] },
+  patch_release: { text: 'the patch release that fixes the bug', recipes: ['patch_release'] },
+
+  lasting_session: {
+    text: 'a persistent session with QoS 1',
+    settings: { clean_session: { is: false }, qos: 'any' },
+    isWhole: true,
+    causes: ['queue_deleted', 'client_dismissed'],
+  },
+  longer_session: {
+    text: 'a longer session expiry',
+    settings: { session_expiry: 'higher', max_session_expiry_interval_seconds: 'any' },
+  },
+  quorum_sessions: {
+    text: '`mqtt.durable_queue_type = quorum`',
+    settings: { durable_queue_type: 'any' },
+    // A real cluster keeps the sessions that it has, and their clients are refused until they are deleted.
+    comesWith: ['retry_when_refused'],
+  },
+  clean_publisher: { text: 'a clean start for publishers', settings: { clean_session: { is: true } } },
+  puback_watchdog: { text: 'reconnecting when a PUBACK is overdue', settings: { watchdog: 'any' } },
+  timely_pings: {
+    text: 'a keep-alive of more than twice the time to process `mqtt.prefetch` messages',
+    settings: { keepalive: 'higher' },
+    causes: ['ping_held_up'],
+  },
+  larger_packets: {
+    text: 'a higher MQTT packet size limit',
+    settings: { 'mqtt.max_packet_size_authenticated': 'any' },
+    causes: ['found_unsent_too_large'],
+  },
+  permitted_addresses: {
+    text: 'permitting the AMQP 1.0 addresses of the plugin',
+    settings: { 'deprecated_features.permit.amqp_address_v1': 'any' },
+    causes: ['channel_closed'],
+  },
+  mqtt5_refusals: { text: 'MQTT 5, which reports refusals', settings: { protocol: 'any' } },
+  retry_when_refused: { text: '`reconnectOnConnackError`', settings: { reconnect_when_refused: 'any' } },
+  own_client_id: {
+    text: 'a client ID for each client',
+    settings: { client_id: 'any' },
+    causes: ['found_clean_session_ended'],
+  },
+
+  persistent: { text: 'persistent messages', settings: { persistent: 'any' } },
+  mandatory: { text: 'the mandatory flag', settings: { mandatory: 'any' }, onlyContains: true },
+  confirms: {
+    text: 'publisher confirms',
+    settings: { republish_unconfirmed: 'any', confirms: 'any' },
+  },
+  confirm_timeout: {
+    text: 'publishers that republish after a short confirm timeout',
+    settings: { confirm_timeout: 'lower', republish_unconfirmed: 'any' },
+    isFallback: true,
+    isWhole: true,
+  },
+  wider_window: {
+    text: 'more unconfirmed messages in flight',
+    settings: { max_in_flight: 'higher' },
+    causes: ['found_confirm_window'],
+  },
+  prefetch_limit: {
+    text: 'a prefetch limit',
+    settings: { prefetch: 'any' },
+    causes: ['channel_closed'],
+    outcomes: ['memory'],
+  },
+  fair_dispatch: {
+    text: 'manual acknowledgements with a prefetch limit, so that a slow consumer cannot take every message',
+    settings: { ack: 'any', prefetch: 'any' },
+    outcomes: ['late'],
+  },
+  keep_up: {
+    text: 'consumers that keep up with the publishers',
+    settings: { prefetch: 'higher', concurrency: 'higher', channels: 'higher', count: 'higher' },
+    causes: ['note_calls_time_out', 'note_slow_consumers'],
+    outcomes: ['growing', 'late'],
+  },
+  faster_links: {
+    text: 'links with enough bandwidth for the traffic',
+    settings: { bandwidth: 'higher' },
+    outcomes: ['late'],
+  },
+  frequent_polls: {
+    text: 'a shorter pause between polls',
+    settings: { poll: 'lower' },
+    outcomes: ['waited'],
+  },
+  consumer: { text: 'a consumer for every queue', recipes: ['consumer'] },
+  consume_again: {
+    text: 'consumers that resubscribe after a cancellation',
+    settings: { resubscribe: 'any', consumer_cancel_notify: 'any' },
+    isEssential: true,
+  },
+  reconnect: {
+    text: 'clients that reconnect',
+    settings: { reconnect: 'any' },
+    isEssential: true,
+    causes: ['wait_no_reconnect'],
+  },
+  longer_idle_timeout: {
+    text: 'a proxy timeout above the heartbeat interval',
+    settings: { options: 'any' },
+    isEssential: true,
+    causes: ['proxy_timed_out'],
+  },
+  steady_heartbeats: {
+    text: 'handlers that do not block heartbeats',
+    settings: { blocks_heartbeats: 'any', heartbeat: 'higher' },
+  },
+  longer_consumer_timeout: {
+    text: 'a consumer timeout above the longest processing time',
+    settings: { consumer_timeout: 'higher', 'consumer-timeout': 'higher' },
+  },
+  shorter_consumer_timeout: {
+    text: 'a shorter consumer timeout',
+    settings: { consumer_timeout: 'lower', 'consumer-timeout': 'lower' },
+  },
+  disconnected_timeout: {
+    text: 'another `consumer_disconnected_timeout`',
+    settings: { consumer_disconnected_timeout: 'any', 'consumer-disconnected-timeout': 'any' },
+  },
+  on_confirm: { text: 'the on-confirm ack mode', settings: { 'ack-mode': 'any', ack_mode: 'any' } },
+  cluster_name: {
+    text: '`cluster_name` in rabbitmq.conf or `rabbitmqctl set_cluster_name`',
+    settings: { cluster_name: 'any' },
+  },
+
+  smaller_wal: {
+    text: 'a smaller WAL',
+    settings: { wal_max_size_bytes: 'any' },
+    outcomes: ['memory', 'disk'],
+  },
+  more_memory: {
+    text: 'more memory',
+    settings: { memory: 'any', memory_limit: 'any' },
+    outcomes: ['memory'],
+  },
+  larger_disk: {
+    text: 'a larger disk',
+    settings: { disk: 'any', 'disk.size': 'any', storage: 'any' },
+    outcomes: ['disk'],
+  },
+  fitting_watermark: {
+    text: 'a watermark below the limit',
+    settings: { total_memory_available_override_value: 'any', 'vm_memory_high_watermark.absolute': 'any' },
+  },
+
+  names_for_all_pods: {
+    text: '`publishNotReadyAddresses: true` in the headless Service',
+    settings: { publishNotReadyAddresses: 'any' },
+    causes: ['found_no_majority_at_end'],
+  },
+  parallel_pods: {
+    text: '`podManagementPolicy: Parallel`',
+    settings: { podManagementPolicy: 'any' },
+    causes: ['found_no_majority_at_end'],
+  },
+  readiness_by_port: { text: 'a readiness probe on the AMQP port', settings: { readinessProbe: 'any' } },
+  no_liveness_probe: { text: 'a `ping` liveness probe, or none', settings: { livenessProbe: 'any' } },
+  legacy_startup_probe: {
+    text: 'setting the `rabbitmq.com/legacy-startup-probe` annotation before upgrading the operator',
+    settings: { startupProbe: 'any' },
+  },
+  evict_unready: {
+    text: '`unhealthyPodEvictionPolicy: AlwaysAllow`',
+    settings: { unhealthyPodEvictionPolicy: 'any' },
+  },
+  disruption_budget: {
+    text: 'a PodDisruptionBudget with `maxUnavailable: 1`, and one pod per worker node',
+    settings: { podDisruptionBudget: 'any', podAntiAffinity: 'any' },
+  },
+  wait_for_quorum: { text: 'a preStop hook that waits for quorum plus one', settings: { preStop: 'any' } },
+  longer_grace_period: {
+    text: '`terminationGracePeriodSeconds: 600` or more',
+    settings: { terminationGracePeriodSeconds: 'higher' },
+  },
+} as const satisfies Record<string, Practice>;
+
+export type StandardPractice = keyof typeof standardSetup;
+export type PracticeName = StandardPractice | keyof typeof ownPreventions;
+
+export const practices: Readonly<Record<PracticeName, Practice>> = { ...ownPreventions, ...standardSetup };
+export const practiceNames = Object.keys(practices) as readonly PracticeName[];
+export const standardPractices = Object.keys(standardSetup) as readonly StandardPractice[];
+
+/** One way to prevent a hazard, in the hazard's words. `kind` is null if it has no name. */
+export interface Prevention {
+  readonly kind: PracticeName | null;
+  readonly text: string;
+}
