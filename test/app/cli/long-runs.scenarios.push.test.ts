@@ -80,6 +80,22 @@ test.each([
   expect([code, fastForwarded]).toEqual([expected.includes(false) ? 0 : 2, expected]);
 });
 
+test.each([
+  ['is refused at once', 'rate: 1/min, stop: 72h', '', 0],
+  ['is refused for its number of messages', 'rate: 1/min, messages: 5000', '', 0],
+  ['is refused for its last step', 'messages: 1', 'chaos: [{ at: 50h, kill_client: shop }]', 0],
+  ['starts if the file has its own limits', 'rate: 1/min, stop: 72h', 'limits: { events: 1M }', 1],
+  ['starts if one cell of its matrix can end', 'messages: 1', 'matrix: { settle: [1m, 50h] }', 2],
+])('a run beyond the limit of virtual time %s', async (_, publish, more, runs) => {
+  let started = 0;
+  const runner = engine(() => {
+    started += 1;
+    return {};
+  });
+  const { code } = await perform(['run', publishing(publish, more), '--no-remedies'], { runner });
+  expect([code, started]).toEqual([runs === 0 ? 2 : 0, runs]);
+});
+
 test('the progress line estimates the time left from the pace of the run', async () => {
   let nowMs = 0;
   const runner: Simulate = (scenario, options) => {
