@@ -93,7 +93,7 @@ const TASKS = {
   },
   'fast-forward': {
     entry: 'fast-forward/main.ts',
-    usage: 'FILE... | random SEED COUNT',
+    usage: 'FILE... | random SEED COUNT | systems SEED COUNT',
     purpose: 'Compare fast-forward with exact runs.',
   },
   conformance: {

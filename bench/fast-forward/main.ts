@@ -3,10 +3,11 @@
  *
  *     npm run bench -- fast-forward FILE...           these scenarios (the first cell of a matrix)
  *     npm run bench -- fast-forward random SEED COUNT random experiments
+ *     npm run bench -- fast-forward systems SEED COUNT the service graphs of drawn systems, which are not stretched
  *
  * A run is first compared with the exact run of its own seed, and with further seeds only as far as it differs.
  */
-import { argv, cpuUsage } from 'node:process';
+import process, { argv, cpuUsage } from 'node:process';
 import fc from 'fast-check';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
@@ -15,14 +16,32 @@ import { loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { ScenarioError } from '../../sim/core/scenario/problem.ts';
 import { deviations, stretched } from './against-exact.ts';
+import { compareGraphs, drawSteadySystem } from './systems.ts';
 import { randomExperiment } from '../random/random-experiment.ts';
 
 const RANGE_US = 300_000_000;
 const SEEDS_MAX = 5;
 
 const totals = { notFastForwarded: 0, agree: 0, differ: 0, fastSeconds: 0, exactSeconds: 0 };
-for (const [name, scenario] of scenarios(argv.slice(2))) compare(name, stretched(scenario, RANGE_US));
-console.log(totals);
+if (argv[2] === 'systems') compareSystems(Number(argv[3] ?? 1), Number(argv[4] ?? 100));
+else {
+  for (const [name, scenario] of scenarios(argv.slice(2))) compare(name, stretched(scenario, RANGE_US));
+  console.log(totals);
+}
+
+function compareSystems(firstSeed: number, count: number): void {
+  const sums = { systems: count, withPeriod: 0, withUnknownCount: 0, differ: 0 };
+  for (let seed = firstSeed; seed < firstSeed + count; seed += 1) {
+    const { hasPeriod, hasUnknownCount, differences } = compareGraphs(drawSteadySystem(seed));
+    sums.withPeriod += Number(hasPeriod);
+    sums.withUnknownCount += Number(hasUnknownCount);
+    sums.differ += Number(differences.length > 0);
+    if (hasUnknownCount) console.log(`unknown system ${seed}`);
+    if (differences.length > 0) console.log(`DIFFERS system ${seed}: ${differences.join('; ')}`);
+  }
+  console.log(sums);
+  if (sums.differ > 0) process.exitCode = 1;
+}
 
 function* scenarios(words: readonly string[]): Iterable<readonly [string, Scenario]> {
   const [first, seed = '1', count = '100'] = words;

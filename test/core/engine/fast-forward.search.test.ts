@@ -5,6 +5,7 @@ import { simulate } from '../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { deviations } from '../../../bench/fast-forward/against-exact.ts';
+import { compareGraphs, drawSteadySystem } from '../../../bench/fast-forward/systems.ts';
 
 const MIRRORED = {
   rabbitmq: '3.10',
@@ -358,5 +359,13 @@ describe('a starting state', () => {
     [{ type: 'classic', backlog: 6_000_000 }, 'only a quorum queue can start with more than 5,000,000'],
   ])('refuses %j', (options, message) => {
     expect(() => scenario(quorum(options))).toThrow(message);
+  });
+});
+
+test.each([1, 2, 21])('fast-forward gives drawn system %i the service graph of its exact run', (seed) => {
+  expect(compareGraphs(drawSteadySystem(seed))).toEqual({
+    hasPeriod: true,
+    hasUnknownCount: false,
+    differences: [],
   });
 });

@@ -22,5 +22,5 @@ export const bulkDrained = record('bulk_drained', 'message messages stride queue
  * A computed backlog is back in its queue, whose consumers now get `messages` at once to fill their prefetch windows.
  */
 export const bulkRefilling = record('bulk_refilling', 'queue messages');
-/** Like `followed`, but only announced. The outputs are consecutive, and their causes `stride` apart. */
-export const bulkFollowed = record('bulk_followed', 'workload message cause messages stride');
+/** Like `followed`, but only announced. The outputs are consecutive, and their causes `stride` apart in `queue`. */
+export const bulkFollowed = record('bulk_followed', 'workload message cause messages stride queue');

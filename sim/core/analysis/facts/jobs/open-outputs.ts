@@ -7,6 +7,7 @@ import type { CopyAccount, PublisherAccount } from '../messages/accounts.ts';
 import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
 import { findLackingQueue } from '../messages/publishing.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
+import type { MessageSeries } from './computed-outputs.ts';
 
 interface PendingOutput {
   readonly publisher: PublisherAccount;
@@ -39,15 +40,22 @@ export class OpenOutputs<Book> {
 
   /** `book` keeps the readers of a stream apart, each of which owes an output. */
   add(book: Book, { copies, sequence }: ServiceInput, output: PendingOutput): void {
-    const { open, done } = getOrInsert(this.byBook, book, (): InputSeries => ({
-      copies,
-      open: new Map(),
-      done: new StateTable(this.pool),
-    }));
+    const { open, done } = this.getSeries(book, copies);
     if (done.get(sequence) !== 0) return;
     getOrInsert(open, sequence, () => []).push(output);
     this.size += 1;
     if (this.size >= this.sweepSize) this.sweep();
+  }
+
+  /** For inputs whose outputs fast-forward has computed. Those always arrive. */
+  addArrived(book: Book, { copies, sequence }: ServiceInput, { messages, stride }: MessageSeries): void {
+    const { open, done } = this.getSeries(book, copies);
+    done.addBits({ sequence, messages, stride }, 1);
+    for (const [input, outputs] of open) {
+      if (done.get(input) === 0) continue;
+      open.delete(input);
+      this.size -= outputs.length;
+    }
   }
 
   /** By publisher and sequence number: the last output of each input of which none has arrived. */
@@ -61,6 +69,14 @@ export class OpenOutputs<Book> {
         own.set(last.sequence, { copies, sequence });
       }
     return attempts;
+  }
+
+  private getSeries(book: Book, copies: CopyAccount): InputSeries {
+    return getOrInsert(this.byBook, book, (): InputSeries => ({
+      copies,
+      open: new Map(),
+      done: new StateTable(this.pool),
+    }));
   }
 
   /** Forgets the outputs of inputs that are done, so that memory does not grow with the length of the run. */

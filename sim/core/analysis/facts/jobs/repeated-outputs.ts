@@ -5,6 +5,7 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 import type { PagePool } from '../messages/state-table.ts';
+import { ComputedOutputs, type MessageSeries } from './computed-outputs.ts';
 import { type MessageKey, MessageMap } from './message-map.ts';
 
 /** All outputs for one input, in order. They share this very array, so it identifies their work. */
@@ -12,6 +13,7 @@ export type SiblingOutputs = readonly MessageKey[];
 
 export class RepeatedOutputs<Subscriber> {
   private readonly firstOutputs = new Map<Subscriber, MessageMap>();
+  private readonly computed = new Map<Subscriber, ComputedOutputs>();
   /** Each output that has or is a repeat. */
   private readonly repeated = new Map<PublisherAccount, Map<number, MessageKey[]>>();
 
@@ -24,15 +26,20 @@ export class RepeatedOutputs<Subscriber> {
   add(subscriber: Subscriber, input: MessageKey, output: MessageKey): void {
     const work = this.findFirst(input);
     const firstOutputs = getOrInsert(this.firstOutputs, subscriber, () => new MessageMap(this.pool));
-    const first = firstOutputs.get(work);
+    const first = this.findOutput(subscriber, work);
     if (first === undefined) return firstOutputs.set(work, output);
     const shared = getOrInsert(this.getRepeated(first.publisher), first.sequence, () => [first]);
     shared.push(output);
     this.getRepeated(output.publisher).set(output.sequence, shared);
   }
 
+  /** For inputs that the subscriber gets for the first time, and that have no siblings. */
+  addComputed(subscriber: Subscriber, inputs: MessageSeries, firstOutput: MessageKey): void {
+    getOrInsert(this.computed, subscriber, () => new ComputedOutputs()).add(inputs, firstOutput);
+  }
+
   hasOutput(subscriber: Subscriber, input: MessageKey): boolean {
-    return this.firstOutputs.get(subscriber)?.get(this.findFirst(input)) !== undefined;
+    return this.findOutput(subscriber, this.findFirst(input)) !== undefined;
   }
 
   /** Undefined if there is no other output for the same input. */
@@ -68,6 +75,10 @@ export class RepeatedOutputs<Subscriber> {
       visit(sequence, start, repeated.get(sequence));
     }
     if (start < to) visit(start, to);
+  }
+
+  private findOutput(subscriber: Subscriber, work: MessageKey): MessageKey | undefined {
+    return this.firstOutputs.get(subscriber)?.get(work) ?? this.computed.get(subscriber)?.find(work);
   }
 
   private findFirst(message: MessageKey): MessageKey {

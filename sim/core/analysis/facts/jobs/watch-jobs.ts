@@ -5,7 +5,7 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as applications from '../../../../model/world/records/applications.ts';
-import { bulkDelivered, bulkFollowed, bulkPublished } from '../../../../model/world/records/bulk.ts';
+import { bulkDelivered, bulkPublished } from '../../../../model/world/records/bulk.ts';
 import { consumerStarted, deadLetterCycle } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import * as messages from '../../../../model/world/records/messages.ts';
@@ -29,6 +29,7 @@ import type { ProcessedSeries } from './processed-series.ts';
 import type { Roles } from './roles.ts';
 import { proxySession } from '../../../../model/world/records/proxies.ts';
 import { noteDelivery, noteRepeatedSuccess } from './repetitions.ts';
+import { splitSeries, watchComputedOutputs } from './watch-computed-outputs.ts';
 import { watchHolders } from './watch-holders.ts';
 
 interface CopyRecord {
@@ -53,6 +54,7 @@ export function watchJobs(
   watchHolders(journal, jobs, roles, history);
   watchEnds(journal, jobs, history);
   watchContinuations(journal, jobs, roles, history);
+  watchComputedOutputs(journal, jobs);
 }
 
 function findCopies({ accounts }: JobAccounts, { publisher, sequence, queue }: CopyRecord): CopyAccount {
@@ -151,7 +153,13 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, proce
     const copies = findCopies(jobs, record);
     const book = jobs.getBook(copies, workload);
     // A bulk record covers the second before it.
-    processed.add(copies, book, { timeUs: Math.max(0, timeUs - 1), workload, sequence }, count);
+    for (const part of splitSeries(jobs, { publisher: copies.publisher, sequence, messages: count, stride }))
+      processed.add(
+        copies,
+        book,
+        { timeUs: Math.max(0, timeUs - 1), workload, sequence: part.sequence },
+        part.messages,
+      );
     noteReader(book, workload, sequence);
     book.highestSucceeded = Math.max(book.highestSucceeded, sequence + (count - 1) * stride);
     book.flags.addBits({ sequence, messages: count, stride }, JobFlag.received | JobFlag.succeeded);
@@ -450,16 +458,6 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
       const word = flags.get(causeSequence);
       if ((word & JobFlag.inHand) !== 0) flags.set(causeSequence, word - ONE_IN_HAND);
     });
-
-  journal.on(bulkFollowed, (record) => {
-    const { workload, publisher, sequence, causePublisher, causeSequence, stride } = record;
-    const output = { publisher: accounts.publishing(publisher, workload), sequence };
-    const input = {
-      publisher: accounts.publisher(causePublisher, causeSequence, bulkFollowed.name),
-      sequence: causeSequence,
-    };
-    jobs.ancestry.addBulk(output, input, record.messages, stride);
-  });
 
   const isOriginal = (name: number, sequence: number): boolean => {
     const publisher = accounts.publisher(name, sequence, 'routed');

@@ -8,7 +8,7 @@ import type { HostResources } from '../../../../model/world/erlang/resources.ts'
 import { BasicMessage } from '../../../../model/world/rabbitmq/broker/amqp/basic-message.ts';
 import { bulkConfirmed, bulkFollowed, bulkPublished } from '../../../../model/world/records/bulk.ts';
 import type { MessageRun } from '../../../../model/world/rabbitmq/queues/shared/backlog.ts';
-import type { ClientId } from '../../../../model/world/records/names.ts';
+import type { ClientId, QueueId } from '../../../../model/world/records/names.ts';
 import type { StartingBacklogs } from '../backlogs.ts';
 import { BulkQueue, type BulkQueueParts, selectRoots, type TraceRoots } from './bulk-queue.ts';
 import type { ConsumerLoad } from './consumer-load.ts';
@@ -104,14 +104,26 @@ export class BulkPeriod {
   }
 
   /** A service publishes one message for each that it has handled, which continues its trace or begins one. */
-  private forward({ client, spec }: ConsumerLoad, inputs: MessageRun, causes: TraceRoots | null): void {
+  private forward(
+    { client, spec }: ConsumerLoad,
+    queue: QueueId,
+    inputs: MessageRun,
+    causes: TraceRoots | null,
+  ): void {
     if (spec.publish === undefined) return;
     const { exchange, routingKeys, persistent, bodyBytes } = spec.publish;
     const publisher = client.id;
     const { first: cause, count: messages, stride } = inputs;
     const sequence = client.numberOutputs(messages);
     const message = { publisher, sequence };
-    this.simulation.journal.announce(bulkFollowed, { workload: publisher, message, cause, messages, stride });
+    this.simulation.journal.announce(bulkFollowed, {
+      workload: publisher,
+      message,
+      cause,
+      messages,
+      stride,
+      queue,
+    });
     const roots = causes ?? { publisher, sequence, stride: 1 };
     const createMessage: BulkOutput['createMessage'] = (own, serial) => {
       const routingKey = routingKeys[(own - 1) % routingKeys.length]!;

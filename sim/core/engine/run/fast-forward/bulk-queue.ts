@@ -23,6 +23,7 @@ import {
   recordCopyTaken,
   recordDelivered,
 } from '../../../../model/world/records/message-path.ts';
+import type { QueueId } from '../../../../model/world/records/names.ts';
 import type { StartingBacklogs } from '../backlogs.ts';
 import type { StreamHolder } from '../stream-holder.ts';
 import type { ConsumerLoad } from './consumer-load.ts';
@@ -47,7 +48,12 @@ export interface BulkQueueParts {
   readonly journal: Journal;
   readonly backlogs: StartingBacklogs;
   /** Called when a consumer has handled messages, so that a service can publish its outputs. */
-  readonly handled: (consumer: ConsumerLoad, inputs: MessageRun, roots: TraceRoots | null) => void;
+  readonly handled: (
+    consumer: ConsumerLoad,
+    queue: QueueId,
+    inputs: MessageRun,
+    roots: TraceRoots | null,
+  ) => void;
 }
 
 export class BulkQueue {
@@ -187,7 +193,7 @@ export class BulkQueue {
     if (roots !== null)
       journal.record(bulkTraced, { workload: client, message: roots, messages: count, stride: roots.stride });
     load.client.receiveInBulk(id, run);
-    handled(load, run, roots);
+    handled(load, id, run, roots);
   }
 
   /** A message that was published twice may be a duplicate, which only the ordinary records can express. */
@@ -206,7 +212,7 @@ export class BulkQueue {
       recordAcked(journal, client.id, message, id);
       recordCopyFinished(journal, message, id, node);
       client.receiveInBulk(id, { first: message, count: 1, stride: 1 });
-      if (!isRepeat) handled(load, { first: message, count: 1, stride: 1 }, roots);
+      if (!isRepeat) handled(load, id, { first: message, count: 1, stride: 1 }, roots);
     }
   }
 
