@@ -19,8 +19,8 @@ import { listKnownColumns, readScorecard } from './stored-scorecard.ts';
 import { listFlowShortfalls } from './flow-changes.ts';
 import { listChangedSettings } from './settings.ts';
 
-/** Entries without it were written before 2.3.0, which wrote 2. Each release up to 2.7.0 added one. */
-export const METRICS_REVISION = 6;
+/** Entries without it were written before 2.3.0, which wrote 2. Each release up to 2.8.0 added one. */
+export const METRICS_REVISION = 7;
 
 /** Earlier revisions could overstate these, so that a lower figure need not be the merit of an edit. */
 export const OVERSTATED_COLUMNS: readonly ScorecardColumn[] = [

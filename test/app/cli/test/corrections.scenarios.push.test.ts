@@ -120,3 +120,16 @@ test('a loss that 2.6.0 overstated does not pay for a regression', async () => {
   const { code, out } = await check('surplus.yaml', 'worse', edited, read('baseline.json', '2.6.0'));
   expect([code, out]).toEqual([1, expect.stringContaining('WORSE')]);
 });
+
+test.each(['delayed-retries.yaml', 'handover.yaml'])(
+  'the wait that 2.7.0 missed in %s gets a note, unless the scenario was edited',
+  async (name) => {
+    const [scenario, baseline] = [read(name, '2.7.0'), read('baseline.json', '2.7.0')];
+    for (const failOn of ['worse', 'changed']) {
+      const { code, out } = await check(name, failOn, scenario, baseline);
+      expect([code, out]).toEqual([0, expect.stringContaining(NOTE)]);
+      expect(out).toMatch(/outage none → \d+ s/);
+    }
+    expect((await check(name, 'worse', scenario.replace(': 20s', ': 30s'), baseline)).code).toBe(1);
+  },
+);

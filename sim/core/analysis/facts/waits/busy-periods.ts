@@ -51,12 +51,14 @@ export class BusyPeriods {
 
   /**
    * The parts of a wait in which one of these clients had a free handler. A few duplicates in the middle of
-   * an outage do not make two shorter ones of it. The handlers of a consumer on standby are not free.
+   * an outage do not make two shorter ones of it. The handlers of a consumer on standby are not free. During
+   * `handovers`, no client runs, so none is busy.
    */
   listIdleParts(
     clients: readonly PossibleConsumer[],
     { fromUs, untilUs }: GapSpan,
     hasSingleActive = false,
+    handovers: readonly GapSpan[] = [],
   ): readonly GapSpan[] {
     const wait = { fromUs, untilUs };
     const ofClients = clients.map(({ client, workload: { startUs, stopUs } }) => [
@@ -68,8 +70,8 @@ export class BusyPeriods {
     ]);
     const active = hasSingleActive ? 1 : clients.length;
     if (ofClients.filter(({ length }) => length > 0).length < active) return [wait];
-    const busy = deriveSpans({ spans: ofClients.flat() }, ({ spans }) =>
-      spans.length >= active ? {} : null,
+    const busy = deriveSpans({ spans: ofClients.flat(), handovers }, (now) =>
+      now.spans.length >= active && now.handovers.length === 0 ? {} : null,
     ).filter((span) => {
       if (span.fromUs <= fromUs) return true;
       const isInside = span.fromUs > fromUs && span.untilUs + ROUND_TRIP_US < untilUs;

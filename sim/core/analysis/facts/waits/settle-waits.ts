@@ -3,7 +3,7 @@
  *
  * The meter knows the messages that came. One that is still held somewhere at the end stays pending. Lost and unsent
  * ones are pending while their path is unavailable: from when the first was due until the last was. The outputs of a
- * service are pending while the service waits.
+ * service are pending while the service waits, and while a fault makes its attempts fail.
  */
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { omitCluster } from '../../../../model/world/records/queue-key.ts';
@@ -26,6 +26,7 @@ import { type GapSpan, mergeWindows } from '../messages/gap-meter.ts';
 import { IdFlag } from '../messages/message-flags.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
 import type { BusyPeriods } from './busy-periods.ts';
+import { findLifetime, listHandovers } from './handovers.ts';
 import { skipStaging } from './staging.ts';
 import type { MessageFeed, SubscriberLog } from './subscriber-log.ts';
 import type { WaitMeter } from './wait-meter.ts';
@@ -178,9 +179,15 @@ class WaitSettlement {
     const callers = this.listFeeds(log)
       .flatMap((feed) => this.findSender(feed) ?? [])
       .filter(isCaller);
-    const presence = this.listPresence(log);
+    const handovers = listHandovers(consumers);
+    const presence = this.listPresence(log, handovers);
+    // The consumer that ends a handover is the one that its messages wait for.
     const listPresent = (span: GapSpan) =>
-      clients.filter(({ workload }) => measureOverlapUs(findLifetime(workload), span) > 0);
+      clients.filter(
+        ({ workload }) =>
+          measureOverlapUs(findLifetime(workload), span) > 0 ||
+          handovers.some((gap) => gap.untilUs === workload.startUs && measureOverlapUs(gap, span) > 0),
+      );
     const listOverdue = (gap: GapSpan): readonly GapSpan[] => {
       const lost = intersect(missing, gap);
       // Losses are separate waits only if the traffic paused between them.
@@ -194,7 +201,7 @@ class WaitSettlement {
       .flatMap((span) => intersect(presence, span))
       .map((span) => ({ ...span, fromUs: skipStaging(scenario.chaos ?? [], consumers, span.fromUs) }))
       .filter(isLong)
-      .flatMap((span) => busy.listIdleParts(listPresent(span), span, this.hasSingleActive(log)))
+      .flatMap((span) => busy.listIdleParts(listPresent(span), span, this.hasSingleActive(log), handovers))
       .map((span) => ({ ...span, fromUs: busy.findNextPollUs(listPresent(span), span.fromUs) }))
       .filter(isLong)
       .map((span) => ({
@@ -221,7 +228,12 @@ class WaitSettlement {
   private endsWithTraffic(log: SubscriberLog, span: GapSpan): boolean {
     if (span.fromUs < log.lastStartUs) return false;
     return this.listFeeds(log)
-      .flatMap((feed) => this.listLostAndUnsent(log, feed))
+      .flatMap((feed) => [
+        ...this.listLostAndUnsent(log, feed),
+        ...this.listInputs(feed)
+          .flatMap(({ failing }) => failing)
+          .map((each) => shift(each, this.meter.estimateDelayUs(feed))),
+      ])
       .some(({ untilUs }) => untilUs === span.untilUs);
   }
 
@@ -273,8 +285,10 @@ class WaitSettlement {
       .filter((sequence) => (publisher.ids.get(sequence) & IdFlag.delivered) === 0)
       .map((sequence) => this.meter.estimatePublishUs(publisher, sequence) + delayUs);
     const inherited = this.listInputs(feed)
-      .flatMap((input) => this.listWaits(input))
-      .map((wait) => shift(wait, computeLongestWorkUs(spec!) + delayUs))
+      .flatMap((input) => [
+        ...this.listWaits(input).map((wait) => shift(wait, computeLongestWorkUs(spec!) + delayUs)),
+        ...input.failing.map((span) => shift(span, delayUs)),
+      ])
       // Only its late outputs show what a handler module would have published.
       .flatMap((wait) => (repeatsOutputs ? wait : intersect(log.late, wait)));
     return [
@@ -358,7 +372,7 @@ class WaitSettlement {
   }
 
   /** The periods in which the scenario gives the subscriber a consumer, once that and the links have connected. */
-  private listPresence({ queue, clients }: SubscriberLog): readonly GapSpan[] {
+  private listPresence({ queue, clients }: SubscriberLog, handovers: readonly GapSpan[]): readonly GapSpan[] {
     const { jobs, stays, firstFaultUs } = this.meter;
     const linksUpUs = Math.max(0, ...this.sources.linkStartsUs.filter((timeUs) => timeUs < LONG_WAIT_US));
     const isPrivate = stays.possibleConsumers(queue.name).length === 0;
@@ -373,7 +387,8 @@ class WaitSettlement {
             ? { fromUs: move?.timeUs ?? 0, untilUs: all[index + 1]?.move?.timeUs ?? Infinity }
             : [],
         );
-      return intersect(here, { fromUs: Math.max(readyUs, Math.min(linksUpUs, firstFaultUs)), untilUs });
+      const sinceUs = handovers.find((gap) => gap.untilUs === fromUs)?.fromUs ?? readyUs;
+      return intersect(here, { fromUs: Math.max(sinceUs, Math.min(linksUpUs, firstFaultUs)), untilUs });
     });
     return mergeWindows(spans);
   }
@@ -391,10 +406,6 @@ class WaitSettlement {
 
 function isLong({ fromUs, untilUs }: GapSpan): boolean {
   return untilUs - fromUs >= SHORT_WAIT_US;
-}
-
-function findLifetime({ startUs, stopUs }: Workload): GapSpan {
-  return { fromUs: startUs, untilUs: stopUs ?? Infinity };
 }
 
 function shift({ fromUs, untilUs }: GapSpan, byUs: number): GapSpan {

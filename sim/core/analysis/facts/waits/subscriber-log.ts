@@ -39,6 +39,8 @@ export class MessageFeed {
   readonly releasedUs = new RecentTimes();
   /** For the inputs on which a service's work was in vain: when their outputs were due. */
   readonly outputsDueUs = new RecentTimes();
+  /** For the jobs on which a fault has made an attempt fail: when it last did. */
+  readonly failedUs = new RecentTimes();
   /** The shortest planned delay of the messages that were started. Undefined before the first. */
   delayUs: number | undefined;
 
@@ -65,6 +67,8 @@ export class SubscriberLog {
   latestPublisher = '';
   /** For a service: when outputs were overdue because its work was in vain. */
   readonly owed: Span[] = [];
+  /** When a fault made attempts fail, up to the next attempt at the same job. A service owes its outputs meanwhile. */
+  readonly failing: Span[] = [];
   /** The longest that a message was pending beside a free handler, before the first fault and since. */
   readonly heldUs = { beforeFault: 0, sinceFault: 0 };
   /** A fault has made an attempt fail, or has interrupted a long one. */
@@ -116,6 +120,10 @@ export class SubscriberLog {
       merge(this.pending, fromUs, nowUs);
   }
 
+  addFailing(fromUs: number, nowUs: number): void {
+    merge(this.failing, fromUs, nowUs, SHORT_WAIT_US);
+  }
+
   addHold(pendingUs: number, untilUs: number, firstFaultUs: number): void {
     const fromUs = Math.max(pendingUs, this.startUs);
     const { heldUs } = this;
@@ -134,10 +142,10 @@ export class SubscriberLog {
   }
 }
 
-/** Appends a period, together with the last ones that it overlaps. */
-function merge(spans: Span[], fromUs: number, untilUs: number): void {
+/** Appends a period, together with the last ones that it overlaps, or follows within `bridgeUs`. */
+function merge(spans: Span[], fromUs: number, untilUs: number, bridgeUs = 0): void {
   let sinceUs = fromUs;
-  while (spans.length > 0 && spans.at(-1)!.untilUs >= sinceUs)
+  while (spans.length > 0 && spans.at(-1)!.untilUs + bridgeUs >= sinceUs)
     sinceUs = Math.min(sinceUs, spans.pop()!.fromUs);
   append(spans, sinceUs, untilUs);
 }

@@ -70,6 +70,7 @@ export class WaitMeter {
     journal.on(faultBegan, ({ timeUs }) => (this.firstFaultUs = Math.min(this.firstFaultUs, timeUs)));
     this.watchHandlers();
     this.watchLostWork();
+    this.watchFailedAttempts();
     this.watchQueues();
   }
 
@@ -131,7 +132,7 @@ export class WaitMeter {
     journal.on(workLate, (record) => {
       const { timeUs, client, queue, sequence, elapsedUs, latencyUs } = record;
       const log = this.findLog(queue, client);
-      if (log === undefined || this.isRepeatedSuccess(record)) return;
+      if (log === undefined || this.isRepeatedSuccess(record, client)) return;
       const feed = this.getFeed(log, this.findCopies(record));
       const startedUs = timeUs - elapsedUs;
       log.addLateness(
@@ -180,6 +181,29 @@ export class WaitMeter {
       oweOutput(record);
       if (this.findWorkUs(record.workload) >= LONG_WAIT_US) blameFault(record);
     });
+  }
+
+  /** Follows the job and not the delivery, because a retry may be a redelivery, a copy, or neither. */
+  private watchFailedAttempts(): void {
+    const noteAttempt = (record: CopyEvent, client: number, hasFailed: boolean): void => {
+      const { timeUs, queue } = record;
+      const log = this.findLog(queue, client);
+      if (log === undefined || (!hasFailed && log.failing.length === 0)) return;
+      if (this.isRepeatedSuccess(record, client)) return;
+      const { copies, sequence } = this.jobs.findJob({
+        copies: this.findCopies(record),
+        sequence: record.sequence,
+      });
+      const { failedUs } = this.getFeed(log, copies);
+      const sinceUs = failedUs.get(sequence);
+      if (hasFailed || sinceUs !== undefined) log.addFailing(sinceUs ?? timeUs, timeUs);
+      if (hasFailed) failedUs.set(sequence, timeUs);
+      else failedUs.delete(sequence);
+    };
+    this.journal.on(handlerFailed, (record) => {
+      if (record.because !== 0) noteAttempt(record, record.workload, true);
+    });
+    this.journal.on(workLate, (record) => noteAttempt(record, record.client, false));
   }
 
   private findWorkUs(client: number): number {
@@ -232,8 +256,8 @@ export class WaitMeter {
     log!.lastReleaseUs = timeUs;
   }
 
-  private isRepeatedSuccess(record: HeardRecord<'client message queue'>): boolean {
-    const { client, queue, sequence } = record;
+  private isRepeatedSuccess(record: CopyEvent, client: number): boolean {
+    const { queue, sequence } = record;
     const { publisher } = this.findCopies(record);
     return (this.jobs.repeatedOutputs.findAll(publisher, sequence) ?? [{ publisher, sequence }]).some(
       (each) => {

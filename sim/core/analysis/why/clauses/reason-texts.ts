@@ -451,6 +451,12 @@ const reasons = {
     ),
   waitedForPeer: (node: string, peer: string, queue: QueueRoles | null, [hazard, rule]: Citation) =>
     cited(hazard, rule, describeDependency(node, peer, queue)),
+  handoverGap: (queue: string, stopped: string, started: string) =>
+    cited(
+      '',
+      '',
+      `Queue "${queue}" had no consumer between the stop of "${stopped}" and the start of "${started}"`,
+    ),
   apart: (node: string, peer: string, wasSilent: boolean) =>
     cited(wasSilent ? 'HAZ-45' : '', wasSilent ? 'NET-8' : '', `${node} had no connection to ${peer}`),
 } as const;

@@ -21,6 +21,7 @@ import { listQueueClients } from './queue-clients.ts';
 import { type HeldPeriod, measureSpansUs, subtractSpans, type WaitObstacle } from './obstacle.ts';
 import type { Identity, QueueUsers } from './identity.ts';
 import { divideWait, type ObstacleHold } from './holds.ts';
+import { listFailingServices, listHandoverGaps } from './idle-stages.ts';
 import { MessagePaths } from './message-paths.ts';
 
 export class Obstacles {
@@ -241,6 +242,9 @@ export class Obstacles {
       [...sources].some((queue) => upstream.queues.includes(queue)) ? link : [],
     );
     return [
+      ...upstream.queues.flatMap((queue) =>
+        listHandoverGaps(history, queue, this.users.listPossibleConsumers(queue)),
+      ),
       ...period.workloads.flatMap((workload) => clients.list(workload, period)),
       ...queues.listUnbindings(period),
       ...queues.listHeldPublishes(period),
@@ -254,6 +258,7 @@ export class Obstacles {
       ...upstream.queues.flatMap((queue) => (period.wants === 'relief' ? [] : queues.listOutages(queue))),
       ...this.listTargetOutages(period),
       ...senders.flatMap((workload) => clients.list(workload, period)),
+      ...listFailingServices(history, senders),
       ...queues.listFailedRegistrations(period, senders),
       ...links.flatMap((link) => cluster.listLinkOutages(link, period)),
       ...cluster.listLinkBlocks(links),
