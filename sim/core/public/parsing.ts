@@ -45,6 +45,12 @@ export { countEdits } from '../../model/catalog/rules/suggestions.ts';
 export { redactScenarioText } from '../scenario/redaction/scenario-text.ts';
 export { createSecretMask, maskUrlPasswords } from '../scenario/redaction/secret-mask.ts';
 export { redactDefinitions } from '../scenario/imports/definitions-text.ts';
-export { isPlainValue, redactExcerpt, redactUri, WITHHELD } from '../scenario/redaction/values.ts';
+export {
+  isPlainInAnyCase,
+  isPlainValue,
+  redactExcerpt,
+  redactUri,
+  WITHHELD,
+} from '../scenario/redaction/values.ts';
 export { redactStaticShovel } from '../scenario/redaction/definitions.ts';
 export { warnOfUnknownOptions } from '../inputs/check-arguments.ts';

@@ -34,6 +34,8 @@ export type ProblemDetail =
       readonly meant?: string | undefined;
     }
   | { readonly kind: 'invalid_json' }
+  /** RabbitMQ would not import the definitions with this value. */
+  | { readonly kind: 'refused_value' }
   /** The file is a string or a list. */
   | { readonly kind: 'no_map' }
   /** No list has the name of this object. */
@@ -107,6 +109,8 @@ export type Warning = Omit<Problem, 'kind' | 'fault'> & {
   readonly isForPlugin?: boolean;
   /** It fails `check` only with `--all-risks`, because a released `--strict` accepts such a file. */
   readonly isOptIn?: true;
+  /** RabbitMQ refuses this part of the imported definitions, so a strict check fails. */
+  readonly isRefused?: true;
 };
 
 /** Text of warnings like `printScenarioError`, in the colour of warnings. */

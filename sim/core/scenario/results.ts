@@ -142,6 +142,7 @@ export const proofGapKinds = [
   'idle_consumer',
   'idle_fault',
   'idle_policy',
+  'refused_definition',
 ] as const;
 export type ProofGapKind = (typeof proofGapKinds)[number];
 

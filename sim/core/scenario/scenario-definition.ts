@@ -2069,7 +2069,7 @@ interface DefinedExpect {
   /** every column that is not named must be 0 (except `not_recovered`), the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column (default: false) */
   readonly strict?: boolean;
   /** what a strict check may leave untested */
-  readonly allow?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow>;
+  readonly allow?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow>;
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that were sent, but neither confirmed nor processed */

@@ -40,10 +40,12 @@ export function checkStaticShovel(row: Checker, value: FieldTable): void {
 
 /** Reports the problems of a parameter and checks its URIs. `at` is the place of its keys. */
 function report(at: Checker, { problems, uris }: ReturnType<typeof readParameterValue>): void {
-  for (const { key, message, unmodelled } of problems) {
+  for (const { key, message, unmodelled, isUnknownKey } of problems) {
     const place = key === '' ? at : at.in(key).key;
     if (unmodelled) place.key.unmodelled(message);
-    else place.mistake(message);
+    // An import has only the redacted form of a URI.
+    else if (isUnknownKey || key.endsWith('uri')) place.mistake(message);
+    else place.refused(message);
   }
   for (const [key, uri] of uris) {
     if (uri.host !== null && uri.host !== at.file.names.service) at.in(key).hosts(toShortNodeName(uri.host));

@@ -1,4 +1,5 @@
 /** Checks arguments and policies. RabbitMQ ignores unknown ones, but in a scenario they are misspelt. */
+import { countEdits } from '../../../model/catalog/rules/suggestions.ts';
 import { PLACEMENT_TAG } from '../../../model/catalog/versions/defaults.ts';
 import { findNewFeature } from '../../../model/catalog/versions/new-features.ts';
 import { findPlugin } from '../../../model/catalog/versions/plugins.ts';
@@ -10,7 +11,7 @@ import type { FieldTable, FieldValue } from '../model-parts.ts';
 import { notModelledYet } from './not-modelled.ts';
 import { queueTypes, type QueueTypeName } from '../../../model/world/records/queue-types.ts';
 import { toShortNodeName, formatValue } from '../values/values.ts';
-import { didYouMean, findMisspelling } from '../text/suggest.ts';
+import { didYouMean, findMisspelling, sameName } from '../text/suggest.ts';
 import { amount, parseQuantity } from '../units.ts';
 import type { Version } from '../../../model/catalog/versions/versions.ts';
 import type { Checker } from './checker.ts';
@@ -66,6 +67,14 @@ function suggestDigits(value: FieldValue | undefined): string | undefined {
 }
 
 const queueType = word(...Object.keys(queueTypes));
+/** The values that either kind of locator has in some version. */
+const LOCATORS: ReadonlySet<FieldValue> = new Set([
+  'client-local',
+  'balanced',
+  'random',
+  'least-leaders',
+  'min-masters',
+]);
 const locator = word('client-local', 'min-masters', 'random');
 
 /** Keys of quorum queues, as arguments (`x-delivery-limit`) and in policies. */
@@ -237,8 +246,19 @@ function checkValues(
 
 function isValid(at: Checker, value: FieldValue, check: ValueCheck): boolean {
   const wrong = check(value, at.file.version);
-  if (wrong !== null) at.mistake(...wrong);
-  return wrong === null;
+  if (wrong === null) return true;
+  if (mayBeAccepted(String(at.path.at(-1)), value)) at.mistake(...wrong);
+  else at.refused(...wrong);
+  return false;
+}
+
+/** True where brokers accept more than a scenario does, so that a real export can have the value. */
+function mayBeAccepted(key: string, value: FieldValue): boolean {
+  // Plugins add queue types, and some versions export the name of a module, or "undefined".
+  if (key === 'x-queue-type')
+    return typeof value === 'string' && findMisspelling(value, Object.keys(queueTypes)) === undefined;
+  if (key.endsWith('-locator')) return key.startsWith('x-') || LOCATORS.has(value);
+  return Number.isInteger(value) && (key.startsWith('x-') || !Number.isSafeInteger(value));
 }
 
 export const exchangeArguments: readonly string[] = ['alternate-exchange', 'hash-header'];
@@ -349,15 +369,15 @@ export function checkPolicyDefinition(at: Checker, definition: FieldTable): Fiel
     key.uses(`policy key ${name}`);
     if (findPlugin('policy key', name) !== undefined && !key.isImported)
       key.usesPlugin({ kind: 'policy key', name });
-    else if (!known.includes(name))
-      key.mistake(
-        `${key.wording('unknown policy key', 'unknown key of a policy')} "${name.slice(0, 60)}"`,
-        didYouMean(name, known),
-        {
-          kind: 'unknown_key',
-          path: key.path,
-        },
+    else if (!known.includes(name)) {
+      const message = `${key.wording('unknown policy key', 'unknown key of a policy')} "${name.slice(0, 60)}"`;
+      // Any other key may be that of a plugin, or of a later version.
+      const isTypo = known.some(
+        (each) => countEdits(name.slice(0, 60), each) === 1 || sameName(each, name.replace(/^x-/, '')),
       );
+      if (key.isImported && isTypo) key.refused(message, didYouMean(name, known));
+      else key.mistake(message, didYouMean(name, known), { kind: 'unknown_key', path: key.path });
+    }
   }
   const params = checkMirroringParams(at, definition);
   return params === undefined ? definition : { ...definition, 'ha-params': params };
@@ -379,7 +399,7 @@ export function checkOperatorDefinition(at: Checker, definition: FieldTable): Fi
   });
   for (const key of Object.keys(definition))
     if (policyKeys.has(key) && !allowed.includes(key))
-      at.in(key).key.mistake(
+      at.in(key).key.refused(
         at.wording(`operator policies do not support ${key}`, `an operator policy has no ${key}`),
         `${at.wording('supported keys:', 'it takes')} ${allowed.join(', ')}`,
       );

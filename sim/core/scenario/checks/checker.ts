@@ -222,6 +222,11 @@ export class Checker {
     if (!this.isIncomplete) this.#report({ kind, message, hint, fault });
   }
 
+  /** Reports a value that RabbitMQ refuses. In an export, that part is skipped with a warning. */
+  refused(message: string, hint?: string): void {
+    this.mistake(message, hint, this.isImported ? { kind: 'refused_value' } : undefined);
+  }
+
   unmodelled(message: string, hint?: string, fault?: ProblemDetail): void {
     this.#report({ kind: 'unmodelled', message, hint, fault });
   }

@@ -7,7 +7,7 @@ import { isModelledExchangeType } from '../../../model/world/rabbitmq/broker/rou
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import { readKeyText, type Origin, type SourceDocument } from '../text/document.ts';
 import type { LeftOutPart } from '../model.ts';
-import type { Problem } from '../problem.ts';
+import type { Problem, Warning } from '../problem.ts';
 
 /** Maps from which single entries can be left out. */
 const divisible = ['arguments', 'definition'];
@@ -52,6 +52,8 @@ export function isEssentialEntry(list: string | null, key: string): boolean {
 
 export class LeftOut {
   readonly parts: LeftOutPart[] = [];
+  /** One for each part that RabbitMQ refuses. The others only lack a model. */
+  readonly warnings: Warning[] = [];
   /** Reasons why objects are missing that the scenario may name, by kind and name: `queue shop/log`. */
   readonly reasons = new Map<string, string>();
   /** Offsets of the rows and entries that are left out. */
@@ -87,16 +89,33 @@ export class LeftOut {
     for (const { problem, span, entry } of found) {
       if (span === undefined || entry === undefined || this.rows.has(getStartOffset(span.row))) continue;
       this.entries.add(getStartOffset(entry.key));
-      this.note(`${readKeyText(entry) ?? ''} of ${nameRow(span.list, span.row)}`, formatReason(problem));
+      this.noteProblem(`${readKeyText(entry) ?? ''} of ${nameRow(span.list, span.row)}`, problem);
     }
     return found.flatMap(({ problem, span }) => (span === undefined ? [problem] : []));
+  }
+
+  private noteProblem(what: string, problem: Problem): void {
+    const known = this.parts.length;
+    this.note(what, formatReason(problem));
+    if (problem.fault?.kind !== 'refused_value' || this.parts.length === known) return;
+    const { file, line, column, excerpt } = problem;
+    const message = `RabbitMQ refuses ${what}, so the run leaves it out`;
+    this.warnings.push({
+      file,
+      line,
+      column,
+      excerpt,
+      message,
+      hint: formatReason(problem),
+      isRefused: true,
+    });
   }
 
   private leaveRow({ list, row }: RowRange, problem: Problem): void {
     if (this.rows.has(getStartOffset(row))) return;
     this.rows.add(getStartOffset(row));
     const name = nameRow(list, row);
-    this.note(name, formatReason(problem));
+    this.noteProblem(name, problem);
     if (list === 'queues' || list === 'exchanges') this.reasons.set(name, problem.message);
   }
 

@@ -33,7 +33,7 @@ import { findLookAlike } from '../text/syntax.ts';
 import { readScenarioDocument } from '../spelling/normalise.ts';
 import { addHints } from '../hints/add-hints.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import { addWarnings } from '../warnings/add-warnings.ts';
+import { addWarnings, maskWarning } from '../warnings/add-warnings.ts';
 import { concealCellCookies, restoreCookies } from '../redaction/cookies.ts';
 
 /** The options of the scenario loader. `toReaderOptions` makes them from those of a request. */
@@ -85,14 +85,19 @@ export function inspect(file: string, text: string, options: InspectOptions): In
     const loose = problems.filter(isLoose);
     const stuck = round < leavingRounds ? leftOut.add(document, loose) : loose;
     if (stuck.length < loose.length) continue;
-    const { parts } = leftOut;
     const others = problems.filter((each) => !isLoose(each));
     return {
       written,
-      scenarios: parts.length === 0 ? scenarios : scenarios.map((each) => ({ ...each, leftOut: parts })),
+      scenarios: scenarios.map((each) => addLeftOut(each, leftOut)),
       problems: sortProblems([...others, ...stuck], imported),
     };
   }
+}
+
+function addLeftOut(scenario: Scenario, { parts, warnings }: LeftOut): Scenario {
+  if (parts.length === 0) return scenario;
+  const all = [...(scenario.warnings ?? []), ...warnings.map(maskWarning)];
+  return { ...scenario, leftOut: parts, ...(all.length > 0 && { warnings: all }) };
 }
 
 /** Maximum number of rounds. Leaving out one part of an export can make other parts invalid. */

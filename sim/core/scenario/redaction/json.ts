@@ -1,7 +1,7 @@
 /** Withholds the values of a JSON text that an allow-list does not name. All positions in the text stay the same. */
 import { isMap, isScalar, isSeq, type Node, type Scalar, type YAMLMap } from 'yaml';
 import { readKeyText } from '../text/document.ts';
-import { isPlainValue, redactUri, WITHHELD } from './values.ts';
+import { isPlainInAnyCase, isPlainValue, redactUri, WITHHELD } from './values.ts';
 
 /**
  * What may stay of a value, or of each item of a list. `name`: any scalar. `plain`: numbers and keywords. `number`: no
@@ -54,5 +54,5 @@ function chooseReplacement(value: unknown, rule: AllowedContent): string | null 
   if (typeof value === 'number') return rule === null ? WITHHELD : null;
   if (typeof value !== 'string' || value === '' || rule === 'name') return null;
   if (rule === 'uri') return redactUri(value);
-  return rule === 'plain' && isPlainValue(value) ? null : WITHHELD;
+  return rule === 'plain' && isPlainInAnyCase(value) ? null : WITHHELD;
 }

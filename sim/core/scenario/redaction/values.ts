@@ -15,6 +15,13 @@ export function isPlainValue(text: string): boolean {
   return text === '' || quantity.test(text) || keyword.test(text);
 }
 
+const CAPITALISED = /^(?:[A-Z_-]+|[A-Z][a-z]+(?:[_-][A-Z][a-z]+)+)$/;
+
+/** Also true for a keyword in the wrong case, such as `AUTOHEAL` or `Pause_Minority`. For keys that take a keyword. */
+export function isPlainInAnyCase(text: string): boolean {
+  return isPlainValue(CAPITALISED.test(text) ? text.toLowerCase() : text);
+}
+
 const uriEnd = String.raw`([\w.-]*(?::\d{1,5})?(?:/[^?#@\s]*)?)(?:\?([a-z_]+(?:[=&].*)?)?)?$`;
 const wellFormed = new RegExp(String.raw`^(?:([^:@/?\s]*)(?::[^@/?]*)?@)?${uriEnd}`);
 /** A password with an unescaped `@`, `/` or `?`. If it looks like a query, the last `@` may not end it. */

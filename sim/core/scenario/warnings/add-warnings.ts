@@ -25,7 +25,7 @@ export function addWarnings(checker: Checker, scenario: Scenario): Scenario {
   return warnings.length === 0 ? scenario : { ...scenario, warnings: warnings.map(maskWarning) };
 }
 
-function maskWarning(warning: Warning): Warning {
+export function maskWarning(warning: Warning): Warning {
   return { ...warning, excerpt: maskExcerpt(warning.excerpt), message: maskPasswords(warning.message) };
 }
 

@@ -14,6 +14,7 @@ const DEMANDS: Readonly<Record<ProofGapKind, string>> = {
   idle_consumer: 'messages for this consumer',
   idle_fault: 'an effect of this step on the traffic',
   idle_policy: 'a queue for this policy',
+  refused_definition: 'an import that RabbitMQ accepts',
 };
 
 /** `named` are the checks that the file spells out. Paths are relative to `expect`. */

@@ -27,17 +27,20 @@ export function measureProof(
   performed: PerformedChaos | null,
 ): RunProof {
   const processed = metrics.work.processed_once + metrics.work.processed_repeatedly;
-  const policies = [...notes, ...noteOtherPolicies(scenario)]
-    .filter((note) => note.kind === 'policy_matches_nothing')
-    .map((note) => toGap('idle_policy', note));
-  if (performed === null) return { processed, gaps: policies };
+  const ofFile = [
+    ...[...notes, ...noteOtherPolicies(scenario)]
+      .filter((note) => note.kind === 'policy_matches_nothing')
+      .map((note) => toGap('idle_policy', note)),
+    ...listRefusedDefinitions(scenario),
+  ];
+  if (performed === null) return { processed, gaps: ofFile };
   const steps = notes.flatMap((note) =>
     note.kind === 'step_outcome' && note.isIdle ? toGap('idle_fault', note) : [],
   );
   if (metrics.messages.published === 0 && processed === 0)
     return {
       processed,
-      gaps: [{ kind: 'nothing_published', sentence: 'No message was published.' }, ...steps, ...policies],
+      gaps: [{ kind: 'nothing_published', sentence: 'No message was published.' }, ...steps, ...ofFile],
     };
   const consumers: readonly ProofGap[] =
     processed === 0
@@ -47,8 +50,17 @@ export function measureProof(
   const faults = hasIdleSteps ? noteIdleRows(scenario, performed, metrics, history) : [];
   return {
     processed,
-    gaps: [...consumers, ...steps, ...faults.map((note) => toGap('idle_fault', note)), ...policies],
+    gaps: [...consumers, ...steps, ...faults.map((note) => toGap('idle_fault', note)), ...ofFile],
   };
+}
+
+function listRefusedDefinitions({ warnings = [] }: Scenario): readonly ProofGap[] {
+  return warnings
+    .filter(({ isRefused }) => isRefused)
+    .map(({ file, line, message }) => ({
+      kind: 'refused_definition',
+      sentence: `${message} (${file}:${line}).`,
+    }));
 }
 
 function toGap(kind: ProofGapKind, note: Note & { readonly line: number }): ProofGap {

@@ -1,6 +1,6 @@
 /** Decides which values of `rabbitmq.conf` and `advanced.config` are copied. Of all other settings only the key is. */
 import { classifySetting } from '../../../../core/public/rabbitmq.ts';
-import { isPlainValue, redactExcerpt, WITHHELD } from '../../../../core/public/parsing.ts';
+import { isPlainInAnyCase, isPlainValue, redactExcerpt, WITHHELD } from '../../../../core/public/parsing.ts';
 import type { ConfSetting } from './conf-file.ts';
 
 /** Values that a program fills in later: environment variables and templates. */
@@ -21,13 +21,10 @@ const named: readonly (readonly [key: RegExp, value: RegExp])[] = [
 const keywords =
   /^(?:auth_backends\.|quorum_queue\.continuous_membership_reconciliation\.|(?:default_queue_type|cluster_formation\.peer_discovery_backend|classic_queue\.default_version)$)/;
 
-/** A keyword in the wrong case, such as `AUTOHEAL` or `Pause_Minority`. */
-const CAPITALISED = /^(?:[A-Z_-]+|[A-Z][a-z]+(?:[_-][A-Z][a-z]+)+)$/;
-
 function isAllowed({ key, value }: ConfSetting): boolean {
   const name = named.find(([pattern]) => pattern.test(key));
   if (name !== undefined) return name[1].test(value);
-  const isPlain = isPlainValue(CAPITALISED.test(value) ? value.toLowerCase() : value);
+  const isPlain = isPlainInAnyCase(value);
   if (keywords.test(key)) return isPlain;
   const known = classifySetting(key);
   if (known.kind === 'unknown') return false;

@@ -6,6 +6,8 @@ export interface DefinitionProblem {
   /** The key with the problem. Empty: the problem concerns the whole definition. */
   readonly key: string;
   readonly message: string;
+  /** A later version may know the key. */
+  readonly isUnknownKey?: true;
   /** True: RabbitMQ has this key or value, but the simulator does not model it. */
   readonly unmodelled?: true;
 }
@@ -116,6 +118,7 @@ export class DefinitionReader {
   /** Reports all keys that no other method has asked for: a definition has no other keys. Must be called last. */
   end(what: string): void {
     for (const key of Object.keys(this.table))
-      if (!this.asked.has(key)) this.problem(key, `${what} has no key "${key.slice(0, 60)}"`);
+      if (!this.asked.has(key))
+        this.problems.push({ key, message: `${what} has no key "${key.slice(0, 60)}"`, isUnknownKey: true });
   }
 }
