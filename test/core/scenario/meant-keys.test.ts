@@ -81,6 +81,11 @@ const cases: readonly (readonly [line: string, hint: string])[] = [
     'queues: [{ name: q }]\nworkloads: [{ name: p, publish: { exchange: q, routing_key: q, via: a, rate: 1/s } }]',
     '"q" is a queue: omit the exchange and use it as the routing_key',
   ],
+  ['chaos:\n  - at: 1s\n    kill: a\n    expect: { lost: 0 }', 'move it to the top level of the scenario'],
+  [
+    'queues:\n  - name: q\n    type: quorum\n    name: r',
+    'if this begins another item of the list, it lacks its dash: write "- name:", aligned with the dash above',
+  ],
   ['seed: "12"', 'remove the quotes to make it a number'],
 ];
 
@@ -120,4 +125,24 @@ test.each([
 test('a rate with a comma for thousands gets no suggestion', () => {
   const [said] = reported(`${head}workloads: [{ name: p, publish: { via: a, rate: "1,000/s" } }]\n`);
   expect(said).toMatch(/not "1,000\/s"$/);
+});
+
+test.each(['queues:\n  - name: q\n    type: quorum\n    type: stream', 'queues: [{ name: q, name: r }]'])(
+  'a duplicate key that cannot begin another item gets no hint about a dash: %j',
+  (lines) => {
+    expect(reported(`${head}${lines}\n`)).toEqual([expect.stringMatching(/duplicate key$/)]);
+  },
+);
+
+test.each(
+  ['lost', 'dropped', 'stuck', 'parked'].flatMap((column) =>
+    ['LIMITS', 'under_faults: { LIMITS }', 'under_faults: { kill: { LIMITS } }', 'any_of: [{ LIMITS }]'].map(
+      (block) => block.replace('LIMITS', `workloads: { c: { ${column}: 0 } }`),
+    ),
+  ),
+)('a column under a workload points to "unprocessed": %s', (block) => {
+  const setup = 'queues: [{ name: q }]\nworkloads: [{ name: c, consume: { queue: q } }]';
+  expect(reported(`${head}${setup}\nexpect: { survives: any_node, ${block} }\n`)[0]).toContain(
+    'write "unprocessed"',
+  );
 });

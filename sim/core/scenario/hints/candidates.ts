@@ -148,10 +148,10 @@ function listMoves(mistake: MistakenKey): readonly KeyMeaning[] {
     ? [...outer.keys].filter((each) => GROUPS.has(outer.enter(each).name))
     : [];
   const hasParent = outer.keys.has(String(map.at(-1)));
-  // At the top level, the key of a step would apply from the start.
+  // At the top level, a setting in a step would apply from the start. Expectations cover the whole run anyway.
   const isGlobal =
     map.length > 1 &&
-    map[0] !== 'chaos' &&
+    (map[0] !== 'chaos' || key === 'expect') &&
     listAllKeys(scenario).every((each) => each.key !== key || each.within.length === 0);
   return [
     ...below.flatMap((inner) => moveTo(map, inner)),

@@ -12,6 +12,7 @@ import {
   type Document,
   type Node,
   type Pair,
+  type YAMLMap,
 } from 'yaml';
 import { problemLimit, ScenarioError, type Place, type Problem, type Warning } from '../problem.ts';
 import { findMisleadingText, listSyntaxFaults } from './syntax.ts';
@@ -174,7 +175,7 @@ export function toData(document: SourceDocument): Data {
       for (const [key, value] of Object.entries(toMap(source)))
         if (!Object.hasOwn(object, key)) object[key] = value;
   };
-  const convert = (node: unknown, depth: number): Data => {
+  const convert = (node: unknown, depth: number, isItem = false): Data => {
     if (++nodes > nodesRepeatedMax + document.text.length + document.foreign.size)
       throw new ScenarioError([
         createSyntaxProblem(document, 0, 'the scenario is too large once its aliases are expanded'),
@@ -201,7 +202,7 @@ export function toData(document: SourceDocument): Data {
     if (depth > depthLimit) return report(node as Node, 'the nesting is too deep');
     open.add(node);
     let data: Data = null;
-    if (isSeq(node)) data = node.items.map((item) => convert(item, depth + 1));
+    if (isSeq(node)) data = node.items.map((item) => convert(item, depth + 1, node.flow !== true));
     if (isMap(node)) {
       const object: Record<string, Data> = {};
       const ownKeys = new Set<string>();
@@ -211,7 +212,8 @@ export function toData(document: SourceDocument): Data {
         if (trap) report(pair.key as Node, trap.message, trap.hint);
         else if (key === undefined) report(pair.key as Node, 'keys must be strings');
         else if (key === '__proto__') report(pair.key as Node, '__proto__ is not allowed as a key');
-        else if (ownKeys.has(key)) report(pair.key as Node, 'duplicate key');
+        else if (ownKeys.has(key))
+          report(pair.key as Node, 'duplicate key', isItem ? suggestDash(node, key) : undefined);
         else if (isMergePair(pair)) merge(object, pair, depth);
         else object[key] = convert(pair.value, depth + 1);
         if (key !== undefined) ownKeys.add(key);
@@ -224,6 +226,13 @@ export function toData(document: SourceDocument): Data {
   const data = convert(document.yaml.contents, 0);
   if (problems.length > 0) throw new ScenarioError(problems.slice(0, problemLimit));
   return data;
+}
+
+/** An item of a list whose first key comes again has run into the next item. */
+function suggestDash({ flow, items: [first] }: YAMLMap, key: string): string | undefined {
+  return flow !== true && readKeyText(first!) === key
+    ? `if this begins another item of the list, it lacks its dash: write "- ${key.slice(0, 60)}:", aligned with the dash above`
+    : undefined;
 }
 
 /** In quotes, `<<` is an ordinary key. */
