@@ -1,11 +1,13 @@
 /** Settings that matter only when something goes wrong, so that a run may pass as well without them. */
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import { getLibrary, getShutdownPolicy } from '../../../model/world/clients/library.ts';
 import type { StatefulSet } from '../../../model/world/kubernetes/stateful-set.ts';
 import { toDisplayName } from '../../../model/world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
-import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import type { ConsumeSpec, PublishSpec, Workload } from '../../scenario/workload-model.ts';
+import { isForwarder, isPublisher, isSubscriber, passesIdsOn } from '../../scenario/workload-roles.ts';
 
 /** What a queue, a client or a StatefulSet no longer does without each. */
 export const safeguardEffects = {
@@ -16,8 +18,14 @@ export const safeguardEffects = {
   mandatory: 'learns of unroutable messages',
   buffer: 'buffers the messages that it cannot send',
   outbox: 'keeps its messages in an outbox',
+  republish: 'republishes unconfirmed messages',
+  confirm_limit: 'limits its wait for a confirm',
+  watchdog: 'has a watchdog',
   late_ack: 'acknowledges only after processing',
+  graceful_shutdown: 'finishes its work before it stops',
+  resubscribe: 'resubscribes when the broker cancels it',
   shared_dedupe: 'deduplicates in a shared store',
+  keep_id: 'passes the IDs of its messages on',
   readiness_probe: 'has a readiness probe',
   pre_stop_hook: 'has a preStop hook',
   disruption_budget: 'has a PodDisruptionBudget',
@@ -48,27 +56,41 @@ export function listSafeguards(scenario: Scenario): Safeguards {
     });
     return [queue, safeguards] as const;
   });
-  const publishers = scenario.workloads
-    .filter(isPublisher)
-    .map(
-      ({ name, mandatory, buffer }) =>
-        [name, select({ mandatory, buffer: buffer !== undefined, outbox: buffer === 'outbox' })] as const,
-    );
-  const consumers = scenario.workloads.filter(isSubscriber).map(
-    ({ name, ack, acksEarly, sharesDedupeStore }) =>
-      [
-        name,
-        select({
-          late_ack: ack === 'manual' && acksEarly !== true,
-          shared_dedupe: sharesDedupeStore === true,
-        }),
-      ] as const,
-  );
+  const { workloads } = scenario;
   return {
     queues: Object.fromEntries(queues),
-    publishers: Object.fromEntries(publishers),
-    consumers: Object.fromEntries(consumers),
+    publishers: Object.fromEntries(
+      workloads.filter(isPublisher).map((each) => [each.name, listPublisherSafeguards(each)]),
+    ),
+    consumers: Object.fromEntries(
+      workloads.filter(isSubscriber).map((each) => [each.name, listConsumerSafeguards(each)]),
+    ),
   };
+}
+
+function listPublisherSafeguards(publisher: PublishSpec): readonly Safeguard[] {
+  const { mandatory, buffer, republishUnconfirmed, confirmTimeoutUs, watchdogUs } = publisher;
+  return select({
+    mandatory,
+    buffer: buffer !== undefined,
+    outbox: buffer === 'outbox',
+    republish: republishUnconfirmed,
+    // A watchdog ends that wait as well.
+    confirm_limit: confirmTimeoutUs !== null || watchdogUs !== undefined,
+    watchdog: watchdogUs !== undefined,
+  });
+}
+
+function listConsumerSafeguards(consumer: Extract<Workload, ConsumeSpec>): readonly Safeguard[] {
+  return select({
+    mandatory: isForwarder(consumer) && consumer.publish.mandatory,
+    watchdog: consumer.watchdogUs !== undefined,
+    late_ack: consumer.ack === 'manual' && consumer.acksEarly !== true,
+    graceful_shutdown: getShutdownPolicy(getLibrary(consumer), consumer.shutdown).mode !== 'immediate',
+    resubscribe: consumer.resubscribe && consumer.consumerCancelNotify !== false,
+    shared_dedupe: consumer.sharesDedupeStore === true,
+    keep_id: passesIdsOn(consumer),
+  });
 }
 
 export function listPodSafeguards(set: StatefulSet): readonly Safeguard[] {

@@ -26,6 +26,7 @@ import { HandledMessages } from './handled-messages.ts';
 import type { Handler } from './handler.ts';
 import { DeliveryIntake } from './intake.ts';
 import { Job, Lane } from './lane.ts';
+import { getShutdownPolicy } from './library.ts';
 import { Outbox } from './outbox.ts';
 import { countAttempts } from './retries.ts';
 import { Settler } from './settler.ts';
@@ -51,7 +52,6 @@ export class Consumer extends Subscriber {
   constructor(context: ClientContext, options: ClientOptions, spec: ConsumerOptions) {
     super(context, options, spec);
     const policy = new FailurePolicy(spec, this.simulation.random.stream(`client/${options.name}/jitter`));
-    const { shutdownTimeoutUs: timeoutUs } = this.library;
     const owner = this.createOwner(spec);
     this.owner = owner;
     this.handle = spec.handle;
@@ -64,7 +64,7 @@ export class Consumer extends Subscriber {
     );
     this.intake = new DeliveryIntake(owner, spec, policy);
     this.attempting = new HandlerAttempts(owner, spec, this.lanes, this.settler, policy, this.deduplicator);
-    this.shutdown = spec.shutdown ?? { mode: timeoutUs === 0 ? 'immediate' : 'finish_prefetched', timeoutUs };
+    this.shutdown = getShutdownPolicy(this.library, spec.shutdown);
   }
 
   override get messagesHeld(): number {

@@ -11,6 +11,7 @@ import { rulesByName, type Rule } from '../../catalog/rules/registry.ts';
 import type { HeartbeatRhythm } from '../network/heartbeat-rhythm.ts';
 import type { CloseReason } from '../network/tcp.ts';
 import { SECOND_US } from '../../time.ts';
+import type { ShutdownPolicy } from './workload-options.ts';
 
 const { CLI_23, CLI_24, CLI_25 } = rulesByName;
 
@@ -308,6 +309,14 @@ export function getLibrary(client: {
   const library = LIBRARIES[client.library ?? 'default'];
   if (timeoutUs === undefined) return library;
   return { ...library, connectTimeoutUs: timeoutUs ?? Infinity, handshakeTimeoutUs: null };
+}
+
+/** What a consumer waits for when it is told to stop: as the application says, or else as its library does. */
+export function getShutdownPolicy(
+  { shutdownTimeoutUs: timeoutUs }: Library,
+  own?: ShutdownPolicy,
+): ShutdownPolicy {
+  return own ?? { mode: timeoutUs === 0 ? 'immediate' : 'finish_prefetched', timeoutUs };
 }
 
 /** The heartbeat timeout on which a client and the broker agree (CLI-2). */
