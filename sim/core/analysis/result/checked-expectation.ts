@@ -14,6 +14,8 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   /** The observed value; null if nothing was observed. */
   readonly observed: Scalar;
   readonly held: boolean;
+  /** Present if it has not held only because the run leaves its count in doubt. */
+  readonly isUndecided?: true;
   /** The field of `result.messages` or `result.availability` beside which the report shows the expectation. */
   readonly figure?: string;
   /** The column of the scorecard that the expectation is about. */

@@ -37,6 +37,33 @@ export interface InheritedDamage {
 
 export type ServiceDamage = OwnDamage | InheritedDamage;
 
+/** A reason why a subscriber may end up with more unprocessed messages than the run has counted. */
+export type ServiceDoubt = {
+  /** The name of the node at which it began. */
+  readonly origin: string;
+  /** The most messages that it can concern there. */
+  readonly count: number;
+} & (
+  | {
+      readonly kind: 'unsettled_backlog';
+      readonly queue: string;
+      /** The time that it would still take, at the recent rate. Null if the run has not shown one. */
+      readonly seconds: number | null;
+      /** Present if a limit may discard messages before they are processed. */
+      readonly limit?: 'ttl' | 'length' | 'retention';
+    }
+  /** Deduplication discarded messages because others, which stand for other work, had the same IDs. */
+  | { readonly kind: 'shared_ids' }
+  /** The routing key of `publisher` seems to be meant for the binding with the key `expected`, which carried nothing. */
+  | {
+      readonly kind: 'unmatched_key';
+      readonly publisher: string;
+      readonly key: string;
+      readonly expected: string;
+      readonly is_unroutable: boolean;
+    }
+);
+
 /** An edge of the graph. */
 export interface ServiceSource {
   /** The name of a node. */
@@ -84,6 +111,8 @@ export interface ServiceNode {
   readonly may_have_missed_more?: true;
   /** Present if a handler module before it repeated work, whose outputs cannot be told from new ones. */
   readonly may_have_repeated_more?: true;
+  /** Its own and those of the nodes before it, one of each kind. Absent if there are none. */
+  readonly doubts?: readonly ServiceDoubt[];
 }
 
 export interface ServiceGraphQueue {
@@ -107,6 +136,12 @@ export interface ServiceGraph {
 
 export function isServiceDamage({ outcome }: Pick<ServiceDamage, 'outcome'>): boolean {
   return outcome !== 'queued' && outcome !== 'intended';
+}
+
+/** True if messages may be gone for good, and not merely late or meant for nobody. */
+export function mayHideDrops(doubt: ServiceDoubt): boolean {
+  if (doubt.kind === 'unsettled_backlog') return doubt.limit !== undefined;
+  return doubt.kind === 'shared_ids' || doubt.is_unroutable;
 }
 
 const WORST_FIRST: readonly ServiceOutcome[] = [...jobOutcomes, 'diverted', 'queued', 'intended'];

@@ -6,6 +6,7 @@ import type { ReplicaReader } from '../../../model/world/rabbitmq/queues/stream/
 import type { StreamCursor } from '../../../model/world/rabbitmq/queues/stream/stream-cursor.ts';
 import { Chunk } from '../../../model/world/rabbitmq/queues/stream/stream-log.ts';
 import type { Writer } from '../../../model/world/rabbitmq/queues/stream/writer.ts';
+import type { BacklogLimits } from '../../../model/world/records/pending-change.ts';
 
 /** A log keeps each message in memory, and `limits.messages` does not count the computed ones. */
 const LENGTH_MAX = 5_000_000;
@@ -38,6 +39,17 @@ export class StreamHolder {
       ...this.cursors.map(({ next }) => next),
     ];
     return this.writer.log.nextOffset - Math.min(...offsets);
+  }
+
+  /** For how long, and how many of its messages, the stream keeps. Retention never deletes the last segment. */
+  get retained(): Pick<BacklogLimits, 'ttlUs' | 'length'> {
+    const { log, retention } = this.writer;
+    const { maxAgeUs, maxBytes, segmentBytes } = retention;
+    const keptBytes = maxBytes === null ? Infinity : Math.max(maxBytes - segmentBytes, segmentBytes);
+    return {
+      ttlUs: log.segmentCount > 1 ? (maxAgeUs ?? Infinity) : Infinity,
+      length: log.length === 0 ? Infinity : (keptBytes * log.length) / log.chunkBytes,
+    };
   }
 
   /** The number of messages of this size that can be added before retention may delete any. */

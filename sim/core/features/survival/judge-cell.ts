@@ -153,7 +153,7 @@ function listBrokenLimits(
     .filter(({ limit }) => result.verdict !== 'unknown' || limit !== undefined)
     .map((failure) => {
       const check = judgement.checked.find(({ expected }) => expected === failure.expected);
-      if (check === undefined) return { ...failure, column: null };
+      if (check === undefined || check.isUndecided) return { ...failure, column: null };
       const { service } = check;
       if (service) return { ...failure, service, column: service.columns[0] ?? null };
       const column = check.column ?? 'parked';

@@ -46,12 +46,24 @@ export interface UnsettledEnd {
   readonly pending: readonly PendingChange[];
 }
 
+/** The limits that can discard the backlog of a queue or stream. Infinity stands for none. */
+export interface BacklogLimits {
+  /** Its `message-ttl`, or the `max-age` of a stream that has a segment to delete. */
+  readonly ttlUs: number;
+  /** The number of messages, of their present size, that it is sure to keep. */
+  readonly length: number;
+  /** The messages that no consumer has yet. A TTL spares the others, until `consumerTimeoutUs` returns them. */
+  readonly ready: number;
+  readonly consumerTimeoutUs: number;
+}
+
 /** What more time would do for the messages that wait at the end of a run. */
 export interface PendingWork {
   /** The queues whose failed messages get further attempts, but not for ever. */
   readonly retryingQueues: ReadonlySet<string>;
   /** The queues that dead-letter their messages after a TTL. */
   readonly delayQueues: ReadonlySet<string>;
+  readonly limits: ReadonlyMap<string, BacklogLimits>;
   /** True if a queue or a client holds messages that are moving, or that a timer will move. */
   readonly isMoving: boolean;
   /** True if a publisher never stops, so that some messages are under way whenever the run ends. */

@@ -28,8 +28,8 @@ export function judgeRetries(
 }
 
 /**
- * Corrects the reasons of waiting groups, now that the age of their messages is known. Returns the time that the
- * slowest draining backlog still needs, in microseconds.
+ * Corrects the reasons of waiting groups, now that the age of their messages is known, and marks the backlogs that
+ * have not settled. Returns the time that the slowest draining backlog still needs, in microseconds.
  */
 export function judgeBacklogs(
   groups: readonly OpenGroup[],
@@ -69,20 +69,32 @@ export function judgeBacklogs(
   let longestUs = 0;
   const queued = waiting.filter(({ reason, subscription }) => reason === 'draining' && subscription !== null);
   for (const [subscription, own] of groupBy(queued, (group) => group.subscription!)) {
-    if (own.every((group) => isRecent(group, youngUs))) continue;
-    const { reason, drainUs } = own.some(hasLeft)
-      ? UNATTENDED
-      : projectBacklog(
-          own,
-          subscription,
-          endUs - findPatienceUs(own[0]!, LONG_WAIT_US),
-          endUs,
-          own.some(mayGrow) ? measureArrivals(own, endUs, accounts) : 0,
-        );
-    for (const group of own) group.reason = reason;
-    longestUs = Math.max(longestUs, drainUs);
+    const recentUs = endUs - findPatienceUs(own[0]!, LONG_WAIT_US);
+    if (own.every((group) => isRecent(group, youngUs))) {
+      // Traffic that goes on always has some messages in flight.
+      if (own.every(mayGrow)) continue;
+    } else {
+      const inPerSecond = own.some(mayGrow) ? measureArrivals(own, endUs, accounts) : 0;
+      const { reason, drainUs } = own.some(hasLeft)
+        ? UNATTENDED
+        : projectBacklog(own, subscription, recentUs, endUs, inPerSecond);
+      for (const group of own) group.reason = reason;
+      longestUs = Math.max(longestUs, drainUs);
+      if (reason !== 'draining') continue;
+    }
+    markUnsettled(own, subscription.progress.measureRate(recentUs, endUs));
   }
+  const onTheWay = waiting.filter(
+    ({ reason, subscription }) => reason === 'draining' && subscription === null,
+  );
+  for (const group of onTheWay) if (!mayGrow(group)) markUnsettled([group], 0);
   return longestUs;
+}
+
+function markUnsettled(groups: readonly OpenGroup[], outPerSecond: number): void {
+  const oldestUs = Math.min(...groups.map((group) => group.oldestUs));
+  const backlog = { queue: groups[0]!.queue, jobs: countBacklog(groups), outPerSecond, oldestUs };
+  for (const group of groups) group.backlog = backlog;
 }
 
 interface Projection {

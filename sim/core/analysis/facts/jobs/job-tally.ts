@@ -12,6 +12,15 @@ import type { JobGroup, WorkSeriesKind } from '../../result/work.ts';
 import { addMissedJobs, type MissedJobs } from './missed-jobs.ts';
 import { findLossPlace, type LossPlace } from './loss-place.ts';
 
+/** Jobs that are draining at the end, and that are more than the traffic keeps in flight. */
+export interface UnsettledBacklog {
+  readonly queue: string;
+  readonly jobs: number;
+  /** The recent rate of processing; 0 if the run has not shown one. */
+  readonly outPerSecond: number;
+  readonly oldestUs: number;
+}
+
 /** A group while it is being counted. */
 export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poison' | 'queue' | 'consumers'> {
   reason: JobGroup['reason'];
@@ -23,6 +32,8 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   readonly hadRoute: boolean;
   /** The run ended before the retries or the delay of these jobs did. */
   isCutOff: boolean;
+  /** Shared by the groups that wait for the same consumers. */
+  backlog?: UnsettledBacklog;
   jobs: number;
   /** How often the jobs were processed in all, and one of them at most. */
   successes: number;

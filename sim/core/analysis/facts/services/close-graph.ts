@@ -8,6 +8,7 @@ import {
   listShortfall,
   type OwnDamage,
   type ServiceDamage,
+  type ServiceDoubt,
   type ServiceGraph,
   type ServiceNode,
   type ServiceOutcome,
@@ -21,11 +22,19 @@ import type { ProcessedSeries } from '../jobs/processed-series.ts';
 import type { SettleContext } from '../jobs/settle-jobs.ts';
 import { chooseBinUs, type CountsOverTime } from '../messages/traffic.ts';
 import type { Inheritance } from './inheritance.ts';
-import type { OpenDamage, OpenGraph, OpenSender, OpenSubscriber, WorkSet } from './open-graph.ts';
+import {
+  nameNode,
+  type OpenDamage,
+  type OpenGraph,
+  type OpenSender,
+  type OpenSubscriber,
+  type WorkSet,
+} from './open-graph.ts';
 
 export interface SettledServices {
   readonly graph: OpenGraph;
   readonly inheritance: Inheritance;
+  readonly doubts: ReadonlyMap<OpenSubscriber, readonly ServiceDoubt[]>;
   readonly context: SettleContext;
   readonly groups: ReadonlyMap<OpenGroup, JobGroup>;
   readonly classify: (damage: OpenDamage) => ServiceOutcome;
@@ -130,7 +139,7 @@ class GraphWriter {
   }
 
   private writeSubscriber(subscriber: OpenSubscriber, counts: readonly number[]): ServiceNode {
-    const { graph, inheritance } = this.settled;
+    const { graph, inheritance, doubts } = this.settled;
     const { workloads, processed, confirmed, completions, damage } = subscriber;
     const sources = this.writeSources(subscriber);
     const senders = workloads
@@ -154,6 +163,7 @@ class GraphWriter {
       lateness: null,
       ...(inheritance.mayHaveMissed.has(subscriber) && { may_have_missed_more: true }),
       ...(inheritance.mayHaveRepeated.has(subscriber) && { may_have_repeated_more: true }),
+      ...(doubts.has(subscriber) && { doubts: doubts.get(subscriber)! }),
     };
   }
 
@@ -269,10 +279,6 @@ class GraphWriter {
     const [subscriber] = this.settled.inheritance.listSubscribers(workload);
     return subscriber === undefined ? workload : nameNode(subscriber);
   }
-}
-
-function nameNode({ workloads }: OpenSubscriber): string {
-  return workloads.join(' + ');
 }
 
 function countParts(parts: readonly DamagedWork[]): number {

@@ -58,15 +58,11 @@ export class Inheritance {
 
   private close(subscriber: OpenSubscriber): void {
     this.closed.add(subscriber);
-    const { workloads, damage, processed } = subscriber;
+    const { workloads, damage } = subscriber;
     const { services, forwarders } = this.rules;
     const senders = this.listSenders(subscriber).filter(({ workload }) => services.has(workload));
     const isOneToOne = workloads.every((name) => forwarders.has(name));
-    // A handler module that has worked without ever publishing is the end of its chain.
-    if (
-      senders.every(({ workload, messages }) => !forwarders.has(workload) && messages === 0 && processed > 0)
-    )
-      return;
+    if (this.endsChain(subscriber)) return;
     const fed = this.listFed(subscriber);
     if (isOneToOne && !this.isBalanced(subscriber)) for (const next of fed) this.mayHaveMissed.add(next);
     const hasModule = senders.some(({ workload }) => !forwarders.has(workload));
@@ -75,15 +71,63 @@ export class Inheritance {
     const work = listUnforwarded(subscriber);
     for (const inherited of this.listMissing(subscriber).values()) addWork(work, inherited, 1);
     if (work.size === 0) return;
-    // Any of the competing workloads might have taken an input, so all must agree on where its output goes.
-    const all = senders.map((sender) => this.audiences.find(sender));
+    const audience = this.findAudience(subscriber);
+    for (const own of damage.list()) {
+      if (own.standIn === undefined || !work.delete(own)) continue;
+      this.passOn(senders[0]!, new Map([[own, 1]]), this.omitServed(audience, own.standIn));
+    }
+    if (work.size > 0) this.passOn(senders[0]!, work, audience);
+  }
+
+  /** Those of an audience that do not get the output of the stand-in instead. */
+  private omitServed(audience: Audience, standIn: OpenSubscriber): Audience {
+    const served = this.findAudience(standIn);
+    const behind = this.listDownstream(standIn);
+    const left = new Map<OpenSubscriber, number | null>();
+    for (const [next, copies] of audience) {
+      const instead = served.get(next);
+      if (copies === null || instead === null) left.set(next, null);
+      // The output of the stand-in may join the chain further down.
+      else if (instead === undefined)
+        left.set(next, [...this.listDownstream(next)].some((each) => behind.has(each)) ? null : copies);
+      else if (instead < copies) left.set(next, copies - instead);
+    }
+    return left;
+  }
+
+  /** The subscriber, and all that its outputs can reach, directly or through other services. */
+  private listDownstream(subscriber: OpenSubscriber): ReadonlySet<OpenSubscriber> {
+    // The set grows while it is read.
+    const found = new Set([subscriber]);
+    for (const each of found) for (const next of this.listFed(each)) found.add(next);
+    return found;
+  }
+
+  /** Any of the competing workloads might have taken an input, so all must agree on where its output goes. */
+  findAudience(subscriber: OpenSubscriber): Audience {
+    if (this.endsChain(subscriber)) return new Map();
+    const { services, forwarders } = this.rules;
+    const isOneToOne = subscriber.workloads.every((name) => forwarders.has(name));
+    const all = this.listSenders(subscriber)
+      .filter(({ workload }) => services.has(workload))
+      .map((sender) => this.audiences.find(sender));
     const agreed = all
       .flatMap((audience) => [...audience])
       .map(([next, copies]) => {
         const isAgreed = isOneToOne && all.every((audience) => audience.get(next) === copies);
         return [next, isAgreed ? copies : null] as const;
       });
-    this.passOn(senders[0]!, work, new Map(agreed));
+    return new Map(agreed);
+  }
+
+  /** True for a plain consumer, and for a handler module that has worked without ever publishing. */
+  private endsChain(subscriber: OpenSubscriber): boolean {
+    const { services, forwarders } = this.rules;
+    return this.listSenders(subscriber)
+      .filter(({ workload }) => services.has(workload))
+      .every(
+        ({ workload, messages }) => !forwarders.has(workload) && messages === 0 && subscriber.processed > 0,
+      );
   }
 
   private passOn(sender: OpenSender, work: MissingWork, audience: Audience): void {

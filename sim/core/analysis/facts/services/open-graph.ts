@@ -35,6 +35,8 @@ export type WorkEnding = Pick<OwnDamage, 'place' | 'queue'> & {
   readonly outcome?: 'duplicates' | 'diverted' | undefined;
   /** For inherited damage: the workload at which it began. */
   readonly origin?: string | undefined;
+  /** For diverted work: the service that processed it instead, and published an output of its own. */
+  readonly standIn?: OpenSubscriber | undefined;
 };
 
 export interface OpenDamage extends WorkEnding {
@@ -88,6 +90,8 @@ export class OpenSubscriber {
   completions = 0;
   /** For a service: the inputs for which it has published. */
   forwarded = 0;
+  /** The work that it never processed, because it took it for a repeat of other work. */
+  mistakenForRepeats = 0;
   /** The counts of `work.end_to_end`, in which a message counts once for all inboxes. */
   readonly stage = { messages: 0, confirmed: 0, processed: 0, repeated: 0 };
   readonly damage = new DamageTally();
@@ -121,6 +125,10 @@ export class OpenGraph {
   getOwner(inbox: Inbox): OpenSubscriber {
     return getOrInsert(this.byInbox, inbox, () => this.getSubscriber(inbox.workloads));
   }
+}
+
+export function nameNode({ workloads }: OpenSubscriber): string {
+  return workloads.join(' + ');
 }
 
 export function addEdge(

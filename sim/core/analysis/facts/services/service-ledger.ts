@@ -1,8 +1,8 @@
 /** Settles the jobs of a run, and builds its service graph from the same walk. */
-import type { Workload } from '../../../scenario/model.ts';
-import { describeRole, isForwarder, isSubscriber } from '../../../scenario/workload-roles.ts';
+import type { Scenario, Workload } from '../../../scenario/model.ts';
+import { describeRole, isForwarder, isSubscriber, passesIdsOn } from '../../../scenario/workload-roles.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
-import { isServiceDamage, type ServiceOutcome } from '../../result/services.ts';
+import { isServiceDamage, mayHideDrops, type ServiceOutcome } from '../../result/services.ts';
 import type { WorkStage } from '../../result/work.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { listConsumedQueues } from '../jobs/flows.ts';
@@ -12,9 +12,12 @@ import type { SettleContext } from '../jobs/settle-jobs.ts';
 import { chooseSentMeasure, type Traffic } from '../messages/traffic.ts';
 import { Audiences, mayLeadToAnybody } from './audiences.ts';
 import type { SettledServices } from './close-graph.ts';
+import { inheritDoubts, listSharedIds } from './doubts.ts';
 import { Inheritance } from './inheritance.ts';
 import type { OpenDamage, OpenGraph, OpenSubscriber } from './open-graph.ts';
 import { ServiceTally } from './service-tally.ts';
+import { listUnmatchedKeys } from './unmatched-keys.ts';
+import { listUnsettledBacklogs } from './unsettled-backlogs.ts';
 
 export function settleServices(
   ledger: JobLedger,
@@ -57,7 +60,20 @@ export function settleServices(
   ])
     graph.doubtful.add(subscriber);
 
+  const unmatched = scenario.topology === undefined ? [] : listUnmatchedKeys(graph, scenario as Scenario);
+  // A subscriber that got nothing at all does not look complete anyway.
+  for (const [subscriber, doubt] of unmatched)
+    if (mayHideDrops(doubt) && subscriber.processed > 0) graph.doubtful.add(subscriber);
+
   const inheritance = new Inheritance(graph, audiences, { services, forwarders, isDamage });
+  const doubts = inheritDoubts(
+    [
+      ...(scenario.workloads.some(passesIdsOn) ? listSharedIds(inheritance) : []),
+      ...unmatched,
+      ...listUnsettledBacklogs(inheritance, scenario, context, end),
+    ],
+    inheritance,
+  );
   const endToEnd = tally.hasOutputs && {
     entered: tally.entered,
     stages: listStages(graph, inheritance.order),
@@ -69,7 +85,7 @@ export function settleServices(
   };
   return {
     work: endToEnd ? { ...metrics, work: { ...metrics.work, end_to_end: endToEnd } } : metrics,
-    settled: { graph, inheritance, context, groups, classify, processed: ledger.processed, findSent },
+    settled: { graph, inheritance, doubts, context, groups, classify, processed: ledger.processed, findSent },
   };
 }
 

@@ -61,6 +61,7 @@ export class ServiceTally implements JobObserver {
   private readonly graph = new OpenGraph();
   private readonly repeated = new Map<SiblingOutputs, PlannedOutput[]>();
   private readonly repeatOrigins: RepeatOrigins;
+  private readonly downstream = new Map<OpenSubscriber, ReadonlySet<OpenSubscriber>>();
   private readonly reached = new Map<
     string,
     { readonly hasOneRoute: boolean; readonly inboxes: Set<Inbox> }
@@ -129,12 +130,16 @@ export class ServiceTally implements JobObserver {
     if (standIn !== undefined) return [standIn];
     if (possible.length < 2 || job.reason === 'processed') return possible;
     // The message ended before a branch, so only the publisher's other messages show where it would have gone.
-    const { hasOneRoute, inboxes } = getOrInsert(this.reached, workload, () => this.findReached(workload));
+    const { hasOneRoute, inboxes } = this.getReached(workload);
     const usual = possible.filter((inbox) => inboxes.has(inbox));
     if (usual.length === 1 || (usual.length > 1 && hasOneRoute)) return usual;
     for (const inbox of usual.length > 0 ? usual : possible)
       this.graph.doubtful.add(this.graph.getOwner(inbox));
     return [];
+  }
+
+  private getReached(workload: string) {
+    return getOrInsert(this.reached, workload, () => this.findReached(workload));
   }
 
   private findReached(workload: string) {
@@ -177,8 +182,10 @@ export class ServiceTally implements JobObserver {
       for (const [subscriber, own] of stages) {
         const { stage } = subscriber;
         // With `keep_id`, deduplication also skips other work that has the same root.
-        if (own.every(({ job }) => job.reason === 'processed' && job.successes === 0))
+        if (own.every(({ job }) => job.reason === 'processed' && job.successes === 0)) {
           this.graph.doubtful.add(subscriber);
+          subscriber.mistakenForRepeats += messages;
+        }
         stage.messages += messages;
         if (origin.isConfirmed) stage.confirmed += messages;
         if (own.every(({ job }) => job.reason === 'processed')) stage.processed += messages;
@@ -210,10 +217,24 @@ export class ServiceTally implements JobObserver {
     addEdge(other.diverted, subscriber, standIn).jobs += messages;
     this.countProcessed({ ...owed, inbox: standIn }, other, range);
     const ending = { group, place: findDamagePlace(job), queue: standIn.queue, outcome: 'diverted' } as const;
-    // A stand-in that publishes may send the work back or on, so nothing shows that it was left undone.
     if (!this.isService(other)) return this.countUnprocessed(owed, ending, range);
+    if (!this.listDownstream(other).has(subscriber))
+      return this.countUnprocessed(owed, { ...ending, standIn: other }, range);
+    // The stand-in may have sent the work back, so nothing shows that it was left undone.
     subscriber.processed += messages;
     this.graph.doubtful.add(subscriber);
+  }
+
+  /** The service, and all whom its outputs have reached, directly or through other services. */
+  private listDownstream(service: OpenSubscriber): ReadonlySet<OpenSubscriber> {
+    return getOrInsert(this.downstream, service, () => {
+      // The set grows while it is read.
+      const found = new Set([service]);
+      for (const { workloads } of found)
+        for (const workload of workloads)
+          for (const inbox of this.getReached(workload).inboxes) found.add(this.graph.getOwner(inbox));
+      return found;
+    });
   }
 
   private countProcessed(owed: OwedJob, subscriber: OpenSubscriber, range: WorkRange): void {

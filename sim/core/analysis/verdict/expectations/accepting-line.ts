@@ -38,7 +38,7 @@ export function toStrictRun({ scorecard, failures }: RunResult, { checked }: Jud
   const failedColumns = failed.flatMap(({ column }) => column ?? []);
   const gaps = failed.flatMap(({ gap }) => gap ?? []);
   const breaksGuarantee = failed.some(({ brokenMetrics }) => brokenMetrics !== undefined);
-  const flows = failed.filter(isFlowCheck).length;
+  const flows = failed.filter((check) => isFlowCheck(check) && !check.isUndecided).length;
   const services = checked.flatMap(({ service }) => service ?? []);
   const failedServices = listFailedServices(checked).filter(({ isExact, size }) => isExact || size > 0);
   const failsOtherwise =

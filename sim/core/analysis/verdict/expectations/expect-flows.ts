@@ -6,9 +6,10 @@ import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { ConsumerFlows, MessageFlowKey } from '../../result/flows.ts';
 import { formatFlows, toFlowId } from '../../words/flow-names.ts';
 import { capitalise, formatNounWithNames, quote } from '../../words/phrases.ts';
+import { describeDoubt, listGraveDoubts } from './doubts.ts';
 import type { RunEvidence } from './expectations.ts';
 
-type FlowFailure = Pick<CheckedExpectation, 'observed' | 'cause'>;
+type FlowFailure = Pick<CheckedExpectation, 'observed' | 'cause' | 'isUndecided'>;
 
 export function isFlowCheck({ path }: CheckedExpectation): boolean {
   return path[1] === 'receives' || path[1] === 'receives_only';
@@ -25,7 +26,7 @@ export function createFlowMatcher(patterns: readonly FlowPattern[]): (flow: Mess
 /** Paths are relative to `expect`. */
 export function checkFlows(
   { flows: expected = [], strictness }: Expectations,
-  { flows, work }: Pick<RunEvidence, 'flows' | 'work'>,
+  { flows, work, services }: Pick<RunEvidence, 'flows' | 'work' | 'services'>,
 ): readonly CheckedExpectation[] {
   const { published = [], consumers = [] } = flows ?? {};
   // Workloads that both declare a key are meant to share it.
@@ -44,11 +45,14 @@ export function checkFlows(
     // A strict check has its own limit for each way in which some messages can fail to arrive.
     const { gone = 0, unfinished = 0, parked_healthy: parked = 0 } = work.by_consumer[name] ?? {};
     const mindsSome = strictness === undefined && gone + unfinished + parked > 0;
+    // The routes above show what a key that matches no binding means for each pattern.
+    const doubt = listGraveDoubts(services, name).find(({ kind }) => kind !== 'unmatched_key');
     const ofPatterns = patterns.map((pattern) =>
       check(
         formatPattern(pattern),
         findShortfall(pattern, consumer, published, declares) ??
-          findUndelivered(pattern, consumer!, mindsSome),
+          findUndelivered(pattern, consumer!, mindsSome) ??
+          (doubt ? { observed: 'unknown', isUndecided: true, cause: describeDoubt(doubt) } : null),
       ),
     );
     return isExact ? [...ofPatterns, check('nothing else', findSurplus(patterns, consumer))] : ofPatterns;

@@ -16,6 +16,7 @@ import {
 import { isNoticeable } from '../../words/key-metrics.ts';
 import { formatMoment, formatNumber, listFew, quote } from '../../words/phrases.ts';
 import { getColumn, type Scorecard, type ScorecardColumn } from '../scorecard/scorecard.ts';
+import { describeDoubt } from './doubts.ts';
 import { checkOutage, formatBounds } from './expect-columns.ts';
 import { satisfies } from './expect-metrics.ts';
 
@@ -25,14 +26,17 @@ type ServiceCheck = Pick<CheckedExpectation, 'observed' | 'held' | 'cause' | 'or
 const COUNTS = {
   unprocessed: {
     listDamage: listUnprocessed,
-    doubtFlag: 'may_have_missed_more',
-    doubt:
-      'The run cannot show all that was due to it, as happens behind a handler module, several routing keys, a loop or shared IDs.',
+    findDoubt: ({ doubts: [doubt] = [], may_have_missed_more: isLowerBound }: ServiceNode) =>
+      doubt
+        ? describeDoubt(doubt)
+        : isLowerBound &&
+          'The run cannot show all that was due to it, as happens behind a handler module, several routing keys, a loop or a missing queue, or if it reads only part of a stream.',
   },
   duplicates: {
     listDamage: listDuplicates,
-    doubtFlag: 'may_have_repeated_more',
-    doubt: 'A handler module upstream repeated work, and those outputs cannot be told from new ones.',
+    findDoubt: (node: ServiceNode) =>
+      node.may_have_repeated_more &&
+      'A handler module upstream repeated work, and those outputs cannot be told from new ones.',
   },
 } as const;
 
@@ -109,10 +113,11 @@ function checkWait({ bounds }: ServiceExpectation, nodes: readonly ServiceNode[]
 
 function checkCount(
   { bounds }: ServiceExpectation,
-  { listDamage, doubtFlag, doubt }: (typeof COUNTS)[keyof typeof COUNTS],
+  { listDamage, findDoubt }: (typeof COUNTS)[keyof typeof COUNTS],
   nodes: readonly ServiceNode[],
 ): ServiceCheck {
-  const isExact = !nodes.some((node) => node[doubtFlag]);
+  const [doubt] = nodes.flatMap((node) => findDoubt(node) ?? []);
+  const isExact = doubt === undefined;
   if (isExact && nodes.every(({ due }) => due === 0)) return UNTESTED;
   const damage = nodes.flatMap(listDamage).toSorted(compareServiceDamage);
   const size = sumDamage(damage);

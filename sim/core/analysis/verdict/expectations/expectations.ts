@@ -7,6 +7,7 @@ import type { Observation, ObservedMoment } from '../../../../model/world/record
 import type { Expectations, ExpectBlock, HazardExpectation } from '../../../scenario/model.ts';
 import { toCauseHazardId } from '../../../../model/catalog/rules/registry.ts';
 import { checkCause, checkHazard, toHazardImpact, hazardShows } from './expect-causes.ts';
+import { checkWithDoubts } from './doubts.ts';
 import { checkColumns } from './expect-columns.ts';
 import type { Scorecard } from '../scorecard/scorecard.ts';
 import { checkMetrics, type MetricSet } from './expect-metrics.ts';
@@ -73,14 +74,15 @@ export interface Judgement {
 
 export function judge(expect: Expectations | null, evidence: RunEvidence): Judgement {
   if (expect === null) return { checked: [], failures: [], anyOf: [], sometimes: null, hazard: null };
-  const named = [...checkBlock(expect, evidence), ...checkFlows(expect, evidence)];
-  const checked = prefixPaths(
-    ['expect'],
-    expect.strictness
-      ? applyStrictness(expect, named, excusePoison(expect, evidence), evidence.gaps ?? [])
-      : named,
-  );
-  const blocks = expect.anyOf.map((block) => checkBlock(block, evidence));
+  const ofFlows = checkFlows(expect, evidence);
+  const checked = checkWithDoubts(evidence, (seen) => {
+    const named = [...checkBlock(expect, seen), ...ofFlows];
+    return prefixPaths(
+      ['expect'],
+      expect.strictness ? applyStrictness(expect, named, excusePoison(expect, seen), seen.gaps ?? []) : named,
+    );
+  });
+  const blocks = expect.anyOf.map((block) => checkWithDoubts(evidence, (seen) => checkBlock(block, seen)));
   const anyOf = blocks.map(allHold);
   if (blocks.length > 0) checked.push(checkAlternatives(expect.anyOf, blocks));
   const hazard = expect.hazard === undefined ? null : judgeHazard(expect.hazard, evidence);

@@ -15,6 +15,7 @@ import type { PendingWork } from '../../../../model/world/records/pending-change
 import { findLeaders } from '../backlogs.ts';
 import { observe } from '../observe.ts';
 import type { World } from '../world.ts';
+import { listBacklogLimits } from './backlog-limits.ts';
 import { type AwaitedChange, BacklogWatch } from './backlog-watch.ts';
 import { RetryWatch } from './retry-watch.ts';
 import { SyncWatch } from './sync-watch.ts';
@@ -151,6 +152,7 @@ export class QuietWatch {
     return {
       retryingQueues: new Set(isHeldUp ? [] : retrying),
       delayQueues: new Set(delaying.map(([name]) => name)),
+      limits: listBacklogLimits(this.scenario, this.world),
       isMoving: awaited.some(
         ({ kind }) => kind === 'backlog' || kind === 'client_backlog' || kind === 'timeout',
       ),

@@ -60,14 +60,22 @@ export function findTtlUs(
   return Math.max(0, ...nearUs, ...(deadLetter === null ? [] : ttlsUs));
 }
 
-/** 0 for a timeout beyond the cap, such as the default: it would be pending for every stuck delivery. */
-export function findConsumerTimeoutUs(
+export function readConsumerTimeoutUs(
   { nodes }: Scenario,
   settings: ScenarioQueueSettings,
   queue: string,
-): number {
+): number | null {
   const ofQueueMs = settings.smallest(queue, 'consumer-timeout')?.value;
-  const timeoutUs = ofQueueMs === undefined ? nodes[0]!.config.consumerTimeoutUs : ofQueueMs * 1_000;
+  return ofQueueMs === undefined ? nodes[0]!.config.consumerTimeoutUs : ofQueueMs * 1_000;
+}
+
+/** 0 for a timeout beyond the cap, such as the default: it would be pending for every stuck delivery. */
+export function findConsumerTimeoutUs(
+  scenario: Scenario,
+  settings: ScenarioQueueSettings,
+  queue: string,
+): number {
+  const timeoutUs = readConsumerTimeoutUs(scenario, settings, queue);
   return timeoutUs === null || timeoutUs > SETTLE_CAP_US ? 0 : timeoutUs + CHANNEL_TICK_US;
 }
 

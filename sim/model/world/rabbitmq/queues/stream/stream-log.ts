@@ -122,6 +122,11 @@ export class StreamLog implements SizedFile {
     return this.segments[0]!.chunks[0]?.id ?? this.nextOffset;
   }
 
+  /** The size that retention counts. */
+  get chunkBytes(): number {
+    return this.segments.reduce((sum, { bytes }) => sum + bytes, 0);
+  }
+
   get bodyBytes(): number {
     return this.segments.reduce((sum, { bodyBytes }) => sum + bodyBytes, 0);
   }

@@ -1,0 +1,33 @@
+/** Finds why subscribers may end up with more unprocessed work than was counted, and passes that down the graph. */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import { mayHideDrops, type ServiceDoubt } from '../../result/services.ts';
+import type { Inheritance } from './inheritance.ts';
+import { nameNode, type OpenSubscriber } from './open-graph.ts';
+
+export type OwnDoubt = readonly [subscriber: OpenSubscriber, doubt: ServiceDoubt];
+
+export function listSharedIds({ order }: Inheritance): readonly OwnDoubt[] {
+  return order
+    .filter(({ mistakenForRepeats }) => mistakenForRepeats > 0)
+    .map((each) => [each, { kind: 'shared_ids', origin: nameNode(each), count: each.mistakenForRepeats }]);
+}
+
+/** A subscriber keeps one doubt of each kind: the first, unless a later one may hide drops. */
+export function inheritDoubts(
+  doubts: readonly OwnDoubt[],
+  inheritance: Inheritance,
+): ReadonlyMap<OpenSubscriber, readonly ServiceDoubt[]> {
+  const bySubscriber = new Map<OpenSubscriber, ServiceDoubt[]>();
+  const gravestFirst = doubts.toSorted(([, a], [, b]) => Number(mayHideDrops(b)) - Number(mayHideDrops(a)));
+  for (const [origin, doubt] of gravestFirst) {
+    // The set grows while it is read.
+    const reached = new Set([origin]);
+    for (const subscriber of reached) {
+      const own = getOrInsert(bySubscriber, subscriber, () => []);
+      if (own.some(({ kind }) => kind === doubt.kind)) continue;
+      own.push(doubt);
+      for (const next of inheritance.findAudience(subscriber).keys()) reached.add(next);
+    }
+  }
+  return bySubscriber;
+}

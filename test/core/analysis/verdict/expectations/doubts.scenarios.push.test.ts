@@ -1,0 +1,247 @@
+/** A check passes only on what the run has shown. Where a longer run can decide, it is the judge. */
+import { describe, expect, test } from 'vitest';
+import { runSystem } from '../../../../../bench/systems/check-due.ts';
+import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+
+const serve = (name: string, queue: string, key: unknown, keys: object = {}, output: object = {}) => ({
+  name,
+  service: { queue, prefetch: 1, publish: { routing_key: key, confirms: true, ...output }, ...keys },
+});
+const consume = (name: string, queue: string, keys: object = {}) => ({
+  name,
+  consume: { queue, prefetch: 1, ...keys },
+});
+const publish = (keys: object = {}) => ({
+  name: 'shop',
+  publish: { routing_key: 'orders', rate: '20/s', messages: 60, confirms: true, ...keys },
+});
+const run = (scenario: object): RunResult =>
+  runSystem({ name: 'doubts', rabbitmq: '4.2', nodes: ['mq'], ...scenario });
+const getNode = ({ services }: RunResult, name: string) =>
+  services!.nodes.find((node) => node.name === name)!;
+const listObserved = ({ failures }: RunResult) => failures.map(({ observed }) => observed);
+const COMPLETE = { workloads: { ledger: { unprocessed: 0 } } };
+
+interface BacklogSetup {
+  readonly orders?: object;
+  readonly payments?: object;
+  readonly shop?: object;
+  readonly biller?: object;
+  readonly ledger?: object;
+  readonly more?: object;
+}
+
+/** "biller" needs a minute for its work. */
+function runBacklog(
+  { orders, payments, shop, biller, ledger, more }: BacklogSetup,
+  settle: string,
+  expected: object,
+) {
+  return run({
+    queues: [
+      { name: 'orders', ...orders },
+      { name: 'payments', ...payments },
+    ],
+    workloads: [
+      publish({ stop: '4s', ...shop }),
+      serve('biller', 'orders', 'payments', { processing_time: '1s', ...biller }),
+      consume('ledger', 'payments', ledger),
+    ],
+    settle,
+    expect: expected,
+    ...more,
+  });
+}
+
+describe.each(['3s', '20s'])('a backlog that is left after %s', (settle) => {
+  test('is unknown to its consumer and to the next, until a longer run has processed it', () => {
+    const expected = { workloads: { biller: { unprocessed: 0 }, ledger: { unprocessed: 0 } } };
+    const unknown = { observed: 'unknown', cause: expect.stringContaining('"settle"') };
+    expect(runBacklog({}, settle, expected).failures).toMatchObject([unknown, unknown]);
+    expect(runBacklog({}, '2m', expected).failures).toEqual([]);
+  });
+
+  const ttl = (seconds: number) => ({ arguments: { 'x-message-ttl': seconds * 1_000 } });
+  const slow = { processing_time: '3s' };
+  const stream = (table: object) => ({
+    type: 'stream',
+    arguments: { 'x-stream-max-segment-size-bytes': 500, ...table },
+  });
+  const policy = { name: 'ttl', pattern: '^orders$', definition: { 'message-ttl': 40_000 } };
+
+  test.each<[string, BacklogSetup, isDropped: boolean]>([
+    ['no limit', {}, false],
+    ['a short TTL', { orders: ttl(40) }, true],
+    ['a short TTL in a quorum queue', { orders: { type: 'quorum', ...ttl(40) } }, true],
+    ['a short TTL in a policy', { more: { policies: [policy] } }, true],
+    ['a short expiration', { shop: { expiration: '40s' } }, true],
+    ['a long TTL', { orders: ttl(100) }, false],
+    ['a TTL that spares prefetched messages', { orders: ttl(40), biller: { prefetch: 100 } }, false],
+    ['an intended expiry', { orders: ttl(40), more: { intended_loss: { orders: 'expired' } } }, false],
+    ['a length limit that it has stayed below', { orders: { arguments: { 'x-max-length': 70 } } }, false],
+    ['a TTL further down', { payments: ttl(60), ledger: slow }, true],
+    ['a length limit further down', { payments: { arguments: { 'x-max-length': 25 } }, ledger: slow }, true],
+    [
+      'a size limit further down',
+      { payments: { arguments: { 'x-max-length-bytes': 2_500 } }, ledger: slow },
+      true,
+    ],
+    ['a high limit further down', { payments: { arguments: { 'x-max-length': 55 } }, ledger: slow }, false],
+    ['a limit on a consumer that keeps up', { payments: { arguments: { 'x-max-length': 5 } } }, false],
+    [
+      'retention further down',
+      { payments: stream({ 'x-max-length-bytes': 9_000 }), ledger: { processing_time: '4s' } },
+      true,
+    ],
+    [
+      'generous retention',
+      { orders: stream({ 'x-max-age': '1h' }), biller: { arguments: { 'x-stream-offset': 'first' } } },
+      false,
+    ],
+  ])('passes a guarantee and a strict check only if a longer run does: %s', (_, setup, isDropped) => {
+    const expected = { strict: true, guarantee: 'at_least_once' };
+    expect(listObserved(runBacklog(setup, settle, expected))).toEqual(
+      isDropped ? ['unknown', 'unknown'] : [],
+    );
+    expect(runBacklog(setup, '5m', expected).verdict).toBe(isDropped ? 'failed' : 'passed');
+  });
+
+  test.each(['any', '< 100'])('passes a check that allows "dropped: %s"', (dropped) => {
+    expect(runBacklog({ orders: ttl(40) }, settle, { strict: true, dropped }).failures).toEqual([]);
+  });
+});
+
+test('the messages that endless traffic keeps in flight are no backlog', () => {
+  const setup = { shop: { messages: undefined, stop: undefined }, biller: { processing_time: '45ms' } };
+  const result = runBacklog(setup, '20s', COMPLETE);
+  expect(result.work.waiting).toBeGreaterThan(0);
+  expect(result.failures).toEqual([]);
+});
+
+function runEvents(bound: Readonly<Record<string, string>>, workloads: readonly object[], expected: object) {
+  return run({
+    exchanges: [{ name: 'events', type: 'topic' }],
+    queues: Object.keys(bound).map((name) => ({ name })),
+    bindings: Object.entries(bound).flatMap(([destination, keys]) =>
+      keys.split(' ').map((key) => ({ source: 'events', destination, routing_key: key })),
+    ),
+    workloads: [publish({ exchange: 'events', routing_key: 'order.placed' }), ...workloads],
+    expect: expected,
+  });
+}
+
+describe('IDs that "keep_id" makes collide', () => {
+  const runShared = (keys: string, expected: object) =>
+    runEvents(
+      { orders: 'order.placed', audit: keys, archive: 'audited' },
+      [
+        serve('biller', 'orders', 'order.paid', {}, { exchange: 'events', keep_id: true }),
+        serve('auditor', 'audit', 'archive', { dedupe: 'shared' }),
+        consume('ledger', 'archive'),
+      ],
+      expected,
+    );
+
+  test.each([
+    { strict: true },
+    { guarantee: 'at_least_once' },
+    { dropped: 0 },
+    { work: { gone: 0 } },
+    { work: { by_consumer: { auditor: { gone: 0 } } } },
+    { receives: { auditor: 'order.paid' } },
+    COMPLETE,
+  ])('leave %j unknown', (expected) => {
+    expect(runShared('order.*', expected).failures).toMatchObject([
+      { observed: 'unknown', cause: expect.stringContaining('keep_id') },
+    ]);
+    expect(runShared('order.paid', expected).failures).toEqual([]);
+  });
+
+  test('do not concern the service before them', () => {
+    const expected = {
+      lost: 0,
+      receives: { biller: 'order.placed' },
+      workloads: { biller: { unprocessed: 0 } },
+    };
+    expect(runShared('order.*', expected).failures).toEqual([]);
+  });
+});
+
+describe('a fan-in with an idle binding', () => {
+  const runFanIn = (keys: unknown, binding: string, tap = 'order.placed', exchange = 'events') =>
+    runEvents(
+      { orders: 'order.placed', mail: `order.placed ${binding}`, audit: tap, archive: 'unused' },
+      [
+        serve('shipper', 'orders', keys, {}, { exchange }),
+        serve('mailer', 'mail', 'archive'),
+        consume('auditor', 'audit'),
+        consume('ledger', 'archive'),
+      ],
+      COMPLETE,
+    );
+
+  test.each<[string, Parameters<typeof runFanIn>]>([
+    ['a misspelt key', ['order.shiped', 'order.shipped']],
+    ['a misspelt binding', ['order.shipped', 'order.shiped']],
+    ['a wildcard', ['order.shiped.eu', '*.shipped.#']],
+    ['another separator', ['order_shipped', 'order.shipped', '#']],
+    ['a publisher that reaches no queue', ['parcel.sent', 'order.shipped']],
+    ['a misspelt key that another queue takes', ['order.shiped', 'order.shipped', '#']],
+    ['one misspelt key of two', [['audited', 'order.shiped'], 'order.shipped', 'audited']],
+    ['a misspelt queue', ['maill', 'order.placed', 'order.placed', '']],
+  ])('is unknown, also further down, after %s', (_, setup) => {
+    const result = runFanIn(...setup);
+    expect(listObserved(result)).toEqual(['unknown']);
+    expect(getNode(result, 'mailer').doubts).toMatchObject([{ kind: 'unmatched_key', publisher: 'shipper' }]);
+  });
+
+  test.each<[string, Parameters<typeof runFanIn>]>([
+    ['an event that did not occur', ['order.shipped', 'order.refunded', '#']],
+    ['another version', ['order.v1', 'order.v2', '#']],
+    ['another region', ['zone.a', 'zone.b', '#']],
+  ])('is complete if that is for %s', (_, setup) => {
+    expect(runFanIn(...setup).failures).toEqual([]);
+  });
+});
+
+describe('a fallback service for dead letters', () => {
+  const runFallback = (target: string) =>
+    run({
+      queues: [
+        {
+          name: 'orders',
+          arguments: { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'failed' },
+        },
+        ...['failed', 'payments', 'books', 'alerts'].map((name) => ({ name })),
+      ],
+      workloads: [
+        publish(),
+        serve('biller', 'orders', 'payments'),
+        serve('fallback', 'failed', target, { processing_time: '1s' }),
+        serve('clerk', 'payments', 'books'),
+        consume('ledger', 'books'),
+        consume('pager', 'alerts'),
+      ],
+      chaos: [{ at: '1020ms', dependency_down: 'biller', for: '500ms' }],
+      expect: COMPLETE,
+    });
+
+  test('completes the chain if it publishes where the service does', () => {
+    const result = runFallback('payments');
+    expect(result.failures).toEqual([]);
+    expect(getNode(result, 'ledger')).toMatchObject({ due: 60, processed: 60 });
+    expect(getNode(result, 'biller')).toMatchObject({
+      processed: 50,
+      completions: 50,
+      own: [{ outcome: 'diverted', count: 10 }],
+    });
+  });
+
+  test.each([
+    ['elsewhere', 'alerts', 10],
+    ['back to the service', 'orders', 'unknown'],
+    ['further down the chain', 'books', 'unknown'],
+  ])('does not if it publishes %s', (_, target, observed) => {
+    expect(listObserved(runFallback(target))).toEqual([observed]);
+  });
+});
