@@ -51,6 +51,8 @@ export type ServiceDoubt = {
       readonly seconds: number | null;
       /** Present if a limit may discard messages before they are processed. */
       readonly limit?: 'ttl' | 'length' | 'retention';
+      /** Present if the queue dead-letters what that limit discards. */
+      readonly dead_letters?: true;
     }
   /** Deduplication discarded messages because others, which stand for other work, had the same IDs. */
   | { readonly kind: 'shared_ids' }

@@ -178,11 +178,12 @@ export class SurvivalCheck {
 
   /** Why a cell proves less than the run as written. A fault may well hit a node that nobody uses. */
   private listOwnGaps({ result }: ScenarioRun): readonly ProofGap[] {
-    const known = this.coverage?.proofGaps ?? [];
+    const isOfFile = ({ kind }: ProofGap): boolean => kind === 'idle_policy' || kind === 'refused_definition';
+    const known = (this.coverage?.proofGaps ?? []).filter((gap) => !isOfFile(gap));
     const isKnown = ({ kind, line }: ProofGap): boolean =>
       known.some((each) => (each.kind === kind ? each.line === line : each.line === undefined));
     return listForbiddenProofGaps(this.plan.scenario.expect!, result.proof.gaps).filter(
-      (gap) => gap.kind !== 'idle_fault' && gap.kind !== 'idle_policy' && !isKnown(gap),
+      (gap) => gap.kind !== 'idle_fault' && !isOfFile(gap) && !isKnown(gap),
     );
   }
 

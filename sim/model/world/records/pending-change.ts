@@ -55,6 +55,7 @@ export interface BacklogLimits {
   /** The messages that no consumer has yet. A TTL spares the others, until `consumerTimeoutUs` returns them. */
   readonly ready: number;
   readonly consumerTimeoutUs: number;
+  readonly deadLetters: boolean;
 }
 
 /** What more time would do for the messages that wait at the end of a run. */

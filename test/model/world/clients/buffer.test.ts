@@ -32,10 +32,10 @@ test('without a buffer, a blocked publisher catches up, unless it stops first', 
     run(`${AMQP}, max_in_flight: 1`, `{ at: 1s, fill_disk: rabbit1, for: ${seconds}s }`, {
       pace: 'rate: 2/s, stop: 59900ms',
     });
-  expect(block(30)).toMatchObject({ processed: 120, unsent: 0 });
+  expect(block(30)).toMatchObject({ processed: 119, unsent: 0 });
   const { processed, unsent } = block(90);
   expect(unsent).toBeGreaterThan(90);
-  expect(processed + unsent).toBeGreaterThanOrEqual(119);
+  expect(processed + unsent).toBe(119);
 });
 
 test.each([

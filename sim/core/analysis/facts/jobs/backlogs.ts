@@ -70,19 +70,19 @@ export function judgeBacklogs(
   const queued = waiting.filter(({ reason, subscription }) => reason === 'draining' && subscription !== null);
   for (const [subscription, own] of groupBy(queued, (group) => group.subscription!)) {
     const recentUs = endUs - findPatienceUs(own[0]!, LONG_WAIT_US);
+    const outPerSecond = subscription.progress.measureRate(recentUs, endUs);
     if (own.every((group) => isRecent(group, youngUs))) {
       // Traffic that goes on always has some messages in flight.
-      if (own.every(mayGrow)) continue;
-    } else {
-      const inPerSecond = own.some(mayGrow) ? measureArrivals(own, endUs, accounts) : 0;
-      const { reason, drainUs } = own.some(hasLeft)
-        ? UNATTENDED
-        : projectBacklog(own, subscription, recentUs, endUs, inPerSecond);
-      for (const group of own) group.reason = reason;
-      longestUs = Math.max(longestUs, drainUs);
-      if (reason !== 'draining') continue;
+      if (!own.every(mayGrow)) markUnsettled(own, outPerSecond);
+      continue;
     }
-    markUnsettled(own, subscription.progress.measureRate(recentUs, endUs));
+    const inPerSecond = own.some(mayGrow) ? measureArrivals(own, endUs, accounts) : 0;
+    const { reason, drainUs } = own.some(hasLeft)
+      ? UNATTENDED
+      : projectBacklog(own, subscription, recentUs, endUs, inPerSecond);
+    for (const group of own) group.reason = reason;
+    if (reason === 'draining') markUnsettled(own, outPerSecond, drainUs);
+    longestUs = Math.max(longestUs, drainUs);
   }
   const onTheWay = waiting.filter(
     ({ reason, subscription }) => reason === 'draining' && subscription === null,
@@ -91,9 +91,9 @@ export function judgeBacklogs(
   return longestUs;
 }
 
-function markUnsettled(groups: readonly OpenGroup[], outPerSecond: number): void {
+function markUnsettled(groups: readonly OpenGroup[], outPerSecond: number, drainUs = 0): void {
   const oldestUs = Math.min(...groups.map((group) => group.oldestUs));
-  const backlog = { queue: groups[0]!.queue, jobs: countBacklog(groups), outPerSecond, oldestUs };
+  const backlog = { queue: groups[0]!.queue, jobs: countBacklog(groups), outPerSecond, drainUs, oldestUs };
   for (const group of groups) group.backlog = backlog;
 }
 

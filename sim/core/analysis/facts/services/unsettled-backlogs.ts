@@ -30,7 +30,7 @@ export function listUnsettledBacklogs(
     finishUs.set(subscriber, later.forUs);
     for (const backlog of new Set(groups.flatMap((group) => group.backlog ?? []))) {
       const { queue, jobs } = backlog;
-      const ownUs = Math.max(later.forUs, measureWorkUs(backlog, jobs + later.jobs));
+      const ownUs = Math.max(later.forUs, backlog.drainUs, measureWorkUs(backlog, jobs + later.jobs));
       finishUs.set(subscriber, Math.max(finishUs.get(subscriber)!, ownUs));
       const own = groups.filter((group) => group.backlog === backlog);
       const isStream = history.queue(queue).type === 'stream';
@@ -62,6 +62,7 @@ export function listUnsettledBacklogs(
           queue,
           seconds: ownUs === Infinity ? null : Math.ceil(ownUs / SECOND_US),
           ...(reached !== undefined && { limit: isStream ? 'retention' : reached }),
+          ...(reached !== undefined && limits!.deadLetters && { dead_letters: true }),
         },
       ]);
     }

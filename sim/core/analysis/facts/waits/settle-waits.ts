@@ -179,7 +179,9 @@ class WaitSettlement {
     const callers = this.listFeeds(log)
       .flatMap((feed) => this.findSender(feed) ?? [])
       .filter(isCaller);
-    const handovers = listHandovers(consumers);
+    // The readers of a stream take over from each other too.
+    const peers = reader === undefined ? clients : this.meter.stays.possibleConsumers(queue.name);
+    const handovers = listHandovers(peers.map(({ workload }) => workload));
     const presence = this.listPresence(log, handovers);
     // The consumer that ends a handover is the one that its messages wait for.
     const listPresent = (span: GapSpan) =>

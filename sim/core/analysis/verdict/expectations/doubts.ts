@@ -33,7 +33,7 @@ export function listGraveDoubts(graph: ServiceGraph | undefined, workload?: stri
   return [...new Set(nodes.flatMap(({ doubts = [] }) => doubts))].filter(mayHideDrops);
 }
 
-/** Makes the checks a second time, as if every message in doubt were dropped. One that only holds without is unknown. */
+/** Makes the checks a second time, as if every message in doubt were dropped or parked. One that fails then is unknown. */
 export function checkWithDoubts(
   evidence: RunEvidence,
   check: (evidence: RunEvidence) => CheckedExpectation[],
@@ -41,7 +41,7 @@ export function checkWithDoubts(
   const checked = check(evidence);
   const [doubt] = listGraveDoubts(evidence.services);
   if (doubt === undefined) return checked;
-  const atWorst = check(assumeDropped(evidence));
+  const atWorst = check(assumeWorst(evidence));
   return checked.map((each, index) => {
     if (!each.held || atWorst[index]!.held) return each;
     const { line, path, expected } = each;
@@ -57,17 +57,37 @@ export function checkWithDoubts(
   });
 }
 
-function assumeDropped(evidence: RunEvidence): RunEvidence {
+function assumeWorst(evidence: RunEvidence): RunEvidence {
   const { services, scorecard, work, asBefore } = evidence;
-  const count = (workload?: string): number =>
-    listGraveDoubts(services, workload).reduce((sum, doubt) => sum + doubt.count, 0);
-  const byConsumer = Object.entries(work.by_consumer).map(
-    ([name, own]) => [name, { ...own, gone: own.gone + count(name) }] as const,
-  );
+  const countAtRisk = (workload?: string) => {
+    const doubts = listGraveDoubts(services, workload);
+    return {
+      dropped: sumDoubts(doubts),
+      parked: sumDoubts(doubts.filter((doubt) => 'dead_letters' in doubt)),
+    };
+  };
+  const addTo = <Counts extends Pick<typeof work, 'gone' | 'parked' | 'parked_healthy'>>(
+    counts: Counts,
+    workload?: string,
+  ): Counts => {
+    const { dropped, parked } = countAtRisk(workload);
+    return {
+      ...counts,
+      gone: counts.gone + dropped,
+      parked: counts.parked + parked,
+      parked_healthy: counts.parked_healthy + parked,
+    };
+  };
+  const byConsumer = Object.entries(work.by_consumer).map(([name, own]) => [name, addTo(own, name)] as const);
+  const { dropped, parked } = countAtRisk();
   return {
     ...evidence,
-    scorecard: { ...scorecard, dropped: scorecard.dropped + count() },
-    work: { ...work, gone: work.gone + count(), by_consumer: Object.fromEntries(byConsumer) },
-    ...(asBefore && { asBefore: assumeDropped(asBefore) }),
+    scorecard: { ...scorecard, dropped: scorecard.dropped + dropped, parked: scorecard.parked + parked },
+    work: { ...addTo(work), by_consumer: Object.fromEntries(byConsumer) },
+    ...(asBefore && { asBefore: assumeWorst(asBefore) }),
   };
+}
+
+function sumDoubts(doubts: readonly ServiceDoubt[]): number {
+  return doubts.reduce((sum, { count }) => sum + count, 0);
 }

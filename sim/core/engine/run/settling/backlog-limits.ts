@@ -20,10 +20,11 @@ export function listBacklogLimits(scenario: Scenario, world: World): ReadonlyMap
       length: Math.min(limits.maxLength ?? Infinity, byBytes),
       ready,
       consumerTimeoutUs: readConsumerTimeoutUs(scenario, settings, queue) ?? Infinity,
+      deadLetters: limits.deadLetter !== null,
     });
   }
   for (const node of world.nodes.values())
     for (const [stream, { retained }] of node.streams())
-      all.set(stream, { ...retained, ready: Infinity, consumerTimeoutUs: Infinity });
+      all.set(stream, { ...retained, ready: Infinity, consumerTimeoutUs: Infinity, deadLetters: false });
   return all;
 }

@@ -164,6 +164,16 @@ describe('a handover', () => {
   });
 
   test.each([
+    ['catches up', 'first', 20],
+    ['is not meant to get the messages of the gap', 'next', 0],
+  ])('of a stream to a reader that %s', (_, offset, seconds) => {
+    const queues = [{ name: 'orders', type: 'stream' }, { name: 'payments' }, { name: 'mail' }];
+    const green = serve('green', { start: '30500ms', arguments: { 'x-stream-offset': offset } });
+    const { wait } = getNode(run([blue, green], STEADY, { queues }), 'green');
+    expect(wait ? Math.round(wait.until - wait.from) : 0).toBe(seconds);
+  });
+
+  test.each([
     ['overlaps', [serve('green', { start: '5s' })], STEADY],
     ['has a third consumer in its gap', [serve('green', { start: '30s' }), serve('spare')], STEADY],
     ['has no traffic in its gap', [serve('green', { start: '30s' })], { rate: '2/s', stop: '9s' }],

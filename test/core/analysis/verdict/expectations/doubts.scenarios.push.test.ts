@@ -106,6 +106,20 @@ describe.each(['3s', '20s'])('a backlog that is left after %s', (settle) => {
     expect(runBacklog(setup, '5m', expected).verdict).toBe(isDropped ? 'failed' : 'passed');
   });
 
+  test('does not pass a check that forbids parking if its queue would dead-letter it', () => {
+    const table = {
+      ...ttl(40).arguments,
+      'x-dead-letter-exchange': '',
+      'x-dead-letter-routing-key': 'expired',
+    };
+    const more = {
+      queues: [{ name: 'orders', arguments: table }, { name: 'payments' }, { name: 'expired' }],
+    };
+    const expected = { strict: true, dropped: 'any' };
+    expect(listObserved(runBacklog({ more }, settle, expected))).toEqual(['unknown']);
+    expect(runBacklog({ more }, '5m', expected).verdict).toBe('failed');
+  });
+
   test.each(['any', '< 100'])('passes a check that allows "dropped: %s"', (dropped) => {
     expect(runBacklog({ orders: ttl(40) }, settle, { strict: true, dropped }).failures).toEqual([]);
   });

@@ -30,7 +30,6 @@ export function listHandoverGaps(
   queue: string,
   consumers: readonly Workload[],
 ): readonly WaitObstacle[] {
-  if (history.queue(queue).type === 'stream') return [];
   return listHandovers(consumers).map((gap) => {
     const before = consumers.find(({ stopUs }) => stopUs === gap.fromUs)!;
     const after = consumers.find(({ startUs }) => startUs === gap.untilUs)!;
