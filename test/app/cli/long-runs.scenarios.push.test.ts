@@ -92,7 +92,9 @@ test.each([
     started += 1;
     return {};
   });
-  const { code } = await perform(['run', publishing(publish, more), '--no-remedies'], { runner });
+  const { code } = await perform(['run', publishing(publish, more), '--no-remedies', '--seeds', '1'], {
+    runner,
+  });
   expect([code, started]).toEqual([runs === 0 ? 2 : 0, runs]);
 });
 
