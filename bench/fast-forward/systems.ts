@@ -95,7 +95,7 @@ export function compareGraphs(system: object): GraphComparison {
     differences = listDifferences(fast, exact);
   } while (differences.length > 0 && exact.length < SEEDS_MAX);
   const hasUnknownCount = fast.services!.nodes.some(
-    (node) => node.may_have_missed_more ?? node.may_have_repeated_more,
+    (node) => node.may_have_missed_more ?? node.may_have_repeated_more ?? node.doubts !== undefined,
   );
   return { hasPeriod, hasUnknownCount, differences };
 }

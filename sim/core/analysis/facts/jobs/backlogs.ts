@@ -5,7 +5,7 @@ import type { Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, isOriginator } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../messages/accounts.ts';
 import type { JobAccounts, Subscription } from './job-accounts.ts';
-import type { OpenGroup } from './job-tally.ts';
+import type { OpenGroup, UnsettledBacklog } from './job-tally.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
 
@@ -35,7 +35,7 @@ export function judgeBacklogs(
   groups: readonly OpenGroup[],
   workloads: readonly Workload[],
   endUs: number,
-  accounts: Pick<JobAccounts, 'measureFlow'>,
+  accounts: Pick<JobAccounts, 'measureFlow' | 'expiryRoutes'>,
 ): number {
   const byName = new Map(workloads.map((workload) => [workload.name, workload]));
   const waiting = groups.filter(({ state }) => state === 'waiting');
@@ -64,16 +64,21 @@ export function judgeBacklogs(
       const workload = byName.get(name);
       return workload === undefined || (isOriginator(workload) ? [workload] : workloads).some(isPublishing);
     });
+  const wasDelayed = ({ queue }: OpenGroup): boolean =>
+    [...accounts.expiryRoutes.values()].some((targets) => targets.has(queue));
   // In a short run, even a backlog that has grown from the start is not old.
   const youngUs = Math.min(LONG_WAIT_US, Math.max(SECOND_US, endUs / 4));
   let longestUs = 0;
   const queued = waiting.filter(({ reason, subscription }) => reason === 'draining' && subscription !== null);
   for (const [subscription, own] of groupBy(queued, (group) => group.subscription!)) {
     const recentUs = endUs - findPatienceUs(own[0]!, LONG_WAIT_US);
-    const outPerSecond = subscription.progress.measureRate(recentUs, endUs);
+    const rates = {
+      outPerSecond: subscription.progress.measureRate(recentUs, endUs),
+      lowestPerSecond: subscription.progress.measureLowestRate(recentUs, endUs),
+    };
     if (own.every((group) => isRecent(group, youngUs))) {
       // Traffic that goes on always has some messages in flight.
-      if (!own.every(mayGrow)) markUnsettled(own, outPerSecond);
+      if (!own.every(mayGrow)) markUnsettled(own, rates);
       continue;
     }
     const inPerSecond = own.some(mayGrow) ? measureArrivals(own, endUs, accounts) : 0;
@@ -81,19 +86,26 @@ export function judgeBacklogs(
       ? UNATTENDED
       : projectBacklog(own, subscription, recentUs, endUs, inPerSecond);
     for (const group of own) group.reason = reason;
-    if (reason === 'draining') markUnsettled(own, outPerSecond, drainUs);
+    // Behind a delay queue, even the messages in flight are old, so the time that they still need decides.
+    const isInFlight = own.every(mayGrow) && own.every(wasDelayed) && drainUs < youngUs;
+    if (reason === 'draining' && !isInFlight) markUnsettled(own, rates, drainUs);
     longestUs = Math.max(longestUs, drainUs);
   }
   const onTheWay = waiting.filter(
     ({ reason, subscription }) => reason === 'draining' && subscription === null,
   );
-  for (const group of onTheWay) if (!mayGrow(group)) markUnsettled([group], 0);
+  for (const group of onTheWay)
+    if (!mayGrow(group)) markUnsettled([group], { outPerSecond: 0, lowestPerSecond: 0 });
   return longestUs;
 }
 
-function markUnsettled(groups: readonly OpenGroup[], outPerSecond: number, drainUs = 0): void {
+function markUnsettled(
+  groups: readonly OpenGroup[],
+  rates: Pick<UnsettledBacklog, 'outPerSecond' | 'lowestPerSecond'>,
+  drainUs = 0,
+): void {
   const oldestUs = Math.min(...groups.map((group) => group.oldestUs));
-  const backlog = { queue: groups[0]!.queue, jobs: countBacklog(groups), outPerSecond, drainUs, oldestUs };
+  const backlog = { queue: groups[0]!.queue, jobs: countBacklog(groups), ...rates, drainUs, oldestUs };
   for (const group of groups) group.backlog = backlog;
 }
 

@@ -95,6 +95,18 @@ class JobProgress {
     const start = this.checkpoints.find(({ timeUs }) => timeUs >= fromUs) ?? this.checkpoints.at(-1)!;
     return ((this.count - start.count) * 1_000_000) / Math.max(CHECKPOINT_US, untilUs - start.timeUs);
   }
+
+  /**
+   * Like `measureRate`, but over whole intervals between jobs if that is lower. A period can hold one job more than
+   * its share, which matters for a slow consumer.
+   */
+  measureLowestRate(fromUs: number, untilUs: number): number {
+    const rate = this.measureRate(fromUs, untilUs);
+    const recent = this.checkpoints.filter(({ timeUs }) => timeUs >= fromUs);
+    if (recent.length < 2) return rate;
+    const [first, last] = [recent[0]!, recent.at(-1)!];
+    return Math.min(rate, ((last.count - first.count) * 1_000_000) / (last.timeUs - first.timeUs));
+  }
 }
 
 const CHECKPOINT_US = 1_000_000;

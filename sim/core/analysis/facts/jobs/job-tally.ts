@@ -18,6 +18,8 @@ export interface UnsettledBacklog {
   readonly jobs: number;
   /** The recent rate of processing; 0 if the run has not shown one. */
   readonly outPerSecond: number;
+  /** The same without the rounding that can overstate it, to judge whether a limit is reached. */
+  readonly lowestPerSecond: number;
   /** The time until it is gone, allowing for what still arrives; 0 if it is too young to tell. */
   readonly drainUs: number;
   readonly oldestUs: number;

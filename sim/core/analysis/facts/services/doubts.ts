@@ -12,13 +12,13 @@ export function listSharedIds({ order }: Inheritance): readonly OwnDoubt[] {
     .map((each) => [each, { kind: 'shared_ids', origin: nameNode(each), count: each.mistakenForRepeats }]);
 }
 
-/** A subscriber keeps one doubt of each kind: the first, unless a later one may hide drops. */
+/** A subscriber keeps one doubt of each kind: the one that may hide the most drops, or else the first. */
 export function inheritDoubts(
   doubts: readonly OwnDoubt[],
   inheritance: Inheritance,
 ): ReadonlyMap<OpenSubscriber, readonly ServiceDoubt[]> {
   const bySubscriber = new Map<OpenSubscriber, ServiceDoubt[]>();
-  const gravestFirst = doubts.toSorted(([, a], [, b]) => Number(mayHideDrops(b)) - Number(mayHideDrops(a)));
+  const gravestFirst = doubts.toSorted(([, a], [, b]) => countAtRisk(b) - countAtRisk(a));
   for (const [origin, doubt] of gravestFirst) {
     // The set grows while it is read.
     const reached = new Set([origin]);
@@ -30,4 +30,8 @@ export function inheritDoubts(
     }
   }
   return bySubscriber;
+}
+
+function countAtRisk(doubt: ServiceDoubt): number {
+  return mayHideDrops(doubt) ? doubt.count : 0;
 }

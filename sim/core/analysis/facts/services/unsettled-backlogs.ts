@@ -28,9 +28,10 @@ export function listUnsettledBacklogs(
     const later = measureLaterArrivals(subscriber, inheritance, finishUs);
     const groups = subscriber.damage.list().map(({ group }) => group);
     finishUs.set(subscriber, later.forUs);
-    for (const backlog of new Set(groups.flatMap((group) => group.backlog ?? []))) {
-      const { queue, jobs } = backlog;
-      const ownUs = Math.max(later.forUs, backlog.drainUs, measureWorkUs(backlog, jobs + later.jobs));
+    const backlogs = [...new Set(groups.flatMap((group) => group.backlog ?? []))];
+    for (const backlog of backlogs.toSorted((a, b) => b.jobs - a.jobs)) {
+      const { queue, jobs, outPerSecond } = backlog;
+      const ownUs = Math.max(later.forUs, backlog.drainUs, measureWorkUs(outPerSecond, jobs + later.jobs));
       finishUs.set(subscriber, Math.max(finishUs.get(subscriber)!, ownUs));
       const own = groups.filter((group) => group.backlog === backlog);
       const isStream = history.queue(queue).type === 'stream';
@@ -94,26 +95,25 @@ function findExpirationUs({ workloads }: WorkScenario, publishers: readonly stri
 
 /** The run does not keep the age of each waiting message, so the last one is taken to be as old as the first. */
 function listReachedLimits(
-  backlog: UnsettledBacklog,
+  { jobs, lowestPerSecond: perSecond, oldestUs }: UnsettledBacklog,
   later: LaterArrivals,
   { ttlUs, length, ready, consumerTimeoutUs }: BacklogLimits,
   endUs: number,
 ): readonly ('ttl' | 'length')[] {
-  const { jobs, outPerSecond, oldestUs } = backlog;
   const ageUs = endUs - oldestUs;
   const inHand = Math.max(0, jobs - ready);
   const exposed =
-    inHand > 0 && ageUs + measureWorkUs(backlog, inHand) > consumerTimeoutUs ? jobs : jobs - inHand;
-  const processed = outPerSecond === 0 ? 0 : (outPerSecond * later.forUs) / SECOND_US;
+    inHand > 0 && ageUs + measureWorkUs(perSecond, inHand) > consumerTimeoutUs ? jobs : jobs - inHand;
+  const processed = perSecond === 0 ? 0 : (perSecond * later.forUs) / SECOND_US;
   // So many are ready when the last of the later messages arrives.
   const peak = later.jobs === 0 ? 0 : Math.max(0, exposed + later.jobs - processed);
   const waitUs = Math.max(
-    exposed === 0 ? 0 : ageUs + measureWorkUs(backlog, exposed),
-    measureWorkUs(backlog, peak),
+    exposed === 0 ? 0 : ageUs + measureWorkUs(perSecond, exposed),
+    measureWorkUs(perSecond, peak),
   );
   return [...(waitUs > ttlUs ? (['ttl'] as const) : []), ...(peak > length ? (['length'] as const) : [])];
 }
 
-function measureWorkUs({ outPerSecond }: UnsettledBacklog, jobs: number): number {
-  return jobs === 0 ? 0 : (jobs * SECOND_US) / outPerSecond;
+function measureWorkUs(perSecond: number, jobs: number): number {
+  return jobs === 0 ? 0 : (jobs * SECOND_US) / perSecond;
 }

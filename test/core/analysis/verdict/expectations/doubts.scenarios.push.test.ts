@@ -132,6 +132,34 @@ test('the messages that endless traffic keeps in flight are no backlog', () => {
   expect(result.failures).toEqual([]);
 });
 
+test('neither are those that it has sent through a delay queue, unless their consumer is behind', () => {
+  const table = { 'x-message-ttl': 15_000, 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'due' };
+  const runDelayed = (ledger: object) =>
+    run({
+      queues: [{ name: 'orders', arguments: table }, { name: 'due' }],
+      workloads: [publish({ rate: '5/s', messages: undefined }), consume('ledger', 'due', ledger)],
+      settle: '1m',
+      expect: COMPLETE,
+    });
+  expect(runDelayed({}).failures).toEqual([]);
+  expect(runDelayed({ processing_time: '400ms' }).verdict).toBe('failed');
+});
+
+test.each(['8s', '9s', '10s', '11s'])(
+  'a consumer that is slightly too slow passes no guarantee after %s',
+  (settle) => {
+    const setup = {
+      shop: { rate: '5/s', messages: undefined, stop: '30s' },
+      biller: { processing_time: '2s' },
+      payments: { arguments: { 'x-message-ttl': 20_000 } },
+      ledger: { processing_time: '2300ms' },
+    };
+    const expected = { guarantee: 'at_least_once' };
+    expect(listObserved(runBacklog(setup, settle, expected))).toEqual(['unknown']);
+    expect(runBacklog(setup, '10m', expected).work.gone).toBeGreaterThan(0);
+  },
+);
+
 function runEvents(bound: Readonly<Record<string, string>>, workloads: readonly object[], expected: object) {
   return run({
     exchanges: [{ name: 'events', type: 'topic' }],
