@@ -22,8 +22,8 @@ function hasOwnLimits(scenario: Scenario): boolean {
 export function refuseBeyondTimeLimit(scenarios: readonly Scenario[]): void {
   const isTooLong = (each: Scenario): boolean =>
     computePlannedEndUs(each) >= each.limits.virtualTimeUs && !hasOwnLimits(each);
-  if (!scenarios.every(isTooLong)) return;
-  const scenario = scenarios[0]!;
+  const [scenario] = scenarios;
+  if (scenario === undefined || !scenarios.every(isTooLong)) return;
   const { source, limits, workloads, chaos } = scenario;
   const [lasts, allowed] = [computePlannedEndUs(scenario), limits.virtualTimeUs].map((us) =>
     formatSeconds(us / SECOND_US),

@@ -108,11 +108,12 @@ test.each([
   expect(runWith(step, ...CHAIN).services!.nodes.map(({ wait }) => wait?.end)).toEqual(ends);
 });
 
-test('a requeue loop is no wait, but makes the whole chain late', () => {
+test('a requeue loop is a wait only for the next service, and makes the whole chain late', () => {
   const chain = CHAIN.map((each) => each.replace('prefetch: 1', 'prefetch: 1, requeue: true'));
   const { services } = runWith('at: 5s, dependency_down: packer, for: 12s', ...chain);
   const late = { wait: null, lateness: { seconds: near(12), at: near(17), substantial: true } };
-  expect(services!.nodes).toMatchObject([{ lateness: null }, late, late]);
+  const wait = { from: near(5), until: near(17), end: 'recovered' };
+  expect(services!.nodes).toMatchObject([{ lateness: null }, late, { ...late, wait }]);
 });
 
 test.each([
