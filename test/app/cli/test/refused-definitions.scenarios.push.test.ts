@@ -21,10 +21,10 @@ expect: ${expected}
   );
 }
 
-const withPolicy = (definition: object, list = 'policies') => ({
+const exportPolicy = (definition: object, list = 'policies') => ({
   [list]: [{ vhost: '/', name: 'limit', pattern: '^jobs$', definition }],
 });
-const withQueue = (table: object) => ({
+const exportQueue = (table: object) => ({
   queues: [{ vhost: '/', name: 'other', durable: true, arguments: table }],
 });
 
@@ -35,7 +35,7 @@ function isRefused(definitions: object, version?: string): boolean {
 }
 
 test('a refused value fails every strict check, and is only a warning otherwise', async () => {
-  const quoted = withPolicy({ 'max-length': '20' });
+  const quoted = exportPolicy({ 'max-length': '20' });
   const start = (command: string, expected: string) =>
     perform([command, writeScenario(quoted, expected), '--no-remedies', '--jobs', '1']);
   const plain = await start('run', '{ lost: 0 }');
@@ -55,33 +55,33 @@ test('a refused value fails every strict check, and is only a warning otherwise'
 test.each(policyKeyNames.filter((key) => !key.startsWith('ha-')))(
   'a list is refused for policy key %s',
   (key) => {
-    expect(isRefused(withPolicy({ [key]: [1] }))).toBe(true);
+    expect(isRefused(exportPolicy({ [key]: [1] }))).toBe(true);
   },
 );
 
 test.each([
-  ['a negative TTL', withPolicy({ 'message-ttl': -1 })],
-  ['a misspelt keyword', withPolicy({ overflow: 'reject_publish' })],
-  ['a misspelt key', withPolicy({ 'max-lenght': 5 })],
-  ['an argument as a policy key', withPolicy({ 'x-message-ttl': 5 })],
+  ['a negative TTL', exportPolicy({ 'message-ttl': -1 })],
+  ['a misspelt keyword', exportPolicy({ overflow: 'reject_publish' })],
+  ['a misspelt key', exportPolicy({ 'max-lenght': 5 })],
+  ['an argument as a policy key', exportPolicy({ 'x-message-ttl': 5 })],
   [
     'a key that operator policies lack',
-    withPolicy({ 'dead-letter-exchange': 'failed' }, 'operator_policies'),
+    exportPolicy({ 'dead-letter-exchange': 'failed' }, 'operator_policies'),
   ],
-  ['a queue type in capitals', withQueue({ 'x-queue-type': 'CLASSIC' })],
-  ['a quoted delivery limit', withQueue({ 'x-queue-type': 'quorum', 'x-delivery-limit': '5' })],
+  ['a queue type in capitals', exportQueue({ 'x-queue-type': 'CLASSIC' })],
+  ['a quoted delivery limit', exportQueue({ 'x-queue-type': 'quorum', 'x-delivery-limit': '5' })],
 ])('%s is refused', (_, definitions) => {
   expect(isRefused(definitions)).toBe(true);
 });
 
 test('a misspelt mirroring mode is refused', () => {
-  expect(isRefused(withPolicy({ 'ha-mode': 'al' }), '3.10')).toBe(true);
+  expect(isRefused(exportPolicy({ 'ha-mode': 'al' }), '3.10')).toBe(true);
 });
 
 test.each([
-  ["a plugin's policy key", withPolicy({ 'shards-per-node': 2 })],
-  ["a plugin's queue type", withQueue({ 'x-queue-type': 'jms' })],
-  ['an unknown queue argument', withQueue({ 'x-message-deduplication': true })],
+  ["a plugin's policy key", exportPolicy({ 'shards-per-node': 2 })],
+  ["a plugin's queue type", exportQueue({ 'x-queue-type': 'jms' })],
+  ['an unknown queue argument', exportQueue({ 'x-message-deduplication': true })],
   ["a plugin's exchange type", { exchanges: [{ vhost: '/', name: 'later', type: 'x-delayed-message' }] }],
 ])('%s is only left out', (_, definitions) => {
   expect(isRefused(definitions)).toBe(false);
@@ -89,7 +89,7 @@ test.each([
 
 test('a keyword in capitals is named, and other text stays withheld', () => {
   const readReason = (type: string) =>
-    loadFile(writeScenario(withQueue({ 'x-queue-type': type })))[0]!.leftOut![0]!.why;
+    loadFile(writeScenario(exportQueue({ 'x-queue-type': type })))[0]!.leftOut![0]!.why;
   expect(readReason('CLASSIC')).toContain('"CLASSIC" is not one of');
   expect(readReason('Zq8!t4Lx')).toContain('"***" is not one of');
 });

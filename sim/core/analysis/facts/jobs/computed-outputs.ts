@@ -5,7 +5,7 @@ import { findRangeFrom } from './loss-clock.ts';
 import type { MessageKey } from './message-map.ts';
 
 /** Messages of one publisher whose sequence numbers are `stride` apart. */
-export interface MessageSeries extends MessageKey {
+export interface StridedMessages extends MessageKey {
   readonly messages: number;
   readonly stride: number;
 }
@@ -27,7 +27,7 @@ interface InputLane {
 export class ComputedOutputs {
   private readonly lanes = new Map<PublisherAccount, InputLane[]>();
 
-  add({ publisher, sequence, messages, stride }: MessageSeries, firstOutput: MessageKey): void {
+  add({ publisher, sequence, messages, stride }: StridedMessages, firstOutput: MessageKey): void {
     const lanes = getOrInsert(this.lanes, publisher, () => []);
     const remainder = sequence % stride;
     let lane = lanes.find((each) => each.stride === stride && each.remainder === remainder);

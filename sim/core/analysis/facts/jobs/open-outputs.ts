@@ -7,7 +7,7 @@ import type { CopyAccount, PublisherAccount } from '../messages/accounts.ts';
 import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
 import { findLackingQueue } from '../messages/publishing.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
-import type { MessageSeries } from './computed-outputs.ts';
+import type { StridedMessages } from './computed-outputs.ts';
 
 interface PendingOutput {
   readonly publisher: PublisherAccount;
@@ -48,7 +48,7 @@ export class OpenOutputs<Book> {
   }
 
   /** For inputs whose outputs fast-forward has computed. Those always arrive. */
-  addArrived(book: Book, { copies, sequence }: ServiceInput, { messages, stride }: MessageSeries): void {
+  addArrived(book: Book, { copies, sequence }: ServiceInput, { messages, stride }: StridedMessages): void {
     const { open, done } = this.getSeries(book, copies);
     done.addBits({ sequence, messages, stride }, 1);
     for (const [input, outputs] of open) {

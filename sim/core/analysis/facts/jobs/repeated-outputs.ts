@@ -5,7 +5,7 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 import type { PagePool } from '../messages/state-table.ts';
-import { ComputedOutputs, type MessageSeries } from './computed-outputs.ts';
+import { ComputedOutputs, type StridedMessages } from './computed-outputs.ts';
 import { type MessageKey, MessageMap } from './message-map.ts';
 
 /** All outputs for one input, in order. They share this very array, so it identifies their work. */
@@ -34,7 +34,7 @@ export class RepeatedOutputs<Subscriber> {
   }
 
   /** For inputs that the subscriber gets for the first time, and that have no siblings. */
-  addComputed(subscriber: Subscriber, inputs: MessageSeries, firstOutput: MessageKey): void {
+  addComputed(subscriber: Subscriber, inputs: StridedMessages, firstOutput: MessageKey): void {
     getOrInsert(this.computed, subscriber, () => new ComputedOutputs()).add(inputs, firstOutput);
   }
 

@@ -1,7 +1,7 @@
 /** Links the outputs that fast-forward computes for a service to their inputs, as `followed` does for a single one. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { bulkFollowed } from '../../../../model/world/records/bulk.ts';
-import type { MessageSeries } from './computed-outputs.ts';
+import type { StridedMessages } from './computed-outputs.ts';
 import type { JobAccounts } from './job-accounts.ts';
 
 export function watchComputedOutputs(journal: Journal, jobs: JobAccounts): void {
@@ -27,10 +27,10 @@ export function watchComputedOutputs(journal: Journal, jobs: JobAccounts): void 
 /** A computed backlog can hold a service's repeated outputs. Each of those becomes a series of its own. */
 export function splitSeries(
   { repeatedOutputs }: JobAccounts,
-  series: MessageSeries,
-): readonly MessageSeries[] {
+  series: StridedMessages,
+): readonly StridedMessages[] {
   const { publisher, sequence, messages, stride } = series;
-  const parts: MessageSeries[] = [];
+  const parts: StridedMessages[] = [];
   const countBefore = (end: number): number => Math.ceil((end - sequence) / stride);
   repeatedOutputs.split(publisher, sequence, sequence + (messages - 1) * stride + 1, (from, to) => {
     const [first, end] = [countBefore(from), countBefore(to)];
