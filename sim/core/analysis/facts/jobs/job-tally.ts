@@ -12,6 +12,19 @@ import type { JobGroup, WorkSeriesKind } from '../../result/work.ts';
 import { addMissedJobs, type MissedJobs } from './missed-jobs.ts';
 import { findLossPlace, type LossPlace } from './loss-place.ts';
 
+/** Jobs that are draining at the end, and that are more than the traffic keeps in flight. */
+export interface UnsettledBacklog {
+  readonly queue: string;
+  readonly jobs: number;
+  /** The recent rate of processing; 0 if the run has not shown one. */
+  readonly outPerSecond: number;
+  /** The same without the rounding that can overstate it, to judge whether a limit is reached. */
+  readonly lowestPerSecond: number;
+  /** The time until it is gone, allowing for what still arrives; 0 if it is too young to tell. */
+  readonly drainUs: number;
+  readonly oldestUs: number;
+}
+
 /** A group while it is being counted. */
 export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poison' | 'queue' | 'consumers'> {
   reason: JobGroup['reason'];
@@ -23,6 +36,8 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   readonly hadRoute: boolean;
   /** The run ended before the retries or the delay of these jobs did. */
   isCutOff: boolean;
+  /** Shared by the groups that wait for the same consumers. */
+  backlog?: UnsettledBacklog;
   jobs: number;
   /** How often the jobs were processed in all, and one of them at most. */
   successes: number;
