@@ -120,6 +120,8 @@ export interface ModelLimit {
 
 export interface AnswerStatement {
   readonly text: string;
+  /** For a headline: `text` without the number of services that were hit, which their lanes show. */
+  readonly beside_lanes?: string;
   /** For a cause in several sentences, any of which "Why" may state too. */
   readonly cause_sentences?: readonly string[];
   /** The index in `effects` of what it is about. */

@@ -25,6 +25,8 @@ export interface Chain {
 export interface ChainShare {
   readonly messages: number;
   readonly of: number;
+  /** Present if the headline counts several services: the one whose messages these are. */
+  readonly service?: string;
   /** What became of them, as in `work.groups`. */
   readonly reason: JobReason;
   /** Present if the cause struck several times, of which the links show one. */
@@ -80,6 +82,8 @@ export interface ChainLink {
   readonly repeated_at?: readonly number[];
   /** Present if the link needs no earlier event: the workload and the settings explain it. */
   readonly origin?: true;
+  /** For the cause of a wait without end: present if it ended at this time, and no record explains the rest. */
+  readonly ended_at?: number;
   /** The settings that decided it, the decisive one first. */
   readonly settings: readonly ChainSetting[];
   /** Timers that ran during a wait, but that no rerun has shown to change it. */

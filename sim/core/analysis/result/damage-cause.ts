@@ -1,5 +1,5 @@
 /** The table of outcomes by outcome and cause, as `answer.damages` has it. */
-import type { ChainSetting } from './chain.ts';
+import type { ChainLink, ChainSetting } from './chain.ts';
 import type { JobOutcome } from './job-outcomes.ts';
 
 export type DamageOutcome = JobOutcome | 'unroutable' | 'interrupted' | 'redelivered';
@@ -18,6 +18,13 @@ export interface DamagedService {
   readonly fails?: true;
 }
 
+/** A step of `chaos`, with the time in seconds at which it began. */
+export interface DamageFault {
+  readonly line: number;
+  readonly time: number;
+  readonly text: string;
+}
+
 /** Messages with one outcome and one cause. A message counts under the cause of each of its subscribers. */
 export interface DamageCause {
   readonly outcome: DamageOutcome;
@@ -33,6 +40,12 @@ export interface DamageCause {
   readonly kind: string;
   readonly actor: string;
   readonly text: string;
+  /** The earlier link without which `text` would not be understood, such as the error that closed a channel. */
+  readonly decided_by?: Pick<ChainLink, 'text' | 'settings'>;
+  /** As in a link of a chain. */
+  readonly ended_at?: number;
+  /** For messages that were lost, dropped or left unconfirmed: the steps to which the records lead. */
+  readonly faults?: readonly DamageFault[];
   /** Present if this is only the most frequent cause of these messages. */
   readonly is_mixed?: true;
   readonly settings: readonly ChainSetting[];
@@ -70,6 +83,10 @@ export interface DelayCause {
   readonly kind: string;
   readonly text: string;
   readonly settings: readonly ChainSetting[];
+  /** As in that link. */
+  readonly actor?: string;
+  readonly time?: number;
+  readonly ended_at?: number;
 }
 
 export function sumCounts(items: readonly { readonly count: number }[]): number {

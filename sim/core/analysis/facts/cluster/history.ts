@@ -32,6 +32,7 @@ import { Separations } from './separations.ts';
 import { ShortageHistory } from './shortages.ts';
 import { type Span, Spans } from './spans.ts';
 import { StoppedMembers } from './stopped-members.ts';
+import { StreamSubscriptions } from './stream-subscriptions.ts';
 import { Vacancies } from './vacancies.ts';
 import { WaitHistory } from './wait-history.ts';
 
@@ -84,6 +85,7 @@ export class History extends FactLog {
   readonly missingRoutes: MissingRoutes;
   readonly stoppedMembers: StoppedMembers;
   readonly vacancies: Vacancies;
+  readonly streams: StreamSubscriptions;
   /** The periods in which a link had more to send than its bandwidth allows. Known when the run has ended. */
   saturations: readonly LinkSaturation[] = [];
   private readonly sessions: ProxySessions;
@@ -111,6 +113,7 @@ export class History extends FactLog {
     this.missingRoutes = new MissingRoutes(journal, this.records, this.queues, this.removals);
     this.stoppedMembers = new StoppedMembers(journal, this);
     this.vacancies = new Vacancies(journal, this.records);
+    this.streams = new StreamSubscriptions(journal, this.records, this.queues);
     this.watchSteps();
     this.linkToQueues();
     linkFirstCauses(journal, this, this.peers, this.queues);

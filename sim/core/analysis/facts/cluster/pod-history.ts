@@ -3,6 +3,7 @@ import type { Journal } from '../../../../model/kernel/journal.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { waitingForTables } from '../../../../model/world/records/cluster.ts';
 import * as records from '../../../../model/world/records/pods.ts';
+import { type Span, Spans } from './spans.ts';
 
 export interface PodHistory {
   readonly name: string;
@@ -30,6 +31,16 @@ export interface ZonePartition {
   readonly because: number;
 }
 
+/** The controller waited for this pod to become ready. */
+interface PodWait extends Span {
+  readonly node: string;
+  /** The step that last changed the fate of the pod. */
+  readonly because: number;
+  /** Another pod did not exist meanwhile. */
+  withholdsPods: boolean;
+  awaitsTables: boolean;
+}
+
 const ZONE_PARTITIONS_MAX = 1_000;
 
 export class PodHistories {
@@ -37,6 +48,7 @@ export class PodHistories {
   private readonly byName = new Map<string, PodHistory>();
   /** The pod for which the controller waits; null if it waits for none. */
   awaited: string | null = null;
+  readonly waits = new Spans<PodWait>();
   /** True: no pod is ready, and so none has a name that others could look up (KB-9). */
   areNameless = false;
   /** The records of the steps whose rolling update has replaced a pod. */
@@ -59,6 +71,7 @@ export class PodHistories {
         pod.killedBy.startup = 0;
         pod.killedBy.liveness = 0;
       } else pod.troubledSinceUs ??= timeUs;
+      this.updateWait();
     });
     journal.on(records.volumeAwaited, ({ node, machine, why }) => {
       getPod(node).volume = { machine: journal.text(machine), isInUse: journal.text(why) === 'in use' };
@@ -70,10 +83,17 @@ export class PodHistories {
       if (this.zonePartitions.length >= ZONE_PARTITIONS_MAX) this.zonePartitions.shift();
       this.zonePartitions.push({ node: journal.text(node), zone: journal.text(zone), because });
     });
-    journal.on(records.podAwaited, ({ node }) => {
+    journal.on(records.podAwaited, ({ timeUs, node, until }) => {
+      this.endWait(timeUs);
       this.awaited = journal.text(node);
+      if (journal.text(until) === 'gone') return;
+      const because = this.byName.get(this.awaited)?.because ?? 0;
+      const flags = { withholdsPods: false, awaitsTables: false };
+      this.waits.begin({ node: this.awaited, because, ...flags, fromUs: timeUs, untilUs: Infinity });
+      this.updateWait();
     });
-    journal.on(records.podsComplete, () => {
+    journal.on(records.podsComplete, ({ timeUs }) => {
+      this.endWait(timeUs);
       this.awaited = null;
     });
     journal.on(records.podsNameless, ({ ready }) => {
@@ -82,7 +102,21 @@ export class PodHistories {
     journal.on(waitingForTables, ({ node }) => {
       const pod = this.byName.get(journal.text(node));
       if (pod !== undefined) pod.awaitsTables = true;
+      this.updateWait();
     });
+  }
+
+  private updateWait(): void {
+    const wait = this.waits.latest;
+    if (wait?.untilUs !== Infinity) return;
+    wait.withholdsPods ||= this.all.some(
+      (pod) => pod.state === 'gone' && !pod.isSurplus && pod.name !== wait.node,
+    );
+    wait.awaitsTables ||= this.byName.get(wait.node)?.awaitsTables === true;
+  }
+
+  private endWait(timeUs: number): void {
+    if (this.waits.latest?.untilUs === Infinity) this.waits.latest.untilUs = timeUs;
   }
 
   private get(name: string): PodHistory {

@@ -93,10 +93,13 @@ export function buildChain(
           context,
         ),
       ),
-    ...ends.map((end, index) => ({
-      ...draftEnd(end, context),
-      role: index === 0 ? ('impact' as const) : end.role,
-    })),
+    // A condition comes before an impact of the same moment.
+    ...ends
+      .map((end, index) => ({
+        ...draftEnd(end, context),
+        role: index === 0 ? ('impact' as const) : end.role,
+      }))
+      .toSorted((a, b) => Number(b.role === 'condition') - Number(a.role === 'condition')),
   ];
   const links = linkDrafts(sortByTime(drafts));
   const isRooted = drafts.some(({ fault, isOrigin }) => fault !== undefined || isOrigin);
@@ -168,6 +171,7 @@ function linkDrafts(drafts: readonly DraftLink[]): readonly ChainLink[] {
       rule,
       ...(fault && { fault }),
       ...(draft.repeated_at && { repeated_at: draft.repeated_at }),
+      ...(draft.ended_at !== undefined && { ended_at: draft.ended_at }),
       ...(draft.isOrigin && !fault && { origin: true as const }),
       settings,
       because,
@@ -284,7 +288,9 @@ function draftEnd(end: Explanation, context: ChainContext): DraftLink {
     causes,
     recordedCauses: end.recordedCauses ?? record?.recordedCauses ?? [],
     ...(end.recordedCauses && { basis: 'recorded' }),
+    ...(end.endedUs !== undefined && { ended_at: end.endedUs / SECOND_US }),
     settings: [
+      ...(end.defaults ?? []).map(context.locate),
       ...(record?.settings
         .filter((setting) => setting.key !== end.despite && bearsOn(rule, setting, record))
         .map(context.locate) ?? []),

@@ -14,6 +14,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import type { ImpactPeriod } from './partition-course.ts';
+import { listOutageConditions } from './past-outages.ts';
 import { QueueObstacles } from '../stalls/obstacles/queue-obstacles.ts';
 import { explainSaturation } from '../stalls/obstacles/saturation.ts';
 import { type Explanation, listRecords } from '../clauses/explanation.ts';
@@ -45,6 +46,7 @@ export class Conditions {
     { queues, clients = [], isLasting, untilUs }: ImpactPeriod,
   ): readonly Explanation[] {
     const known = listAncestors(ends.flatMap(listRecords));
+    const period = { fromUs: Math.min(ends[0]!.timeUs, untilUs), untilUs };
     const hasAlarm = known.some(({ type }) => type === alarmSet);
     return [
       ...this.findSaturation(known),
@@ -53,6 +55,7 @@ export class Conditions {
       ...this.findLostQuorum(ends, queues, known),
       ...this.findEmptyMirror(ends[0]!, queues[0] ?? ''),
       ...this.findMissingReplicas(ends[0]!, queues[0] ?? '', known),
+      ...listOutageConditions(this.history, this.scenario, ends, queues[0] ?? '', period),
       ...(isLasting ? this.findEndlessWait(ends[0]!, clients) : []),
       ...this.findStaleLeader(queues[0] ?? '', clients, known, untilUs),
       ...this.findSharedQueue(known),

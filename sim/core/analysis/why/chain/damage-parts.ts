@@ -15,10 +15,22 @@ import type { Cause } from '../message-fates/cause.ts';
 import { describeShares, formatOtherQueues } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import { type TracedImpact, traceImpact, traceJobs, type TracingFacts } from './impact-tracer.ts';
-import { findDecidingLink, findStatedLink } from './shorten.ts';
+import { findDecidingLink, findOutageCondition, findStatedLink } from './shorten.ts';
 
 export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
-type StatedCause = Pick<DamageCause, 'kind' | 'actor' | 'text' | 'settings' | 'hazard' | 'rule' | 'is_mixed'>;
+type StatedCause = Pick<
+  DamageCause,
+  | 'kind'
+  | 'actor'
+  | 'text'
+  | 'settings'
+  | 'hazard'
+  | 'rule'
+  | 'is_mixed'
+  | 'decided_by'
+  | 'ended_at'
+  | 'faults'
+>;
 
 interface DamageOrigin {
   readonly cause: Cause | null;
@@ -38,6 +50,12 @@ export interface DamagePart extends Omit<DamageCause, keyof StatedCause | 'subst
   /** Builds a chain, which is too slow to do for thousands of parts. */
   readonly state: () => StatedCause;
 }
+
+const FINAL_WAITS: ReadonlySet<string> = new Set([
+  'wait_no_reopen',
+  'wait_no_resubscribe',
+  'wait_no_reconnect',
+]);
 
 const NO_CAUSE: StatedCause = { kind: '', actor: '', text: '', settings: [], hazard: '', rule: '' };
 
@@ -232,7 +250,12 @@ function stateCause({
   const links = chain?.links ?? [];
   const link = findStatedLink(links);
   if (link === undefined) return NO_CAUSE;
-  const { kind, actor, text } = link;
+  const { kind, actor, text, ended_at: endedAt } = link;
+  // That a client gave up says nothing about what had happened to it.
+  const before = findOutageCondition(links) ?? (FINAL_WAITS.has(kind) ? findDecidingLink(links) : undefined);
+  const faults = links.flatMap(({ key, fault, text: step }) =>
+    key && fault ? { ...fault, text: step } : [],
+  );
   // That calls timed out is their outcome, and not yet a cause.
   const deciding = kind === callTimedOut.name ? findDecidingLink(links) : undefined;
   return {
@@ -240,6 +263,13 @@ function stateCause({
     actor,
     text: deciding ? `${deciding.text} ${text}` : text,
     settings: listShownSettings(link, links),
+    ...(before &&
+      before !== link &&
+      before !== deciding && {
+        decided_by: { text: before.text, settings: listShownSettings(before, links) },
+      }),
+    ...(endedAt !== undefined && { ended_at: endedAt }),
+    faults,
     hazard: cause?.hazard ?? '',
     rule: cause?.rule ?? link.rule,
   };

@@ -29,7 +29,7 @@ import { findRefusedSubscription } from './refused-subscriber.ts';
 import { withholdTimers } from './timers.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
 import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
-import { explainFailingHandlers, explainUnevenLoad } from './lateness.ts';
+import { explainFailingHandlers, explainRepeatedWork, explainUnevenLoad } from './lateness.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import { measureSpansUs } from '../stalls/obstacles/obstacle.ts';
@@ -54,7 +54,7 @@ export class Explainer {
   constructor(
     readonly history: History,
     reasons: Reasons | null,
-    private readonly scenario: Scenario,
+    readonly scenario: Scenario,
     performed: PerformedChaos & { readonly durationUs: number },
     describeShortage: (shortage: Shortage) => string,
     findConfirmSeconds: ConfirmLatencyLookup,
@@ -267,8 +267,12 @@ export class Explainer {
     return withholdTimers(this.buildFrom(end, end?.queue ? [end.queue] : []));
   }
 
-  /** The chain behind the subscriber's greatest lateness. */
-  explainLateness(subscriber: MeasuredSubscriber, busy: Pick<BusyPeriods, 'listIdleParts'>): Chain {
+  /** The chain behind the subscriber's greatest lateness. `repeats` is the work that it had done again by then. */
+  explainLateness(
+    subscriber: MeasuredSubscriber,
+    busy: Pick<BusyPeriods, 'listIdleParts'>,
+    repeats = 0,
+  ): Chain {
     const { queue, clients, lateness: period } = subscriber;
     if (period === null) return NO_CHAIN;
     const workloads = [...new Set(clients.map(({ workload }) => workload))];
@@ -279,6 +283,7 @@ export class Explainer {
       // Brief failures do not explain the backlog of consumers that kept working.
       explainFailingHandlers(this.history, workloads, period, wasBusy ? halfUs : 0) ??
       explainUnevenLoad(this.history, subscriber, period, busy) ??
+      (wasBusy ? explainRepeatedWork(workloads, repeats, period) : null) ??
       // Consumers that were free, and got other messages, only lacked those of one publisher.
       (wasBusy || hasWaited ? null : this.jobs.findHeldPublisher(subscriber.latestPublisher, period)) ??
       this.jobs.findDelay(

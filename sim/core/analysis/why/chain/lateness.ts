@@ -1,13 +1,13 @@
 /** Reasons for late messages that no client records as a wait. */
 import { handlerFailed } from '../../../../model/world/records/applications.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { isSubscriber } from '../../../scenario/workload-roles.ts';
+import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
-import { formatNumber } from '../../words/phrases.ts';
+import { chooseVerb, formatNumber, formatSubject } from '../../words/phrases.ts';
 import type { Explanation } from '../clauses/explanation.ts';
 import { measureSpansUs, subtractSpans } from '../stalls/obstacles/obstacle.ts';
 import { listKeys } from './jobs.ts';
@@ -38,6 +38,30 @@ export function explainFailingHandlers(
     };
   }
   return null;
+}
+
+/** Null unless the work on `repeats` takes these consumers at least half as long as the period. */
+export function explainRepeatedWork(
+  workloads: readonly Workload[],
+  repeats: number,
+  { fromUs, untilUs }: Span,
+): Explanation | null {
+  const consumers = workloads.filter(isSubscriber);
+  const perUs = consumers.reduce(
+    (sum, each) => sum + (each.count * ((each.concurrency ?? 1) || Infinity)) / computeLongestWorkUs(each),
+    0,
+  );
+  if (consumers.length === 0 || repeats / perUs < (untilUs - fromUs) / 2) return null;
+  const names = consumers.map(({ name }) => name);
+  return {
+    kind: 'repeated_work',
+    sentence: `${formatSubject('consumer', names)} ${chooseVerb(names, 'was', 'were')} busy with repeats`,
+    timeUs: fromUs,
+    actor: names[0]!,
+    rule: '',
+    record: null,
+    causes: [],
+  };
 }
 
 /** Null unless some competing consumers were busy for most of the period, while others were connected and idle. */

@@ -38,6 +38,20 @@ export function findDecidingLink(links: readonly ChainLink[]): ChainLink | undef
   return [...line].map((index) => links[index]!).find(({ key }) => key);
 }
 
+/** The links that say why an outage lasted, rather than how it began. */
+const OF_OUTAGES: ReadonlySet<string> = new Set([
+  'queue_down',
+  'found_no_promotion',
+  'found_pods_never_created',
+  'found_pod_is_no_majority',
+  'found_paused_pod_blocks',
+]);
+
+/** What kept a queue or the cluster down during the impact, if the chain has that as a condition. */
+export function findOutageCondition(links: readonly ChainLink[]): ChainLink | undefined {
+  return links.find(({ key, role, kind }) => key && role === 'condition' && OF_OUTAGES.has(kind));
+}
+
 /** The link that a chain explains. Later links only say how the impact ended. */
 export function findImpactLink(links: readonly ChainLink[]): ChainLink | undefined {
   return links.findLast(({ role }) => role === 'impact') ?? links.at(-1);

@@ -34,6 +34,8 @@ export interface Explanation {
   /** The rule, such as `PAR-26`; empty if none is known. */
   readonly rule: string;
   readonly timeUs: number;
+  /** For a wait without end: present if this only explains it up to that time. */
+  readonly endedUs?: number;
   /** The node, client, queue or link that acted; empty if unknown. */
   readonly actor: string;
   /** The record that the sentence is about; null if there is none. */
@@ -44,6 +46,8 @@ export interface Explanation {
   readonly recordedCauses?: readonly LoggedRecord[];
   /** Settings that explain it without a record. Those that the scenario does not set are left out. */
   readonly written?: readonly SettingCitation[];
+  /** Like `written`, but cited with these values if the scenario does not set them. */
+  readonly defaults?: readonly SettingCitation[];
   /** Like `written`, for settings that only decide how large the impact is. */
   readonly sizedBy?: readonly SettingCitation[];
   /** The key of a setting that the record cites, but that had no part in this impact. */

@@ -282,11 +282,11 @@ const reasons = {
       'PAR-33',
       `New messages went to the leader of queue "${queue}" on one side, while the consumers waited on the other`,
     ),
-  forgottenByStream: (queue: string, node: string, peer: string) =>
+  forgottenByStream: (queue: string, node: string) =>
     cited(
       'HAZ4-Q-41',
       'S4-8',
-      `While ${node} and ${peer} were disconnected, stream "${queue}" lost track of the consumers on one of them, without notifying them`,
+      `Stream "${queue}" lost track of the consumers on ${node} when its coordinator lost contact with that node, without notifying them`,
     ),
   commandLost: (queue: string, channel: string) =>
     cited(

@@ -11,13 +11,14 @@ import * as proxies from '../../../../model/world/records/proxies.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
 import { alarmCause, resourceExhausted } from '../../../../model/world/records/resources.ts';
 import { SCRIPTED_LOSSES } from '../../../../model/world/records/scripted-losses.ts';
+import type { LostPeer } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
 import { classifyReply, type ReplyKind } from '../../facts/cluster/replies.ts';
 import { statements } from './statements.ts';
 import { findWorkloadName, nameLink, nameQueue } from '../../words/names.ts';
 import { describeOutage } from '../../words/outages.ts';
-import { capitalise, formatBrokerError, formatSeconds } from '../../words/phrases.ts';
+import { capitalise, formatBrokerError, formatSeconds, listFew } from '../../words/phrases.ts';
 import { findClientWords } from './client-words.ts';
 import { describeUnroutedLetters } from './missing-route.ts';
 import { describeAutohealObstacle, describeStrategyOutage } from './strategy-clauses.ts';
@@ -129,7 +130,7 @@ const RECORD_CLAUSES = new Map([
       actor: node,
       text:
         reason === 'net_tick_timeout'
-          ? `${node} declared ${peer} down`
+          ? `${node} declared ${listFew(lost ? listLostTogether(lost, history) : [peer], 'nodes')} down`
           : `${node} lost its connection to ${peer}`,
       isDetail: true,
       ...(lost && { timeUs: history.partitions.findNoticedUs(lost) }),
@@ -566,6 +567,15 @@ const RECORD_CLAUSES = new Map([
     rule: 'BRK-53',
   })),
 ]);
+
+/** One net tick can time out several peers. The node monitor then logs them one by one, seconds apart. */
+function listLostTogether(lost: LostPeer, { peers, partitions }: History): readonly string[] {
+  const noticedUs = partitions.findNoticedUs(lost);
+  const together = peers
+    .between(lost.node, { fromUs: noticedUs, untilUs: Infinity })
+    .filter((each) => each.reason === lost.reason && partitions.findNoticedUs(each) === noticedUs);
+  return [...new Set([lost, ...together].map(({ peer }) => peer))].toSorted();
+}
 
 function stripHostPrefix(host: string): string {
   return host.startsWith(CLIENT_HOST_PREFIX) ? host.slice(CLIENT_HOST_PREFIX.length) : host;

@@ -16,6 +16,8 @@ export interface FactorCase {
   readonly groups: readonly JobGroup[];
   readonly queues: readonly string[];
   readonly isLoop: boolean;
+  /** For a chain that ends with the cause of a disconnection: the client. */
+  readonly disconnected?: string;
   /** The workloads that sent these jobs, and those that consume these queues. Only clients of AMQP 0-9-1. */
   readonly senders: readonly Extract<Workload, { readonly kind: 'publish' | 'service' }>[];
   readonly consumers: readonly Extract<Workload, { readonly kind: 'consume' | 'service' }>[];

@@ -15,7 +15,10 @@ const FINDERS = Object.entries({ ...publisherFactors, ...consumerFactors, ...bro
 const FACTORS_MAX = 2;
 
 export function listFactors(
-  subject: Pick<FactorCase, 'scenario' | 'history' | 'links' | 'groups' | 'queues' | 'isLoop'>,
+  subject: Pick<
+    FactorCase,
+    'scenario' | 'history' | 'links' | 'groups' | 'queues' | 'isLoop' | 'disconnected'
+  >,
 ): readonly ChainFactor[] {
   const { scenario, links, groups, queues } = subject;
   const impact = findImpactLink(links);

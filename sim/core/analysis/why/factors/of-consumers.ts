@@ -4,7 +4,7 @@ import { handlerInterrupted } from '../../../../model/world/records/applications
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';
 import { formatSeconds } from '../../words/phrases.ts';
-import { citeHeartbeat, citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
+import { citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
 
 type FactorConsumer = FactorCase['consumers'][number];
 
@@ -126,19 +126,6 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
     );
     if (!isRequeued || !followsOutage || !requeue || retry || handlerModule) return null;
     return { text: `Consumer "${name}" requeues a failed message at once, without a backoff.`, settings: [] };
-  }),
-  rare_heartbeats: requireSoleConsumer((facts, consumer) => {
-    if (
-      !hasLink(facts, 'proxy_timed_out') ||
-      (facts.senders.length > 0 && !hasLink(facts, 'channel_lost', 'channel_gone')) ||
-      hasFault(facts) ||
-      hasLink(facts, 'handler_blocking')
-    )
-      return null;
-    return {
-      text: `No heartbeat of "${consumer.name}" came within the proxy's timeout.`,
-      settings: citeHeartbeat(facts, consumer),
-    };
   }),
   batched_acks: requireSoleConsumer((facts, consumer) => {
     if (

@@ -114,6 +114,35 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const hasTimedOut = silentUs >= (workload.heartbeatUs ?? Infinity) && !hasLink(facts, 'watchdog');
     return hasTimedOut ? describeSilence(facts, workload, silentUs / SECOND_US) : null;
   },
+  // A proxy also times out a client that a fault or a blocking handler has silenced, whatever its heartbeat.
+  rare_heartbeats: (facts) => {
+    const { links, scenario } = facts;
+    const timeout = links.findIndex(
+      ({ kind, because }) => kind === 'proxy_timed_out' && because.length === 0,
+    );
+    if (timeout === -1 || hasLink(facts, 'handler_blocking')) return null;
+    const loss = links.find(({ kind, because }) => kind === 'connection_lost' && because.includes(timeout));
+    const named = loss?.actor ?? facts.disconnected;
+    const isOfConsumer = hasLink(facts, 'channel_lost', 'channel_gone') || facts.senders.length === 0;
+    const ofImpact = isOfConsumer ? facts.consumers : facts.senders;
+    const suspects =
+      named === undefined
+        ? ofImpact
+        : scenario.workloads.filter((each) =>
+            [each, ...getWorkloadClients(each)].some(({ name }) => name === named),
+          );
+    const [client, another] = suspects;
+    if (!client || another || ('protocol' in client && client.protocol)) return null;
+    const proxy = scenario.proxies.find(({ name }) => name === links[timeout]!.actor);
+    if (!proxy || (client.heartbeatUs || Infinity) <= Math.min(proxy.clientUs, proxy.serverUs)) return null;
+    return {
+      text:
+        client.heartbeatUs === 0
+          ? `Client "${client.name}" sends no heartbeats.`
+          : `The heartbeat of "${client.name}" is longer than the proxy's idle timeout.`,
+      settings: citeHeartbeat(facts, client),
+    };
+  },
   not_returned: (facts) => {
     const {
       groups,

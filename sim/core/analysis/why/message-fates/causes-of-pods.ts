@@ -2,6 +2,8 @@
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { PodHistory } from '../../facts/cluster/pod-history.ts';
+import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
+import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { findCrashCause } from './causes-of-shortages.ts';
 import { type Cause, type CauseWords, createCause, indexByKind } from './cause.ts';
 
@@ -105,6 +107,9 @@ const stillTerminating: CauseWords = {
   text: ({ node }) => `${node} is stuck in Terminating`,
 };
 
+const describePastDeadlock: CauseWords['text'] = ({ node }) =>
+  `${node} waited for the other pods, but Kubernetes would not create them until ${node} was ready (OrderedReady)`;
+
 /** A pod that starts or stops for less than this is no problem yet. */
 const USUAL_US = 60_000_000;
 /** States of pods that do not exist, or have no container. */
@@ -118,6 +123,29 @@ export function listUnreadyPods({ pods }: History, untilUs: number): readonly Po
         !isSurplus && unreadySinceUs !== null && untilUs - unreadySinceUs >= USUAL_US,
     )
     .toSorted((a, b) => a.troubledSinceUs! - b.troubledSinceUs!);
+}
+
+/** The periods in which a pod waited for others that Kubernetes would only create once it was ready. */
+export function listPodDeadlocks(
+  history: History,
+): readonly { readonly span: Span; readonly cause: Cause }[] {
+  return history.pods.waits.all.flatMap((wait) => {
+    const { node, because, withholdsPods, awaitsTables } = wait;
+    const stuck = history
+      .node(node)
+      .states.all.find(
+        (each) => ['booting', 'paused'].includes(each.state) && measureOverlapUs(each, wait) >= LONG_WAIT_US,
+      );
+    if (!withholdsPods || stuck === undefined) return [];
+    const ofBoot = awaitsTables ? words.pods_never_created : words.pod_is_no_majority;
+    const why = {
+      ...(stuck.state === 'paused' ? words.paused_pod_blocks : ofBoot),
+      text: describePastDeadlock,
+    };
+    const timeUs = Math.max(stuck.fromUs, wait.fromUs);
+    const cause = createCause(history, 'stuck', why, { node }, { timeUs, because });
+    return { span: { fromUs: timeUs, untilUs: wait.untilUs }, cause };
+  });
 }
 
 /** The reason why pods are not ready; null if all are. */

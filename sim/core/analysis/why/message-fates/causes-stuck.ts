@@ -161,6 +161,14 @@ const onlyReplicaAway: CauseWords = {
   text: ({ queue }) => `${capitalise(queue)} has only one replica, which is unavailable`,
 };
 
+/** For a queue that clients cannot use, although it has all that it needs by the records. */
+const unavailableAtEnd: CauseWords = {
+  ...words.unread_at_end,
+  hazard: '',
+  rule: '',
+  text: ({ queue }) => `No record shows why ${queue} was unavailable when the run ended`,
+};
+
 /**
  * The cause of copies that cannot be read at the end because their queue is away. `erased` is the decision that removed
  * another replica of these copies; null if there is none.
@@ -179,6 +187,8 @@ export function findWaitingCause(
   if (queue.wedged !== null) return stuck(streamWords.writer_never_chosen, queue.wedged);
   if (queue.brokenSinceUs !== null) return stuck(quorumWords.ignored_by_old_machine, moment);
   if (queue.outdated.size > 1) return stuck(words.members_too_old, moment);
+  const unexplained = (): Cause => stuck(unavailableAtEnd, { timeUs: endUs, because: 0 });
+  if (queue.type !== 'classic' && !lacksQuorum(queue, history)) return unexplained();
   if (queue.type === 'quorum' && queue.members.lists.latest?.members.length === 1)
     return stuck(onlyReplicaAway, moment);
   if (queue.type !== 'classic') {
@@ -204,7 +214,18 @@ export function findWaitingCause(
     .of(home.name, Number.MAX_VALUE)
     .some(({ number }) => history.behind(number, 'step')?.untilUs === Infinity);
   if (mirrored && home.runs && !isCutOff) return stuck(words.leader_back_in_vain, moment);
+  // A node that was reset runs outside its former cluster, which still waits for it.
+  const isApart = home.wasMovedByCommand || history.peers.of(home.name, Number.MAX_VALUE).length > 0;
+  if (home.runs && !isApart) return unexplained();
   return stuck(mirrored ? words.waits_for_old_leader : words.home_away, moment);
+}
+
+/** True if the queue ends without a majority, or with one that clients cannot reach in its zone. */
+function lacksQuorum(queue: QueueHistory, history: History): boolean {
+  return (
+    findQuorumLossUs(history, queue) !== null ||
+    listLostQuorums(history, queue).at(-1)?.span.untilUs === Infinity
+  );
 }
 
 /** If the node that took the queue away now dies at each boot, that is why the queue stays away. */
@@ -268,6 +289,23 @@ export function findGapCause(jump: Decision, queue: string, history: History): C
     names,
     jump,
   );
+}
+
+/** The same for a reader that resubscribed at `next` and has received nothing since, so that no delivery shows a gap. */
+export function findResumptionCause(
+  client: string,
+  queue: string,
+  at: DecisionMoment,
+  history: History,
+): Cause {
+  const cause = createCause(history, 'missed', words.began_behind, { queue, client }, at);
+  const cite = (key: string, value = '') => ({ scope: 'workload', subject: client, key, value }) as const;
+  return {
+    ...cause,
+    actor: client,
+    written: [cite('arguments.x-stream-offset')],
+    defaults: [cite('track_offset', 'false')],
+  };
 }
 
 /**

@@ -105,6 +105,8 @@ export const refusedFor =
     const fact = history.at(decision?.because ?? 0);
     return fact?.kind === 'replica_ended' && ways.includes(fact.how);
   };
+export const hadNoLeader: Test = ({ queue, decision }) =>
+  queue!.outages.some(({ fromUs, untilUs }) => fromUs <= decision!.timeUs && decision!.timeUs < untilUs);
 /** The rule that the last record of the message cites, or else `usual`. */
 export const citedOr =
   (usual: string) =>

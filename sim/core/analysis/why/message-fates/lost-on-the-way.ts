@@ -22,6 +22,7 @@ import {
   isDeadLetter,
   isQuorum,
   neverArrived,
+  hadNoLeader,
   holdingUp,
   findHomeNode,
   isStuckWithOldLeader,
@@ -395,7 +396,7 @@ export const onTheWay: LossCauseRows = [
     when: (message) =>
       heldUpToTheEnd(message) &&
       message.isAwaitedQueueUp === true &&
-      holdingUp(message)!.type === 'stream' &&
+      message.history.streams.findDrop(holdingUp(message)!.name, message.decision!.node) !== undefined &&
       whenPeerLost(message) !== null,
     at: (message) => whenPeerLost(message)!,
     hazard: 'HAZ4-Q-41',
@@ -459,11 +460,29 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'no_mirror_after_shutdown',
     identity: ['node', 'queue'],
+    when: all(refused, isMirrored, hadNoLeader, refusedFor('shutdown')),
+    hazard: 'HAZ-48',
+    rule: 'MIR-21',
+    text: ({ queue, node, words }) =>
+      `Mirrored ${queue} had no leader, so ${node} ${words.nacked} these messages`,
+  },
+  {
+    kind: 'no_mirror_after_shutdown',
+    identity: ['node', 'queue'],
     when: all(refused, isMirrored, refusedFor('shutdown')),
     hazard: 'HAZ-48',
     rule: 'MIR-21',
     text: ({ queue, node, words }) =>
       `A replica of mirrored ${queue} went down, and ${node} ${words.nacked} these messages`,
+  },
+  {
+    kind: 'no_mirror_after_death',
+    identity: ['node', 'queue'],
+    when: all(refused, isMirrored, hadNoLeader, refusedFor('vm_died', 'not_synchronised')),
+    hazard: 'HAZ-48',
+    rule: 'MIR-20',
+    text: ({ queue, node, words }) =>
+      `Mirrored ${queue} had no leader, so ${node} ${words.nacked} these messages`,
   },
   {
     kind: 'no_mirror_after_death',

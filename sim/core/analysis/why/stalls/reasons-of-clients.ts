@@ -67,6 +67,8 @@ export class ReasonsOfClients {
     const sinceUs =
       findQuorumLossUs(this.history, queue) ?? leaderlessUs ?? (memberLost ?? outage)?.timeUs ?? knownUs;
     const cause = findWaitingCause(queue, null, this.history, sinceUs);
+    // The loss of a replica that left a majority neither dates nor explains it.
+    if (cause.chain?.onlySays === 'run_ended') return { ...cause, timeUs: leaderlessUs ?? knownUs };
     return getCauses(cause).length > 0
       ? cause
       : { ...cause, causes: findRecords(this.history, outage?.number) };

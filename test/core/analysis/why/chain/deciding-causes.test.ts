@@ -232,6 +232,6 @@ policies: [{ name: ha, pattern: jobs, definition: { ha-mode: nodes, ha-params: [
 workloads: [{ name: web, publish: { routing_key: jobs, via: c, rate: 2/s, stop: 30s, confirms: true } }]
 chaos: [{ at: 5s, rabbitmqctl: stop, on: a }, { at: 15s, rabbitmqctl: stop, on: b }]`);
   expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.text).toMatch(
-    /^A replica of mirrored queue "jobs" went down/,
+    /^Mirrored queue "jobs" had no leader, so c nacked/,
   );
 });

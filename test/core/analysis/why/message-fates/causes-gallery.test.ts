@@ -51,6 +51,7 @@ describe('an unavailable queue', () => {
     findCauses(seen({ q: buildQueue('rabbit1', 'down') }), (script) => {
       onRabbit1(script).store('shop-1', 'q', 'rabbit2', 'mirror', 'gm');
       script.at(20).erase('shop-1', 'q', 'rabbit2', leaderIsAway ? 'leader_away' : 'erased', 'mirror');
+      script.at(30).write(cluster.nodeState, { node: 'rabbit1', state: 'frozen', why: 'freeze' });
     });
 
   test('messages are stuck by HAZ-7 if a mirror booted without its leader and erased the other copy', () => {

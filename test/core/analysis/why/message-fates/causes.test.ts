@@ -303,6 +303,7 @@ describe('a message that still exists', () => {
     };
     const { causes, messages } = ledger.close({ endUs: 90_000_000, observation });
     expect(messages).toMatchObject({ unreachable: 1, confirmed_lost: 1 });
-    expect(causes).toMatchObject([{ hazard: 'HAZ-48', outcome: 'stuck' }]);
+    // No record has taken its node down, so no hazard is claimed.
+    expect(causes).toMatchObject([{ hazard: '', outcome: 'stuck' }]);
   });
 });

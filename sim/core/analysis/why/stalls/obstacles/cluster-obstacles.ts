@@ -6,6 +6,7 @@ import { linkRefused } from '../../../../../model/world/records/links.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { findLongest, type HeldPeriod, type WaitObstacle, since, subtractSpans } from './obstacle.ts';
 import { explainSaturation } from './saturation.ts';
+import { listStreamObstacles } from './stream-obstacles.ts';
 import type { LostPeer, StepFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { SILENT_OUTAGES } from '../../../facts/cluster/node-history.ts';
@@ -205,7 +206,7 @@ export class ClusterObstacles {
     return [
       ...this.listRenumberedResends(period, servers),
       ...this.listDeletedWriters(period, servers),
-      ...this.listForgottenChannels(period, losses),
+      ...listStreamObstacles(this.history, period),
       ...this.listLostDeliveries(period, servers, leaders, losses),
       ...this.listUnansweringMirrors(period, servers),
     ];
@@ -225,7 +226,8 @@ export class ClusterObstacles {
       const [partition = null] = [history.node(name), ...history.nodes.all].flatMap(
         (node) => node.partition ?? [],
       );
-      if (partition === null || startedUs > partition.timeUs) return [];
+      const isPartitioned = history.partitions.listings.lasting().length > 0;
+      if (partition === null || !isPartitioned || startedUs > partition.timeUs) return [];
       const explain = (): Reason =>
         createReason(history, reasonTexts.mirrorNeverConfirms(name, queue), partition);
       return since(history.behind(partition.number, 'step') ?? partition, explain);
@@ -343,19 +345,6 @@ export class ClusterObstacles {
       );
     if (period.wants !== 'confirm' || use === undefined) return [];
     return [since(use, () => createReason(history, reasonTexts.deletedWriter(period.queue), use))];
-  }
-
-  /** A stream that has lost track of a channel. */
-  private listForgottenChannels(period: HeldPeriod, losses: readonly LostPeer[]): readonly WaitObstacle[] {
-    const { history } = this;
-    const { queue, wants } = period;
-    const lost = losses.find(({ untilUs }) => untilUs < period.untilUs);
-    if (history.queue(queue).type !== 'stream' || lost === undefined) return [];
-    const text =
-      wants === 'delivery'
-        ? reasonTexts.forgottenByStream(queue, lost.node, lost.peer)
-        : reasonTexts.writerMoved(queue);
-    return [since(history.behind(lost.number, 'step') ?? lost, () => createReason(history, text, lost))];
   }
 
   /**

@@ -11,7 +11,8 @@ import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { computeTurnUs } from '../../../facts/messages/availability.ts';
 import { mergeWindows } from '../../../facts/messages/gap-meter.ts';
-import { quoteFew } from '../../../words/phrases.ts';
+import { SECOND_US } from '../../../../../model/time.ts';
+import { formatMoment, quoteFew } from '../../../words/phrases.ts';
 import { extendSentence, type StallScenario } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { ClientObstacles } from './client-obstacles.ts';
@@ -44,8 +45,8 @@ export class Obstacles {
     return (this.madePaths ??= new MessagePaths(this.scenario.workloads, this.users));
   }
 
-  /** The reason for a period; null if no record shows it. */
-  explain(held: HeldPeriod): Reason | null {
+  /** The reason for a period; null if no record shows it. `endless` is the lasting wait that the reason is given for. */
+  explain(held: HeldPeriod, endless = held.isLasting ? held : null): Reason | null {
     const period = this.turnToAwaitedQueue(held);
     const direct = this.listDirect(period).filter(({ spans }) =>
       spans.some((span) => measureOverlapUs(span, period) > 0),
@@ -69,7 +70,7 @@ export class Obstacles {
     const main = holds.find(({ obstacle }) => obstacle === lasting) ?? holds[0]!;
     const further = holds.filter((hold) => hold !== main && isWorthNaming(hold, main, period));
     const phases = [main, ...further].toSorted((a, b) => findBeginningUs(a) - findBeginningUs(b));
-    const reason = limitToHold(main, holds, period);
+    const reason = endless ? markIfEnded(main, endless) : limitToHold(main, holds, period);
     return {
       ...reason,
       further: further.map((hold) => hold.reason),
@@ -177,7 +178,8 @@ export class Obstacles {
     const [sent] = this.paths.listAccounts(period.workloads).flatMap(({ unanswered }) => unanswered ?? []);
     if (sent === undefined) return null;
     const span = { fromUs: sent.fromUs, untilUs: sent.untilUs + SHORT_WAIT_US };
-    return this.explain({ ...period, ...span, wants: 'episode', isLasting: false, unsent: 0 });
+    const episode = { ...period, ...span, wants: 'episode', isLasting: false, unsent: 0 } as const;
+    return this.explain(episode, period);
   }
 
   /** What the clients themselves and their queue have recorded, the deepest first. */
@@ -304,6 +306,16 @@ function findBeginningUs({ parts }: ObstacleHold): number {
   return Math.min(...parts.map(({ fromUs }) => fromUs));
 }
 
+/** An obstacle that has ended explains how a lasting wait began, but not why it lasts. */
+function markIfEnded({ reason, obstacle }: Pick<ObstacleHold, 'reason' | 'obstacle'>, period: Span): Reason {
+  const spans = obstacle.spans.filter(({ fromUs }) => fromUs < period.untilUs);
+  const endedUs = Math.max(...spans.map(({ untilUs }) => untilUs));
+  if (endedUs >= period.untilUs) return reason;
+  const { unavailable: _, ...past } = reason;
+  const rest = period.untilUs - endedUs > SHORT_WAIT_US ? ', and no record shows why the wait went on' : '';
+  return { ...extendSentence(past, `. That ended at ${formatMoment(endedUs / SECOND_US)}${rest}`), endedUs };
+}
+
 /** The main reason, without a claim to the parts of an ended wait in which it did not hold. */
 function limitToHold(main: ObstacleHold, holds: readonly ObstacleHold[], period: HeldPeriod): Reason {
   const measureRestUs = (known: readonly ObstacleHold[]): number =>
@@ -313,7 +325,7 @@ function limitToHold(main: ObstacleHold, holds: readonly ObstacleHold[], period:
         known.flatMap(({ obstacle }) => obstacle.spans),
       ),
     );
-  const isWait = !period.isLasting && (period.wants === 'confirm' || period.wants === 'delivery');
+  const isWait = period.wants === 'confirm' || period.wants === 'delivery';
   const outages = holds.filter((hold) => hold === main || hold.reason.unavailable !== undefined);
   if (!isWait || measureRestUs(outages) < LONG_WAIT_US) return main.reason;
   const { unavailable: _, ...reason } = main.reason;

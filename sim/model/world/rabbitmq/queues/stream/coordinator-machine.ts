@@ -197,6 +197,7 @@ export class CoordinatorMachine extends StateMachine {
       if (stream === undefined) continue;
       if (stream.listeners.some((listener) => listener.pid === pid)) {
         if (reason === 'noconnection') moment.vm.markRule(S4_8);
+        if (reason === 'noconnection') this.asLeader(() => this.records.droppedListener(stream, pid));
         this.keep({ ...stream, listeners: stream.listeners.filter((listener) => listener.pid !== pid) });
       } else {
         const next = handleMemberDown(stream, command);

@@ -1,6 +1,7 @@
 /** Journal records of the coordinator's leader, and the reason for the latest epoch of each stream. */
 import type { NodeContext } from '../../broker/node-context.ts';
-import { chosenByRevived, replicaRevived, streamWedged } from '../../../records/cluster.ts';
+import { chosenByRevived, listenerDropped, replicaRevived, streamWedged } from '../../../records/cluster.ts';
+import type { Pid } from '../../../erlang/message.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { isMajority, isWedged, findWriter, type StreamRecord } from './coordinator-state.ts';
 
@@ -15,6 +16,14 @@ export class CoordinatorRecords {
   /** The record of the event for which this stream last started a new epoch; 0 if unknown. */
   findReason({ id }: StreamRecord): number {
     return this.reasons.get(id) ?? 0;
+  }
+
+  /** A channel that has ended with its node misses nothing, and gets no record. */
+  droppedListener(stream: StreamRecord, { process, node }: Pid): void {
+    if (!process.alive) return;
+    const { vm } = this.context;
+    const queue = this.context.queueId(stream.queue);
+    vm.simulation.journal.record(listenerDropped, { queue, node, because: vm.why.lost(node) });
   }
 
   /** Records a change of a stream. `because` is the record of the event behind the change. */
