@@ -43,12 +43,12 @@ export function chooseTone({
 
 /** `entries` explain further damage, below the chain. */
 export function describeWhy(
-  answer: Pick<Answer, 'why' | 'chain' | 'is_uneventful'>,
+  answer: Pick<Answer, 'why' | 'chain' | 'is_uneventful' | 'delays'>,
   further: readonly Block[] = [],
 ): Blocks {
   const { why, chain } = answer;
   if (answer.is_uneventful) return further.length > 0 && field('Why', '', further);
   if (chain === undefined) return field('Why', why, further);
-  const events = listWhyLines(chain).map(({ moment, text }) => ({ time: moment, text }));
+  const events = listWhyLines(chain, answer.delays).map(({ moment, text }) => ({ time: moment, text }));
   return field('Why', '', { kind: 'timeline', events }, further);
 }

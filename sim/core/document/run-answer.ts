@@ -17,7 +17,8 @@ import { type Blocks, command, details, field, flatten, IN_FULL, only, paragraph
 import type { Block, Inline, VerdictBlock } from './document.ts';
 import { chooseTone } from './tone.ts';
 import { describeRunNotes, listLimits } from './run-notes.ts';
-import { listDamageEntries } from '../analysis/words/damage-lines.ts';
+import { listDamageEntries, type WhyEntries } from '../analysis/words/damage-lines.ts';
+import { listNewConditions } from '../analysis/words/final-state.ts';
 import { findPublisherWords } from '../analysis/words/vocabulary.ts';
 
 const WORST_COLUMNS_MAX = 2;
@@ -25,24 +26,25 @@ const WORST_COLUMNS_MAX = 2;
 /** What no search for a fix changes: the headline, the timeline, why, the final state and the notes. */
 export function describeOutcome(result: RunResult): Blocks {
   const { answer, lanes, services } = result;
+  const entries = listDamageEntries(answer, findPublisherWords(result));
+  const verdict = describeHeadline(result);
+  const conditions = listNewConditions(result, entries);
   return [
-    describeHeadline(result),
+    { ...verdict, text: (lanes && answer.statements?.[0]?.beside_lanes) ?? verdict.text },
     lanes && { kind: 'lanes', lanes, services },
-    describeWhy(answer, describeOtherDamage(result)),
-    describeFinalState(answer),
+    describeWhy(answer, describeOtherDamage(entries)),
+    field('At end', conditions.map(({ text }) => text).join(' ')),
     describeRunNotes(result),
   ];
 }
 
-function describeOtherDamage(result: RunResult): readonly Block[] {
-  const { main, rest } = listDamageEntries(result.answer, findPublisherWords(result));
-  const title = formatCounted(rest.length, 'more cause');
+function describeOtherDamage({ main, rest, harmless }: WhyEntries): readonly Block[] {
+  const all = [...rest, ...harmless];
+  const title = formatCounted(all.length, 'more cause');
   return flatten(
     main.map(prose),
-    rest.length > 0 && [
-      only(['brief', 'full', 'markdown'], prose(`--details has ${title}.`)),
-      only('page', details({ title }, rest.map(prose))),
-    ],
+    rest.length > 0 && only(['brief', 'full', 'markdown'], prose(`--details has ${title}.`)),
+    all.length > 0 && only('page', details({ title }, all.map(prose))),
   );
 }
 
@@ -53,10 +55,6 @@ export function describeHeadline({ answer, headline }: Pick<RunResult, 'answer' 
     answer,
     isLoss ? 'lost' : chooseTone(answer.effects?.[effect]?.kind ?? headline.kind),
   );
-}
-
-function describeFinalState({ at_end: conditions = [] }: Answer): Blocks {
-  return field('At end', conditions.map(({ text }) => text).join(' '));
 }
 
 /**

@@ -28,7 +28,7 @@ test('a lasting partition keeps its cause and its wait, each in few words', () =
     'rabbitmq: "3.12"\nnet_ticktime: 8s\ncluster_partition_handling: ignore\nchaos: [{ at: 10s, partition: [oak], for: 20s }]',
   );
   expect(brief).toMatch(/shop: confirmed \d+ \S+ \d+ s /);
-  expect(brief).toMatch(/net_ticktime: 8s, \S+:\d+\).*With the ignore strategy[^(]+\(\S+:\d+\)/);
+  expect(brief).toMatch(/net_ticktime: 8s, line \d+\).*With the ignore strategy[^(]+\(line \d+\)/);
 });
 
 test.each([2, 200])('the duplicates of a prefetch of %d show beside a longer stall', (prefetch) => {

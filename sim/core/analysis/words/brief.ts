@@ -7,11 +7,19 @@ export const FEW_SHARE = 0.05;
 /** One length describes waits of which the shorter has this share of the longer. */
 export const ALIKE_SHARE = 0.8;
 
-/** True for `mq1 was stopped`, between a fault and a consequence that say as much, and for a repeated error. */
+/** True for a repeated error, and for a stop or a failed handler between a fault and a consequence that say as much. */
 export function isImplied(link: ChainLink, nth: number, shown: readonly ChainLink[]): boolean {
   const [before, after] = [shown[nth - 1], shown[nth + 1]];
   if (link.kind === 'channel_closed' && before?.kind === 'found_channel_closed')
     return link.actor === before.actor && link.time === before.time && link.settings.length === 0;
+  // A fault only makes a handler fail by taking its dependency down.
+  if (link.kind === 'handler_failed' && link.role === undefined)
+    return (
+      before?.fault !== undefined &&
+      after !== undefined &&
+      link.because.length > 0 &&
+      link.settings.length === 0
+    );
   const isPlain = link.kind === 'outage_began' && link.role === undefined && link.settings.length === 0;
   return (
     isPlain && before?.fault !== undefined && after?.kind === 'connection_lost' && after.actor === link.actor

@@ -4,59 +4,72 @@ import type { Answer } from '../result/answer.ts';
 import {
   type DamageCause,
   type DamagedService,
+  type DamageFault,
   type DamageOutcome,
   type DelayCause,
   sumCounts,
 } from '../result/damage-cause.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
-import {
-  capitalise,
-  formatCounted,
-  formatMoment,
-  formatNounWithNames,
-  formatNumber,
-  formatSeconds,
-  formatSubject,
-  list,
-} from './phrases.ts';
+import { capitalise, formatCounted, formatMoment, formatNumber, list } from './phrases.ts';
 import { nameOutcome, type Vocabulary } from './vocabulary.ts';
-import { appendSettings } from './why-lines.ts';
+import { formatCause } from './why-lines.ts';
+import { joinWaits, summariseDelay } from './delay-lines.ts';
+import { DestroyingFaults } from './destroying-faults.ts';
+import { replaceSubject, sharesWait } from './subjects.ts';
 import { chooseDamagePlaces, type DamagePlace } from './damage-places.ts';
 
 const ENTRIES_MAX = 3;
 
-interface WhyEntries {
+export interface WhyEntries {
   readonly main: readonly string[];
   /** A first screen has no room for these. */
   readonly rest: readonly string[];
+  /** Redeliveries that did no damage, unless `main` has them. */
+  readonly harmless: readonly string[];
+  /** The workloads of which `main` says that they did not recover. */
+  readonly unrecovered: readonly string[];
+  /** The number of stuck messages that `main` counts. */
+  readonly stuck: number;
 }
 
-interface DamageEntries extends WhyEntries {
+interface DamageEntries extends Pick<WhyEntries, 'main' | 'rest'> {
   /** The causes that the chain or `main` states. */
   readonly stated: readonly DamageCause[];
 }
 
 /** The substantial damage that the chain leaves unexplained. */
-export function listDamageEntries({ damages = [], delays = [] }: Answer, words: Vocabulary): WhyEntries {
+export function listDamageEntries(
+  { damages = [], delays = [], chain }: Answer,
+  words: Vocabulary,
+): WhyEntries {
   const isSystem = damages.some(({ services }) => services !== undefined);
   const open = (isSystem ? damages : listUnexplained(damages)).filter(
     ({ substantial, text }) => substantial && text !== '',
   );
   const harmful = open.filter(({ outcome }) => outcome !== 'redelivered');
   const harmless = open.filter(({ outcome }) => outcome === 'redelivered');
-  const { main, rest, stated } = isSystem ? listByPlace(harmful, words) : listByOutcome(harmful, words);
-  const unstated = delays.filter(
-    ({ kind, clients }) =>
-      !clients.every((name) => stated.some((damage) => damage.kind === kind && damage.actor === name)),
+  const faults = new DestroyingFaults(chain);
+  const { main, rest, stated } = (isSystem ? listByPlace : listByOutcome)(harmful, words, faults);
+  const ofFaults = faults.describeRest(damages.filter(({ substantial }) => substantial));
+  const isStated = ({ outcome, kind, text, clients }: DelayCause): boolean =>
+    clients.every((name) => stated.some((damage) => damage.kind === kind && damage.actor === name)) ||
+    (outcome === 'not_recovered' &&
+      stated.some((damage) => damage.outcome === 'stuck' && damage.text === text));
+  const unstated = joinWaits(
+    delays.filter((delay) => !isStated(delay) && !chain?.links.some((link) => sharesWait(delay, link))),
   );
   const shown = chooseDelays(unstated, ENTRIES_MAX - main.length);
-  const entries = [...main, ...shown.map(describeDelay)];
+  const summarise = (delay: DelayCause): string => summariseDelay(delay, isSystem);
+  const entries = [...main, ...ofFaults, ...shown.map(summarise)];
   const isNeeded = !isSystem || harmless.some(({ fails }) => fails);
   const ofHarmless = isSubstantial('redelivered', sumCounts(harmless), isNeeded)
     ? describeRedeliveries(harmless, words)
     : [];
-  const hasRoom = isNeeded || entries.length < ENTRIES_MAX;
+  // In a system, the damage of its services is enough to read.
+  const hasRoom =
+    isNeeded ||
+    (entries.length === 0 && !damages.some((each) => each.substantial && each.outcome !== 'redelivered'));
   const redeliveries = hasRoom ? ofHarmless : [];
   // An entry that refers to the chain has to follow it.
   const isOfChain = harmless.some(({ in_chain: inChain }) => inChain !== undefined);
@@ -67,11 +80,10 @@ export function listDamageEntries({ damages = [], delays = [] }: Answer, words: 
     main: isOfChain
       ? [...main.slice(0, referring), ...redeliveries, ...entries.slice(referring)]
       : [...entries, ...redeliveries],
-    rest: [
-      ...rest,
-      ...unstated.filter((each) => !shown.includes(each)).map(describeDelay),
-      ...(hasRoom ? [] : ofHarmless),
-    ],
+    rest: [...rest, ...unstated.filter((each) => !shown.includes(each)).map(summarise)],
+    harmless: hasRoom ? [] : ofHarmless,
+    unrecovered: shown.flatMap(({ outcome, clients }) => (outcome === 'not_recovered' ? clients : [])),
+    stuck: sumCounts(stated.filter(({ outcome, in_chain: inChain }) => outcome === 'stuck' && !inChain)),
   };
 }
 
@@ -84,22 +96,11 @@ function chooseDelays(delays: readonly DelayCause[], room: number): readonly Del
   return [...new Set([...needed, ...delays])].slice(0, Math.max(1, needed.size, room));
 }
 
-export function describeDelay(delay: DelayCause): string {
-  const { outcome, clients, seconds = 0 } = delay;
-  const length = seconds > 0 ? ` ${clients.length > 1 ? 'up to ' : ''}${formatSeconds(seconds)}` : '';
-  const subject = {
-    not_recovered: `${formatSubject('client', clients)} ${delay.reconnected ? 'reconnected, but ' : ''}did not recover`,
-    waited: `${formatSubject('client', clients)} waited${length}`,
-    late: `Messages for ${formatNounWithNames('consumer', clients)} were up to ${formatSeconds(seconds)} late`,
-  }[outcome];
-  return `${subject}: ${formatCause(delay)}`;
-}
-
-function formatCause(cause: Pick<DamageCause, 'text' | 'settings'>): string {
-  return cause.text === '' ? 'No record shows the cause.' : appendSettings(cause, cause.settings);
-}
-
-function listByOutcome(open: readonly DamageCause[], words: Vocabulary): DamageEntries {
+function listByOutcome(
+  open: readonly DamageCause[],
+  words: Vocabulary,
+  faults: DestroyingFaults,
+): DamageEntries {
   const byOutcome = [...groupBy(open, (each) => weigh(each).outcome).values()].map((own) =>
     own.toSorted((a, b) => weigh(b).count - weigh(a).count),
   );
@@ -111,7 +112,7 @@ function listByOutcome(open: readonly DamageCause[], words: Vocabulary): DamageE
   const main = open
     .filter((each) => chosen.includes(each))
     .toSorted((a, b) => Number(b.in_chain !== undefined) - Number(a.in_chain !== undefined))
-    .map((each) => formatEntry(each, words));
+    .map((each) => formatEntry(each, words, faults.claim(each)));
   return {
     main,
     stated: chosen,
@@ -119,16 +120,20 @@ function listByOutcome(open: readonly DamageCause[], words: Vocabulary): DamageE
   };
 }
 
-function listByPlace(open: readonly DamageCause[], words: Vocabulary): DamageEntries {
+function listByPlace(
+  open: readonly DamageCause[],
+  words: Vocabulary,
+  faults: DestroyingFaults,
+): DamageEntries {
   const { main, rest } = chooseDamagePlaces(open);
   // The text of such a cause is about the queue of the chain, which is not that of these services.
-  const describe = (place: DamagePlace): string =>
+  const describe = (place: DamagePlace, isShown: boolean): string =>
     place.sharedWith === undefined
-      ? describeDamage(place, words)
+      ? describeDamage(place, words, isShown ? faults.claim(place) : undefined)
       : `${formatDamage(place, words)}, for the same reason as at "${place.sharedWith}".`;
   return {
-    main: main.map(describe),
-    rest: rest.map(describe),
+    main: main.map((place) => describe(place, true)),
+    rest: rest.map((place) => describe(place, false)),
     stated: [...open.filter(({ in_chain: inChain }) => inChain === 'messages'), ...main],
   };
 }
@@ -153,12 +158,13 @@ function weigh({ outcome, count, redeliveries = 0 }: DamageCause): Pick<DamageCa
     : { outcome, count };
 }
 
-function formatEntry(damage: DamageCause, words: Vocabulary): string {
-  if (damage.in_chain === undefined) return describeDamage(damage, words);
+function formatEntry(damage: DamageCause, words: Vocabulary, fault?: DamageFault): string {
+  if (damage.in_chain === undefined) return describeDamage(damage, words, fault);
   const { other_step: step } = damage;
   if (step)
     return `${formatDamage(damage, words)} in this way, some after the step at ${formatMoment(step.time)}: ${step.text}`;
-  if (damage.in_chain === 'some') return `In all, ${describeDamage(damage, words)}`;
+  if (damage.in_chain === 'some') return `In all, ${describeDamage(damage, words, fault)}`;
+  if (fault) return describeDamage(damage, words, fault);
   return `${formatDamage(damage, words)}, for the reason above.`;
 }
 
@@ -176,8 +182,18 @@ function listUnexplained(damages: readonly DamageCause[]): readonly DamageCause[
   });
 }
 
-export function describeDamage(damage: DamageCause, words: Vocabulary): string {
-  return `${formatDamage(damage, words)}${damage.is_mixed ? ', most often' : ''}: ${formatCause(damage)}`;
+/** `fault` is the step behind the damage, if no earlier line has named it. */
+export function describeDamage(damage: DamageCause, words: Vocabulary, fault?: DamageFault): string {
+  const { services = [], decided_by: before, is_mixed: isMixed } = damage;
+  const when = fault ? ` after ${formatMoment(fault.time)}` : '';
+  const causes = [fault?.text, before && formatCause(before), formatCause(damage)].filter(
+    (text) => text !== undefined,
+  );
+  const text = replaceSubject(
+    [...new Set(causes)].join(' '),
+    services.map(({ name }) => name),
+  );
+  return `${formatDamage(damage, words)}${when}${isMixed ? ', most often' : ''}: ${text}`;
 }
 
 const COUNTED: Readonly<Partial<Record<DamageOutcome, (count: number) => string>>> = {

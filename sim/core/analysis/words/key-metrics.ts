@@ -31,10 +31,10 @@ export function isNoticeable({ seconds, end }: LongestOutage): boolean {
   return end === 'never' || seconds >= OUTAGE_MIN_SECONDS;
 }
 
-export function formatOutage(outage: LongestOutage): string {
+export function formatOutage(outage: LongestOutage, formatLength = formatSeconds): string {
   if (!isNoticeable(outage)) return 'none';
   if (outage.end === 'never') return 'ongoing';
-  return `${outage.end === 'cut_short' ? '≥ ' : ''}${formatSeconds(outage.seconds)}`;
+  return `${outage.end === 'cut_short' ? '≥ ' : ''}${formatLength(outage.seconds)}`;
 }
 
 export function pickLongerOutage(a: LongestOutage, b: LongestOutage): LongestOutage {

@@ -6,14 +6,19 @@ export const LEADER_LANE = 'leader';
 export const SHARED_WAIT_LANE = 'shared wait';
 
 /** `73 s`, `≥ 73 s` if the client stopped first, or `no end`. */
-export function formatLaneWait({ from, until, end }: LaneWait): string {
-  return end === 'never' ? 'no end' : `${end === 'cut_short' ? '≥ ' : ''}${formatSeconds(until - from)}`;
+export function formatLaneWait({ from, until, end }: LaneWait, formatLength = formatSeconds): string {
+  return end === 'never' ? 'no end' : `${end === 'cut_short' ? '≥ ' : ''}${formatLength(until - from)}`;
 }
 
 /** `waited 73 s`, `blocked 2 min` or `still waiting`. */
-export function describeLaneWait(wait: LaneWait): string {
+export function describeLaneWait(wait: LaneWait, formatLength = formatSeconds): string {
   if (wait.end === 'never') return wait.is_blocked ? 'still blocked' : 'still waiting';
-  return `${wait.is_blocked ? 'blocked' : 'waited'} ${formatLaneWait(wait)}`;
+  return `${wait.is_blocked ? 'blocked' : 'waited'} ${formatLaneWait(wait, formatLength)}`;
+}
+
+/** The lengths that the labels of these waits state. */
+export function listWaitLengths(waits: readonly (LaneWait | null)[]): readonly number[] {
+  return waits.flatMap((wait) => (wait === null || wait.end === 'never' ? [] : wait.until - wait.from));
 }
 
 /** The labels of a state, the longest first. */

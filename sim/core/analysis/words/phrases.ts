@@ -58,6 +58,19 @@ export function formatSeconds(seconds: number): string {
   return minutes < 60 ? `${minutes} min` : formatInTwoUnits(minutes, 'h', 'min');
 }
 
+/** A duration for a table, whose cells have to compare at a glance: `0.012 s`, `41 s`, `600 s`. */
+export function formatInSeconds(seconds: number): string {
+  if (seconds < 9.95) return `${Number(seconds.toFixed(seconds < 0.0995 ? 3 : 1))} s`;
+  return `${formatNumber(Math.round(seconds))} s`;
+}
+
+export type LengthFormat = (seconds: number) => string;
+
+/** The format for the waits in the lanes of one run: seconds for all, if any is that short. */
+export function chooseLengthFormat(all: readonly number[]): LengthFormat {
+  return all.some((seconds) => Math.round(seconds) < 120) ? formatInSeconds : formatSeconds;
+}
+
 function formatInTwoUnits(amount: number, largeUnit: string, smallUnit: string): string {
   const large = `${formatNumber(Math.floor(amount / 60))} ${largeUnit}`;
   return amount % 60 === 0 ? large : `${large} ${amount % 60} ${smallUnit}`;

@@ -11,8 +11,14 @@ import {
   sumDamage,
 } from '../result/services.ts';
 import { isSubstantial } from '../result/substantial.ts';
-import { describeLaneWait } from './lane-names.ts';
-import { formatCounted, formatNumber, formatSeconds } from './phrases.ts';
+import { describeLaneWait, listWaitLengths } from './lane-names.ts';
+import {
+  chooseLengthFormat,
+  formatCounted,
+  formatNumber,
+  formatSeconds,
+  type LengthFormat,
+} from './phrases.ts';
 
 export interface ServiceRemark {
   readonly kind: 'own' | 'inherited' | 'unknown' | 'wait' | 'lateness';
@@ -30,10 +36,38 @@ const OTHER_CHARACTERS_MAX = 52;
 const JOINED_NAMES_MAX = 4;
 const JOINS_MAX = 3;
 
+/** What the rows of one tree have in common. */
+interface RemarkStyle {
+  /** True if they give the repeats of their duplicates, because some row has far more of those. */
+  readonly countsRepeats: boolean;
+  readonly formatLength: LengthFormat;
+}
+
+/** A page has room for the repeats beside the duplicates. */
+const PLAIN_STYLE: RemarkStyle = { countsRepeats: false, formatLength: formatSeconds };
+
+export function chooseRemarkStyle(nodes: readonly ServiceNode[]): RemarkStyle {
+  return {
+    countsRepeats: nodes.some((node) => countHeavyRepeats(node, countDuplicates(node)) !== null),
+    formatLength: chooseLengthFormat([
+      ...listWaitLengths(nodes.map(({ wait }) => wait)),
+      ...nodes.filter(isLate).map(({ lateness }) => lateness!.seconds),
+    ]),
+  };
+}
+
+/** Messages that were pending during a wait are that late, which needs no second mention. */
+function isLate({ wait, lateness }: ServiceNode): boolean {
+  return (
+    lateness?.substantial === true &&
+    isSubstantial('outage', lateness.seconds - (wait ? wait.until - wait.from : 0))
+  );
+}
+
 /** The substantial ones come first. */
-export function listServiceRemarks(node: ServiceNode): readonly ServiceRemark[] {
+export function listServiceRemarks(node: ServiceNode, style = PLAIN_STYLE): readonly ServiceRemark[] {
   const { wait, lateness } = node;
-  const inherited = listInherited(node);
+  const counts = [...listOwn(node), ...listInherited(node)];
   const remark = (kind: ServiceRemark['kind'], text: string, substantial = true): ServiceRemark => ({
     kind,
     text,
@@ -41,25 +75,20 @@ export function listServiceRemarks(node: ServiceNode): readonly ServiceRemark[] 
     isSubstantial: substantial,
     damage: [],
   });
-  // Messages that were pending during a wait are that late, which needs no second mention.
-  const isLate =
-    lateness?.substantial === true &&
-    isSubstantial('outage', lateness.seconds - (wait ? wait.until - wait.from : 0));
   return [
-    ...listOwn(node),
-    ...inherited,
+    ...(style.countsRepeats ? restateAsRepeats(counts, node) : counts),
     ...(node.may_have_missed_more
       ? [remark('unknown', `may have missed ${node.processed < node.due ? 'more' : 'some'}`)]
       : []),
     ...(node.may_have_repeated_more ? [remark('unknown', 'may have repeated work')] : []),
-    ...(wait ? [remark('wait', describeWait(wait), isLongWait(wait))] : []),
-    ...(isLate ? [remark('lateness', `up to ${formatSeconds(lateness.seconds)} late`)] : []),
+    ...(wait ? [remark('wait', describeWait(wait, style.formatLength), isLongWait(wait))] : []),
+    ...(isLate(node) ? [remark('lateness', `up to ${style.formatLength(lateness!.seconds)} late`)] : []),
   ].toSorted((a, b) => Number(b.isSubstantial) - Number(a.isSubstantial));
 }
 
-function describeWait(wait: NonNullable<ServiceNode['wait']>): string {
+function describeWait(wait: NonNullable<ServiceNode['wait']>, formatLength: LengthFormat): string {
   const who = wait.instances === undefined ? '' : `${formatCounted(wait.instances, 'instance')} `;
-  return who + describeLaneWait(wait);
+  return who + describeLaneWait(wait, formatLength);
 }
 
 function listOwn(node: ServiceNode): readonly ServiceRemark[] {
@@ -73,7 +102,7 @@ function listOwn(node: ServiceNode): readonly ServiceRemark[] {
     const word = nameOutcome(outcome, count);
     const shortText = `${ofOutputs ? formatCounted(count, 'output') : formatNumber(count)} ${word}`;
     const share = ofOutputs ? shortText : `${formatNumber(count)} of ${formatNumber(due)} ${word}`;
-    const text = outcome === 'duplicates' ? describeRepeats(node, count) : share;
+    const text = outcome === 'duplicates' ? formatCounted(count, 'duplicate') : share;
     return {
       kind: 'own',
       text,
@@ -89,9 +118,14 @@ function listInherited(node: ServiceNode): readonly ServiceRemark[] {
     ([isRepeat, damage]) => {
       const count = sumDamage(damage);
       const shortText = `${formatNumber(count)} ${isRepeat ? nameOutcome('duplicates', count) : 'never arrived'}`;
-      const text = isRepeat ? describeRepeats(node, count) : shortText;
       // Its origin states even a single loss.
-      return { kind: 'inherited', text, shortText, isSubstantial: isSubstantial('refused', count), damage };
+      return {
+        kind: 'inherited',
+        text: shortText,
+        shortText,
+        isSubstantial: isSubstantial('refused', count),
+        damage,
+      };
     },
   );
 }
@@ -99,14 +133,23 @@ function listInherited(node: ServiceNode): readonly ServiceRemark[] {
 /** In a requeue loop, the number of duplicates alone would hide the load. Null in other cases. */
 export function countHeavyRepeats(node: ServiceNode, duplicates: number): number | null {
   const repeats = node.completions - node.processed;
-  return duplicates === countDuplicates(node) && repeats >= 2 * duplicates ? repeats : null;
+  return duplicates > 0 && duplicates === countDuplicates(node) && repeats >= 2 * duplicates ? repeats : null;
 }
 
-function describeRepeats(node: ServiceNode, count: number): string {
-  const repeats = countHeavyRepeats(node, count);
-  return repeats === null
-    ? formatCounted(count, 'duplicate')
-    : `${formatNumber(repeats)} repeats of ${formatNumber(count)}`;
+/** A service knows only the sum of its repeats. That goes to the larger of its own and its inherited duplicates. */
+function restateAsRepeats(remarks: readonly ServiceRemark[], node: ServiceNode): readonly ServiceRemark[] {
+  const [larger, smaller] = remarks
+    .filter(({ damage }) => damage[0]!.outcome === 'duplicates')
+    .toSorted((a, b) => sumDamage(b.damage) - sumDamage(a.damage));
+  const repeats = Math.max(node.completions - node.processed, countDuplicates(node));
+  return remarks.map((remark) => {
+    if (remark !== larger && remark !== smaller) return remark;
+    const text =
+      remark === larger
+        ? formatCounted(repeats, 'repeat')
+        : `${formatNumber(sumDamage(remark.damage))} repeated ${remark.kind === 'own' ? 'here' : 'upstream'}`;
+    return { ...remark, text, shortText: text };
+  });
 }
 
 function nameOutcome(outcome: ServiceOutcome, count: number): string {

@@ -1,12 +1,15 @@
 /** A chain in words: "Why" as lines with times and settings, and as plain text. */
 
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Attribution, Chain, ChainLink, ChainSetting } from '../result/chain.ts';
 import type { Answer } from '../result/answer.ts';
 import type { ExplainedColumn } from '../result/column-cause.ts';
+import type { DelayCause } from '../result/damage-cause.ts';
 
 import { findExplainedEffect } from '../result/stated-effect.ts';
 import { isImplied } from './brief.ts';
 import { formatMoment, formatNumber, list } from './phrases.ts';
+import { joinSubjects, listSubjects, omitSubject, sharesWait } from './subjects.ts';
 
 export interface WhyLine {
   /** Such as `0:14`; empty for a remark on the chain. */
@@ -23,14 +26,18 @@ const isNote = ({ kind }: ChainLink): boolean => kind.startsWith('note_');
 const identifySetting = ({ path, key }: ChainSetting): string => path ?? key;
 
 /** The key links of a chain, and how much they explain. The settings of the links in between move to the next line. */
-export function listWhyLines(chain: Chain): readonly WhyLine[] {
+export function listWhyLines(chain: Chain, delays: readonly DelayCause[] = []): readonly WhyLine[] {
   const { links } = chain;
   const named = new Set<string>();
   const lines = listShownLinks(chain).map((link) => {
-    const settings = listShownSettings(link, links).filter(
+    const sharers = delays.filter((delay) => sharesWait(delay, link));
+    const settings = [...listShownSettings(link, links), ...sharers.flatMap((each) => each.settings)].filter(
       (setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)),
     );
-    return { moment: isNote(link) ? '' : formatMoment(link.time), text: appendSettings(link, settings) };
+    return {
+      moment: isNote(link) ? '' : formatMoment(link.time),
+      text: appendSettings(addSharers(link, sharers), settings),
+    };
   });
   const factors = (chain.factors ?? []).map((factor) =>
     appendSettings(
@@ -42,6 +49,13 @@ export function listWhyLines(chain: Chain): readonly WhyLine[] {
   return [...lines, ...remarks.map((text) => ({ moment: '', text }))];
 }
 
+/** Waits with one cause share a line. */
+function addSharers(link: ChainLink, sharers: readonly DelayCause[]): Pick<ChainLink, 'text'> {
+  const others = sharers.flatMap(listSubjects);
+  if (others.length === 0) return link;
+  return { text: joinSubjects([...new Set([link.actor, ...others])], omitSubject(link.text, [link.actor])!) };
+}
+
 function listShownLinks({ links }: Chain): readonly ChainLink[] {
   return links.filter(({ key }) => key).filter((link, nth, shown) => !isImplied(link, nth, shown));
 }
@@ -51,18 +65,18 @@ export function listDatedLinks(chain: Chain): readonly ChainLink[] {
   return listShownLinks(chain).filter((link) => !isNote(link));
 }
 
-/** How much the chain explains. */
-function describeExtent({ share, wait_ended: ended }: Chain): readonly string[] {
-  if (ended !== undefined) return [`The wait ended at ${formatMoment(ended)}.`];
-  if (share === undefined || share.of === 1) return [];
-  const { messages, of, reason, recurred, recurred_at: rounds } = share;
-  const all = of === 2 ? 'both' : `all ${formatNumber(of)}`;
-  // The same events can affect further messages in another way, which the ledger counts under another cause.
-  const part = messages === of ? all : `at least ${formatNumber(messages)} of the ${formatNumber(of)}`;
-  // The headline of a short outage has its length, and not these messages.
-  const noun = reason === 'unsent' ? ' unsent messages' : '';
+/** How much the chain explains, unless that is all that the headline counts. */
+function describeExtent({ share }: Chain): readonly string[] {
+  if (share === undefined) return [];
+  const { messages, of, reason, service, recurred, recurred_at: rounds } = share;
   const repetition = rounds ? `also happened at ${list(rounds.map(formatMoment))}` : 'recurred';
-  return [`This ${recurred ? `${repetition}, and ` : ''}explains ${part}${noun}.`];
+  if (messages === of && service === undefined) return recurred ? [`This ${repetition}.`] : [];
+  // The same events can affect further messages in another way, which the ledger counts under another cause.
+  const part = `${messages === of ? '' : `at least ${formatNumber(messages)} of `}the ${formatNumber(of)}`;
+  // The headline of a short outage has its length, and not these messages.
+  const noun = reason === 'unsent' ? ' unsent' : '';
+  const place = service === undefined ? noun && ' messages' : ` at "${service}"`;
+  return [`This ${recurred ? `${repetition}, and ` : ''}explains ${part}${noun}${place}.`];
 }
 
 /** The settings that "Why" may show beside a key link. */
@@ -90,19 +104,24 @@ export function formatColumnCause(
   return lines.map(({ text }) => text).join(' ');
 }
 
-export function appendSettings({ text }: Pick<ChainLink, 'text'>, settings: readonly ChainSetting[]): string {
-  // The sentence names the node of a client without a `via`.
-  const cited = settings.filter(({ key, file }) => key !== 'via' || file !== null);
-  const texts = [...new Set(cited.map(abbreviateSetting))].slice(0, SETTINGS_MAX);
-  return texts.length === 0 ? text : `${text.slice(0, -1)} (${texts.join('; ')}).`;
+export function formatCause(cause: Pick<ChainLink, 'text' | 'settings'>): string {
+  return cause.text === '' ? NO_LINKS : appendSettings(cause, cause.settings);
 }
 
-/** Sentences about `ignore` and `autoheal` name them. */
-function abbreviateSetting(setting: ChainSetting): string {
-  const { key, value, file } = setting;
-  const isStrategy = key === 'cluster_partition_handling';
-  if (isStrategy && value.startsWith('pause_')) return [value, ...formatPlace(setting)].join(', ');
-  return isStrategy && file !== null ? formatPlace(setting)[0]! : formatSetting(setting);
+/** Such as `(prefetch: 10, concurrency: 2, line 8)`. Only the scenario's own file gives a setting a line. */
+function appendSettings({ text }: Pick<ChainLink, 'text'>, settings: readonly ChainSetting[]): string {
+  // The sentence names the node of a client without a `via`, and the type of a queue without a `type`.
+  const cited = settings.filter(({ key, file }) => (key !== 'via' && key !== 'type') || file !== null);
+  const distinct = [...groupBy(cited, (each) => `${formatSetting(each)} ${each.line}`).values()].slice(
+    0,
+    SETTINGS_MAX,
+  );
+  const texts = [...groupBy(distinct, ([first]) => first!.line)].map(([line, own]) =>
+    [...own.map(([first]) => formatSetting(first!)), line === null ? '' : `line ${line}`]
+      .filter((part) => part !== '')
+      .join(', '),
+  );
+  return texts.length === 0 ? text : `${text.slice(0, -1)} (${texts.join('; ')}).`;
 }
 
 /** "Why" without times and settings. */
@@ -159,14 +178,12 @@ function collectSettings({ because }: ChainLink, links: readonly ChainLink[]): r
   return [...causes].flatMap((index) => (links[index]!.key ? [] : links[index]!.settings));
 }
 
-/** `reconnect: 40s, shop.yaml:12`, without the folder of the file. */
-function formatSetting(setting: ChainSetting): string {
-  const { key, value } = setting;
-  // The place says more than a dump of nested YAML.
-  const isNested = /^[[{].*\{ /.test(value);
-  return [isNested ? key : `${key}: ${value || '""'}`, ...formatPlace(setting)].join(', ');
-}
-
-function formatPlace({ file, line }: ChainSetting): readonly string[] {
-  return file === null ? [] : [`${file.split(/[/\\]/).at(-1)}:${line}`];
+function formatSetting({ key, value, line }: ChainSetting): string {
+  if (key === 'cluster_partition_handling') {
+    if (value.startsWith('pause_')) return value;
+    // Sentences about `ignore` and `autoheal` name them.
+    if (line !== null) return '';
+  }
+  // The line says more than a dump of nested YAML.
+  return /^[[{].*\{ /.test(value) ? key : `${key}: ${value || '""'}`;
 }

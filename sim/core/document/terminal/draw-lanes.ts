@@ -5,9 +5,10 @@ import {
   describeOmittedLanes,
   formatLaneWait,
   LEADER_LANE,
+  listWaitLengths,
   SHARED_WAIT_LANE,
 } from '../../analysis/words/lane-names.ts';
-import { formatNumber } from '../../analysis/words/phrases.ts';
+import { chooseLengthFormat, formatNumber, type LengthFormat } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { tint } from '../blocks.ts';
 import type { Inline, TextSpan } from '../document.ts';
@@ -137,6 +138,7 @@ function listRows(
   const sharedWaits = new Map(
     traffic.flatMap(({ wait }) => (wait?.queue === undefined ? [] : [[wait.queue, wait]])),
   );
+  const formatLength = chooseLengthFormat(listWaitLengths(traffic.map(({ wait }) => wait)));
   return [
     ...faults.map((lane): DrawnLane => ({ name: lane.name, draw: (scale) => drawFault(lane, scale) })),
     ...nodes.map((lane): DrawnLane => ({
@@ -152,12 +154,12 @@ function listRows(
       name: lane.workload,
       detail: `: ${lane.measure}`,
       total: { text: formatNumber(lane.total) },
-      draw: (scale) => drawTraffic(lane, scale),
+      draw: (scale) => drawTraffic(lane, scale, formatLength),
     })),
     ...[...sharedWaits].map(([name, wait]): DrawnLane => ({
       name,
       detail: `: ${SHARED_WAIT_LANE}`,
-      draw: (scale) => drawSharedWait(wait, scale),
+      draw: (scale) => drawSharedWait(wait, scale, formatLength),
     })),
     ...damage.map((lane): DrawnLane => {
       const tone = lane.total === 0 ? undefined : chooseTimelineTone(toTimelineKind(lane.outcome));
@@ -192,10 +194,10 @@ function drawFault({ periods }: FaultLane, scale: ColumnScale): readonly TextSpa
   return cells;
 }
 
-function drawSharedWait(wait: LaneWait, scale: ColumnScale): readonly TextSpan[] {
+function drawSharedWait(wait: LaneWait, scale: ColumnScale, formatLength: LengthFormat): readonly TextSpan[] {
   const periods = [
     { from: 0, until: Infinity, state: '', is_healthy: true },
-    { from: wait.from, until: wait.until, state: formatLaneWait(wait), is_healthy: false },
+    { from: wait.from, until: wait.until, state: formatLaneWait(wait, formatLength), is_healthy: false },
   ];
   return drawStates(periods, scale);
 }

@@ -3,6 +3,7 @@ import { toTimelineKind } from '../../analysis/answer/index.ts';
 import type { ServiceRow, ServiceTree } from '../../analysis/result/service-tree.ts';
 import { type ServiceOutcome, sumDamage } from '../../analysis/result/services.ts';
 import {
+  chooseRemarkStyle,
   listOtherSources,
   listServiceRemarks,
   type ServiceRemark,
@@ -22,7 +23,8 @@ const MARKS: Readonly<Partial<Record<ServiceRemark['kind'], string>>> = {
 };
 
 export function listServiceLanes({ rows }: ServiceTree, binSeconds: number): readonly DrawnLane[] {
-  const remarks = rows.map(({ node }) => listServiceRemarks(node));
+  const style = chooseRemarkStyle(rows.map(({ node }) => node));
+  const remarks = rows.map(({ node }) => listServiceRemarks(node, style));
   const largest = Math.max(...remarks.flat().map(({ damage }) => sumDamage(damage)));
   return rows.map((row, nth): DrawnLane => {
     const { name, due, wait, processed_counts: counts } = row.node;
@@ -32,7 +34,10 @@ export function listServiceLanes({ rows }: ServiceTree, binSeconds: number): rea
       const cells = drawRate(scale.sum(counts, binSeconds), due / scale.columns);
       // A row with nothing else to say has room for the whole phrase beside it.
       const isLabelled =
-        wait !== null && wait.instances === undefined && own.length > 1 && labelGap(cells, wait, scale);
+        wait !== null &&
+        wait.instances === undefined &&
+        own.length > 1 &&
+        labelGap(cells, wait, scale, style.formatLength);
       return { cells, isLabelled };
     };
     return {

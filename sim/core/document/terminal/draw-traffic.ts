@@ -1,6 +1,7 @@
 /** Draws counts over time as bars, with the waits between them. */
 import type { LanePeriod, LaneWait, TrafficLane } from '../../analysis/result/lanes.ts';
 import { describeLaneWait, formatLaneWait } from '../../analysis/words/lane-names.ts';
+import type { LengthFormat } from '../../analysis/words/phrases.ts';
 import { tint } from '../blocks.ts';
 import type { TextSpan, TextTone } from '../document.ts';
 import type { ColumnScale } from './column-scale.ts';
@@ -25,11 +26,12 @@ export interface DrawnLane {
 export function drawTraffic(
   { counts, wait, busy = [] }: TrafficLane,
   scale: ColumnScale,
+  formatLength: LengthFormat,
 ): readonly TextSpan[] {
   const cells = drawRate(scale.sum(counts));
   markBusy(cells, busy, scale);
-  if (wait === null || wait.queue !== undefined || labelGap(cells, wait, scale)) return cells;
-  return [...cells, tint('stalled', ` ${describeLaneWait(wait)}`)];
+  if (wait === null || wait.queue !== undefined || labelGap(cells, wait, scale, formatLength)) return cells;
+  return [...cells, tint('stalled', ` ${describeLaneWait(wait, formatLength)}`)];
 }
 
 /** The usual rate has half the height, so that both a dip and a burst show. */
@@ -39,9 +41,14 @@ export function drawRate(sums: readonly number[], leastUsual = 0): TextSpan[] {
 }
 
 /** Writes a wait into the gap that it left between the bars. False if there is no room. */
-export function labelGap(cells: TextSpan[], wait: LaneWait, scale: ColumnScale): boolean {
-  const length = formatLaneWait(wait);
-  const text = describeLaneWait(wait);
+export function labelGap(
+  cells: TextSpan[],
+  wait: LaneWait,
+  scale: ColumnScale,
+  formatLength: LengthFormat,
+): boolean {
+  const length = formatLaneWait(wait, formatLength);
+  const text = describeLaneWait(wait, formatLength);
   const [from, until] = scale.cover(wait);
   const empty = cells.flatMap((cell, column) =>
     cell === NOTHING && column >= from && column < until ? column : [],

@@ -15,7 +15,7 @@ import type { Inline, TextSpan } from '../../document/document.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { CellOutcome } from './grid-cell.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatInSeconds, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
 
 export const addedFaultNames: Readonly<Record<AddedFaultKind, string>> = {
   kill: 'kill',
@@ -62,7 +62,7 @@ function tabulateCells(cells: readonly CellOutcome[], toQuery?: CellQuery): Bloc
     });
     const scorecards = own.flatMap(({ scorecard }) => scorecard ?? []);
     const worst = shown.map((each): Inline => {
-      const { text } = formatScorecardCell(scorecards, each);
+      const { text } = formatScorecardCell(scorecards, each, formatInSeconds);
       return scorecards.length > 0 && hasImpact(mergeScorecards(scorecards), each)
         ? text
         : [tint('muted', text)];

@@ -6,7 +6,13 @@ import {
   type Scorecard,
   type ScorecardColumn,
 } from '../../analysis/verdict/index.ts';
-import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
+import {
+  capitalise,
+  formatCounted,
+  formatInSeconds,
+  formatNumber,
+  formatSeconds,
+} from '../../analysis/words/phrases.ts';
 import {
   type Blocks,
   bullets,
@@ -203,7 +209,7 @@ function listHeadings(
 function listCells(runs: readonly SuiteRun[], columns: readonly ScorecardColumn[]): readonly Inline[] {
   const scorecards = runs.map(({ scorecard }) => scorecard);
   return columns.map((each) => {
-    const { text, mark, value } = formatScorecardCell(scorecards, each);
+    const { text, mark, value } = formatScorecardCell(scorecards, each, formatInSeconds);
     return mark === 'lost' ? [{ ...strong(text), tone: 'lost' }] : [value === 0 ? tint('muted', text) : text];
   });
 }

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
+  chooseLengthFormat,
   formatCounted,
+  formatInSeconds,
   formatMoment,
   formatNounWithNames,
   formatNumber,
@@ -61,5 +63,22 @@ describe('formatters for prose', () => {
       { text: 'my orders', isName: true },
       { text: ' is on a 19" rack.', isName: false },
     ]);
+  });
+});
+
+describe('one unit of time', () => {
+  it('is seconds in a table', () => {
+    expect([0.012, 0.34, 41, 150, 24_000].map(formatInSeconds)).toEqual([
+      '0.012 s',
+      '0.3 s',
+      '41 s',
+      '150 s',
+      '24,000 s',
+    ]);
+  });
+
+  it('is seconds in the lanes of a run that has a short wait', () => {
+    expect(chooseLengthFormat([103, 139])(139)).toBe('139 s');
+    expect(chooseLengthFormat([600, 900])(600)).toBe('10 min');
   });
 });

@@ -6,7 +6,7 @@ import { buildScorecardTable } from '../../verdict/scorecard/scorecard-table.ts'
 import { formatMean } from '../../verdict/sweep/remarks.ts';
 import type { MeanRange, SweepCell, SweepOutcome } from '../../verdict/sweep/sweep.ts';
 import type { RunResult } from '../../result/result.ts';
-import { formatCounted, formatSeconds } from '../../words/phrases.ts';
+import { formatCounted, formatInSeconds } from '../../words/phrases.ts';
 import { countJobOutcomes, type JobOutcome, jobOutcomes } from '../../result/job-outcomes.ts';
 import type { AnswerCell, AnswerRow, AnswerTable } from '../../result/answer.ts';
 import { findPublisherWords, nameOutcome, readVocabulary, storeVocabulary } from '../../words/vocabulary.ts';
@@ -60,7 +60,7 @@ function createRows<Side>(measures: readonly Measure<Side>[], sides: readonly Si
 }
 
 function format(value: number, unit: 'jobs' | 'seconds'): string {
-  return unit === 'jobs' ? formatMean(value) : formatSeconds(value);
+  return unit === 'jobs' ? formatMean(value) : formatInSeconds(value);
 }
 
 /** A share in percent without needless digits: `46%`, `0.3%`, `0`. */
@@ -83,11 +83,17 @@ export function tabulateCells(cells: readonly SweepCell[], taken: number | null)
 }
 
 /** The seeds of one configuration. */
-export function tabulateSpread({ scorecards }: SweepCell): AnswerTable {
+export function tabulateSpread({ scorecards }: Pick<SweepCell, 'scorecards'>): AnswerTable {
   const sorted = scorecards.toSorted(compareRunsByImpact);
   const middle = Math.floor(sorted.length / 2);
+  const hasRecovered = sorted
+    .slice(0, 1)
+    .every(
+      ({ outage, ends, not_recovered: clients }) =>
+        outage.end !== 'never' && ends.length === 0 && clients === 0,
+    );
   const rows = [
-    { name: 'best run', runs: sorted.slice(0, 1) },
+    { name: hasRecovered ? 'best run' : 'least damage', runs: sorted.slice(0, 1) },
     { name: 'median run', runs: sorted.slice(middle, middle + 1) },
     { name: 'worst of all', runs: sorted },
   ];
@@ -113,7 +119,7 @@ export function buildComparisonTable(cells: readonly SweepCell[]): AnswerTable {
       const reading = readRange(cell, cell[key]);
       if (reading === null || cell.damage.cutShort.max === 0) return reading;
       const { mean } = reading.range;
-      return { ...reading, isLowerBound: true, shown: { value: mean, text: `≥ ${formatSeconds(mean)}` } };
+      return { ...reading, isLowerBound: true, shown: { value: mean, text: `≥ ${formatInSeconds(mean)}` } };
     },
     isOptional: false,
   });
@@ -158,7 +164,7 @@ export function createPairTable(a: RunResult, b: RunResult): AnswerTable {
         ? {
             range: toRange(Number.MAX_SAFE_INTEGER),
             isLowerBound: true,
-            shown: { value: null, text: `≥ ${formatSeconds(measure(run))}` },
+            shown: { value: null, text: `≥ ${formatInSeconds(measure(run))}` },
           }
         : { range: toRange(measure(run)), isLowerBound: false },
     isOptional: false,

@@ -1,5 +1,6 @@
 /** The answer of one run: its worst impact, the cause, and the other impacts. */
 import type { Chain } from '../../result/chain.ts';
+import { listFactors } from '../../why/factors/list-factors.ts';
 import { traceImpact, type TracingFacts } from '../../why/chain/impact-tracer.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import { describeBlindSpots } from '../../verdict/setup-notes/blind-spots.ts';
@@ -113,7 +114,7 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
 
 /** A headline of loss counts all lost messages, so its chain is measured against them too. */
 function matchShare(chain: Chain, impact: FoundImpact | undefined, facts: AnswerFacts): Chain {
-  if (impact?.row) return countWithinRow(chain, impact.row);
+  if (impact?.row) return countWithinRow(chain, impact);
   const groups = impact && findWholeLoss(impact, facts.impacts);
   if (!groups || !chain.share) return chain;
   return { ...chain, share: { ...chain.share, of: facts.countMessages(groups) } };
@@ -122,9 +123,12 @@ function matchShare(chain: Chain, impact: FoundImpact | undefined, facts: Answer
 /** A client that keeps losing its connection is a defect of the setup, even if no job suffered in this run. */
 function describeDisconnects({ explainer }: AnswerFacts): readonly string[] {
   const found = explainer?.explainDisconnects();
-  if (!found) return [];
-  const why = listWhyLines(found.chain).map(({ text }) => text);
-  return [[`Client "${found.client}" was disconnected repeatedly.`, ...why].join(' ')];
+  if (!explainer || !found) return [];
+  const { client, chain } = found;
+  const subject = { scenario: explainer.scenario, history: explainer.history, links: chain.links };
+  const factors = listFactors({ ...subject, disconnected: client, groups: [], queues: [], isLoop: false });
+  const why = listWhyLines({ ...chain, factors }).map(({ text }) => text);
+  return [[`Client "${client}" was disconnected repeatedly.`, ...why].join(' ')];
 }
 
 /** The kind of link that states an effect on the service if it happened only once. */

@@ -1,25 +1,26 @@
-/** With several subscribers, a headline counts one row of the service graph, and its chain is about that row. */
-import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
+/** With several subscribers, the chain of a headline is about its largest row of the service graph. */
 import type { Chain } from '../../result/chain.ts';
-import { type ImpactedRow, listImpactRows } from '../../verdict/impacts/impact-rows.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
-import { findWholeLoss } from './what-happened.ts';
+import { findWholeLoss, type JobRowFacts, widenToLoss } from './what-happened.ts';
 
 export function narrowToRow(
   lead: FoundImpact | undefined,
   impacts: readonly FoundImpact[],
-  facts: Partial<ServiceMetrics>,
+  facts: JobRowFacts,
 ): FoundImpact | undefined {
   if (lead === undefined) return undefined;
   const wholeLoss = findWholeLoss(lead, impacts);
-  const row = wholeLoss ? listImpactRows(wholeLoss, facts, false)[0] : lead.row;
-  return row ? { ...lead, row, groups: row.groups, count: row.count } : lead;
+  const stated = wholeLoss ? widenToLoss(lead, wholeLoss, facts) : lead;
+  const { row } = stated;
+  return row ? { ...stated, groups: row.groups, count: row.count } : lead;
 }
 
 /** A chain counts messages, and a row counts work. Where the two differ, only "all of them" carries over. */
-export function countWithinRow({ share, ...chain }: Chain, { count }: ImpactedRow): Chain {
-  if (share?.of === count) return { ...chain, share };
+export function countWithinRow({ share, ...chain }: Chain, { row, sharingRows }: FoundImpact): Chain {
+  const { count, node } = row!;
+  const place = sharingRows?.length ? { service: node.name } : {};
+  if (share?.of === count) return { ...chain, share: { ...share, ...place } };
   return share && share.messages === share.of
-    ? { ...chain, share: { ...share, messages: count, of: count } }
+    ? { ...chain, share: { ...share, ...place, messages: count, of: count } }
     : chain;
 }

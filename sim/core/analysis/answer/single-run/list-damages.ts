@@ -7,6 +7,7 @@ import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import {
   type DamageCause,
   type DamagedService,
+  type DamageFault,
   type DamageOutcome,
   sumCounts,
 } from '../../result/damage-cause.ts';
@@ -44,6 +45,8 @@ const OUTCOMES: ReadonlySet<DamageOutcome> = new Set([
   'interrupted',
   'redelivered',
 ]);
+
+const DESTROYING: ReadonlySet<DamageOutcome> = new Set(['lost', 'dropped', 'unconfirmed']);
 
 /** A cluster with thousands of queues can have a cause in each. The export of messages has them all. */
 const CAUSES_PER_OUTCOME_MAX = 10;
@@ -116,12 +119,14 @@ export function listDamages(
           state,
           ...counts
         } = part;
-        const cause = state();
+        const { faults: traced = [], ...cause } = state();
+        const behind = DESTROYING.has(outcome) ? listFaultsBehind(part, traced, faults) : [];
         const inChain = compareWithChain(part, cause, answer, lead, faults);
         const step = inChain === 'some' ? findOtherStep(part, cause, answer.chain!, faults) : undefined;
         return {
           ...counts,
           ...cause,
+          ...(behind.length > 0 && { faults: behind }),
           ...(part.services && { services: markServices(part, inChain === 'messages', lead, failed) }),
           substantial:
             substantial.has(outcome) || (part.redeliveries !== undefined && substantial.has('redelivered')),
@@ -133,6 +138,26 @@ export function listDamages(
   );
   const omitted = parts.length - damages.length;
   return { ...(damages.length > 0 && { damages }), ...(omitted > 0 && { damages_omitted: omitted }) };
+}
+
+/** A chain follows most of the messages. The records of the others can lead to further steps. */
+function listFaultsBehind(
+  { origins = [] }: DamagePart,
+  traced: readonly DamageFault[],
+  steps: readonly ChainLink[],
+): readonly DamageFault[] {
+  const others = new Set(
+    origins
+      .flatMap(({ cause }) => cause?.fault ?? [])
+      .filter(({ line }) => traced.every((each) => each.line !== line))
+      .flatMap(
+        ({ line, timeUs }) =>
+          steps.findLast(({ fault }) => fault!.line === line && fault!.time <= timeUs / SECOND_US) ?? [],
+      ),
+  );
+  return [...traced, ...[...others].map(({ fault, text }) => ({ ...fault!, text }))].toSorted(
+    (a, b) => a.time - b.time,
+  );
 }
 
 function isInherited({ services }: DamagePart): boolean {

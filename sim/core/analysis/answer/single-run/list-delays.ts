@@ -22,7 +22,7 @@ import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import { measureStallS } from '../../verdict/impacts/rank-impacts.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { traceImpact } from '../../why/chain/impact-tracer.ts';
-import { findDecidingLink, findStatedLink } from '../../why/chain/shorten.ts';
+import { findDecidingLink, findOutageCondition, findStatedLink } from '../../why/chain/shorten.ts';
 import { createLatestLookup } from '../../why/chain/late-services.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
@@ -169,9 +169,23 @@ function listLateness(
         clients: listLateWorkloads(node, latest, facts),
         seconds: node.lateness!.seconds,
         hasFailed: inSystem && failing.has(node),
-        trace: () => facts.explainer.explainLateness(latest, facts.busy),
+        trace: () => facts.explainer.explainLateness(latest, facts.busy, countEarlierRepeats(node, facts)),
       };
     });
+}
+
+/** The repeats of a service, unless its first duplicate came after its greatest lateness. */
+function countEarlierRepeats(
+  { workloads, lateness, completions, processed }: ServiceNode,
+  { work }: DamageFacts,
+): number {
+  const hasBegun = work.groups.some(
+    ({ state, consumers, from }) =>
+      state === 'processed_repeatedly' &&
+      from <= lateness!.at &&
+      consumers.some((name) => workloads.includes(name)),
+  );
+  return hasBegun ? completions - processed : 0;
 }
 
 /** Competing workloads share one measurement of lateness. Their latencies can show that only some of them had it. */
@@ -202,12 +216,15 @@ function stateDelay({ trace, hasFailed, ...subject }: Delay, shown: readonly Cha
   const isShown = ({ kind, actor, time }: ChainLink): boolean =>
     shown.some((link) => link.kind === kind && link.actor === actor && link.time === time);
   if (isShown(last)) return [];
-  const before = findDecidingLink(links);
+  const before = findOutageCondition(links) ?? findDecidingLink(links);
   const stated = before === undefined || before === last || isShown(before) ? [last] : [before, last];
   return {
     ...delay,
     kind: last.kind,
+    actor: last.actor,
+    time: last.time,
     text: stated.map(({ text }) => text).join(' '),
     settings: listShownSettings(last, links),
+    ...(last.ended_at !== undefined && { ended_at: last.ended_at }),
   };
 }

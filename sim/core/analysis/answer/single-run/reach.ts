@@ -12,11 +12,11 @@ import { formatCounted, formatNumber, formatSubject, quote } from '../../words/p
 const FURTHER_SHARE_MIN = 0.1;
 
 export function describeReach(
-  { row, count, level, stall, groups }: Pick<FoundImpact, 'row' | 'count' | 'level' | 'stall' | 'groups'>,
+  { row, sharingRows = [], count, level, stall, groups }: FoundImpact,
   graph: ServiceGraph | undefined,
   allGroups: readonly JobGroup[],
-): readonly string[] {
-  if (graph === undefined) return [];
+): { readonly total?: readonly string[]; readonly others?: readonly string[] } {
+  if (graph === undefined) return {};
   const poison = allGroups.filter(
     (group) => group.poison && group.state === 'parked' && !groups?.includes(group),
   );
@@ -27,20 +27,22 @@ export function describeReach(
     const isComparable =
       isShortfall &&
       groups.every(({ jobs, messages, consumers }) => jobs === messages && consumers.length > 0);
-    return node && isComparable ? describeTotal({ node, count: count! }, poison) : [];
+    return node && isComparable ? { total: describeTotal({ node, count: count! }, poison) } : {};
   }
   // The sentence of a stall with several clients need not name them all.
-  const named = row?.node.workloads ?? (stall?.clients.length === 1 ? stall.clients : []);
+  const ofRows = row && [row, ...sharingRows].flatMap(({ node }) => node.workloads);
+  const named = ofRows ?? (stall?.clients.length === 1 ? stall.clients : []);
   const others = graph.nodes.filter(
     (node) => wasHit(node) && !node.workloads.some((name) => named.includes(name)),
   );
   const services = formatCounted(others.length, named.length > 0 ? 'other service' : 'service');
-  return [
-    ...(row && isShortfall ? describeTotal(row, poison) : []),
-    ...(others.length > 0
-      ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit${named.length > 0 ? '' : ' in all'}.`]
-      : []),
-  ];
+  return {
+    total: row && isShortfall ? describeTotal(row, poison) : [],
+    others:
+      others.length > 0
+        ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit${named.length > 0 ? '' : ' in all'}.`]
+        : [],
+  };
 }
 
 /** For a run without any known damage, which is no all-clear for these subscribers. */

@@ -32,7 +32,8 @@ import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import { stateAll } from '../../words/headline.ts';
 import { hasFanOut } from '../../words/job-table.ts';
 import { describeWholeLoss } from '../../verdict/impacts/job-impacts.ts';
-import { listImpactRows } from '../../verdict/impacts/impact-rows.ts';
+import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
+import { listImpactRows, listSharingRows } from '../../verdict/impacts/impact-rows.ts';
 import { describeDoubts, describeReach } from './reach.ts';
 
 export interface SummaryFacts extends ImpactFacts {
@@ -91,21 +92,20 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
     chooseLabel(lead, facts),
     ...(wholeLoss ? [describeWholeLoss(wholeLoss, facts)] : describeWorst(lead, facts)),
   ];
-  const stated = wholeLoss
-    ? {
-        ...lead,
-        groups: wholeLoss,
-        count: facts.countMessages(wholeLoss),
-        row: listImpactRows(wholeLoss, facts, false)[0],
-      }
-    : lead;
-  const reach =
-    label === SPECIFIC_LABELS.recovered ? [] : describeReach(stated, facts.services, facts.work.groups);
-  const opening = [[first, ...reach].join(' '), ...details];
+  const stated = wholeLoss ? widenToLoss(lead, wholeLoss, facts) : lead;
+  const { total = [], others: hit = [] } =
+    label === SPECIFIC_LABELS.recovered ? {} : describeReach(stated, facts.services, facts.work.groups);
+  const [headline, ...opening] = state(lead, [[first, ...total, ...hit].join(' '), ...details]);
+  const besideLanes = hit.length > 0 && { beside_lanes: [first, ...total].join(' ') };
   const { level, column, count = 0 } = facts.impacts[0]!;
   return {
     label,
-    ...stateAll([...state(lead, opening), ...more, ...describeUnrecovered([lead, ...serious], facts)]),
+    ...stateAll([
+      { ...headline!, ...besideLanes },
+      ...opening,
+      ...more,
+      ...describeUnrecovered([lead, ...serious], facts),
+    ]),
     statesCrash:
       [lead, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
       (ownReason !== null && isCrash(ownReason.kind)),
@@ -130,6 +130,22 @@ export function findWholeLoss(
   const losses = impacts.filter(({ column }) => column === 'lost');
   if (losses.some(({ failsWorkload }) => failsWorkload !== lead.failsWorkload)) return undefined;
   return losses.length > 1 && losses.includes(lead) ? losses.flatMap(({ groups = [] }) => groups) : undefined;
+}
+
+export type JobRowFacts = Partial<ServiceMetrics> & Pick<SummaryFacts, 'countMessages'>;
+
+/** The impact as a headline states it that counts all these lost messages. */
+export function widenToLoss(lead: FoundImpact, groups: readonly JobGroup[], facts: JobRowFacts): FoundImpact {
+  const { row: _, ...impact } = lead;
+  const rows = listImpactRows(groups, facts, false);
+  const count = facts.countMessages(groups);
+  return {
+    ...impact,
+    groups,
+    count,
+    ...(rows[0] && { row: rows[0] }),
+    sharingRows: listSharingRows(rows, count),
+  };
 }
 
 function stateReason({ sentence, clauses }: Reason, effect: number): AnswerStatement {

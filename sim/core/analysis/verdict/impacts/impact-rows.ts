@@ -1,6 +1,8 @@
 /** The rows of the service graph in which some groups of jobs count. A share is only meaningful within one row. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
+import { sumCounts } from '../../result/damage-cause.ts';
+import { isSubstantial } from '../../result/substantial.ts';
 import { isSystem } from '../../result/service-tree.ts';
 import type { ServiceDamage, ServiceNode } from '../../result/services.ts';
 import type { JobGroup } from '../../result/work.ts';
@@ -11,6 +13,18 @@ export interface ImpactedRow {
   readonly count: number;
   /** Its outputs if it could not publish these messages, and else those that were due to it. */
   readonly of: number;
+}
+
+/**
+ * The rows among which a headline divides its messages, the largest first. Empty if that one has them all, or if the
+ * others only add a few duplicates.
+ */
+export function listSharingRows(rows: readonly ImpactedRow[], count: number): readonly ImpactedRow[] {
+  const [largest] = rows;
+  if (largest === undefined || rows.every(({ node }) => node === largest.node)) return [];
+  const rest = Math.min(count, sumCounts(rows)) - largest.count;
+  const areDuplicates = largest.groups[0]!.state === 'processed_repeatedly';
+  return (areDuplicates ? isSubstantial('duplicates', rest) : rest > 0) ? rows : [];
 }
 
 /** The largest first. Empty unless the run has several subscribers. */

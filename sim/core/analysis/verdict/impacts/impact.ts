@@ -39,6 +39,8 @@ export interface FoundImpact extends Impact {
   readonly stall?: FoundStall;
   /** With several subscribers: the row of the service graph that the sentence is about. */
   readonly row?: ImpactedRow;
+  /** Present if the sentence counts several rows, of which `row` is the largest. */
+  readonly sharingRows?: readonly ImpactedRow[];
 }
 
 /** An impact before its causes are known. Its queues and clients follow from its source, if it has one. */

@@ -10,6 +10,8 @@ import {
   formatNumber,
   formatSeconds,
   formatSubject,
+  list,
+  NAMES_MAX,
 } from '../../words/phrases.ts';
 import { MINOR_SHARE, rateGroup } from '../../result/ordering.ts';
 import { isLost } from '../../result/job-outcomes.ts';
@@ -20,7 +22,8 @@ import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts
 import type { Explainer } from '../../why/chain/explainer.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
-import { listImpactRows } from './impact-rows.ts';
+import { sumCounts } from '../../result/damage-cause.ts';
+import { type ImpactedRow, listImpactRows, listSharingRows } from './impact-rows.ts';
 import { findMostProcessed, formatDuplicateSize } from '../../words/duplicate-size.ts';
 import type { CheckedDamage } from './checked-damage.ts';
 
@@ -104,8 +107,10 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
   nacked: ({ share, were, publishers, words }) => `${share} from ${publishers} ${were} ${words.nacked}.`,
   returned: ({ share, were, publishers, words }) =>
     `${share} ${were} ${words.returned} to ${publishers} as unroutable.`,
-  unconfirmed: ({ share, were, publishers }) =>
-    `${share} from ${publishers} ${were} neither confirmed nor processed.`,
+  unconfirmed: ({ share, were, publishers, missedBy, them }) =>
+    missedBy === ''
+      ? `${share} from ${publishers} ${were} neither confirmed nor processed.`
+      : `${share} from ${publishers} ${were} not confirmed, and ${missedBy} missed ${them}.`,
   timed_out: ({ share, publishers }) => `${share} of ${publishers} timed out.`,
   call_failed: ({ share, publishers }) => `${share} of ${publishers} failed with the connection.`,
   processed: ({ share, were, consumers, queues, isShared, size }) =>
@@ -132,7 +137,17 @@ export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): read
 
 /** One sentence for losses with and without a confirm, which rank as two impacts. */
 export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts): string {
-  const [row] = listImpactRows(groups, facts, false);
+  const rows = listImpactRows(groups, facts, false);
+  const sharing = listSharingRows(rows, facts.countMessages(groups));
+  if (sharing.length > 0) {
+    const { share, were } = createWholePhrases(groups, sharing, 'message', facts);
+    const ofAll = facts.countMessages(groups.filter((group) => group.confirmed));
+    return addPlaces(
+      `${share} ${were} lost${ofAll > 0 ? `, ${formatNumber(ofAll)} of them confirmed` : ''}.`,
+      sharing,
+    );
+  }
+  const [row] = rows;
   const own = row?.groups ?? groups;
   const ofConfirmed = own.filter((group) => group.confirmed);
   const confirmed = row
@@ -141,6 +156,33 @@ export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts):
   const { count, of } = row ?? { count: facts.countMessages(groups), of: countComparable(groups, facts) };
   const { share, were, before } = createPhrases(own, count, of, 'message', facts);
   return `${share} ${were} lost${before}${confirmed > 0 ? `, ${formatNumber(confirmed)} of them confirmed` : ''}.`;
+}
+
+/** Each row has a total of its own, so the whole has none. */
+function createWholePhrases(
+  groups: readonly JobGroup[],
+  rows: readonly ImpactedRow[],
+  noun: string,
+  facts: JobFacts,
+): Phrases {
+  const phrases = createPhrases(
+    groups,
+    Math.min(facts.countMessages(groups), sumCounts(rows)),
+    0,
+    noun,
+    facts,
+  );
+  return { ...phrases, share: phrases.some, before: '' };
+}
+
+function addPlaces(sentence: string, rows: readonly ImpactedRow[]): string {
+  if (rows.length === 0) return sentence;
+  const named = rows.slice(0, rows.length > NAMES_MAX ? NAMES_MAX - 1 : NAMES_MAX);
+  const places = named.map(
+    ({ node, count, of }) => `${formatNumber(count)} of ${formatNumber(of)} at "${node.name}"`,
+  );
+  const others = rows.length - named.length;
+  return `${sentence.slice(0, -1)}: ${list([...places, others > 0 ? `more at ${formatCounted(others, 'other service')}` : ''])}.`;
 }
 
 function classify(group: JobGroup, { messages }: JobFacts): JobReason {
@@ -170,24 +212,31 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDra
     count,
     of,
   };
-  const phrases = createPhrases(stated.groups, stated.count, stated.of, noun, facts);
+  // A caller and its server both count a failed call.
+  const sharingRows = noun === 'call' ? [] : listSharingRows(rows, count);
+  const isWhole = sharingRows.length > 0;
+  const phrases = isWhole
+    ? createWholePhrases(groups, sharingRows, noun, facts)
+    : createPhrases(stated.groups, stated.count, stated.of, noun, facts);
   const text =
     level === 'contained' && first.poison
       ? {
-          sentence: `${formatCounted(stated.count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.`,
+          sentence: `${formatCounted(isWhole ? count : stated.count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.`,
         }
-      : addPoison(describe(phrases), stated.groups, level, facts);
+      : addPoison(describe(phrases), isWhole ? groups : stated.groups, level, facts);
   const column = findGroupColumn(first, facts.messages);
   return {
     kind,
     level,
     column,
     ...text,
+    sentence: addPlaces(text.sentence, sharingRows),
     count,
     of: rows.length === 1 && stated.count === count ? stated.of : of,
     share: count / Math.max(1, total),
     groups,
     ...('node' in stated && { row: stated }),
+    ...(isWhole && { sharingRows }),
   };
 }
 
@@ -287,6 +336,7 @@ function createPhrases(
         ? ` before ${consumersText} processed ${them}`
         : '',
     them,
+    missedBy: nameMissingConsumers(groups, facts),
     wentWithQueue: groups.every(({ queue, from }) =>
       facts.explainer?.history.queue(queue).findDeletionAt(from * SECOND_US),
     ),
@@ -303,6 +353,20 @@ function createPhrases(
     isCutOff: groups.every((group) => group.cut_off),
     words: findPublisherWords(facts, listNames(groups, 'publishers')),
   };
+}
+
+/** Those that missed all of these messages. Empty if no other subscriber can have processed any. */
+function nameMissingConsumers(groups: readonly JobGroup[], { work, countMessages }: JobFacts): string {
+  const names = listNames(groups, 'consumers');
+  if (groups[0]!.reason !== 'unconfirmed' || names.length === 0) return '';
+  const count = countMessages(groups);
+  const missing = names.filter(
+    (name) =>
+      countMessages(groups.filter(({ consumers }) => consumers.length === 0 || consumers.includes(name))) ===
+      count,
+  );
+  if (Object.keys(work.by_consumer).every((name) => missing.includes(name))) return '';
+  return missing.length === 0 ? 'at least one subscriber' : formatNounWithNames('consumer', missing);
 }
 
 /** Poison messages often take healthy ones with them. */

@@ -1,7 +1,7 @@
 /** A set of runs as one row with the worst of each column, and tables of such rows. */
 import type { AnswerCell, AnswerRow, AnswerTable, RowRunCounts } from '../../result/answer.ts';
 import { formatOutage, isNoticeable, pickLongerOutage } from '../../words/key-metrics.ts';
-import { formatCounted, formatNumber } from '../../words/phrases.ts';
+import { formatCounted, formatInSeconds, formatNumber, type LengthFormat } from '../../words/phrases.ts';
 import {
   type BadEnding,
   badEndings,
@@ -93,14 +93,22 @@ export function hasImpact(scorecard: Scorecard, column: ScorecardColumn): boolea
 }
 
 /** `1,214`, `2 min 2 s`, `partitioned in 5`. The value of `ends` is the number of runs that end badly. */
-export function formatScorecardCell(runs: readonly Scorecard[], column: ScorecardColumn): AnswerCell {
+export function formatScorecardCell(
+  runs: readonly Scorecard[],
+  column: ScorecardColumn,
+  formatLength?: LengthFormat,
+): AnswerCell {
   if (runs.length === 0) return { value: null, text: '-', mark: 'none' };
   const worst = mergeScorecards(runs);
   if (column === 'ends')
     return { value: runs.filter(({ ends }) => ends.length > 0).length, text: formatEnds(runs), mark: 'none' };
   if (column === 'outage') {
     const { seconds, end } = worst.outage;
-    return { value: end === 'never' ? null : seconds, text: formatOutage(worst.outage), mark: 'none' };
+    return {
+      value: end === 'never' ? null : seconds,
+      text: formatOutage(worst.outage, formatLength),
+      mark: 'none',
+    };
   }
   const value = worst[column];
   const text = `${worst.isIncomplete ? '≥ ' : ''}${formatNumber(value)}`;
@@ -160,7 +168,7 @@ export function buildScorecardTable(rows: readonly ScorecardRow[], title = forma
     column_keys: columns,
     rows: rows.map(({ name, runs, role = 'other', remark = '', set = [], other_metric: metric }) => ({
       name,
-      cells: columns.map((column) => formatScorecardCell(runs, column)),
+      cells: columns.map((column) => formatScorecardCell(runs, column, formatInSeconds)),
       role,
       remark,
       set,

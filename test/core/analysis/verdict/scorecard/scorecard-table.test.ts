@@ -19,7 +19,7 @@ test('a table shows the worst figures, and counts bad endings', () => {
   ]);
   expect([title, ...columns]).toEqual(['Worst of 3 runs', 'lost', 'outage', 'ends']);
   expect(rows.map(({ cells }) => cells.map(({ text }) => text))).toEqual([
-    ['1,214', '2 min 2 s', 'queue down in 1, partitioned in 3'],
+    ['1,214', '122 s', 'queue down in 1, partitioned in 3'],
     ['0', 'none', 'healthy'],
   ]);
 });
@@ -65,7 +65,7 @@ test('a table that is too wide keeps the figures of a row on one line', () => {
     messages stuck               1,598                                0
     messages refused                10                                0
     duplicates                      19                                0
-    longest outage           2 min 7 s                             none
+    longest outage               127 s                             none
     partitioned at the end    in 1 run                               no
     "
   `);

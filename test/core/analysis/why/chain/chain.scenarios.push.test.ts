@@ -41,7 +41,7 @@ chaos:
 `;
 
 describe('a stall', () => {
-  test('goes back through the delay of the client to the fault, and says when it ended', () => {
+  test('goes back through the delay of the client to the fault', () => {
     expect(listWhyLines(findChain(slowReconnect))).toMatchInlineSnapshot(`
       [
         {
@@ -55,10 +55,6 @@ describe('a stall', () => {
         {
           "moment": "0:54",
           "text": "Client "worker" waited 40 s to reconnect.",
-        },
-        {
-          "moment": "",
-          "text": "The wait ended at 0:54.",
         },
       ]
     `);
@@ -319,7 +315,7 @@ workloads:
   - { name: worker, consume: { queue: jobs, via: lb, heartbeat: 0s } }
 `;
   const explain = (yaml: string) => simulate(load(yaml)).result.answer.why;
-  expect(explain(text)).toMatch(/"worker".*shop\.yaml:5/);
+  expect(explain(text)).toMatch(/"worker".*line 5\).* sends no heartbeats \(heartbeat: 0s, line 8\)/);
   expect(explain(text.replace('heartbeat: 0s', 'heartbeat: 10s'))).toBe('');
 });
 
@@ -336,7 +332,7 @@ chaos:
 });
 
 test.each([
-  [', for: 30s', /only one replica.*\(members: \[a\], shop.yaml:3\)/],
+  [', for: 30s', /only one replica.*\(members: \[a\], line 3\)/],
   ['', /only one replica/],
 ])('a quorum queue with one member has no quorum to lose: kill%s', (length, expected) => {
   const chain = findChain(`nodes: [a, b, c]

@@ -300,7 +300,7 @@ chaos: [{ at: 1s, delay: { between: [elm, oak], latency: 400ms }, for: 35s }]`);
       (nth) => `processing_time: ${200 + nth * 10}ms`,
     )}
 expect: { workloads: { c0: { end_to_end_latency_max: "<= 1" } } }`);
-    expect(entries[0]).toMatch(/^Messages for consumer "c0"/);
+    expect(entries[0]).toMatch(/^Consumer "c0" ran up to/);
   });
 
   test('the least damage comes first if an expectation fails on it', () => {
@@ -342,9 +342,9 @@ describe('the entries of a system', () => {
   });
   const full = ['a', 'b', 'c'].map((name) => createDamage(name));
 
-  test('redeliveries without room are among the rest, unless an expectation fails on them', () => {
+  test('redeliveries beside other damage are left to the details, unless an expectation fails on them', () => {
     const damage: DamageCause = { ...cause, outcome: 'redelivered', count: 5 };
-    expect(list({ damages: [...full, damage] }).rest).toEqual(['5 redelivered: Cause.']);
+    expect(list({ damages: [...full, damage] }).harmless).toEqual(['5 redelivered: Cause.']);
     expect(list({ damages: [...full, { ...damage, count: 1, fails: true }] }).main).toContain(
       '1 redelivered: Cause.',
     );

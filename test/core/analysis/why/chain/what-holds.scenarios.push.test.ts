@@ -1,0 +1,240 @@
+// Promise: the answer gives a cause only for the time at which it held, keeps it afterwards, and states each fact once.
+import { describe, expect, test } from 'vitest';
+import { checkAnswer } from '../../../../../bench/checker/check.ts';
+import { RunRecording } from '../../../../../bench/checker/recording.ts';
+import { describeOutcome } from '../../../../../sim/core/document/run-answer.ts';
+import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
+import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { simulateResult } from '../../../../language/one-run.ts';
+
+/** The answer, which the checker has verified, its key links, and its first screen on one line. */
+function explain(text: string) {
+  const recording = new RunRecording(loadText('depot.yaml', `name: depot\n${text}`)[0]!);
+  const { result } = recording.run;
+  const { answer } = result;
+  expect(checkAnswer(answer, recording)).toEqual([]);
+  const links = answer.chain?.links.filter(({ key }) => key) ?? [];
+  const screen = renderTerminal(describeOutcome(result)).replaceAll(/\s+/g, ' ');
+  return { ...answer, result, links, kinds: links.map(({ kind }) => kind), screen };
+}
+
+describe('an obstacle that has ended', () => {
+  test.each(['kill: oak', 'kill: [oak, elm]'])(
+    'is not blamed for the backlog that a stream reader skipped after %s',
+    (fault) => {
+      const { damages, screen } = explain(`rabbitmq: "4.2"
+nodes: [oak, elm, ash]
+queues: [{ name: scans, type: stream, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: ash, rate: 4/s, stop: 15s, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: [oak, ash], prefetch: 2, processing_time: 1s, heartbeat: 5s } }
+chaos: [{ at: 20s, ${fault}, for: 15s }]`);
+      expect(damages!.filter(({ outcome }) => outcome === 'stuck')).toMatchObject([
+        { kind: 'found_began_behind', settings: [{ key: 'track_offset', value: 'false' }] },
+      ]);
+      expect(screen).not.toMatch(/lost quorum|lost track/);
+      expect(screen).not.toMatch(/At end.* stuck/);
+    },
+  );
+
+  test('only explains the beginning of a wait that goes on for no recorded reason', () => {
+    const result = simulateResult(`rabbitmq: "4.2"
+nodes: [oak, elm, ash]
+queues: [{ name: scans, type: stream, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: ash, rate: 4/s, stop: 15s, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: [oak, ash], prefetch: 2, processing_time: 1s, arguments: { x-stream-offset: 5s } } }
+chaos: [{ at: 20s, kill: [oak, elm], for: 15s }]`);
+    const impact = result.answer.chain!.links.find(({ role }) => role === 'impact')!;
+    expect(impact.ended_at).toBeGreaterThan(35);
+    expect(impact.text).toMatch(/lost quorum.* no record shows why the wait went on\.$/);
+    expect(renderTerminal(describeOutcome(result))).not.toContain('At end');
+  });
+});
+
+describe('after the outage has ended, "Why" still has', () => {
+  test.each([
+    ['rabbitmqctl: stop, on: oak }, { at: 20s, start: oak', '{"ha-mode":"all"}'],
+    ['kill: oak, for: 15s', '{"ha-mode":"all","ha-promote-on-failure":"when-synced"}'],
+  ])('the unsynchronised mirror, after %s', (fault, policy) => {
+    const { why } = explain(`rabbitmq: "3.13"
+nodes: [oak, elm]
+queues: [{ name: scans, declare_on: oak, backlog: 20 }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: elm, rate: 2/s, stop: 40s, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: elm, start: 45s } }
+chaos: [{ at: 1s, rabbitmqctl: 'set_policy ha scans ''${policy}''' }, { at: 5s, ${fault} }]`);
+    expect(why).toMatch(/had no synchronised mirror.*had no leader, so elm nacked/);
+  });
+
+  test('the 404 that closed the channel of a consumer', () => {
+    const { damages } = explain(`rabbitmq: "3.8"
+nodes: [oak, elm]
+queues: [{ name: scans, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: elm, rate: 1/s, stop: 60s } }
+  - { name: tally, consume: { client: java, queue: scans, via: [oak, elm] } }
+chaos: [{ at: 10s, kill: oak, for: 15s }]`);
+    expect(damages!.find(({ outcome }) => outcome === 'stuck')!.decided_by!.text).toMatch(/404 .*home node/);
+  });
+
+  test('the deadlock of OrderedReady', () => {
+    const { screen, at_end: atEnd = [] } = explain(`rabbitmq: "3.8"
+nodes: { kind: StatefulSet, operator: "1.4", replicas: 3 }
+queues: [{ name: scans, type: quorum }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, rate: 1/s, stop: 4m, confirms: true } }
+  - { name: tally, consume: { queue: scans } }
+chaos: [{ at: 10s, kubectl: delete pod --all }, { at: 3m, apply: { podManagementPolicy: Parallel } }]`);
+    expect(atEnd).toEqual([]);
+    expect(screen).toContain('(OrderedReady)');
+  });
+
+  test('the heartbeat that is longer than the idle timeout of a proxy', () => {
+    const { chain } = explain(`nodes: [oak]
+config: { heartbeat: 300 }
+queues: [{ name: scans }]
+proxies: [{ name: edge, options: [timeout client 30s, timeout server 30s] }]
+workloads:
+  - { name: gate, publish: { client: java, routing_key: scans, via: edge, rate: 0.031/s, stop: 10m, heartbeat: 300s } }
+  - { name: tally, consume: { queue: scans, via: oak } }`);
+    expect(chain!.factors).toMatchObject([{ settings: [{ key: 'heartbeat', value: '300s' }] }]);
+  });
+});
+
+test('one net tick gives up on all silent peers, although the node logs them one by one', () => {
+  const { chain } = explain(`rabbitmq: "4.2"
+nodes: [oak, elm, ash]
+net_ticktime: 8s
+queues: [{ name: scans, type: quorum, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: oak, rate: 1/s, stop: 50s, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: elm } }
+chaos: [{ at: 5s, partition: [oak], for: 40s }]`);
+  expect(chain!.links.map(({ text }) => text)).toContain('oak declared ash and elm down.');
+});
+
+const FAN_OUT = `nodes: [oak, elm, ash]
+exchanges: [{ name: bus, type: fanout }]
+bindings: [{ source: bus, destination: scans }, { source: bus, destination: bills }]
+`;
+
+test('each fault that destroyed messages is named', () => {
+  const { damages, screen } = explain(`rabbitmq: "4.2"
+${FAN_OUT}queues: [{ name: scans, declare_on: elm }, { name: bills, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { exchange: bus, via: oak, rate: 4/s, stop: 25s, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: oak, start: 45s } }
+  - { name: clerk, consume: { queue: bills, via: oak, retry: { attempts: 2, delay: 50ms } } }
+chaos: [{ at: 4s, dependency_down: clerk, for: 9s }, { at: 25s, power_off: elm, for: 10s }]`);
+  const faults = damages!.flatMap(({ outcome, faults: own = [] }) => own.map(({ time }) => [outcome, time]));
+  expect(faults).toEqual([
+    ['lost', 25],
+    ['dropped', 4],
+  ]);
+  expect(screen).toMatch(
+    /Why .*elm lost power.* dropped at "clerk" after 0:04: A dependency of "clerk" was down/,
+  );
+});
+
+describe('the headline', () => {
+  test('leads with the whole loss of two queues', () => {
+    const { result, statements } = explain(`rabbitmq: "4.2"
+nodes: [oak]
+queues: [{ name: scans }, { name: bills }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, rate: 5/s, stop: 12s, confirms: true } }
+  - { name: till, publish: { routing_key: bills, rate: 3/s, stop: 12s, confirms: true } }
+  - { name: tally, consume: { queue: scans, start: 30s } }
+  - { name: clerk, consume: { queue: bills, start: 30s } }
+chaos: [{ at: 13s, power_off: oak, for: 5s }]`);
+    const counts = /^(\d+) .*: (\d+) of \d+ at "tally" and (\d+) of \d+ at "clerk"\.$/.exec(
+      statements![0]!.text,
+    );
+    const [whole, ...parts] = counts!.slice(1).map(Number);
+    expect([whole, parts[0]! + parts[1]!]).toEqual([result.scorecard.lost, result.scorecard.lost]);
+  });
+
+  test('names the only subscriber that missed unconfirmed messages', () => {
+    const { statements } = explain(`rabbitmq: "3.13"
+${FAN_OUT}cluster_partition_handling: pause_minority
+queues: [{ name: scans, declare_on: elm }, { name: bills, declare_on: oak }]
+policies: [{ name: ha, pattern: ".*", apply-to: queues, definition: { ha-mode: all, ha-sync-mode: automatic } }]
+workloads:
+  - { name: gate, publish: { exchange: bus, via: [oak, elm, ash], rate: 1/s, stop: 110s, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: [oak, elm, ash], prefetch: 5 } }
+  - { name: clerk, consume: { queue: bills, via: [ash, elm], prefetch: 5 } }
+chaos: [{ at: 10s, partition: [oak], for: 90s }]`);
+    expect(statements![0]!.text).toContain('were not confirmed, and consumer "clerk" missed them.');
+  });
+});
+
+test('a requeue loop makes its service late, and all rows count its repeats', () => {
+  const { delays, screen } = explain(`rabbitmq: "4.2"
+${FAN_OUT}queues: [{ name: intake, type: quorum, declare_on: oak, arguments: { x-quorum-initial-group-size: 1 } }, { name: scans, declare_on: elm }, { name: bills, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { routing_key: intake, via: oak, rate: 1/s, stop: 70s, confirms: true } }
+  - { name: sorter, service: { queue: intake, via: oak, prefetch: 10, processing_time: 100ms, publish: { exchange: bus, confirms: true } } }
+  - { name: tally, consume: { queue: scans, via: oak } }
+  - { name: clerk, consume: { queue: bills, via: oak } }
+chaos: [{ at: 5s, kill: elm, for: 60s }]`);
+  expect(delays!.find(({ outcome }) => outcome === 'late')).toMatchObject({
+    clients: ['sorter'],
+    kind: 'found_repeated_work',
+  });
+  expect(screen).toMatch(/sorter [^"]+ \d+ repeats.* clerk [^"]+ \d+ repeats/);
+  expect(screen).not.toMatch(/[●↳] \d+ duplicates/);
+});
+
+test('waits with one cause share a line', () => {
+  const { screen } = explain(`rabbitmq: "4.2"
+${FAN_OUT}queues: [{ name: scans, declare_on: oak }, { name: bills, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { exchange: bus, via: oak, rate: 2/s, stop: 60s, confirms: true, buffer: outbox } }
+  - { name: tally, consume: { queue: scans, via: oak } }
+  - { name: clerk, consume: { queue: bills, via: oak } }
+chaos: [{ at: 10s, freeze: oak, for: 30s }]`);
+  expect(screen.match(/got no response from oak/g)).toHaveLength(1);
+  expect(screen).toMatch(/Clients "\w+"(, "\w+")? and "\w+" got no response/);
+});
+
+const twoConsumers = (keys: string, chaos: string): string => `rabbitmq: "4.2"
+${FAN_OUT}queues: [{ name: scans, type: quorum, declare_on: oak }, { name: bills, type: quorum, declare_on: oak }]
+workloads:
+  - { name: gate, publish: { exchange: bus, via: elm, rate: 2/s, stop: 60s, confirms: true, buffer: outbox } }
+  - { name: tally, ${keys}consume: { queue: scans, via: oak } }
+  - { name: clerk, ${keys}consume: { queue: bills, via: oak } }
+chaos: [${chaos}]`;
+
+test('a shared line agrees with its subjects, and cites the setting of each', () => {
+  const { screen } = explain(twoConsumers('', '{ at: 10s, kill: oak, for: 30s }'));
+  expect(screen).toMatch(
+    /Each of "\w+" and "\w+" could not connect to oak, its only address, [^(]+\(via: oak, line \d+; via: oak, line \d+\)/,
+  );
+});
+
+test('the instances of workloads share a line too', () => {
+  const { screen } = explain(twoConsumers('count: 2, ', '{ at: 10s, freeze: oak, for: 30s }'));
+  expect(screen).toMatch(/Clients "\w+\.\d" and "\w+\.\d" got no response from oak/);
+  expect(screen).not.toContain('waited: Client');
+});
+
+test('"At end" does not repeat the stuck messages of the headline', () => {
+  const { at_end: atEnd, screen } = explain(
+    twoConsumers('', '{ at: 10s, partition: [oak], for: 30s }, { at: 50s, kill: [elm, ash] }'),
+  );
+  expect(atEnd!.map(({ kind }) => kind)).toContain('stuck');
+  expect(screen).toMatch(/^OUTAGE .* stranded .* At end /);
+  expect(screen).not.toMatch(/At end .* stuck/);
+});
+
+test('"At end" does not repeat the headline', () => {
+  const { at_end: atEnd, screen } = explain(`rabbitmq: "3.12"
+nodes: [oak, elm, ash]
+net_ticktime: 8s
+cluster_partition_handling: ignore
+chaos: [{ at: 5s, partition: [oak], for: 20s }]`);
+  expect(atEnd).toMatchObject([{ kind: 'partitioned' }]);
+  expect(screen).toMatch(/^PARTITIONED /);
+  expect(screen).not.toContain('At end');
+});
