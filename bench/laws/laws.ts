@@ -10,6 +10,7 @@ import { checkSound } from './sound.ts';
 import type { AnswerTrial } from './trial.ts';
 import { checkClientCounts, checkObservedCounts } from './observed-counts.ts';
 import { checkWitnessed } from './witnessed.ts';
+import { checkLiveCauses } from './live/causes.ts';
 import { checkLiveStates } from './live/live.ts';
 import { listHistories } from './outcomes/histories.ts';
 import { checkIndependent } from './outcomes/independent.ts';
@@ -32,6 +33,7 @@ export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   independent: checkIndependent,
   witnessed: checkWitnessed,
   live: checkLiveStates,
+  'live-causes': checkLiveCauses,
   settled: checkSettled,
   equivalent: checkEquivalent,
 };

@@ -5,6 +5,7 @@
  *
  *   --bundled        draws variants of the bundled scenarios instead
  *   --topologies     the same, with fan-out, streams, dead letters, RPC and shovels in turn
+ *   --recoveries     draws streams, leadership transfers and healed faults in turn
  *   --from N         begins with the Nth incident, so that processes can share a seed
  *   --law NAME       applies only this law; can be repeated
  *   --no-reruns      judges the answer that rests on records alone, as that of `--json` does
@@ -19,6 +20,7 @@ import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { drawIncident } from './incidents/draw.ts';
 import { listUndrawnKeys } from './incidents/further-keys.ts';
+import { drawRecovery } from './incidents/recovery.ts';
 import { answerLaws, applyLaws, type LawFindings } from './laws.ts';
 import { AnswerTrial } from './trial.ts';
 import { drawVariant } from './incidents/variant.ts';
@@ -29,6 +31,7 @@ const { values, positionals } = parseArgs({
   options: {
     bundled: { type: 'boolean' },
     topologies: { type: 'boolean' },
+    recoveries: { type: 'boolean' },
     from: { type: 'string', default: '0' },
     law: { type: 'string', multiple: true },
     'no-reruns': { type: 'boolean' },
@@ -43,7 +46,11 @@ if (!(hasFiles || isDrawn) || values.law?.some((name) => !Object.hasOwn(answerLa
   stderr.write(`Give SEED COUNT or FILE... The laws are: ${Object.keys(answerLaws).join(', ')}.\n`);
   process.exit(2);
 }
-const draw = (values.topologies && drawTopologyVariant) || (values.bundled && drawVariant) || drawIncident;
+const draw =
+  (values.topologies && drawTopologyVariant) ||
+  (values.recoveries && drawRecovery) ||
+  (values.bundled && drawVariant) ||
+  drawIncident;
 const indexes = Array.from({ length: isDrawn ? count : 0 }, (_, nth) => Number(values.from) + nth);
 
 function tryLaws(text: string): LawFindings {

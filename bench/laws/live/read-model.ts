@@ -4,12 +4,16 @@ import type { RabbitWorldNode } from '../../../sim/core/engine/run/world-node.ts
 import { getOrInsert } from '../../../sim/model/kernel/get-or-insert.ts';
 import type { ErlangProcess } from '../../../sim/model/world/erlang/erlang-process.ts';
 import { rabbitDurableQueue, rabbitQueue } from '../../../sim/model/world/rabbitmq/broker/queue-record.ts';
+import { QueueClientProcess } from '../../../sim/model/world/rabbitmq/broker/channels/queue-client-process.ts';
+import { isBeingDrained } from '../../../sim/model/world/rabbitmq/broker/connections/maintenance.ts';
 import { LinkWorker } from '../../../sim/model/world/rabbitmq/node/links/link-worker.ts';
 import type { RabbitNode } from '../../../sim/model/world/rabbitmq/node/rabbit-node.ts';
 import { Leader } from '../../../sim/model/world/rabbitmq/queues/classic/leader.ts';
 import { QueueProcess } from '../../../sim/model/world/rabbitmq/queues/classic/queue-process.ts';
 import { Mirror } from '../../../sim/model/world/rabbitmq/queues/mirrored/mirror.ts';
 import { QuorumMachine } from '../../../sim/model/world/rabbitmq/queues/quorum/quorum-machine.ts';
+import { CoordinatorMachine } from '../../../sim/model/world/rabbitmq/queues/stream/coordinator-machine.ts';
+import { StreamClient } from '../../../sim/model/world/rabbitmq/queues/stream/stream-client.ts';
 import { LogMember } from '../../../sim/model/world/rabbitmq/queues/stream/log-member.ts';
 import { Writer } from '../../../sim/model/world/rabbitmq/queues/stream/writer.ts';
 import { Member } from '../../../sim/model/world/raft/member.ts';
@@ -21,6 +25,14 @@ export class StateSheet extends Map<string, string[]> {
   readonly groups = new Set<string>();
   /** Quorum queues that some node lists although their declaration is unfinished, or their deletion has begun. */
   readonly halfExisting = new Set<string>();
+  /** The running nodes that lack a connection to a node of their cluster. */
+  readonly unconnected = new Set<string>();
+  /** The running nodes that are in maintenance mode, and so accept no client. */
+  readonly drained = new Set<string>();
+  /** The clients whose link to a node or a proxy is cut. */
+  readonly cutOffClients = new Set<string>();
+  /** The streams whose coordinator no longer knows a channel that has registered with it. */
+  readonly forgetfulStreams = new Set<string>();
 
   add(subject: string, ...values: readonly string[]): void {
     if (values.length > 0) getOrInsert(this, subject, () => []).push(...values);
@@ -86,10 +98,17 @@ export class ModelReader {
     for (const [queue, seen] of this.raftMembers) this.readQuorumQueue(queue, [...seen]);
     for (const [queue, seen] of this.logMembers) this.readStream(queue, [...seen]);
     this.readClients();
+    this.readStreamChannels();
     return this.sheet;
   }
 
-  private readNode({ name, state, isStopping, application }: RabbitNode): void {
+  private readNode({ name, state, isStopping, application, vm, settings }: RabbitNode): void {
+    const peers = this.hosts.filter(
+      (peer) => peer.name !== name && peer.settings.cluster === settings.cluster,
+    );
+    if (vm && peers.some((peer) => !vm.connectedNodes().includes(peer.name)))
+      this.sheet.unconnected.add(name);
+    if (application && isBeingDrained(application.context.database, name)) this.sheet.drained.add(name);
     this.sheet.add(`partitions listed by ${name}`, ...(application?.partitions ?? []));
     for (const resource of ['memory', 'disk'] as const)
       if (application?.broker.alarms.isSet(resource)) this.sheet.add(`alarms of ${name}`, resource);
@@ -100,10 +119,32 @@ export class ModelReader {
 
   private readClients(): void {
     for (const client of this.experiment['clients']) {
+      const host = `client-${client.name}`;
+      const peer = client['connection']?.node;
+      if (peer !== undefined && this.isCut(host, peer)) this.sheet.cutOffClients.add(client.name);
       if (!client['isLive'] || client.state() === 'disconnected') continue;
       this.sheet.add(`connections of ${client.workload}`, client['connection']!.node);
       if (client['isBlocked']) this.sheet.add('blocked clients', client.name);
     }
+  }
+
+  private readStreamChannels(): void {
+    const processes = this.hosts.flatMap(({ vm }) => [...(vm?.['processes'] ?? [])]);
+    const streams = processes.flatMap((each) =>
+      each instanceof Member && each.stateMachine instanceof CoordinatorMachine && each.state.isLeader
+        ? [...each.stateMachine['streams'].values()]
+        : [],
+    );
+    const channels = processes
+      .flatMap((each) => (each instanceof QueueClientProcess ? each['ports'] : []))
+      .flatMap(({ client }) => (client instanceof StreamClient ? [...client['clients'].values()] : []));
+    for (const channel of channels.filter(({ isRegistered }) => isRegistered))
+      if (
+        streams.some(
+          ({ id, listeners }) => id === channel.id && listeners.every(({ pid }) => pid !== channel.pid),
+        )
+      )
+        this.sheet.forgetfulStreams.add(this.toKey(channel.pid.node, channel.queue));
   }
 
   private readClassicQueue(queue: string, replicas: readonly (Leader | Mirror)[]): void {
@@ -199,6 +240,10 @@ export class ModelReader {
       vm.isFrozen || leader.vm.isFrozen || this.isCut(vm.node, leader.vm.node);
     if (leaders.length > 0 && leaders.every(isSilent))
       this.sheet.add(`unreachable followers of ${queue}`, vm.node);
+  }
+
+  private toKey(node: string, queue: string): string {
+    return toQueueKey(this.hosts.find(({ name }) => name === node)!.settings.cluster, queue);
   }
 
   private isCut(a: string, b: string): boolean {
