@@ -25,8 +25,8 @@ MQ-8 There is no QoS 2
   A subscription with QoS 2 is granted QoS 1. A publish with QoS 2 is treated as QoS 1 in MQTT 3.1.1, and makes the broker disconnect an MQTT 5 client.
   rabbit_mqtt_processor:maybe_downgrade_qos/1 | observed
 MQ-9 Deliveries
-  A subscriber has at most "mqtt.prefetch" (10) unacknowledged messages, or its Receive Maximum if that is lower. A delivery has QoS 0 if either the message or the subscription has. It then leaves the queue as it is sent, and is never sent twice.
-  rabbit_mqtt_processor:deliver_one_to_client/3
+  A subscriber has at most "mqtt.prefetch" (10) unacknowledged messages, or its Receive Maximum if that is lower. A delivery has QoS 0 if either the message or the subscription has. It then leaves the queue as it is sent, and is never sent twice. A quorum queue applies the same limit to a persistent QoS 0 session, so a silent node loses at most that many.
+  rabbit_mqtt_processor:deliver_one_to_client/3 | observed
 MQ-10 A subscriber's queue goes down
   From 4.0, the broker closes the subscriber's connection. Before that it tries to consume again, as a mirror may take over, and closes the connection only if this fails.
   rabbit_mqtt_processor:handle_queue_down/2 | observed
@@ -43,7 +43,7 @@ MQ-14 Clean QoS 0 subscribers have no queue
   The publisher's process sends each message straight to the subscriber's process and counts it as confirmed, whether that process can be reached or not. A subscriber that does not read loses what exceeds "mqtt.mailbox_soft_limit" (200).
   rabbit_mqtt_qos0_queue:deliver/3 | observed
 MQ-15 Retained messages are local
-  Only the node that received a retained message stores it, and subscribers on other nodes do not get it, nor do filters with a wildcard. The node writes its retained messages to disk when it stops, or after 2 to 4 s without a new one, so a crash loses all that have arrived since the last such pause.
+  Only the node that received a retained message stores it, and subscribers on other nodes do not get it, nor do filters with a wildcard. The node writes its retained messages to disk when it stops, or after 2 to 4 s without a new one, so a crash loses all that have arrived since the last such pause. Up to 4.3.5, "mqtt.retained_message_store_dets_sync_interval" does not change that time.
   rabbit_mqtt_retained_msg_store_dets, dets:apply_op/4 | observed
 MQ-16 Wills
   The process of a connection publishes its will as it ends, unless the client sent DISCONNECT. A graceful shutdown therefore publishes the wills of all clients, and a crash none. A client that has left before CONNACK has no will.

@@ -213,4 +213,20 @@ export const protocols = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** False: the plugin looks for the sync interval of retained messages under a wrong name, and uses the default. */
+  readsRetainedSyncInterval: defineRow({
+    rules: ['MQ-15'],
+    source: 'rabbit_mqtt_retained_msg_store_dets:open_table',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      // The branch got the fix a day after 4.3.5.
+      '4.3': read(true, 'v4.3.x', { before: { patch: 6, value: false } }),
+    },
+  }),
 };

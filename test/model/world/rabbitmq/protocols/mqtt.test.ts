@@ -46,6 +46,44 @@ settle: 15s`;
 });
 
 test.each([
+  ['3.13', 0],
+  ['4.2.5', 0],
+  ['4.3.5', 0],
+  ['4.3.6', 1],
+])(
+  'with a short sync interval, a crashed %s node has %i retained messages (MQ-15)',
+  (rabbitmq, delivered) => {
+    const text = `name: crash
+rabbitmq: "${rabbitmq}"
+nodes: [rabbit1]
+config: { mqtt.retained_message_store_dets_sync_interval: 100 }
+workloads:
+  - { name: sensor, publish: { protocol: mqtt, topic: a, retain: true, rate: 1/s, stop: 10s } }
+  - { name: latecomer, consume: { protocol: mqtt, topic: a, start: 20s } }
+chaos: [{ at: 10s, kill: rabbit1, for: 1s }]
+settle: 15s`;
+    expect(simulate(loadText('crash.yaml', text)[0]!).result.by_workload['latecomer']).toMatchObject({
+      delivered,
+    });
+  },
+);
+
+test.each([10, 25])('a QoS 0 session on a silent node loses its prefetch of %i (MQ-9)', (prefetch) => {
+  const text = `name: silent
+rabbitmq: "4.2.5"
+nodes: [ash, elm, oak]
+net_ticktime: 20s
+config: { default_queue_type: quorum, mqtt.prefetch: ${prefetch} }
+workloads:
+  - { name: app, publish: { protocol: mqtt, topic: a, via: elm, rate: 10/s, start: 2s, stop: 50s } }
+  - name: device
+    consume: { protocol: mqtt, topic: a, qos: 0, clean_session: false, keepalive: 30s, via: [ash, oak] }
+chaos: [{ at: 8s, power_off: ash }]
+settle: 25s`;
+  expect(simulate(loadText('silent.yaml', text)[0]!).result.messages.confirmed_lost).toBe(prefetch);
+});
+
+test.each([
   ['client: mqtt, routing_key: a', '4.2', /protocol: mqtt/],
   ['protocol: mqtt, topic: a, heartbeat: 5s', '4.2', /use "keepalive"/],
   ['protocol: mqtt, topic: a/+', '4.2', /wildcards/],

@@ -5,7 +5,7 @@ import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import { defineName, type Message, type Pid } from '../../../erlang/message.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
-import { readMqttSettings } from './settings.ts';
+import { readRetainedSyncUs } from './settings.ts';
 
 const { MQ_15, MQ_18 } = rulesByName;
 
@@ -72,7 +72,7 @@ export class MqttNode extends ErlangProcess<ClientIdClaim | typeof SYNC> {
 
   private syncLater(): void {
     this.isSyncDue = true;
-    this.startTimer(readMqttSettings(this.context.config).retainedSyncUs, SYNC);
+    this.startTimer(readRetainedSyncUs(this.context.config), SYNC);
   }
 
   /** DETS only saves a table that has not changed for a whole interval. */

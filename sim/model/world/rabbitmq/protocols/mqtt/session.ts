@@ -173,7 +173,7 @@ export class MqttSession {
       const request = { consumerTag: CONSUMER_TAG, noAck, exclusive: false, arguments: {} };
       const error =
         connection.access?.onQueue('read', toPlainName(name)) ??
-        (yield* connection.consume(name, { ...request, prefetch: noAck ? 0 : this.prefetch }));
+        (yield* connection.consume(name, { ...request, prefetch: this.prefetch }));
       this.unavailable.end();
       if (error !== null) return this.toFailure(record, error);
     }

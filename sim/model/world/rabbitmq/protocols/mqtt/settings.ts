@@ -23,6 +23,14 @@ export function readMaxPacketBytes(config: {
   return config.mqtt?.maxPacketBytes ?? config.defaultMqttPacketBytes;
 }
 
+/** The quiet time after which retained messages are saved. Most releases ignore the setting (MQ-15). */
+export function readRetainedSyncUs(config: {
+  readonly mqtt?: Partial<MqttSettings>;
+  readonly readsRetainedSyncInterval: boolean;
+}): number {
+  return (config.readsRetainedSyncInterval ? readMqttSettings(config) : DEFAULTS).retainedSyncUs;
+}
+
 interface SessionRequest {
   readonly version: 3 | 5;
   readonly cleanStart: boolean;
