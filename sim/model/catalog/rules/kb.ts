@@ -46,7 +46,7 @@ KB-64 A pod returns with an empty volume
   The cluster still lists a pod that comes back with an empty volume. Recent versions remove the stale member and let the pod rejoin, while 3.13 and early 4.0 releases reject it until it gives up. Since 4.1, pod 0 does not contact its peers, and forms a second cluster.
   rabbit_db_cluster:join/2, rabbit_peer_discovery_k8s:list_nodes/0
 KB-66 The preStop hook waits for quorum plus one
-  "await_online_quorum_plus_one" queries each member directly. A member that does not respond counts as down immediately, before other nodes have noticed.
+  "await_online_quorum_plus_one" queries each member directly. A member that does not respond within 10 s counts as down, before other nodes have noticed.
   rabbit_nodes:do_filter_running/1, rabbit_upgrade_preparation:do_await_safe_online_quorum/1
 `;
 

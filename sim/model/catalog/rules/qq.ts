@@ -28,7 +28,7 @@ QQ-9 Raft never blocks on a connection
   Raft drops any message that it cannot send immediately, and fills the gap on the next round or tick.
   ra_server_proc:send_rpc/3, ra_server:make_rpcs/1
 QQ-10 The first publish registers the channel
-  Without quorum, a channel's first publish to a quorum queue waits up to 65 s for a leader. It is then nacked without having been sent. Before 3.12.5, the channel first calls the node of the recorded leader: it waits while that node is silent, and nacks while it is down.
+  Without quorum, a channel's first publish to a quorum queue waits up to 65 s for a leader. It is then nacked without having been sent. The channel asks the members in their order at its first use of the queue, so it waits for a silent former leader even if it knows the new one. Before 3.12.5, the channel first calls the node of the recorded leader: it waits while that node is silent, and nacks while it is down.
   rabbit_fifo_client:enqueue/3
 QQ-11 Enqueues have sequence numbers
   A quorum queue accepts only the next sequence number from each channel: it ignores duplicates and rejects gaps. A channel that resends commands therefore cannot duplicate or reorder messages.
@@ -112,7 +112,7 @@ QQ-49 A change of the members can outlive its command
   A change waits 5 s for a leader at each member, or 20 s from 3.13.2 on unless it comes from add_member. It can still succeed later. From 3.13.4 on, the leader corrects the members in the queue's record every 5 s.
   rabbit_quorum_queue:add_member/4, rabbit_quorum_queue:delete_member/2, rabbit_quorum_queue:repair_amqqueue_nodes/1
 QQ-50 A cancel that finds no leader closes the connection
-  A channel crashes if no leader answers its basic.cancel, or if its request for missed deliveries fails. The connection closes with error 541, so other queues requeue what it held too. From 4.0 on, a cancel first sends the acks that the channel has buffered.
+  A channel crashes if no leader answers its basic.cancel, or if its request for missed deliveries fails, as it does from 3.10.9 on for a consumer that is no longer active. The connection closes with error 541, so other queues requeue what it held too. From 4.0 on, a cancel first sends the acks that the channel has buffered.
   rabbit_channel:handle_method/3 (basic.cancel), rabbit_fifo_client:cancel_checkout/3, rabbit_fifo_client:get_missing_deliveries/4 | observed
 QQ-51 A dead-letter worker outlasts a lost quorum
   A worker that cannot register within 5 min crashes, and is started again. From 3.11 on, a worker that registers ends its predecessor.
@@ -121,7 +121,7 @@ QQ-52 From 4.2.5 on, a deletion begins with the bindings
   A quorum queue loses its bindings before its members are deleted. If the metadata store has no majority, the deletion fails there, and the members keep their messages.
   rabbit_quorum_queue:delete/4
 QQ-53 A leader resumes after a failed transfer
-  If the chosen member does not take over, the leader goes on after 30 s. It announces itself, so channels resend what it ignored meanwhile, and it restarts its timer for expired messages.
+  If the chosen member does not take over, the leader goes on after 30 s. It announces itself, so channels resend their pending commands. It monitors them again, and so requeues the messages of those that closed meanwhile. It also restarts its timer for expired messages.
   ra_server_proc:leader/3 (enter), rabbit_fifo:state_enter/2
 QQ-54 Forgetting a node delivers nothing by itself
   The leader requeues the messages of consumers on a node that was removed from the cluster. It delivers them only with the next publish, ack or other command.
@@ -129,4 +129,22 @@ QQ-54 Forgetting a node delivers nothing by itself
 QQ-55 A channel registers with one queue at a time
   A publish goes to its quorum queues in turn. While the channel waits to register with an unavailable one, it handles nothing else, so its later messages do not reach the healthy queues either. Up to 32 queues are served in the order of their names: ascending from 3.13 on, and descending before.
   rabbit_quorum_queue:deliver/3, rabbit_queue_type:deliver0/4, rabbit_exchange:route/3 | observed
+QQ-56 An empty queue takes its snapshot early
+  From 4.0.8 to 4.2, a member takes a snapshot whenever its queue is empty, and more than 32 entries and 1 s have passed since the last one. A member that returns from a partition then gets that snapshot. Without one, it replays what it missed, and repeats old deliveries to the consumers on its node.
+  rabbit_fifo:do_checkpoints/5, ra_log:promote_checkpoint/2 | observed
+QQ-57 Commands wait during a transfer of leadership
+  From 3.13.2 on, a leader keeps the commands that arrive while it waits for its successor. It then forwards them, or appends them if the transfer has failed. Earlier releases drop them, which loses at-most-once dead letters.
+  ra_server_proc:await_condition/3, ra_server_proc:follower/3 | observed
+QQ-58 A rebalance waits for each new leader
+  A rebalance moves one queue at a time, and can choose a node that is down. It waits 5 s for the new leader, 30 s in 4.2, and 60 s from 4.3 on. So the queues of failed transfers stall together before 4.2, and then one after the other.
+  rabbit_quorum_queue:transfer_leadership/2, rabbit_amqqueue:maybe_migrate/3 | observed
+QQ-59 The quorum-critical checks count members that lead or follow
+  A member does not count while it is stopped, as on a drained node, is in an election, or waits for entries. One that may not vote yet only counts on the node that is checked.
+  rabbit_quorum_queue:filter_quorum_critical/3, rabbit_quorum_queue:all_replica_states/0 | observed
+QQ-60 Deleting a member waits for a silent node
+  The call has no timeout, so it lasts until the node answers or is declared down. Meanwhile a deleted queue keeps its record, and a channel's first publish to it waits too.
+  ra_server_sup_sup:delete_server/2, rabbit_quorum_queue:force_delete_queue/1 | observed
+QQ-61 A former leader can ignore its snapshot
+  A member whose last entries conflict with the leader's only accepts a snapshot that ends beyond them. It ignores an earlier one, and the leader waits 120 s for the answer. Until then the member applies nothing, so the consumers on its node receive nothing, although the queue assigns messages to them.
+  ra_server:follower_catchup_cond/3, ra_server_proc:send_snapshots/8 | observed
 `;

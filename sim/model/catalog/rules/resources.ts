@@ -70,7 +70,7 @@ DSK-6 A WAL and its segments both exist during the copy
   The disk needs up to one WAL more than the backlog. Blocking publishers does not stop the copy.
   ra_log_segment_writer:handle_cast/2 | observed
 DSK-7 Segments are deleted from the old end, after a snapshot
-  Snapshots lie far apart in a long queue, so space returns in large steps. Before 4.3, one unacknowledged message keeps all later segments. From 4.0.0 to 4.0.7, even an empty queue waits for 8,192 log entries, whatever their size. From 4.0.8, it waits for 64 entries or 128 MB.
+  Snapshots lie far apart in a long queue, so space returns in large steps. Before 4.3, one unacknowledged message keeps all later segments. From 4.0.0 to 4.0.7, even an empty queue waits for 8,192 log entries, whatever their size. From 4.0.8, it waits for 32 entries (QQ-56) or 128 MB.
   ra_log:update_release_cursor/5, rabbit_fifo:smallest_raft_index/1, rabbit_fifo:do_checkpoints/5 | observed
 DSK-8 A stream deletes whole segments
   Retention only removes complete segments, so a stream can exceed "max-length-bytes" by one segment.

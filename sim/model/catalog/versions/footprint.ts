@@ -35,7 +35,7 @@ export interface Footprint {
     readonly minMessages: number;
     readonly maxMessages: number;
     readonly bytes: number;
-    /** The log entries after the last checkpoint from which an empty queue takes a snapshot. */
+    /** The log entries after the last checkpoint from which an empty queue takes a snapshot, unless QQ-56 applies. */
     readonly entriesIfEmpty: number;
   };
   /** The patch releases that the checkpoints follow, and the first one that takes them sooner. Absent: all agree. */
@@ -90,16 +90,16 @@ const from40: Footprint = {
   logEntryBytes: 250,
   logAckBytes: 35,
   checkpointEntryBytes: 16,
-  checkpoints: { minMessages: 8_192, maxMessages: 666_667, bytes: 128_000_000, entriesIfEmpty: 64 },
+  checkpoints: { minMessages: 8_192, maxMessages: 666_667, bytes: 128_000_000, entriesIfEmpty: 8_192 },
   classicEntryBytes: 850,
   hasIndexJournal: false,
   streamEntryBytes: 65,
 };
 
-// A scenario only keeps the minor version, so 4.0 follows the patch releases that need the most disk space.
+// A footprint belongs to a series, so 4.0 follows the patch releases that need the most disk space.
 const of40: Footprint = {
   ...from40,
-  checkpoints: { ...from40.checkpoints, bytes: Infinity, entriesIfEmpty: 8_192 },
+  checkpoints: { ...from40.checkpoints, bytes: Infinity },
   lateCheckpoints: { releases: '4.0.0 to 4.0.7', fixedIn: '4.0.8' },
 };
 

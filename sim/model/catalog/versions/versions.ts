@@ -165,6 +165,9 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ...['QQ-44', 'QQ-45', 'QQ-47', 'QQ-49', 'QQ-50', 'QQ-51', 'QQ-53', 'QQ-54', 'QQ-55'].map(
     (rule) => [rule, () => true] as const,
   ),
+  ...['QQ-58', 'QQ-59', 'QQ-60', 'QQ-61'].map((rule) => [rule, () => true] as const),
+  ['QQ-56', (version) => version.earlySnapshotEntries !== null],
+  ['QQ-57', (version) => version.postponesCommands],
   ['QQ-46', (version) => version.ticksWhenElected],
   ['QQ-52', (version) => version.unbindsBeforeDeleting],
   ['QQ-48', (version) => !version.hasTimedQuorumQueues],

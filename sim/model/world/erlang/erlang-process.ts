@@ -306,23 +306,38 @@ export abstract class ErlangProcess<
     );
   }
 
-  /** `erpc:multicall`: runs `run` on all nodes at once, and blocks until the last result. Lost nodes have none. */
+  /**
+   * `erpc:multicall`: runs `run` on all nodes at once, and blocks until the last result or the timeout. Nodes that are
+   * lost or late have none.
+   */
   callNodes<T>(
     nodes: readonly string[],
     run: (vm: Vm) => T,
     done: (results: ReadonlyMap<string, T>) => void,
+    timeoutUs?: number,
   ): void {
+    const { simulation } = this.vm;
     const results = new Map<string, T>();
+    let isOver = false;
     const ask = (node: string, over: () => void): void =>
       this.vm.remoteCall(node, run, {
         reply: (result) => {
-          results.set(node, result);
+          if (!isOver) results.set(node, result);
           over();
         },
         failed: over,
       });
-    if (nodes.length === 0) done(results);
-    else this.blockUntil((resumeWith) => allAtOnce(nodes, ask, () => resumeWith(() => done(results))));
+    if (nodes.length === 0) return done(results);
+    this.blockUntil((resumeWith) => {
+      const end = (): void => {
+        if (isOver) return;
+        isOver = true;
+        this.cancelTimer(timer);
+        resumeWith(() => done(results));
+      };
+      const timer = timeoutUs === undefined ? 0 : simulation.after(timeoutUs, Priority.timer, end);
+      allAtOnce(nodes, ask, end);
+    });
   }
 
   /** Calls `then` once `target` is dead or unreachable, out of turn, even while this process is blocked. */

@@ -37,6 +37,7 @@ export class Applying extends MemberPart<
       this.apply(entry);
       if (!member.alive) return;
     }
+    if (state.lastApplied > lastApplied) member.stateMachine.batchApplied();
     this.flush();
   }
 

@@ -12,7 +12,7 @@ interface PendingLeaderCall {
   readonly from: CallFrom<LeaderRequest>;
 }
 
-export class FollowedLeader extends MemberPart<'demonitor' | 'monitor' | 'pid', 'leader'> {
+export class FollowedLeader extends MemberPart<'demonitor' | 'monitor' | 'pid' | 'postponed', 'leader'> {
   private monitor: MonitorRef | null = null;
   private pending: PendingLeaderCall[] = [];
 
@@ -30,6 +30,7 @@ export class FollowedLeader extends MemberPart<'demonitor' | 'monitor' | 'pid', 
     if (former === leader) member.vm.markRule(Q4_8);
     if (former !== null) detector.unwatch(former, member);
     for (const { from } of this.takePending()) member.reply(from, { redirect: leader });
+    member.postponed.retry();
   }
 
   stopWatching(): void {

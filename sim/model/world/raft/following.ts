@@ -5,10 +5,9 @@ import type { CallFrom } from '../erlang/message.ts';
 import {
   type AppendEntries,
   type AppendReply,
-  type RaftCommand,
   type InstallSnapshot,
+  type LeaderMessage,
   type LogEntry,
-  addressMember,
   type SnapshotResult,
 } from './raft-messages.ts';
 import { MemberPart } from './raft-state.ts';
@@ -20,26 +19,12 @@ export class Following extends MemberPart<
   | 'enter'
   | 'followed'
   | 'isAwaited'
-  | 'send'
   | 'stepDown'
   | 'waitFor'
+  | 'whenFree'
   | 'write',
   'commitIndex' | 'takeBackMembers' | 'takeMembers' | 'updateTerm'
 > {
-  /** Handles a command for the leader: if the leader is known, the sender is notified, or the command is forwarded. */
-  refuse({ command, replyTo, priority }: RaftCommand): void {
-    const { member, state } = this;
-    const { leader } = state;
-    if (leader === null || leader === state.node) return;
-    if (replyTo === null) {
-      const forwarded: RaftCommand = { type: 'ra_command', command, replyTo, priority };
-      member.send(addressMember(leader, state.group), forwarded);
-    } else if (replyTo.mode === 'notify') {
-      member.vm.markRule(member.rules.redirection);
-      this.member.applying.notLeader(replyTo.pid, leader);
-    }
-  }
-
   appendEntries(message: AppendEntries): void {
     const { member, state } = this;
     if (message.term < state.term) {
@@ -52,7 +37,11 @@ export class Following extends MemberPart<
       if (state.role === 'terminating') return;
       // The leader has sent the entries for which this member waited.
       if (state.role === 'await_condition') member.enter('follower');
-      else member.stepDown(message.term);
+      else {
+        // A deposed leader stores the new term first.
+        member.stepDown(message.term);
+        return member.whenFree(() => this.appendEntries(message));
+      }
     }
     member.cancelElectionTimer();
     state.updateTerm(message.term);
@@ -210,26 +199,29 @@ export class Following extends MemberPart<
     );
   }
 
-  private fits({ previousIndex, previousTerm }: AppendEntries, reason: 'missing' | 'mismatch'): boolean {
+  private fits(message: LeaderMessage, reason: 'missing' | 'mismatch'): boolean {
     const { log } = this.state;
-    const term = log.termAt(previousIndex);
-    return term === previousTerm || (term !== undefined && reason === 'missing');
+    if (message.type === 'install_snapshot') return message.snapshot.index >= log.nextIndex;
+    const term = log.termAt(message.previousIndex);
+    return term === message.previousTerm || (term !== undefined && reason === 'missing');
   }
 
   // --- snapshots ---------------------------------------------------------------------------------------------
 
-  installSnapshot(
-    { term, leader, snapshot, cluster }: InstallSnapshot,
-    sender: CallFrom<InstallSnapshot>,
-  ): void {
+  installSnapshot(message: InstallSnapshot, sender: CallFrom<InstallSnapshot>): void {
     const { member, state } = this;
+    const { term, leader, snapshot, cluster } = message;
     if (state.role === 'terminating') return;
+    // The leader gets no answer, and sends this member nothing until its call has timed out.
+    if (state.role === 'await_condition' && !member.isAwaited(message))
+      return member.stateMachine.snapshotIgnored(leader);
     const { index } = snapshot;
     if (term >= state.term && index > state.lastApplied) {
       if (state.role !== 'follower') member.stepDown(term);
       member.cancelElectionTimer();
       state.updateTerm(term);
       member.followed.follow(leader);
+      this.noteReplacedEntries();
       this.member.applying.install(snapshot);
     }
     const { node: from } = state;
@@ -241,6 +233,18 @@ export class Following extends MemberPart<
       lastIndex: index,
     };
     member.reply(sender, result);
+  }
+
+  /** A snapshot replaces the whole log, with the entries that former leaders could not commit. */
+  private noteReplacedEntries(): void {
+    const { member, state } = this;
+    const { log, lastApplied, term } = state;
+    const replaced = log
+      .take(lastApplied + 1, log.lastIndex - lastApplied)
+      .filter((entry) => entry.term < term && member.safety.isUncommitted(log.cluster, entry));
+    if (replaced.length === 0) return;
+    member.vm.markRule(member.rules.oldLeader);
+    member.stateMachine.uncommittedLost(replaced);
   }
 
   // --- answers -----------------------------------------------------------------------------------------------

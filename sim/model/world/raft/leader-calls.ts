@@ -98,5 +98,6 @@ export function changeMembers(
 
 /** Asks the leader to hand its role to the member on `to`. */
 export function transferLeadership(call: LeaderCall, to: string, done: LeaderCallback<unknown>): void {
-  callLeader(call, { type: 'transfer_leadership', to }, done);
+  const because = call.caller.vm.why.acts(call.caller);
+  callLeader(call, { type: 'transfer_leadership', to, because }, done);
 }

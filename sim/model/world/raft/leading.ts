@@ -25,6 +25,7 @@ import {
   type RaftCommand,
   type ReplyTo,
   type SnapshotResult,
+  type TransferLeadership,
   type TransferRefusal,
 } from './raft-messages.ts';
 import type { Member } from './member.ts';
@@ -82,6 +83,13 @@ export class Leading extends MemberPart<
     member.stateMachine.settled();
   }
 
+  /** Goes on after a failed transfer. Versions that postpone no commands also drop the delayed ones. */
+  resume(): void {
+    if (this.member.rules.postponing === undefined) this.delayed = new RingQueue();
+    this.flushCommands();
+    this.member.stateMachine.resumed();
+  }
+
   end(): void {
     if (!this.active) return;
     this.active = false;
@@ -134,7 +142,7 @@ export class Leading extends MemberPart<
       case 'ra_members':
         return member.reply(from, { ok: state.members, leader: state.node });
       case 'transfer_leadership':
-        return this.transfer(request.to, from);
+        return this.transfer(request, from);
       default:
         this.changeMembers(request, from);
     }
@@ -253,7 +261,7 @@ export class Leading extends MemberPart<
   }
 
   /** Hands the leader's role to another member. That member is asked to stand for election at once. */
-  private transfer(to: string, from: CallFrom<LeaderRequest>): void {
+  private transfer({ to, because }: TransferLeadership, from: CallFrom<LeaderRequest>): void {
     const { member, state } = this;
     if (to === state.node) return member.reply(from, { ok: 'already_leader', leader: state.node });
     const error = this.refusalOfTransfer(to);
@@ -264,6 +272,7 @@ export class Leading extends MemberPart<
       (message) => message.term > state.term,
       () => member.resumeLeading(),
     );
+    member.stateMachine.transferBegan(to, because);
   }
 
   private refusalOfTransfer(node: string): TransferRefusal | null {
@@ -300,10 +309,12 @@ export class Leading extends MemberPart<
     this.process(command);
   }
 
+  /** During a transfer, the end of a process only uses up its monitor. */
   processDown({ target, reason }: DownMessage<Destination>): void {
     const pid = target as Pid;
     this.monitors.delete(pid);
     this.member.applying.forgetNotices(pid);
+    if (this.state.role !== 'leader') return;
     const command: DownCommand = { kind: 'down', pid, reason };
     if (this.delayed.length === 0 || this.member.rules.downOvertakes !== undefined) this.process(command);
     else this.command({ type: 'ra_command', priority: 'low', command, replyTo: null });

@@ -20,7 +20,7 @@ import { perform, wait, type Task } from '../../kernel/task.ts';
 import { Applying } from './applying.ts';
 import {
   addressMember,
-  type AppendEntries,
+  type LeaderMessage,
   type LeaderRequest,
   type MembersCommand,
   type RaftCall,
@@ -32,6 +32,7 @@ import { FollowedLeader } from './followed-leader.ts';
 import { Following } from './following.ts';
 import { Leading } from './leading.ts';
 import type { RaftSystem } from './member-supervisor.ts';
+import { PostponedCommands } from './postponed-commands.ts';
 import type { MachineCall, MachineMessage, StateMachine } from './state-machine.ts';
 import type { NodeEvent } from './aten.ts';
 import { RaftLog } from './raft-log.ts';
@@ -79,12 +80,13 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
   private readonly electing: Electing;
   /** Test for the message that a member in the role `await_condition` waits for, and the action if none comes. */
   private awaited: {
-    readonly fits: (message: AppendEntries) => boolean;
+    readonly fits: (message: LeaderMessage) => boolean;
     readonly otherwise: () => void;
   } | null = null;
   private hasMetEarlierGroup = false;
   private isErasing = false;
   readonly followed: FollowedLeader;
+  readonly postponed: PostponedCommands;
   readonly timer: StateTimer;
   private tickTimer: EventHandle = 0;
   private walWriter: WalWriter | undefined;
@@ -102,6 +104,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
     this.rules = system.rules;
     this.state = new RaftState(group, this.node, log, system.appliedIndexes);
     this.followed = new FollowedLeader(this);
+    this.postponed = new PostponedCommands(this);
     this.timer = new StateTimer(this);
     this.applying = new Applying(this);
     this.leading = new Leading(this);
@@ -170,15 +173,16 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
     else if (role === 'await_condition') this.timer.start(AWAIT_CONDITION_US, 'await_timeout');
     else if (role === 'leader') this.becameLeader();
     this.stateMachine.roleEntered();
+    this.postponed.retry();
   }
 
   /** Goes on as leader, because the member that was to take over the role has not done so. */
   resumeLeading(): void {
     this.timer.cancel();
     this.state.role = 'leader';
-    this.leading.flushCommands();
-    this.stateMachine.resumed();
+    this.leading.resume();
     this.stateMachine.roleEntered();
+    this.postponed.retry();
   }
 
   private becameLeader(): void {
@@ -217,12 +221,12 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
   }
 
   /** Accepts no entries until `fits` is true for a message. After 30 s without such a message, calls `otherwise`. */
-  waitFor(fits: (message: AppendEntries) => boolean, otherwise: () => void): void {
+  waitFor(fits: (message: LeaderMessage) => boolean, otherwise: () => void): void {
     this.awaited = { fits, otherwise };
     this.enter('await_condition');
   }
 
-  isAwaited(message: AppendEntries): boolean {
+  isAwaited(message: LeaderMessage): boolean {
     return this.awaited?.fits(message) === true;
   }
 
@@ -267,9 +271,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
       case 'written':
         return this.written(message);
       case 'ra_command':
-        if (this.state.role === 'leader') this.leading.command(message);
-        else if (this.state.role === 'follower') this.following.refuse(message);
-        return;
+        return this.postponed.handle(message);
       case 'flush_commands':
         if (this.state.role === 'leader') this.leading.flushCommands();
         return;
@@ -416,10 +418,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
   }
 
   private processDown(down: DownMessage<Destination>): void {
-    if (!this.followed.hasEnded(down)) {
-      if (this.state.role === 'leader') this.leading.processDown(down);
-      return;
-    }
+    if (!this.followed.hasEnded(down)) return this.leading.processDown(down);
     if (this.state.role === 'await_condition') this.enter('follower');
     else if (this.state.role === 'follower') {
       if (down.reason !== 'noconnection') this.state.leader = null;

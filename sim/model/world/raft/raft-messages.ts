@@ -42,6 +42,8 @@ export interface InstallSnapshot extends RaftMemberMessage, CallRequest<'install
   readonly snapshot: RaftSnapshot;
 }
 
+export type LeaderMessage = AppendEntries | InstallSnapshot;
+
 export interface SnapshotResult extends RaftMemberMessage {
   readonly type: 'snapshot_result';
   readonly from: string;
@@ -82,14 +84,19 @@ export interface ChangeMembers extends CallRequest<'ra_join' | 'ra_leave', Comma
   readonly node: string;
 }
 
+/** Hands the leader's role to another member. `because` is the record of the event behind the call. */
+export interface TransferLeadership extends CallRequest<'transfer_leadership', CommandAnswer> {
+  readonly to: string;
+  readonly because: number;
+}
+
 /** Calls that only the leader answers. */
 export type LeaderRequest =
   | CallCommand
   | ChangeMembers
   /** Asks for the members of the group. The caller also learns who leads. */
   | CallRequest<'ra_members', CommandAnswer>
-  /** Hands the leader's role to another member. */
-  | (CallRequest<'transfer_leadership', CommandAnswer> & { readonly to: string });
+  | TransferLeadership;
 
 /** Calls that any member handles by itself. */
 export type LocalQuery =

@@ -88,6 +88,12 @@ export class RaftSafety {
     return true;
   }
 
+  /** True if this entry is not committed. False also for an entry that is too old to tell. */
+  isUncommitted(cluster: number, entry: LogEntry): boolean {
+    const { window, last } = this.cluster(cluster);
+    return entry.index > (last?.index ?? 0) - WINDOW && window[entry.index % WINDOW] !== entry;
+  }
+
   /** True if the leader of this term has this entry. Then all entries before it are the same, too. */
   leaderHas(cluster: number, term: number, index: number, entryTerm: number | undefined): boolean {
     const { leader } = this.cluster(cluster);

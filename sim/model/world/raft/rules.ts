@@ -22,6 +22,8 @@ export interface RaftRules {
   readonly handover?: Rule;
   /** True: that voter may still lack entries. */
   readonly handsOverToLaggards?: boolean;
+  /** A member keeps commands while it waits for a successor or for entries. Absent: it drops them. */
+  readonly postponing?: Rule;
   /**
    * Up to Ra 2.15, a follower treats its own last entries as its leader's without comparing them. A new leader first
    * sends an empty message, which removes such entries. Absent: a follower reports and applies only compared entries,

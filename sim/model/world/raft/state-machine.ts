@@ -46,14 +46,23 @@ export abstract class StateMachine {
    */
   abstract apply(entry: LogEntry, isFirst: boolean, isReplay: boolean): unknown;
 
+  /** Called on every member when it has applied the entries at hand. */
+  batchApplied(): void {}
+
   /** Replaces the state by that of another member. The given object must not be changed. */
   abstract install(state: unknown): void;
+
+  /** Called when this member leaves a snapshot unanswered, because it waits for entries. */
+  snapshotIgnored(_leader: string): void {}
 
   /** Called when the group is deleted. */
   eol(_command: LogCommand, _isFirst: boolean, _isReplay: boolean): void {}
 
   /** Called when this member has become leader and has told the other members. */
   elected(_isFirstLeader: boolean): void {}
+
+  /** Called when this leader has begun to wait for its successor. */
+  transferBegan(_to: string, _because: number): void {}
 
   /** Called when this leader goes on after a transfer of its role has failed. */
   resumed(): void {}

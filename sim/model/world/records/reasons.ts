@@ -69,6 +69,8 @@ export type RecordedWaitKind =
   | 'slow_link'
   | 'silence'
   | 'registration'
+  | 'transfer'
+  | 'snapshot'
   | 'session'
   | 'metadata'
   | 'connect_unread'

@@ -1,5 +1,6 @@
 /** Caveats about memory and disk: limits that a node exceeded or came close to, and sizes that were assumed. */
 import { segmentKeys, walKeys } from '../../../../model/catalog/versions/defaults.ts';
+import { findPatchBehaviours } from '../../../../model/catalog/versions/patches.ts';
 import { type Version, getVersion } from '../../../../model/catalog/versions/versions.ts';
 import type { NodeSpec, Scenario } from '../../../scenario/model.ts';
 import type { NodeResources } from '../../../../model/world/records/resource-metrics.ts';
@@ -105,7 +106,7 @@ const LARGE_BYTES = 5_000_000_000;
 /** Disk usage below which a workload hardly uses its node. */
 const NOTABLE_BYTES = 100_000_000;
 
-type CaveatCluster = Pick<Scenario, 'rabbitmq' | 'nodes' | 'statefulSet'>;
+type CaveatCluster = Pick<Scenario, 'rabbitmq' | 'statedRelease' | 'nodes' | 'statefulSet'>;
 
 export function listResourceCaveats(
   scenario: CaveatCluster,
@@ -120,7 +121,7 @@ export function listResourceCaveats(
   const ofVersions = scenario.nodes.flatMap((spec) => {
     const node = resources[spec.name];
     if (node === undefined || !(isNearLimit(node) || isAskedAbout(spec, node, arePods))) return [];
-    return listVersionLimits(getVersion(spec.rabbitmq ?? scenario.rabbitmq), node);
+    return listVersionLimits(getVersion(spec.rabbitmq ?? scenario.rabbitmq), scenario.statedRelease, node);
   });
   return [...ofNodes, ...new Set([...ofVersions, ...listIgnoredWalSettings(scenario)])];
 }
@@ -135,16 +136,21 @@ function isAskedAbout({ memoryBytes, disk }: NodeSpec, node: NodeResources, isPo
   );
 }
 
-function listVersionLimits({ name, footprint }: Version, node: NodeResources): readonly string[] {
+function listVersionLimits(
+  { name, footprint }: Version,
+  release: string | undefined,
+  node: NodeResources,
+): readonly string[] {
   const { isMeasured, lateCheckpoints: late } = footprint;
   const hasSegments = node.disk_at_peak.some(({ kind }) => kind === 'segments');
+  const isEarly = findPatchBehaviours(name, release).earlySnapshotEntries !== undefined;
   return [
     ...(isMeasured
       ? []
       : [
           `Memory and disk usage were not measured on RabbitMQ ${name}. The figures are taken from other versions.`,
         ]),
-    ...(late !== undefined && hasSegments
+    ...(late !== undefined && !isEarly && hasSegments
       ? [
           `Disk usage is that of RabbitMQ ${late.releases}, where even an empty quorum queue keeps up to ${formatNumber(footprint.checkpoints.entriesIfEmpty)} log entries. From ${late.fixedIn}, they are deleted much sooner.`,
         ]

@@ -142,6 +142,16 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
       ...(isDown ? { rule: 'CLI-3' } : { hazard: 'HAZ-45', rule: 'NET-8' }),
     };
   },
+  transfer: (queue, node) => ({
+    text: `Queue "${queue}" was unavailable while its leader waited for ${node} to take over`,
+    identity: node,
+    rule: 'QQ-53',
+  }),
+  snapshot: (queue, node) => ({
+    text: `The replica of queue "${queue}" on ${node} ignored the new leader's snapshot, so consumers on ${node} received nothing`,
+    identity: node,
+    rule: 'QQ-61',
+  }),
   slow_link: (from, to) => ({ text: `Traffic from ${from} to ${to} was held up`, identity: to }),
   restart: (link) => ({
     text: `${capitalise(nameLink(link))} waited to reconnect`,

@@ -40,6 +40,12 @@ const words = indexByKind({
     rule: 'QQ-3',
     text: ({ queue }) => `${capitalise(queue)} lost quorum: too few of its replicas are available`,
   },
+  transfer_pending: {
+    identity: ['node', 'queue'],
+    hazard: '',
+    rule: 'QQ-53',
+    text: ({ node, queue }) => `The leader of ${queue} was still waiting for ${node} to take over`,
+  },
   members_too_old: {
     identity: ['queue'],
     hazard: 'U-HAZ-34',
@@ -181,6 +187,13 @@ export function findWaitingCause(
   if (queue.outdated.size > 1) return stuck(words.members_too_old, moment);
   if (queue.type === 'quorum' && queue.members.lists.latest?.members.length === 1)
     return stuck(onlyReplicaAway, moment);
+  const transfer = history.waits.list('queue', queue.name).findLast(({ kind }) => kind === 'transfer');
+  if (transfer?.untilUs === Infinity && findLastingLoss(queue, history) === null)
+    return stuck(
+      words.transfer_pending,
+      { timeUs: transfer.fromUs, because: transfer.record.causes[0]?.number ?? 0 },
+      { node: transfer.on },
+    );
   if (queue.type !== 'classic') {
     const why = { ...words.no_majority_at_end, ...(queue.type === 'stream' && { rule: 'S4-18' }) };
     const loss = findLastingLoss(queue, history);

@@ -28,6 +28,8 @@ const RESUME_US = 20 * SECOND_US;
 const AUTOHEAL_US = 65 * SECOND_US;
 /** TCP retransmits at least every two minutes. */
 const RETRANSMISSION_US = 125 * SECOND_US;
+/** A Raft leader repeats an ignored snapshot at its first tick after two minutes. A failed transfer ends sooner. */
+const MEMBER_WAIT_US = 130 * SECOND_US;
 /** A rolling update that has waited this long for one pod is stuck. Kubernetes gives a Deployment as long. */
 const ROLLOUT_PROGRESS_US = 600 * SECOND_US;
 
@@ -60,6 +62,8 @@ export class QuietWatch {
   private readonly losers = new Set<string>();
   /** The hosts that hear nothing from a peer, by the record of their wait. */
   private readonly silences = new Map<number, string>();
+  /** When each wait of a quorum queue's member began, by its record. */
+  private readonly memberWaits = new Map<number, number>();
   /** The time within which a silent connection is either given up or works again. */
   private readonly detectionUs: number;
 
@@ -89,11 +93,12 @@ export class QuietWatch {
       if (journal.text(why) === 'rolling update') this.rolledUs.set(journal.text(node), timeUs);
       else if (journal.text(state) === 'ready') this.rolledUs.delete(journal.text(node));
     });
-    journal.on(waitBegan, ({ number, kind, subject }) => {
+    journal.on(waitBegan, ({ number, timeUs, kind, subject }) => {
+      if (['transfer', 'snapshot'].includes(journal.text(kind))) this.memberWaits.set(number, timeUs);
       if (journal.text(kind) === 'silence') this.silences.set(number, journal.text(subject));
     });
     journal.on(waitEnded, ({ timeUs, explains }) => {
-      if (this.silences.delete(explains)) this.changedUs = timeUs;
+      if (this.silences.delete(explains) || this.memberWaits.delete(explains)) this.changedUs = timeUs;
     });
   }
 
@@ -125,6 +130,9 @@ export class QuietWatch {
         ([subject, timeUs]) => ({ kind: 'rollout', subject, untilUs: timeUs + ROLLOUT_PROGRESS_US }) as const,
       ),
       ...this.listSilences(observation, changedUs),
+      ...[...this.memberWaits.values()].map(
+        (timeUs) => ({ kind: 'cluster', subject: '', untilUs: timeUs + MEMBER_WAIT_US }) as const,
+      ),
       ...this.clients
         .filter((client) => client.mayReconnectAfter(this.originUs + changedUs))
         .map(({ name }) => ({ kind: 'reconnect', subject: name, untilUs: nowUs + 1 }) as const),

@@ -215,4 +215,19 @@ export const quorumClients = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** True: a request for the missed deliveries of a consumer that is not active fails. False: it finds none. */
+  refusesUnknownConsumers: defineRow({
+    rules: ['QQ-50'],
+    source: 'rabbit_fifo:handle_aux',
+    in: {
+      '3.10': read(false, 'v3.10.8', { since: { patch: 9, value: true } }),
+      '3.11': read(true, 'v3.11.28', { before: { patch: 1, value: false } }),
+      '3.12': read(true, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.5'),
+    },
+  }),
 };

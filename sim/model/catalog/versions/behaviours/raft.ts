@@ -218,4 +218,49 @@ export const raft = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
+  /** Log entries after which an empty queue takes its snapshot early. Null: it does not. */
+  earlySnapshotEntries: defineRow<number | null>({
+    rules: ['QQ-56', 'DSK-7'],
+    source: 'rabbit_fifo:do_checkpoints',
+    in: {
+      '3.10': read(null, 'v3.10.8'),
+      '3.11': read(null, 'v3.11.28'),
+      '3.12': read(null, 'v3.12.14'),
+      '3.13': read(null, 'v3.13.7'),
+      '4.0': read(null, 'v4.0.5', { since: { patch: 8, value: 32 } }),
+      '4.1': read(32, 'v4.1.8'),
+      '4.2': read(32, 'v4.2.9'),
+      '4.3': read(null, 'v4.3.5'),
+    },
+  }),
+  /** True: a member keeps the commands that arrive during a transfer of leadership. False: it drops them. */
+  postponesCommands: defineRow({
+    rules: ['QQ-57'],
+    source: 'ra_server_proc:await_condition',
+    in: {
+      '3.10': read(false, 'ra v2.2.0'),
+      '3.11': read(false, 'ra v2.6.3'),
+      '3.12': read(false, 'ra v2.6.3'),
+      '3.13': read(true, 'ra v2.13.5', { before: { patch: 2, value: false } }),
+      '4.0': read(true, 'ra v2.14.0'),
+      '4.1': read(true, 'ra v2.16.13'),
+      '4.2': read(true, 'ra v2.17.3'),
+      '4.3': read(true, 'ra v3.1.10'),
+    },
+  }),
+  /** How long a rebalance waits for the new leader of each queue. */
+  successorTimeoutUs: defineRow<number>({
+    rules: ['QQ-58'],
+    source: 'rabbit_quorum_queue:transfer_leadership, rabbit_queue_type_ra:transfer_leadership',
+    in: {
+      '3.10': read(5_000_000, 'v3.10.8'),
+      '3.11': read(5_000_000, 'v3.11.28'),
+      '3.12': read(5_000_000, 'v3.12.14'),
+      '3.13': read(5_000_000, 'v3.13.7'),
+      '4.0': read(5_000_000, 'v4.0.5'),
+      '4.1': read(5_000_000, 'v4.1.8'),
+      '4.2': read(30_000_000, 'v4.2.9'),
+      '4.3': read(60_000_000, 'v4.3.5'),
+    },
+  }),
 };

@@ -256,9 +256,9 @@ export interface QueueType {
   /** Operations for changing single members. Absent if operators cannot do this. */
   readonly membership?: QueueMembership;
   /** True if the queue would lose its majority without its replica here. Absent: the type has no majorities. */
-  isCritical?(context: NodeContext, record: QueueRecord): boolean;
+  isCritical?(context: NodeContext, record: QueueRecord, online: OnlineReplicas): boolean;
   /** The names of processes that all queues of the type need and that would lose their majority without this node. */
-  criticalComponents?(context: NodeContext): readonly string[];
+  criticalComponents?(context: NodeContext, online: OnlineReplicas): readonly string[];
   /** Removes everything but members, which are already gone, from a node that leaves the cluster for good. */
   forgetNode?(context: NodeContext, caller: ErlangProcess, node: string, done: () => void): void;
   /** Prepares the node for maintenance (`drain`), or ends the maintenance (`revive`) (BRK-56). */
@@ -272,3 +272,6 @@ export interface QueueType {
 export function computeCreditLeft({ deliveryCount, credit }: LinkCredit, deliveries: number): number {
   return Math.max(0, deliveryCount + credit - deliveries);
 }
+
+/** The running nodes that have answered a check, each with the quorum queues whose member is online there. */
+export type OnlineReplicas = ReadonlyMap<string, ReadonlySet<string>>;

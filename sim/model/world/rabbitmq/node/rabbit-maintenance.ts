@@ -6,12 +6,13 @@ import { compilePattern } from '../broker/amqp/pattern.ts';
 import { isBeingDrained, setDrained, excludeDrained } from '../broker/connections/maintenance.ts';
 import type { NodeContext } from '../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../broker/queue-record.ts';
-import type { QueueType, ReplicaStatus } from '../broker/queue-type.ts';
+import type { OnlineReplicas, QueueType, ReplicaStatus } from '../broker/queue-type.ts';
 import { DISTRIBUTION_PORT } from '../../erlang/net-kernel.ts';
 import type { TaskProcess } from '../../erlang/task-process.ts';
 import { inTurn } from '../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../kernel/task.ts';
 import { getMirrors } from '../queues/classic/mirror-lists.ts';
+import { listOnlineQueues } from '../queues/quorum/membership.ts';
 import { toGroupName, toMemberName } from '../queues/quorum/queue-group.ts';
 import type { QuorumMachine } from '../queues/quorum/quorum-machine.ts';
 import { askStatus, type MemberStatus } from '../../raft/ask-status.ts';
@@ -33,7 +34,7 @@ import type {
 import { changeEach, changeMember, findMembership, shrink } from './queue-operations.ts';
 import { rebalance } from './rebalance.ts';
 import { isReplicated } from '../broker/queue-facts.ts';
-import { listRecords, type Database } from '../metadata/database.ts';
+import { listRecords } from '../metadata/database.ts';
 
 const { BRK_56, KB_66 } = rulesByName;
 
@@ -44,35 +45,37 @@ const NOTHING_CRITICAL: Critical = { applies: true, queues: [] };
 
 /** Time that a check gives each node to answer whether RabbitMQ runs there. */
 const ANSWER_LIMIT_US = 10_000_000;
-/** Nodes write to each other ten times a second (NET-4). A node that was heard lately answers at once. */
-const LATELY_US = 1_000_000;
 
-/** Running nodes that would not answer, although nobody has declared them down yet (KB-66). */
-function listSilentNodes({ database, vm }: NodeContext): readonly string[] {
-  const { nowUs } = vm.simulation;
-  const silent = database
-    .runningNodes()
-    .filter((node) => nowUs - (vm.netKernel.lastHeardUs(node) ?? nowUs) > LATELY_US);
-  if (silent.length > 0) vm.markRule(KB_66);
-  return silent;
+/** Asks each running node which of its members are online. A node that does not answer counts as down (KB-66). */
+function askOnlineReplicas(
+  { database, node, vm }: NodeContext,
+  steps: TaskProcess,
+  done: (online: OnlineReplicas) => void,
+): void {
+  const queues = listRecords(database, rabbitQueue).flatMap(({ name, quorum }) => (quorum ? name : []));
+  const running = database.runningNodes();
+  const answered = (online: OnlineReplicas): void => {
+    if (online.size < running.length) vm.markRule(KB_66);
+    done(online);
+  };
+  steps.callNodes(
+    running,
+    (other) => new Set(listOnlineQueues(other, queues, node)),
+    answered,
+    ANSWER_LIMIT_US,
+  );
 }
 
-/** The queues and components that cannot spare this node. `silent` nodes count as lost. */
-function findCritical(context: NodeContext, silent: readonly string[]): Critical {
-  const { queueTypes } = context;
-  const database: Database =
-    silent.length === 0
-      ? context.database
-      : Object.create(context.database, {
-          isRunning: { value: (node: string) => !silent.includes(node) && context.database.isRunning(node) },
-        });
-  const seen = { ...context, database };
-  const queues = listRecords(context.database, rabbitQueue).filter(
-    (record) => queueTypes.get(record.type)?.isCritical?.(seen, record) === true,
+/** The queues and components that cannot spare this node. */
+function findCritical(context: NodeContext, online: OnlineReplicas): Critical {
+  const { database, queueTypes } = context;
+  const queues = listRecords(database, rabbitQueue).filter(
+    (record) => queueTypes.get(record.type)?.isCritical?.(context, record, online) === true,
   );
+  const silent = database.runningNodes().filter((node) => !online.has(node));
   const components = [
-    ...[...queueTypes.values()].flatMap((type) => type.criticalComponents?.(seen) ?? []),
-    ...(context.database.group?.isCritical(silent) === true ? ['rabbitmq_metadata'] : []),
+    ...[...queueTypes.values()].flatMap((type) => type.criticalComponents?.(context, online) ?? []),
+    ...(database.group?.isCritical(silent) === true ? ['rabbitmq_metadata'] : []),
   ];
   return { applies: true, queues: queues.map(({ name }) => name), components };
 }
@@ -167,8 +170,7 @@ export class RabbitMaintenance extends ApplicationCommands {
       const { database, node } = context;
       if (database.members().length === 1) return answer({ applies: false, why: 'single_node' });
       if (isBeingDrained(database, node)) return answer({ applies: false, why: 'maintenance' });
-      if (listSilentNodes(context).length === 0) answer(findCritical(context, []));
-      else steps.sleep(ANSWER_LIMIT_US, () => answer(findCritical(context, listSilentNodes(context))));
+      askOnlineReplicas(context, steps, (online) => answer(findCritical(context, online)));
     });
   }
 

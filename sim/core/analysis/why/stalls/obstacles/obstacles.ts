@@ -201,6 +201,7 @@ export class Obstacles {
       ...queues.listDeclaredTargets(period),
       ...queues.listOutages(period.queue).map(whileConnected),
       ...queues.listKeptConsumers(period),
+      ...queues.listMemberWaits(period),
       ...own.filter(({ kind }) => kind !== 'frozen' && kind !== 'silence'),
       ...queues.listRefusals(period),
       ...queues.listSynchronisations(period.queue),

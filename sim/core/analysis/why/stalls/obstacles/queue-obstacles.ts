@@ -83,6 +83,23 @@ export class QueueObstacles {
     return obstacles;
   }
 
+  /** A transfer of leadership holds up all clients (QQ-53), and an ignored snapshot the consumers on its node (QQ-61). */
+  listMemberWaits({ queue, workloads, wants }: HeldPeriod): readonly WaitObstacle[] {
+    const { history } = this;
+    const holdsConsumer = ({ on, fromUs, untilUs }: RecordedWait): boolean =>
+      (wants === 'delivery' || wants === 'relief') &&
+      workloads.some(({ name }) =>
+        history
+          .client(name)
+          .connections.between(fromUs, untilUs)
+          .some(({ node }) => node === on),
+      );
+    return history.waits
+      .list('queue', queue)
+      .filter((wait) => wait.kind === 'transfer' || (wait.kind === 'snapshot' && holdsConsumer(wait)))
+      .map((wait) => ({ spans: [wait], explain: () => explainRecord(history, wait.record) }));
+  }
+
   listLostQuorum(period: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
     const queue = history.queue(period.queue);

@@ -20,10 +20,9 @@ export function excludeDrained(database: Database, nodes: readonly string[]): re
   return nodes.filter((node) => !isBeingDrained(database, node));
 }
 
-/** Returns whether the running nodes would lose their majority if one of them stopped. */
-export function isBarelyEnough(database: Database, nodes: readonly string[]): boolean {
-  const running = nodes.filter((node) => database.isRunning(node));
-  return nodes.length > 0 && running.length <= Math.floor(nodes.length / 2) + 1;
+/** Returns whether the online nodes would lose their majority if one of them stopped. */
+export function isBareMajority(nodes: readonly string[], isOnline: (node: string) => boolean): boolean {
+  return nodes.length > 0 && nodes.filter(isOnline).length <= Math.floor(nodes.length / 2) + 1;
 }
 
 /** Marks a node as under maintenance, or removes the mark. Calls `done` when it is stored, or has timed out (K-41). */

@@ -154,7 +154,8 @@ export interface ReturnCommand extends Message {
 /** Calls that any member answers: its statistics, and the messages that a consumer still holds. */
 export type AskStatistics = CallRequest<'statistics', QueueStatistics>;
 
-export interface AskCheckedOut extends CallRequest<'checked_out', readonly DeliveryItem[]> {
+/** The answer is null if the queue has no such active consumer. */
+export interface AskCheckedOut extends CallRequest<'checked_out', readonly DeliveryItem[] | null> {
   readonly consumer: ConsumerId;
   readonly from: number;
   readonly to: number;

@@ -84,12 +84,13 @@ export class Consumption {
     context.vm.markRule(QQ_17);
     const consumer = this.getConsumerId(tag);
     const request: AskCheckedOut = { type: 'checked_out', consumer, from, to };
+    const failed = (): void => {
+      context.vm.markRule(QQ_50);
+      this.port.failed?.(CHANNEL_CRASHED);
+    };
     process.call(toMemberName(this.queue, node), request, {
-      reply: then,
-      failed: () => {
-        context.vm.markRule(QQ_50);
-        this.port.failed?.(CHANNEL_CRASHED);
-      },
+      reply: (missing) => (missing === null ? failed() : then(missing)),
+      failed,
       timeoutUs: QUERY_TIMEOUT_US,
     });
   }

@@ -145,7 +145,10 @@ export class FifoClient {
     }
   }
 
-  /** Registers the channel as a publisher, at its first publish. The channel waits for the answer (QQ-10). */
+  /**
+   * Registers the channel as a publisher, at its first publish. The channel asks the members in the order in which it
+   * first knew them, and waits for the answer (QQ-10).
+   */
   private register(first: Delivery): void {
     const { process, context } = this.port;
     const { simulation, why, netKernel } = context.vm;
@@ -166,7 +169,7 @@ export class FifoClient {
     };
     const command: FifoCommand = { kind: 'register_enqueuer', pid: process.pid };
     const register = (): void =>
-      processCommand<FifoReply>(this.leaderCall(), command, (answer) => {
+      processCommand<FifoReply>({ ...this.leaderCall(), members: this.servers }, command, (answer) => {
         if ('error' in answer) return registered(null);
         this.leader = answer.leader;
         registered(answer.value === 'reject_publish' ? 'reject_publish' : 'go');

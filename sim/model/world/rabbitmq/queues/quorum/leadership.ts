@@ -1,6 +1,6 @@
 /**
  * Moves the leader of a quorum queue on command. The leader asks another member to stand for election at once, and
- * takes no commands until there is a leader. A node in maintenance gives up all its leaders and stops its other members
+ * writes no commands until there is a leader. A node in maintenance gives up all its leaders and stops its other members
  * (BRK-56, Q4-12).
  */
 import { excludeDrained } from '../../broker/connections/maintenance.ts';
@@ -12,9 +12,15 @@ import { inTurn } from '../../../../kernel/callbacks.ts';
 import { askLeader, transferLeadership } from '../../../raft/leader-calls.ts';
 import { MemberSupervisor } from '../../../raft/member-supervisor.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
-import { toGroupName, createLeaderCall, listMemberNodes, SUPERVISOR } from './queue-group.ts';
+import {
+  toGroupName,
+  createLeaderCall,
+  getRecordedLeader,
+  listMemberNodes,
+  SUPERVISOR,
+} from './queue-group.ts';
 
-const { BRK_56, Q4_12 } = rulesByName;
+const { BRK_56, Q4_12, QQ_58 } = rulesByName;
 
 const TRANSFER_TIMEOUT_US = 5_000_000;
 /** Time to wait for each member to name the new leader. */
@@ -23,11 +29,15 @@ const ELECTION_TIMEOUT_US = 30_000_000;
 export const leadership: QueueLeadership = {
   isReplicated: () => true,
   replicas: (_context, record) => listMemberNodes(record),
-  transfer(_context, caller, record, destination, done) {
-    const call = createLeaderCall(caller, record, TRANSFER_TIMEOUT_US);
+  transfer({ config, vm }, caller, record, destination, done) {
+    const call = createLeaderCall(caller, record, TRANSFER_TIMEOUT_US, [getRecordedLeader(record)]);
     transferLeadership(call, destination, (answer) => {
-      if ('error' in answer) done(answer.error === 'no_more_servers_to_try' ? 'timeout' : answer.error);
-      else askLeader(call, (now) => done('leader' in now && now.leader === destination ? null : 'timeout'));
+      if ('error' in answer)
+        return done(answer.error === 'no_more_servers_to_try' ? 'timeout' : answer.error);
+      vm.markRule(QQ_58);
+      askLeader({ ...call, timeoutUs: config.successorTimeoutUs }, (now) =>
+        done('leader' in now && now.leader === destination ? null : 'timeout'),
+      );
     });
   },
 };

@@ -11,7 +11,7 @@ import type { FifoState } from './fifo-state.ts';
 
 /** A real queue with so few messages is empty now and then, although evenly paced clients never leave it empty. */
 const IN_FLIGHT_MAX = 4;
-/** Before 4.1, a snapshot that deletes no segment is only taken after this many entries. */
+/** Before 4.0.8, a snapshot that deletes no segment is only taken after this many entries. */
 const SNAPSHOT_ENTRIES = 8_192;
 /** The largest network read, and the share of its unused part that bodies kept alive on average (MEM-12). */
 const READ_BYTES = 131_072;
@@ -253,13 +253,17 @@ export class LogSpace implements BulkReplica {
     const { checkpoints, end, footprint } = this;
     const hasSegments = this.copied.diskBytes > this.segmentsFromBytes;
     const isEmpty = this.released >= this.arrived;
+    const earlyEntries = this.state?.version.earlySnapshotEntries ?? null;
     const isDue =
-      footprint.snapshotsFreeTables || hasSegments || end.entries - this.snapshot.entries >= SNAPSHOT_ENTRIES;
+      earlyEntries !== null ||
+      footprint.snapshotsFreeTables ||
+      hasSegments ||
+      end.entries - this.snapshot.entries >= SNAPSHOT_ENTRIES;
     if (!isDue) return;
     while ((checkpoints.peek()?.messages ?? Infinity) <= this.released + 0.5)
       this.snapshot = checkpoints.shift()!;
     if (isEmpty) {
-      if (end.entries - this.lastCheckpoint.entries >= footprint.checkpoints.entriesIfEmpty)
+      if (end.entries - this.lastCheckpoint.entries >= (earlyEntries ?? footprint.checkpoints.entriesIfEmpty))
         this.snapshot = this.lastCheckpoint = end;
       this.checkpointMessages = 0;
     }

@@ -17,16 +17,21 @@ import type { QuorumMachine } from './quorum-machine.ts';
 import type { FifoState } from './fifo-state.ts';
 import type { DeathReason } from '../../../records/messages.ts';
 
-const { QQ_16, QQ_17 } = rulesByName;
+const { QQ_16, QQ_17, QQ_56 } = rulesByName;
 
 /** Number of entries after which a new snapshot is written (RabbitMQ's `quorum_snapshot_interval`). */
 const SNAPSHOT_INTERVAL = 8192;
+/** The shortest time between two early snapshots (`CHECK_MIN_INTERVAL_MS`). */
+const EARLY_SNAPSHOT_INTERVAL_US = 1_000_000;
 
 export class MachineEffects {
   /** Where an effect goes that overtakes the others of its command. */
   private front = 0;
+  private lastEarlySnapshotUs: number;
 
-  constructor(private readonly replica: QuorumMachine) {}
+  constructor(private readonly replica: QuorumMachine) {
+    this.lastEarlySnapshotUs = replica.member.nowUs;
+  }
 
   beginCommand(): void {
     this.front = this.replica.member.applying.deferredCount;
@@ -133,6 +138,19 @@ export class MachineEffects {
   release(index: number, state: FifoState): void {
     if (index - (this.replica.member.log.snapshot?.index ?? 0) > SNAPSHOT_INTERVAL)
       this.snapshot(index, state);
+  }
+
+  /** Takes the early snapshot of an empty queue if it is due (QQ-56). */
+  releaseIfEmpty(): void {
+    const { member, state } = this.replica;
+    const { earlySnapshotEntries } = state.version;
+    if (earlySnapshotEntries === null || state.messagesHeld > 0 || state.isBroken) return;
+    const { lastApplied, log } = member.state;
+    if (lastApplied - (log.snapshot?.index ?? 0) <= earlySnapshotEntries) return;
+    if (member.nowUs - this.lastEarlySnapshotUs <= EARLY_SNAPSHOT_INTERVAL_US) return;
+    member.vm.markRule(QQ_56);
+    this.lastEarlySnapshotUs = member.nowUs;
+    this.snapshot(lastApplied, state);
   }
 
   /** Replaces the log up to `index` by `state`, however short it is. */

@@ -3,12 +3,13 @@
  * to the log. A removed member is taken out of the log and deleted with its data. A change is valid as soon as the
  * leader has it in its log; the queue's record is updated afterwards.
  */
-import { isBarelyEnough } from '../../broker/connections/maintenance.ts';
+import { isBareMajority } from '../../broker/connections/maintenance.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
-import type { QueueMembership } from '../../broker/queue-type.ts';
+import type { OnlineReplicas, QueueMembership } from '../../broker/queue-type.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { Message, Recipient } from '../../../erlang/message.ts';
+import type { Vm } from '../../../erlang/vm.ts';
 import { inTurn } from '../../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
 import { askStatus } from '../../../raft/ask-status.ts';
@@ -23,7 +24,7 @@ import type { FifoConfig } from './fifo-config.ts';
 import { toGroupName, createLeaderCall, listMemberNodes, toMemberName, SUPERVISOR } from './queue-group.ts';
 import type { QuorumParts } from './quorum-parts.ts';
 
-const { QQ_2, QQ_3 } = rulesByName;
+const { QQ_2, QQ_59, QQ_60 } = rulesByName;
 
 const CHANGE_TIMEOUT_US = 5_000_000;
 const RPC_TIMEOUT_US = 1_000_000;
@@ -167,12 +168,23 @@ function readInitialVersion(member: unknown): FifoConfig['born'] {
   return member instanceof Member ? (member.log.initialConfig as FifoConfig).born : undefined;
 }
 
-/** True if the queue has a member on this node and would lose its majority without it. */
-export function isCritical(context: NodeContext, record: QueueRecord): boolean {
+/** The queues whose member on this node leads or follows. One without a vote only counts on the node that asks. */
+export function listOnlineQueues(vm: Vm, queues: readonly string[], askingNode: string): readonly string[] {
+  return queues.filter((queue) => {
+    const member = vm.whereis(toGroupName(queue));
+    if (!(member instanceof Member)) return false;
+    const { state } = member;
+    if (state.role !== 'follower') return state.role === 'leader';
+    return vm.node === askingNode || state.isVoter(vm.node);
+  });
+}
+
+/** True if the queue has a member on this node, and no more members online than its majority needs (QQ-59). */
+export function isCritical(context: NodeContext, record: QueueRecord, online: OnlineReplicas): boolean {
   const nodes = listMemberNodes(record);
   if (!nodes.includes(context.node)) return false;
-  context.vm.markRule(QQ_3);
-  return isBarelyEnough(context.database, nodes);
+  context.vm.markRule(QQ_59);
+  return isBareMajority(nodes, (node) => online.get(node)?.has(record.name) === true);
 }
 
 /** Finds the nodes whose members answer within a second. They are asked one after the other. */
@@ -220,7 +232,10 @@ export function deleteEach(
   inTurn(nodes, (node, next) => deleteMember(caller, record, node, why, next), then);
 }
 
-/** Deletes a member with its data. If its node does not answer, the data stays there until the node boots again. */
+/**
+ * Deletes a member with its data. The call waits for a silent node (QQ-60). If the node is down, the data stays there
+ * until it boots again.
+ */
 function deleteMember(
   caller: ErlangProcess,
   { name, quorum }: QueueRecord,
@@ -237,6 +252,6 @@ function deleteMember(
     why,
     because,
   };
-  const outcome = { reply: then, failed: then, timeoutUs: CHANGE_TIMEOUT_US };
-  caller.call({ node, name: SUPERVISOR }, request, outcome);
+  caller.vm.markRule(QQ_60);
+  caller.call({ node, name: SUPERVISOR }, request, { reply: then, failed: then });
 }

@@ -18,6 +18,7 @@ import {
   type MachineMessage,
 } from '../../../raft/state-machine.ts';
 import * as events from '../../../records/cluster.ts';
+import { Wait } from '../../../records/reasons.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { ConsumerStateNotifier } from '../shared/consumer-state.ts';
 import { DepthRecorder } from '../shared/depth-recorder.ts';
@@ -43,7 +44,7 @@ import { QuorumRecords } from './quorum-records.ts';
 import { repairRecordedLeader, repairRecordedMembers, repairSettings } from './repairs.ts';
 import { WalSpace } from './wal-space.ts';
 
-const { BRK_17, BRK_52, QQ_2, QQ_23, QQ_29, QQ_37, QQ_46, QQ_53, U_35, U_36 } = rulesByName;
+const { BRK_17, BRK_52, QQ_2, QQ_23, QQ_29, QQ_37, QQ_46, QQ_53, QQ_61, U_35, U_36 } = rulesByName;
 
 const EXPIRE: Message<'expire_messages'> = { type: 'expire_messages' };
 const BREAK: Message<'break'> = { type: 'break' };
@@ -59,6 +60,8 @@ export class QuorumMachine extends StateMachine {
   /** Null if all nodes always run the same version. */
   private readonly upgrades: MachineVersions | null;
   private readonly space: LogSpace | undefined;
+  /** The member waits for a successor, or for the snapshot that it has ignored. */
+  private readonly wait: Wait;
   private isKnownOutdated = false;
   private expiryTimer: EventHandle = 0;
   private expiryDueUs = 0;
@@ -75,6 +78,8 @@ export class QuorumMachine extends StateMachine {
     const config = member.log.initialConfig as FifoConfig;
     this.state =
       (snapshot?.state as FifoState | undefined)?.copy() ?? new FifoState(config, config.born ?? parts.fifo);
+    const { journal } = this.records;
+    this.wait = new Wait(journal, 'queue', journal.text(this.records.queue));
     this.effects = new MachineEffects(this);
     this.links = new ConsumerStateNotifier(context, member, this.queue);
     this.depth = new DepthRecorder(member, this.records.queue, this.records.node);
@@ -139,6 +144,11 @@ export class QuorumMachine extends StateMachine {
     return ANSWERED_LATER;
   }
 
+  override batchApplied(): void {
+    if (this.wait.kind === 'snapshot') this.wait.end();
+    this.effects.releaseIfEmpty();
+  }
+
   private countBytes(command: FifoCommand, index: number, totalBefore: number): void {
     const { space, state, member } = this;
     if (space === undefined) return;
@@ -160,6 +170,7 @@ export class QuorumMachine extends StateMachine {
   }
 
   install(state: unknown): void {
+    this.wait.end();
     const before = new Set<number>();
     for (const { message } of this.state.queued()) before.add(message.serial);
     this.state = (state as FifoState).copy();
@@ -185,15 +196,10 @@ export class QuorumMachine extends StateMachine {
 
   /** Tells every publisher and consumer that the queue has a new leader (QQ-19). */
   override elected(isFirstLeader: boolean): void {
-    const { leading } = this.member;
     this.links.forget();
     this.records.membersChanged(isFirstLeader);
     const promotion = isFirstLeader ? 0 : this.records.elected();
-    for (const pid of this.state.pids()) {
-      leading.monitor(pid);
-      leading.monitorNode(pid.node);
-      this.effects.sayWhoLeads(pid);
-    }
+    this.greetChannels();
     if (isFirstLeader || !this.context.config.ticksWhenElected) repairRecordedLeader(this);
     else {
       if (this.isExpired) this.context.vm.markRule(QQ_46);
@@ -202,10 +208,23 @@ export class QuorumMachine extends StateMachine {
     this.upgrades?.elected();
   }
 
-  /** Commands and timers were ignored during the transfer (QQ-53). */
+  private greetChannels(): void {
+    const { leading } = this.member;
+    for (const pid of this.state.pids()) {
+      leading.monitor(pid);
+      leading.monitorNode(pid.node);
+      this.effects.sayWhoLeads(pid);
+    }
+  }
+
+  override transferBegan(to: string, because: number): void {
+    this.wait.begin('transfer', because, to);
+  }
+
+  /** Timers and the ends of channels were ignored during the transfer (QQ-53). */
   override resumed(): void {
     this.context.vm.markRule(QQ_53);
-    for (const pid of this.state.pids()) this.effects.sayWhoLeads(pid);
+    this.greetChannels();
     this.expiryDueUs = 0;
     this.watchExpiry();
   }
@@ -236,6 +255,7 @@ export class QuorumMachine extends StateMachine {
   }
 
   override roleEntered(): void {
+    if (this.wait.kind === 'transfer') this.wait.end();
     this.noteOutdated();
     DeadLetterWorker.roleEntered(this);
   }
@@ -318,11 +338,12 @@ export class QuorumMachine extends StateMachine {
   }
 
   /** The messages from `from` to `to` that the consumer still holds. */
-  private checkedOut({ consumer, from, to }: AskCheckedOut): DeliveryItem[] {
+  private checkedOut({ consumer, from, to }: AskCheckedOut): DeliveryItem[] | null {
     const held = this.state.consumers.get(consumer.key)?.checkedOut;
+    if (held === undefined) return this.context.config.refusesUnknownConsumers ? null : [];
     const items: DeliveryItem[] = [];
     for (let id = from; id <= to; id += 1) {
-      const queued = held?.get(id);
+      const queued = held.get(id);
       if (queued !== undefined) items.push({ id, queued });
     }
     return items;
@@ -372,6 +393,12 @@ export class QuorumMachine extends StateMachine {
     this.records.followerOnline(node);
   }
 
+  override snapshotIgnored(leader: string): void {
+    const { vm, node } = this.context;
+    vm.markRule(QQ_61);
+    if (this.wait.kind === null) this.wait.begin('snapshot', vm.why.lost(leader), node);
+  }
+
   override joinedNextGroup(): void {
     const { journal, queue, node } = this.records;
     journal.record(events.formerMemberJoined, { queue, node });
@@ -396,6 +423,7 @@ export class QuorumMachine extends StateMachine {
     const { member, records } = this;
     const { workerPid } = this.state.deadLetters;
     this.stopTimers();
+    this.wait.end();
     if (workerPid !== null) DeadLetterWorker.end(member.vm, workerPid);
     if (member.log.hasDiverged) records.destroyed('uncommitted', QQ_29);
     const because = member.vm.why.acts(member);
@@ -409,6 +437,7 @@ export class QuorumMachine extends StateMachine {
 
   override perish(unsynced: readonly LogEntry[]): void {
     this.stopTimers();
+    this.wait.end();
     this.records.memberEnded();
     if (this.member.state.isLeader) this.records.leaderEnded('vm_died');
     if (this.member.log.hasDiverged) this.records.destroyed('uncommitted', QQ_29);

@@ -41,6 +41,7 @@ export interface FifoVersion extends Pick<
   | 'compactsLog'
   | 'settingsRenewExpiry'
   | 'endsReplacedWorker'
+  | 'earlySnapshotEntries'
 > {
   readonly number: Behaviours['quorumMachine'];
   readonly priorities: Behaviours['quorumPriorities'];
@@ -122,6 +123,7 @@ function buildFifoVersion(version: Behaviours): FifoVersion {
     compactsLog: version.compactsLog,
     settingsRenewExpiry: version.settingsRenewExpiry,
     endsReplacedWorker: version.endsReplacedWorker,
+    earlySnapshotEntries: version.earlySnapshotEntries,
     rules: RULES_BY_PRIORITIES[version.quorumPriorities],
   };
 }
@@ -142,6 +144,7 @@ function buildRaftRules(version: Behaviours): RaftRules {
     learning: version.newMembersLearn ? getRule('Q4-4') : undefined,
     handover: version.handsOverToVotersOnly ? getRule('Q4-12') : undefined,
     handsOverToLaggards: !version.handsOverToCurrentOnly,
+    postponing: version.postponesCommands ? getRule('QQ-57') : undefined,
     downOvertakes: version.closeOvertakesPublishes ? getRule('QQ-31') : undefined,
     groupsOfOneName: version.confusesGroupsOfOneName ? getRule('Q4-40') : undefined,
     keepsFormerLogs: version.keepsFormerLogs || undefined,

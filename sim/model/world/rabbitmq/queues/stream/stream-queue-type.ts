@@ -10,7 +10,7 @@ import {
   formatQueue,
   type ChannelError,
 } from '../../broker/errors.ts';
-import { isBarelyEnough, excludeDrained } from '../../broker/connections/maintenance.ts';
+import { isBareMajority, excludeDrained } from '../../broker/connections/maintenance.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import type {
@@ -18,6 +18,7 @@ import type {
   DeclareResult,
   DeleteOptions,
   DeleteResult,
+  OnlineReplicas,
   PurgeResult,
   QueueClient,
   QueueLeadership,
@@ -230,16 +231,17 @@ class StreamQueueType implements QueueType {
     for (const { pid } of queues) if (pid !== null) sender.send(getWriterPid(pid), write, message.wireBytes);
   }
 
-  isCritical(context: NodeContext, record: QueueRecord): boolean {
+  isCritical(context: NodeContext, record: QueueRecord, online: OnlineReplicas): boolean {
     const { nodes } = getStreamIdentity(record);
-    if (!nodes.includes(context.node) || !isBarelyEnough(context.database, nodes)) return false;
+    if (!nodes.includes(context.node) || !isBareMajority(nodes, (node) => online.has(node))) return false;
     if (!context.config.checksStreamQuorum) context.vm.markRule(S4_29);
     return context.config.checksStreamQuorum;
   }
 
-  criticalComponents(context: NodeContext): readonly string[] {
+  criticalComponents(context: NodeContext, online: OnlineReplicas): readonly string[] {
     if (!context.config.checksCoordinatorQuorum) return [];
-    return isBarelyEnough(context.database, this.coordinator(context).members) ? [COORDINATOR_GROUP] : [];
+    const { members } = this.coordinator(context);
+    return isBareMajority(members, (node) => online.has(node)) ? [COORDINATOR_GROUP] : [];
   }
 
   /** True if the stream has a member on this node. The coordinator starts the member; the node only has to run. */

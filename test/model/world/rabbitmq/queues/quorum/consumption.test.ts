@@ -38,6 +38,7 @@ class Channel {
   readonly asked: string[] = [];
   readonly errors: number[] = [];
   isMemberDown = false;
+  isConsumerKnown = true;
   readonly consumption: Consumption;
 
   constructor(...held: readonly number[]) {
@@ -46,10 +47,11 @@ class Channel {
       call: (
         { node }: { node: string },
         { from, to }: AskCheckedOut,
-        outcome: CallOutcome<readonly DeliveryItem[]>,
+        outcome: CallOutcome<readonly DeliveryItem[] | null>,
       ) => {
         this.asked.push(`${node}: ${from} to ${to}`);
         if (this.isMemberDown) outcome.failed('noproc');
+        else if (!this.isConsumerKnown) outcome.reply(null);
         else outcome.reply(held.filter((id) => id >= from && id <= to).map(item));
       },
     };
@@ -95,6 +97,14 @@ test('a channel that cannot get its lost deliveries crashes, and skips none (QQ-
   const channel = new Channel(1);
   channel.take(0);
   channel.isMemberDown = true;
+  channel.take(2);
+  expect(channel).toMatchObject({ got: [0], errors: [541] });
+});
+
+test('a channel crashes if it asks for the deliveries of a consumer that the queue does not know (QQ-50)', () => {
+  const channel = new Channel(1);
+  channel.take(0);
+  channel.isConsumerKnown = false;
   channel.take(2);
   expect(channel).toMatchObject({ got: [0], errors: [541] });
 });

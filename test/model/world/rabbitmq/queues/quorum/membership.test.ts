@@ -154,3 +154,36 @@ describe('members that come and go by themselves (Q4-3)', () => {
     ).toEqual([]);
   });
 });
+
+describe('QQ-59: the quorum-critical check', () => {
+  const runCheck = (rabbitmq: string, fault: object): string => {
+    const check = queues('rabbit2', 'check_if_node_is_quorum_critical', '10s');
+    return run({ rabbitmq, chaos: [fault, check], settle: '15s' }).steps!.at(-1)!.outcome;
+  };
+
+  test.each([
+    ['a drained node', 'failed', { at: '2s', 'rabbitmq-upgrade': 'drain', on: 'rabbit3' }],
+    ['a stopped member', 'failed', { at: '2s', stop_member: { queue: 'q', on: 'rabbit3' } }],
+    [
+      'a member that runs again',
+      'took_effect',
+      { at: '2s', stop_member: { queue: 'q', on: 'rabbit3' }, for: '2s' },
+    ],
+    ['a node that has just frozen', 'failed', { at: '9900ms', freeze: 'rabbit3' }],
+  ])('beside %s: %s', (_, outcome, fault) => {
+    for (const rabbitmq of ['3.10', '3.13', '4.2']) expect(runCheck(rabbitmq, fault)).toBe(outcome);
+  });
+});
+
+test.each(['3.13', '4.2'])('QQ-60: on %s, a deletion waits until a frozen member thaws', (rabbitmq) => {
+  const deleteBeside = (freeze: object): string =>
+    run({
+      rabbitmq,
+      net_ticktime: '60s',
+      chaos: [freeze, { at: '5s', amqp: { 'queue.delete': { queue: 'q' } }, via: 'rabbit1' }],
+      drain: false,
+      settle: '20s',
+    }).steps!.at(-1)!.outcome;
+  expect(deleteBeside({ at: '3s', freeze: 'rabbit3' })).toBe('unfinished');
+  expect(deleteBeside({ at: '3s', freeze: 'rabbit3', for: '30s' })).toBe('took_effect');
+});

@@ -169,3 +169,17 @@ test('QQ-53: channels resend what a leader ignored during a transfer that failed
   expect(rules).toContain('QQ-53');
   expect(messages.confirmed).toBe(messages.published);
 });
+
+test.each(['3.13', '4.2'])('QQ-10: on %s, a first publish asks the leader of the first use', (rabbitmq) => {
+  const service = { queue: 'q', via: 'rabbit2', prefetch: 1, processing_time: '1s', stop: '30s' };
+  const { by_workload: byWorkload } = run({
+    rabbitmq,
+    net_ticktime: '60s',
+    workloads: [
+      publisher('rabbit2', { start: '20s', messages: 1, stop: undefined }),
+      { name: 'looper', service: { ...service, publish: { routing_key: 'q' } } },
+    ],
+    chaos: [{ at: '4s', freeze: 'rabbit1', for: '30s' }],
+  });
+  expect(byWorkload['looper']).toMatchObject({ delivered: 1 });
+});
