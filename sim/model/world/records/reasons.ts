@@ -71,6 +71,7 @@ export type RecordedWaitKind =
   | 'registration'
   | 'transfer'
   | 'snapshot'
+  | 'deletion'
   | 'session'
   | 'metadata'
   | 'connect_unread'

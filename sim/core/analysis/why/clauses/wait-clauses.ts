@@ -152,6 +152,11 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
     identity: node,
     rule: 'QQ-61',
   }),
+  deletion: (queue, node) => ({
+    text: `Queue "${queue}" was unavailable while its deletion waited for ${node}, which did not respond`,
+    identity: node,
+    rule: 'QQ-60',
+  }),
   slow_link: (from, to) => ({ text: `Traffic from ${from} to ${to} was held up`, identity: to }),
   restart: (link) => ({
     text: `${capitalise(nameLink(link))} waited to reconnect`,

@@ -322,6 +322,10 @@ export class QueueObstacles {
     // A queue that is being deleted loses its leader first.
     const [deletion] = isWithNode ? [] : findRecords(history, queue.findDeletionAt(gone.timeUs)?.number);
     if (deletion !== undefined) return explainRecord(history, deletion);
+    const pending = history.waits
+      .list('queue', name)
+      .find(({ kind, fromUs }) => kind === 'deletion' && Math.abs(fromUs - gone.timeUs) <= SHORT_WAIT_US);
+    if (pending !== undefined) return explainRecord(history, pending.record);
     const isHomeDown = type === 'classic' && !mirrored && isWithNode;
     const text = isHomeDown ? reasonTexts.homeDown(name) : reasonTexts.noLeader(name, type);
     const [record] = findRecords(history, gone.number);

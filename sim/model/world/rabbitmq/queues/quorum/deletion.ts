@@ -10,6 +10,7 @@ import { TaskProcess } from '../../../erlang/task-process.ts';
 import { perform, wait, type Task } from '../../../../kernel/task.ts';
 import { processCommand, type LeaderAnswer, type NoAnswer } from '../../../raft/leader-calls.ts';
 import { DELETE, type LogCommand } from '../../../raft/raft-messages.ts';
+import { addCause, Wait } from '../../../records/reasons.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { deleteRecords, listQueueLocks } from '../shared/queue-store.ts';
 import { callMember, deleteEach } from './membership.ts';
@@ -73,7 +74,20 @@ export function* deleteMembers(
     }
   } else if (answer.nobody) return;
   else context.vm.markRule(QQ_3);
-  yield* wait((deleted) => deleteEach(caller, record, listMemberNodes(record), 'deleted', deleted));
+  yield* deleteByForce(context, caller, record);
+}
+
+/** Deletes the members one by one, and records the wait for a silent one (QQ-60). */
+function* deleteByForce(context: NodeContext, caller: ErlangProcess, record: QueueRecord): Task {
+  const { simulation, netKernel, why } = context.vm;
+  const { journal } = simulation;
+  const nodes = listMemberNodes(record);
+  const silent = nodes.find((node) => netKernel.isConnected(node) && why.apart(node) !== 0);
+  const blocked = new Wait(journal, 'queue', journal.text(context.queueId(record.name)));
+  if (silent !== undefined)
+    addCause(journal, blocked.begin('deletion', why.apart(silent), silent), why.acts(caller));
+  yield* wait((deleted) => deleteEach(caller, record, nodes, 'deleted', deleted));
+  blocked.end();
 }
 
 /** Deletes an unused queue (BRK-17). This needs a process of its own: the leader cannot wait for its own end. */

@@ -187,3 +187,16 @@ test.each(['3.13', '4.2'])('QQ-60: on %s, a deletion waits until a frozen member
   expect(deleteBeside({ at: '3s', freeze: 'rabbit3' })).toBe('unfinished');
   expect(deleteBeside({ at: '3s', freeze: 'rabbit3', for: '30s' })).toBe('took_effect');
 });
+
+test('QQ-60: a publisher that waits for such a deletion is not told of a lost leader', () => {
+  const { standstills } = run({
+    rabbitmq: '4.2',
+    net_ticktime: '60s',
+    workloads: [publisher('rabbit1', { rate: '2/s', start: '15s', stop: '40s' })],
+    chaos: [
+      { at: '3s', freeze: 'rabbit3', for: '35s' },
+      { at: '5s', amqp: { 'queue.delete': { queue: 'q' } }, via: 'rabbit1' },
+    ],
+  });
+  expect(standstills.map(({ rule }) => rule)).toEqual(['QQ-60']);
+});
