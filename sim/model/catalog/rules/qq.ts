@@ -130,8 +130,8 @@ QQ-55 A channel registers with one queue at a time
   A publish goes to its quorum queues in turn. While the channel waits to register with an unavailable one, it handles nothing else, so its later messages do not reach the healthy queues either. Up to 32 queues are served in the order of their names: ascending from 3.13 on, and descending before.
   rabbit_quorum_queue:deliver/3, rabbit_queue_type:deliver0/4, rabbit_exchange:route/3 | observed
 QQ-56 An empty queue takes its snapshot early
-  From 4.0.8 to 4.2, a member takes a snapshot whenever its queue is empty, and more than 32 entries and 1 s have passed since the last one. A member that returns from a partition then gets that snapshot. Without one, it replays what it missed, and repeats old deliveries to the consumers on its node.
-  rabbit_fifo:do_checkpoints/5, ra_log:promote_checkpoint/2 | observed
+  From 4.0.8 to 4.2, a member takes a snapshot whenever its queue is empty, and more than 32 entries and 1 s have passed since the last one. The first needs a log of more than 64 entries. A member that returns from a partition then gets that snapshot. Without one, it replays what it missed, and repeats old deliveries to the consumers on its node.
+  rabbit_fifo:do_checkpoints/5, ra_log:should_snapshot/3, ra_log:promote_checkpoint/2 | observed
 QQ-57 Commands wait during a transfer of leadership
   From 3.13.2 on, a leader keeps the commands that arrive while it waits for its successor. It then forwards them, or appends them if the transfer has failed. Earlier releases drop them, which loses at-most-once dead letters.
   ra_server_proc:await_condition/3, ra_server_proc:follower/3 | observed

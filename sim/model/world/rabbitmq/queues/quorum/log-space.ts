@@ -8,6 +8,7 @@ import { RingQueue } from '../../../../kernel/ring-queue.ts';
 import type { BulkReplica, HostResources, SizedMessage } from '../../../erlang/resources.ts';
 import type { UsageReason, UsageLine } from '../../../erlang/usage.ts';
 import type { FifoState } from './fifo-state.ts';
+import { SHORT_LOG_ENTRIES } from './machine-effects.ts';
 
 /** A real queue with so few messages is empty now and then, although evenly paced clients never leave it empty. */
 const IN_FLIGHT_MAX = 4;
@@ -253,7 +254,8 @@ export class LogSpace implements BulkReplica {
     const { checkpoints, end, footprint } = this;
     const hasSegments = this.copied.diskBytes > this.segmentsFromBytes;
     const isEmpty = this.released >= this.arrived;
-    const earlyEntries = this.state?.version.earlySnapshotEntries ?? null;
+    const earlyEntries =
+      end.entries > SHORT_LOG_ENTRIES ? (this.state?.version.earlySnapshotEntries ?? null) : null;
     const isDue =
       earlyEntries !== null ||
       footprint.snapshotsFreeTables ||

@@ -23,14 +23,17 @@ const { QQ_16, QQ_17, QQ_56 } = rulesByName;
 const SNAPSHOT_INTERVAL = 8192;
 /** The shortest time between two early snapshots (`CHECK_MIN_INTERVAL_MS`). */
 const EARLY_SNAPSHOT_INTERVAL_US = 1_000_000;
+/** Ra declines an early snapshot of a log up to this length (`quorum_min_checkpoint_interval`). */
+export const SHORT_LOG_ENTRIES = 64;
 
 export class MachineEffects {
   /** Where an effect goes that overtakes the others of its command. */
   private front = 0;
-  private lastEarlySnapshotUs: number;
+  /** The queue's last request for an early snapshot. It counts even if Ra declined it. */
+  private lastRequest: { readonly index: number; readonly timeUs: number };
 
   constructor(private readonly replica: QuorumMachine) {
-    this.lastEarlySnapshotUs = replica.member.nowUs;
+    this.lastRequest = { index: 0, timeUs: replica.member.nowUs };
   }
 
   beginCommand(): void {
@@ -146,10 +149,12 @@ export class MachineEffects {
     const { earlySnapshotEntries } = state.version;
     if (earlySnapshotEntries === null || state.messagesHeld > 0 || state.isBroken) return;
     const { lastApplied, log } = member.state;
-    if (lastApplied - (log.snapshot?.index ?? 0) <= earlySnapshotEntries) return;
-    if (member.nowUs - this.lastEarlySnapshotUs <= EARLY_SNAPSHOT_INTERVAL_US) return;
+    const { index, timeUs } = this.lastRequest;
+    if (lastApplied - Math.max(index, log.snapshot?.index ?? 0) <= earlySnapshotEntries) return;
+    if (member.nowUs - timeUs <= EARLY_SNAPSHOT_INTERVAL_US) return;
+    this.lastRequest = { index: lastApplied, timeUs: member.nowUs };
+    if (lastApplied <= SHORT_LOG_ENTRIES) return;
     member.vm.markRule(QQ_56);
-    this.lastEarlySnapshotUs = member.nowUs;
     this.snapshot(lastApplied, state);
   }
 

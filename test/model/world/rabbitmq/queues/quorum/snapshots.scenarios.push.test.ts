@@ -30,6 +30,17 @@ test('QQ-56: a queue that is never empty takes no early snapshot', () => {
   expect(rules).not.toContain('QQ-56');
 });
 
+test.each([
+  [25, false],
+  [40, true],
+])('QQ-56: after %i messages, the log is long enough for an early snapshot: %s', (messages, isTaken) => {
+  const { rules } = run({
+    rabbitmq: '4.2',
+    workloads: [publisher('rabbit1', { rate: '5/s', messages, stop: undefined }), consumer('rabbit2')],
+  });
+  expect(rules.includes('QQ-56')).toBe(isTaken);
+});
+
 test('QQ-7: a snapshot replaces the entries that a former leader could not commit', () => {
   const { causes, rules } = run({
     rabbitmq: '4.2',
