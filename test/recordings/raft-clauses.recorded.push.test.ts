@@ -15,29 +15,29 @@ const MOST_SEEDS = { seeds: 5, needed: 3 };
 const SOME_SEEDS = { seeds: 20, needed: 2 };
 const RACE = 'r9-former-leader-ignores-snapshot';
 
-type FigureCheck = (seed: ConformanceEvidence, real: ConformanceRecording) => boolean;
+type RecordingCheck = (seed: ConformanceEvidence, real: ConformanceRecording) => boolean;
 
-function haveCounts(...names: readonly string[]): FigureCheck {
-  return ({ metrics }, { figures }) =>
+function haveCounts(...names: readonly string[]): RecordingCheck {
+  return ({ metrics }, { figures: counts }) =>
     names.every((name) =>
-      figures[name]!.every((real) => Math.abs(metrics[name]! - real) <= TOLERANCE_MESSAGES),
+      counts[name]!.every((real) => Math.abs(metrics[name]! - real) <= TOLERANCE_MESSAGES),
     );
 }
 
-const haveOutage: FigureCheck = ({ compared }, { runs }) =>
+const haveOutage: RecordingCheck = ({ compared }, { runs }) =>
   Math.abs(compared!.outage! - runs![0]!.outage!) <= TOLERANCE_SECONDS;
 
-const haveCommandResults: FigureCheck = ({ answers }, real) =>
+const haveCommandResults: RecordingCheck = ({ answers }, real) =>
   Object.entries(real.answers)
     .filter(([question]) => question.startsWith('rabbitmqctl'))
     .every(([question, counts]) => answers[question]! in counts);
 
 /** The real publisher skipped some turns, so the two queues' deliveries are compared with what was published. */
-const haveEveryDeadLetter: FigureCheck = ({ metrics }, { figures }) =>
+const haveEveryDeadLetter: RecordingCheck = ({ metrics }, { figures: counts }) =>
   metrics['delivered']! - 2 * metrics['published']! ===
-  figures['delivered']![0]! - 2 * figures['published']![0]!;
+  counts['delivered']![0]! - 2 * counts['published']![0]!;
 
-const CHECKS: Readonly<Record<string, FigureCheck>> = {
+const CHECKS: Readonly<Record<string, RecordingCheck>> = {
   'r1-snapshot-skips-stale-deliveries': haveCounts('duplicated', 'redelivered'),
   'r1c-control-on-3.13': haveCounts('duplicated', 'redelivered'),
   'r2-rebalance-keeps-dead-letters': haveEveryDeadLetter,

@@ -189,7 +189,7 @@ test.each(['3.13', '4.2'])('QQ-60: on %s, a deletion waits until a frozen member
 });
 
 test('QQ-60: a publisher that waits for such a deletion is not told of a lost leader', () => {
-  const { standstills } = run({
+  const { standstills: stalls } = run({
     rabbitmq: '4.2',
     net_ticktime: '60s',
     workloads: [publisher('rabbit1', { rate: '2/s', start: '15s', stop: '40s' })],
@@ -198,5 +198,5 @@ test('QQ-60: a publisher that waits for such a deletion is not told of a lost le
       { at: '5s', amqp: { 'queue.delete': { queue: 'q' } }, via: 'rabbit1' },
     ],
   });
-  expect(standstills.map(({ rule }) => rule)).toEqual(['QQ-60']);
+  expect(stalls.map(({ rule }) => rule)).toEqual(['QQ-60']);
 });

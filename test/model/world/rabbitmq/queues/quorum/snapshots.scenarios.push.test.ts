@@ -75,8 +75,8 @@ test('QQ-61: a consumer beside a former leader that ignores its snapshot waits f
       seed,
     ),
   );
-  const endings = runs.map(({ rules, standstills, messages }) => {
-    const stall = standstills.find(({ clients }) => clients?.includes('from-rabbit1'));
+  const endings = runs.map(({ rules, standstills: stalls, messages }) => {
+    const stall = stalls.find(({ clients }) => clients?.includes('from-rabbit1'));
     const isLong = stall !== undefined && stall.until! - stall.from > 110;
     return `${rules.includes('QQ-61')} ${isLong} ${stall?.rule} ${messages.drained}`;
   });
