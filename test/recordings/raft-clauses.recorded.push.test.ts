@@ -30,12 +30,14 @@ const haveOutage: RecordingCheck = ({ compared }, { runs }) =>
 const haveCommandResults: RecordingCheck = ({ answers }, real) =>
   Object.entries(real.answers)
     .filter(([question]) => question.startsWith('rabbitmqctl'))
-    .every(([question, counts]) => answers[question]! in counts);
+    .every(([question, counts]) => Object.hasOwn(counts, answers[question]!));
 
 /** The real publisher skipped some turns, so the two queues' deliveries are compared with what was published. */
 const haveEveryDeadLetter: RecordingCheck = ({ metrics }, { figures: counts }) =>
-  metrics['delivered']! - 2 * metrics['published']! ===
-  counts['delivered']![0]! - 2 * counts['published']![0]!;
+  metrics['delivered']! -
+    counts['delivered']![0]! -
+    2 * (metrics['published']! - counts['published']![0]!) ===
+  0;
 
 const CHECKS: Readonly<Record<string, RecordingCheck>> = {
   'r1-snapshot-skips-stale-deliveries': haveCounts('duplicated', 'redelivered'),
