@@ -43,7 +43,7 @@ export function selectShownMap(report: SweepReport): ShownMap {
   const whole = varied && dependsOnLength(varied) ? varied : mapWrittenRuns(report.cells);
   const { order } = selectCompared(report);
   const marks = markRows(report);
-  const kept = new Set([...order.slice(0, ROWS_MAX), report.worst[0]?.cell]);
+  const kept = new Set([...order.slice(0, ROWS_MAX), report.recommendations[0]?.cell, report.worst[0]?.cell]);
   const places = [...whole.rows.keys()].filter((nth) => kept.has(nth) || whole.rows[nth]!.isFix);
   const map = { ...whole, rows: places.map((nth) => whole.rows[nth]!) };
   return { map, places, marks: places.map((nth) => marks[nth]) };

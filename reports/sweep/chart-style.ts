@@ -1,7 +1,6 @@
 /** What the Vega-Lite specifications of a sweep share. Their margins are fixed, because Node cannot measure texts. */
 import type { Config } from 'vega-lite';
 import { colour } from '../page/palette.ts';
-import { truncateMiddle } from '../page/format.ts';
 
 /** The room for a chart. In a narrow chart, the names of rows go above the rows instead of beside them. */
 export interface Room {
@@ -14,6 +13,7 @@ export const NARROW: Room = { widthPx: 360, isNarrow: true };
 
 const CHARACTER_PX = 7;
 const NAME_CHARACTERS_MAX = 48;
+const LINE_PX = 13;
 
 export const CHART_CONFIG: Config = {
   // The whole figure has a description, so its marks have no labels for screen readers.
@@ -39,9 +39,15 @@ export const CHART_CONFIG: Config = {
 };
 
 /** Names can repeat, so a band is known by its number, and this expression gives its label. */
-export function labelBands(names: readonly string[]): string {
+export function labelBands(names: readonly (string | readonly string[])[]): string {
   // Unlike JSON, Vega allows no line separator in a string.
-  return `${JSON.stringify(names.map((name) => name.replaceAll(/\s/g, ' ')))}[datum.value]`;
+  return `${JSON.stringify(names).replaceAll(/\s/g, ' ')}[datum.value]`;
+}
+
+/** Breaks a name between its settings, or else between words, or else anywhere. Nothing is cut. */
+function breakName(name: string, most: number): readonly string[] {
+  const ends = [`.{1,${most}}$`, `.{1,${most - 1}},(?= )`, `.{1,${most}}(?= )`, `.{1,${most}}`];
+  return name.replaceAll(/\s/g, ' ').match(new RegExp(`(?! )(?:${ends.join('|')})`, 'gu')) ?? [''];
 }
 
 /** The size of a chart with a band for each name, and the channel that places data by their field `row`. */
@@ -51,13 +57,18 @@ export function layOutBands(
   { top = 4, right = 24, bottom = 40 } = {},
 ) {
   const most = isNarrow ? NAME_CHARACTERS_MAX : Math.floor((0.4 * widthPx) / CHARACTER_PX);
-  const labels = names.map((name) => truncateMiddle(name, most));
-  const left = isNarrow ? 6 : 14 + CHARACTER_PX * Math.max(...labels.map(({ length }) => length));
-  const above = { labelAlign: 'left', labelPadding: 0, labelOffset: -21 } as const;
+  const labels = names.map((name) => breakName(name, most));
+  const left = isNarrow ? 6 : 14 + CHARACTER_PX * Math.max(...labels.flat().map(({ length }) => length));
+  const extraPx = LINE_PX * (Math.max(...labels.map(({ length }) => length)) - 1);
+  const step = isNarrow ? 46 + extraPx : Math.max(27, 20 + extraPx);
+  // Vega places the first line, and the others hang below it.
+  const extraLines = `${JSON.stringify(labels.map(({ length }) => length - 1))}[datum.value]`;
+  const lift = { expr: isNarrow ? `-21 - ${LINE_PX} * ${extraLines}` : `${-LINE_PX / 2} * ${extraLines}` };
+  const gap = (21 + extraPx) / step;
   return {
     frame: {
       width: widthPx - left - right,
-      height: { step: isNarrow ? 46 : 27 },
+      height: { step },
       padding: { left, top, right, bottom },
       config: CHART_CONFIG,
     },
@@ -67,11 +78,18 @@ export function layOutBands(
       scale: {
         type: 'band',
         domain: [...names.keys()] as number[],
-        paddingInner: isNarrow ? 0.46 : 0.1,
-        paddingOuter: isNarrow ? 0.23 : 0,
+        paddingInner: isNarrow ? gap : 0.1,
+        paddingOuter: isNarrow ? gap / 2 : 0,
         align: 1,
       },
-      axis: { title: null, labelExpr: labelBands(labels), labelColor: colour('ink'), ...(isNarrow && above) },
+      axis: {
+        title: null,
+        labelExpr: labelBands(labels),
+        labelColor: colour('ink'),
+        labelLineHeight: LINE_PX,
+        labelOffset: lift,
+        ...(isNarrow && ({ labelAlign: 'left', labelPadding: 0 } as const)),
+      },
     },
   } as const;
 }

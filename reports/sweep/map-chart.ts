@@ -16,10 +16,12 @@ import {
 } from '../../sim/core/analysis/verdict/index.ts';
 import { MAP_TONES } from '../../sim/core/document/configurations.ts';
 import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
+import { formatOutage } from '../../sim/core/analysis/words/key-metrics.ts';
 import { nameFaultKind } from '../../sim/core/analysis/words/fault-nouns.ts';
 
 const COUNTED = impactOrder.filter((column) => column !== 'outage');
 const CHARACTER_EM = 0.62;
+const WHOLE_WORD_MAX = 7;
 /** Puts a count above its word. */
 const STACKED = {
   fontSize: 10,
@@ -62,6 +64,12 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
   const fontSize = room.isNarrow && hasLengths ? 10 : 12;
   const longest = Math.max(...values.map(({ text }) => text.length));
   const isTight = hasLengths && longest * fontSize * CHARACTER_EM > frame.width / columns.length;
+  // A word that is wider than its cell would run into its neighbours.
+  const letters = Math.floor(frame.width / columns.length / (STACKED.fontSize * CHARACTER_EM));
+  const abbreviate = (word: string): string =>
+    isTight && word.length > Math.max(letters, WHOLE_WORD_MAX)
+      ? `${word.slice(0, WHOLE_WORD_MAX - 1)}.`
+      : word;
   const x = encodeColumns(columns.map(formatColumnHeading), {
     title: hasLengths ? `Length of the ${nameFaultKind(fault)}` : null,
     labelFontSize: fontSize,
@@ -72,7 +80,7 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
   const beside = { type: 'text', x: 'width', dx: outagePx - 2, align: 'right', fontSize } as const;
   return {
     ...frame,
-    data: { values },
+    data: { values: values.map((each) => ({ ...each, text: each.text.replaceAll(/[a-z]+/g, abbreviate) })) },
     layer: [
       {
         name: 'cells',
@@ -84,7 +92,12 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
         encoding: { x, y: named, text: { field: 'text' }, color: paint('text') },
       },
       {
-        data: { values: rows.map((each, row) => ({ row, outage: formatRowOutage(each) })) },
+        data: {
+          values: rows.map((each, row) => ({
+            row,
+            outage: each.outage.end === 'never' ? formatOutage(each.outage) : formatRowOutage(each),
+          })),
+        },
         mark: beside,
         encoding: { y: named, text: { field: 'outage' } },
       },

@@ -131,6 +131,8 @@ export {
   describeWrittenWorst,
   type LengthSample,
   mapWrittenRuns,
+  hasWinner,
+  isInconclusive,
   markRows,
   pickWorstPlacement,
   type RowMarks,

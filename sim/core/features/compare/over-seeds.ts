@@ -3,6 +3,7 @@ import { buildSweepAnswer, labelBetter } from '../../analysis/answer/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import {
   computeStatistics,
+  hasWinner,
   type RankedRun,
   recommend,
   type SweepCell,
@@ -54,7 +55,7 @@ export function judgeSeeds(pair: RunPair, compared: readonly ComparedPair[]): Se
     ),
     ...collectAssumed(comparisons.map((each) => each.answer)),
   };
-  const better = answer.do_this === null ? null : recommendations[0]!.cell;
+  const better = recommendations[0] && hasWinner(recommendations[0]) ? recommendations[0].cell : null;
   if (comparisons.every(({ same }) => same)) {
     const sentence = `The runs are identical for all ${formatCounted(comparisons.length, 'seed')}.`;
     return {

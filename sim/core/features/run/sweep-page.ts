@@ -4,7 +4,14 @@ import { renderPage } from '../../../../reports/page/render-page.ts';
 import { drawSweepPicture } from '../../../../reports/sweep/sweep-picture.ts';
 import { pickExamples } from '../../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../../reports/write-report.ts';
-import { nameMapRun, summariseScorecards, type SweepReport } from '../../analysis/verdict/index.ts';
+import type { LengthMap } from '../../analysis/result/length-map.ts';
+import {
+  findWorstColumn,
+  hasWinner,
+  nameMapRun,
+  summariseScorecards,
+  type SweepReport,
+} from '../../analysis/verdict/index.ts';
 import { formatCellValues } from '../../experiments/plan.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns, viewRun } from '../../experiments/sketch-runs.ts';
@@ -57,6 +64,17 @@ export async function renderSweepPage(
   );
 }
 
+/** The worst run of the configuration that the headline names. Null if it names none. */
+function findNamedCell(
+  { rows }: LengthMap,
+  { recommendations: [choice], isOverruled }: SweepReport,
+  places: readonly number[],
+) {
+  const row = choice && hasWinner(choice) && !isOverruled ? places.indexOf(choice.cell) : -1;
+  const column = rows[row] && findWorstColumn(rows[row]);
+  return column === undefined ? null : { row, column };
+}
+
 /** Only the run that the page opens with is repeated here. Undefined if no run ended. */
 async function collectMapRuns(
   sweep: SweepReport,
@@ -64,7 +82,7 @@ async function collectMapRuns(
   options: FeatureOptions,
 ): Promise<Omit<MapRuns, 'picture'> | undefined> {
   const { map, places } = selectShownMap(sweep);
-  const telling = findTellingCell(map, sweep, places);
+  const telling = findNamedCell(map, sweep, places) ?? findTellingCell(map, sweep, places);
   if (telling === null) return undefined;
   const staged = map.rows.flatMap(({ cells, isFix }, row) => {
     const { file, scenario } = sets[isFix ? sweep.recommendations[0]!.cell : places[row]!]!.plan;

@@ -16,6 +16,7 @@ import {
   listRemovalCaveats,
   listWrittenFaultCaveats,
 } from '../../verdict/sweep/recommendation-words.ts';
+import { hasWinner } from '../../verdict/sweep/map-rows.ts';
 import type { Recommendation, SweepCell } from '../../verdict/sweep/sweep.ts';
 import { getRating, getHeadlineLabel, findWorstKind } from '../../result/headlines.ts';
 import { buildVerdictAndLabel } from '../released-json/verdicts.ts';
@@ -66,7 +67,8 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
   const pick = (indices: readonly number[]) => indices.map((nth) => cells[nth]!);
   const isTaken = verdict.do_this !== null;
   const isMapShown = mapped !== undefined && dependsOnLength(mapped.map);
-  const passedOver = isMapShown ? explainPassedOver(mapped, choice) : [];
+  const isInconclusive = hasWinner(choice) && !isTaken;
+  const passedOver = isMapShown && !isInconclusive ? explainPassedOver(mapped, choice) : [];
   const tied = choice.equals.filter((nth) => !isTaken || !passedOver.some(({ rows }) => rows.includes(nth)));
   return {
     ...verdict,
@@ -81,9 +83,11 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
       ...(mapped
         ? [
             ...listPlacementCaveats(mapped.map),
-            ...recommendations.flatMap((each) => listUnrankedCaveats(mapped.map, each)),
+            ...(isInconclusive ? others : recommendations).flatMap((each) =>
+              listUnrankedCaveats(mapped.map, each),
+            ),
           ]
-        : listWrittenFaultCaveats(cells, verdict.do_this ? cells[choice.cell] : undefined)),
+        : listWrittenFaultCaveats(cells)),
       ...recommendations.flatMap(({ cell, compared, losers }) =>
         losers.length === 0 ? [] : listRemovalCaveats(cells[cell]!, pick(compared)),
       ),
@@ -92,7 +96,7 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     ],
     ...(facts.worst?.not_covered !== undefined && { not_covered: facts.worst.not_covered }),
     smaller_harms: [
-      ...describeTie(cells[choice.cell]!, pick(tied), isTaken, isMapShown),
+      ...(isInconclusive ? [] : describeTie(cells[choice.cell]!, pick(tied), isTaken, isMapShown)),
       ...passedOver.map(({ sentence }) => sentence),
       ...others.map((other) => describeChoice(other, facts).in_short),
     ],
@@ -129,16 +133,15 @@ function describeChoice(choice: Recommendation, facts: SweepFacts): SweepConclus
       describeDraw(all, `the ${all.length} configurations`),
     );
   }
+  const doubt = describeDoubt(choice, facts);
+  if (doubt !== undefined) return concludeDraw('Inconclusive', doubt);
   const gain = mapped
     ? describeMapLead(mapped, cells, choice.cell, loser)
     : describeLead(cell, cells[loser]!, countUnfinishedRuns(cells[loser]!) > 0);
   const ofMap = mapped && needsMap ? describeMapChoice(mapped.map, choice) : null;
   return {
     verdict: 'Take',
-    label:
-      mapped && listUnrankedCaveats(mapped.map, choice).length > 0
-        ? 'Inconclusive'
-        : labelWinner(choice.cell, facts),
+    label: labelWinner(choice.cell, facts),
     what_happened: ofMap ?? `Use ${cell.name}.`,
     in_short: when + (ofMap ?? gain),
     why: '',
@@ -150,6 +153,15 @@ function describeChoice(choice: Recommendation, facts: SweepFacts): SweepConclus
       command: cell.replayCommand,
     },
   };
+}
+
+/** Why the winner cannot be recommended, and what to try. Undefined if it can. */
+function describeDoubt(choice: Recommendation, { cells, mapped }: SweepFacts): string | undefined {
+  if (mapped) return listUnrankedCaveats(mapped.map, choice)[0];
+  const winner = cells[choice.cell]!;
+  return missesDetection(winner)
+    ? `With ${winner.name}, the cluster never noticed the ${winner.fault!.noun}, so its lead proves nothing. Try a longer ${winner.fault!.noun}.`
+    : undefined;
 }
 
 /** The settings of the chosen configuration, without those at the paths `replaced`. */
@@ -166,7 +178,6 @@ export function listChoiceLines(
 
 function labelWinner(nth: number, facts: SweepFacts): string {
   const cell = facts.cells[nth]!;
-  if (facts.mapped === undefined && missesDetection(cell)) return 'Inconclusive';
   return cell.damage.gone.max + cell.damage.unfinished.max > 0 || mayDoWorse(nth, facts)
     ? 'Least bad'
     : 'Recommended';

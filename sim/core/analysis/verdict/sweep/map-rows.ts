@@ -1,6 +1,6 @@
 /** Sums up the runs of one configuration as a row of a map, and as a contender for the recommendation. */
 import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../result/length-map.ts';
-import type { SweepCell, SweepReport, Exposure } from './sweep.ts';
+import type { Recommendation, SweepCell, SweepReport, Exposure } from './sweep.ts';
 import type { RankedRun } from './ranked-run.ts';
 import { mergeScorecards, hasImpact } from '../scorecard/scorecard-table.ts';
 import { compareRunsByImpact, seriousColumns } from '../scorecard/impact-order.ts';
@@ -32,7 +32,8 @@ export function buildMapRow(
     return { scorecard: { ...merged, isIncomplete }, ...worst };
   });
   // The cell of a lost race says so. Its endless wait would hide what a tick time costs in all other runs.
-  const canRecover = samples.at(-1)!.runs.some(({ scorecard }) => scorecard.outage.end !== 'never');
+  const canRecover =
+    columns.length > 1 && samples.at(-1)!.runs.some(({ scorecard }) => scorecard.outage.end !== 'never');
   const outage = samples
     .flatMap(({ runs }) => runs.map(({ scorecard }) => scorecard.outage))
     .filter(({ end }) => end !== 'never' || !canRecover)
@@ -97,8 +98,20 @@ export function pickWorstPlacement(a: SweepCell, b: SweepCell): SweepCell {
 /** For each row of a map, the word before its name. */
 export type RowMarks = readonly ('best' | 'prefer' | 'tied' | undefined)[];
 
+/** One configuration ranks above another. The answer may still be inconclusive. */
+export function hasWinner({ losers, evaders }: Recommendation): boolean {
+  return losers.length > 0 && evaders.length === 0;
+}
+
+/** There is a winner, but the runs do not show that it is better. */
+export function isInconclusive({ recommendations: [choice], answer, isOverruled }: SweepReport): boolean {
+  return choice !== undefined && hasWinner(choice) && answer.do_this === null && !isOverruled;
+}
+
 /** A draw has no best row, but may have one to prefer. */
-export function markRows({ recommendations, cells, isOverruled }: SweepReport): RowMarks {
+export function markRows(sweep: SweepReport): RowMarks {
+  const { recommendations, cells, isOverruled } = sweep;
+  if (isInconclusive(sweep)) return cells.map(() => undefined);
   return cells.map((_, nth) => {
     const choice = recommendations.find(({ cell, equals }) => cell === nth || equals.includes(nth));
     if (choice === undefined || isOverruled || choice.evaders.length > 0) return undefined;

@@ -10,6 +10,7 @@ import {
   describeLead,
   hasImpact,
   isCleanRow,
+  isInconclusive,
   scorecardColumns,
   selectEligible,
   type SweepCell,
@@ -101,7 +102,7 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
         isComparison && [group(tabulateWritten(sweep)), describeEachWorstRun(sweep)],
         details(
           { id: 'recommended', title: 'Why this choice', summary: 'against each rival' },
-          explainChoice(sweep, formatCellLabel),
+          !isInconclusive(sweep) && explainChoice(sweep, formatCellLabel),
         ),
         details({ title: 'Scenario', summary: 'description' }, descriptions.map(paragraph)),
         details(
@@ -128,7 +129,11 @@ function describeComparison(sweep: SweepReport): Blocks {
   const { length_map: map } = answer;
   const { taken } = selectCompared(sweep);
   // The runs as written do not explain a choice that another placement has decided.
-  const explainWritten = !sweep.ranksByPlacement && [explainWinner(sweep, taken), explainLoser(sweep, taken)];
+  const explainWritten =
+    !sweep.ranksByPlacement &&
+    (isInconclusive(sweep)
+      ? explainWinner(sweep, sweep.recommendations[0]!.cell)
+      : [explainWinner(sweep, taken), explainLoser(sweep, taken)]);
   const table = group(map ? tabulateWritten(sweep) : tabulateConfigurations(answer));
   return [
     describeVerdict(answer),

@@ -6,6 +6,7 @@ import {
   describeWrittenWorst,
   findWorstColumn,
   formatLengths,
+  isInconclusive,
   formatMapCell,
   hasImpact,
   isCleanRow,
@@ -82,11 +83,13 @@ export async function* mapMatrix(
 
   const [choice, other] = sweep.recommendations;
   if (choice === undefined || other !== undefined || options.adviser === undefined) return sweep;
+  if (isInconclusive(sweep)) return sweep;
   const row = sweep.answer.length_map?.rows[choice.cell];
   const best = sets[choice.cell]!;
   const isClean = row === undefined || (isCleanRow(row) && classifyMapCell(mergeRuns(best)) === 'clean');
   // The fix is for the written placement, in which a clean draw leaves nothing to cure.
-  if ([inPlace, sweep].some(({ answer }) => answer.do_this === null) && isClean) return sweep;
+  if ([inPlace, sweep].some((each) => each.answer.do_this === null && !isInconclusive(each)) && isClean)
+    return sweep;
   const mapped = { written, sets, sampled, others, sweep, best, adviser: options.adviser };
   const { length_map: map } = sweep.answer;
   const advised = yield* addFixRow(mapped, chooseRunToFix(best, map, choice.cell));

@@ -42,8 +42,8 @@ test.each([
 });
 
 test.each([
-  [true, 'Inconclusive', 'never noticed'],
-  [false, 'Recommended', 'Other lengths'],
+  [true, 'Inconclusive', /never noticed.* Try a longer partition/],
+  [false, 'Recommended', /^Use slow/],
 ])('without a map, a winner whose cluster did not react (%s) is %s', (isUndisturbed, label, words) => {
   const fault = { noun: 'partition', needsDetection: true };
   const cells = [
@@ -56,7 +56,11 @@ test.each([
     outcomes: new Map(),
     worst: null,
   });
-  expect(answer).toMatchObject({ label, caveats: [expect.stringContaining(words)] });
+  expect(answer).toMatchObject({ label, what_happened: expect.stringMatching(words) });
+  expect([answer.do_this !== null, answer.trials!.rows.some(({ role }) => role === 'advice')]).toEqual([
+    !isUndisturbed,
+    !isUndisturbed,
+  ]);
 });
 
 test.each([
