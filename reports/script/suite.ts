@@ -47,13 +47,13 @@ async function showCell(): Promise<void> {
     return startPlay();
   }
   link?.closest('details')?.setAttribute('open', '');
-  (link?.closest('.scroll') ?? document.querySelector('main > *')!).after(panel.box);
+  (link?.closest('.group') ?? document.querySelector('main > *')!).after(panel.box);
   panel.show(cell, { files });
   if (first === undefined) panel.box.scrollIntoView({ block: 'nearest' });
 }
 
 export function startSuitePage(): void {
-  for (const grid of document.querySelectorAll('.scroll:has(.opens)')) {
+  for (const grid of document.querySelectorAll('.group:has(> .scroll .opens)')) {
     const pair = element('div', { class: 'grid-and-run' });
     grid.replaceWith(pair);
     pair.append(grid);

@@ -9,13 +9,14 @@ const STYLE = `
 .first-screen{display:block;margin-bottom:18px}
 .open-run{display:inline-block;margin:6px 0;padding:5px 14px;border-radius:6px;background:var(--ink);color:var(--page);font-weight:600;text-decoration:none}
 .entry>.scroll{max-width:none}.entry .fields code{overflow-wrap:anywhere}
-.opens{display:block;min-width:2.2em;padding:2px 8px;border:1px solid var(--hairline);border-radius:5px;background:var(--surface);text-decoration:none}
-.opens:hover,.opens:focus-visible{border-color:var(--ink)}.grid:has(.opens) :is(td,tbody th){padding-block:3px;vertical-align:middle}
+.opens{display:block;border-radius:4px;text-decoration:none}.opens>span{display:block;min-width:2.2em;padding:3px 8px;border-radius:inherit;text-align:center;background:color-mix(in srgb,currentColor 10%,transparent);print-color-adjust:exact}
+.entry:has(.run-panel .say>.fields) [id^=why-],.entry:has(.run-panel) [id^=rerun-]{display:none}.grid-and-run>.group>.prose{margin:4px 0;font-size:13px}
+.opens:hover{outline:1px solid var(--ink)}.grid:has(.opens) :is(td,tbody th){padding-block:3px;vertical-align:middle}
 ${RUN_PANEL_STYLE}.entry>.grid-and-run{max-width:none}.run-panel{min-height:420px;padding-inline:0;border-width:1px 0;border-radius:0}.opens[aria-current=true]{outline:2px solid var(--accent)}
-@media screen and (min-width:1280px){.grid-and-run{display:flex;flex-wrap:wrap;gap:0 20px;align-items:start}.grid-and-run>.scroll{flex:1 1 min-content}
-.grid-and-run>.run-panel{flex:0 0 648px}.grid-and-run:has(.run-panel) .grid{font-size:13px}.grid-and-run:has(.run-panel) .grid :is(td,th){padding-inline:4px;white-space:normal}}
-@media screen and (max-width:800px){.grid.matrix{min-width:0;font-size:11px;line-height:1.25}.grid.matrix :is(td,th){min-width:0;padding-inline:2px;font-size:inherit;white-space:normal}.grid.matrix .numbers{writing-mode:vertical-rl;text-align:end;vertical-align:top;white-space:nowrap}.opens{min-width:24px;padding:5px 2px;text-align:center}}
-#scenarios .grid tbody th{font-weight:600}#scenarios .remark td{padding-left:1.1em}
+@media screen and (min-width:1280px){.grid-and-run{display:flex;flex-wrap:wrap;gap:0 20px;align-items:start}.grid-and-run>.group{flex:1 1 min-content}
+.grid-and-run>.run-panel{flex:0 0 648px}.grid-and-run:has(.run-panel) .grid{font-size:13px;line-height:1.25}.grid-and-run .opens>span{padding-inline:2px}.grid-and-run:has(.run-panel) .grid :is(td,th){padding-inline:3px;white-space:normal}}
+@media screen and (max-width:800px){.grid.matrix{min-width:0;font-size:11px;line-height:1.25}.grid.matrix :is(td,th){min-width:0;padding-inline:2px;font-size:inherit;white-space:normal}.grid.matrix .numbers{writing-mode:vertical-rl;text-align:end;vertical-align:top;white-space:nowrap}.opens>span{min-width:24px;padding:6px 2px}}
+#scenarios .grid tbody th{font-weight:600}
 `.replaceAll('\n', '');
 
 export interface CarriedReport {

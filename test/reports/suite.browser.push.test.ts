@@ -69,6 +69,10 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
   const readPanel = () => page.locator('.run-panel:has(.stack)').innerText();
   expect(await readPanel()).toMatch(new RegExp(`${lost} of[^]*Why`, 'i'));
   expect(await cell.getAttribute('aria-current')).toBe('true');
+  const shown = await page.locator('main').innerText();
+  expect([/^FAILED$/gm, /^Why$/gim, /--fault/g].map((once) => shown.match(once)?.length)).toEqual([1, 1, 1]);
+  const key = (await page.getByText('Select a cell').boundingBox())!;
+  expect(key.y).toBeLessThan((await page.locator('.run-panel').boundingBox())!.y);
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
   await page.setViewportSize({ width: 1366, height: 768 });
   const grid = (await page.locator('table').boundingBox())!;

@@ -24,6 +24,7 @@ import {
   figure,
   firstScreen,
   flatten,
+  group,
   literal,
   only,
   paragraph,
@@ -164,7 +165,6 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
         countVerdicts(report, runs),
         ...listCells(runs, columns),
       ],
-      remark: isGood(report) ? '' : describeLead(report),
     };
   });
   return {
@@ -250,7 +250,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
   const ofBaseline = first === undefined ? verdict : null;
   const tone = ofBaseline === null || ofBaseline.verdict === 'worse' ? 'bad' : 'unsure';
   return section(
-    { id, title: describeLead(report), tag: { text: ofBaseline?.label ?? 'FAILED', tone } },
+    { id, title: describeLead(report), tag: { text: ofBaseline?.label ?? statuses.failed.mark, tone } },
     paragraph([
       strong(formatCaseTitle(report)),
       ' ',
@@ -259,8 +259,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
     describeOpening(report),
     describeMoves(report),
     describeCells(entry),
-    report.story &&
-      describeRunSummary(report.story, { asFields: true, omitsHeadline: report.story.fault !== undefined }),
+    describeWorstRun(entry),
     field('Also failed', '', bullets(others.map((each) => formatFinding(each, report)))),
     ofBaseline === null
       ? field('Baseline', verdict?.textBesideGrid ? `${verdict.label}: ${verdict.textBesideGrid}` : '')
@@ -278,23 +277,36 @@ function describeFailure(entry: SuiteEntry): Blocks {
   );
 }
 
+function describeWorstRun({ report, id }: SuiteEntry): Blocks {
+  const summary = report.story;
+  if (summary?.fault === undefined || summary.answer === undefined)
+    return (
+      summary && describeRunSummary(summary, { asFields: true, omitsHeadline: summary.fault !== undefined })
+    );
+  // The page hides this section while it shows the run of a cell, which has its own `Why`.
+  return [
+    section({ id: `why-${id}` }, field('Why', summary.answer.why)),
+    describeRunSummary(
+      { ...summary, answer: { ...summary.answer, why: '' } },
+      { asFields: true, omitsHeadline: true },
+    ),
+  ];
+}
+
 function describeCells({ report, number, opensCells }: SuiteEntry): Blocks {
   if (!opensCells) return describeSurvival(report);
-  return [
+  const key =
+    '✓ passed, ✗ failed. Select a cell for its run. Consumers are frozen briefly before each fault, so that it meets a backlog.';
+  return group(
     describeSurvival(report, (cell) => `scenario=${number}&fault=${encodeURIComponent(formatFaultId(cell))}`),
-    paragraph([
-      tint(
-        'muted',
-        'Select a cell to see the timelines of its run. Consumers are frozen briefly before each fault, so that it meets a backlog.',
-      ),
-    ]),
-  ];
+    paragraph([tint('muted', key)]),
+  );
 }
 
 function describeSurvivor(entry: SuiteEntry): Blocks {
   const { file, report, id } = entry;
   return section(
-    { id, title: capitalise(summariseCase(report)), tag: { text: 'PASSED', tone: 'good' } },
+    { id, title: capitalise(summariseCase(report)), tag: { text: statuses.passed.mark, tone: 'good' } },
     paragraph([strong(formatCaseTitle(report)), ' ', literal(file)]),
     describeCells(entry),
     describeRuns(entry),
@@ -316,7 +328,7 @@ function describePass(entry: SuiteEntry): Blocks {
   );
 }
 
-function describeRuns({ report, rerun, page }: SuiteEntry): Blocks {
+function describeRuns({ report, rerun, page, id }: SuiteEntry): Blocks {
   // The grid has the other runs.
   const all = listRuns({ ...report, survival: undefined });
   const columns = listShownColumns(all.map(({ scorecard }) => scorecard));
@@ -337,7 +349,12 @@ function describeRuns({ report, rerun, page }: SuiteEntry): Blocks {
     describeAssumed(report),
     report.notes.map((note) => field('Note', note)),
     page !== null && figure(`run ${page}`),
-    rerun !== '' && command('Rerun', page === null ? `${rerun} --report run.html` : rerun),
+    // The run of a cell has its command too.
+    rerun !== '' &&
+      section(
+        report.survival?.cells.some(({ replay }) => replay === rerun) ? { id: `rerun-${id}` } : {},
+        command('Rerun', page === null ? `${rerun} --report run.html` : rerun),
+      ),
     report.survival === undefined && isGood(report)
       ? table
       : (report.survival === undefined || all.length > 1) &&

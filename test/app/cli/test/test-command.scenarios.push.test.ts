@@ -163,7 +163,7 @@ describe('`test --report`', () => {
     const page = readFileSync(file, 'utf8');
     const names = [...page.matchAll(/<a href="#scenario-\d+">(\w+)/g)].map(([, name]) => name);
     expect(names).toEqual(['flaky', 'flaky', 'fails', 'passes']);
-    expect(page.match(/FAILED<\/span>\s*Expected /g)).toHaveLength(3);
+    expect(page.match(/✗<\/span>\s*Expected /g)).toHaveLength(3);
     expect(out).toContain(`Report  ${file}`);
   });
 
