@@ -12,7 +12,7 @@ import { buildPageData } from './page-data.ts';
 import { describePicture } from './picture/picture-of-report.ts';
 import { buildReplay } from './replay/build-replay.ts';
 import { renderInline } from './page/render-html.ts';
-import { renderRiskMap, RISK_MAP_STYLE } from './risk/risk-map.ts';
+import { renderOtherRuns, OTHER_RUNS_STYLE } from './risk/other-runs.ts';
 import { OVERVIEW_STYLE, renderExplanation, renderMetricsFold, renderOverview } from './sections/answer.ts';
 import { renderReportBar } from './sections/bar.ts';
 import { renderClusterSection } from './sections/cluster.ts';
@@ -37,11 +37,15 @@ import type { SweepReport } from '../sim/core/analysis/verdict/index.ts';
 import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
 import { nameChangedRun } from './sections/changed-run.ts';
 import { listRunFigures } from './sections/run-metrics.ts';
-import { renderServices } from './sections/services.ts';
+import { renderServiceGraph } from './services/graph-section.ts';
+import { trimGraph } from './services/service-data.ts';
+import { isSystem } from '../sim/core/analysis/result/service-tree.ts';
 import { SERVICE_GRAPH_STYLE } from './page/graph-style.ts';
 
 /** The views that repeat the headline in a line above them. */
 const OTHER_VIEWS = 'charts life explorer scenario';
+
+const GRAPH_WIDTH = 1206;
 
 /** The form of a report. `static` has no script, and no views that need one. */
 export type ReportForm = 'scripted' | 'static';
@@ -66,17 +70,26 @@ export async function renderReport(
     typeof other === 'object' ? { ...chartFixedRun(other, data), ...names } : [],
   );
   const omission = typeof fixed === 'string' ? fixed : null;
-  const { scenario, seed, matrix, answer } = report.result;
+  const { scenario, seed, matrix, answer, services } = report.result;
   const changed = fixedRuns.find(({ title }) => title === fixTitle);
+  const changedGraph = changed?.report.result.services;
+  // The replay has room for one or two queues and a few clients.
+  const hasReplay = !isSystem(services);
+  const otherRuns = renderOtherRuns(answer.do_this?.other_runs, answer.variations);
+  const hasEvidence = answer.do_this?.other_runs !== undefined;
   const figures = {
-    services: renderServices({ report, data }, changed, links.scripted),
+    services: renderServiceGraph(
+      services,
+      { roomPx: GRAPH_WIDTH, isInteractive: links.scripted },
+      changedGraph && { title: fixTitle, graph: changedGraph },
+    ),
     timelines: renderRunTimelines(
       [{ report, data }, ...fixedRuns],
       omission,
       links.scripted,
-      renderExplanation(report),
+      html`${renderExplanation(report)}${hasEvidence && otherRuns}`,
     ),
-    risk: renderRiskMap(answer.variations),
+    risk: !hasEvidence && otherRuns,
     queues: renderQueueTable(report.result),
     cluster: renderClusterSection(report),
     commands: listCommandOutputs(report, links),
@@ -89,7 +102,7 @@ export async function renderReport(
       REPLAY_STYLE +
       RUN_TIMELINES_STYLE +
       (figures.services === false ? '' : SERVICE_GRAPH_STYLE) +
-      (figures.risk === false && seeds === null ? '' : RISK_MAP_STYLE) +
+      (otherRuns === false && seeds === null ? '' : OTHER_RUNS_STYLE) +
       (seeds === null ? '' : SEED_TALLY_STYLE) +
       (figures.queues === false ? '' : buildQueueTableStyle()),
     html`${renderPatternDefinitions()} ${renderReportBar(report, links, domain)}
@@ -100,7 +113,7 @@ export async function renderReport(
         <section data-views="overview">
           ${seeds && renderSeedTally(seeds, report.result)}${renderOverview(report, links.scripted, figures)}
         </section>
-        ${renderReplaySection(replay, links.scripted)} ${renderStackSection(report, data)}
+        ${hasReplay && renderReplaySection(replay, links.scripted)} ${renderStackSection(report, data)}
         ${renderKeyEvents(report, links, data.story)}
         ${links.scripted && renderEmptyView('cluster-views', 'charts')}
         ${renderMessagesSection(report, data, links)} ${links.scripted && renderEmptyView('life', 'life')}
@@ -117,7 +130,15 @@ export async function renderReport(
             'figure-data',
             [{ report }, ...fixedRuns].map((each) => listRunFigures(each.report, report)),
           ),
-          renderJsonBlock('replay-data', packRows(replay)),
+          renderJsonBlock(
+            'other-graphs',
+            fixedRuns.map(({ report: { result } }) =>
+              isSystem(result.services) ? trimGraph(result.services) : null,
+            ),
+          ),
+          hasReplay
+            ? renderJsonBlock('replay-data', packRows(replay))
+            : renderJsonBlock('worst-moment', replay.worstUs),
           renderJsonBlock('answer-text', formatAnswer(report)),
           renderJsonBlock('picture-data', describePicture(report, domain, changed?.report)),
           renderJsonBlock('chart-data', packRows(data)),

@@ -10,8 +10,8 @@ export interface JoinedRange extends OutcomeRange {
 
 /** `ranges` are in the order of their IDs. The result is in the order of their publishes. */
 export function joinIds(ranges: readonly OutcomeRange[]): readonly JoinedRange[] {
-  const toKey = ({ prefix, outcome, queue, consumers, confirmed }: OutcomeRange): string =>
-    [prefix, outcome, confirmed, queue, ...consumers].join('\n');
+  const toKey = ({ prefix, root, outcome, queue, consumers, confirmed }: OutcomeRange): string =>
+    [prefix, root?.prefix, root?.offset, outcome, confirmed, queue, ...consumers].join('\n');
   const joined = [...groupBy(ranges, toKey).values()].flatMap((own) => joinSpaced(joinNeighbours(own)));
   return [
     ...groupBy(joined, ({ prefix, first, step, messages, outcome }) =>

@@ -42,7 +42,6 @@ export function isCounted({ furtherUnder, publisher }: RowGroup, filter: ChartFi
 
 export function isOfKind({ kind, redeliveries }: RowGroup, wanted: CountedKind): boolean {
   if (wanted === 'redelivered') return redeliveries > 0;
-  if (wanted === 'processed') return kind === 'processed once' || kind === 'duplicated';
   if (wanted === 'unprocessed') return kind === 'unroutable' || (hasLane(kind) && kind !== 'duplicated');
   return kind === wanted;
 }

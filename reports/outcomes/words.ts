@@ -47,6 +47,11 @@ export function nameFilter({ queue, client }: ChartFilter): string {
     .join(' and ');
 }
 
+/** `for client "shop"`, to end the title of a list. */
+export function nameScope(filter: ChartFilter): string {
+  return `for ${nameFilter(filter) || 'all services'}`;
+}
+
 export interface MessageSelection extends CountedMessages {
   /** If absent, that of the page applies. */
   readonly filter?: ChartFilter;

@@ -1,6 +1,6 @@
 /** The large numbers that answer "how bad was it?" at a glance. */
 import { formatOutage, isNoticeable, type LongestOutage } from '../../sim/core/analysis/words/key-metrics.ts';
-import type { Tone } from '../../sim/core/document/document.ts';
+import type { TextTone } from '../../sim/core/document/document.ts';
 import { type Html, html, type HtmlContent } from './markup.ts';
 import { chooseTextColour } from './palette.ts';
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
@@ -21,7 +21,7 @@ export const KEY_METRICS_STYLE = `
 .key-figures dt{font-size:14px;color:var(--muted)}.key-figures dd{margin:0;font-size:13px;line-height:1.35;color:var(--muted)}
 .key-figures .value{font-size:36px;line-height:1.15;font-weight:700;letter-spacing:-.02em;font-variant-numeric:tabular-nums;white-space:nowrap;color:var(--tone)}
 .key-figures .is-zero .value{font-weight:400;color:var(--muted)}
-.key-figures>.figure-lost:not(.is-zero){background:var(--lost);border-color:var(--lost);print-color-adjust:exact}.key-figures>.figure-lost:not(.is-zero)>*{color:var(--page)}
+.key-figures>:is(.figure-lost,.figure-dropped):not(.is-zero){background:var(--lost);border-color:var(--lost);print-color-adjust:exact}.key-figures>:is(.figure-lost,.figure-dropped):not(.is-zero)>*{color:var(--page)}
 @media (max-width:729px){.key-figures>:first-child:nth-last-child(odd){grid-column:1/-1}.key-figures{grid-auto-flow:row;grid-template-columns:repeat(2,minmax(0,1fr));gap:8px;margin-bottom:14px}.key-figures>div{padding:6px 12px 8px}.key-figures .value{font-size:26px}}
 `.replaceAll('\n', '');
 
@@ -29,8 +29,10 @@ export interface KeyFigure {
   readonly name: string;
   /** Present if it counts rows of the table of outcomes. */
   readonly kind?: TimelineKind | 'unroutable';
+  /** Present if it counts damage of the service graph: its indexes into `listGraphDamage`. */
+  readonly entries?: readonly number[];
   readonly label: string;
-  readonly tone: Tone;
+  readonly tone: TextTone;
   readonly value: string;
   readonly isZero: boolean;
   readonly note: string;
@@ -44,7 +46,7 @@ export function listKeyFigures(
   const describe = (
     name: KeyMetricName,
     label: string,
-    tone: Tone,
+    tone: TextTone,
     value: string,
     isZero: boolean,
   ): KeyFigure => ({ name, label, tone, value, isZero, note: notes[name] ?? '' });

@@ -55,13 +55,12 @@ tr.failed td:first-child{color:var(--unsure);font-weight:650}
 .source tr.fault th{border-left-color:var(--fault)}
 .source tr:target{outline:2px solid var(--accent);outline-offset:-2px}
 .controls{display:flex;flex-wrap:wrap;gap:.5rem .82rem;align-items:center;margin:0 0 .7rem}
-.controls input[type=range]{flex:1 1 16rem;padding:0}.controls input[type=number]{width:8rem}
 .sides{display:flex;flex-wrap:wrap;gap:1rem;margin-bottom:1.2rem}
 .side{flex:1 1 22rem;min-width:0}.side.apart{border:2px dashed var(--fault);border-radius:6px;padding:.6rem .7rem}
 .cards{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,20rem),1fr));gap:.7rem}
 .card{background:var(--surface);border:1px solid var(--hairline);border-radius:6px;padding:.6rem .82rem;overflow-x:auto}
 .card h4{margin:0 0 .3rem;font-size:1rem}.card dl{margin:0 0 .4rem;font-size:.86rem}.card dl div{display:flex;gap:.6rem}
-.card dt{flex:0 0 7.4rem;color:var(--muted)}.card dd{margin:0;overflow-wrap:anywhere}.card table,.card thead,.card tbody{display:block}.card tr{display:grid;grid-template-columns:5.4rem minmax(0,1fr) minmax(0,1fr);border-bottom:1px solid var(--hairline)}.card th,.card td{border:0;padding:.1rem .6rem .1rem 0;overflow-wrap:anywhere}.card td:first-child,.card th:first-child{grid-column:1/-1}
+.card dt{flex:0 0 7.4rem;color:var(--muted)}.card dd{margin:0;overflow-wrap:anywhere}.card table,.card thead,.card tbody{display:block}.card tr{display:grid;grid-template-columns:5.4rem minmax(0,1fr) minmax(0,2fr);border-bottom:1px solid var(--hairline)}.card th,.card td{border:0;padding:.1rem .6rem .1rem 0;overflow-wrap:anywhere}.card td:first-child,.card th:first-child{grid-column:1/-1}
 .classes{border:0;margin:0 0 .6rem;padding:0;display:flex;flex-wrap:wrap;gap:.2rem 1.2rem}.classes label{min-height:24px;display:flex;align-items:center;gap:.25rem}
 .explorer-box{background:var(--surface);border:1px solid var(--hairline);border-radius:6px;overflow-x:auto;cursor:grab;user-select:none;margin-bottom:.6rem}
 .explorer-chart{display:block;height:auto;font-family:system-ui,-apple-system,"Segoe UI",Roboto,"Liberation Sans",sans-serif}

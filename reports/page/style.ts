@@ -98,7 +98,7 @@ button.opener,button.opener:hover{min-width:24px;min-height:24px;padding:0;borde
 .lane{position:absolute;left:12px;right:8px;font-size:.82rem;white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
 .row-queues .lane:not(.lane-heading){left:22px;color:var(--muted)}
 .row-nodes .lane,.row-queues .lane:not(.lane-heading){direction:rtl;text-align:left}
-.lane-measure{display:flex;flex-wrap:wrap;align-content:center;gap:0 4px;right:10px;font-size:12px;line-height:12px}.lane-measure i{color:var(--muted)}.lane-measure>span{display:flex;flex:auto;justify-content:space-between;gap:3px;min-width:0}.lane-measure :is(bdi,i){font-style:normal;min-width:0;overflow-x:clip;text-overflow:ellipsis}
+.lane-measure{display:flex;flex-wrap:wrap;align-content:center;gap:0 4px;right:10px;font-size:12px;line-height:12px}.lane-measure i{color:var(--muted)}.lane-measure>span{display:flex;flex:auto;justify-content:space-between;gap:3px;min-width:0}@media(min-width:730px){.lane-measure{flex-wrap:nowrap;align-items:center;right:5px}.lane-measure i{font-size:11px}.lane-measure>span{flex:1 9 auto;min-width:3.6em;align-items:baseline}}.lane-measure :is(bdi,i){font-style:normal;min-width:0;overflow-x:clip;text-overflow:ellipsis}
 .lane-heading{font-weight:650}.row-queues .gutter{overflow:visible}.row-queues .lane-heading{right:auto;max-width:70rem;background:var(--surface);padding-right:.4em}
 .key{padding:7px 8px 0 12px;font-size:.82rem;line-height:1.3}
 .key strong{display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;font-weight:600;line-height:1.2;overflow:hidden;overflow-wrap:anywhere}
@@ -130,8 +130,8 @@ const VIEWS = `
 .moment{text-decoration:none}.moment time{color:inherit;text-decoration:underline;text-decoration-style:dotted;text-underline-offset:.2em}
 .chain{list-style:none;margin:0;padding:0;display:grid;grid-template-columns:auto 1fr;gap:.15rem .7em}.chain li{display:contents}
 .chain time{color:var(--muted);font-variant-numeric:tabular-nums;text-align:right}.chain span{min-width:0;overflow-wrap:anywhere}
-[data-views=overview] .say>.fields>dd>.chain{counter-reset:why;grid-template-columns:max-content 1fr}
-[data-views=overview] .say>.fields>dd>.chain time:not(:empty)::before{counter-increment:why;content:counter(why,upper-alpha);float:left;width:18px;margin:3px 8px 0 0;border-radius:9px;text-align:center;font-size:11px;font-weight:700;line-height:18px;background:var(--ink);color:var(--surface)}
+[data-views=overview] .say:not(.opening)>.fields>dd>.chain{counter-reset:why;grid-template-columns:max-content 1fr}
+[data-views=overview] .say:not(.opening)>.fields>dd>.chain time:not(:empty)::before{counter-increment:why;content:counter(why,upper-alpha);float:left;width:18px;margin:3px 8px 0 0;border-radius:9px;text-align:center;font-size:11px;font-weight:700;line-height:18px;background:var(--ink);color:var(--surface)}
 .because{display:block;line-height:1.4;margin-top:.1rem}.because span{margin-left:.6em;white-space:nowrap}
 .mermaid{margin-top:.6rem}.mermaid pre,#commands pre{overflow-x:auto;background:var(--sunken);border-radius:4px;padding:.6rem .82rem;font-size:.82rem}
 .copy{float:right}
@@ -147,7 +147,7 @@ section.meant{outline:0}
 .cursor.late span{left:auto;right:3px}
 .rows{position:relative}
 label{font-size:.86rem}
-.phase::before{content:"";display:inline-block;height:.9em;border-left:1px dotted var(--muted);margin-right:.5em;vertical-align:-.1em}
+.phase::before{content:"";display:inline-block;height:.9em;border-left:1px dotted var(--muted);margin-right:.5em;vertical-align:-.1em}.phase.drain::before{border-left-style:dashed}
 .found{margin-bottom:1rem}.life-of{margin:0;font-size:1.05rem}
 .controls>*{min-width:0;max-width:100%}
 tr.disputed td{background:var(--unsureGround)}tr.now td{background:var(--unsureGround)}
@@ -197,7 +197,7 @@ main,footer{padding:0 14px}
 .story li{grid-template-columns:1.7rem 1fr}.story li span:last-child{grid-column:2}
 .fate>summary{grid-template-columns:auto 1fr}.why{grid-column:1/-1;grid-row:2}.fate>summary .rules{grid-column:1/-1;justify-self:end}
 .life li{grid-template-columns:4.6rem 1fr;gap:0 1.5rem}.life .step{grid-column:2}.life time{grid-row:span 2}.key svg{margin-right:3px}
-.lane{left:8px;right:4px}.lane-measure{right:2px;font-size:11px;letter-spacing:-.03em}.lane-measure b{font-weight:400}.expectations td:first-child{white-space:nowrap}
+.lane{left:8px;right:4px}.lane-measure{right:2px;font-size:11px;line-height:11px;letter-spacing:-.03em}.lane-measure b{font-weight:400}.expectations td:first-child{white-space:nowrap}
 .life li::before{left:5.22rem}.life li::after{left:5.48rem}
 }
 `;

@@ -10,7 +10,7 @@ import { findEntryAt, type Replay } from './replay.ts';
 /** The time, the last key event before it, and the queues that the picture shows. */
 export function renderCaption(replay: Replay, us: number): Html {
   const [, words = ''] = findEntryAt(replay.captions, us) ?? [];
-  return html`<time>${formatMoment(Math.floor(toSeconds(us)))}</time> ${markUpNames(words)}
+  return html`<time>${formatMoment(toSeconds(us))}</time> ${markUpNames(words)}
     <small>${markUpNames(replay.subject)}</small>`;
 }
 

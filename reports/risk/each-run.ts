@@ -32,7 +32,7 @@ export function renderEachRun(cells: readonly SweepCell[], order: readonly numbe
       ({ name, eachRun }, row) =>
         html`${cells.length > 1 && html`<p>${name}</p>`}
           <div class="seed-marks">
-            ${eachRun.map((run, nth) => renderRunMark(`seed-${row}-${nth}`, `${name}, seed ${run.seed}`, [run]))}
+            ${eachRun.map((run, nth) => renderRunMark(`seed-${row}-${nth}`, `${name}, seed ${run.seed}`, run))}
           </div>`,
     )}
     ${renderRiskLegend(

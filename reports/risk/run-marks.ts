@@ -1,13 +1,12 @@
 /** Runs as marks that are coloured by their worst impact, and that open their figures and commands without a script. */
 import {
   columnHeadings,
-  compareRunsByImpact,
   hasImpact,
   impactOrder,
   type Scorecard,
   summariseScorecards,
 } from '../../sim/core/analysis/verdict/index.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
 
 /** The worst impact of a run, each with a sign for those who cannot tell the colours apart. The worst come first. */
@@ -28,16 +27,13 @@ type RunRisk = keyof typeof RISKS;
 
 export const RUN_MARKS_STYLE = `
 .risk{--fill:var(--sunken);--on:var(--ink);background:var(--fill);color:var(--on);print-color-adjust:exact}
-.risk-lost{--fill:var(--lost);--on:var(--page)}.risk-dropped{--fill:var(--unsure);--on:var(--page)}.risk-stuck{--fill:var(--stalled);--on:var(--page)}
+.risk-lost,.risk-dropped{--fill:var(--lost);--on:var(--page)}.risk-stuck{--fill:var(--stalled);--on:var(--page)}
 .risk-ends{--fill:var(--faultLine)}.risk-unconfirmed{--fill:var(--unconfirmed);--on:var(--page)}.risk-endless,.risk-not_recovered{--fill:var(--stalledGround)}
 .risk-minor{--fill:var(--unsureGround)}.risk-none{--fill:var(--running)}
 button.risk i{font-style:normal}button.risk{border:0;border-radius:3px;padding:0;line-height:1.2}button.risk:hover{background:var(--fill);outline:2px solid var(--accent)}
 .legend .risk{display:inline-block;width:20px;margin-right:.4em;border-radius:3px;text-align:center}
 .risk-runs p{margin:0}.risk-runs code{display:block;user-select:all;color:var(--muted)}
 `.replaceAll('\n', '');
-
-/** The runs that one mark lists. */
-const LISTED_MAX = 5;
 
 interface MarkedRun {
   readonly seed: number;
@@ -54,43 +50,27 @@ export function classifyRun(scorecard: Scorecard): RunRisk {
   return impacts.some((column) => column !== 'outage') ? 'minor' : 'none';
 }
 
-export function sortWorstFirst<Run extends MarkedRun>(runs: readonly Run[]): readonly Run[] {
-  const order = Object.keys(RISKS);
-  const rank = ({ scorecard }: Run): number => order.indexOf(classifyRun(scorecard));
-  return runs.toSorted((a, b) => rank(a) - rank(b) || compareRunsByImpact(b.scorecard, a.scorecard));
-}
-
-/** A button for the worst of `runs`, and the card that it opens. `id` is unique on the page. */
-export function renderRunMark(id: string, title: string, runs: readonly MarkedRun[]): Html {
-  const sorted = sortWorstFirst(runs);
-  const { scorecard } = sorted[0]!;
+/** A button for the run, and the card that it opens. `id` is unique on the page. */
+export function renderRunMark(id: string, title: string, { seed, scorecard, command }: MarkedRun): Html {
   const risk = classifyRun(scorecard);
-  const words = `${title}: ${summariseScorecards([scorecard])}`;
+  const figures = summariseScorecards([scorecard]);
+  const words = `${title}: ${figures}`;
   return html`<button type="button" class="risk risk-${risk}" popovertarget="${id}" title="${words}">
       <span class="unseen">${words}</span><i aria-hidden="true">${RISKS[risk].sign}</i>
     </button>
     <div popover id="${id}" class="risk-runs">
       <b>${title}</b>
-      ${sorted
-        .slice(0, LISTED_MAX)
-        .map(
-          (run) =>
-            html`<p>
-              Seed ${run.seed}:
-              ${summariseScorecards([run.scorecard])}${run.command !== undefined && html`<code>${run.command}</code>`}
-            </p>`,
-        )}
-      ${runs.length > LISTED_MAX && html`<p>and ${formatNumber(runs.length - LISTED_MAX)} more</p>`}
+      <p>Seed ${seed}: ${figures}${command && html`<code>${command}</code>`}</p>
     </div>`;
 }
 
 /** The colours that occur, each with its number of runs. */
-export function renderRiskLegend(runs: readonly MarkedRun[], note: string): Html {
+export function renderRiskLegend(runs: readonly MarkedRun[], note: string, { hasCounts = true } = {}): Html {
   const risks = runs.map(({ scorecard }) => classifyRun(scorecard));
   return html`<ul class="legend" aria-label="Legend">
     ${Object.entries(RISKS).map(([risk, { sign, words }]) => {
       const count = risks.filter((each) => each === risk).length;
-      const label = `${words} (${formatCounted(count, 'run')})`;
+      const label = hasCounts ? `${words} (${formatCounted(count, 'run')})` : words;
       return (
         count > 0 && html`<li><span class="risk risk-${risk}" aria-hidden="true">${sign}</span>${label}</li>`
       );

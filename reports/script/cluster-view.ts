@@ -15,46 +15,18 @@ import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 const QUEUES_MAX = 12;
 
 export class ClusterView {
-  private readonly slider: HTMLInputElement;
-  private readonly seconds: HTMLInputElement;
   private readonly state = element('p', { class: 'lead', 'aria-live': 'polite' });
   private readonly sides = element('div', { class: 'sides' });
-  private index = 0;
+  private index = -1;
 
   constructor(private readonly data: PageData) {
-    const last = Math.max(0, data.moments.rows.length - 1);
-    this.slider = element('input', {
-      type: 'range',
-      min: 0,
-      max: last,
-      'aria-label': 'Cluster change',
-    });
-    this.seconds = element('input', {
-      type: 'number',
-      min: 0,
-      max: data.endUs / 1_000_000,
-      step: 'any',
-      'aria-label': 'Time in seconds',
-    });
     const step = (label: string, by: number): HTMLElement =>
       button(() => this.goTo(this.index + by), {}, label);
-    this.slider.addEventListener('input', () => this.goTo(Number(this.slider.value)));
-    this.seconds.addEventListener('change', () => {
-      const us = Math.round(Number(this.seconds.value) * 1_000_000);
-      if (us >= 0) location.hash = formatMomentFragment(us, 'cluster');
-    });
     const { total, rows } = data.moments;
     fill(
       getById('cluster-views'),
       element('h2', {}, 'Cluster status on each node'),
-      element(
-        'div',
-        { class: 'controls' },
-        element('label', {}, 'At ', this.seconds, ' s'),
-        step('◀ Previous change', -1),
-        step('Next change ▶', 1),
-        this.slider,
-      ),
+      element('div', { class: 'controls' }, step('◀ Previous change', -1), step('Next change ▶', 1)),
       this.state,
       total > rows.length &&
         html`<p class="cut">Showing the ${rows.length} longest-lasting of ${total} states.</p>`,
@@ -64,16 +36,18 @@ export class ClusterView {
 
   show(us: number): void {
     const { rows } = this.data.moments;
-    const index = rows.findLastIndex(([timeUs = 0]) => timeUs <= us);
-    this.index = Math.max(0, index);
-    this.slider.value = String(this.index);
-    this.seconds.value = String(us / 1_000_000);
+    const index = Math.max(
+      0,
+      rows.findLastIndex(([timeUs = 0]) => timeUs <= us),
+    );
+    if (index === this.index) return;
+    this.index = index;
     const since = rows[this.index]?.[0] ?? 0;
     const views = this.viewsAt(this.index);
     const disputed = findDisputedQueues(views);
     const sides = groupSides(views);
     const word = describeAgreement(sides, views);
-    this.state.textContent = `State ${this.index + 1} of ${rows.length}, since ${formatTime(since)}. ${word}.${disputed.size > 0 ? ` The nodes disagree about ${formatNounWithNames('queue', [...disputed])}.` : ''}`;
+    this.state.textContent = `The state since ${formatTime(since)}. ${word}.${disputed.size > 0 ? ` The nodes disagree about ${formatNounWithNames('queue', [...disputed])}.` : ''}`;
     const labelSide = ({ running, isSplit }: PartitionSide, nth: number): string => {
       if (running === null) return 'Not running';
       return `${isSplit ? `Side ${nth + 1} sees` : 'Running:'} ${running.join(', ')}`;
@@ -95,21 +69,6 @@ export class ClusterView {
           </div>`,
       ),
     );
-  }
-
-  /** The first moment to show: the longest state of a split, or else the start. */
-  get worthALookUs(): number {
-    const { rows } = this.data.moments;
-    let bestUs = 0;
-    let longestUs = 0;
-    rows.forEach(([timeUs = 0], index) => {
-      const isApart = groupSides(this.viewsAt(index)).some(({ isSplit }) => isSplit);
-      const lastedUs = (rows[index + 1]?.[0] ?? this.data.endUs) - timeUs;
-      if (!isApart || lastedUs <= longestUs) return;
-      bestUs = timeUs;
-      longestUs = lastedUs;
-    });
-    return bestUs;
   }
 
   private goTo(index: number): void {
@@ -185,9 +144,7 @@ function renderQueueRow(
 ): Html {
   const marks = sortInNodeOrder(replicas, nodes).map((node, nth) => {
     const isGood = inSync.includes(node);
-    return html`${nth > 0 && html`<br />`}<span class="${!isGood && 'bad'}"
-        >${isGood ? '✓' : '✗'} ${node}</span
-      >`;
+    return html`${nth > 0 && ' '}<span class="${!isGood && 'bad'}">${isGood ? '✓' : '✗'}&nbsp;${node}</span>`;
   });
   return html`<tr class="${isDisputed && 'disputed'}">
     <td>${isDisputed && html`<b title="nodes disagree about this queue">≠ </b>`}<code>${name}</code></td>

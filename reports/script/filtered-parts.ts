@@ -1,4 +1,4 @@
-/** Redraws what a filter changes beside the lanes: key figures, subscribers, key events and affected messages. */
+/** Redraws what a filter changes beside the lanes: key figures, services, key events and affected messages. */
 import { renderRuleLink } from './rule-card.ts';
 import { formatTime } from '../page/format.ts';
 import type { ChartData, ChartedEvent, TimeRange } from '../views/chart-data.ts';
@@ -8,14 +8,20 @@ import { button, element, fill, getById, readJson } from './dom.ts';
 import { filterChartData } from '../views/filter.ts';
 import { filterFigures } from '../sections/counted-figures.ts';
 import { formatMomentFragment } from '../trace/place.ts';
-import { html } from '../page/markup.ts';
+import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
-import { nameFilter, renderOpener } from '../outcomes/words.ts';
+import { nameFilter, nameScope, renderOpener } from '../outcomes/words.ts';
 import { renderAffected, renderCountingEvent } from '../sections/message-causes.ts';
-import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
-import { describeInheritedDamage } from '../../sim/core/analysis/words/inherited-damage.ts';
-
-const INHERITED_MAX = 3;
+import {
+  hasInherited,
+  isServiceDamage,
+  listSourceQueues,
+  type ServiceGraph,
+  type ServiceNode,
+} from '../../sim/core/analysis/result/services.ts';
+import { formatNumber, quote, quoteFew } from '../../sim/core/analysis/words/phrases.ts';
+import { chooseOutcomeColour, nameServiceOutcome } from '../services/cards.ts';
+import { indexDamage, selectServices } from '../services/selected-services.ts';
 
 export class FilteredParts {
   private readonly figures = readJson('figure-data') as readonly (readonly KeyFigure[])[];
@@ -24,9 +30,7 @@ export class FilteredParts {
     role: 'status',
     'data-views': 'overview charts life',
   });
-  private readonly rows = [
-    ...document.querySelectorAll<HTMLElement>(':is(.subscribers, .service-graph) [data-filter]'),
-  ];
+  private readonly services = [...document.querySelectorAll<HTMLElement>('.service-graph [data-filter]')];
   /** The key events that count no messages. Only their numbers change. */
   private readonly otherEvents = [...document.querySelectorAll('.story > [id]:not(.counts)')];
   private readonly eventsEnd = document.createTextNode('');
@@ -34,18 +38,18 @@ export class FilteredParts {
   /** The filter as JSON. */
   private shown = '';
 
-  /** `runs` begins with the run as written. */
+  /** `runs` and their `graphs` begin with the run as written. */
   constructor(
     private readonly runs: readonly ChartData[],
-    private readonly graph: ServiceGraph | undefined,
+    private readonly graphs: readonly (ServiceGraph | undefined)[],
     private readonly choose: (filter: ChartFilter) => void,
   ) {
     document.querySelector('main')!.prepend(this.note);
     [...document.querySelectorAll('.story > [id]')].at(-1)?.after(this.eventsEnd);
-    for (const row of this.rows)
-      row.addEventListener('click', ({ target }) => {
+    for (const service of this.services)
+      service.addEventListener('click', ({ target }) => {
         if ((target as Element).closest('[data-messages], [data-damage]') !== null) return;
-        const own = row.dataset['filter']!;
+        const own = service.dataset['filter']!;
         choose(own === this.shown ? NO_FILTER : (JSON.parse(own) as ChartFilter));
         document.querySelector('.run-head')!.scrollIntoView({ block: 'nearest' });
       });
@@ -55,23 +59,33 @@ export class FilteredParts {
     if (JSON.stringify(filter) === this.shown) return;
     this.shown = JSON.stringify(filter);
     const data = this.runs[0]!;
-    this.drawNote(filter);
+    const nodes = selectServices(this.graphs[0], filter);
+    this.drawNote(filter, nodes);
     for (const [nth, box] of document.querySelectorAll('.run-head').entries()) {
-      const figures = filterFigures(this.figures[nth]!, this.runs[nth]!, filter);
+      const figures = filterFigures(this.figures[nth]!, this.runs[nth]!, filter, this.graphs[nth]);
       fill(
         box,
         box.firstElementChild,
-        renderKeyFigures(figures, ({ value, kind, isZero }) =>
-          renderOpener(value, nth === 0 && !isZero && kind && { kind }),
-        ),
+        renderKeyFigures(figures, ({ value, kind, isZero, entries, label }) => {
+          if (nth > 0 || isZero) return value;
+          return entries
+            ? renderRootOpener(value, entries, `${label} ${nameScope(filter)}`)
+            : renderOpener(value, kind && { kind });
+        }),
       );
     }
-    for (const row of this.rows)
-      (row.querySelector('button') ?? row).setAttribute(
-        'aria-pressed',
-        String(row.dataset['filter'] === this.shown),
-      );
-    fill(getById('affected'), renderAffected(data, filter, renderRuleLink, true));
+    for (const service of this.services)
+      service.setAttribute('aria-pressed', String(service.dataset['filter'] === this.shown));
+    fill(
+      getById('affected'),
+      renderAffected(
+        data,
+        filter,
+        renderRuleLink,
+        true,
+        nodes.flatMap((node) => this.renderInherited(node)),
+      ),
+    );
     this.drawEvents(filterChartData(data, filter).story);
   }
 
@@ -84,25 +98,39 @@ export class FilteredParts {
       );
   }
 
-  private drawNote(filter: ChartFilter): void {
+  private drawNote(filter: ChartFilter, nodes: readonly ServiceNode[]): void {
     if (!isFiltering(filter)) return fill(this.note);
-    const isEmpty = !this.runs[0]!.timelines.groups.some((group) => passesFilter(group, filter));
+    const isEmpty =
+      nodes.length === 0 && !this.runs[0]!.timelines.groups.some((group) => passesFilter(group, filter));
+    const wider = nodes
+      .filter((node) => filter.queue !== '' && listSourceQueues(node).length > 1)
+      .map(({ name }) => name);
+    const remarks = [
+      wider.length > 0 && `The key figures cover all queues of ${quoteFew(wider, 'services')}.`,
+      nodes.some(hasInherited) && 'The lanes omit inherited damage.',
+      'The headline, Why and the rates cover the whole run.',
+    ];
     fill(
       this.note,
-      html`${markUpNames([`Filtered by ${nameFilter(filter)}.`, ...this.describeInherited(filter)].join(' '))}
-      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>The headline, "Why", ${this.graph && 'the graph, '}the replay and the rates cover the whole run.</small>`}`,
+      html`${markUpNames(`Filtered by ${nameFilter(filter)}.`)}
+      ${isEmpty ? html`<b>No message counts for this selection.</b>` : html`<small>${markUpNames(remarks.filter(Boolean).join(' '))}</small>`}`,
       button(() => this.choose(NO_FILTER), {}, 'Show all'),
     );
   }
 
-  /** The figures count messages, so they are zero for outputs that never existed. */
-  private describeInherited({ client, queue }: ChartFilter): readonly string[] {
-    const selected = this.graph?.nodes.filter(
-      ({ workloads, sources }) =>
-        (client === '' || workloads.includes(client)) &&
-        (queue === '' || sources.some(({ queues }) => queues.includes(queue))),
-    );
-    return describeInheritedDamage(this.graph, selected).slice(0, INHERITED_MAX);
+  /** Outputs that never existed, or that came again under new IDs, have no rows in the table of outcomes. */
+  private renderInherited({ name, inherited }: ServiceNode): readonly Html[] {
+    return inherited.filter(isServiceDamage).map((damage) => {
+      const { count, outcome, origin } = damage;
+      const [what, why] =
+        outcome === 'duplicates'
+          ? ['arrived again', 'repeated']
+          : ['never arrived', nameServiceOutcome(outcome)];
+      return html`<div class="cause" style="--fate:var(--${chooseOutcomeColour(outcome)})">
+        <b>${renderRootOpener(`${formatNumber(count)} ${what}`, indexDamage(this.graphs[0]!, [damage]))}</b>
+        <span>${markUpNames(`Service ${quote(name)} inherited these: ${why} at ${quote(origin)}.`)}</span>
+      </div>`;
+    });
   }
 
   private drawEvents(events: readonly ChartedEvent[]): void {
@@ -116,6 +144,11 @@ export class FilteredParts {
       this.eventsEnd.before(item);
     }
   }
+}
+
+function renderRootOpener(text: string, entries: readonly number[], title?: string): Html {
+  // oxfmt-ignore
+  return html`<button type="button" class="opener" aria-haspopup="dialog" data-damage="${entries.join()}" ${title && html`data-title="${title}"`}>${text}</button>`;
 }
 
 function createCountingItem(event: ChartedEvent): Element {

@@ -3,7 +3,9 @@ import type { PageData } from '../page-data.ts';
 import { wrapLines } from '../page/format.ts';
 import { countCharacters, drawLines, drawSheet, type SheetWords } from '../picture/sheet.ts';
 import { GRAPH_KEY } from '../services/cards.ts';
-import { readDamage, type ServiceData } from '../services/service-data.ts';
+import { listGraphDamage } from '../../sim/core/analysis/result/services.ts';
+import { quote } from '../../sim/core/analysis/words/phrases.ts';
+import type { ServiceData } from '../services/service-data.ts';
 import { createPictureButton } from './copying.ts';
 import { openDamageList } from './damage-list.ts';
 
@@ -11,16 +13,14 @@ const NOTE_PX = 13;
 
 export function addGraphControls(data: ServiceData, page: PageData, words: SheetWords): void {
   const box = document.querySelector<HTMLElement>('.service-graph')!;
-  // The table of subscribers has such counts too.
+  // Key figures and the list of affected messages have such counts too.
   document.body.addEventListener('click', ({ target }) => {
     const count = (target as Element).closest('[data-damage]');
     if (count === null) return;
-    const all = readDamage(data);
-    const entries = count
-      .getAttribute('data-damage')!
-      .split(',')
-      .map((nth) => all[Number(nth)]!);
-    openDamageList(count.textContent.trim(), entries, page);
+    const indexes = count.getAttribute('data-damage')!.split(',').map(Number);
+    const { owner } = listGraphDamage(data.graph)[indexes[0]!]!;
+    const title = count.getAttribute('data-title') ?? `${quote(owner)}: ${count.textContent.trim()}`;
+    openDamageList(title, indexes, page);
   });
   box.addEventListener('keydown', (event) => {
     if (!(event.target instanceof SVGElement) || !['Enter', ' '].includes(event.key)) return;

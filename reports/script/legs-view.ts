@@ -48,10 +48,11 @@ export function renderLegs(
 function renderSummary({ id, steps, queues, decisions }: MessageTrace, isCopy: boolean): Html {
   const passed = [...new Set(steps.map(({ queue }) => queue))].filter((queue) => queues.includes(queue));
   const place = passed.length === 0 ? 'no queue' : quoteFew(passed, 'queues');
+  const tones = new Map(decisions.map(({ name, tone }) => [name, tone]));
   return html`<summary>
     ${formatTime(Math.max(0, steps[0]!.timeUs))} <code>${id}</code>${isCopy && ', a copy,'} to
     ${markUpNames(place)}
     ${steps.some(({ record }) => record === 'handler_failed') && html`<b>handler failed</b>`}
-    ${decisions.map(({ name, tone }) => html`<b style="color:var(--${chooseTextColour(tone)})">${name}</b> `)}
+    ${[...tones].map(([name, tone]) => html`<b style="color:var(--${chooseTextColour(tone)})">${name}</b> `)}
   </summary>`;
 }

@@ -20,9 +20,13 @@ import {
 } from '../outcomes/select.ts';
 import { type ListedTable, findRows } from '../outcomes/ranges.ts';
 import type { MessageLists } from './message-list.ts';
-import { nameKind } from '../outcomes/words.ts';
+import { nameKind, nameScope } from '../outcomes/words.ts';
 import { renderSubscriberRows } from './trace-view.ts';
 import { renderRootTable } from '../services/root-table.ts';
+import type { KeyFigure } from '../page/key-metrics.ts';
+import { hasInherited } from '../../sim/core/analysis/result/services.ts';
+import { listServiceFigures, selectServices } from '../services/selected-services.ts';
+import { renderDamageList } from './damage-list.ts';
 
 const LISTED_MAX = 100;
 
@@ -64,6 +68,7 @@ export class LifeView {
     ] as const)
       used.addEventListener('input', () => {
         other.value = '';
+        fill(this.trace);
         this.listFound();
       });
     const one = flow.oneOf > 1 ? ` Of the others it samples one in ${formatNumber(flow.oneOf)}.` : '';
@@ -138,19 +143,31 @@ export class LifeView {
       else location.hash = formatMessageFragment(id);
       return;
     }
+    fill(this.trace);
     this.listFound();
     this.list.querySelector('a')?.focus();
+  }
+
+  /** The graph's counts, if the filter selects inherited damage. Otherwise the rows answer, which can follow a zoom. */
+  private listFigures(): readonly KeyFigure[] {
+    const graph = this.data.services?.graph;
+    const nodes = selectServices(graph, this.filter);
+    return nodes.some(hasInherited) ? listServiceFigures(graph!, nodes).filter(({ entries }) => entries) : [];
   }
 
   private fillMenu(): void {
     const { chartData, filter, outcome } = this;
     const { groups } = chartData.timelines;
-    const options = listKinds(groups).map((kind) =>
-      element(
-        'option',
-        { value: kind, selected: kind === outcome.value },
-        `${nameKind(kind, chartData)} (${formatNumber(countRows(groups, kind, filter))})`,
-      ),
+    const figures = this.listFigures();
+    const entries =
+      figures.length > 0
+        ? figures.map(({ name, label, value }) => [name, `${label.toLowerCase()} (${value})`])
+        : listKinds(groups).map((kind) => [
+            kind,
+            `${nameKind(kind, chartData)} (${formatNumber(countRows(groups, kind, filter))})`,
+          ]);
+    const options = entries.map(([value, text]) =>
+      element('option', { value, selected: value === outcome.value }, text),
     );
     fill(outcome, element('option', { value: '' }, 'any outcome'), ...options);
   }
@@ -163,6 +180,11 @@ export class LifeView {
     const wholeRun = html`<a href="${formatChartsFragment({ pinnedUs: null, zoom: null, filter }, 'life')}"
       >Show the whole run</a
     >`;
+    const figure = this.listFigures().find(({ name }) => name === this.outcome.value);
+    if (figure) {
+      const list = renderDamageList(`${figure.label} ${nameScope(filter)}`, figure.entries!, this.data);
+      return fill(this.list, range && html`<p class="cut">These are of the whole run.</p>`, list);
+    }
     if (kind !== undefined) {
       const scope = range && html`<p class="cut">Only those from ${formatSpan(range)}. ${wholeRun}</p>`;
       return fill(this.list, scope, this.lists.render({ kind, filter, ...range }));

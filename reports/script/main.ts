@@ -42,6 +42,7 @@ import type { RowListing } from '../../sim/core/analysis/answer/index.ts';
 import { filterFigures } from '../sections/counted-figures.ts';
 import { resolveFilter } from '../views/filter.ts';
 import { addGraphControls } from './graph-controls.ts';
+import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
 
 type ChartTab = 'overview' | 'charts';
 
@@ -61,10 +62,13 @@ class ReportPage {
   ]);
   private readonly incident = this.runs[0]!.incident ?? null;
   private readonly clusterView = new ClusterView(this.data);
-  private readonly replay = new ReplayView(unpackRows(readJson('replay-data')) as Replay, {
-    shown: (us) => this.charts.charts[0]!.showMoment(us),
-    pinned: (us) => this.goToCharts('charts', { pinnedUs: us }),
-  });
+  /** A system has none. */
+  private readonly replay =
+    document.getElementById('replay-data') &&
+    new ReplayView(unpackRows(readJson('replay-data')) as Replay, {
+      shown: (us) => this.showMoment(us),
+      pinned: (us) => this.goToCharts('charts', { pinnedUs: us }),
+    });
   private readonly panel = new MomentPanel(
     () => this.chartData,
     'Hover for the values at any moment, click to pin it, and drag to zoom. Press ? for keyboard shortcuts.',
@@ -75,7 +79,7 @@ class ReportPage {
     charts: this.chartsIn('charts', '#timeline', [this.chartData], {
       point: (us) => {
         this.panel.point(us);
-        this.replay.preview(us);
+        this.replay?.preview(us);
       },
       choose: (us) => this.goToCharts('charts', { pinnedUs: us }),
     }),
@@ -85,9 +89,11 @@ class ReportPage {
     listings: unpackRows(readJson('listing-data')) as readonly RowListing[],
   };
   private readonly lists = new MessageLists(this.data, this.listed);
-  private readonly parts = new FilteredParts(this.runs, this.data.services?.graph, (filter) =>
-    this.chooseFilter(filter),
-  );
+  private readonly graphs = [
+    this.data.services?.graph,
+    ...(readJson('other-graphs') as readonly (ServiceGraph | null)[]).map((graph) => graph ?? undefined),
+  ];
+  private readonly parts = new FilteredParts(this.runs, this.graphs, (filter) => this.chooseFilter(filter));
   private readonly menus = ['.run-timelines', '#timeline', '#messages'].map((section) => {
     const menus = new FilterControls(this.chartData, (filter) => this.chooseFilter(filter));
     document.querySelector(`${section} .below-stack`)!.append(menus.element);
@@ -153,16 +159,18 @@ class ReportPage {
   }
 
   private describePicture(): RunPictureWords {
-    const { filter, runs } = this;
+    const { filter, runs, graphs } = this;
     const { second, ...words } = readJson('picture-data') as RunPictureWords;
     return {
       ...words,
-      figures: filterFigures(words.figures, runs[0]!, filter),
+      figures: filterFigures(words.figures, runs[0]!, filter, graphs[0]),
       remarks: [
         ...(isFiltering(filter) ? [`The figures and lanes show only ${nameFilter(filter)}.`] : []),
         ...words.remarks,
       ],
-      ...(second && { second: { ...second, figures: filterFigures(second.figures, runs.at(-1)!, filter) } }),
+      ...(second && {
+        second: { ...second, figures: filterFigures(second.figures, runs.at(-1)!, filter, graphs.at(-1)) },
+      }),
     };
   }
 
@@ -240,10 +248,17 @@ class ReportPage {
       stack.showZoom(zoom ?? (isElsewhere ? null : incident));
     }
     if (tab === 'overview') return stacks[0]!.showMoment(pinnedUs);
-    this.replay.show(pinnedUs);
+    this.replay?.show(pinnedUs);
+    // A pin can lie after the replay's end.
+    if (!this.replay || pinnedUs !== null) this.showMoment(pinnedUs ?? (readJson('worst-moment') as number));
     this.parts.markEvents(zoom);
     this.panel.pin(pinnedUs);
-    this.clusterView.show(pinnedUs ?? this.clusterView.worthALookUs);
+  }
+
+  /** The replay, the line on the charts and the status of the nodes always show the same moment. */
+  private showMoment(us: number): void {
+    this.charts.charts[0]!.showMoment(us);
+    this.clusterView.show(us);
   }
 
   /** Each pinned moment, zoom and filter has an address, so that Back undoes it. The page does not scroll. */

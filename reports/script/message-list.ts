@@ -1,5 +1,5 @@
 /** The messages behind a count: their causes, their IDs as ranges, and all their rows as CSV. */
-import { type Child, button, element } from './dom.ts';
+import { type Child, element } from './dom.ts';
 import { renderRuleLink } from './rule-card.ts';
 import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { formatTime } from '../page/format.ts';
@@ -15,8 +15,8 @@ import {
   roundToUs,
   spanCells,
 } from '../../sim/core/analysis/answer/index.ts';
-import { MEANINGS, type MessageSelection, nameFilter, nameKind } from '../outcomes/words.ts';
-import { NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
+import { MEANINGS, type MessageSelection, nameFilter, nameKind, nameScope } from '../outcomes/words.ts';
+import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
 import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/analysis/words/outcome-csv.ts';
 import type { PageData } from '../page-data.ts';
 import { countText, formatBurstTitle, sumCells } from '../views/bursts.ts';
@@ -27,11 +27,12 @@ import { openCard } from './spot-card.ts';
 import { renderCauses } from '../sections/message-causes.ts';
 import { renderTableHead } from '../page/table.ts';
 import { type JoinedRange, joinIds } from '../outcomes/join-ids.ts';
+import { renderExportCommand, renderRangeTable, renderSaveButton } from './list-parts.ts';
+import { openDamageList } from './damage-list.ts';
+import { indexDamage, selectServices } from '../services/selected-services.ts';
+import { isServiceDamage, listUnprocessed } from '../../sim/core/analysis/result/services.ts';
 
-const SHOWN_RANGES_MAX = 500;
 const SUBSCRIBERS_MAX = 8;
-/** A browser builds the file in memory. */
-export const SAVED_ROWS_MAX = 1_000_000;
 
 export class MessageLists {
   constructor(
@@ -42,6 +43,8 @@ export class MessageLists {
   open(selection: MessageSelection): void {
     const { data } = this;
     const { kind, filter = NO_FILTER } = selection;
+    const entries = kind === 'unprocessed' ? this.findUnprocessed(filter) : null;
+    if (entries) return openDamageList(`Unprocessed ${nameScope(filter)}`, entries, this.page);
     const cells = selectCells(data.timelines, selection);
     const opensMessages = groupByCause({ ...data.timelines, cells }).length > 1;
     openCard(
@@ -68,6 +71,18 @@ export class MessageLists {
     return element('div', { class: 'message-list' }, ...parts);
   }
 
+  /** As the service graph counts them. Null if it does not. */
+  private findUnprocessed(filter: ChartFilter): readonly number[] | null {
+    const graph = this.page.services?.graph;
+    const nodes = selectServices(graph, filter);
+    if (graph === undefined || (isFiltering(filter) && nodes.length === 0)) return null;
+    if (isFiltering(filter)) return indexDamage(graph, nodes.flatMap(listUnprocessed));
+    const unowned = graph.queues.flatMap(({ own }) =>
+      own.filter((each) => isServiceDamage(each) && each.outcome !== 'duplicates'),
+    );
+    return indexDamage(graph, [...graph.nodes.flatMap(listUnprocessed), ...unowned]);
+  }
+
   private formatTitle(
     { kind, fromUs, filter = NO_FILTER }: MessageSelection,
     cells: readonly TimelineCell[],
@@ -81,7 +96,7 @@ export class MessageLists {
   }
 
   private renderRanges(ranges: readonly ListedRange[], selection: MessageSelection): readonly Child[] {
-    const { kind } = selection;
+    const { kind, filter = NO_FILTER } = selection;
     const rows = ranges.reduce(
       (sum, { isFastForwarded, messages }) => sum + (isFastForwarded ? 1 : messages),
       0,
@@ -90,20 +105,13 @@ export class MessageLists {
     const unit = ranges.some(({ isFastForwarded }) => isFastForwarded)
       ? 'message or fast-forwarded range,'
       : 'message';
-    const save = (): void =>
-      saveCsv(`${this.page.scenario}-${nameKind(kind, this.data)}`, [
-        OUTCOME_CSV_HEADER,
-        ...ranges.map((range) => Array.from(listRows(range), formatOutcomeLine).join('')),
-      ]);
+    const listLines = () => [
+      OUTCOME_CSV_HEADER,
+      ...ranges.map((range) => Array.from(listRows(range), formatOutcomeLine).join('')),
+    ];
+    const title = `${nameKind(kind, this.data)} ${isFiltering(filter) ? nameFilter(filter) : ''}`;
     return [
-      rows > SAVED_ROWS_MAX
-        ? renderExportCommand(`A report saves up to ${formatNumber(SAVED_ROWS_MAX)} rows.`, this.page)
-        : element(
-            'p',
-            {},
-            button(save, {}, 'Save as CSV'),
-            html` <small>${formatCounted(rows, 'row')}, one for each ${unit} and subscriber</small>`,
-          ),
+      renderSaveButton(this.page, title, rows, listLines, `, one for each ${unit} and subscriber`),
       renderRangeTable(
         renderTableHead('IDs', { numbers: 'messages' }, 'published', 'confirmed', 'outcome', 'subscribers'),
         joinIds(ranges),
@@ -112,29 +120,6 @@ export class MessageLists {
       kind === 'redelivered' && renderOtherRedeliveries(ranges, selection),
     ];
   }
-}
-
-export function renderRangeTable<Range>(
-  head: Html,
-  ranges: readonly Range[],
-  render: (range: Range) => Html,
-): Html {
-  return html`<div class="scroll tall" tabindex="0" role="group" aria-label="Ranges of messages">
-      <table class="stacks">
-        ${head}
-        <tbody>
-          ${ranges.slice(0, SHOWN_RANGES_MAX).map(render)}
-        </tbody>
-      </table>
-    </div>
-    ${ranges.length > SHOWN_RANGES_MAX && html`<p class="cut">These are the first ${SHOWN_RANGES_MAX} of ${formatNumber(ranges.length)} ranges. The CSV has all.</p>`}`;
-}
-
-export function renderExportCommand(reason: string, { exportCommand }: PageData): Html {
-  return html`<p>
-    ${reason} This command exports all messages of the run:
-    <code class="command">${exportCommand}</code>
-  </p>`;
 }
 
 /** A row counts all redeliveries of its message, so the rows of a burst or a cause can add up to more than it has. */
@@ -161,13 +146,17 @@ function renderOtherRedeliveries(ranges: readonly ListedRange[], selection: Mess
 
 function renderRange(range: JoinedRange): Html {
   const { prefix, first, step, messages, subscribers } = range;
-  const renderId = (nth: number): Html => renderTraceLink(`${prefix}${first + nth * step}`);
+  // A fast-forwarded range of outputs has only the root of its first.
+  const root = range.isFastForwarded ? undefined : range.root;
+  const renderIds = (name: string, from: number): Html =>
+    html`${renderTraceLink(`${name}${from}`)}${messages > 1 && html` to ${renderTraceLink(`${name}${from + (messages - 1) * step}`)}`}`;
   const times = [range.published_s, range.last_published_s].map((seconds) =>
     formatTime(Math.max(0, roundToUs(seconds)), 1),
   );
   return html`<tr>
     <td>
-      ${renderId(0)}${messages > 1 && html` to ${renderId(messages - 1)}${step > 1 && `, in steps of ${step}`}`}
+      ${renderIds(root?.prefix ?? prefix, first + (root?.offset ?? 0))}${step > 1 && messages > 1 && `, in steps of ${step}`}
+      ${root && html`<small>as ${renderIds(prefix, first)}</small>`}
     </td>
     <td class="n" data-head="messages">${formatNumber(messages)}</td>
     <td data-head="published"><time>${[...new Set(times)].join(' to ')}</time></td>
@@ -175,10 +164,4 @@ function renderRange(range: JoinedRange): Html {
     <td>${range.outcome}</td>
     <td data-head="for">${markUpNames(formatShortList(subscribers, SUBSCRIBERS_MAX))}</td>
   </tr>`;
-}
-
-export function saveCsv(name: string, lines: readonly string[]): void {
-  const href = URL.createObjectURL(new Blob([lines.join('')], { type: 'text/csv' }));
-  element('a', { href, download: `${name}.csv`.replaceAll(' ', '-') }).click();
-  URL.revokeObjectURL(href);
 }

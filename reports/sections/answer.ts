@@ -12,7 +12,6 @@ import {
   details,
   figure,
   flatten,
-  paragraph,
   selectBlocks,
 } from '../../sim/core/document/blocks.ts';
 import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
@@ -27,15 +26,14 @@ import { describeQueueSection } from './queue-table.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { describeInheritedDamage } from '../../sim/core/analysis/words/inherited-damage.ts';
 import { describeInBrief } from './in-brief.ts';
 
 export const OVERVIEW_STYLE = `
 .halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
 .halves>div{grid-area:auto;min-width:0}.halves>div:empty{display:none}.halves .say>.fields:first-child{margin-top:0}
-.halves .choices-tried tbody :is(th,td){padding-block:4px}
+.halves .choices-tried tbody :is(th,td){padding-block:4px}.halves .grid tbody th{font-weight:400}.halves .grid .numbers{overflow-wrap:normal}
 .halves dd>p.prose{margin:0}.halves dd>.chain~:is(p.prose,details){margin:4px 0 0 43px}
-@media (max-width:520px){.halves .chain{clear:left}.halves dd>.chain~:is(p.prose,details){margin-left:0}}
+@media (max-width:520px){:is(.halves,.opening) .chain{clear:left}.halves dd>.chain~:is(p.prose,details){margin-left:0}}
 `.replaceAll('\n', '');
 
 /**
@@ -48,7 +46,7 @@ export function renderOverview(report: RunReport, isScripted: boolean, figures: 
     answer.do_this && describeHowToApply(answer.do_this),
     details(
       { title: 'Other runs', summary: 'other seeds and fault lengths' },
-      describeVariations(answer),
+      !answer.do_this?.other_runs && describeVariations(answer),
       Boolean(figures?.['risk']) && figure('risk'),
     ),
     describeRest(report, isScripted),
@@ -77,7 +75,9 @@ export function renderExplanation({ result }: RunReport): Html {
   </div>`;
 }
 
-function describeHowToApply(advice: Advice): Blocks {
+function describeHowToApply(whole: Advice): Blocks {
+  // The other runs have their picture.
+  const { other_runs: _, ...advice } = whole;
   const lines = describeLines(omitRecovery(advice).lines);
   return [
     describeRunbook(advice.first_step),
@@ -124,11 +124,7 @@ function describeRest(report: RunReport, isScripted: boolean): Blocks {
 /** These count deliveries, so they would seem to contradict the overview, which counts what was processed. */
 export function renderMetricsFold({ result, expectations }: RunReport, metrics: Html): Html {
   const summary = expectations.length === 0 ? 'no expectations' : describeExpectations(result.expectations);
-  const fold = details(
-    { title: 'All metrics', summary },
-    describeInheritedDamage(result.services).map((text) => paragraph(text)),
-    figure('metrics'),
-  );
+  const fold = details({ title: 'All metrics', summary }, figure('metrics'));
   return html`<section data-views="life">${renderHtml(flatten(fold), { figures: { metrics } })}</section>`;
 }
 

@@ -17,6 +17,8 @@ import { capitalise, formatMoment, formatNumber } from '../../sim/core/analysis/
 import { findLongestWait, formatLongestWait } from '../views/filter.ts';
 import { nameKind } from '../outcomes/words.ts';
 import { SHARED_WAIT_LANE } from '../../sim/core/analysis/words/lane-names.ts';
+import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { listServiceFigures, selectServices } from '../services/selected-services.ts';
 
 type CountedRun = Pick<ChartData, 'timelines' | 'vocabulary'>;
 
@@ -61,8 +63,8 @@ function describeLoss(run: CountedRun, lost: number, filter: ChartFilter): strin
   );
   if (confirmed === lost) return lost === 1 ? 'confirmed message' : 'confirmed messages';
   return confirmed === 0
-    ? 'sent without confirms'
-    : `${formatNumber(confirmed)} confirmed, ${formatNumber(lost - confirmed)} sent without confirms`;
+    ? 'never confirmed'
+    : `${formatNumber(confirmed)} confirmed, ${formatNumber(lost - confirmed)} not`;
 }
 
 /** Figures of the whole cluster make way for the longest wait of the selected clients. */
@@ -70,11 +72,15 @@ export function filterFigures(
   figures: readonly KeyFigure[],
   data: ChartData,
   filter: ChartFilter,
+  graph: ServiceGraph | undefined,
 ): readonly KeyFigure[] {
   if (!isFiltering(filter)) return figures;
   const wait = findLongestWait(data, filter);
+  const nodes = selectServices(graph, filter);
   return [
-    ...figures.flatMap(({ kind }) => (kind ? countFigure(data, kind, filter) : [])),
+    ...(nodes.length > 0
+      ? listServiceFigures(graph!, nodes)
+      : figures.flatMap(({ kind }) => (kind ? countFigure(data, kind, filter) : []))),
     {
       name: 'outage',
       label: wait?.queue === undefined ? 'Longest wait' : capitalise(SHARED_WAIT_LANE),

@@ -1,22 +1,52 @@
-/** The cause and the first step of the fix, in a line each. The picture below them pushes "Why" off the first screen. */
+/** The causes and the first step of the fix, in a line each. The picture below them pushes "Why" off the first screen. */
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
+import type { DamageFault } from '../../sim/core/analysis/result/damage-cause.ts';
 import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
-import { type Blocks, field } from '../../sim/core/document/blocks.ts';
+import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
+import { type Blocks, countRest, field } from '../../sim/core/document/blocks.ts';
 
-export function describeInBrief(answer: Answer): Blocks {
-  return [field('Cause', describeCause(answer)), answer.do_this && describeFirstStep(answer.do_this)];
+/** More would push the picture off the first screen. */
+const FAULTS_MAX = 4;
+
+interface CauseLine {
+  readonly fault: DamageFault | undefined;
+  readonly text: string;
 }
 
-/** The fault, the state that it left, and the act that did the damage. Empty if no record shows it. */
-function describeCause(answer: Answer): string {
+export function describeInBrief(answer: Answer): Blocks {
+  return [describeCauses(answer), answer.do_this && describeFirstStep(answer.do_this)];
+}
+
+/** The cause of the headline, and a line for each other fault that destroyed messages. */
+function describeCauses(answer: Answer): Blocks {
+  const lines = [findLeadingCause(answer) ?? []].flat();
+  for (const { faults = [], text } of answer.damages ?? [])
+    for (const fault of faults)
+      if (!lines.some((line) => isSameStep(line.fault, fault)))
+        lines.push({ fault, text: [...new Set([fault.text, text])].join(' ') });
+  if (lines.length < 2) return field('Cause', lines[0]?.text ?? '');
+  const events = lines
+    .slice(0, FAULTS_MAX)
+    .toSorted((a, b) => (a.fault?.time ?? 0) - (b.fault?.time ?? 0))
+    .map(({ fault, text }) => ({ time: fault ? formatMoment(fault.time) : '', text }));
+  return field('Cause', '', { kind: 'timeline', events }, countRest(lines.length - FAULTS_MAX));
+}
+
+/** Several steps can share a line of the file, and one step can strike repeatedly. */
+function isSameStep(a: DamageFault | undefined, b: DamageFault): boolean {
+  return a?.line === b.line && (a.time === b.time || a.text === b.text);
+}
+
+/** The fault, the state that it left, and the act that did the damage. Null if no record shows it. */
+function findLeadingCause(answer: Answer): CauseLine | null {
   const explained = findExplainedEffect(answer)?.column;
   const cause = answer.columns?.find(({ column }) => column === explained)?.cause;
-  if (!cause || answer.is_uneventful) return '';
+  if (!cause || answer.is_uneventful) return null;
   const links = cause.in_chain ? (answer.chain?.links ?? []) : [];
   const conditions = links.filter(({ role, key }) => key && role === 'condition');
   const steps = [...cause.faults.slice(0, 1), ...conditions.slice(-1), cause];
-  return [...new Set(steps.map(({ text }) => text))].join(' ');
+  return { fault: cause.faults[0], text: [...new Set(steps.map(({ text }) => text))].join(' ') };
 }
 
 function describeFirstStep(advice: Advice): Blocks {

@@ -17,7 +17,7 @@ export type LegendEntry = readonly [fill: string, label: string] | false;
 
 export function renderLegend(
   entries: readonly LegendEntry[],
-  phases: readonly string[] = [],
+  phases: readonly PhaseName[] = [],
   note = '',
 ): Html {
   return html`<ul class="legend" aria-label="Legend">
@@ -30,7 +30,8 @@ export function renderLegend(
           >${entry[1]}
         </li>`,
     )}
-    ${phases.map((phase) => html`<li class="phase">${phase}</li>`)} ${note !== '' && html`<li>${note}</li>`}
+    ${phases.map((phase) => html`<li class="phase ${phase}">${PHASE_WORDS[phase]}</li>`)}
+    ${note !== '' && html`<li>${note}</li>`}
   </ul>`;
 }
 
@@ -99,8 +100,9 @@ export function listQueueEntries(scene: ChartScene): readonly LegendEntry[] {
 
 const PHASE_WORDS = { settle: 'scenario ends', drain: 'queues are drained' } as const;
 
-/** The dotted lines of the axis. The rows of messages carry their colour in their own titles. */
-export function listPhaseEntries(...axes: readonly TimeAxis[]): readonly string[] {
-  const names = [...new Set(axes.flatMap(listPhases).map(({ name }) => name))];
-  return names.length === 0 ? [] : [names.map((name) => PHASE_WORDS[name]).join('; ')];
+type PhaseName = keyof typeof PHASE_WORDS;
+
+/** The broken lines of the axis. The rows of messages carry their colour in their own titles. */
+export function listPhaseEntries(...axes: readonly TimeAxis[]): readonly PhaseName[] {
+  return [...new Set(axes.flatMap(listPhases).map(({ name }) => name))];
 }

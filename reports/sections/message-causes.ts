@@ -92,16 +92,17 @@ export function renderAffected(
   filter: ChartFilter,
   renderRule: (id: string) => Html,
   opensMessages: boolean,
+  inherited: readonly Html[] = [],
 ): Html {
   const { cells, groups } = filterTimelines(data.timelines, filter);
   const unroutable = countRows(groups, 'unroutable', filter);
-  if (cells.length + unroutable === 0)
+  if (cells.length + unroutable + inherited.length === 0)
     return html`<p>
       No message ${isFiltering(filter) && markUpNames(`of ${nameFilter(filter)} `)}was lost, dropped, stuck,
       refused, processed twice or redelivered.
     </p>`;
-  return html`${renderCauses(cells, { ...data, selection: { filter }, opensMessages, renderRule })}
-  ${unroutable > 0 && html`<div class="cause" style="--fate:var(--unsure)"><b>${renderOpener(`${formatNumber(unroutable)} unroutable`, opensMessages && { kind: 'unroutable' })}</b><span>They matched no binding.</span></div>`}`;
+  return html`${inherited}${renderCauses(cells, { ...data, selection: { filter }, opensMessages, renderRule })}
+  ${unroutable > 0 && html`<div class="cause" style="--fate:var(--lost)"><b>${renderOpener(`${formatNumber(unroutable)} unroutable`, opensMessages && { kind: 'unroutable' })}</b><span>They matched no binding.</span></div>`}`;
 }
 
 /** A key event that counts messages, with their cause. */

@@ -17,12 +17,30 @@ import { COLUMN_TONES } from '../../sim/core/document/tone.ts';
 import { findPeakDepth } from '../views/chart-data.ts';
 import { countFigure } from './counted-figures.ts';
 
-/** The damage that the headline of `written` states comes first, so that its fixed run has the same figures. */
+const FIGURES = { usual: 4, most: 5 };
+/** The worst first. */
+const DAMAGE_KINDS = [
+  ...jobOutcomes.filter((outcome) => outcome !== 'duplicates'),
+  'unroutable',
+  'duplicated',
+] as const;
+
+/**
+ * The damage that the headline of `written` states comes first. Its other damages displace the usual figures that tell
+ * less. A fixed run has the same figures as `written`.
+ */
 export function listRunFigures(report: RunReport, written = report): readonly KeyFigure[] {
-  const usual = listUsualFigures(report);
-  const name = nameHeadlineFigure(written);
-  const first = [...usual, ...listOtherFigures(report)].find((figure) => figure.name === name)!;
-  return [first, ...usual.filter((figure) => figure !== first)];
+  const lead = nameHeadlineFigure(written);
+  const damages = countFigures(written, DAMAGE_KINDS).flatMap(({ name, isZero }) => (isZero ? [] : name));
+  const needed = [...new Set([lead, 'lost', 'outage', ...damages])].slice(0, FIGURES.most);
+  const shown = [...new Set([...needed, 'duplicated', 'redelivered'])].slice(
+    0,
+    Math.max(FIGURES.usual, needed.length),
+  );
+  const [lost, ...usual] = listUsualFigures(report);
+  return [lost!, ...listOtherFigures(report), ...usual]
+    .filter(({ name }) => shown.includes(name))
+    .toSorted((a, b) => Number(b.name === lead) - Number(a.name === lead));
 }
 
 /** If no figure measures what the headline states, the first one that is not zero stands in. */
@@ -49,14 +67,16 @@ function nameFigure(outcome: JobOutcome): string {
   return toTimelineKind(outcome).replaceAll(' ', '-');
 }
 
-/** The figures that a page shows only if they come first. */
+/** The figures that a page shows only for their damage. */
 function listOtherFigures(report: RunReport): readonly KeyFigure[] {
   const { result, depth } = report;
   const { scorecard, answer } = result;
   const toValue = (count: number) => ({ value: formatNumber(count), isZero: count === 0 });
-  const kinds = jobOutcomes.filter((outcome) => outcome !== 'lost' && outcome !== 'duplicates');
   return [
-    ...countFigures(report, [...kinds, 'unroutable']),
+    ...countFigures(
+      report,
+      DAMAGE_KINDS.filter((kind) => kind !== 'lost' && kind !== 'duplicated'),
+    ),
     {
       name: 'not_recovered',
       label: 'Not recovered',

@@ -10,16 +10,10 @@ import { buildChartData, type ChartData, keepSummary } from '../views/chart-data
 import { listRunFigures } from './run-metrics.ts';
 import { renderSummaryLegend } from './timelines.ts';
 import { RUN_CARD_STYLE, renderRunCard } from './run-card.ts';
-import { renderSubscribers } from './subscribers.ts';
-import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 
 export const RUN_TIMELINES_STYLE = `
 .run-timelines{margin-bottom:22px}.run-timelines>.halves{margin-top:14px}@media print{.zoom-hint{display:none}}
 ${RUN_CARD_STYLE}
-.subscribers{margin:6px 0 16px}.subscribers table{width:100%}.subscribers tr{align-items:baseline}.subscribers :is(th,td){padding:2px 8px;vertical-align:baseline}
-.subscribers tbody th{font-weight:600;overflow-wrap:anywhere}.subscribers th small{font-weight:400}.subscribers .is-zero{color:var(--muted)}
-.subscribers [data-filter]{cursor:pointer}.subscribers [data-filter]:is(:hover,:has([aria-pressed=true])){background:var(--sunken)}
-.subscribers tr:has([aria-pressed=true]){box-shadow:inset 3px 0 var(--accent)}
 .filter-note{position:sticky;top:0;z-index:6;margin:0 0 8px;padding:5px 12px;border-left:3px solid var(--accent);background:var(--sunken);font-size:15px}
 .filter-note:empty{display:none}.filter-note button{margin-left:8px;padding-block:0}html:has(.filter-note button){scroll-padding-top:5.5rem}
 .message-list{margin:8px 0}.message-list td>:is(a,code){display:inline-block}.message-list td>a{min-height:24px}.message-list table{width:100%}.message-list .command{display:block}
@@ -73,14 +67,7 @@ export function renderRunTimelines(
         figures: listRunFigures(report, runs[0]!.report),
         data: aligned[nth]!,
       };
-      return [
-        renderRunCard(card, isScripted),
-        nth === 0 && [
-          renderSummaryLegend(aligned),
-          !isSystem(report.result.services) && renderSubscribers(aligned[0]!, isScripted),
-          explanation,
-        ],
-      ];
+      return [renderRunCard(card, isScripted), nth === 0 && [renderSummaryLegend(aligned), explanation]];
     })}
     ${omission !== null && html`<p class="cut">${OMISSIONS[omission]}</p>`}
   </div>`;

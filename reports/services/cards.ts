@@ -18,6 +18,7 @@ import {
   listServiceRemarks,
   type ServiceRemark,
 } from '../../sim/core/analysis/words/service-remarks.ts';
+import type { TextTone } from '../../sim/core/document/document.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { ChartFilter } from '../outcomes/select.ts';
@@ -55,7 +56,7 @@ export interface ServiceCard extends ServiceRow {
 export const GRAPH_KEY = {
   own: '● began here',
   inherited: '↳ inherited',
-  share: 'x of y: messages processed, of those due',
+  share: 'x of y: messages processed, of those due. Grey boxes are queues',
 } as const;
 
 /** Damage stays quiet beside this many times as much of the same outcome. */
@@ -63,9 +64,13 @@ const QUIET_RATIO = 20;
 const NAMES_MAX = 2;
 const SIGNS = { own: '● ', inherited: '↳ ', unknown: '? ', wait: '', lateness: '' } as const;
 
-export function chooseOutcomeColour(outcome: ServiceOutcome): ColourName {
+export function chooseOutcomeTone(outcome: ServiceOutcome): TextTone {
   if (outcome === 'queued' || outcome === 'intended') return 'muted';
-  return outcome === 'diverted' ? 'unsure' : chooseTextColour(chooseTimelineTone(toTimelineKind(outcome)));
+  return outcome === 'diverted' ? 'unsure' : chooseTimelineTone(toTimelineKind(outcome));
+}
+
+export function chooseOutcomeColour(outcome: ServiceOutcome): ColourName {
+  return chooseTextColour(chooseOutcomeTone(outcome));
 }
 
 export class CardWriter {
@@ -128,12 +133,6 @@ export class CardWriter {
       delay: isOnlyDelayed ? remarks[0] : undefined,
       share: due === 0 ? 'no messages' : `${formatNumber(processed)} of ${formatNumber(due)}`,
     };
-  }
-
-  writeInherited(node: ServiceNode): readonly CardLine[] {
-    return listServiceRemarks(node)
-      .filter(({ kind }) => kind === 'inherited')
-      .map((remark) => this.writeLine(remark));
   }
 
   /** A quiet count of entries with one outcome. */

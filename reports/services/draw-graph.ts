@@ -69,13 +69,14 @@ function drawEdges(placed: readonly PlacedCard[]): string {
     const draw = to.column > from.column ? drawBranch : drawDetour;
     return arrow + draw(from, to, isDirect ? '' : DASHED);
   });
-  const isRowFree = (from: PlacedCard, to: PlacedCard): boolean =>
-    from.column < to.column &&
-    !placed.some(({ row, column }) => row === to.row && column >= from.column && column < to.column);
+  const canJoin = (from: PlacedCard, to: PlacedCard): boolean =>
+    from.column === to.column - 1 ||
+    (from.column < to.column &&
+      !placed.some(({ row, column }) => row === to.row && column >= from.column && column < to.column));
   const further = placed.flatMap((to) =>
     listOtherSources(to.card)
       .flatMap((name) => byName.get(name) ?? [])
-      .map((from) => (isRowFree(from, to) ? drawJoin(from, to) : drawDetour(from, to, DASHED))),
+      .map((from) => (canJoin(from, to) ? drawJoin(from, to) : drawDetour(from, to, DASHED))),
   );
   return [...ofTree, ...(further.length > FURTHER_EDGES_MAX ? [] : further)].join('');
 }

@@ -54,8 +54,7 @@ export function renderServiceGraph(
       ${changed && html`<label><input type="radio" name="graph-run" checked />As written</label> <label><input type="radio" name="graph-run" class="shows-fix" />${changed.title}</label>`}
       ${isFolded && html`<label><input type="checkbox" class="shows-all" />Show all ${formatCounted(graph.nodes.length, 'service')}</label>`}
       <span class="graph-key">
-        ${has('own') && html`<span class="card-line is-major" style="--tone:var(--muted)">${GRAPH_KEY.own}</span>`}
-        ${has('inherited') && html`<span>${GRAPH_KEY.inherited}</span>`}<i>queue</i><i>service</i>
+        ${(['own', 'inherited'] as const).map((kind) => has(kind) && html`<span>${GRAPH_KEY[kind]}</span>`)}
       </span>
     </div>
     <div class="is-folded">${renderRuns(folded, FOLDED_QUEUES_MAX)}</div>

@@ -32,18 +32,26 @@ export function renderRootTable(data: ServiceData | null, table: ListedTable, id
   );
 }
 
+function formatTimes({ messages, processed, damage }: RootVisit): string {
+  if (processed === null) return 'not known';
+  // A service with several sources gets a message from each.
+  if (
+    processed > 1 &&
+    processed === messages.length &&
+    !damage.some((each) => each.damage.outcome === 'duplicates')
+  )
+    return `${processed} messages, once each`;
+  return ['never', 'once', 'twice'][processed] ?? `${formatNumber(processed)} times`;
+}
+
 function renderVisit(visit: RootVisit): Html {
-  const { node, branches, messages, processed, damage } = visit;
-  const times =
-    processed === null
-      ? 'not known'
-      : (['never', 'once', 'twice'][processed] ?? `${formatNumber(processed)} times`);
+  const { node, branches, messages, damage } = visit;
   const isSubscriber = node.kind === 'subscriber';
   return html`<tr>
     <th scope="row" class="breaks" style="padding-left:${Math.min(INDENTS_MAX, branches.length)}em">
       ${node.name}
     </th>
-    ${isSubscriber ? html`<td data-head="processed">${times}</td>` : html`<td></td>`}
+    ${isSubscriber ? html`<td data-head="processed">${formatTimes(visit)}</td>` : html`<td></td>`}
     <td>${damage.map(renderDamage)}${describeGap(visit)}</td>
     <td>${messages.slice(0, LINKS_MAX).map(renderLink)}${messages.length > LINKS_MAX && '…'}</td>
   </tr>`;

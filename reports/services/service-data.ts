@@ -1,5 +1,6 @@
 /** What the script of a report knows of the service graph, and the messages behind its counts. */
 import type { DamagedRoots, RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { DamageCause } from '../../sim/core/analysis/result/damage-cause.ts';
 import {
   listGraphDamage,
   type ServiceDamage,
@@ -11,6 +12,10 @@ import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 export interface ServiceData {
   readonly graph: ServiceGraph;
   readonly roots: DamagedRoots;
+  /** Why damage began at each service. */
+  readonly causes: readonly (Pick<DamageCause, 'outcome' | 'text'> & {
+    readonly origins: readonly string[];
+  })[];
 }
 
 /** The roots [from, to), each of which counts `copies` times. */
@@ -30,15 +35,23 @@ export interface ListedDamage {
 
 /** Null unless the run has several subscribers. */
 export function buildServiceData({
-  result: { services },
+  result: { services, answer },
   damagedRoots: roots,
 }: RunReport): ServiceData | null {
   if (services === undefined || roots === undefined) return null;
-  const nodes = services.nodes.map((node) => ({ ...node, processed_counts: [] }));
   return {
-    graph: { ...services, nodes, queues: services.queues.filter(({ own }) => own.length > 0) },
+    graph: trimGraph(services),
     roots,
+    causes: (answer.damages ?? []).flatMap(({ outcome, text, services: began = [] }) =>
+      text === '' || began.length === 0 ? [] : { outcome, text, origins: began.map(({ name }) => name) },
+    ),
   };
+}
+
+/** Leaves out what the script does not read. */
+export function trimGraph(graph: ServiceGraph): ServiceGraph {
+  const nodes = graph.nodes.map((node) => ({ ...node, processed_counts: [] }));
+  return { ...graph, nodes, queues: graph.queues.filter(({ own }) => own.length > 0) };
 }
 
 /** In the order of `listGraphDamage`. */

@@ -12,7 +12,7 @@ import { renderKeyFigures, type KeyFigure, listKeyFigures } from '../page/key-me
 import { html, type Html } from '../page/markup.ts';
 import type { Drawings } from '../page/render-page.ts';
 import { loadPackedPlayPage, loadPageScript, renderJsonBlock } from '../page/script.ts';
-import { renderRiskMap, RISK_MAP_STYLE } from '../risk/risk-map.ts';
+import { renderOtherRuns, OTHER_RUNS_STYLE } from '../risk/other-runs.ts';
 import { renderSketchPicture } from '../sketch/draw-sketch.ts';
 import { selectCompared, selectShownMap } from './answer.ts';
 import { chartDowntime } from './downtime.ts';
@@ -31,7 +31,7 @@ import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 
 /** The style sheet of a sweep's page, beside the common one. */
 const SWEEP_STYLE = `
-${MAP_STYLE}${RISK_MAP_STYLE}${EACH_RUN_STYLE}
+${MAP_STYLE}${OTHER_RUNS_STYLE}${EACH_RUN_STYLE}
 .sweep-chart{margin:0 0 1.6rem}
 .sweep-chart .lead{margin:0 0 .5rem;font-size:.86rem}
 .sweep-chart h3{font-size:1rem;margin:0 0 .15rem}
@@ -74,7 +74,9 @@ export async function drawSweep(
     'worst run': shown && renderSketchPicture(shown.view.sketch, `Worst run (seed ${cells[0]!.worstSeed})`),
     'each run': renderEachRun(cells, selectCompared(report).order),
     'key figures': cells.length === 1 && cells[0]!.runs > 0 && renderKeyFigures(listWorstFigures(cells[0]!)),
-    risk: renderRiskMap(report.variations ?? report.answer.variations),
+    risk:
+      cells.length === 1 &&
+      renderOtherRuns(report.answer.do_this?.other_runs, report.variations ?? report.answer.variations),
     downtime: await renderFigure(chartDowntime(report)),
     outcomes: await drawAll([chartHeatMap(report), ...(seeds === null ? [] : [seeds])]),
     spreads: html`<p class="lead">

@@ -1,4 +1,5 @@
 /** The part of a report from which charts are drawn. Pages carry it, so that their script can zoom and filter. */
+import { hasInherited, listSourceQueues } from '../../sim/core/analysis/result/services.ts';
 import {
   type DepthSeries,
   type MessageTimelines,
@@ -87,6 +88,10 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
   readonly firstLanes?: PageLanes | undefined;
   /** True if the page can list the messages behind a count. */
   readonly opensMessages?: boolean;
+  /** The clients and queues with inherited damage, which no lane draws. */
+  readonly inheritors?: readonly string[];
+  /** True if an empty lane would deny such damage. */
+  readonly omitsEmptyLanes?: boolean;
   readonly usage: readonly ChartedUsage[];
   /** The periods whose traffic was computed in bulk. */
   readonly fastForwarded: readonly TimeRange[];
@@ -134,6 +139,9 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
     stalls,
     lanes: buildPageLanes(report),
     subscriberWaits: report.subscriberWaits,
+    inheritors: (report.result.services?.nodes ?? []).flatMap((node) =>
+      hasInherited(node) ? [...node.workloads, ...listSourceQueues(node)] : [],
+    ),
     allLeaders: report.allLanes?.leaders,
     faults: report.faults.map(({ fromUs, toUs, past, line }) => ({ fromUs, toUs, label: past, line })),
     nodeLanes: buildNodeLanes(report),

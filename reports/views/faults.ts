@@ -23,6 +23,8 @@ const LABELLED_LINES_MAX = 4;
 /** A narrow chart breaks a long label, since its end often has the name of the node. */
 const LABEL_LINES_MAX = 2;
 const BOLD_CHARACTER_WIDTH = 7.4;
+/** A label beside its bar must not seem to belong to the next bar. */
+const FOLLOWING_GAP_PX = 60;
 const DESCRIBED_MAX = 24;
 
 interface FaultBar extends DrawnBox {
@@ -146,7 +148,8 @@ function packFaults(axis: TimeAxis): { readonly bars: readonly FaultBar[]; reado
           : freeFrom.findIndex((free) => free <= leftPx);
       const isFull = line === -1 && freeFrom.length >= linesMax;
       if (line === -1) line = isFull ? linesMax : freeFrom.length;
-      freeFrom[line] = isFull ? Infinity : rightPx + (label === '' ? 0 : 4);
+      const gapPx = follows ? FOLLOWING_GAP_PX : 4;
+      freeFrom[line] = isFull ? Infinity : rightPx + (label === '' ? 0 : gapPx);
       if (label === '') lineOfRepeats.set(fault.label, line);
       const y = line * LINE_HEIGHT + 3;
       return {

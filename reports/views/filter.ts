@@ -43,6 +43,7 @@ export function filterChartData(data: ChartData, filter: ChartFilter): ChartData
   return {
     ...data,
     timelines,
+    omitsEmptyLanes: data.inheritors?.includes(filter.client || filter.queue) === true,
     timelinesBeside: (data.timelinesBeside ?? []).map((each) => filterTimelines(each, filter)),
     story: recountKeyEvents({ ...data, timelines }),
     stalls: data.stalls.filter(
@@ -85,7 +86,7 @@ function filterLanes(
 }
 
 /** A wait without end outranks all others. */
-export function rankWait(wait: LaneWait | null | undefined): number {
+function rankWait(wait: LaneWait | null | undefined): number {
   if (!wait) return 0;
   return wait.end === 'never' ? Number.MAX_SAFE_INTEGER : wait.until - wait.from;
 }
@@ -120,11 +121,11 @@ export function formatLongestWait(wait: LaneWait | null | undefined): string {
 }
 
 /** The queues or clients that something happened to, the most affected first. */
-export function listAffectedNames(
-  { timelines, stalls }: ChartData,
-  facet: keyof ChartFilter,
-): readonly string[] {
-  const counts = new Map<string, number>();
+export function listAffectedNames(data: ChartData, facet: keyof ChartFilter): readonly string[] {
+  const { timelines, stalls, inheritors = [] } = data;
+  const counts = new Map(
+    inheritors.filter((name) => data[`${facet}s`].includes(name)).map((name) => [name, 0]),
+  );
   for (const name of stalls.flatMap((stall) => stall[`${facet}s`])) counts.set(name, 0);
   for (const { kind, redeliveries, messages, queue, homes, publisher, clients } of timelines.groups) {
     if (!hasLane(kind) && redeliveries === 0) continue;

@@ -69,9 +69,10 @@ export function drawLossCounts(scale: TimeScale, gone: readonly TimelineCell[], 
 /** A bar for each period in which the messages were published: those that a sender would have to repeat. */
 export function drawPublished(scale: TimeScale, published: readonly TimelineCell[], topPx: number): string {
   const y = topPx + PUBLISHED_HEIGHT / 2;
-  const bars = separateBursts(scale, published, PAUSE_MIN_PX).map(({ fromUs, toUs }) => {
-    const x = toPixel(scale, fromUs);
-    const x2 = Math.max(x + BAR_WIDTH_MIN, toPixel(scale, toUs));
+  const bars = separateBursts(scale, published, PAUSE_MIN_PX).flatMap(({ fromUs, toUs }) => {
+    if (toUs < scale.fromUs || fromUs > scale.endUs) return [];
+    const x = Math.max(0, toPixel(scale, fromUs));
+    const x2 = Math.max(x + BAR_WIDTH_MIN, Math.min(scale.plotPx, toPixel(scale, toUs)));
     const labels = [`published ${formatPeriod({ fromUs, toUs })}`, 'published'];
     const text = labels.find((each) => estimateWidth(each) <= x2 - x);
     return { x, x2, y: topPx + 1, y2: topPx + PUBLISHED_HEIGHT - 1, text, labels: text ? [] : labels };

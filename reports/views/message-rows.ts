@@ -50,7 +50,8 @@ export function buildMessageViews(scene: ChartScene): readonly ChartView[] {
   const runs = [scene.timelines, ...(scene.timelinesBeside ?? [])];
   const present = new Set(runs.flatMap(({ cells }) => cells.map(({ kind }) => kind)));
   const isMixed = scene.timelines.cells.some(({ kind }) => kind === 'gone');
-  for (const kind of ['lost', 'duplicated', 'redelivered'] as const) present.add(kind);
+  if (!scene.omitsEmptyLanes)
+    for (const kind of ['lost', 'duplicated', 'redelivered'] as const) present.add(kind);
   // An empty row would deny what the mixed row shows.
   for (const kind of isMixed ? (['lost', 'dropped'] as const) : (['gone'] as const)) present.delete(kind);
   return KINDS.filter((kind) => present.has(kind)).map((kind) => buildMessageView(scene, kind));
@@ -137,8 +138,11 @@ function drawGone(
   bursts: readonly ImpactBurst[],
 ): MessageLaneMarks {
   const { kind } = gone[0]!;
-  const published = selectCells(scene, { cells: scene.timelines.published }, kind);
-  const periods = groupBursts(scene, published);
+  // A zoom must not cut the period in which they were published.
+  const published = scene.timelines.published.filter((cell) => cell.kind === kind);
+  const periods = groupBursts(scene, published).filter(
+    ({ fromUs, toUs }) => toUs >= scene.fromUs && fromUs <= scene.endUs,
+  );
   const isExposed = periods.some(
     ({ fromUs }, nth) => toPixel(scene, bursts[nth]?.fromUs ?? Infinity) - toPixel(scene, fromUs) > COLUMN_PX,
   );

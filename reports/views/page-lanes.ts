@@ -3,11 +3,14 @@ import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import type { RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes.ts';
 import { buildServiceTree, compareServices, isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
 import { sumBins } from './steady-rates.ts';
 
 export interface PageTrafficLane extends TrafficLane {
   /** Present if it counts what the consumer processed, and not what it received. */
   readonly isProcessed?: true;
+  /** With `isProcessed`: true if it also did much work again, which the lane does not count. */
+  readonly hasRepeats?: boolean;
   /** Lanes with the lowest ranks are the last to be left out. */
   readonly rank?: number;
 }
@@ -57,7 +60,8 @@ function listServiceLanes(
     if (lane.measure !== 'received' || node?.workloads.length !== 1 || others.length > 0)
       return { ...lane, rank };
     const counts = sumBins(node.processed_counts, Math.round(binS / graph.bin_seconds));
-    return { ...lane, rank, isProcessed: true, total: node.processed, counts };
+    const hasRepeats = isSubstantial('duplicates', node.completions - node.processed);
+    return { ...lane, rank, isProcessed: true, hasRepeats, total: node.processed, counts };
   });
   const order = buildServiceTree(graph, { includesAll: true }).rows.flatMap(({ node }) => node.workloads);
   return sortByName(lanes, order, ({ workload }) => workload);

@@ -61,6 +61,9 @@ export function listLaneFaults(scene: ChartScene, { faults }: RunLanes): readonl
     const startsUs = new Set(periods.map((period) => toRange(period).fromUs));
     const steps = scene.faults.filter(({ fromUs }) => startsUs.has(fromUs));
     if (periods.length > 1 && steps.some(({ label }) => label !== steps[0]!.label)) return steps;
+    // Among several faults, one that no node's lane shows needs its whole sentence.
+    const isOnNode = scene.nodeLanes.some(({ spans }) => spans.some(({ fromUs }) => startsUs.has(fromUs)));
+    if (faults.length > 1 && periods.length === 1 && steps.length === 1 && !isOnNode) return steps;
     return periods.flatMap((period) =>
       clipPeriod(scene, period).map(({ toUs }) => ({ ...toRange(period), toUs, label: name, line: null })),
     );
@@ -135,6 +138,7 @@ export function buildWorkloadsView(scene: ChartScene, lanes: PageLanes, drawsWai
   const barUs = binsPerBar * binUs;
   const notes = [
     describeOmittedLanes({ ...omitted, nodes: 0, queues: 0 }),
+    traffic.some(({ hasRepeats }) => hasRepeats) && 'repeated processing is not drawn',
     scene.endUs - scene.fromUs < BARS_MIN * binUs && `averages over ${formatSeconds(toSeconds(barUs))}`,
   ];
   const drawn = traffic.map((lane) => ({

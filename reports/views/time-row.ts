@@ -211,12 +211,15 @@ function drawBackground(scene: TimeAxis, heightPx: number): string {
     y: -2,
     y2: heightPx + 2,
   }));
-  const phases = listPhases(scene).map(({ atUs }) => createVerticalLine(toPixel(scene, atUs), 0, heightPx));
-  const outline = { stroke: colour('fault'), 'stroke-opacity': 0.4, 'stroke-width': 1 };
-  return (
-    drawRects(faults, { fill: colour('fault'), 'fill-opacity': 0.07, ...outline }) +
-    drawRules(phases, { stroke: colour('muted'), 'stroke-width': 1, 'stroke-dasharray': '1,3' })
+  const phases = listPhases(scene).map(({ name, atUs }) =>
+    drawRules([createVerticalLine(toPixel(scene, atUs), 0, heightPx)], {
+      stroke: colour('muted'),
+      'stroke-width': 1,
+      'stroke-dasharray': name === 'drain' ? '5,3' : '1,3',
+    }),
   );
+  const outline = { stroke: colour('fault'), 'stroke-opacity': 0.4, 'stroke-width': 1 };
+  return drawRects(faults, { fill: colour('fault'), 'fill-opacity': 0.07, ...outline }) + phases.join('');
 }
 
 function createVerticalLine(x: number, y: number, y2: number) {

@@ -20,7 +20,6 @@ interface ShownCount {
 
 const OUTCOMES_OF_LABEL: Readonly<Record<string, readonly string[]>> = {
   duplicates: ['duplicate'],
-  processed: ['processed once', 'duplicate'],
   'failed calls': ['failed call'],
   'still queued': ['queued'],
   'dropped as intended': ['intended'],
@@ -45,27 +44,25 @@ const READ_COUNTS = `(async () => {
   };
   const all = (selector) => document.querySelectorAll(selector);
   const readBox = (place, label, box) => read(place, label, box.textContent, box.querySelector('button'));
-  for (const tile of all('.key-figures > :not(.figure-outage, .figure-ends, .figure-backlog, .figure-not_recovered)'))
+  // Under the filter of a service, the figures count roots, as does the menu if it inherited damage. The tests of the
+  // service graph check those.
+  const countsRoots = document.querySelector('.figure-processed') !== null;
+  for (const tile of countsRoots ? [] : all('.key-figures > :not(.figure-outage, .figure-ends, .figure-backlog, .figure-not_recovered)'))
     await readBox('tile', tile.children[0].textContent, tile.children[1]);
   for (const title of all('.summary .row-title:has(b)')) {
     await readBox('lane', title.children[0].textContent, title.children[1]);
     for (const spot of title.closest('.row').querySelectorAll('.spot'))
       await read('burst', title.children[0].textContent, spot.title, spot);
   }
-  for (const cell of all('.subscribers tr:has([aria-pressed=true]) td:not(:last-child, .inherited)'))
-    await readBox('subscriber', cell.dataset.head, cell);
-  for (const box of all('#affected .cause > b')) await readBox('cause', box.textContent.replace(/[\\d,]+/, ''), box);
+  for (const box of all('#affected .cause > b:not(:has([data-damage]))')) await readBox('cause', box.textContent.replace(/[\\d,]+/, ''), box);
   for (const box of all('.story .counts > :last-child'))
     await readBox('key event', /redeliver(y|ies) from/.test(box.textContent) ? 'redelivered' : '', box);
-  for (const { text } of all('#life option:not(:first-child)')) await read('menu', text.split('(')[0], text);
+  for (const { text } of all('#life select:not(:has([value=unprocessed])) option:not(:first-child)')) await read('menu', text.split('(')[0], text);
   return counts;
 })()`;
 
-const LIST_FILTERS = `[
-  ...[...document.querySelectorAll('.subscribers [data-filter]')].map((row) => JSON.parse(row.dataset.filter)),
-  ...['queue', 'client'].flatMap((facet) =>
-    [...document.querySelector('[aria-label="Filter by ' + facet + '"]').options].map(({ value }) => ({ queue: '', client: '', [facet]: value }))),
-]`;
+const LIST_FILTERS = `['queue', 'client'].flatMap((facet) =>
+  [...document.querySelector('[aria-label="Filter by ' + facet + '"]').options].map(({ value }) => ({ queue: '', client: '', [facet]: value })))`;
 
 /** These count a part of an outcome. */
 const PARTS: ReadonlySet<string> = new Set(['burst', 'cause', 'key event']);

@@ -38,14 +38,13 @@ describe.skipIf(opener === null)('the counts of a report', () => {
 
   test('lead from the worst subscriber to its lanes, its CSV and a trace that names it', async () => {
     const { page, rows, complaints } = await openRun(FAN_OUT);
-    await page.getByText('Table of subscribers').click();
-    await page.locator('.subscribers tbody th').first().click();
+    await page.locator('.is-folded g[data-service=indexer] [data-filter]').last().press('Enter');
     expect(await page.locator('.summary .lane-measure bdi').allTextContents()).toEqual([
       'index:',
       'indexer:',
     ]);
     expect(await barriers(page)).toEqual([]);
-    await page.locator('.figure-lost button').click();
+    await page.locator('.summary .row-lost .row-title button').click();
     expect(await barriers(page)).toEqual([]);
     const [download] = await Promise.all([
       page.waitForEvent('download'),

@@ -118,8 +118,8 @@ test('the figure of a failed expectation comes before worse damage', () => {
   expect(listRunFigures(report).map(({ name }) => name)).toEqual([
     'outage',
     'lost',
+    'never-sent',
     'duplicated',
-    'redelivered',
   ]);
   expect(formatAnswer(report)).toMatch(/^AN EXPECTATION FAILED/);
 });

@@ -290,10 +290,16 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     expect(complaints).toEqual([]);
   });
 
-  test('the view of the cluster begins with the split', async () => {
-    const { page } = await opener!.open(await drawn(), { fragment: 'cluster' });
-    expect(await page.locator('.side.apart').count()).toBe(2);
+  test('the view of the cluster follows the one clock of its tab', async () => {
+    const { page } = await opener!.open(await drawn(), { fragment: 'view=charts' });
+    const slider = page.locator('[data-views=charts] input');
+    expect(await slider.count()).toBe(1);
+    const opening = await page.locator('#cluster-views').innerText();
+    const seconds = await slider.inputValue();
+    await slider.fill('20.5');
     expect(await page.locator('#cluster-views .lead').innerText()).toContain('since 0:13.918');
+    await follow(page, `view=cluster&t=${seconds}`);
+    expect(await page.locator('#cluster-views').innerText()).toBe(opening);
   });
 
   test('the view of the cluster shows what each node knows, with both sides of a split beside each other', async () => {
@@ -307,14 +313,14 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     const [one, two] = await page.locator('.side.apart').all();
     expect((await one!.boundingBox())!.y).toBe((await two!.boundingBox())!.y);
     expect(await one!.innerText()).toMatch(/Side 1 sees rabbit1[^]*≠ ha.q\s+running\s+rabbit1/);
-    expect(await two!.innerText()).toMatch(/rabbit2, rabbit3[^]*≠ ha.q\s+running\s+rabbit2\s+✓ rabbit3/);
+    expect(await two!.innerText()).toMatch(/rabbit2, rabbit3[^]*≠ ha.q\s+running\s+rabbit2\s+✓\srabbit3/);
     await page.locator('button', { hasText: 'next change' }).focus();
     await answered(page, async () => page.keyboard.press('Enter'));
     expect(await readFragment(page)).toMatch(/#view=cluster&t=29\.913$/);
     expect(await page.locator('.side').last().innerText()).toMatch(/Not running\s+rabbit3 stopped/);
     expect(await page.locator('#cluster-views .lead').innerText()).toContain('still report a partition');
-    await page.locator('#cluster-views input[type=range]').focus();
-    await answered(page, async () => page.keyboard.press('Home'));
+    await page.locator('.replay-controls input').focus();
+    await page.keyboard.press('Home');
     expect(await readFragment(page)).toMatch(/t=0$/);
     expect(await page.locator('.side.apart').count()).toBe(0);
     await answered(page, async () => page.locator('nav a', { hasText: 'Timeline' }).click());

@@ -10,7 +10,8 @@ import { parse, simulate } from '../../sim/app/api/index.ts';
 import { listGraphDamage, type ServiceGraph, sumDamage } from '../../sim/core/analysis/result/services.ts';
 import { barriers } from './accessible.ts';
 import { SIDEWAYS } from './laid-out.ts';
-import { ORDER_CHAIN } from './services.ts';
+import { checkFilters } from './filtered-services.ts';
+import { FAN_OUT, ORDER_CHAIN, TWO_FAULTS } from './services.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);
@@ -92,9 +93,21 @@ describe.skipIf(opener === null)('the service graph', () => {
     const { report, graph, roots } = runScenario(JSON.stringify(drawSystem(seed).scenario));
     const { page, complaints } = await opener!.open(await renderReport(report));
     await checkGraph(page, graph, roots);
+    await checkFilters(page, graph, roots);
     expect(complaints).toEqual([]);
     await page.close();
   });
+
+  test.each(Object.entries({ FAN_OUT, ORDER_CHAIN, TWO_FAULTS }))(
+    'counts one way under a filter: %s',
+    async (_, text) => {
+      const { report, graph, roots } = runScenario(text);
+      const { page, complaints } = await opener!.open(await renderReport(report));
+      await checkFilters(page, graph, roots);
+      expect(complaints).toEqual([]);
+      await page.close();
+    },
+  );
 
   test('keeps long names and markup as text', async () => {
     const name = `<img src=x>'&${'W'.repeat(40)}`;
@@ -115,7 +128,9 @@ describe.skipIf(opener === null)('the service graph', () => {
     const shipping = page.locator('.is-folded g[data-service=shipping]');
     await shipping.locator('[data-filter]').last().press('Enter');
     expect(await readFragment(page)).toContain('client=shipping');
-    expect(await page.locator('.filter-note').innerText()).toMatch(/shipping never got \d+ of/);
+    expect(await page.locator('.figure-unprocessed').innerText()).toMatch(/\d+ never arrived/);
+    expect(await page.locator('#affected').textContent()).toMatch(/\d+ never arrived/);
+    expect(await page.locator('.summary .row-title.is-empty, .replay').count()).toBe(0);
     expect(await barriers(page)).toEqual([]);
     await shipping.getByRole('button', { name: 'never arrived' }).press('Space');
     const [download] = await Promise.all([

@@ -48,8 +48,8 @@ test('a trace does not count what the report has no room for', () => {
   });
 });
 
-function omitRoots({ graph, roots }: ServiceData): ServiceData {
-  return { graph, roots: { ...roots, sets: roots.sets.map(() => null) } };
+function omitRoots({ roots, ...data }: ServiceData): ServiceData {
+  return { ...data, roots: { ...roots, sets: roots.sets.map(() => null) } };
 }
 
 test('a trace does not blame routing for what a service may have missed', () => {
@@ -88,7 +88,7 @@ workloads:
     queues: [{ name: 'clerk', publishers: [], subscribers: [], moves_to: [], own }],
   };
   const roots = { ...data.roots, parts: [...data.roots.parts, ...data.roots.parts] };
-  expect(visitClerk({ graph, roots }).damage).toHaveLength(1);
+  expect(visitClerk({ ...data, graph, roots }).damage).toHaveLength(1);
 });
 
 test('overlapping roots count once for each route', () => {

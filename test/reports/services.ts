@@ -77,3 +77,19 @@ workloads:
   - { name: audit, consume: { queue: log, via: a } }
 chaos: [{ at: 5200ms, kill: b, for: 5s }]
 `;
+
+/** A dependency's outage drops bookings at "charger", and a power failure loses others at "seats". */
+export const TWO_FAULTS = `name: two-faults
+rabbitmq: "4.2"
+nodes: [a, b, c]
+exchanges: [{ name: booked, type: fanout }]
+queues: [{ name: charges, type: quorum }, { name: seats, declare_on: c }, { name: prints, type: quorum }, { name: texts, type: quorum }]
+bindings: [{ source: booked, destination: charges }, { source: booked, destination: seats }]
+workloads:
+  - { name: desk, publish: { exchange: booked, rate: 2/s, stop: 36s, confirms: true, buffer: outbox } }
+  - { name: charger, service: { queue: charges, prefetch: 5, retry: { attempts: 2, delay: 100ms }, publish: { routing_key: prints, confirms: true } } }
+  - { name: printer, service: { queue: prints, prefetch: 5, publish: { routing_key: texts, confirms: true } } }
+  - { name: texter, consume: { queue: texts, prefetch: 5 } }
+  - { name: seater, consume: { queue: seats, prefetch: 2, processing_time: 700ms } }
+chaos: [{ at: 3s, dependency_down: charger, for: 14s }, { at: 24s, power_off: c, for: 6s }]
+`;

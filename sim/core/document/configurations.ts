@@ -17,7 +17,7 @@ export function tabulateConfigurations({ trials }: Answer): Blocks {
 
 export const MAP_TONES: Readonly<Record<MapOutcome, TextTone>> = {
   lost: 'lost',
-  dropped: 'unsure',
+  dropped: 'lost',
   partitioned: 'fault',
   down: 'fault',
   stuck: 'stalled',

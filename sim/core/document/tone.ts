@@ -9,6 +9,8 @@ import type { TextSpan, Tone } from './document.ts';
 const TONES: Readonly<Partial<Record<HeadlineKind, Tone>>> = {
   confirmed_lost: 'lost',
   lost_from_queue: 'lost',
+  dropped: 'lost',
+  unroutable: 'lost',
   unconfirmed_lost: 'unconfirmed',
   refused: 'unconfirmed',
   duplicated: 'duplicated',
@@ -25,7 +27,7 @@ const TONES: Readonly<Partial<Record<HeadlineKind, Tone>>> = {
 const LANE_TONES: Readonly<Record<Exclude<TimelineKind, RefusalOutcome>, Tone>> = {
   lost: 'lost',
   gone: 'lost',
-  dropped: 'unsure',
+  dropped: 'lost',
   stuck: 'stalled',
   circling: 'stalled',
   parked: 'unsure',
@@ -37,8 +39,8 @@ const LANE_TONES: Readonly<Record<Exclude<TimelineKind, RefusalOutcome>, Tone>> 
 export const COLUMN_TONES: Readonly<Record<ScorecardColumn, Tone>> = {
   lost: 'lost',
   unconfirmed: 'unconfirmed',
-  dropped: 'unsure',
-  unroutable: 'unsure',
+  dropped: 'lost',
+  unroutable: 'lost',
   stuck: 'stalled',
   parked: 'unsure',
   refused: 'unconfirmed',

@@ -16,7 +16,7 @@ import { describeOpenPartitions, type TimelineBuilder } from './report-data/key-
 import type { Timeline } from '../verdict/expectations/timeline.ts';
 import { type DescribedCause, stripExplanation } from '../why/chain/cause-list.ts';
 import { describeUnsent } from '../words/early-end.ts';
-import { isPublisher } from '../../scenario/workload-roles.ts';
+import { isCaller, isPublisher } from '../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../facts/messages/accounts.ts';
 import { listClientNames } from '../facts/messages/availability.ts';
 import { invariant } from '../../../model/kernel/invariant.ts';
@@ -194,15 +194,12 @@ function buildTimeline(
 ): readonly TimelineStep[] {
   const { endUs, durationUs, atEnd } = facts;
   keyEvents.close(endUs, facts);
-  // A service has no pace of its own, so a short pause in its confirms may only be one in its input.
+  // Services and consumers have no pace of their own, so a pause in their confirms may only be one in their input.
   const paced = new Set(facts.scenario.workloads.filter(isPublisher).flatMap(listClientNames));
-  // A consumer only publishes when a message fails, so the time between its confirms says nothing.
-  const consumers = new Set(
-    facts.scenario.workloads.filter(({ kind }) => kind === 'consume').flatMap(listClientNames),
-  );
+  const callers = new Set(facts.scenario.workloads.filter(isCaller).flatMap(listClientNames));
   const stalls = confirmGaps.filter(
     ({ client, fromUs, untilUs }) =>
-      paced.has(client) || (!consumers.has(client) && untilUs - fromUs >= LONG_WAIT_US),
+      paced.has(client) || (callers.has(client) && untilUs - fromUs >= LONG_WAIT_US),
   );
   // Stalls that begin together make one line, so they come in the order of time and not of clients.
   for (const stall of stalls.toSorted((a, b) => a.fromUs - b.fromUs)) keyEvents.addStall(stall);

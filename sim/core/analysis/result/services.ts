@@ -207,3 +207,11 @@ export function listSubscribers({ nodes }: ServiceGraph): readonly ServiceNode[]
 export function listWorkloadNodes({ nodes }: ServiceGraph, workload: string): readonly ServiceNode[] {
   return nodes.filter(({ workloads }) => workloads.includes(workload));
 }
+
+export function hasInherited({ inherited }: ServiceNode): boolean {
+  return inherited.some(isServiceDamage);
+}
+
+export function listSourceQueues({ sources }: ServiceNode): readonly string[] {
+  return [...new Set(sources.flatMap(({ queues }) => queues))];
+}

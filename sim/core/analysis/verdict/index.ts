@@ -48,7 +48,6 @@ export {
 } from './scorecard/impact-order.ts';
 export {
   buildRangesField,
-  describeRange,
   describeWorstRange,
   listRiskRanges,
   type MappedRun,

@@ -9,11 +9,9 @@ import {
 import { formatCounted, formatNumber, formatSubject, listFew, quote } from './phrases.ts';
 
 /** One sentence for each subscriber that inherited any damage. */
-export function describeInheritedDamage(
-  graph: ServiceGraph | undefined,
-  nodes: readonly ServiceNode[] = graph?.nodes ?? [],
-): readonly string[] {
-  const services = new Set(graph?.nodes.flatMap(({ kind, name }) => (kind === 'subscriber' ? name : [])));
+export function describeInheritedDamage(graph: ServiceGraph | undefined): readonly string[] {
+  const nodes = graph?.nodes ?? [];
+  const services = new Set(nodes.flatMap(({ kind, name }) => (kind === 'subscriber' ? name : [])));
   return nodes
     .filter(({ sources }) => sources.some(({ name }) => services.has(name)))
     .flatMap((node) => {

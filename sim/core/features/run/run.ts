@@ -166,7 +166,7 @@ export function runScenarios(
   }, options);
 }
 
-/** The page of one of several seeds has the map of risk of all, as the terminal has. */
+/** The page of one of several seeds has the other runs of all, as the terminal has. */
 function showVariations(run: ScenarioRun, sweep: SweepReport | null): ScenarioRun {
   const { variations } = sweep ?? {};
   if (variations === undefined) return run;

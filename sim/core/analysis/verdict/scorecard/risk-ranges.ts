@@ -1,4 +1,4 @@
-/** The map of risk as data and in words: which lengths of a fault were at risk, which were safe, and which untried. */
+/** Which lengths of a fault were at risk, which were safe, and which untried. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { RiskRange, Scorecard, TriedVariation } from '../../result/measured-run.ts';
 import { formatCounted } from '../../words/phrases.ts';
@@ -79,7 +79,7 @@ export function buildRangesField(tried: readonly MappedRun[]): {
 }
 
 /** `55 to 80 s: messages lost in 9 of 60 runs`. */
-export function describeRange({ fromSeconds, toSeconds, summary }: RiskRange): string {
+function describeRange({ fromSeconds, toSeconds, summary }: RiskRange): string {
   return `${formatLengths([fromSeconds, toSeconds])}: ${summary}`;
 }
 
