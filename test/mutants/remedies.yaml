@@ -4,7 +4,7 @@
   file: sim/core/fixes/search/compare.ts
   original: '|| 2 * after <= before;'
   replacement: '|| true;'
-  noticed_by: { file: test/core/fixes/search/search.test.ts, test: 'a wait that stays has to halve' }
+  noticed_by: { file: test/core/fixes/search/relief.test.ts, test: 'is worth a step' }
 
 - breaks: 'tries changes for as long as there are any'
   file: sim/core/fixes/trials/trials.ts
@@ -19,7 +19,7 @@
   noticed_by: { file: test/core/fixes/advice/advice.search.test.ts, test: 'a quorum queue is tested as a fix in a matrix cell' }
 
 - breaks: 'advises a larger step than needed'
-  file: sim/core/fixes/search/search.ts
+  file: sim/core/fixes/search/choose-steps.ts
   original: '[0, milder.length]'
   replacement: '[0, 0]'
-  noticed_by: { file: test/core/fixes/search/search.test.ts, test: 'a value is the mildest that holds in every case' }
+  noticed_by: { file: test/core/fixes/hazards.search.test.ts, test: 'HAZ-26 is fixed' }

@@ -11,7 +11,7 @@ import {
   readMeasure,
   type Scorecard,
 } from '../analysis/verdict/index.ts';
-import { formatNumber, formatShortList, list, quote } from '../analysis/words/phrases.ts';
+import { formatInSeconds, formatNumber, formatShortList, list, quote } from '../analysis/words/phrases.ts';
 import { type Blocks, column, listSpans, only, table, TERMINAL, tint } from './blocks.ts';
 import type { Inline, TableBlock, TextSpan } from './document.ts';
 
@@ -151,6 +151,6 @@ function listTellingColumns(cards: readonly Scorecard[]): readonly ScorecardColu
 }
 
 function formatFigure({ scorecard }: StepRun, key: ScorecardColumn): TextSpan {
-  const { text, mark } = formatScorecardCell([scorecard], key);
+  const { text, mark } = formatScorecardCell([scorecard], key, formatInSeconds);
   return mark === 'lost' ? tint('lost', text) : { text };
 }

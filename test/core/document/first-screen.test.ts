@@ -196,17 +196,16 @@ test('there is no table without a change', () => {
 
 function showMetric(name: string, texts: readonly string[]) {
   const fields = texts.map((text) => ({ other_metric: { name, value: null, text } }));
-  const steps = { ...createSteps(STEPS, STEP_RUNS, fields), title: 'With fast-forward' };
+  const steps = createSteps(STEPS, STEP_RUNS, fields);
   return measureScreen(createRun({ do_this: { ...advice, step_table: steps } }));
 }
 
 test.each([
   ['latency', ['4 min', '3 min', '2 s']],
   ['effects', ['1 OOM kill and 2 alarms', '1 alarm', 'no alarm']],
-])('the table has %s at each step, and a qualifier stays in the title', (name, texts) => {
+])('the table has %s at each step', (name, texts) => {
   const { text, ...size } = showMetric(name, texts);
   expect(text).toMatch(new RegExp([name, ...texts].join('[^]+')));
-  expect(text).toContain('With fast-forward');
   expect(size).toMatchObject({ wraps: false, overflows: false });
 });
 
@@ -215,11 +214,12 @@ test.each(countColumns)('%s is shown if only a step in between makes it worse', 
   expect(show({ do_this: { ...advice, step_table: steps } })).toMatch(/quorum queue +77/);
 });
 
-test('a table with every column fits the terminal', () => {
+test('a table with every column adds up the lesser ones, and fits the terminal', () => {
   const counts = Object.fromEntries(countColumns.map((column, nth) => [column, 10_000 + nth]));
   const steps = createSteps(STEPS, createRuns({ ...wait(130), ends: ['partitioned'] }, counts, {}));
   const { text, overflows } = measureScreen(createRun({ do_this: { ...advice, step_table: steps } }));
-  expect([overflows, text.match(/10,00\d/g)?.length]).toEqual([false, countColumns.length]);
+  expect(overflows).toBe(false);
+  expect(text).toMatch(/lost +unprocessed +outage +ends\n/);
 });
 
 test.each([

@@ -8,7 +8,7 @@ import type { ObservedQueue } from '../../../model/world/records/observation.ts'
 import { chooseNode } from '../trials/affected.ts';
 import { listNeighbours } from '../candidates/candidates.ts';
 import { tryIfValid } from '../edits/change.ts';
-import { type Edits, listChanges, mergeEdits, sets } from '../edits/edit.ts';
+import { type Edits, listChanges, mergeEdits } from '../edits/edit.ts';
 import { hasLostRace } from '../measures/lost-race.ts';
 import { stageFailure } from '../trials/other-failures.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
@@ -42,7 +42,7 @@ export interface Safety {
 
 /** Beyond three replicas, fewer are a choice and not a risk. */
 const SAFE_REPLICAS = 3;
-const REPLICA_KEYS = ['members', 'x-quorum-initial-group-size', 'x-initial-cluster-size', 'pattern'];
+const REPLICA_KEYS = ['members', 'x-quorum-initial-group-size', 'x-initial-cluster-size', 'pattern', 'rabbitmq'];
 
 export class SafetyGate {
   private readonly cases = new Map<string, TrialCase>();
@@ -65,7 +65,8 @@ export class SafetyGate {
       findDeactivatedPolicy(scenario, fixed, edits) ??
       (finding && `brings a critical audit finding (${finding})`);
     if (objection) return objection;
-    const mayThin = edits.some((edit) => isMirroringKey(edit.key) || sets(edit, ...REPLICA_KEYS));
+    const keys = listChanges(edits).map(({ path }) => path.split('.').at(-1)!);
+    const mayThin = keys.some((key) => isMirroringKey(key) || REPLICA_KEYS.includes(key));
     const grows = fixed.nodes.length > scenario.nodes.length;
     const after = mayThin || grows ? (yield* this.trials.test(edits))?.run : undefined;
     if (after === undefined) return null;

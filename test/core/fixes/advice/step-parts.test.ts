@@ -58,13 +58,15 @@ test.each(frameworkNames)('the keys of %s are in its lines, and in no row', (cli
   }
 });
 
-test('no row takes more than three lines, however many figures stand beside it', () => {
+test('a step is a row with at most four figures, however long it is', () => {
   const metrics = [{ lost: 1_200 }, { unconfirmed: 300 }, { stuck: 40 }, { duplicates: 70 }, { parked: 9 }];
   for (let columns = 1; columns <= metrics.length; columns += 1)
     for (let words = 1; words <= 20; words += 1) {
       const runs = createRuns(Object.assign({}, ...metrics.slice(0, columns)), {});
       const lines = show(createSteps([`${'change '.repeat(words)}change.`], runs)).split('\n');
-      expect(lines.filter((line) => line.includes('change')).length).toBeLessThanOrEqual(3);
+      const row = lines.find((line) => line.includes('1.  change'))!;
+      expect(row.match(/ 0\b/g)).toHaveLength(columns > 4 ? 3 : columns);
+      expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
     }
 });
 
@@ -79,10 +81,8 @@ test('figures stand only where a run has measured them, and a remark says why ot
     { label: '1b', instruction: 'Second.', changes: [], needs_code: true as const },
   ];
   const table = { ...steps, rows: steps.rows.with(0, { ...steps.rows[0]!, parts }) };
-  expect(show(table)).toMatch(/1a\. +First\n +1b\. +Second +7\n +2\. +Third\n/);
+  expect(show(table)).toMatch(/1a\. +First\n +1b\. +Second \(code\) +7\n +2\. +Third\n/);
   expect(remarkOnSteps(table)).toEqual([
-    'Steps with the same number were tested together.',
     'Step 2 has no figures, because its run had not settled at the end.',
-    'Step 1b needs application code.',
   ]);
 });

@@ -1,6 +1,6 @@
 /** Counts the other runs of a fix that end in each way, as written and fixed. */
 import type { OtherRun, OtherRuns, OtherRunsRow } from '../../result/other-runs.ts';
-import { formatCounted, formatNumber } from '../../words/phrases.ts';
+import { formatCounted, formatInSeconds, formatNumber } from '../../words/phrases.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import { readMeasure } from './claims.ts';
 import { formatScorecardCell, hasImpact } from './scorecard-table.ts';
@@ -32,7 +32,7 @@ export function tabulateOtherRuns(runs: readonly OtherRun[], showsParked: boolea
       after: countRuns(after, columns),
     }));
   const measureOutage = (cards: readonly Scorecard[]) => {
-    const { value, text } = formatScorecardCell(cards, 'outage');
+    const { value, text } = formatScorecardCell(cards, 'outage', formatInSeconds);
     return { value, text };
   };
   const outage = {
