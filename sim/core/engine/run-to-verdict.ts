@@ -23,12 +23,12 @@ export function runToVerdict(version: string, scenario: Scenario, options: RunOp
   return last!.close();
 }
 
-/** Fast-forward gives up after this many runs with surprises. */
+/** Fast-forward gives up after this many runs in which an event came at a time that it had not planned for. */
 const ATTEMPTS_MAX = 3;
 
 /**
- * Yields runs for the caller to settle, until one can be used: the last. Without fast-forward, that is the first.
- * Listeners of the caller only hear the last one.
+ * Yields runs for the caller to settle, and the caller uses the last. Fast-forward repeats a run until no event
+ * surprises it. Only the last run gets the caller's listeners.
  */
 function* generateAttempts(version: string, given: Scenario, options: RunOptions): Generator<OpenRun, void> {
   const { fastForward: asked, ...exact } = given;

@@ -18,7 +18,7 @@ export interface FailureToPrevent {
   readonly seeds: number;
 }
 
-/** How the caller sets up and judges each failure, by its index, in a scenario with a fix. */
+/** Stages and judges each failure, by its index, in a scenario that has a fix. The caller supplies it. */
 export interface FailureJudge {
   readonly stage: (failure: number) => Scenario;
   readonly isPrevented: (failure: number, run: TriedRun) => boolean;
@@ -68,7 +68,7 @@ export function applyChanges(scenario: Scenario, changes: readonly Change[]): Sc
   return tryIfValid(() => ({ ...reread(scenario, changes), seed: scenario.seed }));
 }
 
-/** Null if the edits are not valid. Further seeds are only spent on failures that the first one did not show. */
+/** Runs all failures with the edits; null if they are invalid. Only failures that pass get further seeds. */
 function* testAgainstAll(
   { scenario, failures, createJudge }: FailureSet,
   edits: Edits,

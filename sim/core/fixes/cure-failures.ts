@@ -1,4 +1,4 @@
-/** The steps with which one setup gets through several failures, which the caller stages and judges. */
+/** Searches for the steps with which one setup survives several failures, which the caller stages and judges. */
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Advice } from '../analysis/result/answer.ts';
 import type { RunResult } from '../analysis/result/result.ts';
@@ -64,7 +64,7 @@ export interface CuredFailures {
 /** Null if no change helps. */
 export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | null> {
   const { scenario, failed, passed, undo = [], allowsChoices, command = () => '' } = request;
-  // Trials keep less of a run than the caller judges.
+  // The whole runs are kept here, because the caller's judge reads more than a trial stores.
   const wholeRuns = new WeakMap<RunResult, ScenarioRun>();
   const perform = <Result>(steps: Steps<Result>) =>
     toRounds(steps, (run) => void wholeRuns.set(run.result, run));
@@ -133,7 +133,7 @@ function* runOnce(scenario: Scenario): Steps<TriedRun | null> {
   return run;
 }
 
-/** The failures are staged anew, so what an edit does to the steps of one of them is left out. */
+/** Drops the edits' changes to `chaos`, because each failure is staged with steps of its own. */
 function omitFaults(edits: Edits): Edits {
   return edits.map((edit) => ({
     ...edit,

@@ -1,4 +1,4 @@
-/** The recovery and the cure of one run: reduce it, search, confirm the result as written, and write the advice. */
+/** Finds the recovery and the fix for one run: reduces it, searches, confirms at full size, and writes the advice. */
 import { fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
@@ -63,7 +63,7 @@ export function* cureRun(
   return { ...sought, answer: { ...sought.answer, do_this: addRecovery(sought.answer.do_this, recovery) } };
 }
 
-/** A plan names every queue that it rescues, so it needs them all. */
+/** Plans the recovery. It only uses a reduction that has all queues, because a plan names those that it rescues. */
 export function* recoverRun(
   written: WrittenRun,
   reduction: ScenarioReduction | null,
@@ -72,7 +72,7 @@ export function* recoverRun(
   const { onlyPrevention, effort = 1, madeTrials } = written.options;
   const reduced = reduction?.changes && endsAlike(result, reduction.run.result) ? reduction : null;
   const { scenario, run, runner } = reduced ?? written;
-  // A probe of a route repeats the run twice, without fast-forward.
+  // A large run is not probed for a lost route, because that repeats it twice, without fast-forward.
   if (onlyPrevention === true || !(needsRecovery(result) || (hasLostRoute(result) && !isLargeRun(run))))
     return null;
   const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
@@ -85,7 +85,7 @@ export function* recoverRun(
   const { first_step: plan } = planned.repair;
   const outcome = `${plan.outcome} It was rehearsed ${reduced.words}.`;
   const set = [...reduced.changes!.map(formatChange), ...plan.set];
-  // Its count is that of the reduced run, and would understate what the mistake costs.
+  // The sentence names the reduction, because its count understates what the mistake costs at full size.
   const avoid = plan.avoid && {
     ...plan.avoid,
     sentence: `${plan.avoid.sentence} That run was ${reduced.words}.`,
@@ -122,9 +122,7 @@ function* searchAsWritten(
   return { ...written, cure: yield* performSteps(steps, trials, runner) };
 }
 
-/**
- * What is left in the scenario as written gets further steps. If that run gets worse, the search starts again there.
- */
+/** Searches the reduced scenario. If the fix is worse or cannot be run at full size, it searches again there. */
 function* searchReduced(
   written: WrittenRun,
   reduction: ScenarioReduction,
@@ -151,7 +149,7 @@ function* searchReduced(
     : { ...written, cure, reduced: { ...reduced, confirmed } };
 }
 
-/** Waits and refusals are the price of some cures, and a lost race says nothing about a change. */
+/** True if a failure measure is worse. Waits, refusals and a lost race are ignored: a good fix can have them. */
 function isWorse(before: TriedRun, after: TriedRun): boolean {
   const sizes = { ...measureSizes(after.result, before.result), ...(hasLostRace(after) && { split: 0 }) };
   return compareDamages(measureSizes(before.result), sizes, failureMeasures)?.isBetter === false;
@@ -160,7 +158,7 @@ function isWorse(before: TriedRun, after: TriedRun): boolean {
 function* writeAnswer(context: CureContext): Steps<Sought> {
   const advice = yield* adviseOnCure(context);
   const varied = yield* describeVariedRuns(context);
-  // The runs for details come last, so that their share of the budget cannot change the first screen.
+  // The runs for details come last, so that the budget that they use cannot change the first screen.
   const { remedies, secondChoice, ...tables } = yield* describeTriedChanges(context);
   const { answer } = context.run.result;
   if (advice !== null) {

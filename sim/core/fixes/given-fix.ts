@@ -9,7 +9,7 @@ import { measureSizes } from './search/sizes.ts';
 
 interface FixOutcome {
   readonly run: TriedRun;
-  /** True if the fix does more damage than it prevents, by the search's comparison. */
+  /** True if the most serious damage that differs is worse with the fix. */
   readonly isWorse: boolean;
 }
 

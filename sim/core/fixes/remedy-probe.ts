@@ -1,4 +1,4 @@
-/** The search for remedies as an experiment of a feature. */
+/** Runs the search for a fix as one experiment of a feature, optionally within a time limit. */
 import { defineProbe } from '../experiments/probe.ts';
 import { measureAll, type Rounds } from '../experiments/rounds.ts';
 import type { Answer } from '../analysis/result/answer.ts';
@@ -21,7 +21,7 @@ interface RemedyRequest extends FixSearchOptions {
   readonly withinMs?: number;
 }
 
-/** These commands make many runs before they ask for advice, and some ask several times. */
+/** Variations are limited, because these commands make many runs of their own, and some ask several times. */
 const VARIATIONS_MAX = 3;
 /** The share of a time limit that is planned for trials. One run only gives a rough idea of their speed. */
 const PLANNED_SHARE = 0.6;

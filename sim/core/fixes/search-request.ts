@@ -1,4 +1,4 @@
-/** What a caller gives to the search for a fix, and what it gets. */
+/** Declares the options and the result of the search for a fix, and fits that result to the user's release. */
 import { fitAnswer, fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
 import type { Answer } from '../analysis/result/answer.ts';
 import type { RecoveryPlan } from '../analysis/result/recovery.ts';

@@ -37,6 +37,6 @@ test.each([
     ['at: 1s, kill: a', 'at: 2s, start: a', 'at: 3s, kill: a', 'at: 4s, start: a'],
     [[1], [], [3], []],
   ],
-])('endingsOf finds the steps that end a fault: %s', (_, steps, expected) => {
+])('findEndings finds the steps that end a fault: %s', (_, steps, expected) => {
   expect(endings(...steps)).toEqual(expected);
 });

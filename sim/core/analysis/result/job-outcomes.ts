@@ -1,6 +1,6 @@
 /**
- * The outcomes of a message for one of its subscribers: a job. Headlines, scorecards, lanes, time windows and exports
- * all count by these definitions.
+ * Defines the outcomes of a job, which is one message for one of its subscribers. Headlines, scorecards, lanes, time
+ * windows and exports all count by these definitions.
  */
 import type { RunResult, SeriesPoint } from './result.ts';
 import type { JobGroup, JobReasons } from './work.ts';

@@ -1,4 +1,4 @@
-/** Whether the runs of a case are worse or better than their baseline, and how to say so. */
+/** Decides whether the runs of a case are worse or better than their baseline, and words that verdict. */
 import {
   badEndings,
   compareScorecards,
@@ -26,15 +26,15 @@ export interface SetupComparison {
   readonly shortfalls: readonly BaselineShortfall[];
   /** Another seed can move a cell as far as an edit does, so only `shortfalls` make the grid worse. */
   readonly grid?: readonly GridMove[];
-  /** The columns whose gain pays for nothing. */
+  /** An improvement in these columns is shown, but the verdict ignores it, so it cannot offset a regression. */
   readonly doubtfulGains?: readonly ScorecardColumn[];
-  /** True under `survives`, where the flows guard who gets what, so that other rates are no regression. */
+  /** If true, counts that only follow a change of traffic are noise. Set under `survives`, which checks the flows. */
   readonly allowsForRates: boolean;
-  /** True if the routes guard where poison messages go, so that their number is only chance. */
-  readonly excusesPoison?: boolean;
+  /** If true, the number of parked poison messages is noise. Set if routes already check where they go. */
+  readonly ignoresParkedPoison?: boolean;
 }
 
-/** With other traffic, chance picks other messages, so a small count can double. That excuses no grave damage. */
+/** With other traffic, a count may grow by this further factor by chance. Grave columns get no such allowance. */
 const OTHER_TRAFFIC_NOISE = 2;
 
 /** Needs at least one pair. `isRenamed`: only names or their order differ, so the runs differ as seeds do. */
@@ -48,7 +48,8 @@ export function compareWithBaseline(
   );
   const before = pairs.map(([run]) => readScorecard(run));
   const after = pairs.map(([, run]) => readScorecard(run));
-  // Names can matter, as when autoheal breaks a tie. Grave damage that no seed had and most have is never excused.
+  // After a rename, differences count as noise, unless most seeds have grave damage that none had before. Names can
+  // matter, as when autoheal breaks a tie.
   const isChance =
     isRenamed &&
     !GRAVE_COLUMNS.some(
@@ -64,7 +65,7 @@ export function compareWithBaseline(
       growsWithTraffic(column, trend === 'better' ? pairs.map(([old, run]) => [run, old]) : pairs);
     const isOfPoison =
       column === 'parked' &&
-      setup.excusesPoison === true &&
+      setup.ignoresParkedPoison === true &&
       pairs.flat().every((run) => !run.figures['work.parked_healthy']);
     const change = isOfTraffic || isOfPoison ? 'noise' : trend;
     if (change === 'noise' && was.text === is.text) return [];
@@ -137,15 +138,16 @@ function judgeColumn(
   return Math.abs(read(is) - read(was)) > spread ? ofWorst : 'noise';
 }
 
-/** Higher is worse. Advice is not blamed for a degraded cluster, but a baseline notices one. */
+/** Ranks an ending; higher is worse. Unlike the advice, a baseline also counts absent nodes as worse than none. */
 function rankEnding({ ends: [worst], absentNodes }: Scorecard): number {
   if (worst === undefined) return absentNodes === undefined ? 0 : 1;
   return 1 + badEndings.length - badEndings.indexOf(worst);
 }
 
 /**
- * A gain in a lesser column makes up for nothing: a queue that is down delivers no duplicates either. A gain in a
- * graver column has its price, which the user must weigh, but discarding messages is never a fair one.
+ * The gravest column that changed decides, because a queue that is down delivers no duplicates either. If it improved
+ * and a lesser one got worse, the verdict is `changed`, for the user to weigh. More dropped or unroutable messages are
+ * always `worse`.
  */
 function chooseVerdict(
   columns: BaselineComparison['columns'],
@@ -180,7 +182,7 @@ function formatChange(
   const name = (amount: string): string => nameAmount(amount, column, after);
   if (was.text + was.seeds !== is.text + is.seeds)
     return `${name(is.text)}${is.seeds} (was ${was.text}${was.seeds})`;
-  // The worst seed is as it was, so the others made the difference.
+  // The worst seed has not changed, so the text compares the means.
   const formatMean = (runs: readonly Scorecard[]): string => {
     const sum = runs.reduce((all, run) => all + (column === 'outage' ? run.outage.seconds : run[column]), 0);
     return column === 'outage'
@@ -205,7 +207,7 @@ export function describeColumns({
   };
   const clear = [
     ...describe('worse', verdict === 'worse' ? '' : 'Worse: '),
-    // Doing less also does less damage.
+    // Improvements are omitted beside a shortfall, because a setup that does less work also does less damage.
     ...(shortfalls.length > 0 ? [] : describe('better', verdict === 'better' ? '' : 'Better: ')),
   ];
   const sentences = clear.length + shortfalls.length > 0 ? clear : describe('noise', 'Within noise: ');
@@ -276,7 +278,7 @@ function listFirst(texts: readonly string[]): string {
   return [...texts.slice(0, METRICS_NAMED_MAX), ...(rest > 0 ? [`and ${rest} more`] : [])].join('; ');
 }
 
-/** One more hop in a LAN shifts a time by less. */
+/** Smaller shifts of a time are not listed. One more hop in a LAN stays below this. */
 const NEGLIGIBLE_SECONDS = 0.01;
 
 function describeOtherMetrics(moved: readonly MovedMetric[]): string {

@@ -167,7 +167,7 @@ export class Baseline {
       grid,
       doubtfulGains: isOutdated ? listOverstatedColumns(report) : [],
       allowsForRates: entry.resilience !== undefined && report.survival !== undefined,
-      excusesPoison: entry.resilience?.routes !== undefined && report.survival !== undefined,
+      ignoresParkedPoison: entry.resilience?.routes !== undefined && report.survival !== undefined,
     });
     for (const column of comparison.not_compared) this.columnsNotCompared.add(column);
     const isMatch =

@@ -1,8 +1,8 @@
-/** What a caller wants of the advice. Types only. */
+/** Declares the options with which a caller shapes the advice. */
 
 export interface AdviceOptions {
   /** For Watership's own search: true if a tested plan ends the outage, so that no untested one is given. */
   readonly hasRecovery?: boolean | undefined;
-  /** If true, runs that only JSON would show are not made. What people read is the same. */
+  /** If true, the runs that only JSON reports are skipped. The text of the answer stays the same. */
   readonly omitsDetails?: boolean | undefined;
 }

@@ -1,4 +1,4 @@
-/** Writes a found cure as the advice of an answer. It makes runs for figures, but searches no further. */
+/** Turns the steps that the search found into the advice of an answer. It makes runs for numbers, not for steps. */
 import { NOT_TESTED, formatCoverage, formatSafety, recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { practices } from '../../../model/catalog/rules/practices.ts';
@@ -102,7 +102,7 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
       isQuotable(asWritten.after.run.result) ? [asWritten, ...others] : others,
     )),
   ];
-  // These runs come last, so that their share of the budget cannot change what people read.
+  // The other failures run last, so that the budget that they use cannot change the text of the answer.
   const safety = options.omitsDetails
     ? { checks: [], runs: [] }
     : yield* searcher.gate.runOtherFailures(patch);
@@ -119,7 +119,7 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
   );
   const mitigates = leavesCause || returns;
   const procedure = describeInstruction(scenario, run, options.hasRecovery);
-  // A change of the setup does not excuse the operator's mistake that the catalog names first.
+  // The manual procedure is shown too if the fix leaves a leak, or if the catalog ranks it above any setting.
   const isUrgent =
     sparesCause ||
     (prefersProcedure(scenario, findExplainedHazard(run)) && !hasPartition(scenario) && !options.hasRecovery);
@@ -188,7 +188,7 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
   };
 }
 
-/** The damage of the headline if a step is for it, or else that of the first step. */
+/** The damage that the fix is for: the headline's if a step addresses it, or else the first step's. */
 function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): DamageLimit | undefined {
   const measures = steps.flatMap(({ need }) => need?.measure ?? []);
   const explained = findExplainedEffect(answer)?.column;
@@ -197,7 +197,7 @@ function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): Da
   return limits.find(({ measure }) => measure === main);
 }
 
-/** What is left of the user's own fault, and after hardening the worst that another fault still does. */
+/** Lists the damage that the user's fault still does. After hardening, it adds the worst from another fault. */
 function* listRemains(context: CureContext, compared: readonly ComparedCase[]): Steps<readonly Claim[]> {
   const { limits, hardening, searcher } = context.cure;
   const claims = yield* claimRemains(context, compared, limits);
@@ -213,7 +213,7 @@ function* listRemains(context: CureContext, compared: readonly ComparedCase[]): 
   return [...claims, ...ofOthers.slice(0, 1)];
 }
 
-/** Nodes may only be down at the end because they had no time to rejoin. */
+/** True if `settle` cut the run short with a bad ending. Its nodes may just have had no time to rejoin. */
 function isCutOff({ unsettled, scorecard }: RunResult): boolean {
   return unsettled?.ended_by === 'settle' && scorecard.ends.length > 0;
 }
@@ -268,7 +268,7 @@ function describePatch(context: CureContext, patch: Edits, fixed: Scenario) {
   };
 }
 
-/** What gets worse in the user's own run, as a clause; empty if nothing does. */
+/** Describes what the fix makes worse in the user's run, as a clause; empty if nothing. */
 function describeOwnPrice({ scorecard: before }: RunResult, { scorecard: after }: RunResult): string {
   const { worse } = compareScorecards([before], [after]);
   const metrics = list(worse.map((column) => contrastScorecards([before], [after], [column])));
@@ -284,7 +284,7 @@ function describeUnmet(before: RunResult, after: RunResult): string {
     : `With the change, the run still fails ${list(unmet.map(({ expected }) => `"${expected}"`))}.`;
 }
 
-/** Without a cure, the first change that the safety gate refused is the nearest thing to one. */
+/** Reports the first change that the safety gate refused, because the user may think of it too. */
 function describeUnsafe(refused: readonly RefusedFix[]): readonly string[] {
   const unsafe = refused.filter(({ isSafe }) => !isSafe).slice(0, 1);
   return unsafe.map(({ edits, objection }) => `A tested change (${formatLabel(edits)}) ${objection}.`);
@@ -308,7 +308,7 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
     ['', 'The only tested change did not help.'][count] ??
     `None of ${formatCounted(count, 'tested change')} helped.`;
   const caveats = describeUnsafe(searcher.refused);
-  // A note of the run knows its case better than the catalog does.
+  // Advice from a note of the run wins over the catalog's, because it is more specific.
   const { do_this: ofNote } = run.result.answer;
   if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats, checks: [] };
   const sentence = joinSentences(describeUntested(searcher), procedure || describeOpenFactor(run.result));

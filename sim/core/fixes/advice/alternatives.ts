@@ -1,4 +1,4 @@
-/** The changes that were tried with the user's own run, as rows of a table and as remedies of its causes. */
+/** Presents the changes that were tried in the user's run, as rows of a table and as remedies of its causes. */
 import { tabulateTried, type TriedChange } from '../../analysis/answer/index.ts';
 import type { Advice, Answer } from '../../analysis/result/answer.ts';
 import type { CauseRemedies, Remedy } from '../../analysis/result/result.ts';
@@ -14,7 +14,7 @@ import type { RefusedFix } from '../safety/safety-gate.ts';
 
 const SHOWN = { helpful: 4, useless: 5, causes: 3, remedies: 2 };
 
-/** Changes as the user has to repeat them. */
+/** Formats edits as the `--set` arguments and the command that repeat them on the user's scenario. */
 export function formatChanges(
   scenario: Scenario,
   { representatives, whole, command }: ChangeWriter,
@@ -31,7 +31,7 @@ export function formatChanges(
 }
 
 export class Alternatives {
-  /** The advised change first. Without the trials that merely add to an earlier row, or vary its values. */
+  /** The trials that helped, the advised one first. Those that extend or vary an earlier one are left out. */
   private readonly helpful: Trial[] = [];
   private readonly useless: readonly Trial[];
 
@@ -49,7 +49,7 @@ export class Alternatives {
       return !this.helpful.some((row) => row.edits.every(({ target }) => targets.has(target)));
     };
     const made = trials.listMade(trials.own).toSorted((a, b) => a.edits.length - b.edits.length);
-    // Without a fix that passed the gate, an unchecked trial would become the advice.
+    // Other trials are only listed after an advised or chosen one. Otherwise an unchecked one would read as advice.
     this.helpful.push(...[advised, chosen].filter((trial) => trial !== null));
     for (const trial of this.helpful.length === 0 ? [] : made.filter(helps))
       if (isNew(trial)) this.helpful.push(trial);
@@ -74,7 +74,7 @@ export class Alternatives {
     ]);
   }
 
-  /** The first practice that helped in the user's run, and that the fix does without. */
+  /** Finds the first practice that helped in the user's run and is not part of the fix. */
   findSecondChoice(): Advice['second_choice'] {
     const advised = this.advised?.edits.map(({ target }) => target) ?? [];
     const isOther = ({ practice, target }: Edit): boolean =>
@@ -107,7 +107,7 @@ export class Alternatives {
       });
   }
 
-  /** Empty unless the trial contains a refused fix. */
+  /** Returns the objection to a refused fix that the trial contains; empty if it contains none. */
   private findObjection({ edits }: Trial): string {
     const changes = new Set(listChanges(edits).map(formatChange));
     const isPart = (refusal: RefusedFix): boolean =>

@@ -1,4 +1,4 @@
-/** The settings that a scenario only assumes, and that a real application needs to get the figures of a fix. */
+/** Lists the timeouts that runs assumed, because a real application needs them to get the same results. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { ASSUMED_CONNECTION_TIMEOUT } from '../../scenario/schema/workloads/client.ts';

@@ -1,4 +1,4 @@
-/** The values that were tested and are left to the user, because they say what the application is meant to do. */
+/** Describes tested values that are left for the user to choose, because they change what the application does. */
 import type { Advice } from '../../analysis/result/answer.ts';
 import { compareScorecards } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';

@@ -1,4 +1,4 @@
-/** `Remains`: a sentence for each substantial damage that runs with exactly the patch still have. */
+/** Writes `Remains`: a sentence for each substantial damage that is left in the runs with the complete fix. */
 import { remainingCauses } from '../../../model/catalog/rules/instructions.ts';
 import type { Claim, ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
@@ -45,7 +45,7 @@ export function* claimRemains(
   const quoted = new Set<ComparedCase>();
   const plan = listPatchedMoves(cure);
   const announcesRepeats = mayRepeat(cure.searcher.complete(plan));
-  // Messages that are parked on our advice are no damage. A note says how to replay them.
+  // If the fix parks failed messages on purpose, they are not reported. A note says how to replay them.
   const advisesParking = cure.searcher.complete(plan).some(onlyContains);
   for (const limit of limits.filter(({ measure }) => measure !== 'parked' || !advisesParking)) {
     const left: { readonly one: ComparedCase; readonly measure: ClaimedMeasure; readonly size: number }[] =
@@ -55,13 +55,13 @@ export function* claimRemains(
       const measure = toStepMeasure(limit.measure, after);
       if (measure === 'expectations' || measure === 'other_metric') continue;
       const isOwn = each === cure.searcher.own || each === cure.fullSize?.each;
-      // The note below a step has said that messages can be repeated, and the table of other runs counts them.
+      // Duplicates in other runs are skipped if a step's note warns of them. The table of other runs counts them.
       if (measure === 'duplicates' && announcesRepeats && !isOwn) continue;
       const size = readMeasure(after.run.result.scorecard, measure);
-      // The waits of a run follow from the graver damage that it is quoted for.
+      // A run that is quoted for a worse damage is not quoted for its waits too, because they follow from it.
       const follows = quoted.has(one) && (measure === 'outage' || measure === 'not_recovered');
       if (size === 0 || follows || (measure === 'outage' && isExpectedWait(one, isOwn))) continue;
-      // The limits of a reduced scenario are scaled to its traffic.
+      // The run at full size uses its own limits, because `limits` are scaled to the reduced traffic.
       const unscaled =
         each === cure.fullSize?.each && cure.fullSize.limits.find((own) => own.measure === limit.measure);
       if (yield* cure.searcher.isLeft(plan, unscaled || limit, each)) left.push({ one, measure, size });
@@ -80,7 +80,7 @@ function isNoise(measure: GoalMeasure, size: number, larger: number): boolean {
   return Number.isFinite(larger) && compareSizes(measure, size, larger) === 0;
 }
 
-/** Neither the downtime that the scenario gives to a client, nor a quick failover in another run, is news. */
+/** True for a wait that is not reported: a client's scripted downtime, or a quick failover in another run. */
 function isExpectedWait({ after: { run } }: ComparedCase, isOwn: boolean): boolean {
   return (
     findCauseKind(run.result, 'outage') === 'wait_process_restart' ||
@@ -100,7 +100,7 @@ function claimRemainder(
   const subject = isOwn ? 'this run' : each.subject;
   const outcome = describeOutcome(one, measure, isOwn || (each.traffic === 'own' && !reduced));
   const wayOut = findWayOut(after.run, measure);
-  // A change can reshuffle a race, so a bad ending is only new if no run as written has one.
+  // Damage only counts as new if no run as written has it, because any change can decide a race differently.
   const isNew = (measure === 'outage' ? [one] : compared).every(
     ({ before: { run } }) =>
       isQuotable(run.result) && exceeds(after.run.result.scorecard, run.result.scorecard, measure),
@@ -116,10 +116,10 @@ function claimRemainder(
   };
 }
 
-/** True if `written` has clearly less of this damage, and no graver one that the fix has merely renamed. */
+/** True if the fix clearly adds this damage. Messages that were lost as written do not count as added. */
 function exceeds(fixed: Scorecard, written: Scorecard, measure: ClaimedMeasure): boolean {
   if (measure === 'at_stake') return written.lost + (written.atStake ?? 0) === 0;
-  // The length of a wait that has not ended is only a lower bound.
+  // A wait that never ended as written is not compared, because its length is only a lower bound.
   if (measure === 'outage' && written.outage.end !== 'recovered') return false;
   const isRenamed =
     !['lost', 'outage', 'ends', 'duplicates'].includes(measure) &&
@@ -127,7 +127,7 @@ function exceeds(fixed: Scorecard, written: Scorecard, measure: ClaimedMeasure):
   return !isRenamed && compareScorecards([written], [fixed]).worse.includes(measure);
 }
 
-/** Why the damage is left and what would help, as far as the catalog knows that for the recorded cause. */
+/** Returns the catalog's text on why the damage is left and what would help; empty if it has none. */
 function findWayOut(run: TriedRun, measure: ClaimedMeasure): string {
   if (measure === 'at_stake') return '';
   const ofHazards = findColumnHazards(run, measure).map((name) => describeWayOut(name, run.result.rabbitmq));
@@ -141,7 +141,7 @@ function quoteCause({ result }: TriedRun, measure: ClaimedMeasure): string {
   return text.length <= CAUSE_CHARACTERS_MAX ? text : '';
 }
 
-/** A predicate in the present tense. A count at another rate says little about the user's own, so it is left out. */
+/** Words the damage: `loses 3 messages`. Counts are omitted at another rate, where they would mislead. */
 function describeOutcome({ after }: ComparedCase, measure: ClaimedMeasure, hasOwnTraffic: boolean): string {
   const { scorecard, services } = after.run.result;
   const value = readMeasure(scorecard, measure);
@@ -167,7 +167,7 @@ function describeOutcome({ after }: ComparedCase, measure: ClaimedMeasure, hasOw
   }
 }
 
-/** For JSON: the other runs in which the fix leaves none of its main damage. Empty for a wait, which is never none. */
+/** For JSON: counts the other runs without the main damage. Empty for an outage, since some wait always remains. */
 export function claimChecked(
   context: CureContext,
   others: readonly ComparedCase[],
@@ -187,7 +187,7 @@ export function claimChecked(
   ];
 }
 
-/** For a search that found nothing. */
+/** Writes `Remains` for a search that found no fix. */
 export function claimUncured(context: CureContext): readonly Claim[] {
   const { reduced: _, ...whole } = context;
   const own = recordRun(whole, whole);

@@ -1,4 +1,4 @@
-/** What the advice for a found cure is written from. */
+/** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
 import type { StepMeasure } from '../../analysis/result/advice-steps.ts';
 import type { BeforeAndAfter, RunWithScorecard } from '../../analysis/result/claim.ts';
 import type { Remedy } from '../../analysis/result/result.ts';
@@ -20,21 +20,21 @@ import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
 
 export interface CureContext {
   readonly cure: FoundCure;
-  /** As the user wrote it. */
+  /** The scenario as the user wrote it. */
   readonly scenario: Scenario;
   readonly run: TriedRun;
   readonly runner: ChangeWriter;
   readonly options: AdviceOptions;
   /** Present if the search ran on a reduced scenario. */
   readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words' | 'changes'> & {
-    /** Makes edits for all queues. */
+    /** Extends edits of the reduced scenario to all queues. */
     readonly extend: (edits: Edits) => Edits;
     /** The run as written with the whole fix. */
     readonly confirmed?: Trial;
   };
 }
 
-/** The moves of the patch. */
+/** Lists the moves of the required and the optional steps. */
 export function listPatchedMoves({ steps, hardening }: FoundCure): Plan {
   return listMoves([...steps, ...(hardening?.steps ?? [])]);
 }
@@ -43,7 +43,7 @@ export function extendEdits({ reduced }: CureContext, edits: Edits): Edits {
   return reduced?.extend(edits) ?? edits;
 }
 
-/** For the user's own scenario. */
+/** Formats edits as overrides and a command for the user's full scenario. */
 export function formatEdits(context: CureContext, edits: Edits): Pick<Remedy, 'set' | 'command'> {
   return formatChanges(context.scenario, context.runner, extendEdits(context, edits));
 }
@@ -54,18 +54,18 @@ export function recordRun(
 ): RunWithScorecard {
   const { seed, scorecard } = run.result;
   const { command, representatives } = reduced?.runner ?? runner;
-  // Reading a cell of a matrix turns its values into overrides, which the command has already.
+  // Overrides of matrix axes are dropped, because `matrix` already gives the command those values.
   const { overrides, matrix } = toRereadOptions(scenario, []);
   const own = overrides.filter(([path]) => !Object.keys(matrix).some((axis) => path === `matrix.${axis}`));
   return { seed, scorecard, command: representatives ? '' : command({ overrides: own, matrix }, seed) };
 }
 
-/** Adds what was reduced to the name of a run. */
+/** Adds to a title how the scenario was reduced, if it was. */
 export function qualifyTitle({ reduced }: CureContext, title: string): string {
   return capitalise([title, reduced?.words].filter(Boolean).join(', '));
 }
 
-/** `lost 70 → 0`. */
+/** Formats a damage before and after a change: `lost 70 → 0`. */
 export function contrastRuns({ before, after }: BeforeAndAfter<Trial>, measure: StepMeasure): string {
   const [from, to] = [before.run.result, after.run.result];
   if (measure === 'expectations')
@@ -79,7 +79,7 @@ export function contrastRuns({ before, after }: BeforeAndAfter<Trial>, measure: 
     : `${had.remark} → ${has.other_metric.text}`;
 }
 
-/** The name that results have for this damage of the run. */
+/** Translates a measure of the search into its name in results. */
 export function toStepMeasure(measure: GoalMeasure, { run }: Trial): StepMeasure {
   if (measure === 'lost' && run.result.scorecard.lost === 0) return 'at_stake';
   return measure === 'expectations' ? measure : (toScorecardColumn(measure) ?? 'other_metric');

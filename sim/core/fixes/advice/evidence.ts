@@ -1,4 +1,4 @@
-/** The other runs of the user's fault, as written and with exactly the patch, and the table that sums them up. */
+/** Compares the other runs of the user's fault, as written and with the fix, and sums them up in a table. */
 import type { TriedCheck } from '../../analysis/answer/index.ts';
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';

@@ -1,4 +1,4 @@
-/** A scenario starts with new queues, but a real broker refuses a changed declaration of one that exists. */
+/** Lists the queues that a fix makes the user migrate or grow. A real broker refuses a changed declaration. */
 import { DEFAULT_VHOST, formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listClientSpecs } from '../../scenario/workload-clients.ts';
@@ -41,7 +41,7 @@ export function findMigrationGuide(before: Scenario, after: Scenario): string | 
   return leavesMirrors ? 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq' : undefined;
 }
 
-/** Leaves out the queues that go with their clients, and the number of replicas, which commands change. */
+/** Keys each queue by its declaration. It omits temporary queues, and replica counts, which change online. */
 function describeQueues({ topology, workloads }: Scenario): ReadonlyMap<string, string> {
   const ofClients = workloads.flatMap(listClientSpecs).flatMap((spec) =>
     listOwnObjects(spec)

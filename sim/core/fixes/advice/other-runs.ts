@@ -1,4 +1,4 @@
-/** What an answer has beside its advice: the variations as written, and the changes that were tried. */
+/** Builds the parts of an answer beside its advice: the variations as written, and the changes that were tried. */
 import { describeStakes } from '../../analysis/answer/index.ts';
 import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
@@ -24,7 +24,7 @@ export function* describeVariedRuns(
   const [first, ...others] = yield* recordVariations(context, [cases.own, ...cases.varied]);
   const { isLight: _, ...written } = first!;
   const all = [{ ...written, ...own }, ...others];
-  // No command repeats a run on fewer queues.
+  // Variations that ran on fewer queues are not listed, because no command can repeat them.
   const variations = reduced?.changes === null ? [] : all;
   const worse = findWorseClaim(all);
   const claims = [

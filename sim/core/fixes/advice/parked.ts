@@ -1,4 +1,4 @@
-/** Parked messages are kept, but nobody processes them until an operator moves them back. */
+/** Tells the user to move parked messages back, because nobody processes them otherwise. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatCounted, quoteFew } from '../../analysis/words/phrases.ts';
 

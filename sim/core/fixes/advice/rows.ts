@@ -11,13 +11,13 @@ import { isSameChange } from './step-parts.ts';
 
 export interface CureRow {
   readonly role: NonNullable<AdviceStep['role']>;
-  /** The steps that it joins. The first one says what it is for. */
+  /** The steps that the row joins. The first one gives the row its purpose. */
   readonly steps: readonly CureStep[];
   /** What the row adds. */
   readonly edits: Edits;
   /** The edits of all rows so far. */
   readonly applied: Edits;
-  /** The user's run with those; null if it was beyond the budget. */
+  /** The user's run with `applied`; null if it was beyond the budget. */
   readonly trial: Trial | null;
 }
 
@@ -25,7 +25,7 @@ export function* arrangeRows({ cure }: CureContext): Steps<readonly CureRow[]> {
   const { searcher, steps, hardening } = cure;
   const required = yield* arrangeRole(searcher, 'cure', [], steps);
   const optional = yield* arrangeRole(searcher, 'optional', listMoves(steps), hardening?.steps ?? []);
-  // The runs of the evidence have the edits in this order.
+  // The last row gets the edits in the order of the patch, because the other runs were made in that order.
   const patch = searcher.complete(listPatchedMoves(cure));
   return [...required, ...optional].map((row, nth, { length }) =>
     nth === length - 1 ? { ...row, applied: patch } : row,
@@ -51,7 +51,7 @@ function* arrangeRole(
     const edits = applied.filter((edit) => !known.has(identifyEdit(edit)));
     if (edits.length === 0) continue;
     const trial = yield* searcher.own.run(applied);
-    // A step that loses more messages than the scenario as written shares its number with the next one.
+    // A step that loses more messages than the run as written is merged into the next row, so nobody stops there.
     if (!isLast && trial !== null && losesMore(searcher.trials.baseline, trial)) {
       unsafe = [...unsafe, ...group];
       continue;
@@ -62,7 +62,7 @@ function* arrangeRole(
   return rows;
 }
 
-/** The same change for another queue or client is no further step, so it joins the first group that has it. */
+/** Makes a group for each step. An edit that repeats an earlier change for another entry joins that group. */
 function gatherAlike(
   searcher: FixSearcher,
   base: Plan,
@@ -77,7 +77,7 @@ function gatherAlike(
   };
   for (const step of steps) {
     groups.push([step]);
-    // What has joined an earlier group can bring companions that the new one has too.
+    // Each edit joins only one earlier group, although its companions can make it match a later one too.
     const moved = new Set<string>();
     for (let nth = 0; nth < groups.length - 1; nth += 1) {
       const added = listAdded(nth);

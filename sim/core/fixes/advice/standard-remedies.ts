@@ -1,10 +1,10 @@
-/** The catalog's preventions that a fix realises. */
+/** Lists the catalog's preventions that a fix carries out. */
 import type { PracticeName } from '../../../model/catalog/rules/practices.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import type { Edit, Edits } from '../edits/edit.ts';
 import type { Trials } from '../trials/trials.ts';
 
-/** The preventions that a fix realises. It may have come by one as a companion, or as a cited setting. */
+/** An edit without a `practice` counts too if it changes the setting of a prevention in the same direction. */
 export function listRealised({ scenario, baseline }: Trials, edits: Edits): readonly PracticeName[] {
   const isPart = (offered: Edit): boolean =>
     edits.some(

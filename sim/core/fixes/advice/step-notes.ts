@@ -1,4 +1,4 @@
-/** The one line below a step: the run that needs it if that is not the user's, and what it costs. */
+/** Writes the note below each step: the run that needs it, if that is not the user's, and what it costs. */
 import { capitalise, quoteFew } from '../../analysis/words/phrases.ts';
 import { isIdempotent, isSubscriber } from '../../scenario/workload-roles.ts';
 import { type Edits, listChanges, mayRepeat } from '../edits/edit.ts';
@@ -30,7 +30,7 @@ export function listStepNotes(context: CureContext, rows: readonly CureRow[]): r
   });
 }
 
-/** A real broker refuses a changed declaration of a queue that exists. */
+/** Tells the user to recreate the queues, because a real broker refuses a changed declaration. */
 function describeMigration(queues: readonly string[], edits: Edits, standForMany: boolean): string {
   const isNamed = queues.every((queue) => edits.some(({ entryName }) => entryName === queue));
   const pronoun = queues.length > 1 || standForMany ? 'the queues' : 'the queue';

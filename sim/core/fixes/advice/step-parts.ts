@@ -7,7 +7,7 @@ import { type Edit, type Edits, formatInstruction } from '../edits/edit.ts';
 /** What fits into three lines of the table, beside a remark such as "(optional)". */
 const INSTRUCTION_CHARACTERS_MAX = 150;
 
-/** By the general key that a framework's key stands for. These are only ever switched on. */
+/** Instructions for framework keys that are only ever switched on, by the general key that they stand for. */
 const SWITCHES: Readonly<Record<string, string>> = {
   ack: 'let {name} acknowledge each message after processing it',
   confirms: 'let {name} use publisher confirms',
@@ -15,7 +15,7 @@ const SWITCHES: Readonly<Record<string, string>> = {
   retry: 'let {name} retry failed messages',
 };
 
-/** What the other keys are about. Each framework has its own units, so the values stand with the keys. */
+/** The subjects of the other keys. The instruction has no value, because each framework has its own units. */
 const TOPICS: Readonly<Record<string, string>> = {
   'batch.size': 'batch size',
   'retry.attempts': 'retry limit',
@@ -45,12 +45,12 @@ function identifyChange(edit: Edit): string {
   return omitFrameworkKeys(edit).instruction;
 }
 
-/** An outbox republishes by itself. */
+/** True if `outbox` replaces the edit that turns on republishing, because an outbox republishes by itself. */
 function isReplacedBy({ key, entryName }: Edit, outbox: Edit): boolean {
   return key === 'republish_unconfirmed' && outbox.key === 'buffer' && outbox.entryName === entryName;
 }
 
-/** True if nobody would make the later edit as a separate change. */
+/** True if the later edit repeats or replaces the earlier one, so that both are shown as one change. */
 export function isSameChange(earlier: Edit, later: Edit): boolean {
   return identifyChange(earlier) === identifyChange(later) || isReplacedBy(earlier, later);
 }
@@ -62,7 +62,7 @@ export function divideStep(edits: Edits): readonly Edits[] {
   return [...groupBy(edits, identify).values()];
 }
 
-/** The same edit in words that need no framework's keys. Its lines have those. */
+/** Words the edit without a framework's keys. Its configuration lines still have them. */
 export function omitFrameworkKeys(edit: Edit): Edit {
   const { frameworkKey, changes } = edit;
   const needsOnlyKeys = changes.slice(1).every(({ path }) => path.includes(`.${SETTINGS_PREFIX}`));

@@ -1,4 +1,4 @@
-/** The services of a system that a damage hits, for `Remains`. */
+/** Names the services that a damage still hits, for `Remains`. */
 import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { listGraphDamage, type ServiceDamage, type ServiceGraph } from '../../analysis/result/services.ts';
@@ -17,7 +17,7 @@ export function nameStillHit(
   return names.length > NAMES_MAX ? formatShortList(names, NAMES_MAX) : list(names);
 }
 
-/** Those whose wait is the stated one. */
+/** Lists the services whose wait is the outage that the scorecard states. */
 function listWaiting({ nodes }: ServiceGraph, { outage }: Scorecard): readonly string[] {
   return nodes.flatMap(({ name, wait }) => {
     if (wait === null || (wait.end === 'never') !== (outage.end === 'never')) return [];

@@ -1,4 +1,4 @@
-/** Advice for a run that cannot be repeated. */
+/** Suggests a change without testing it, for a run that cannot be repeated. */
 import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -12,9 +12,7 @@ import { admitMove } from '../search/vetoes.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { toMildest } from './untested-advice.ts';
 
-/**
- * The first change on its causal chain, or else the first prevention, that no veto refuses against its worst damage.
- */
+/** Takes the first change on the causal chain, or else the first prevention, that no veto refuses. */
 export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | null {
   const candidates = tryIfValid(() => listCandidates(scenario, run));
   const moves =

@@ -1,4 +1,4 @@
-/** The figures of a cure: after each step, in the user's run, over all variations, and in other failures. */
+/** Builds the tables of a fix: after each step, in the user's run, over all variations, and in other failures. */
 import type { AdviceStep, StepPart, StepRun, StepTable } from '../../analysis/result/advice-steps.ts';
 import type { Advice, AdviceLine, AnswerTable } from '../../analysis/result/answer.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
@@ -26,7 +26,7 @@ import type { ComparedCase } from './evidence.ts';
 import type { CureRow } from './rows.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from './step-parts.ts';
 
-/** In a reduced scenario, only the first and the last run have the user's traffic, so the rows between are blank. */
+/** After a reduced search, only the first and last rows have numbers, since only they ran at full size. */
 export function tabulateRows(context: CureContext, rows: readonly CureRow[]): StepTable {
   const { reduced, ...whole } = context;
   const last = reduced?.confirmed ?? rows.at(-1)!.trial;
@@ -79,7 +79,7 @@ function listParts(all: Edits, nth: number): readonly { label: string; edits: Ed
   }));
 }
 
-/** Tells which rows each line for a framework belongs to. */
+/** Labels each line of a framework's configuration with the steps that it belongs to. */
 export function labelLines(
   context: CureContext,
   rows: readonly CureRow[],
@@ -103,7 +103,7 @@ export function instruct(context: CureContext, edits: Edits): string {
   );
 }
 
-/** Two changes of one client may need the same setting, which is named once. */
+/** Drops the companions that an earlier edit of the same client has named, so that each is named once. */
 function omitRepeatedCompanions(edits: Edits): Edits {
   return edits.map((edit, nth) => {
     const named = edits

@@ -1,4 +1,4 @@
-/** What an answer may advise without a test: one instruction of the catalog, and the search's next candidate. */
+/** Writes advice that no run has tested: an instruction of the catalog, or the search's next candidate. */
 import { isHazardId } from '../../../model/catalog/rules/hazard-id.ts';
 import {
   factorInstructions,
@@ -19,7 +19,7 @@ import type { FixSearcher } from '../search/searcher.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { toClause } from './step-reasons.ts';
 
-/** A candidate has the boldest value of its setting, which only trials would bring down to what is needed. */
+/** Gives each raised setting its mildest value. Candidates have the boldest, and no trial has lowered it. */
 export function toMildest(edits: Edits): Edits {
   return edits.map((edit) => (edit.direction === 'higher' ? { ...edit, ...edit.milder?.[0] } : edit));
 }
@@ -32,7 +32,7 @@ export function describeUntested({ untested: all, trials }: FixSearcher, patch: 
   return trials.hasSkippedRuns ? 'The search ran out of its budget, so further changes may help.' : '';
 }
 
-/** The hazard of the impact that "Why" explains. Messages that a setting dropped have one, but no cause. */
+/** Finds the hazard that "Why" explains. If a setting dropped the messages, only the impact has it. */
 export function findExplainedHazard({ result: { answer }, impacts }: TriedRun): string {
   const { hazard, explains = 0 } = answer;
   return hazard === '' && explains !== null ? (impacts[explains]?.hazard ?? '') : hazard;
@@ -58,7 +58,7 @@ export function describeInstruction(scenario: Scenario, run: TriedRun, hasRecove
   return `${instruction.text.replace('{path}', () => formatUpgradePath(scenario))} (not tested).`;
 }
 
-/** For the first factor of the run as written that still does damage `after` the tested changes. Empty without one. */
+/** Returns the instruction for the first factor of `before` that still does damage in `after`; empty if none. */
 export function describeOpenFactor(before: RunResult, after = before): string {
   const isOpen = (kind: string): boolean =>
     after.answer.chain?.factors?.some((factor) => factor.kind === kind) === true ||
@@ -95,7 +95,7 @@ function applies(when: InstructionCondition, { chaos }: Scenario, result: RunRes
     .some((word) => when.after.includes(word));
 }
 
-/** If an upgrade skips a series, the old version does not know every feature flag that the new one needs. */
+/** Names the series in between. An upgrade cannot skip one, because it needs that series' feature flags. */
 function formatUpgradePath({ chaos, rabbitmq = getVersion(undefined).name }: Scenario): string {
   const [target] = chaos.flatMap(({ action }) =>
     'to' in action && typeof action.to === 'string' ? action.to : [],

@@ -1,4 +1,4 @@
-/** Edits that would keep messages away from a broken route, instead of repairing it. */
+/** Detects edits that would keep messages away from a broken route, instead of repairing it. */
 import { bypasses } from '../../../model/catalog/rules/cause-traits.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
@@ -11,7 +11,7 @@ export function isBypass(scenario: Scenario, { result }: TriedRun, edit: Edit): 
   return listLinkKinds(result).some((kind) => bypasses[kind]?.some((key) => keys.includes(key)));
 }
 
-/** Dead letters that keep their routing key come straight back from the exchange that feeds their queue. */
+/** True if the new dead-letter exchange feeds the queue itself, so that dead letters come straight back. */
 function returnsDeadLetters(scenario: Scenario, { key, entryName, changes }: Edit): boolean {
   if (!key.endsWith('dead-letter-exchange')) return false;
   const { queues, bindings } = scenario.topology;

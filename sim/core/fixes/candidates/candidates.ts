@@ -1,6 +1,6 @@
 /**
- * The changes that may be advised: those of a setting that a recorded cause cites, and the preventions that the catalog
- * names for its hazard. Trials confirm them, and discover no others.
+ * Lists the changes that may be advised: those of a setting that a recorded cause cites, and the preventions that the
+ * catalog names for its hazard. Trials only confirm these, and discover no others.
  */
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -38,7 +38,7 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
     (site) =>
       !(site.path.startsWith('queues.') && idle.has(site.entryName)) || findCitation(paths, site) >= 0,
   );
-  // A chain cites one queue or client, which stands for the affected ones with the same value.
+  // A chain cites only one queue or client, so affected ones with the same value count as cited too.
   const examples = new Map(
     sites.filter((site) => findCitation(paths, site) >= 0).map((site) => [classifySite(site), site]),
   );
@@ -62,7 +62,7 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const cited = offers.filter(({ place }) => place >= 0).toSorted((a, b) => a.place - b.place);
   const others = offers.filter(({ place }) => place < 0);
   const edits = [...cited, ...others].filter(({ isFirstChoice }) => isFirstChoice).map(({ edit }) => edit);
-  // More room only hides a leak, or moves messages out of the reach of a purge.
+  // More capacity is not offered against a leak or a purge, where it would only hide the problem.
   const mayNeedRoom = !hasLeak(run.result) && !run.result.answer.effects?.[0]?.reasons?.includes('purged');
   const isRemedy = ([edit]: Edits): boolean =>
     (mayNeedRoom || edit!.purpose !== 'room') && !isBypass(scenario, run, edit!);
@@ -95,7 +95,7 @@ function findCitation(paths: readonly string[], { path, numberedPath }: SettingS
   );
 }
 
-/** Every setting gets its first choice before any gets its second, and cheap changes come before costly ones. */
+/** Groups equal edits. All first choices come before any second one, and cheap changes before costly ones. */
 function groupOffers(offers: readonly RankedEdit[]): readonly Edits[] {
   const sorted = offers.toSorted(
     (a, b) => a.rank - b.rank || COSTS.indexOf(a.edit.cost) - COSTS.indexOf(b.edit.cost),
@@ -108,7 +108,7 @@ function groupOffers(offers: readonly RankedEdit[]): readonly Edits[] {
       () => settings.size,
     );
     const { value } = changes[0]!;
-    // The value that shortens one client's delay can lengthen another's.
+    // The direction is part of the key, because one value can shorten one client's delay and lengthen another's.
     return JSON.stringify([rank, setting, key, direction, typeof value === 'object' || value]);
   });
   return [...groups.values()].map((group) => group.map(({ edit }) => edit));

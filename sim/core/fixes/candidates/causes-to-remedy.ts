@@ -1,4 +1,4 @@
-/** The causes of a run for which fixes are searched, in the order of its impacts. */
+/** Lists the causes of a run for which fixes are searched, in the order of its impacts. */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import type { DescribedCause } from '../../analysis/why/index.ts';
 import type { Impact } from '../../analysis/verdict/index.ts';

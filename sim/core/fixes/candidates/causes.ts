@@ -1,4 +1,4 @@
-/** What the recorded causes of a run point to: those of "Why", and then those of the lesser impacts. */
+/** Reads the settings, link kinds and outcomes that a run's recorded causes point to, those of "Why" first. */
 import { beyondSettings, leaks } from '../../../model/catalog/rules/cause-traits.ts';
 import type { ChainLink } from '../../analysis/result/chain.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
@@ -30,7 +30,7 @@ export function listOutcomes(result: RunResult): readonly string[] {
   const [latencyS, longS] = [measureLatency(result), LONG_DELAY_US / SECOND_US];
   const scorecard = measureScorecard(result);
   return [
-    // Beside graver damage, the turns that a publisher missed are only its consequence.
+    // Unsent messages are ignored beside serious damage, because they are only its consequence.
     ...result.work.groups.flatMap(({ reason }) =>
       reason === 'unsent' && isSerious(scorecard) ? [] : reason,
     ),

@@ -1,4 +1,4 @@
-/** More nodes, and more replicas of quorum queues. */
+/** Builds the edits that add nodes to a cluster, and replicas to its quorum queues. */
 import { buildAdviceLines } from '../../analysis/answer/index.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
@@ -60,8 +60,8 @@ export function growQueue(scenario: Scenario, queue: NamedQueue): Edit | null {
 }
 
 /**
- * At least `least` nodes, and an odd number. Where peer discovery is modelled, they find each other even with an empty
- * disk. Elsewhere they are joined by hand. Quorum queues grow with them, and so do the queues of `conversions`.
+ * Grows the cluster to an odd number of at least `least` nodes. They join through peer discovery where that is
+ * modelled, and by hand elsewhere. Quorum queues, and the queues of `conversions`, get more replicas.
  */
 export function growCluster(
   scenario: Scenario,
@@ -72,7 +72,7 @@ export function growCluster(
   const isOneCluster = nodes.every(({ clustered, cluster }) => clustered && cluster === nodes[0]!.cluster);
   const size = Math.max(least, nodes.length + 1 - (nodes.length % 2));
   if (nodes.length === size || !isOneCluster || statefulSet !== undefined) return null;
-  // More nodes would keep the cluster up, and hide that its upgrade fails.
+  // A scenario that rehearses an upgrade gets no new nodes, because they would hide that the upgrade fails.
   if (rehearsesUpgrade(scenario)) return null;
   const names = nameNodes(
     nodes.map(({ name }) => name),
@@ -144,7 +144,7 @@ function writeJoin(node: string, seed: string): AdviceLine {
   return { place: 'shell', text: `rabbitmqctl stop_app && ${join} && rabbitmqctl start_app # on ${node}` };
 }
 
-/** A run declares its queues on the larger cluster, but real ones keep their replicas until they are grown. */
+/** Writes the commands that add replicas. Real queues need them, whereas a run declares its queues anew. */
 function writeClusterGrowth(
   scenario: Scenario,
   names: readonly string[],
@@ -162,7 +162,7 @@ function writeClusterGrowth(
         .flatMap((queue) => writeGrowth(larger, queue, count(queue)));
 }
 
-/** A node in a failure domain of its own is as far from the others as they are from each other. */
+/** Gives a node in a new failure domain the same latency that the existing nodes have between them. */
 function listNewLinks(scenario: Scenario, added: readonly string[]): readonly Change[] {
   const names = scenario.nodes.map(({ name }) => name);
   if (listZones(scenario).length >= MAJORITY_NODES) return [];
@@ -178,7 +178,7 @@ function listNewLinks(scenario: Scenario, added: readonly string[]): readonly Ch
   return [{ path: 'links.+', value: { ...properties, between: [added, names] } }];
 }
 
-/** Nodes that are written with their settings keep them. */
+/** Adds the nodes to the list or the map of `nodes`, with a zone if the others have one. */
 function listNewNodes(scenario: Scenario, added: readonly string[]): readonly Change[] {
   const { nodes } = scenario;
   if (!isMap(toWrittenForm(scenario)['nodes']))
@@ -191,7 +191,7 @@ function listNewNodes(scenario: Scenario, added: readonly string[]): readonly Ch
   });
 }
 
-/** The zone with the fewest nodes. With fewer than three zones, one of them always has at least half of the nodes. */
+/** Picks the emptiest zone, or a new one if there are under three: one of two always has half of the nodes. */
 function chooseZone(scenario: Scenario, ofNodes: readonly string[]): string {
   const known = new Set([...listZones(scenario).map(({ name }) => name), ...ofNodes]);
   if (known.size < MAJORITY_NODES) return known.has(NEW_ZONE) ? `${NEW_ZONE}-2` : NEW_ZONE;
@@ -199,9 +199,7 @@ function chooseZone(scenario: Scenario, ofNodes: readonly string[]): string {
   return [...known].toSorted((a, b) => count(a) - count(b))[0]!;
 }
 
-/**
- * Continues the numbering of the nodes. Names such as `east1` and `west1` stand for sites, and it belongs to neither.
- */
+/** Continues the numbering. Beside names of sites, such as `east1` and `west1`, one new node is `tiebreaker`. */
 function nameNodes(present: readonly string[], size: number): readonly string[] {
   const last = present.at(-1)!;
   const stems = new Set(present.map((name) => name.replace(/\d+$/, '')));

@@ -1,4 +1,4 @@
-/** Completes changes with what they need, before they are measured. The catalog says what that is. */
+/** Adds to a change the companion edits that the catalog says it needs, before the change is tested. */
 import {
   practices,
   type StandardPractice,
@@ -53,7 +53,7 @@ export class Completer {
     return this.partsByTarget.get(target);
   }
 
-  /** Of two edits of one setting, the later one counts. */
+  /** Returns the plan's edits with their companions. Of two edits of one setting, the later one wins. */
   complete(plan: Plan): Edits {
     const own = mergeEdits(plan.flat().toReversed()).toReversed();
     const companions = this.listCompanions(own);
@@ -61,7 +61,7 @@ export class Completer {
     const converted = all
       .filter(({ key }) => QUEUE_TYPE_KEYS.includes(key))
       .map(({ entryName }) => entryName);
-    // Replicas spare a client this failure, but not the next cancellation or lost connection.
+    // A conversion or one essential repair would hide the clients' other defects, so those are repaired too.
     const hidesDefects = (this.meetsFailovers && converted.length > 0) || own.some(isEssential);
     const edits = this.arrange(
       this.addValid(own, [
@@ -71,7 +71,7 @@ export class Completer {
         this.listConfirmTimeouts(all),
       ]),
     );
-    // A quorum queue has no mirrors, and an outbox republishes by itself.
+    // Edits that others make pointless are dropped: a quorum queue needs no mirrors, and an outbox no republishing.
     const isMoot = (edit: Edit): boolean =>
       edit.key === 'mirrors'
         ? converted.includes(edit.entryName)
@@ -84,7 +84,7 @@ export class Completer {
     return this.parts.quorum_queue.every(({ target }) => edits.some((edit) => edit.target === target));
   }
 
-  /** A confirm timeout that expires first would keep the new watchdog of its publisher from firing. */
+  /** Removes the confirm timeout of a publisher that gets a watchdog. Otherwise the watchdog might never fire. */
   private listConfirmTimeouts(edits: Edits): Edits {
     return this.trials.scenario.workloads.filter(isPublisher).flatMap(({ name, confirmTimeoutUs }) => {
       const isWatched = edits.some((edit) => edit.entryName === name && edit.practice === 'connect_anew');
@@ -102,7 +102,7 @@ export class Completer {
     });
   }
 
-  /** Not every queue can be a quorum queue, and not every client has every setting. */
+  /** Adds each part that leaves the scenario valid. Not every queue or client can have every setting. */
   private addValid(own: Edits, parts: Plan): Edits {
     const isValid = (edits: Edits): boolean => this.trials.apply(listChanges(this.arrange(edits))) !== null;
     const all = mergeEdits(own, ...parts);
@@ -113,7 +113,7 @@ export class Completer {
     );
   }
 
-  /** The repair of one essential defect would hide the others. */
+  /** Lists the repairs of essential defects that the edits lack. Repairing only one would hide the others. */
   private listOtherEssentials(edits: Edits): Edits {
     return this.preventions.filter(
       (each) => isEssential(each) && !edits.some(({ practice }) => practice === each.practice),
@@ -145,7 +145,7 @@ export class Completer {
     return [...groupBy(added, ({ practice }) => practice).values()];
   }
 
-  /** Clients only leave their node if nodes fail. Only a pair has to grow then, because neither node is a majority. */
+  /** A shorter heartbeat only gets companions if nodes fail. A cluster only grows then, and only below three nodes. */
   private mayAccompany(edit: Edit, { practice }: Edit): boolean {
     const { scenario, baseline } = this.trials;
     if (practice !== 'three_or_five_nodes')
@@ -173,13 +173,13 @@ export class Completer {
     return (
       edits
         .filter(({ key, target }) => key === '' || !covered.has(target))
-        // Their drawbacks are those of two nodes.
+        // If the cluster grows, the drawbacks of standard practices are dropped, because they are about two nodes.
         .map((edit) => (grows && this.findPart(edit) ? { ...edit, drawback: undefined } : edit))
         .toSorted((a, b) => rank(a) - rank(b))
     );
   }
 
-  /** After an OOM kill without an alarm, a little more load would bring the crash back, whatever else is changed. */
+  /** Lowers the memory watermark after an OOM kill without an alarm. Otherwise more load would crash it again. */
   private restoreAlarm(edits: Edits): Edits {
     const nodes = Object.values(this.trials.baseline.run.result.resources ?? {});
     const wasUnprotected =
@@ -196,7 +196,7 @@ export class Completer {
   }
 }
 
-/** An outbox republishes by itself. */
+/** True for a republishing edit of a client that also gets an outbox, which republishes by itself. */
 function isLeftToOutbox({ key, entryName }: Edit, edits: Edits): boolean {
   return (
     key === 'republish_unconfirmed' &&

@@ -1,10 +1,10 @@
-/** Declarations that need a deprecated feature which the release denies. */
+/** Detects declarations that need a deprecated feature which the release denies. */
 import type { Scenario } from '../../scenario/model.ts';
 import { listDeniedFeatures } from '../../scenario/settings/rabbitmq-conf.ts';
 
 export const TRANSIENT_QUEUES = 'transient_nonexcl_queues';
 
-/** True if clients are refused, and none would be with a durable queue. A framework declares as it sees fit. */
+/** True if the release only refuses transient queues, and no framework declares them, so `durable` fixes all. */
 export function onlyLacksDurability({ workloads, nodes }: Scenario): boolean {
   const denied = workloads.flatMap((workload) => {
     const queue = 'declare' in workload ? workload.declare : undefined;

@@ -24,7 +24,7 @@ function extendAction(scenario: Scenario, action: ChaosAction, added: readonly s
     const side = chooseSide(scenario, action.groups);
     return sides.with(side, [...sides[side]!, ...added]);
   }
-  // The only link of a cluster is all that connects its two sides.
+  // A cut between the only two nodes becomes a cut between two sides, or the new nodes would bridge it.
   if (
     action.verb === 'cut' &&
     action.sides === undefined &&
@@ -36,7 +36,7 @@ function extendAction(scenario: Scenario, action: ChaosAction, added: readonly s
     return [...action.pairs, ...nodes.flatMap(({ name }) => added.map((other) => [name, other]))];
   if (!('nodes' in action) || findActionZone(action) !== undefined || !isWholeCluster(action.nodes))
     return null;
-  // The crash of a single node is the very fault that more nodes are meant for.
+  // A step on all nodes is extended to the new ones. A lone node's crash is not: they are meant to survive it.
   const hitsAll = action.verb === 'rolling_restart' || (nodes.length > 1 && isUndoneForAll(scenario));
   return hitsAll ? [...action.nodes, ...added] : null;
 }
@@ -51,7 +51,7 @@ function isUndoneForAll({ chaos, nodes }: Scenario): boolean {
   );
 }
 
-/** A new node that belongs to no side would bridge the partition. It breaks a tie for the side of the first queue. */
+/** Picks the side for new nodes, which would otherwise bridge the partition. In a tie, the first queue's wins. */
 function chooseSide({ nodes, topology }: Scenario, groups: readonly (readonly string[])[]): number {
   const home = nodes.length > 2 ? topology.queues[0]?.declareOn : undefined;
   const ofHome = groups.findIndex((group) => 2 * group.length >= nodes.length && group.includes(home ?? ''));

@@ -1,4 +1,4 @@
-/** How many messages a workload handles at once, and how many handlers are in proportion. */
+/** Counts the handlers of a workload, and detects edits that would add more than is plausible. */
 import { SECOND_US } from '../../../model/time.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -9,14 +9,14 @@ import { type Edit, sets } from '../edits/edit.ts';
 /** Their product is the number of handlers. */
 const HANDLER_KEYS = ['count', 'channels', 'concurrency'] as const;
 
-/** A team can plausibly run a few handlers, or a few times those that it has, or those that are busy. */
+/** The limit is the largest of a fixed count, a multiple of the written handlers, and one of the busy handlers. */
 const PLAUSIBLE = { handlers: 10, timesWritten: 4, timesBusy: 3 };
 
 export function addsHandlers(edit: Edit): boolean {
   return edit.direction === 'higher' && sets(edit, ...HANDLER_KEYS);
 }
 
-/** `scenario` has the steps so far, so several modest steps cannot add up to an excess. */
+/** True if the edit exceeds that limit. `scenario` has the earlier steps, so their increases count too. */
 export function hasExcessHandlers(
   edit: Edit,
   scenario: Scenario,
@@ -51,7 +51,7 @@ function countHandlers(workload: Partial<Record<(typeof HANDLER_KEYS)[number], n
   return HANDLER_KEYS.reduce((product, key) => product * (workload[key] || 1), 1);
 }
 
-/** Little's law, for the workload's share of the steady traffic. A burst has no rate, and keeps nobody busy. */
+/** Applies Little's law to the workload's share of the steady traffic. Bursts have no rate, and are ignored. */
 function estimateBusyHandlers({ workloads }: Scenario, workload: Workload, result: RunResult): number {
   const perSecond = workloads
     .filter(isOriginator)

@@ -1,4 +1,4 @@
-/** A change for all clients of a kind may give one the value that it has by default. Advice must not name that one. */
+/** Drops edits that give a client the value that it has by default, so that advice does not name that client. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type Edit, type Edits, listChanges } from '../edits/edit.ts';

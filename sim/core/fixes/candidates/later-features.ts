@@ -1,4 +1,4 @@
-/** For an old release: the preventions that it lacks, each with the upgrade that brings it. */
+/** Lists the preventions that an old release lacks, each with the upgrade that brings it. */
 import { lacks, ROLLING_UPGRADES } from '../../../model/catalog/versions/old-releases/additions.ts';
 import { isOldRelease } from '../../../model/catalog/versions/old-releases/releases.ts';
 import { MIGRATION_SERIES } from '../../../model/catalog/versions/releases.ts';

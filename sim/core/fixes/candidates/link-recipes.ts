@@ -1,4 +1,4 @@
-/** The recipes for the queues from which shovels and federation links consume. */
+/** Builds the edits for the queues from which shovels and federation links consume. */
 import { toQueueKey } from '../../../model/world/records/queue-key.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -13,7 +13,7 @@ import { listNamedQueues } from '../edits/declarations.ts';
 import { createEdit, type Edits } from '../edits/edit.ts';
 import { changePolicy, locate } from '../edits/policies.ts';
 
-/** Only the default limit is lifted. One that the scenario sets is the user's choice. */
+/** Lifts the default delivery limit of queues that dropped messages. A limit that the user set is kept. */
 export function liftDeliveryLimits(scenario: Scenario, { work }: RunResult): Edits {
   const dropping = work.groups.flatMap(({ reason, queue }) =>
     reason === 'dropped_by_delivery_limit' ? queue : [],
@@ -38,7 +38,7 @@ export function liftDeliveryLimits(scenario: Scenario, { work }: RunResult): Edi
     );
 }
 
-/** A federated exchange buffers in a queue of its upstream cluster, which by default has no replicas. */
+/** Replicates the upstream queue in which a federated exchange buffers. By default it has no replicas. */
 export function replicateUpstreamQueues(scenario: Scenario, { impacts }: TriedRun): Edits {
   const { nodes, topology, rabbitmq } = scenario;
   const queue = impacts.flatMap(({ queues }) => queues).find((name) => name.includes(FEDERATION_PREFIX));
@@ -56,7 +56,7 @@ export function replicateUpstreamQueues(scenario: Scenario, { impacts }: TriedRu
         changes: [{ path: `parameters.${name}.value.queue-type`, value: 'quorum' }],
         drawback: "the link's existing queue has to be drained and deleted first",
       });
-    // Where the link can only declare a classic queue, mirrors are the only replicas.
+    // In this release the link can only declare a classic queue, so a policy mirrors it.
     const vhost = queue.slice(0, Math.max(0, queue.indexOf(FEDERATION_PREFIX) - 1)) || '/';
     const policy = {
       name: 'federation-queues',

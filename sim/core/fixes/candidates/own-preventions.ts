@@ -35,7 +35,7 @@ export function listPreventions(scenario: Scenario, id: string): readonly Preven
   const variants = hazards.filter(
     (each) => each.toldAs === id && (listValidVersions(each)?.includes(version) ?? true),
   );
-  // A result may cite a hazard that its version has only in part.
+  // If this version has no such hazard, the general entry is used, because a result can still cite it.
   const own = (findVersionHazard(version, id) ?? hazards.find((each) => each.id === id))?.ways ?? [];
   const further = variants
     .flatMap(({ ways }) => ways)
@@ -60,11 +60,11 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
   const [ofHeadline = [], ...ofOthers] = listHazards(scenario, run).map((id) =>
     listPreventions(scenario, id).flatMap(({ kind }) => kind ?? []),
   );
-  // Until such deliveries fill the prefetch, no wait records them as a cause.
+  // A consumer that never settles deliveries is found here, because no cause names it until its prefetch is full.
   const leavesUnsettled =
     run.result.scorecard.stuck > 0 &&
     scenario.workloads.some((each) => 'leavesUnanswered' in each && each.leavesUnanswered);
-  // A simulated bug, or the unreplicated queue of a link, can be behind any hazard.
+  // The first two are always candidates, because a bug or a link's unreplicated queue can be behind any hazard.
   const main: readonly PracticeName[] = [
     'patch_release',
     'upstream_replicas',
@@ -73,11 +73,11 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
     ...listLinkPreventions(run),
     ...(leavesUnsettled ? ['counted_tries' as const] : []),
   ];
-  // A lesser hazard is no reason for a migration.
+  // A costly change is only offered for the main causes, because a lesser hazard does not justify a migration.
   const isInProportion = ([edit]: Edits): boolean => edit!.cost !== 'high' || main.includes(edit!.practice!);
   const postponed = listLinkPreventions(run).flatMap((kind) => {
     const { precedes } = practices[kind];
-    // A practice of the standard setup may not help, so what it precedes is only tried later, and not left out.
+    // A practice displaces those that it precedes. A standard one may not help, so `offers.ts` only tries them later.
     const isOwn = !standardPractices.some((name) => name === kind);
     return precedes !== undefined && isOwn && realise(kind, ingredients, offers).length > 0 ? precedes : [];
   });
@@ -105,7 +105,7 @@ function realises(
   name: string,
   wanted: WantedValue,
 ): boolean {
-  // A framework's key has values of its own.
+  // A framework's key matches by name alone, because its values differ from those of the general key.
   if (standsFor !== undefined) return standsFor.includes(name);
   if (!endsInSetting(target, name)) return false;
   if (typeof wanted === 'object') return changes[0]?.value === wanted.is;

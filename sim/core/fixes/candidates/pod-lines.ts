@@ -1,6 +1,4 @@
-/**
- * A setting of pods as the lines for the file that they are made from: a StatefulSet, a RabbitmqCluster or Helm values.
- */
+/** Writes a pod setting as lines of the user's file: a StatefulSet, a RabbitmqCluster or Helm values. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { formatRemedyLines, type ManifestRemedy } from '../../inputs/manifests/remedies.ts';
 import type { Data } from '../../scenario/text/document.ts';
@@ -62,7 +60,7 @@ function formatLine(key: string, value: Data, kind: 'chart' | 'operator' | undef
   }
 }
 
-/** A RabbitmqCluster has no field of its own for these keys. */
+/** Nests the line in the StatefulSet override, if a RabbitmqCluster has no field of its own for it. */
 function wrapInOverride(line: string): string {
   const wrap = (spec: string): string => `override: { statefulSet: { spec: { ${spec} } } }`;
   if (CONTAINER_KEY.test(line))

@@ -1,4 +1,4 @@
-/** Without a prefetch limit, a consumer holds its whole queue, and each failure redelivers all of it. */
+/** Adds prefetch limits to a fix. Without one, a consumer holds its whole queue, and a failure redelivers it all. */
 import { type Edits, listChanges, sets } from '../edits/edit.ts';
 import { listSites } from '../edits/sites.ts';
 import type { Trials } from '../trials/trials.ts';
@@ -8,7 +8,7 @@ const PREFETCH_MIN = 10;
 /** Far more than a failure redelivers with such a limit. */
 const MANY_REDELIVERIES = 10 * PREFETCH_MIN;
 
-/** For the consumers that begin to acknowledge, and those whose deduplication would hide many redeliveries. */
+/** Limits the consumers that begin to acknowledge, and those whose deduplication would hide many redeliveries. */
 export function listPrefetchLimits(trials: Trials, edits: Edits): Edits {
   const hasMany = trials.baseline.run.result.messages.redelivered >= MANY_REDELIVERIES;
   const names = edits
@@ -28,7 +28,7 @@ export function listPrefetchLimits(trials: Trials, edits: Edits): Edits {
     )
     .flatMap((site) => {
       const { concurrency = 1, batch, global_prefetch: shared } = site.context.siblings;
-      // Each handler needs one message to work on, and one that waits.
+      // The limit is at least two messages for each handler: one to work on, and one that waits.
       return typeof concurrency === 'number' && batch === undefined && shared === undefined
         ? createSettingEdit(site, Math.max(PREFETCH_MIN, 2 * concurrency))
         : [];

@@ -1,4 +1,4 @@
-/** Structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
+/** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
 import { buildAdviceLines } from '../../analysis/answer/index.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { DELIVERY_LIMIT_SINCE, type RecipeName } from '../../../model/catalog/rules/practices.ts';
@@ -48,7 +48,7 @@ function pick({ edits }: Ingredients, ...keys: readonly string[]): Edits {
   return edits.filter(({ key }) => keys.includes(key));
 }
 
-/** Before quorum queues, mirrors were the only replicas. */
+/** Mirrors the affected queues. This is for releases without quorum queues. */
 function addMirrors(ingredients: Ingredients): Edits {
   const { scenario } = ingredients;
   const mirrors = listQueues(ingredients)
@@ -67,7 +67,7 @@ function addMirrors(ingredients: Ingredients): Edits {
         drawback: 'mirrored queues can lose confirmed messages in a network partition',
       }),
     );
-  // Under `ignore`, a partition would leave a mirrored queue with two leaders.
+  // The strategy changes too, because under `ignore` a partition would leave a mirrored queue with two leaders.
   const needsPause =
     mirrors.length > 0 &&
     scenario.partitionHandling.kind === 'ignore' &&
@@ -86,7 +86,7 @@ function listQueues({ scenario, affected }: Ingredients): readonly NamedQueue[] 
   );
 }
 
-/** A new queue is replicated wherever the cluster is large enough. */
+/** Builds the row of a new queue. It is a quorum queue if the cluster and the release allow that. */
 function createQueueRow(
   { nodes, rabbitmq }: Scenario,
   name: string,
@@ -100,7 +100,7 @@ function createQueueRow(
   };
 }
 
-/** An edit whose lines say all that it changes. `listLines` adds those for an existing policy. */
+/** Creates an edit with a line for each change. `listLines` adds those for an existing policy. */
 function deriveEdit({ rabbitmq }: Scenario, edit: Parameters<typeof createEdit>[0]): Edit {
   const changes = edit.changes.filter(({ use }) => use === undefined);
   return createEdit({ ...edit, lines: [...(edit.lines ?? []), ...buildAdviceLines(changes, rabbitmq)] });
@@ -120,7 +120,7 @@ export function switchStrategy(scenario: Scenario, strategy: string): Edits {
     .map((site) => createSettingEdit(site, strategy));
 }
 
-/** A zone that is partitioned closes no connection, so clients have to notice the silence themselves. */
+/** Spreads pods over zones. Clients get heartbeats too, because a partitioned zone closes no connection. */
 const spreadZones: FixRecipe = (ingredients) => {
   const zones = pick(ingredients, 'machines');
   return zones.length === 0 ? [] : [[...zones, ...pick(ingredients, 'heartbeat')]];
@@ -142,7 +142,7 @@ function listConsumedQueues(ingredients: Ingredients): readonly NamedQueue[] {
   return listQueues(ingredients).filter(({ name }) => consumed.has(name));
 }
 
-/** Only one policy applies to a queue, so it also gets the keys in `more`. */
+/** Adds a dead-letter queue and its policy. The keys in `more` share that policy, because only one applies. */
 function planDeadLetterQueue(
   scenario: Scenario,
   queue: NamedQueue,
@@ -189,7 +189,7 @@ const parkFailures: FixRecipe = (ingredients) => {
     );
   const stopsRequeueing = ({ key, standsFor = [key], changes }: Edit): boolean =>
     standsFor.includes('requeue') && changes[0]?.value === false;
-  // Without requeueing, basic.nack and basic.reject do the same.
+  // A client that stops requeueing gets no `refuse_with` edit, because nack and reject then do the same.
   const settled = new Set(ingredients.edits.filter(stopsRequeueing).map(({ entryName }) => entryName));
   const edits = ingredients.edits.filter(
     ({ key, entryName }) => key !== 'refuse_with' || !settled.has(entryName),
@@ -200,7 +200,7 @@ const parkFailures: FixRecipe = (ingredients) => {
       (edit.standsFor ?? [edit.key]).includes('refuse_with') ||
       stopsRequeueing(edit),
   );
-  // A consumer with an error queue of its own leaves nothing to dead-letter.
+  // A queue needs no dead-letter queue if all its consumers have an error queue, and it lost nothing.
   const needsParking = ({ name }: NamedQueue): boolean =>
     ingredients.scenario.workloads.some(
       (each) => getWorkloadQueues(each).includes(name) && !('errorTarget' in each && each.errorTarget),
@@ -214,7 +214,7 @@ const parkFailures: FixRecipe = (ingredients) => {
 
 const AT_LEAST_ONCE = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' };
 
-/** For the queues whose messages expire into others. With a length limit, `reject-publish` would be a change itself. */
+/** Gives delay queues at-least-once dead-lettering. It skips those with a length limit, which would then nack. */
 export function secureDelayQueues(ingredients: Ingredients): Edits {
   const { scenario } = ingredients;
   return listQueues(ingredients).flatMap((queue) => {
@@ -240,7 +240,7 @@ export function secureDelayQueues(ingredients: Ingredients): Edits {
   });
 }
 
-/** Only a quorum queue keeps a dead letter until its target has confirmed it. */
+/** Converts queues for at-least-once dead-lettering, which only quorum queues have. */
 const deadLetterAtLeastOnce: FixRecipe = (ingredients) => {
   const { scenario } = ingredients;
   const edits = pickQuorum(ingredients).flatMap((toQuorum): Edits => {
@@ -262,7 +262,7 @@ const deadLetterAtLeastOnce: FixRecipe = (ingredients) => {
 
 const DELIVERY_LIMIT = 2;
 
-/** A policy reaches an existing queue. Only a listed queue that is converted anyway gets an argument. */
+/** Sets the delivery limit by policy, which needs no redeclaration, unless the queue is converted anyway. */
 function limitQueue(scenario: Scenario, queue: NamedQueue): Edits {
   if (mustStayClassic(scenario, queue)) return [];
   const { name: entryName, arguments: table } = queue;
@@ -287,7 +287,7 @@ function limitQueue(scenario: Scenario, queue: NamedQueue): Edits {
   ];
 }
 
-/** A message that takes its consumer down is parked after a few attempts, and takes no others with it. */
+/** Parks a poison message after a few attempts. A prefetch of 1 keeps other messages from being parked with it. */
 const limitDeliveries: FixRecipe = (ingredients) => {
   const { scenario, run } = ingredients;
   const { messages, work } = run.result;
@@ -367,7 +367,7 @@ const addBinding: FixRecipe = (ingredients) => {
     );
 };
 
-/** Queues and bindings that are part of the definitions exist before the first message. */
+/** Moves the queues and bindings that consumers declare into the definitions, so they exist from the start. */
 const predeclare: FixRecipe = ({ scenario, run }) => {
   if (run.result.work.gone === 0) return [];
   const defined = new Set(scenario.topology.queues.map(({ vhost, name }) => toResourceName(vhost, name)));
@@ -376,7 +376,7 @@ const predeclare: FixRecipe = ({ scenario, run }) => {
   const edits = scenario.workloads
     .flatMap(listClientSpecs)
     .filter(isSubscriber)
-    // The plugins of other protocols name and manage the queues of their subscriptions.
+    // Clients of other protocols are skipped, because their plugins name and manage their queues.
     .filter(({ protocol }) => protocol === undefined)
     .filter(
       (each) => declaresLastingQueue(each) && !defined.has(toResourceName(each.vhost ?? '/', each.queue)),
@@ -403,7 +403,7 @@ const predeclare: FixRecipe = ({ scenario, run }) => {
   return [edits];
 };
 
-/** A queue that nobody reads fills any amount of memory or disk. */
+/** After a memory or disk shortage, gives unread queues a consumer. They would fill any larger limit too. */
 const addConsumer: FixRecipe = ({ scenario, run }) => {
   const unread = run.result.work.groups.filter(({ reason }) => ['no_consumer', 'set_aside'].includes(reason));
   const queues = scenario.topology.queues.filter(({ name }) => unread.some(({ queue }) => queue === name));
@@ -453,7 +453,7 @@ const catchUnroutable: FixRecipe = (ingredients) => [
   }),
 ];
 
-/** The temporary queue of a shovel that reads an exchange is deleted with its connection. */
+/** Gives a shovel that reads an exchange a durable queue. Its temporary one is deleted with its connection. */
 const nameShovelSource: FixRecipe = ({ scenario }) => [
   scenario.topology.parameters.flatMap((shovel) => {
     const { 'src-exchange': source, 'src-exchange-key': key = '' } = toMap(shovel.value);

@@ -1,4 +1,4 @@
-/** How many replicas a quorum queue should have. */
+/** Counts the replicas of a quorum queue, and writes the changes and commands that add more. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { formatShellCommand, selectVhost, toFullNodeName } from '../../scenario/settings/shell-commands.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -6,7 +6,7 @@ import type { Change } from '../edits/change.ts';
 import { changeArguments, type NamedQueue } from '../edits/declarations.ts';
 import { escapePattern } from '../edits/policies.ts';
 
-/** Each further replica slows every confirm. */
+/** No more are advised, because each replica slows every confirm. */
 export const REPLICAS_MAX = 5;
 const DEFAULT_REPLICAS = 3;
 export const GROUP_SIZE = 'x-quorum-initial-group-size';
@@ -21,7 +21,7 @@ export function isQuorum(queue: NamedQueue): boolean {
   return queue.arguments['x-queue-type'] === 'quorum';
 }
 
-/** Of a quorum queue, when it is declared. */
+/** Counts the replicas that a quorum queue gets when it is declared. */
 export function countReplicas(scenario: Scenario, queue: NamedQueue): number {
   const { members } = scenario.topology.queues.find((each) => each === queue) ?? {};
   const wanted = members?.length ?? Number(queue.arguments[GROUP_SIZE] ?? DEFAULT_REPLICAS);
@@ -44,12 +44,12 @@ export function writeGrowth(scenario: Scenario, queue: NamedQueue, replicas: num
     ];
     return hosts.map((host) => writeGrowCommand(host, ...patterns));
   }
-  // Only the real cluster knows which of its nodes have a replica.
+  // The command has a placeholder, because only the real cluster knows which nodes have a replica.
   const command = formatShellCommand('rabbitmq-queues', 'add_member', ...selectVhost(vhost), name);
   return [{ place: 'shell', text: `# until it has ${replicas} replicas: ${command} NODE` }];
 }
 
-/** It skips the queues that have a replica on the node already. */
+/** The command skips the queues that already have a replica on the node. */
 export function writeGrowCommand(node: string, ...options: readonly string[]): AdviceLine {
   const text = formatShellCommand('rabbitmq-queues', 'grow', toFullNodeName(node), 'all', ...options);
   return { place: 'shell', text };

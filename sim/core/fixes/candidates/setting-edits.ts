@@ -1,4 +1,4 @@
-/** The edits that a setting offers. They follow from its declaration, its type and its present value. */
+/** Derives the edits that a setting offers from its declaration, its type and its present value. */
 import {
   findPurpose,
   HEADROOM,
@@ -33,7 +33,7 @@ import { acceptsKey } from '../../scenario/protocol-keys.ts';
 import { findLacking } from '../../../model/catalog/versions/old-releases/additions.ts';
 import { findRelease } from '../../scenario/series.ts';
 
-/** The boldest step is tried first, because it shows whether the setting matters at all. */
+/** Factors by which a value is raised. The largest is tried first, to show whether the setting matters at all. */
 const STEPS_UP = {
   usual: [1.5, 2, 3, 5, 10, 20, 50, 100],
   deadline: [2, 4, 10, 100],
@@ -41,7 +41,7 @@ const STEPS_UP = {
   instances: [2, 3, 4, 5, 7, 10],
 } as const;
 const STEP_DOWN = 10;
-/** A higher value of these is a milder form of removing them. */
+/** For these settings, higher values are offered as milder forms of removing the limit. */
 const BOUNDS: ReadonlySet<SettingPurpose | undefined> = new Set(['TTL', 'expiry', 'limit']);
 /** By the sign of a change. */
 const DIRECTIONS: Readonly<Record<number, Edit['direction']>> = { 1: 'higher', [-1]: 'lower' };
@@ -67,7 +67,7 @@ export function listEdits(site: SettingSite): SiteEdits {
   const ofCheap = isDeadline([site.path, ...(setting.standsFor ?? [])]) ? 'deadline' : 'usual';
   const steps =
     direction === 'up' || direction === 'both' ? STEPS_UP[setting.cost === 'high' ? ofCostly : ofCheap] : [];
-  // Zero has no magnitude, so its steps begin at one.
+  // Zero cannot be multiplied, so the factors apply to a tenth instead.
   const from = present === 0 && isWritten && setting.cost !== 'high' ? 1 / STEP_DOWN : present;
   const scaleWithinRange = (value: Data | undefined, factor: number): readonly Data[] =>
     scale(value, (number) => number * factor).map((each) => clamp(each, setting));
@@ -95,7 +95,7 @@ export function listEdits(site: SettingSite): SiteEdits {
       isAdvised: isWritten && present === declared?.[0],
     };
     if (!(change > 0) || setting.drawbackIfRaised === undefined) return edit;
-    // Even a sound timeout only keeps a silent node unnoticed for longer.
+    // A raised timeout is a stopgap even inside its recommended range, if it only keeps a silent node unnoticed.
     if (entersRange)
       return {
         ...edit,
@@ -104,7 +104,7 @@ export function listEdits(site: SettingSite): SiteEdits {
     return { ...edit, drawback: setting.drawbackIfRaised, isStopgap: context.scenario.chaos.length > 0 };
   };
   const createMilder = (value: Data): Edit => {
-    // Rounding must not take the headroom from a small count.
+    // An integer is lowered by at least 1, because rounding would leave a small count without headroom.
     const least = Number.isInteger(value) ? 1 : 0;
     const [tight] = needsHeadroom
       ? scale(value, (number) => number - Math.max(least, number * HEADROOM))
@@ -139,9 +139,9 @@ function needsLaterRelease({ context: { scenario, key }, setting: { values } }: 
   return parts.some((part) => findLacking(findRelease(scenario), part));
 }
 
-/** In a map by names, such as the disk of each node, the name says nothing about the setting. */
+/** Looks up the purpose by the path without the entry's name, which says nothing about the setting. */
 function findSitePurpose({ path, entryName, setting, context }: SettingSite): SettingPurpose | undefined {
-  // A client that does not retry has no delay or limit that anybody chose.
+  // A retry setting that is not written has no purpose, because the user has not chosen its value.
   if (setting.standsFor?.includes('retry') && context.value === undefined) return undefined;
   const unnamed = entryName === '' ? path : path.replace(`.${entryName}`, '');
   return findPurpose([unnamed, ...(setting.standsFor ?? [])]);
@@ -180,7 +180,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
   const needed = Object.entries(
     typeof setting.needs === 'function' ? setting.needs(context) : (setting.needs ?? {}),
   )
-    // In a declaration, `durable` is not the key that only some protocols give their clients.
+    // In a declaration every key is kept. `acceptsKey` would take `durable` for the client key of some protocols.
     .filter(([key]) => parent.endsWith('.declare.') || acceptsKey(context.siblings, key))
     .filter(([key, each]) => formatFlowValue(site.readEffective(key) ?? UNSET) !== formatFlowValue(each));
   const instruction = formatAdvice(site, value);
@@ -204,7 +204,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     ],
     cost: setting.cost,
     isCode: setting.isCode,
-    // A framework's switch has no delay or limit of its own, and nobody means a message to be retried for ever.
+    // A switch, a map or an unlimited value has no purpose to protect, so the search may change it without asking.
     purpose:
       typeof value === 'object' || typeof value === 'boolean' || context.value === 'unlimited'
         ? undefined
@@ -224,13 +224,13 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     : { ...completed, lines: queues.flatMap((queue) => writeGrowth(context.scenario, queue, Number(value))) };
 }
 
-/** Nobody can look up a number in their file that they never wrote. Zero mostly means that something is off. */
+/** Names the default that the value replaces, since the user's file lacks it. Zero mostly means off, and is not. */
 function formatReplacedDefault(
   { context, setting: { unit }, table, defaultValue }: SettingSite,
   value: Data,
   instruction: string,
 ): string {
-  // Outside the tables of brokers and frameworks, a default depends on the client library.
+  // Only defaults from the tables of brokers and frameworks are named. Others depend on the client library.
   const present = context.value === undefined && table !== undefined ? defaultValue : undefined;
   if (present === undefined || !(measure(present) > 0) || !instruction.endsWith(formatProse(value, unit)))
     return '';
@@ -260,7 +260,7 @@ function formatAdvice(
     place === 'rabbitmq.conf' ? 'reset {key} of {name} to its default' : 'remove {key} from {name}';
   const usual = isRemoval ? removal : 'set {key} of {name} to {value}';
   const template = isRemoval ? usual : (own ?? usual);
-  // Lines that the list has already are no part of the change.
+  // For a list, the instruction names only the entries that are new.
   const added = Array.isArray(value)
     ? toList(value).filter((each) => !toList(context.value).includes(each))
     : null;

@@ -1,4 +1,4 @@
-/** The setup that RabbitMQ engineers work towards, as the edits that each of its practices needs in a scenario. */
+/** Lists the edits that a scenario needs for each practice of the standard setup, such as quorum queues. */
 import {
   practices,
   type StandardPractice,
@@ -24,7 +24,7 @@ import type { TriedRun } from '../trials/trials.ts';
 /** Empty for a part that the scenario has, or cannot have. */
 export type MissingParts = Readonly<Record<StandardPractice, Edits>>;
 
-/** True if a node or a link fails. A rehearsed upgrade has to work for the cluster as it is. */
+/** True if a node or a link fails. False for a rehearsed upgrade, which has to work for the cluster as it is. */
 export function isAboutFailover({ chaos }: Scenario): boolean {
   const hitsNodes = (action: ChaosAction): boolean => getVerb(action).threat !== null || stopsNode(action);
   return (
@@ -36,11 +36,11 @@ function stopsNode(action: ChaosAction): action is ChaosAction<'rabbitmqctl'> {
   return action.verb === 'rabbitmqctl' && (action.words[0] === 'stop_app' || shutsDown(action));
 }
 
-/** The next failure may hit any node of a cluster, so the parts cover all its queues and clients. */
+/** If nodes fail, the edits cover all queues and clients, because the next failure may hit any node. */
 export function listMissingParts(scenario: Scenario, run: TriedRun): MissingParts {
   const affected = findAffected(scenario, run);
   const coversAll = isAboutFailover(scenario) && listClusters(scenario.nodes).length === 1;
-  // Each conversion means draining and deleting a real queue, so idle ones are left alone.
+  // Idle queues are left alone, because each conversion means draining and deleting a real queue.
   const idle = listIdleQueues(scenario, run);
   const sites = listSites(scenario, [])
     .filter(({ path, entryName }) => !(path.startsWith('queues.') && idle.has(entryName)))
@@ -48,7 +48,7 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
   const edits = sites.flatMap((site) => listEdits(site).edits.slice(0, 1));
   const pick = (...keys: readonly string[]): Edits => edits.filter((edit) => sets(edit, ...keys));
   const republishing = pick('republish_unconfirmed');
-  // A framework may retry by itself, but only learns from a confirm that it has to.
+  // A framework's publisher without a republishing key gets confirms, which its own retries depend on.
   const confirms = pick('confirms').filter(
     (edit) =>
       edit.frameworkKey !== undefined &&
@@ -62,14 +62,14 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
   const nodes = length < 3 || splitsEvenly(scenario) ? [growCluster(scenario, 3, quorum) ?? pods].flat() : [];
   const hasMajority = length >= MAJORITY_NODES || nodes.length > 0;
   const conversions = hasMajority ? quorum : [];
-  // A client that knows most nodes always knows one of the majority.
+  // A client that lists most nodes needs no more addresses, because one of them is in any majority.
   const connected = new Set(
     scenario.workloads.flatMap(({ name, via }) => (2 * via.length > length ? name : [])),
   );
   const hasUnsafeStrategy = length > 1 && needsStrategy(scenario, conversions, idle);
   const special: Partial<MissingParts> = {
     pause_minority: hasUnsafeStrategy && hasMajority ? switchStrategy(scenario, 'pause_minority') : [],
-    // Both nodes of a pair would pause.
+    // Two nodes get autoheal, because pause_minority would pause both.
     autoheal: hasUnsafeStrategy && !hasMajority ? switchStrategy(scenario, 'autoheal') : [],
     consumer_prefetch: pick('global_prefetch').map((edit) => keepPrefetch(edit, sites)),
     quorum_queue: conversions,
@@ -80,7 +80,7 @@ export function listMissingParts(scenario: Scenario, run: TriedRun): MissingPart
     shorter_heartbeat: pick('heartbeat').filter(shortensTimeout),
     connection_timeout: pick('connection_timeout').filter(shortensTimeout),
     send_again: [...republishing, ...confirms],
-    // Resending brings the confirms that a watchdog needs.
+    // The watchdog names no companions, because `send_again` already turns on confirms.
     connect_anew: pick('watchdog')
       .filter((edit) => isOfPublisher(edit) && shortensTimeout(edit))
       .map((edit) => ({ ...edit, companions: [] })),
@@ -102,7 +102,7 @@ export function isOfPublisher({ target, entryName }: Edit): boolean {
   return target.startsWith(`workloads.${entryName}.publish.`);
 }
 
-/** A timeout that is short already stays as it is, unless it is below the recommended range. */
+/** True if the edit sets a client's missing timeout, lowers it, or brings it into the recommended range. */
 function shortensTimeout({ target, isWritten, isAdvised, direction, entersRange }: Edit): boolean {
   return (
     target.startsWith('workloads.') &&
@@ -111,7 +111,7 @@ function shortensTimeout({ target, isWritten, isAdvised, direction, entersRange 
   );
 }
 
-/** Autoheal discards what only one side's mirrors have, so it is only safe once no mirrored queue is in use. */
+/** True if Mnesia's strategy may be unsafe. Autoheal is only safe once no mirrored queue is in use. */
 function needsStrategy(scenario: Scenario, conversions: Edits, idle: ReadonlySet<string>): boolean {
   if (chooseMetadataStore(scenario) !== 'mnesia') return false;
   if (scenario.partitionHandling.kind !== 'autoheal') return true;
@@ -123,7 +123,7 @@ function needsStrategy(scenario: Scenario, conversions: Edits, idle: ReadonlySet
   );
 }
 
-/** A framework that acknowledges late may still acknowledge the task of a lost worker, unless it is told not to. */
+/** Adds the key that stops a framework with late acks from acknowledging the task of a lost worker. */
 function addSecondKey(ack: Edit, ofLostHandlers: Edits): Edit {
   const second = ofLostHandlers.filter(
     ({ entryName, isWritten }) => entryName === ack.entryName && !isWritten,
@@ -131,7 +131,7 @@ function addSecondKey(ack: Edit, ofLostHandlers: Edits): Edit {
   return { ...ack, ...joinEffects([ack, ...second]) };
 }
 
-/** Removing a global prefetch must not leave the consumer without any limit. */
+/** Replaces a global prefetch with one per consumer, so that the consumer is not left without a limit. */
 function keepPrefetch(removal: Edit, sites: readonly SettingSite[]): Edit {
   const site = sites.find(({ path }) => path === removal.target.replace(/global_prefetch$/, 'prefetch'));
   if (site === undefined || site.context.value !== undefined) return removal;
@@ -143,7 +143,7 @@ function keepPrefetch(removal: Edit, sites: readonly SettingSite[]): Edit {
   };
 }
 
-/** For an operator's steps that stop a majority at once: the same work on one node at a time. */
+/** Replaces an operator's steps that stop half or more of the nodes at once with a rolling restart. */
 export function staggerMaintenance(scenario: Scenario): Edit | null {
   const stops = listFaults(scenario).flatMap((row) => {
     const { action } = row;

@@ -100,7 +100,7 @@ export function completeConversion(site: SettingSite, edit: Edit): Edit {
   );
 }
 
-/** A quorum queue ignores all of a policy that has keys of classic queues, so it needs one without them. */
+/** Removes the classic keys from the queues' policy, because a quorum queue ignores a policy that has any. */
 function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: readonly NamedQueue[]): Edit {
   const keys = listClassicKeys(scenario, policy);
   if (keys.length === 0) return edit;
@@ -121,7 +121,7 @@ function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: rea
 function listUnconvertible(fixed: Scenario, edits: Edits): readonly WrittenDeclaration[] {
   const changes = edits.flatMap((edit) => edit.changes);
   if (!changes.some(({ path, value }) => value === 'quorum' && TYPE_PATH.test(path))) return [];
-  // Nobody expects an exclusive queue to outlive its connection.
+  // Exclusive queues are not reported, because nobody expects them to outlive their connection.
   return [...new Set(groupDeclarations(fixed).values())]
     .flat()
     .filter((each) => each.fields['exclusive'] !== true && findObstacle(each) !== null);

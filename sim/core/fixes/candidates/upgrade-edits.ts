@@ -1,4 +1,4 @@
-/** A later version of RabbitMQ as a fix. */
+/** Builds the edits that upgrade RabbitMQ, to a later series or to a patch release. */
 import { walKeys } from '../../../model/catalog/versions/defaults.ts';
 import { ADVISED_SERIES } from '../../../model/catalog/versions/releases.ts';
 import { findUpgradePath } from '../../../model/catalog/versions/upgrade-path.ts';
@@ -25,9 +25,9 @@ export function rehearsesUpgrade({ chaos }: Scenario): boolean {
 /** The upgrade to the advised series, with its path and the migration of mirrored queues. Empty from that series on. */
 export function listUpgrades(scenario: Scenario): Edits {
   const own = getVersion(scenario.rabbitmq);
-  // A scenario that rehearses an upgrade starts from the version that the cluster has.
+  // A scenario that rehearses an upgrade keeps its version, because that is where the real cluster starts.
   if (rehearsesUpgrade(scenario) || compareVersions(own.name, ADVISED_SERIES) >= 0) return [];
-  // The path from there is long, so only a feature that the cure needs is a reason (`listLaterFeatures`).
+  // The upgrade from such an old release is long, so only `listLaterFeatures` offers it, for a needed feature.
   if (isUncompared(scenario.rabbitmq)) return [];
   const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
   const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
@@ -55,7 +55,7 @@ export function listUpgrades(scenario: Scenario): Edits {
   ];
 }
 
-/** A limit of the WAL under a key that the advised series does not read would silently return to its default. */
+/** Renames the WAL limits. The advised series ignores the old keys, and would silently use its defaults. */
 function renameWalSettings(scenario: Scenario): Edits {
   if (scenario.nodes.every(({ config }) => config.wal === undefined)) return [];
   const prefix = getVersion(ADVISED_SERIES).footprint.walKeys;
@@ -83,7 +83,7 @@ export function listPatchUpgrades(scenario: Scenario, rules: readonly string[]):
       label: `RabbitMQ ${release}`,
       instruction: `upgrade to RabbitMQ ${release} or later`,
       changes: [{ path: 'rabbitmq', value: release }],
-      // Like a value outside its range, the bug is a mistake that other changes would only hide.
+      // These mark the upgrade as the correction of a mistake, because other changes would only hide the bug.
       isWritten: true,
       entersRange: true,
     }),

@@ -1,6 +1,6 @@
 /**
- * Changes of a scenario, written like arguments of `--set`. A remedy consists of such changes. If the scenario is one
- * cell of a matrix, the values of the cell are set last; so a change of one of these values changes the cell.
+ * Represents and formats changes of a scenario, which are written like arguments of `--set`. In a cell of a matrix, the
+ * cell's values are set last, so a change of one of them is made in the cell.
  */
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
@@ -33,7 +33,7 @@ export function toRereadOptions({ source, matrix }: Scenario, changes: readonly 
   return { overrides, matrix: cell };
 }
 
-/** A queue's type has two spellings. A matrix that varies one of them would undo a change of the other. */
+/** Finds the axis that varies a queue's `type`. It would undo a change of `x-queue-type`, so it gets that change. */
 function findTypeAxis(path: string, cell: RereadOptions['matrix']): string | undefined {
   const argument = '.arguments.x-queue-type';
   const axis = `${path.slice(0, -argument.length)}.type`;

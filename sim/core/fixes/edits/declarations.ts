@@ -1,4 +1,4 @@
-/** The places at which a scenario declares a queue. They have to agree, or the broker refuses a client with 406. */
+/** Finds and changes all declarations of a queue together. If they differ, the broker refuses a client with 406. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { DEFAULT_VHOST, toResourceName } from '../../../model/world/records/resource-name.ts';
 import { createHostClusterLookup } from '../../scenario/declared.ts';
@@ -86,7 +86,7 @@ export function changeArguments(scenario: Scenario, queue: NamedQueue, table: Da
   );
 }
 
-/** Arguments and flags belong to the queue, whoever declares it, and change in every declaration. */
+/** Repeats the edit of a queue's argument or flag in every other declaration of that queue. */
 export function completeArgument({ path, context }: SettingSite, edit: Edit): Edit {
   const { scenario, key, value } = context;
   const isFlag = key === 'durable' || key === 'auto_delete';

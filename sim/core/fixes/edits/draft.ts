@@ -1,7 +1,7 @@
 /**
- * A scenario as data, with the keys of the scenario language. The search removes parts from it to make a small file.
- * Names that refer to removed parts are only removed from lists of names. Other broken references are reported by the
- * loader, and the part then stays.
+ * Edits and formats a scenario as plain data, with the keys of the scenario language. Searches remove parts from it to
+ * make a small file. Removed names are only taken out of lists. The loader reports any other broken reference, and the
+ * part then stays.
  */
 import type { Data } from '../../scenario/text/document.ts';
 import { formatFlowValue, formatKey } from '../../scenario/text/flow-text.ts';

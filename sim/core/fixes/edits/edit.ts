@@ -1,4 +1,4 @@
-/** The unit of the search: one thing that a person changes. A fix is a list of edits. */
+/** Defines the edit, one thing that a person changes, and formats edits as changes, lines and instructions. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { capitalise, list, quoteFew } from '../../analysis/words/phrases.ts';
 import { type PracticeName, practices, type RecipeName } from '../../../model/catalog/rules/practices.ts';
@@ -82,7 +82,7 @@ export function createEdit(edit: Pick<Edit, 'label' | 'instruction' | 'changes'>
   };
 }
 
-/** True if the edit undoes a likely mistake. Giving a sound number another value is only tuning. */
+/** True if the edit undoes a likely mistake: a written value, not known to be sound, that a cause points to. */
 export function isCorrection({ isWritten, isSound, isCited, practice }: Edit): boolean {
   return isWritten === true && isSound !== true && (isCited === true || practice !== undefined);
 }
@@ -92,7 +92,7 @@ export function isEssential({ practice, isCited }: Edit): boolean {
   return isCited === true && practice !== undefined && practices[practice].isEssential === true;
 }
 
-/** True if the messages still fail with the edit, but no longer unnoticed. */
+/** True if the edit only keeps failed messages or makes them visible, and they still fail. */
 export function onlyContains({ practice }: Edit): boolean {
   return practice !== undefined && practices[practice].onlyContains === true;
 }
@@ -102,17 +102,17 @@ export function mayRepeat(edits: Edits): boolean {
   return edits.some(({ practice }) => practice !== undefined && practices[practice].mayRepeat === true);
 }
 
-/** Defined if the move changes what the application is meant to do, which only its owner can decide. */
+/** Returns what the move changes about the application's behaviour, such as a TTL. Only the user can decide that. */
 export function findIntent([first]: Edits): Intent | undefined {
   return first === undefined || first.purpose === 'room' || isNewLimit(first) ? undefined : first.purpose;
 }
 
-/** A queue without a limit has none that the user chose. */
+/** True if the edit gives a queue its first byte limit. That overrides no choice of the user. */
 export function isNewLimit({ practice, isWritten }: Edit): boolean {
   return practice === 'byte_limit' && isWritten !== true;
 }
 
-/** Two changes of one path replace each other. Entries that are added to a list do not. */
+/** Lists the overrides of the edits. The last change of a path wins, but all additions to a list are kept. */
 export function listChanges(edits: Edits): readonly Change[] {
   const wanted = edits.flatMap((edit) => edit.changes);
   const { effects, removals } = planPolicies(wanted);
@@ -134,7 +134,7 @@ export function mergeEdits(...lists: readonly Edits[]): Edits {
   return [...groupBy(lists.flat(), ({ target }) => target).values()].map(([first]) => first!);
 }
 
-/** The same change for several entries, which is stated once. */
+/** Groups the edits that have the same instruction, so that it is stated once. */
 function groupAlike(edits: Edits): readonly Edits[] {
   return [...groupBy(edits, ({ instruction }) => instruction).values()];
 }
@@ -156,7 +156,7 @@ export function formatName(edits: Edits): string {
 
 type NameFormatter = (names: readonly string[]) => string;
 
-/** By default, many entries are only counted. */
+/** Words the edits as one sentence. By default, many entries are counted instead of named. */
 export function formatInstruction(edits: Edits, formatNames?: NameFormatter): string {
   const clauses = listClauses(edits, formatNames);
   const last = clauses.at(-1) ?? '';
@@ -179,13 +179,13 @@ function listClauses(edits: Edits, formatNames?: NameFormatter): readonly string
       key: JSON.stringify([verb, names]),
     };
   });
-  // The things that one client should do share their clause.
+  // Instructions with the same verb and the same entries are joined into one clause.
   return [...groupBy(all, ({ key }) => key).values()].map(
     (own) => own[0]!.opening + joinActions(own.map(({ rest }, nth) => (nth === 0 ? rest : rest.trimStart()))),
   );
 }
 
-/** Without a comma, the last action would read as part of a condition or list in the one before it. */
+/** Joins the actions. The last gets a comma if it would otherwise read as part of the one before it. */
 function joinActions(actions: readonly string[]): string {
   const isOpenEnded = /\b(?:until|without|after|before|instead|which|and)\b/.test(actions.at(-2) ?? '');
   return isOpenEnded ? `${actions.slice(0, -1).join(', ')}, and ${actions.at(-1)}` : list(actions);

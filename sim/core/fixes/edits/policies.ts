@@ -1,4 +1,4 @@
-/** Changes of the policy that governs a queue. Only one policy applies, so a second one would replace the first. */
+/** Changes the policy that governs a queue. Only one policy applies, so simply adding a second would replace it. */
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { matches } from '../../../model/world/rabbitmq/broker/amqp/pattern.ts';
@@ -39,7 +39,7 @@ export function isMirroringKey(key: string): boolean {
   return key.startsWith('ha-');
 }
 
-/** Virtual hosts often have policies of the same name. */
+/** Finds the policy's path by name and virtual host, because virtual hosts often share policy names. */
 function toPolicyPath(scenario: Scenario, policy: Policy): string {
   const rows = toList(toWrittenForm(scenario)['policies']).map(toMap);
   const index = rows.findIndex(
@@ -78,7 +78,7 @@ export function changeExchangePolicy(
     )
     .filter(({ pattern }) => matches(pattern, exchange.name))
     .toSorted((a, b) => b.priority - a.priority);
-  // Extending a shared policy would change other exchanges too, so a copy outranks it.
+  // The exchange gets a copy with a higher priority, because changing a shared policy would affect others.
   return addPolicy(
     exchange,
     'exchanges',
@@ -104,7 +104,7 @@ function describeUse(scenario: Scenario, policy: Policy, queue: NamedQueue): Pol
   };
 }
 
-/** Only a mirroring policy goes. A scenario cannot take one out of an imported file, or one of several clusters. */
+/** True for a policy that only mirrors, unless imports, several clusters or a matrix prevent its removal. */
 function isRemovable(scenario: Scenario, policy: Policy): boolean {
   const keys = listClassicKeys(scenario, policy);
   return (

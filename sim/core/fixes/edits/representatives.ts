@@ -60,7 +60,7 @@ export function expandLines(
   });
 }
 
-/** What may follow the name of a queue in a path. Names contain dots too. */
+/** The keys that may follow a queue's name in a path. They show where the name ends, since it can contain dots. */
 const QUEUE_KEY = /^(?:arguments\.|(?:durable|auto_delete|exclusive|type)$)/;
 
 function expandChange({ queues, workloads }: Representatives, change: Change): readonly Change[] {

@@ -51,7 +51,7 @@ export function planPolicies(changes: readonly EditChange[]): PolicyPlan {
         ([key, value]) => value !== UNSET && !(isConverted && isMirroringKey(key)),
       );
       for (const each of own) effects.set(each, NO_EFFECT);
-      // A quorum queue ignores a policy that only mirrors.
+      // A converted queue gets no policy if its old one had only mirroring keys.
       if (kept.length === 0) continue;
       if (isInPlace) for (const each of own) effects.set(each, changeInPlace(each));
       else effects.set(own.at(-1)!, addCopy(own, Object.fromEntries(kept)));

@@ -190,7 +190,7 @@ export function listPathSteps(items: readonly Data[]): readonly string[] {
   });
 }
 
-/** Of several forms of a list or map, the last one has the settings: `nodes` may be names only. */
+/** Finds the schema of the entries. It takes the last form, because an earlier one may have names only. */
 function findElement(branches: readonly Schema[], type: 'array' | 'record'): Schema | undefined {
   const branch = branches.findLast(({ _zod: { def } }) => def.type === type);
   return branch && getElementSchema(branch);

@@ -168,7 +168,7 @@ class FlowGraph {
     if (requestQueue !== null) this.arrive(own[0]!, requestQueue);
     const part: FlowPart = {
       subject: client,
-      // Only the last clients of a numbered workload can be left out, so they match no other workload.
+      // A numbered workload's name is a trait, so it matches no other: only its last clients can be left out.
       traits: [spec.numbered === true ? spec.name : '', omitNames(spec)],
       uses: [own],
       isUnique: churnsQueues,

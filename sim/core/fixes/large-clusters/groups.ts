@@ -193,7 +193,7 @@ function reduceDraft(draft: Draft, flows: readonly QueueFlow[], kept: ReadonlySe
   const mentioned = new Set(
     [rest, ...rows('exchanges').map((row) => row['arguments'] ?? null)].flatMap(collectTexts),
   );
-  // A name with a client's number in it is not spelled out anywhere.
+  // All exchanges are kept beside a numbered workload, because names with its number are not spelled out.
   const keepsAll = [...clients.values()].some(([client]) => client!.workload.numbered === true);
   const exchanges = rows('exchanges').filter((row) => keepsAll || mentioned.has(toText(row['name']) ?? ''));
   return { ...rest, exchanges };

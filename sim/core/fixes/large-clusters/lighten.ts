@@ -1,4 +1,4 @@
-/** Removes traffic from a busy setup. Most damage shows at any rate. */
+/** Lowers the traffic of a busy setup, so that it runs faster. Most damage shows at any rate. */
 import { SECOND_US } from '../../../model/time.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -8,7 +8,7 @@ import type { Change } from '../edits/change.ts';
 import { formatSeconds, readRows } from '../edits/draft.ts';
 import { toScenarioData } from '../edits/reread.ts';
 
-/** Of all publishers, and of all queues, together. Up to these, a run takes a fraction of a second. */
+/** Totals over all publishers and all queues. Up to these, a run takes a fraction of a second. */
 const TOTAL_RATE_PER_SECOND_MAX = 25;
 const TOTAL_BACKLOG_MAX = 1_000;
 /** What is left for each routing key of a publisher, and in each queue. */
@@ -23,7 +23,7 @@ export function lightenLoad(scenario: Scenario, isSample: boolean): readonly Cha
   ];
 }
 
-/** Faults wait for the last client. The clients keep their order, and still follow any steps that build the setup. */
+/** Without steps, starts the clients a second apart, in their order, because an added fault waits for the last. */
 function startSooner({ workloads, chaos }: Scenario): readonly Change[] {
   if (chaos.length > 0) return [];
   const startsUs = [...new Set(workloads.map(({ startUs }) => startUs))].toSorted((a, b) => a - b);
@@ -36,7 +36,7 @@ function startSooner({ workloads, chaos }: Scenario): readonly Change[] {
 }
 
 function lightenPublishers(scenario: Scenario, totalMax: number): readonly Change[] {
-  // An added fault spreads a burst over its own length.
+  // A burst gets the rate that it would have if it were spread over an added fault.
   const faultSeconds = computeDetectionUs(scenario) / SECOND_US;
   const publishers = scenario.workloads.filter(isOriginator).map((workload) => ({
     workload,

@@ -1,4 +1,4 @@
-/** Whether a run can be made with less traffic. */
+/** Decides whether a run can be repeated with less traffic. */
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';

@@ -1,4 +1,4 @@
-/** Settings under which the number of queues and clients matters, so that none of them can stand for another. */
+/** Finds the settings under which the number of queues and clients matters, so that they must not be grouped. */
 import {
   COUNT_IS_LIMITED,
   PLACES_LEADERS,

@@ -1,4 +1,4 @@
-/** One queue of each class stands for a large scenario, so that the whole is only run as written and once as fixed. */
+/** Reduces a large scenario to one queue of each class, so that a search needs few runs at full size. */
 import type { Scenario } from '../../scenario/model.ts';
 import { keepOneOfEachClass } from './groups.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';

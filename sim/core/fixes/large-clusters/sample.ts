@@ -34,7 +34,7 @@ export function sampleQueues(scenario: Scenario, only?: string): QueueSample | n
   const draft = toScenarioData(scenario);
   const kept = new KeptParts(routes);
   const kinds = rankKinds(scenario, queues, kept);
-  // Shovels, upstreams and steps name their queues under many keys.
+  // Every queue that a shovel, an upstream or a step mentions is kept. All keys are searched, since many name one.
   const named = new Set(['parameters', 'shovels', 'chaos'].flatMap((key) => collectTexts(draft[key] ?? [])));
   for (const queue of queues) if (named.has(toPlainName(queue))) kept.addQueue(queue);
   const chosen =
@@ -147,7 +147,7 @@ class KeptParts {
     for (const each of this.byWorkload.get(workload)!.slice(0, Math.max(2, number))) this.addClient(each);
     for (const queue of isNumbered ? queues : []) this.addQueue(queue);
     this.addAnyQueue(queues);
-    // Headers take turns together with the routing keys.
+    // A client with several sets of headers keeps all its routing keys, because the two lists rotate together.
     const keepsKeys =
       isNumbered || !isOriginator(workload) || ('headers' in workload && workload.headers.length > 1);
     for (const reached of keepsKeys ? targets : []) this.addAnyQueue(reached);

@@ -1,4 +1,4 @@
-/** What a change can be about that has no column: memory, disk space, luck, latency and the user's expectations. */
+/** Finds a metric outside the scorecard that a change affects: memory, disk, split-brain, latency or expectations. */
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import {

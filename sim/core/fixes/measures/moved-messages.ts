@@ -1,4 +1,4 @@
-/** Changes after which the same messages fail under another name. */
+/** Detects changes after which the same messages still fail, and are only counted in another column. */
 import { measureDamage } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { CountColumn } from '../../analysis/result/scorecard-columns.ts';

@@ -1,4 +1,4 @@
-/** Which runs are a reason to search for a fix. */
+/** Decides which runs are worth a search for a fix. */
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { listShortages } from '../trials/affected.ts';
@@ -9,7 +9,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { measureLatency } from './run-metrics.ts';
 
-/** Advice on a green run is a bonus, which must not multiply the time of a large one. */
+/** A green but slow run is only searched up to this size, because optional advice must not take long. */
 const SLOW_RUN_EVENTS_MAX = 100_000;
 
 /** Up to this number of events, the budget allows enough trials of the whole scenario. */

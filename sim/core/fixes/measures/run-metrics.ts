@@ -1,4 +1,4 @@
-/** What the search reads from a run besides its scorecard. */
+/** Reads the metrics that the search needs from a run besides its scorecard. */
 import { countDueJobs } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
@@ -16,7 +16,7 @@ export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[])
   return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
 }
 
-/** In seconds. A job that still waits at the end has no latency yet, but it has an age. */
+/** Returns the longest latency in seconds. A job that still waits at the end counts with its age. */
 export function measureLatency({ work, availability, duration }: RunResult): number {
   const ages = work.groups.flatMap(({ reason, from }) => (reason === 'draining' ? duration - from : []));
   return Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain, ...ages);
@@ -27,21 +27,21 @@ export function measureConfirmWait({ worst_clients: { without_confirm: wait } }:
 }
 
 /**
- * The jobs that a run keeps from the failure by not having them, acknowledging them early or discarding them. Without
- * `mayAckEarlier`, further early acknowledgements only mean that more messages reach the same consumers.
+ * Counts the jobs that a run spares only by publishing less, acknowledging early or discarding them. Without
+ * `mayAckEarlier`, early acknowledgements are ignored, because they only mean that more messages arrived.
  */
 export function countEvaded(result: RunResult, asWritten: RunResult, mayAckEarlier = true): number {
   const [own, before] = [result.work, asWritten.work];
-  // A cluster that recovers ends the run sooner, and with it every publisher without a `stop`.
+  // A shorter run is not blamed for fewer jobs: a cluster that recovers ends the run, and its publishers, sooner.
   const fewer = Math.min(
     countDueJobs(asWritten) - countDueJobs(result),
     result.duration < asWritten.duration ? 0 : Infinity,
   );
-  // Consumers that acknowledged early before do so more often once more messages reach them.
+  // Early acknowledgements are compared as a share, because there are more of them once more messages arrive.
   const missed = before.refused + before.waiting + countJobs(asWritten, 'lost', 'unroutable');
   const handled = Math.max(before.acknowledged_early, before.total - missed);
   const earlyShare = handled === 0 ? 1 : before.acknowledged_early / handled;
-  // Each retry of a job is acknowledged early again.
+  // The count is capped at the number of jobs, because each retry is acknowledged early again.
   const earlier =
     Math.min(own.acknowledged_early, own.total) - earlyShare * (1 + NOISE_SHARES.early) * own.total;
   const countDiscarded = (run: RunResult): number => run.work.gone - countJobs(run, 'lost', 'unroutable');

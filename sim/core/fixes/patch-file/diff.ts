@@ -1,4 +1,4 @@
-/** The difference between two texts that differ in few lines, and its form for `git apply`. */
+/** Computes the difference between two similar texts, and formats it for `git apply`. */
 
 export interface DiffLine {
   readonly sign: ' ' | '-' | '+';
@@ -19,14 +19,14 @@ export function diffLines(before: string, after: string): readonly DiffLine[] {
   let oldAt = 0;
   let changedAt = 0;
   const measureGap = (): { readonly removed: number; readonly added: number } => {
-    // Among equal lines, a changed one would otherwise show as an added line and a later removed one.
+    // A line counts as replaced if the next three match. Among equal lines, it would show as added, then removed.
     const isReplaced =
       old[oldAt] !== changed[changedAt] &&
       [1, 2, 3].every(
         (ahead) => oldAt + ahead < old.length && old[oldAt + ahead] === changed[changedAt + ahead],
       );
     if (isReplaced) return { removed: 1, added: 1 };
-    // Lines that the other text lacks cannot end the gap, and a fix may change thousands in a row.
+    // The search skips lines that the other text lacks. They cannot end the gap, and there may be thousands.
     const gone = countForeign(old, oldAt, inChanged);
     const fresh = countForeign(changed, changedAt, inOld);
     for (let distance = gone + fresh; ; distance += 1)

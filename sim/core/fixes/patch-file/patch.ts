@@ -63,7 +63,7 @@ function carryValue(
   imports = false,
 ): Data | undefined {
   if (isSameData(before, after)) return own;
-  // Such a row cannot take an argument away from the imported queue, so it has to replace it.
+  // A row with `imported: true` is replaced whole, because it cannot remove an argument of the imported queue.
   if (readField(own, 'imported') === true) return after;
   if (isDataMap(before) && isDataMap(after)) return carryOver(toMap(own), before, after);
   const rows = toList(before);

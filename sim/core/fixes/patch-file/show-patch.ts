@@ -1,4 +1,4 @@
-/** The lines of a patch that an answer shows. They reach terminals, reports and CI logs, so they have no secrets. */
+/** Selects the changed lines of a patch for an answer, and hides secrets, since they reach reports and CI logs. */
 import { isMap, isNode, isScalar, type Node, visit } from 'yaml';
 import type { AdviceDiff } from '../../analysis/result/answer.ts';
 import { redactCommand } from '../../inputs/manifests/allowed-commands.ts';
@@ -25,7 +25,7 @@ export function showPatch({ file, lines }: Patch): AdviceDiff {
   };
 }
 
-/** Keeps every line break, so that lines keep their numbers. */
+/** Replaces the secrets in a text. It keeps every line break, so that lines keep their numbers. */
 function conceal(text: string): string {
   const secrets: Node[] = [];
   visit(readDocument('', text).yaml, {
@@ -44,7 +44,7 @@ function conceal(text: string): string {
     .replaceAll(/(?<=\s)#.*/g, (comment) => (SECRET_KEY.test(comment) ? `# ${WITHHELD}` : comment));
 }
 
-/** A command is only shown if the model knows each of its words. */
+/** True for a secret's key, and for a command with any word that the model does not know. */
 function isSecret(key: string, value: Node): boolean {
   if (SECRET_KEY.test(key)) return true;
   if (!COMMAND_KEY.test(key) || isMap(value) || (isScalar(value) && value.value === null)) return false;

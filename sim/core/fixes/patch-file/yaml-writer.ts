@@ -34,7 +34,7 @@ export class YamlWriter {
     const old = pair.value;
     const isInline = isNode(old) && findStart(old) < this.findEnd(old) && !isBlock(old);
     if (isInline) return this.replace(old, value);
-    // An empty value lies after the blanks that follow its colon, and a comment needs those.
+    // The replacement stops before trailing blanks, because a comment after an empty value needs them.
     const end = this.text.slice(0, this.findEnd(pair)).trimEnd().length;
     return this.splice(this.findEnd(pair.key), end, `: ${value}`);
   }

@@ -1,4 +1,4 @@
-/** The recovery alone, as an experiment of a tool. It reads files, so pages cannot import it. */
+/** Plans only the recovery, as an experiment of a tool. It reads files, so pages cannot import it. */
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import { type Rounds, runAll } from '../../experiments/rounds.ts';
 import type { Scenario } from '../../scenario/model.ts';

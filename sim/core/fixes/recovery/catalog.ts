@@ -1,4 +1,4 @@
-/** Everything that an operator can do, in the order in which it is tried. A row offers nothing unless it applies. */
+/** Lists the moves that an operator can make in an end state, in the order in which they are tried. */
 import { type EndState, listNodesApart, listOtherSides } from './end-state.ts';
 import { identifyMoves, type RecoveryOffer } from './move.ts';
 import {
@@ -23,7 +23,7 @@ import {
 import { declareAgain, replaceQueues, restartClients } from './moves/queues.ts';
 import { addReadersReplicas, shrinkToSurvivor } from './moves/replicas.ts';
 
-/** Nothing else can succeed while these faults last. */
+/** While one of these applies, it is the only offer, because nothing else can succeed until its fault ends. */
 const PREREQUISITES = [endShortages, healLinks, powerZones];
 
 const CLUSTER_ROWS = [
@@ -42,7 +42,7 @@ const CLUSTER_ROWS = [
   forceStandalone,
 ];
 
-/** These wait for a whole cluster, because what they repair could break again on the way there. */
+/** These are only offered once the cluster is whole, because its recovery could undo their repairs. */
 const QUEUE_ROWS = [addReadersReplicas, declareAgain, restartClients, restartQueueNodes, replaceQueues];
 
 export function listPrerequisites(state: EndState): readonly RecoveryOffer[] {

@@ -1,6 +1,6 @@
 /**
- * Further instances of the user's clients. A client that the scenario has stopped cannot go on without changing the
- * run so far, so a copy of it, a probe, shows whether it would work after a plan.
+ * Adds copies of the user's clients to a scenario. A stopped client cannot be resumed without changing the run so far,
+ * so a copy of it, a probe, shows whether it would work after a plan.
  */
 import { SECOND_US } from '../../../model/time.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,4 +1,4 @@
-/** A "Done when" for people: the commands that show it, and what to look for. */
+/** Words the "Done when" of a step: the commands that show it, and what to look for. */
 import type { RecoveryStep } from '../../analysis/result/recovery.ts';
 import { list, quoteFew } from '../../analysis/words/phrases.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';

@@ -1,4 +1,4 @@
-/** What an operator finds at the end of a run. */
+/** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../../model/world/records/inventory.ts';
 import { formatNounWithNames } from '../../analysis/words/phrases.ts';
 import type { NodeState, RunResult, Stall, StallKind } from '../../analysis/result/result.ts';
@@ -35,7 +35,7 @@ export function needsRecovery({ verdict, scorecard }: RunResult): boolean {
   return verdict !== 'unknown' && (ends.length > 0 || unrecovered > 0 || outage.end === 'never');
 }
 
-/** Nothing stalls without a binding, so only a probe shows whether it is still missing at the end. */
+/** True if messages lost their route. That stalls nothing, so only a probe shows whether it is still missing. */
 export function hasLostRoute({ verdict, work }: RunResult): boolean {
   return verdict !== 'unknown' && work.groups.some((group) => group.had_route);
 }
@@ -111,7 +111,7 @@ export function listBrokenParts({ chaos }: Scenario): readonly string[] {
   const broken = new Set<string>();
   for (const { action, forUs } of chaos) {
     const verb = getVerb(action);
-    // "rabbitmqctl stop" can fail, so its verb only knows that it may break the node.
+    // `mayBreak` counts too, because "rabbitmqctl stop" can fail, and so is never listed in `breaks`.
     const parts = (action.verb === 'rabbitmqctl' ? verb.mayBreak?.(action) : undefined) ?? [];
     if (forUs === null) for (const part of [...verb.breaks(action), ...parts]) broken.add(part);
     const repaired = verb.repairs?.(action) ?? [];

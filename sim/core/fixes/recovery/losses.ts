@@ -1,4 +1,4 @@
-/** What a plan gives up: the difference between what the cluster holds before it and after it. */
+/** Measures what a plan gives up, by comparing what the cluster holds before it and after it. */
 import type { ClusterInventory } from '../../../model/world/records/inventory.ts';
 import type { DiscardedDefinition } from '../../analysis/result/recovery.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -32,7 +32,7 @@ export function measureLosses(before: HeldState, after: HeldState, clients: Clie
   };
 }
 
-/** A member that an operator has removed from an intact node, before the plan, is not missed. */
+/** Lists the queues with too few replicas. A member that was removed on purpose before the plan does not count. */
 function listReplicaGaps(before: ClusterInventory, after: ClusterInventory): readonly ReplicaGap[] {
   const earlier = new Map(
     before.queues.map(({ key, seen }) => [key, seen.type === 'classic' ? [] : seen.members]),
@@ -57,8 +57,8 @@ function listReplicaGaps(before: ClusterInventory, after: ClusterInventory): rea
 }
 
 /**
- * By queue, because the scorecard does not count a message again that another queue has already lost. What handlers
- * turn down is not the doing of a plan.
+ * Counts lost and dropped jobs by queue, because the scorecard counts a message only once, however many queues lose it.
+ * Messages that handlers reject or discard are left out, because the plan does not cause that.
  */
 function countGone({ work }: RunResult, { probed }: ClientCopies): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** What a move of an operator consists of, and the parts that several moves share. */
+/** Defines an operator's move, and the helpers that build its simulated steps and its printed commands. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { RecoveryCommand } from '../../analysis/result/recovery.ts';
 import type { FieldTable, FieldValue } from '../../scenario/model.ts';
@@ -76,7 +76,7 @@ export interface RecoveryOffer {
   readonly endangers?: readonly string[];
   /** True if it stops none of them itself. */
   readonly onlyEndsFault?: true;
-  /** If operators reach for it first: the subject of a sentence, such as `Restarting mq1 at once`. */
+  /** Set if operators tend to try this first. It is the subject of a sentence: `Restarting mq1 at once`. */
   readonly temptation?: string;
 }
 
@@ -90,7 +90,7 @@ export function listPlanSteps(moves: readonly RecoveryMove[]): readonly Recovery
   return moves.flatMap((move) => [...(move.precautions ?? []), move]);
 }
 
-/** Equal for plans that do the same, however they are worded. That of a plan begins with that of its first moves. */
+/** Returns a key that ignores wording. The key of a plan begins with the key of its first moves. */
 export function identifyMoves(moves: readonly RecoveryMove[]): string {
   return listPlanSteps(moves)
     .map(({ name, acts }) => JSON.stringify([name, acts.map((act) => [act.toChanges(0, 0), act.commands])]))
@@ -130,7 +130,7 @@ export function typeForQueues<Named extends { readonly name: string }>(
   queues: readonly Named[],
   toWords: (queue: Named) => CommandWords,
 ): readonly OperatorAct[] {
-  // A shell would not escape a name for the JSON around it.
+  // A name that needs escapes in JSON stays out of the loop, because the shell would not escape it.
   const toBody = (queue: Named): string =>
     formatPrintedLine(
       ...toWords(JSON.stringify(queue.name).includes('\\') ? queue : { ...queue, name: QUEUE }),

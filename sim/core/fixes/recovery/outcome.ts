@@ -1,4 +1,4 @@
-/** What the runs of a plan and of a mistake have shown, in words. */
+/** Words what the runs of a recovery plan, and of a tempting mistake, have shown. */
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatDefinitions } from '../../analysis/words/definitions.ts';

@@ -1,4 +1,4 @@
-/** The way out of a run that ends badly, as a part of its advice. */
+/** Plans the recovery of a run that ends badly, and adds the plan to its advice. */
 import { recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
@@ -33,7 +33,7 @@ export function* planRecovery(
   const search = rehearsals && new RecoverySearch(rehearsals, isAssumed);
   const found = search && (yield* search.findPlan());
   const most = found && (yield* rehearsals.replay(found.worst));
-  // Without a further message, a publisher that had stalled does not show that it works again.
+  // If the replay does not show a recovery, probes publish in a second one: a stalled publisher may have sent no more.
   const shown =
     most === null || hasRecovered(most) ? most : yield* rehearsals!.replay(most, { hasProbeMessages: true });
   if (found === null || most === null || shown === null || !hasRecovered(shown)) {
@@ -90,7 +90,7 @@ export function* planRecovery(
   };
 }
 
-/** Without a tested change, the plan is the advice. */
+/** Puts the plan before the advice. If there is no tested change, the plan takes its place. */
 export function addRecovery(given: Advice | null, { repair, caveats }: RecoveryOutcome): Advice | null {
   const advice = given ?? NO_ADVICE;
   if (repair === null) {

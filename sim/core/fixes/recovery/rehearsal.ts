@@ -17,14 +17,14 @@ import { addStep, identifyMoves, listPlanSteps, type RecoveryMove, SUCCEEDED } f
 
 interface PacedPlan extends RehearsalOutcome {
   readonly moves: readonly RecoveryMove[];
-  /** The number of the pauses between its acts. Timing 0 has none. */
+  /** Selects the lengths of the pauses between its acts. Timing 0 has no pauses. */
   readonly timing: number;
-  /** `typed`: the last step was never done. `abandoned`: an earlier one was not, or the last one is incomplete. */
+  /** `typed`: all acts were made, but the last "Done when" never held. `abandoned`: some acts were never made. */
   readonly progress: 'done' | 'typed' | 'abandoned';
 }
 
 export interface PlanRun extends EndState, PacedPlan, PlanLosses {
-  /** What adds its acts to the scenario, at the times at which they were taken. */
+  /** The overrides that add its acts to the scenario, at the times at which they were made. */
   readonly changes: readonly Change[];
   /** What keeps it from being a recovery, as keys to compare. Empty if nothing does. */
   readonly problems: readonly string[];
@@ -36,7 +36,7 @@ type Probes = ClientCopies['probed'];
 const PAUSE_MAX_MS = 15_000;
 /** Near the golden section of the longest pause, so that its multiples spread evenly. */
 const PAUSE_STRIDE_MS = 9_271;
-/** Before the probes start, and before the last look. By then, a client that still fails counts as stalled. */
+/** The pauses before the probes start, and before the final check. A client that still fails then is stalled. */
 const CLOSING_PAUSES_US = [0, LONG_WAIT_US];
 
 /** Repeats the run as written, for its inventory. Null if that is beyond the budget. */
@@ -99,8 +99,8 @@ export class Rehearsals {
   }
 
   /**
-   * The same acts at the same times, as a scenario that users can run. Figures are quoted from it, because by default
-   * it only has the user's messages.
+   * Repeats the acts at their recorded times, as a scenario that users can run. The answer quotes its numbers, because
+   * by default it has no messages of probes.
    */
   *replay(plan: PlanRun, { hasProbeMessages = false } = {}): Steps<PlanRun | null> {
     const { trials, clients } = this;
@@ -157,7 +157,7 @@ export class Rehearsals {
     const before = trials.baseline.run.result;
     const { scorecard, work, steps = [] } = result;
     const restarted = moves.flatMap(({ restartedClients = [] }) => restartedClients);
-    // A client that the scenario has stopped stays as it ended. Its probe is the restarted instance.
+    // A stopped client keeps its last state, so it is not counted once the plan restarts it. Its probe is judged.
     const stalledClients = clients.all.flatMap((workload) =>
       getWorkloadClients(workload)
         .map(({ name }) => name)
@@ -176,7 +176,7 @@ export class Rehearsals {
     const state = { ...plan, ...losses, scenario, result, clients, stalledClients };
     const waiting = work.groups.filter(({ reason }) => reason === 'stalled' || reason === 'unreachable');
     const hasOtherOutage = scorecard.outage.end === 'never' && scorecard.not_recovered + waiting.length === 0;
-    // Nodes that restart in turn can load the tables of different sides. That ends the partition, and keeps neither.
+    // Mixed tables are a problem too: nodes that restart in turn can load those of different sides of a partition.
     const hasMixedTables = inventory.inconsistentIds.some(
       (id) => !written.inventory.inconsistentIds.includes(id),
     );

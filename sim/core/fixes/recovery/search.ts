@@ -60,7 +60,7 @@ export class RecoverySearch {
     return this.best;
   }
 
-  /** The tempting move on the way that costs the most. Its commands must have finished, and its run settled. */
+  /** Finds the costliest move that an operator might try instead. It must have finished, and its run settled. */
   *findMistake({ path }: FoundRecovery, plan: PlanRun): Steps<TemptingMistake | null> {
     for (const [cost, applies] of MISTAKES)
       for (const state of path)
@@ -102,11 +102,11 @@ export class RecoverySearch {
     return best;
   }
 
-  /** A later move can make an earlier one needless. The moves of one offer stay together, with their rescue. */
+  /** Drops each stage that the plan recovers without. A stage is the moves of one offer, with their rescue. */
   private *dropStages({ worst, path }: FoundRecovery): Steps<void> {
     for (let nth = path.length - 1; nth > 0; nth -= 1) {
       const stage = path[nth]!.moves.slice(path[nth - 1]!.moves.length);
-      // Time passes in every rehearsal, so the next move would get the credit for what waiting does.
+      // A wait is never dropped: time passes in every rehearsal, so the next move would seem to do its work.
       if (stage.some(({ name }) => name === 'wait')) continue;
       const moves = this.best!.worst.moves.filter((move) => !stage.includes(move));
       const run = yield* this.rehearsals.run(moves, worst.timing);
@@ -123,7 +123,7 @@ export class RecoverySearch {
     const bare = mustRescue ? null : yield* this.tryMoves(state, moves);
     if (bare === null && !mustRescue) return [];
     const runs = bare === null ? [] : [bare];
-    // Rescuing one queue of a chain fills the next one, on the same side.
+    // Rescues of all queues follow those of the losing ones, because draining one queue can fill the next.
     const rescues = [
       ...(bare === null ? [] : rescue((queue) => bare.losingQueues.includes(queue))),
       ...ofAll,
@@ -138,7 +138,7 @@ export class RecoverySearch {
 
   private *tryMoves(state: PlanRun, added: readonly RecoveryMove[]): Steps<PlanRun | null> {
     const moves = [...state.moves, ...added];
-    // What only probes have lost, for want of a route, a further move can still save.
+    // Losses outside any queue are ignored here. They are probes without a route, which a further move can save.
     const lost = state.losingQueues.length === 0 ? 0 : state.lost;
     if (
       this.tried >= PLANS_MAX ||
@@ -181,7 +181,7 @@ export function hasRecovered(run: PlanRun): boolean {
 
 type RankedPlan = Pick<PlanRun, 'moves' | 'lost' | 'discarded' | 'replicaGaps'>;
 
-/** The most important first. An export has the definitions, but nothing has the messages. */
+/** The costs of a plan, the most important first. Messages outrank definitions, which an export can restore. */
 const COSTS: readonly ((plan: RankedPlan) => number)[] = [
   ({ lost }) => lost,
   ({ discarded }) => discarded.length,
@@ -195,7 +195,7 @@ function isBetter(a: RankedPlan, b: RankedPlan): boolean {
   return (COSTS.map((cost) => cost(a) - cost(b)).find((difference) => difference !== 0) ?? 0) < 0;
 }
 
-/** Equal for runs between which a move has made no difference. The run as written has no probes to compare. */
+/** Returns a key for the state that a run ends in. Probes are left out, because the run as written has none. */
 function identifyState(run: PlanRun): string {
   const { nodes, members, queues } = run.result;
   const problems = run.problems.filter((problem) => !problem.startsWith('probe '));

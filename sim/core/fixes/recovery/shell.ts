@@ -1,4 +1,4 @@
-/** Command lines for a real cluster. A placeholder stands for what only its operator knows. */
+/** Formats command lines for a real cluster, with placeholders for what only its operator knows. */
 import { lacks } from '../../../model/catalog/versions/old-releases/additions.ts';
 import { CLI_SYNTAX } from '../../../model/catalog/versions/old-releases/cli-syntax.ts';
 import { toFirstRelease } from '../../../model/catalog/versions/old-releases/releases.ts';
@@ -31,7 +31,7 @@ export function formatSimulatedLine(...words: readonly FieldValue[]): string {
     .join(' ');
 }
 
-/** The name of a pod only resolves with its headless Service and its namespace, which a scenario lacks. */
+/** Adds a placeholder to a pod's name. It only resolves with its Service and namespace, which a scenario lacks. */
 export function nameHost({ scenario }: EndState, node: string): string {
   return scenario.statefulSet === undefined ? node : node + POD_DOMAIN;
 }
@@ -66,7 +66,7 @@ export function selectLocalQueues(state: EndState): readonly string[] {
   return hasSyntax(state, 'localQueues') ? ['--local', ...columns] : [...columns, 'pid'];
 }
 
-/** The inner tool would swallow the rest of the list from its standard input. */
+/** Lists the queues of all virtual hosts. Without `</dev/null`, the inner tool would swallow the loop's input. */
 export function formatQueueListing(state: EndState): string {
   const vhosts = `rabbitmqctl -q list_vhosts${hasSyntax(state, 'tableHeaders') ? ' --no-table-headers' : ''}`;
   const queues = `rabbitmqctl -q list_queues -p "$VHOST" ${selectLocalQueues(state).join(' ')} </dev/null`;

@@ -40,7 +40,7 @@ export interface Safety {
   readonly omitted?: string;
 }
 
-/** Beyond three replicas, fewer are a choice and not a risk. */
+/** A fix may lower the number of replicas, but not to fewer than this. */
 const SAFE_REPLICAS = 3;
 const REPLICA_KEYS = ['members', 'x-quorum-initial-group-size', 'x-initial-cluster-size', 'pattern'];
 
@@ -71,7 +71,7 @@ export class SafetyGate {
     if (after === undefined) return null;
     const thinned = mayThin ? findThinnedQueue(baseline.run.result, after.result) : null;
     if (thinned !== null) return `leaves "${thinned}" with fewer replicas`;
-    // A cluster that exists may lose a race with or without further nodes. A single node had none to lose.
+    // New nodes are refused if they bring a partition. A lost race is excused, unless there was a single node before.
     const bringsSplit =
       isSplit(after) && !isSplit(baseline.run) && (scenario.nodes.length === 1 || !hasLostRace(after));
     return grows && bringsSplit ? describeSplit(fixed) : null;
@@ -82,7 +82,7 @@ export class SafetyGate {
     return this.listNewFindings(this.trials.apply(listChanges(edits))!) !== null;
   }
 
-  /** The fewest further settings with which a fix brings no new finding, as `Parallel` pods need a preStop hook. */
+  /** Finds the fewest further settings that avoid a new audit finding, such as a preStop hook for `Parallel` pods. */
   clearFindings(edits: Edits): Edits {
     const count = (added: Edits): number => {
       const completed = this.trials.apply(listChanges([...edits, ...added]));
@@ -153,7 +153,7 @@ function describeSplit({ nodes, chaos }: Scenario): string {
   return `left the cluster partitioned after the same fault${reason}`;
 }
 
-/** Messages in a queue that never becomes available again are as good as lost. */
+/** Counts the jobs that are gone, and those in a queue that never becomes available again. */
 function countLost({ work }: RunResult): number {
   return work.groups.reduce(
     (sum, { reason, jobs }) => sum + (reason === 'unreachable' ? jobs : 0),
@@ -175,7 +175,7 @@ function findThinnedQueue(before: RunResult, after: RunResult): string | null {
   return name;
 }
 
-/** A queue has one policy, and ignores a policy with a key that its type lacks. Either can switch off other keys. */
+/** Objects if a queue loses a policy key by accident, because another policy wins or its new type ignores this one. */
 function findDeactivatedPolicy(original: Scenario, fixed: Scenario, edits: Edits): string | null {
   const changed = listChanges(edits).map(({ path }) => path);
   for (const [index, queue] of original.topology.queues.entries()) {
@@ -183,7 +183,7 @@ function findDeactivatedPolicy(original: Scenario, fixed: Scenario, edits: Edits
     const now = fixed.topology.queues[index];
     if (policy === undefined || now?.name !== queue.name) continue;
     const inForce = findPolicy(fixed, now)?.definition ?? {};
-    // Whether the queue still has its replicas shows in the runs.
+    // Keys of classic queues, such as those of mirroring, may go. `findThinnedQueue` checks the replicas.
     const ofClassic = listClassicKeys(original, policy);
     const lost = Object.keys(policy.definition).filter(
       (key) =>

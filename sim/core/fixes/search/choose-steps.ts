@@ -1,6 +1,6 @@
 /**
- * Chooses the steps of a fix from what `offers.ts` lists for each damage. Runs confirm or drop a step, and invent none.
- * docs/internals/fix-search.md describes the same procedure.
+ * Chooses the steps of a fix. For each damage, it runs the changes that `offers.ts` lists, and keeps the first that
+ * helps. docs/internals/fix-search.md describes the procedure.
  */
 import { practices } from '../../../model/catalog/rules/practices.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
@@ -23,7 +23,7 @@ export interface CureStep {
   readonly need?: { readonly measure: GoalMeasure; readonly each: FixCase };
 }
 
-/** Messages that end up in these have not been saved. */
+/** A change that adds to one of these has only moved its messages, and has not saved them. */
 const STRANDED: readonly GoalMeasure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
 
 export function listMoves(steps: readonly CureStep[]): Plan {
@@ -33,7 +33,7 @@ export function listMoves(steps: readonly CureStep[]): Plan {
 /** Adds steps to `base`, the moves that are decided already. */
 export class StepChooser {
   readonly steps: CureStep[] = [];
-  /** The damages of each case against which no offer is left. */
+  /** The keys of the searches that found no step, so that they are not repeated. */
   private readonly exhausted = new Set<string>();
 
   constructor(
@@ -46,12 +46,12 @@ export class StepChooser {
     return [...this.base, ...listMoves(this.steps)];
   }
 
-  /** Takes the most serious damage that the case has left, until none is left that an offer lessens. */
+  /** Adds a step for the most serious damage of the case, and repeats that until no offer lessens any damage. */
   *cure(limits: readonly DamageLimit[], each = this.searcher.own): Steps<void> {
     for (const limit of limits) {
       if (!(yield* this.searcher.isLeft(this.plan, limit, each))) continue;
       const { run } = (yield* this.searcher.run(this.plan, each))!;
-      // The same cause in another case would meet the same offers.
+      // The key mostly ignores the case, because the same cause in another case would get the same offers.
       const question = JSON.stringify([
         limit.measure,
         each === this.searcher.own || each.judge ? each.subject : null,
@@ -80,7 +80,7 @@ export class StepChooser {
 
   /**
    * Tries the offers in their order, and returns the first with which the damage shrinks and nothing more serious
-   * grows. An offer that is called for but gains nothing yet is held, and the next ones are tried together with it.
+   * grows. A justified offer that gains nothing yet is held, and the next ones are tried together with it.
    */
   private *findStep(damage: DamageLimit, each: FixCase): Steps<CureStep | undefined> {
     const { searcher, plan } = this;
@@ -88,7 +88,7 @@ export class StepChooser {
     let held: readonly FixOffer[] = [];
     const extend = (offers: readonly FixOffer[]): Plan => [...plan, ...offers.map(({ move }) => move)];
     for (;;) {
-      // If the held offers bring a more serious damage, or turn this one into another, that calls for the next offer.
+      // If the held offers bring a worse damage, or turn this one into another, the next offer is sought against that.
       const setback =
         (yield* this.findSetback(extend(held), damage.measure, each)) ??
         ((yield* searcher.isLeft(extend(held), damage, each))
@@ -98,7 +98,7 @@ export class StepChooser {
         ? { measure: setback, isTolerated: (size: number) => size === 0, isPresent: true }
         : damage;
       const trial = (yield* searcher.run(extend(held), each))!;
-      // An offer that did nothing against one cause may remove the next.
+      // The key of a fallback includes the cause, so that it is tried again once the cause has changed.
       const identify = ({ kind, move }: FixOffer): string =>
         [
           kind,
@@ -130,7 +130,7 @@ export class StepChooser {
     }
   }
 
-  /** `before` has the steps so far and the held offers. */
+  /** Runs the offer, and takes, holds or drops it. `before` has the steps so far and the held offers. */
   private *judge(
     { kind, move }: FixOffer,
     before: Plan,
@@ -159,7 +159,7 @@ export class StepChooser {
         ? (damage.isTolerated(has[measure]) || removesCause || isDefect) && grown.length === 0
         : findIntent(move) === undefined || !grown.includes('stuck');
     const gains = isEnough && (yield* searcher.gains(plan, after, damage, each));
-    // The next offer may remove what this one brings, as a dead-letter queue can need at-least-once dead-lettering.
+    // An offer that helps but brings a worse damage is held, because the next offer may remove that damage.
     if (gains && (yield* this.findSetback(after, measure, each)) !== undefined) return 'hold';
     if (
       gains &&
@@ -168,7 +168,7 @@ export class StepChooser {
       !(yield* searcher.isVetoed(plan, after, measure, each))
     )
       return 'take';
-    // Two mistakes can each cause the same damage, so that neither correction gains anything alone.
+    // A correction that gains nothing alone is held, because a second mistake can cause the same damage.
     const uncovers = move.every(isCorrection) && (removesCause || (kind === 'own' && isDefect));
     const isWorse = compareSizes(measure, had[measure], has[measure]) > 0;
     return (kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
@@ -182,13 +182,13 @@ export class StepChooser {
     return listGraver(measure).find(
       (other) =>
         compareSizes(other, before[other], after[other]) > 0 &&
-        // A message that is no longer refused has to wait a little, and the longest latency varies with the seed.
+        // A short outage is ignored, as the cost of a retry. So is latency in other cases: it varies with the seed.
         (other !== 'outage' || isSubstantial(other, after[other])) &&
         (other !== 'latency' || each === this.searcher.own),
     );
   }
 
-  /** Of the offers that were held on suspicion, only cheap standard settings stay if the rest gains as much. */
+  /** Drops each held offer that the step does not need. Cheap standard settings stay without that test. */
   private *omitNeedless(
     held: readonly FixOffer[],
     last: FixOffer,
@@ -213,7 +213,7 @@ export class StepChooser {
     return kept;
   }
 
-  /** False for a higher value that cures the user's run, but not a longer one. */
+  /** False for a higher value that helps in the user's run, but not in a longer one. */
   private *outlasts(moves: Plan, [edit]: Edits, damage: DamageLimit): Steps<boolean> {
     if (edit!.direction !== 'higher' || edit!.entersRange || edit!.replacesZero) return true;
     for (const each of this.searcher.longer)
@@ -225,18 +225,18 @@ export class StepChooser {
     return true;
   }
 
-  /** A size is offered with its boldest value. This finds the mildest that does as well, with headroom. */
+  /** An offer has the boldest value of its setting. This finds the mildest that does as well, with headroom. */
   private *chooseSize(before: Plan, boldest: Edits, damage: DamageLimit, each: FixCase): Steps<Edits> {
     const { chaos, workloads } = this.searcher.trials.scenario;
     const first = boldest[0]!;
-    // Traffic that reaches a limit without any outage may reach a higher one after the run, so that limit stays removed.
+    // Without any outage, a removed limit stays removed: the same traffic could reach a higher one after the run.
     const isUndisturbed =
       chaos.length === 0 && workloads.every((one) => isPublisher(one) || one.startUs === 0);
     const milder = (isUndisturbed && first.changes[0]?.value === UNSET ? [] : (first.milder ?? [])).map(
       (_, nth) => boldest.map((edit) => ({ ...edit, ...edit.milder?.[nth], milder: [] })),
     );
     let least = boldest;
-    // A bisection, since a bolder value does what a milder one does.
+    // This bisects, on the assumption that a bolder value helps at least as much as a milder one.
     for (let [low, high] = [0, milder.length]; low < high;) {
       const middle = Math.floor((low + high) / 2);
       const tight = milder[middle]!.map((edit) => edit.withoutHeadroom ?? edit);
@@ -260,7 +260,7 @@ export class StepChooser {
       const sizes = yield* this.searcher.measure(mild, one, measure);
       if (sizes === null) return false;
       const exceeds = (other: GoalMeasure): boolean => compareSizes(other, best[other], sizes[other]) > 0;
-      // Messages that the bolder value saves at once must not need a second attempt.
+      // The milder value fails if it needs redeliveries to save messages that the bolder one saves at once.
       const repeatsWork =
         one === each && failureMeasures.includes(measure) && best.redelivered === 0 && sizes.redelivered > 0;
       const fallsShort = !isTolerated(sizes[measure]) && (isTolerated(best[measure]) || exceeds(measure));

@@ -1,4 +1,4 @@
-/** The one comparison of two runs: by the sizes of their damages, the most serious first. */
+/** Compares two runs by the sizes of their damages, the most serious first, and ignores differences of timing. */
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 
 interface MeasureNoise {
@@ -8,7 +8,7 @@ interface MeasureNoise {
 }
 
 const EXACT = { slack: 0, share: 0.1 };
-/** Even the quickest reconnect skips a turn, or repeats a delivery. */
+/** For measures that any reconnect moves a little, by skipping a publish or repeating a delivery. */
 const RECONNECT = { slack: 2, share: 0.25 };
 
 /**
@@ -55,12 +55,12 @@ export function compareSizes(measure: GoalMeasure, before: number, after: number
   return Math.abs(after - before) > Math.max(slack, share * Math.max(before, after)) ? after - before : 0;
 }
 
-/** A damage that is gone has shrunk, however small it was. */
+/** True if the damage has shrunk beyond noise, or to zero from any size. */
 export function isSmaller(measure: GoalMeasure, before: number, after: number): boolean {
   return (after === 0 && before > 0) || compareSizes(measure, before, after) < 0;
 }
 
-/** Whether a gain that is no cure is worth a step. A lesser damage has to halve, unless a long wait is saved. */
+/** True if a partial gain is worth a step. From `outage` down, the damage must halve, or a long wait be saved. */
 export function isRelief(measure: GoalMeasure, before: number, after: number): boolean {
   if (measure === 'outage' && before - after >= LONG_OUTAGE_S) return true;
   return listGraver('outage').includes(measure) || 2 * after <= before;

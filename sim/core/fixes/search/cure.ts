@@ -1,4 +1,4 @@
-/** The procedure behind the advice for one run. `choose-steps.ts` finds each step. */
+/** Finds the steps for one run: required ones, choices and hardening. `choose-steps.ts` finds each step. */
 import { practices, standardPractices } from '../../../model/catalog/rules/practices.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
@@ -28,7 +28,7 @@ export interface FoundCure {
   readonly risks: Plan;
   /** The optional steps, and the other faults that they were run in. Null if hardening was not asked for. */
   readonly hardening: { readonly steps: readonly CureStep[]; readonly faults: readonly FixCase[] } | null;
-  /** Values that are the user's to choose, against what the steps leave. */
+  /** Changes against the remaining damage that only the user can decide on, such as a longer TTL. */
   readonly choices: readonly CureStep[];
 }
 
@@ -46,25 +46,25 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
   const cases = yield* prepareRunCases(trials, createOwnCase(trials), limits, request.variationsMax);
   const searcher = new FixSearcher(trials, cases.own, gate, { proposed, longer: cases.longer });
 
-  // 1. The user's run. 2. The same fault with other seeds, lengths and nodes. 3. What those steps bring in the first.
+  // Steps 1 to 3: fix the user's run, then its variations, then any damage that those steps add to the user's run.
   const chooser = new StepChooser(searcher);
   yield* chooser.cure(limits);
   const ofOwnRun = [...chooser.steps];
   yield* chooser.cover(selectForOtherRuns(limits), cases.others);
   yield* chooser.cure(limits);
-  // 4. What only shows at full size. One run cannot tell how a race ends, and a wait does not grow with the rate.
+  // Step 4: fix what only shows at full size. Not races, which one run cannot judge, or waits, which ignore the rate.
   const ofFullSize =
     fullSize?.limits.filter(({ measure }) => !['split', 'outage', 'latency'].includes(measure)) ?? [];
   if (fullSize) yield* chooser.cure(ofFullSize, fullSize.each);
   const further = yield* omitHarmful(searcher, listMoves(ofOwnRun), chooser.steps.slice(ofOwnRun.length));
   const steps = yield* omitHarmful(searcher, [], [...ofOwnRun, ...further]);
 
-  // A shorter wait is no reason to question a value of intent.
+  // Choices are not offered against waits, because a shorter wait does not justify changing the application.
   const choosing = new StepChooser(searcher, listMoves(steps), listChoices);
   yield* choosing.cure(limits.filter(({ measure }) => measure !== 'outage' && measure !== 'latency'));
   if (fullSize) yield* choosing.cure(ofFullSize, fullSize.each);
 
-  // Steps against other faults would read as the cure of a failure that has none.
+  // Hardening needs a step or a failing variation. Otherwise its steps would read as the fix of the user's failure.
   const isDamaged = steps.length > 0 || cases.failsElsewhere;
   const risks = isDamaged ? listKnownRisks(searcher, listMoves(steps)) : [];
   const faults = isDamaged ? listOtherFaults(trials) : [];
@@ -75,7 +75,7 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
   return { searcher, cases, limits, fullSize, steps, mayHarden, risks, hardening, choices: choosing.steps };
 }
 
-/** If the steps make the user's run worse than it is with `base`, this leaves out steps until it does not, the last one first. */
+/** Drops steps, the last one first, until the user's run is no worse with them than with `base` alone. */
 function* omitHarmful(
   searcher: FixSearcher,
   base: Plan,
@@ -102,7 +102,7 @@ function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
   for (const name of standardPractices) {
     const { risk, signs = [] } = practices[name];
     const isOfConsumers = name === 'manual_acks' || name === 'confirmed_outputs';
-    // Making a cluster of a single node is a decision of its own.
+    // Practices that need a cluster are skipped for a single node, because adding nodes is a separate decision.
     const needsCluster = signs.includes('queue_failed') && scenario.nodes.length === 1;
     if (risk === undefined || needsCluster || !(isOfConsumers || isAboutFailover(scenario))) continue;
     const taken = searcher.complete([...plan, ...risks]);
@@ -117,7 +117,7 @@ function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
   return risks;
 }
 
-/** Removes the known risks, and then what the usual faults of `survives` still do. */
+/** Adds steps for the known risks, and then for the damage that the usual faults of `survives` still do. */
 function* harden(
   searcher: FixSearcher,
   steps: readonly CureStep[],

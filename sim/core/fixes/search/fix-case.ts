@@ -1,4 +1,4 @@
-/** A circumstance in which the search runs a setup. */
+/** Defines a case: a fault, a seed and a traffic with which the search runs a fix. It also creates the basic ones. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { AdviceCheck } from '../../analysis/result/answer.ts';
 import { disablesStep } from '../../analysis/result/skipped-steps.ts';
@@ -14,7 +14,7 @@ import type { DamageSizes } from './compare.ts';
 export interface FixCase {
   /** How it differs from the user's run, as a noun phrase: `the same fault on mq2`. */
   readonly subject: string;
-  /** Counts of runs with other traffic than the user's say little about the user's own. */
+  /** The answer omits counts unless this is `own`, because they say little about the user's traffic. */
   readonly traffic: 'own' | 'light' | 'extended';
   /** Null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
@@ -37,7 +37,7 @@ export function createCase(
       const fixed = trials.apply(listChanges(edits));
       const each = fixed && getOrInsert(places, fixed, () => place(fixed, edits));
       const trial = each ? yield* trials.test(edits, each) : null;
-      // A variation that takes away the effect of one of the user's steps is another scenario.
+      // A trial is discarded if its variation disables one of the user's steps, because it then tests another fault.
       const isVaried = trial?.variation.some(({ path }) => path.startsWith('chaos.')) === true;
       return isVaried && disablesStep(trial.run.result, trials.baseline.run.result) ? null : trial;
     },

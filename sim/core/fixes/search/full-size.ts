@@ -1,4 +1,4 @@
-/** After a search on a reduced scenario: the few runs of the scenario as written. */
+/** Creates the case that runs a fix at full size, with a small budget, for a search on a reduced scenario. */
 import { type Edits, identifyEdits } from '../edits/edit.ts';
 import type { Trials } from '../trials/trials.ts';
 import type { FixCase } from './fix-case.ts';
@@ -9,10 +9,10 @@ export interface FullSize {
   readonly limits: readonly DamageLimit[];
 }
 
-/** However large the scenario, it gets a few runs. */
+/** The budget: as many runs as fit into `events`, but at least `least`. */
 const RUNS = { least: 3, events: 12_000_000 };
 
-/** `trials` has no budget of its own. `onSkipped` is called for each run that is beyond this one. */
+/** `trials` has no budget of its own. `onSkipped` is called for each run that is beyond `RUNS`. */
 export function createFullSizeCase(
   trials: Trials,
   extend: (edits: Edits) => Edits,

@@ -1,4 +1,4 @@
-/** What the search is to remove from a run. */
+/** Decides which damages the search has to remove from a run, and how much of each it may leave. */
 import { SECOND_US } from '../../../model/time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
@@ -31,7 +31,7 @@ export type CheckedRun = TriedRun & {
   readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
 };
 
-/** A split comes before the messages that it strands. Duplicates come late, because most other steps can add some. */
+/** The order of repair. A split is early, as it strands messages. Duplicates are late, as other steps add some. */
 export const CURE_ORDER: readonly GoalMeasure[] = [
   ...new Set<GoalMeasure>(['lost', 'dropped', 'split', ...failureMeasures]),
   'outage',
@@ -43,7 +43,7 @@ export const CURE_ORDER: readonly GoalMeasure[] = [
   'expectations',
 ];
 
-/** Where events are rare, even one that fails is much of the work. */
+/** Refused or unconfirmed messages count above this share of the work, however few they are. */
 const LARGE_SHARE = 0.1;
 
 export function listDamageLimits(
@@ -56,11 +56,11 @@ export function listDamageLimits(
   const failed = judgement?.checked.flatMap(({ held, column }) => (held ? [] : (column ?? []))) ?? [];
   const isNarrow = name === 'expectations' && sizes.expectations > 0;
   const hasFault = listFaults(scenario).length > 0;
-  // Advice on a mere backlog must not multiply the time of a large run.
+  // Latency is not searched in a large green run, because advice on a mere backlog is not worth the time.
   const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
   const isLate =
     sizes.latency > 2 * measureDependencyDowntime(scenario) &&
-    // Beside a loss, a backlog that no fault has caused is only the scene of the incident.
+    // Lateness that no service shows only counts without a loss. Beside one, the backlog just sets up the incident.
     (isSubstantial('outage', measureLateness(result)) ||
       (sizes.lost === 0 && listOutcomes(result).includes('late')));
   return CURE_ORDER.flatMap((measure): DamageLimit | [] => {
@@ -72,7 +72,7 @@ export function listDamageLimits(
       return { measure, isTolerated: expected, isPresent: !expected(size), isExpected: true };
     const isLargeShare =
       (measure === 'refused' || measure === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
-    // No reconnect makes a queue drop messages, and without a fault nothing is its ordinary price.
+    // Small counts are normally excused as the cost of a reconnect. That excuse fails for drops, or without a fault.
     const countsAny = hasFailed || !hasFault || isLargeShare || (measure === 'dropped' && size > 0);
     const isDamage = (each: number): boolean => isSubstantialSize(measure, each, countsAny);
     const isUnwanted =
@@ -98,7 +98,7 @@ export function listDamageLimits(
   });
 }
 
-/** In seconds. No setting gets a message processed during that time. */
+/** Returns the longest outage of a dependency in seconds. No setting gets a message processed during it. */
 function measureDependencyDowntime({ chaos }: Scenario): number {
   const lengthsUs = chaos.map(({ action, forUs }) => (action.verb === 'dependency_down' ? (forUs ?? 0) : 0));
   return lengthsUs.reduce((most, each) => Math.max(most, each), 0) / SECOND_US;
@@ -108,12 +108,12 @@ function isNone(size: number): boolean {
   return size === 0;
 }
 
-/** No timeout of a client makes such a failover much shorter. */
+/** True for a failover that no timeout of a client would make much shorter. */
 function isQuick(seconds: number): boolean {
   return seconds < LONG_OUTAGE_S;
 }
 
-/** A wait that heartbeats have cut to this is not worth further code. */
+/** True if the wait has halved, and is as short as heartbeats make it. Shortening it further would take code. */
 function isDetected(seconds: number, writtenSeconds: number): boolean {
   return seconds <= Math.min(DETECTED_OUTAGE_S, writtenSeconds / 2);
 }
@@ -147,8 +147,8 @@ export function isFailure({ measure }: DamageGoal): boolean {
 }
 
 /**
- * What the other runs of a fault must not have. Any failover costs a wait, a few unsent messages and duplicates, so
- * those only count if the user's run has them too, and duplicates only if they are not beside a failure.
+ * Selects the limits for the variations. Any failover costs a wait, a few unsent messages and duplicates, so those only
+ * count if the user's run has them too. Duplicates are also ignored beside a failure.
  */
 export function selectForOtherRuns(limits: readonly DamageLimit[]): readonly DamageLimit[] {
   const present = limits.filter(({ isPresent }) => isPresent);

@@ -1,4 +1,4 @@
-/** What is offered against one damage of one run, in the order in which it is tried. Nothing else can be advised. */
+/** Lists the changes to try against one damage of one run, in their order. Nothing else can be advised. */
 import {
   practices,
   type StandardPractice,
@@ -46,7 +46,7 @@ export interface FixOffer {
   readonly kind: 'own' | 'standard' | 'fallback';
 }
 
-/** The hazards of a damage can name many preventions, and a large topology has dozens of routing keys. */
+/** Limits on the offers, because a damage can have many preventions, and a topology dozens of routing keys. */
 const PRACTICES_MAX = 3;
 const CHOICES_MAX = 4;
 
@@ -59,7 +59,7 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
     limitAlternatives(admit(changes.filter((move) => !isStandard(searcher, move)))),
     scenario,
   );
-  // A practice that can repeat messages may lessen the duplicates of one run, but it is no cure for them.
+  // Practices that can repeat messages are not offered against duplicates, even if one run would have fewer.
   const standard = listStandardMoves(searcher, trial, readSigns(trial, damage), changes).filter(
     (move) => damage.measure !== 'duplicates' || !mayRepeat(move),
   );
@@ -75,7 +75,7 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   const allowsRedesign = failureMeasures.includes(damage.measure) && damage.measure !== 'split';
   const fallbacks = [
     ...own.filter((move) => !isRedesign(move) && !move[0]!.isStopgap),
-    // The standard setup keeps autoheal beside quorum queues, although the losing side's declarations are lost too.
+    // pause_minority is a fallback against loss. The standard setup keeps autoheal, which loses a side's declarations.
     ...(damage.measure === 'lost'
       ? admit(changes.filter(([edit]) => edit!.practice === 'pause_minority'))
       : []),
@@ -112,7 +112,7 @@ export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLi
   return (['own', 'fallback'] as const).flatMap((kind) => moves.map((move) => ({ kind, move })));
 }
 
-/** The limit of a workload needs the cure of the damage that has broken it. */
+/** For a failed expectation of a workload, returns the damage that made it fail, so that offers address that. */
 function findBrokenMeasure(measure: GoalMeasure, { impacts }: TriedRun): GoalMeasure {
   if (measure !== 'expectations') return measure;
   const { column } = impacts.find(({ failsWorkload }) => failsWorkload) ?? {};
@@ -123,7 +123,7 @@ function findBrokenMeasure(measure: GoalMeasure, { impacts }: TriedRun): GoalMea
 function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, measure: GoalMeasure) {
   const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
   const own = listCandidates(scenario, focusOnDamage(run, measure));
-  // What fails messages often lies behind another effect, such as the outage that let them expire.
+  // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
   const others = failureMeasures.includes(measure)
     ? Object.values({ ...listCandidates(scenario, run) }).flat()
     : [];
@@ -136,7 +136,7 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
     ...others.filter(([edit]) => edit!.key !== STRATEGY_KEY),
   ].filter((move) => move.length > 0 && isAdvisable(move[0]!));
   const called = [...groupBy(all, identifyEdits).values()].map(([first]) => first!);
-  // A delivery limit only ends the attempts of a handler that fails, so it is not what makes messages fail.
+  // A delivery limit does not count as a choice here, because it only ends the attempts of a failing handler.
   const hasChoice = called.some(
     (move) => findIntent(move) !== undefined && !endsInSetting(move[0]!.target, 'delivery-limit'),
   );
@@ -190,7 +190,7 @@ function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
   };
 }
 
-/** The practice of the standard setup that makes this edit, with its own value and for everyone who is exposed. */
+/** Finds the practice of the standard setup that changes the same setting as this edit. */
 function findStandard({ parts }: FixSearcher, { target }: Edit): StandardPractice | undefined {
   const makes = (matches: (edit: Edit) => boolean) =>
     standardPractices.find((name) => parts[name].some(matches));
@@ -202,12 +202,12 @@ function findStandard({ parts }: FixSearcher, { target }: Edit): StandardPractic
   );
 }
 
-/** A recipe that needs such a setting among others is an alternative of its own. */
+/** True if the standard setup covers all edits of the move. A recipe that needs only some stays a separate offer. */
 function isStandard(searcher: FixSearcher, move: Edits): boolean {
   return move.every((edit) => edit.key === STRATEGY_KEY || findStandard(searcher, edit) !== undefined);
 }
 
-/** A setting covers everyone who lacks it. Code goes to the clients that show a sign, or else that the cause names. */
+/** Lists the practices that the damage calls for. Settings go to every client, code only to the affected ones. */
 function listStandardMoves(
   searcher: FixSearcher,
   { edits: taken }: Trial,
@@ -233,7 +233,7 @@ function listStandardMoves(
   });
 }
 
-/** Each setting has one value. Corrections and sizes are all tried, and other practices up to a limit. */
+/** Keeps one value for each setting, all corrections and sizes, and at most `PRACTICES_MAX` other practices. */
 function limitAlternatives(moves: Plan): Plan {
   const isSized = ([edit]: Edits): boolean => edit!.isScaled === true && edit!.direction === 'higher';
   const single = [
@@ -246,18 +246,18 @@ function limitAlternatives(moves: Plan): Plan {
   return single.filter((move) => isFree(move) || names.indexOf(move[0]!.practice) < PRACTICES_MAX);
 }
 
-/** What corrects the cause comes first, then the cheapest change. More capacity absorbs any backlog, so it is last. */
+/** Sorts corrections first, then cheap changes. More capacity is last, because it would hide any backlog. */
 function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
   const rank = (move: Edits): number => {
     const first = move[0]!;
-    // Clients that fail over would only work around a bug or a saturated link.
+    // These two come first, because a failover would only work around a bug or a saturated link.
     if (first.practice === 'patch_release' || first.practice === 'faster_links') return -2;
     return [
       !isCorrection(first) && !first.isCited,
       move.some(({ isCode }) => isCode) && !isCorrection(first),
       move.some(({ drawback }) => drawback !== undefined) && !isCorrection(first),
       isDeadline([first.target]),
-      // Without a fault, whatever has stopped a client will do so again.
+      // Without a fault, restarting a client ranks low, because whatever stopped it will do so again.
       chaos.length === 0 && move.every(onlyRecovers),
       move.some((edit) => edit.cost === 'high' || addsCapacity(edit) || isNewLimit(edit)),
     ].lastIndexOf(true);
@@ -275,7 +275,7 @@ function onlyRecovers(edit: Edit): boolean {
   );
 }
 
-/** Such a consumer also reconnects whenever its queue is idle, so only a limit in `expect` is a reason for it. */
+/** Offers watchdogs for the hit consumers. Only `expect` justifies them, since they also reconnect when idle. */
 function listConsumerWatchdogs(scenario: Scenario, { run }: Trial, damage: DamageLimit): Edits {
   const goal =
     damage.measure === 'expectations' ? ({ measure: 'outage', isTolerated: () => false } as const) : damage;

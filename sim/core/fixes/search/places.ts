@@ -35,7 +35,7 @@ function measureNode(result: RunResult, node: ServiceNode, measure: GoalMeasure)
   ).length;
 }
 
-/** Messages whose consumer the scenario stops are nothing to fix. */
+/** Lists the damage that began at a service, without messages whose consumer the scenario itself stops. */
 function listOwnDamage({ own }: Pick<ServiceNode, 'own'>, measure: GoalMeasure): readonly OwnDamage[] {
   return own.filter(
     ({ outcome, reason }) =>

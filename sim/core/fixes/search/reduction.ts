@@ -37,19 +37,19 @@ export interface ReductionTools {
   readonly keepQueues?: (scenario: Scenario, damaged: ReadonlySet<string>) => Scenario | null;
 }
 
-/** For the fastest publisher. The second is for damage that needs messages in flight, and the last keeps the load. */
+/** The rates of the fastest publisher, in order. Some damage needs the second, which keeps messages in flight. */
 const LOADS = [
   { ratePerSecond: 4, lower: limitRates },
   { ratePerSecond: 25, lower: slowDown },
   { ratePerSecond: Infinity, lower: limitRates },
 ];
-/** The budget has too few runs for a larger scenario, so a form that shows some of its damage has to do. */
+/** For a larger run, a form with only some of its damage is accepted, because the budget has too few full runs. */
 const SEARCHABLE_EVENTS_MAX = 600_000;
-/** Other traffic decides a race anew, so the lowest rate is tried with several seeds. */
+/** The smallest form is tried with this many seeds, because other traffic can decide a race differently. */
 const SEEDS = 4;
-/** A reduction that needs more of the run's events saves too little. */
+/** A reduced run is stopped at this share of the full run's events, because it would save too little. */
 const EVENTS_SHARE_MAX = 0.5;
-/** With fewer messages, most events belong to faults and timers, which fast-forward does not save. */
+/** Fast-forward is only used from this many messages on. Below, most events belong to faults and timers. */
 const FAST_FORWARD_MESSAGES = 50_000;
 
 /** `measures` are the damages of the run, the most serious first. Null if it is small, or cannot be reduced. */
@@ -71,7 +71,7 @@ export function* reduceScenario(
         tryIfValid(() => form.runner.run({ ...form.scenario, limits: { ...limits, events } }, seed)),
       );
       yield;
-      // The later forms are larger still.
+      // If this form hits its limit of events, the search for a form ends, because the later ones are larger.
       if (small?.result.verdict === 'unknown') return found ?? partial;
       if (small === null) break;
       const command: ScenarioRunner['command'] = (reading, own = seed) =>
@@ -136,7 +136,7 @@ function listForms(
   });
 }
 
-/** No publisher exceeds the rate, and consumers have less to do. */
+/** Caps the rate of each publisher. Handlers keep their speed, so consumers are less busy. */
 function limitRates(scenario: Scenario, ratePerSecondMax: number): readonly Change[] {
   return lowerRates(scenario, (_, count) => ratePerSecondMax / count);
 }
@@ -146,7 +146,7 @@ function describeRate(scenario: Scenario): string {
   return `at ${formatNumber(Math.round(total))} messages/s`;
 }
 
-/** The few messages that are in flight at a high rate may be missing, unless they are the main damage. */
+/** True if the reduced run has the main damage and each further failure that scales to a message, with equal causes. */
 function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly GoalMeasure[]): boolean {
   const [all, part] = [measureSizes(whole), measureSizes(small, whole)];
   const share = small.work.total / Math.max(1, whole.work.total);
@@ -157,7 +157,7 @@ function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly 
   });
 }
 
-/** A few messages in the reduced run stand for many in the whole one. Expectations only fit the latter. */
+/** Scales the limits to the reduced run's counts. Expectations are dropped, because they only fit the full run. */
 export function scaleLimits(
   limits: readonly DamageLimit[],
   whole: RunResult,

@@ -1,4 +1,4 @@
-/** The other runs of one fault: other seeds, lengths and nodes. And the other faults that hardening is for. */
+/** Chooses the other runs of the user's fault (seeds, lengths and nodes), and the other faults for hardening. */
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { findWorseKind, isSerious } from '../../analysis/verdict/index.ts';
@@ -25,12 +25,12 @@ import type { DamageLimit } from './goals.ts';
 
 const VARIATIONS = {
   most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
-  /** What one run of every variation may take. */
+  /** The share of the budget for running each variation once. */
   budgetShare: 0.15,
-  /** So many are also run with the fix, besides those that are worse than the user's run. */
+  /** This many variations are also run with the fix, besides those that are worse than the user's run. */
   compared: 7,
 };
-/** Further nodes mostly repeat these. */
+/** Hardening fails at most this many nodes, because further ones mostly repeat the results. */
 const NODES_MAX = 3;
 
 export interface RunCases {
@@ -60,7 +60,7 @@ export function* prepareRunCases(
     Math.min(most, affordable, hasLoss ? VARIATIONS.compared : VARIATIONS.most),
   );
   const isLight = yield* showsDamageWhenLight(trials, limits);
-  // Light traffic can miss a brief loss. A system with damage of its own takes too long to look for one at its rate.
+  // Variations keep the full rate until one loses messages. A damaged system of services skips that, as too slow.
   const seeksLoss = !isSystem(result.services) || !limits.some(({ isPresent }) => isPresent);
   const varied: FixCase[] = [];
   const others: FixCase[] = [];
@@ -68,7 +68,7 @@ export function* prepareRunCases(
   for (const [nth, variation] of aimed.entries()) {
     const meetsPublish = variation.delaySeconds !== undefined;
     const isCompared = nth < VARIATIONS.compared || meetsPublish;
-    // Runs as written look for something worse than the user's, and nothing is worse than a loss.
+    // After a loss, variations that are not compared are skipped: they only look for something worse.
     if (hasLoss && !isCompared) continue;
     const each = createVariedCase(trials, variation, isLight && !meetsPublish && (hasLoss || !seeksLoss));
     const run = (yield* each.run([]))?.run;
@@ -97,7 +97,7 @@ function fails({ result: { scorecard } }: Trial['run']): boolean {
   return isSerious(scorecard) || scorecard.atStake !== undefined;
 }
 
-/** Duplicates need messages in flight, so a run has to show that light traffic has enough. */
+/** True if light traffic still shows the damage. Duplicates take a trial, since they need messages in flight. */
 function* showsDamageWhenLight(trials: Trials, limits: readonly DamageLimit[]): Steps<boolean> {
   const { scenario, baseline } = trials;
   if (isSmallRun(baseline.run) || needsLoad(scenario, baseline.run)) return false;
@@ -132,7 +132,7 @@ function createVariedCase(trials: Trials, variation: FaultVariation, isLight: bo
   return createCase(trials, { subject, traffic, variation }, () => each);
 }
 
-/** A timer or a limit that merely outlasts the written fault, or else the written traffic, fails in these. */
+/** Lists runs with a longer fault, or else longer traffic. They expose a value that only outlasts the user's run. */
 function listLongerCases(trials: Trials, isLight: boolean): readonly FixCase[] {
   const all = listVariations(trials.scenario, findBlamedLine(trials.baseline.run));
   const ofFaults = all.filter(({ kind }) => kind === 'longer_fault');
@@ -165,7 +165,7 @@ export function listOtherFaults(trials: Trials): readonly FixCase[] {
   const { scenario, baseline } = trials;
   if (!isAboutFailover(scenario)) return [];
   const names = scenario.nodes.map(({ name }) => name);
-  // Behind a proxy, a client may be on any node.
+  // For a client behind a proxy, all nodes count, because it may be on any.
   const ofClients = scenario.workloads.flatMap(
     ({ via }) => names.find((name) => name === via[0]?.name) ?? names,
   );

@@ -1,4 +1,4 @@
-/** Runs plans in cases, and compares their runs. `choose-steps.ts` decides with it. */
+/** Runs candidate fixes in cases, and measures and compares those runs for `choose-steps.ts`. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import { Completer, type Plan } from '../candidates/complete.ts';
 import { omitIdleEdits } from '../candidates/idle-edits.ts';
@@ -72,7 +72,7 @@ export class FixSearcher {
     return trial;
   }
 
-  /** Unless it is the damage in question, a lost race says nothing about a change. What it loses still counts. */
+  /** Measures the damages of a run. After a lost race, a split is ignored unless it is `measure`, but losses count. */
   *measure(plan: Plan, each: FixCase, measure: GoalMeasure): Steps<DamageSizes | null> {
     const trial = yield* this.run(plan, each);
     if (trial === null) return null;
@@ -82,9 +82,9 @@ export class FixSearcher {
     if (each === this.own) return isLuck ? { ...sizes, split: 0 } : sizes;
     if (isLuck) return { ...NO_DAMAGE, lost: trial.run.result.scorecard.lost };
     if (trial.variation.length === 0) return sizes;
-    // More traffic outgrows slow consumers, which must not count against a cure that lets it in.
+    // A growing backlog is ignored in variations, or a fix would be blamed for letting more traffic in.
     const backlog = measure === 'stuck' ? 0 : countJobs(trial.run.result, 'growing');
-    // Expectations are written for the fault as it is.
+    // Expectations are ignored too, because they were written for the original fault.
     return { ...sizes, stuck: Math.max(0, sizes.stuck - backlog), expectations: 0 };
   }
 

@@ -25,7 +25,7 @@ export function readSigns(
 ): DamageSigns {
   const { result, impacts } = run;
   const { measure } = damage;
-  // An expectation without a column, such as a guarantee, can fail on any of the signs.
+  // `expectations` matches every sign, because a guarantee can fail on any of them.
   const is = (...measures: readonly GoalMeasure[]): boolean =>
     [...measures, 'expectations'].includes(measure);
   const groups = impacts
@@ -33,7 +33,7 @@ export function readSigns(
     .flatMap((impact) => impact.groups ?? []);
   const listPublishers = (test: (group: JobGroup) => boolean): readonly string[] =>
     groups.filter(test).flatMap(({ publishers }) => publishers);
-  // No setup shortens the downtime that the scenario gives to a client.
+  // A client's scripted downtime is not treated as a failover, because no setup shortens it.
   const isFailover = isAboutFailover(scenario) && findCauseKind(result, measure) !== 'wait_process_restart';
   const isStall = isFailover && is(...STALLS);
   const waiting = listHitServices(result, {

@@ -30,10 +30,10 @@ export function measureSizes(result: RunResult, asWritten = result): DamageSizes
     .filter(({ reason, queue }) => reason === 'no_consumer' && queue in asWritten.queues)
     .reduce((sum, { jobs }) => sum + jobs, 0);
   return {
-    // Only luck has saved what the winning side of a split-brain had.
+    // Messages at stake in a split-brain count as lost, because only luck saved them.
     lost: lost + atStake,
     dropped,
-    // Neither messages whose consumer the scenario stops nor parked poison messages are anything to fix.
+    // Messages whose consumer the scenario stops are not counted, and neither are parked poison messages.
     stuck: Math.max(0, stuck - countJobs(result, 'unattended')),
     down: Number(ends.includes('cluster_down') || ends.includes('queue_down')),
     split: Number(ends.includes('partitioned') || ends.includes('node_down')),
@@ -41,13 +41,13 @@ export function measureSizes(result: RunResult, asWritten = result): DamageSizes
     unconfirmed,
     parked: Math.max(0, work.parked_healthy - unread),
     shortages: listShortages(result).length + Number(crashes),
-    // Each place at which the damage of a workload began may need a change of its own.
+    // A failed expectation counts once for each origin of its damage, because each may need its own change.
     expectations: failures
       .filter(({ expected }) => asWritten.failures.some((own) => own.expected === expected))
       .reduce((sum, { origins }) => sum + (origins?.length ?? 1), 0),
     outage: outage.end === 'never' ? ENDLESS_S : outage.seconds,
     refused,
-    // A message that waits out an outage is not late as well.
+    // The outage is subtracted, so that a message that waits it out does not also count as late.
     latency: Math.max(0, measureLatency(result) - outage.seconds, measureLateness(result)),
     unroutable,
     duplicates,
@@ -73,7 +73,7 @@ export function measureOwnLateness(node: ServiceNode, nodes: readonly ServiceNod
   return seconds > 2 * explained ? seconds - explained : 0;
 }
 
-/** The greatest that is substantial, however long other services have waited. */
+/** Returns the greatest substantial lateness of any service, however long other services have waited. */
 export function measureLateness({ services }: RunResult): number {
   const { nodes = [] } = services ?? {};
   return nodes

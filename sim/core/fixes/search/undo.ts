@@ -20,7 +20,7 @@ export function listUndoMoves(scenario: Scenario, undo: readonly Change[]): Plan
   const ofSettings = (undo.length === 0 ? [] : listSites(scenario, [])).flatMap((site) =>
     undo
       .filter(({ path }) => path === site.path)
-      // The user has chosen the earlier value too.
+      // The purpose is cleared so that the value may be advised: the user had chosen it before.
       .map(({ value }) => [{ ...createSettingEdit(site, value), purpose: undefined }]),
   );
   const ofEntries = undo

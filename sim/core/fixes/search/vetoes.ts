@@ -1,4 +1,4 @@
-/** The changes that may improve a figure, and are still no advice. */
+/** Lists the vetoes, which refuse changes that improve a number without fixing the problem. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/verdict/index.ts';
@@ -59,7 +59,7 @@ export const vetoes: readonly FixVeto[] = [
       ),
   },
   {
-    // A longer one also seems to save messages, because a write to a dead socket counts as sent.
+    // A longer timeout only seems to save messages, because a write to a dead socket counts as sent.
     name: 'tunes a sound timeout to this fault',
     ofOffer: ({ edit, scenario }) =>
       listFaults(scenario).length > 0 &&
@@ -73,13 +73,13 @@ export const vetoes: readonly FixVeto[] = [
       hasChoice && onlyContains(edit) && !run.result.work.groups.some(({ poison }) => poison),
   },
   {
-    // Skipping the second attempt would end a loop of redeliveries, and leave what interrupts every first one.
+    // Deduplication would end a loop of redeliveries by skipping the retry, and leave what interrupts the handler.
     name: 'deduplicates against something other than duplicates',
     ofOffer: ({ edit, measure }) =>
       sets(edit, 'dedupe') && !isCorrection(edit) && measure !== 'duplicates' && measure !== 'expectations',
   },
   {
-    // Beside other damage, a backlog is mostly the scene of the incident. A prefetch limit only shares it fairly.
+    // Once other steps are taken, a backlog mostly just sets up the incident. A first prefetch limit is still allowed.
     name: 'adds capacity only to shorten a backlog',
     ofOffer: ({ edit, measure, taken, scenario, run }) =>
       measure === 'latency' &&
@@ -158,7 +158,7 @@ export const vetoes: readonly FixVeto[] = [
   {
     name: 'publishes less, discards messages or acknowledges them early',
     ofRuns: ({ before, after, measure, edits, scenario, scenarioBefore }) => {
-      // A second mistake may discard the messages that the correction of the first has saved.
+      // A correction is allowed against loss, because a second mistake may discard the messages that it saves.
       const corrects = edits.every(
         (edit) => isCorrection(edit) && edit.practice !== undefined && edit.purpose === undefined,
       );
@@ -217,7 +217,7 @@ export const vetoes: readonly FixVeto[] = [
   {
     name: 'loses more messages',
     ofRuns: ({ before, after, measure }) =>
-      // Sending more messages is no gain if they are then dropped, however few they are.
+      // Against refusals, any further loss is vetoed: accepting more messages is no gain if they are then dropped.
       measure === 'refused'
         ? after.work.gone > before.work.gone
         : compareSizes('lost', before.work.gone, after.work.gone) > 0,

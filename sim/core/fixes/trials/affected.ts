@@ -1,4 +1,4 @@
-/** Which parts of a scenario had a share in the damage of a run. */
+/** Finds the parts of a scenario that the damage of a run involves: queues, clients, nodes and resources. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { compilePattern } from '../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
@@ -29,7 +29,7 @@ export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<str
   const queues = new Set(own.length === 0 ? all : [...own, ...listLikeQueues(scenario, new Set(own))]);
   const governs = (pattern: string): boolean => {
     const compiled = compilePattern(pattern);
-    // A pattern that matches no queue may have been meant for these.
+    // A pattern that matches no queue also counts, because it may be a typo that was meant for these.
     return [...queues].some((name) => compiled.matches(name)) || !all.some((name) => compiled.matches(name));
   };
   return new Set([
@@ -101,17 +101,17 @@ export function listIdleQueues(scenario: Scenario, { result }: TriedRun): Readon
       counts['published'] ? [name, name.replace(/^.*[/:]/, '')] : [],
     ),
   ]);
-  // Retries, shovels and upstreams name their queues under many keys.
+  // Any mention of a queue's name counts as a use, because retries, shovels and upstreams have many keys for one.
   const mentions = JSON.stringify([workloads, parameters, shovels]);
   const idle = queues.filter(
     ({ name, backlog }) =>
       !backlog && !used.has(name) && !routes.has(name) && !mentions.includes(JSON.stringify(name)),
   );
-  // A scenario without any traffic is about its queues themselves.
+  // If a scenario has no clients and only idle queues, none counts as idle, because it is about those queues.
   return new Set(idle.length === queues.length && workloads.length === 0 ? [] : idle.map(({ name }) => name));
 }
 
-/** What the workload used up on some node. */
+/** Lists the resources, memory or disk, that the workload used up on some node. */
 export function listShortages({ resources = {} }: RunResult): SettingContext['shortages'] {
   const shortages = Object.values(resources).flatMap(({ alarms, oom, disk_full: full }) => [
     ...alarms.filter(({ cause }) => cause !== null).map(({ resource }) => resource),

@@ -1,6 +1,6 @@
 /**
- * The failures that every cluster meets sooner or later, as small scenarios: the user's cluster and clients, with light
- * traffic instead of their own, and with one such failure instead of their steps.
+ * Stages a usual failure as a small scenario: the user's cluster and clients, with light traffic, and with that failure
+ * instead of the user's steps.
  */
 import { type Data, toMap } from '../../scenario/text/document.ts';
 import { loadScenarios } from '../../scenario/reading/load-text.ts';
@@ -64,7 +64,7 @@ function scheduleClient(
   failure: StagedFailure,
 ): Readonly<Record<string, string | undefined>> {
   const workload = workloads[nth]!;
-  // Without its client, the queue that it declares would not exist.
+  // Consumers start after the failure, unless they declare a queue, which would not exist without them, or use RPC.
   const isNeededEarly = listOwnObjects(workload).queues.length > 0 || workload.kind === 'rpc';
   if (isOriginator(workload)) {
     const rate = `${(MESSAGES_PER_PUBLISHER / failure.publishUntilS).toFixed(3)}/s`;

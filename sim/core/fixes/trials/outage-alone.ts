@@ -1,7 +1,4 @@
-/**
- * The outage of a long run without the quiet time around it. Remedies are tried there, because a trial of the whole run
- * would take as long as the run itself.
- */
+/** Cuts a long run down to the time around its faults, so that trials need not repeat the quiet time. */
 import { computeDurationUs } from '../../scenario/chaos/endings.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -30,7 +27,7 @@ export function findWindow({ chaos, workloads, statefulSet }: Scenario, duration
     const lastsUs = computeDurationUs(row, chaos) ?? getVerb(action).durationUs?.(action) ?? 0;
     return [{ fromUs: when.atUs, untilUs: when.atUs + Math.max(lastsUs, forUs ?? 0) }];
   });
-  // The moment of other steps depends on events, and pods need their time until they are ready.
+  // No window is cut if a step is triggered by an event, or if there are pods, which need time to get ready.
   if (times.length === 0 || times.length < chaos.length || statefulSet !== undefined) return null;
   const fromUs = Math.max(0, Math.min(...times.map((each) => each.fromUs)) - BEFORE_US);
   const untilUs = Math.max(...times.map((each) => each.untilUs)) + AFTER_US;

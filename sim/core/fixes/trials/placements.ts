@@ -1,4 +1,4 @@
-/** Where else a fault can strike, and where else the clients can be when it does. */
+/** Lists the other nodes or zones that a fault can strike, and the other nodes that clients can be on. */
 import { getLibrary } from '../../../model/world/clients/library.ts';
 import { quoteFew } from '../../analysis/words/phrases.ts';
 import { shutsDown } from '../../experiments/fault-lengths.ts';
@@ -19,7 +19,7 @@ export interface FaultPlacement {
   readonly place: (scenario: Scenario) => readonly Change[];
 }
 
-/** Further placements mostly repeat these. */
+/** No more placements are tried, because further ones mostly repeat the results. */
 const PLACEMENTS_MAX = 3;
 
 /** Never more than the nodes that the fault spares. Null if it spares none, or is no fault of a node or a zone. */
@@ -39,7 +39,7 @@ export function listPlacements(scenario: Scenario, action: ChaosAction): readonl
     .toSorted((a, b) => tenants.get(b)!.length - tenants.get(a)!.length);
   if (hit.length === 0 || spared.length === 0) return null;
 
-  // No client or leader is on two nodes, so mostly those without any are alike.
+  // Nodes with the same clients and replicas count as one placement. Mostly these are the nodes without any.
   const isKnown = isPlacedAsWritten(scenario);
   const findAlike = (node: string): string =>
     isKnown && tenants.has(node)
@@ -108,8 +108,8 @@ function startsOnFirstAddress(client: Workload): boolean {
 }
 
 /**
- * No move of the fault comes between publishers and consumers that share a node, but any reconnect can. So the
- * consumers start on their next address, or else the publishers do. A client with one address stays where it is.
+ * Separates publishers and consumers that share a node, as any reconnect can, but no other placement does. The
+ * consumers start on their next address, or else the publishers do. A client with one address stays.
  */
 function separateClients(
   { workloads }: Scenario,
@@ -200,7 +200,7 @@ function renameNodes(
   const { verb } = action;
   if ('sides' in action && action.sides) {
     const key = ['cut', 'cut_one_way', 'reset'].includes(verb) ? verb : `${verb}.between`;
-    // Only a zone can name the clients of a side.
+    // Sides that name clients come from a zone, so they are not renamed.
     return action.sides.clients ? {} : { [key]: action.sides.groups.map(all) };
   }
   switch (action.verb) {

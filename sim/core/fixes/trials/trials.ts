@@ -1,6 +1,6 @@
 /**
- * The runs of a search for fixes, with its one cache and its one budget. Effort is counted in events of the engine,
- * never in time, so every machine makes the same trials.
+ * Makes the runs of a search for fixes, caches them, and charges them to its budget. The budget counts events of the
+ * engine, never time, so every machine makes the same trials.
  */
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -34,7 +34,7 @@ export interface TriedRun {
   readonly rehearsal?: RehearsalOutcome;
 }
 
-/** Lets go of the rest of a run, such as its history. */
+/** Keeps only those parts, so that the rest of the run, such as its history, can be freed. */
 export function toTriedRun(run: TriedRun | null): TriedRun | null {
   return (
     run && {
@@ -98,7 +98,7 @@ export function* joinSteps<Result>(parts: readonly Steps<Result>[]): Steps<reado
   }
 }
 
-/** For features, whose runner makes the runs. `onRun` gets each one whole. */
+/** Converts steps into rounds, for a feature whose runner makes the runs. `onRun` gets each complete run. */
 export function* toRounds<Result>(steps: Steps<Result>, onRun?: (run: ScenarioRun) => void): Rounds<Result> {
   let step = steps.next();
   while (step.done !== true) {
@@ -133,16 +133,16 @@ export interface Trial {
 /** In events. */
 const BUDGET = {
   total: 18_000_000,
-  /** No new change is tried with this share, which is left for checking the advice. */
+  /** No new change is tried once only this share is left. It is kept for checking the advice. */
   reserveShare: 0.4,
-  /** However small the effort, one fix can meet the light runs of the gate. */
+  /** Light runs may exceed the budget by this much, so that a fix can be checked however small the effort. */
   overdraft: 600_000,
   /** What reading a scenario, forming its cluster and analysing its run cost. */
   perRun: 30_000,
   perCharacter: 0.5,
-  /** A cluster that works has more to do than one that is down, and a quorum queue more than a classic queue. */
+  /** A trial may grow to this multiple of a similar run, since a working cluster has more to do than a broken one. */
   growthMax: 8,
-  /** A run whose publishers stall at once says little about the size of one in which they do not. */
+  /** Or it may take this many events for each planned message, in case the publishers stalled at once as written. */
   perMessageMax: 150,
 };
 
@@ -220,7 +220,7 @@ export class Trials {
     return getOrInsert(this.scenarios, identify(changes), () => {
       const [scenario = null, ...others] =
         tryIfValid(() => this.read(toRereadOptions(this.scenario, changes))) ?? [];
-      // A change that only works on the model is no advice for the user's release.
+      // A change is invalid if it needs a feature that the model has, but the user's release lacks.
       const needsLaterRelease =
         scenario?.lacking?.some((lack) => !this.scenario.lacking?.includes(lack)) === true;
       return others.length > 0 || needsLaterRelease ? null : scenario;
@@ -254,7 +254,7 @@ export class Trials {
         : null;
     const isDecided =
       run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
-    // Users repeat a trial without the search's limit, and have to get the same figures.
+    // A run that the search's limit cut short is discarded, because users would get other numbers from its command.
     const isRepeatable = each.stage !== undefined || !this.hurried.has(run);
     known.set(key, isDecided && isRepeatable ? { edits, variation, scenario: scenario!, run } : null);
     return known.get(key)!;
@@ -269,7 +269,7 @@ export class Trials {
     const expected = similar?.events ?? 0;
     const key = fingerprint(scenario);
     if (!this.runs.has(key)) {
-      // An edit can start an endless loop of redeliveries, which must not use up the budget.
+      // The trial gets a limit of events, because an edit can start an endless loop of redeliveries.
       const room = Math.max(
         BUDGET.growthMax * (Math.max(expected, this.baseline.run.events) + this.overhead),
         BUDGET.perMessageMax * countPlannedMessages(scenario),
@@ -300,7 +300,7 @@ export class Trials {
   }
 }
 
-/** Steps that were moved or added would not fit another fault. */
+/** False if both the edits and the case change `chaos`. Steps that were moved or added would not fit another fault. */
 function fitsCase(edits: Edits, { changes }: TrialCase): boolean {
   const movesSteps = listChanges(edits).some(({ path }) => /^chaos(?:$|\.\+|\.\d+\.for$)/.test(path));
   return !movesSteps || !changes.some(({ path }) => path.startsWith('chaos'));

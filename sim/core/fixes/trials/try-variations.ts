@@ -1,4 +1,4 @@
-/** Runs a scenario with other seeds and other lengths of its fault, and keeps the scorecards. */
+/** Plans, applies and records the variations of a scenario: other seeds, and other lengths of its fault. */
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';

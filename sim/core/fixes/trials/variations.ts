@@ -1,6 +1,6 @@
 /**
- * Variations of a run against which a fix is tested: the same fault for longer, on another node and at another moment,
- * and traffic that goes on for longer. Each is a list of `--set` overrides, so anybody can repeat it.
+ * Lists the variations against which a fix is tested: the same fault for longer, on another node and at another moment,
+ * and longer traffic. Each is a list of `--set` overrides, so anybody can repeat it.
  */
 import type { AdviceCheck } from '../../analysis/result/answer.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
@@ -29,7 +29,7 @@ export interface Variation {
   readonly changes: readonly Change[];
 }
 
-/** Damage can take two faults, such as a partition and a restart, and a fix may merely outlast either. */
+/** Up to two kinds of fault are prolonged. Damage can need both, and a fix may merely outlast either. */
 const LONGER_FAULTS_MAX = 2;
 
 /** The variations that apply to this scenario. The step on `blamedLine` is varied, if it can be. */
@@ -102,12 +102,12 @@ function moveSteps(chaos: readonly ChaosRow[], fromUs: number, shiftUs: number):
 const SHIFT_US = 1_370_000;
 const SUBSCRIBED_US = 100_000;
 
-/** If all the work is a backlog, a fix may merely finish it before the fault. The fault then comes at the start. */
+/** Shifts the faults. If all work is a backlog, they move to the start, or a fix could just finish before them. */
 function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]): readonly Variation[] {
   const getTimeUs = ({ when }: ChaosRow): number => (when.kind === 'at' ? when.atUs : Infinity);
   const firstUs = Math.min(...faults.map(getTimeUs));
   const onlyDrains = workloads.length > 0 && workloads.every(isSubscriber);
-  // Steps before the first fault set the scene, so it stays behind them.
+  // The first fault stays after the steps that precede it, because they set up the scenario.
   const setUpUs = chaos.map(getTimeUs).filter((atUs) => atUs < firstUs);
   const earliestUs = Math.max(0, ...setUpUs, ...workloads.map(({ startUs }) => startUs)) + SUBSCRIBED_US;
   const comesEarlier = onlyDrains && Number.isFinite(firstUs) && firstUs - earliestUs > SHIFT_US;

@@ -1,7 +1,7 @@
 /** Sentences and data about the simulation of an incident. */
 import { formatCounted, formatNumber, list } from '../../../core/public/wording.ts';
 import type { ComparableEvent } from '../replay/event-match.ts';
-import type { ReplayedLosses, ReadingTried, IncidentRemedy, IncidentReplay } from '../replay/replay.ts';
+import type { ReplayedLosses, SimulatedExplanation, IncidentRemedy, IncidentReplay } from '../replay/replay.ts';
 
 /** `A simulation of this possibility reproduces 22 of the 23 logged events`, without a full stop. */
 export function describeLikeness({ events, runs, best, losses }: IncidentReplay): string {
@@ -18,7 +18,7 @@ export const describeRemedy = ({ sentence, gain, losses }: IncidentRemedy): stri
   `${sentence} ${gain === '' ? describeRemainingLoss(losses) : gain}`;
 
 /** Whether it matters which explanation is right, and what would decide. */
-export function describeInterpretations(readings: readonly ReadingTried[]): readonly string[] {
+export function describeInterpretations(readings: readonly SimulatedExplanation[]): readonly string[] {
   const same = readings.filter(({ isSame }) => isSame).map(({ text }) => text);
   return [
     ...(same.length > 0 ? [`The outcome is the same if ${same.join(', or if ')}.`] : []),

@@ -3,7 +3,7 @@ import type { Interpretation } from './readings.ts';
 import {
   simulateAlternativeLosses,
   type ReplayedLosses,
-  type ReadingTried,
+  type SimulatedExplanation,
   replayIncident,
   type IncidentReplay,
   type IncidentReplayOptions,
@@ -41,7 +41,7 @@ export function* tryExplanations(
     }
     return { replay: likeliest, scenario: first[likeliest.best.nth]!, only: null };
   }
-  const readings: ReadingTried[] = [];
+  const readings: SimulatedExplanation[] = [];
   for (const { reading, beginnings } of others) {
     const losses = yield* simulateAlternativeLosses(optionsFor(beginnings));
     const isSame = losses !== null && isSameEnd(likeliest.losses, losses);

@@ -35,7 +35,7 @@ export interface IncidentRemedy {
 }
 
 /** Another explanation that the logs allow, simulated. */
-export interface ReadingTried {
+export interface SimulatedExplanation {
   /** `mq2 lost power, and not only the process`. */
   readonly text: string;
   /** The evidence that would show which explanation is right. */
@@ -65,7 +65,7 @@ export interface IncidentReplay {
   readonly remedy: IncidentRemedy | null;
   /** Present if the run that reproduces the logs best ends partitioned, and a plan ends that. */
   readonly recovery?: RecoveryPlan;
-  readonly readings: readonly ReadingTried[];
+  readonly readings: readonly SimulatedExplanation[];
 }
 
 export interface IncidentReplayOptions {
@@ -81,14 +81,11 @@ export interface IncidentReplayOptions {
   readonly seeds: number;
 }
 
-/** Runs that reproduce the logs are looked for until there are so many. */
+/** The search stops after this many runs have reproduced the logs. */
 const fitsWanted = 6;
 /** A run with this share of common events counts as reproducing the logs. */
 const nearlyWhole = 0.85;
-/**
- * Publishers send so little while a match is looked for. What nodes do does not depend on it, and such a run takes a
- * third of the time.
- */
+/** The publishers' rate during the search for a match. Nodes behave the same, and a run takes a third of the time. */
 const quietRate = '0.5/s';
 
 /** A run, and how well it reproduces the logs. */
@@ -110,7 +107,7 @@ interface Search {
   readonly results: readonly RunResult[];
 }
 
-/** The runs that reproduce the logs. Only if there are none, another replica may win an election. */
+/** Selects the runs that reproduce the logs. If there are none, it accepts those that elect another replica. */
 function selectMatchingRuns(tried: readonly Fit[]): readonly Fit[] {
   const strict = tried.filter(({ likeness }) => likeness.score >= nearlyWhole);
   return strict.length > 0 ? strict : tried.filter(({ likeness }) => likeness.lenientScore >= nearlyWhole);
@@ -246,8 +243,9 @@ function* searchRecovery({ load, fits: [fit], results: [result] }: Search): Roun
 }
 
 /**
- * The fault is only assumed, which is no ground for a step that cannot be undone. And if no step touches a node or the
- * network, the replay's partition ends by itself, so the plan would not end a real one that has lasted.
+ * True if a plan can be advised for the real cluster. It must have no irreversible step, because the fault is only
+ * assumed. It must also touch a node or the network: otherwise the replay's partition ended by itself, which the real
+ * one has not.
  */
 export function suitsRealCluster(
   steps: readonly Pick<RecoveryPlan['steps'][number], 'move' | 'is_irreversible'>[],

@@ -88,7 +88,7 @@ export function writeReplayScenario(request: ReplayRequest): ReplayScenario {
     nodes: logs.members.map(short),
     name: 'incident',
     sources: [],
-    happened: {
+    incident: {
       remarks: [
         'Written by watership incident from the logs of the cluster. Clients and rates are guesses; adjust them.',
         ...remarks,

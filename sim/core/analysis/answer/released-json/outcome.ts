@@ -1,6 +1,6 @@
 /**
- * The outcome of a run in numbers: the worst fate of any message, and the number of messages with this fate. The
- * metrics exist in every released result, so that stored results have an outcome, too.
+ * Counts the messages with each fate, and finds the worst fate, for the released `outcome` field. It reads only metrics
+ * that every released result has, so that it also works on stored results.
  */
 import { createZeroCounts, type DistinctCounts } from '../../result/counts.ts';
 import type {
@@ -30,7 +30,7 @@ export interface Ends {
   /** Messages that a limit, a time to live, a rejection or a purge ended, and that no consumer has handled. */
   readonly dropped: number;
   /** Messages in `dropped` that the delivery limit of a quorum queue ended. From 4.0 on, each has a limit. */
-  readonly tooOften: number;
+  readonly droppedByDeliveryLimit: number;
   /** Deliveries that consumers rejected without requeueing, and that no dead-letter exchange took. */
   readonly rejected: number;
   readonly returned: number;
@@ -86,13 +86,14 @@ export function countEnds(
     heldBack: messages.held_back,
     unconfirmedLost: messages.unconfirmed_lost,
     lostFromQueue: messages.lost_from_queue,
-    // Consumers had received all messages but those of the first metric, and could not handle them.
+    // `droppedUnseen` never reached a consumer. The other three count messages that a consumer got and could not
+    // handle.
     dropped:
       droppedUnseen +
       messages.dropped_by_delivery_limit +
       messages.dropped_in_circles +
       messages.dropped_after_return,
-    tooOften: messages.dropped_by_delivery_limit,
+    droppedByDeliveryLimit: messages.dropped_by_delivery_limit,
     rejected: messages.rejected,
     returned,
     unroutable: messages.unroutable,

@@ -1,6 +1,6 @@
 /**
- * The table of outcomes has a row for each message and subscriber. It is a view of the accounts of jobs: reading it
- * settles them once more, so it stores no row. `result.work` has the totals of the same walk.
+ * Provides the table of outcomes, with a row for each message and subscriber. It stores no rows: each read settles the
+ * accounts of jobs again. `result.work` has the totals of the same walk.
  */
 import { classifyGroup, type JobOutcome, type RoutingCounts } from '../../result/job-outcomes.ts';
 import type { JobGroup } from '../../result/work.ts';

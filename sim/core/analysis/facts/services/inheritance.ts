@@ -1,23 +1,23 @@
 /**
- * Passes shortfalls down the graph. An output that never existed has no job, so its subscribers inherit the damage of
- * the input. Where the run does not show who they are, they are marked instead, and nothing is counted.
+ * Passes damage down the service graph. If a service never produced an output, the subscribers of that output inherit
+ * the damage of its input. If the run does not show who they are, they are marked as doubtful, and nothing is counted.
  */
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Audience, Audiences } from './audiences.ts';
 import type { OpenDamage, OpenGraph, OpenSender, OpenSubscriber } from './open-graph.ts';
 
-/** How many copies of the unforwarded work of each damage are missing. */
+/** For each damage, how many copies of its unforwarded work are missing. */
 type MissingWork = Map<OpenDamage, number>;
 
 export interface InheritanceRules {
-  /** Those that may publish in response to messages, and of these the ones with one output for each input. */
+  /** `services` may publish in response to messages. `forwarders` are those with one output for each input. */
   readonly services: ReadonlySet<string>;
   readonly forwarders: ReadonlySet<string>;
   readonly isDamage: (damage: OpenDamage) => boolean;
 }
 
 export class Inheritance {
-  /** Each comes after those that feed it, except in a loop. */
+  /** The subscribers, each after those that feed it, except in a loop. */
   readonly order: readonly OpenSubscriber[];
   readonly mayHaveMissed: Set<OpenSubscriber>;
   readonly mayHaveRepeated = new Set<OpenSubscriber>();
@@ -79,7 +79,7 @@ export class Inheritance {
     if (work.size > 0) this.passOn(senders[0]!, work, audience);
   }
 
-  /** Those of an audience that do not get the output of the stand-in instead. */
+  /** Removes from an audience the subscribers that get the stand-in's output instead. */
   private omitServed(audience: Audience, standIn: OpenSubscriber): Audience {
     const served = this.findAudience(standIn);
     const behind = this.listDownstream(standIn);
@@ -87,7 +87,7 @@ export class Inheritance {
     for (const [next, copies] of audience) {
       const instead = served.get(next);
       if (copies === null || instead === null) left.set(next, null);
-      // The output of the stand-in may join the chain further down.
+      // The count is unknown if the stand-in's output may join the chain further down.
       else if (instead === undefined)
         left.set(next, [...this.listDownstream(next)].some((each) => behind.has(each)) ? null : copies);
       else if (instead < copies) left.set(next, copies - instead);
@@ -103,7 +103,7 @@ export class Inheritance {
     return found;
   }
 
-  /** Any of the competing workloads might have taken an input, so all must agree on where its output goes. */
+  /** Finds who gets the outputs. A count is null unless all competing workloads agree, since any may take an input. */
   findAudience(subscriber: OpenSubscriber): Audience {
     if (this.endsChain(subscriber)) return new Map();
     const { services, forwarders } = this.rules;
@@ -133,7 +133,7 @@ export class Inheritance {
   private passOn(sender: OpenSender, work: MissingWork, audience: Audience): void {
     const isDamage = [...work.keys()].some(this.rules.isDamage);
     for (const [next, copies] of audience) {
-      // Nothing says how often a message would have gone round a loop.
+      // An unknown count or a loop only marks the subscriber, because nothing says how many copies it missed.
       if (copies === null || this.closed.has(next)) {
         if (isDamage) this.mayHaveMissed.add(next);
         continue;

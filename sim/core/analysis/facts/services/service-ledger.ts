@@ -61,7 +61,7 @@ export function settleServices(
     graph.doubtful.add(subscriber);
 
   const unmatched = scenario.topology === undefined ? [] : listUnmatchedKeys(graph, scenario as Scenario);
-  // A subscriber that got nothing at all does not look complete anyway.
+  // A subscriber that processed nothing is not marked as doubtful, because nobody would take it for complete.
   for (const [subscriber, doubt] of unmatched)
     if (mayHideDrops(doubt) && subscriber.processed > 0) graph.doubtful.add(subscriber);
 
@@ -93,7 +93,7 @@ function collectNames(workloads: readonly Workload[]): ReadonlySet<string> {
   return new Set(workloads.map(({ name }) => name));
 }
 
-/** Workloads that compete for a queue are one subscriber, even if it has had no message. */
+/** Adds the consumers that got no message to the graph. Workloads that compete for a queue are one subscriber. */
 function addIdleSubscribers(graph: OpenGraph, { inboxes }: SettleContext, { workloads }: WorkScenario): void {
   const known = new Set([...graph.subscribers.values()].flatMap((each) => each.workloads));
   for (const workload of workloads) {

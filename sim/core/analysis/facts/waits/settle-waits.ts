@@ -1,9 +1,8 @@
 /**
- * A subscriber waits while a message is pending and it starts none, unless it works at full capacity.
- *
- * The meter knows the messages that came. One that is still held somewhere at the end stays pending. Lost and unsent
- * ones are pending while their path is unavailable: from when the first was due until the last was. The outputs of a
- * service are pending while the service waits, and while a fault makes its attempts fail.
+ * Turns the meter's logs into the waits of each subscriber. A subscriber waits while a message is pending and it starts
+ * none, unless it works at full capacity. The meter only knows the messages that arrived, so this adds the others. One
+ * that is still held at the end stays pending. Lost and unsent ones are pending from when the first was due until the
+ * last was. The outputs of a service are pending while the service waits, and while a fault makes its attempts fail.
  */
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { omitCluster } from '../../../../model/world/records/queue-key.ts';
@@ -101,7 +100,7 @@ export function settleWaits(meter: WaitMeter, sources: WaitSources): readonly Me
   }));
 }
 
-/** The time until the next poll is planned. */
+/** Returns the greatest lateness without the polling interval, because that delay is planned. */
 function findLateness({ greatestLateness: span, consumers }: SubscriberLog): GapSpan | null {
   if (span === null) return null;
   const late = { ...span, fromUs: span.fromUs + findPollUs(consumers) };
@@ -126,7 +125,7 @@ class WaitSettlement {
   ) {
     for (const log of logs)
       for (const { client } of log.clients) getOrInsert(this.byClient, client, () => []).push(log);
-    // Only its group shows whether a backlog moves.
+    // A draining job counts as stalled if its group is, because only the group shows whether a backlog moves.
     const nameBacklog = ({ queue, consumers }: MissedJobs['job']): string => [queue, ...consumers].join('\n');
     const stalled = new Set(sources.groups.filter(({ reason }) => reason === 'stalled').map(nameBacklog));
     const missed = sources.missed.map((each): MissedJobs =>
@@ -142,7 +141,7 @@ class WaitSettlement {
 
   listWaits(log: SubscriberLog): readonly MeasuredQueueWait[] {
     return getOrInsert(this.waits, log, () => {
-      // Services can feed each other in a circle.
+      // The empty entry ends the recursion if services feed each other in a circle.
       this.waits.set(log, []);
       return this.measure(log);
     });
@@ -179,11 +178,11 @@ class WaitSettlement {
     const callers = this.listFeeds(log)
       .flatMap((feed) => this.findSender(feed) ?? [])
       .filter(isCaller);
-    // The readers of a stream take over from each other too.
+    // For a reader of a stream, handovers include the other readers, because they take over from each other too.
     const peers = reader === undefined ? clients : this.meter.stays.possibleConsumers(queue.name);
     const handovers = listHandovers(peers.map(({ workload }) => workload));
     const presence = this.listPresence(log, handovers);
-    // The consumer that ends a handover is the one that its messages wait for.
+    // A consumer that starts at the end of a handover counts as present during it, since messages wait for it.
     const listPresent = (span: GapSpan) =>
       clients.filter(
         ({ workload }) =>
@@ -192,7 +191,7 @@ class WaitSettlement {
       );
     const listOverdue = (gap: GapSpan): readonly GapSpan[] => {
       const lost = intersect(missing, gap);
-      // Losses are separate waits only if the traffic paused between them.
+      // Nearby losses are merged into one wait, unless the traffic paused between them.
       return mergeWindows(
         [...intersect(pending, gap), ...lost],
         lost.length > 0 ? LONG_WAIT_US + intervalUs : 0,
@@ -211,7 +210,7 @@ class WaitSettlement {
         queue: queue.name,
         consumers: busy.sortByIdleness(listPresent(span), span),
         reader,
-        // Any server of a stream can answer.
+        // No caller waits for one reader of a stream, because any other reader can answer.
         callers:
           reader === undefined
             ? [...new Set(callers.filter(({ startUs }) => startUs < span.untilUs).map(({ name }) => name))]
@@ -226,7 +225,7 @@ class WaitSettlement {
       }));
   }
 
-  /** If no message has come since, a subscriber has only ceased to miss them because nobody sends any more. */
+  /** True if the wait only ended because the publishers stopped, and no message has come since. */
   private endsWithTraffic(log: SubscriberLog, span: GapSpan): boolean {
     if (span.fromUs < log.lastStartUs) return false;
     return this.listFeeds(log)
@@ -239,7 +238,7 @@ class WaitSettlement {
       .some(({ untilUs }) => untilUs === span.untilUs);
   }
 
-  /** A service that stops while it waits does not end the wait that it has passed on. */
+  /** True if the wait was passed on by a service whose own wait was cut short. */
   private isCutShortUpstream(log: SubscriberLog, span: GapSpan): boolean {
     if (span.fromUs < log.lastStartUs) return false;
     return this.listFeeds(log)
@@ -281,7 +280,7 @@ class WaitSettlement {
     const { publisher } = feed.copies;
     const { spec, repeatsOutputs } = this.meter.roles.get(publisher.workload.nameId);
     const delayUs = this.meter.estimateDelayUs(feed);
-    // A lost output that another one replaces is no lost job, but it was due.
+    // A lost output counts as due even if another one replaced it, so that it is no lost job.
     const replaced = this.meter.jobs.repeatedOutputs
       .listReplaced(publisher)
       .filter((sequence) => (publisher.ids.get(sequence) & IdFlag.delivered) === 0)
@@ -291,7 +290,7 @@ class WaitSettlement {
         ...this.listWaits(input).map((wait) => shift(wait, computeLongestWorkUs(spec!) + delayUs)),
         ...input.failing.map((span) => shift(span, delayUs)),
       ])
-      // Only its late outputs show what a handler module would have published.
+      // For a handler module, a wait only counts while outputs were late. Nothing else shows what it would publish.
       .flatMap((wait) => (repeatsOutputs ? wait : intersect(log.late, wait)));
     return [
       ...this.listLostAndUnsent(log, feed),
@@ -317,13 +316,15 @@ class WaitSettlement {
       .map((each) => ({ ...each, spans: each.spans.map((span) => shift(span, delayUs)) }));
   }
 
-  /** A message that was lost before it was routed may have been meant for any queue of its publisher. */
+  /**
+   * True if the job was for this subscriber. One that was lost before routing counts for all its publisher's queues.
+   */
   private isMeantFor(job: MissedJobs['job'], { queue: { name }, consumers, reader }: SubscriberLog): boolean {
     const owesJob = (consumer: Workload): boolean => job.consumers.includes(consumer.name);
     if (job.queue === name) return reader === undefined || consumers.some(owesJob);
     if (job.consumers.length === 0)
       return job.queue === '' && (job.hadRoute === true || !['unroutable', 'returned'].includes(job.reason));
-    // The queue of the same name in another cluster can be the source of a shovel.
+    // A queue of the same name in another cluster counts as this one, because it can be the source of a shovel.
     const isOfOtherQueue =
       job.queue !== '' &&
       omitCluster(job.queue) !== omitCluster(name) &&
@@ -331,7 +332,7 @@ class WaitSettlement {
     return !isOfOtherQueue && consumers.some(owesJob);
   }
 
-  /** Those that bring messages as planned, and not only after failures. */
+  /** Lists the feeds that bring messages as planned, and not only after failures. */
   private listFeeds({ feeds }: SubscriberLog): readonly MessageFeed[] {
     return [...feeds.values()].filter((feed) => this.meter.estimateDelayUs(feed) !== Infinity);
   }

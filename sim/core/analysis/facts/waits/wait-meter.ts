@@ -1,6 +1,6 @@
 /**
- * Watches when each subscriber starts messages, and when they were pending: due, unfinished, and with no working
- * handler. A message shows that in hindsight, when it starts or ends. `settle-waits.ts` adds those that never do.
+ * Records when each subscriber starts messages, and when they were pending: due, unfinished, and with no working
+ * handler. That is only known once a message starts or ends. `settle-waits.ts` adds the messages that never do.
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
@@ -50,7 +50,7 @@ type CopyEvent = HeardRecord<'message queue'>;
 
 export class WaitMeter {
   firstFaultUs = Infinity;
-  /** Those with a nack since the first fault. A service then has to do its work again. */
+  /** The clients that got a nack since the first fault. A service then has to do its work again. */
   readonly nackedClients = new Set<string>();
   private readonly byQueue = new Map<QueueAccount, readonly SubscriberLog[]>();
   private readonly readers = new Map<QueueAccount, ReadonlyMap<string, SubscriberLog>>();
@@ -81,7 +81,7 @@ export class WaitMeter {
     return [...queues.flatMap((queue) => this.listLogs(queue)), ...this.privateLogs.values()];
   }
 
-  /** How long after its publish a message is due that cannot show it. Infinity if nobody has planned for it to come. */
+  /** Estimates the time from a message's publish until it is due. Infinity if it only comes after a failure. */
   estimateDelayUs({ copies, delayUs }: MessageFeed): number {
     const detourUs = this.detoursUs.get(copies);
     if (detourUs === Infinity) return Infinity;
@@ -183,7 +183,9 @@ export class WaitMeter {
     });
   }
 
-  /** Follows the job and not the delivery, because a retry may be a redelivery, a copy, or neither. */
+  /**
+   * Records the periods in which attempts fail. It follows jobs, since a retry may be a redelivery, a copy, or neither.
+   */
   private watchFailedAttempts(): void {
     const noteAttempt = (record: CopyEvent, client: number, hasFailed: boolean): void => {
       const { timeUs, queue } = record;
@@ -217,7 +219,7 @@ export class WaitMeter {
     if (log === undefined) return;
     const feed = this.getFeed(log, this.findCopies(record));
     if (feed.taken.get(sequence) !== 0) return;
-    // The outputs of a service for one input are one message, which was due with the first.
+    // Repeated outputs of a service for one input count as one message, which was due with the first.
     const outputs = this.jobs.repeatedOutputs.findAll(feed.copies.publisher, sequence);
     const isRepeat = outputs !== undefined && log.hasTakenAny(outputs, queue);
     feed.taken.set(sequence, 1);
@@ -267,9 +269,9 @@ export class WaitMeter {
     );
   }
 
-  /** A message that its publisher has brought along from another cluster was pending there. */
+  /** If the publisher has moved here from another cluster, the message also counts as pending in the queue there. */
   private addPendingBeforeMove({ publisher, queue }: CopyAccount, fromUs: number, nowUs: number): void {
-    // A backlog was due before the run began.
+    // This returns unless the publisher moved after the message was due. A backlog was due before the run began.
     if ((this.stays.of(publisher.name).at(-1)?.move?.timeUs ?? -Infinity) < fromUs) return;
     const name = toQueueKey(this.stays.at(publisher.name, fromUs)!.cluster, omitCluster(queue.name));
     const former = this.jobs.accounts.queues.find((each) => each.name === name && each !== queue);
@@ -279,10 +281,10 @@ export class WaitMeter {
   private watchQueues(): void {
     const { journal } = this;
     journal.on(copyEnded, (record) => this.drop(record, CopyFlag.deliveries));
-    // A replica may lose its copy before it hears that the leader is done with it.
+    // A finished message is ignored, because a replica may lose its copy before it hears that the leader is done.
     const isOver = CopyFlag.deliveries | CopyFlag.finished | CopyFlag.ended | CopyFlag.passedOn;
     journal.on(copyDestroyed, (record) => {
-      // What a booting node erases was lost when its replica ended.
+      // Copies that a booting node erases are ignored, because they were already lost when their replica ended.
       if (journal.text(record.why) !== 'erased') this.drop(record, isOver);
     });
     journal.on(deadLetterRouted, (record) => this.move(record, true));
@@ -304,7 +306,7 @@ export class WaitMeter {
       log.addPending(this.estimateDueUs(this.getFeed(log, copies), sequence), timeUs);
   }
 
-  /** Only a queue without consumers is a delay queue. A dead letter from any other is due when it arrives. */
+  /** Notes when a moved message is due. A dead letter from a queue with consumers is no delay, so it is due at once. */
   private move(record: HeardRecord<'message queue from'>, isDeadLetter: boolean): void {
     const { timeUs, publisher, sequence, from } = record;
     const { accounts } = this.jobs;
@@ -341,7 +343,7 @@ export class WaitMeter {
     return feed;
   }
 
-  /** Both names are interned. Nobody waits once the workloads have ended. */
+  /** Finds a client's log by interned names. Undefined once the workloads have ended, because nobody waits then. */
   private findLog(queueId: number, client: number): SubscriberLog | undefined {
     if (this.jobs.isAfterEnd) return undefined;
     const queue = this.jobs.accounts.queue(queueId);
@@ -366,7 +368,7 @@ export class WaitMeter {
     return log;
   }
 
-  /** A queue can be declared again as a stream, whose readers then go on from their shared past. */
+  /** Lists the logs of a queue. If it is declared again as a stream, each reader gets a copy of the shared log. */
   private listLogs(queue: QueueAccount): readonly SubscriberLog[] {
     const known = this.byQueue.get(queue);
     const shared = known?.[0];

@@ -1,4 +1,4 @@
-/** Sentences about causes: one for each cause that affects messages, and one for each reason of a stall. */
+/** Words the causes of a run: a sentence for each cause that affects messages, and for each reason of a stall. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { CauseShare } from '../message-fates/cause-index.ts';
 import { compareByImpact, type CauseGroup } from '../message-fates/cause-tally.ts';
@@ -25,7 +25,7 @@ const STALL_OUTCOME = 'stood_still';
 export interface DescribedCause {
   /** The kind of the cause, such as `autoheal`, or of the reason of a stall, such as `alarm`. */
   readonly kind: string;
-  /** Equal for the same cause within a run, and `ofAnyQueue` also for the same cause in another queue. */
+  /** `key` identifies the cause within a run. `ofAnyQueue` is also equal for the same cause in another queue. */
   readonly key: string;
   readonly ofAnyQueue?: string | undefined;
   readonly sentence: string;

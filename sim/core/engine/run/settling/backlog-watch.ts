@@ -43,7 +43,7 @@ export class BacklogWatch {
   private readonly nacks = new Map<string, { sequence: number; timeUs: number }>();
   private readonly consumed: ReadonlySet<string>;
   private readonly stepUs: number;
-  /** The messages that publishers without an end keep in flight. So few are no backlog. */
+  /** The messages that endless publishers keep in flight. Up to this many do not count as a backlog. */
   private readonly inFlight: number;
   private settings: ScenarioQueueSettings | undefined;
   private sampledUs = 0;
@@ -85,7 +85,7 @@ export class BacklogWatch {
 
   /** Takes a sample. `changedUs` is the time of the latest change or retry, after which anything may move. */
   sample(observation: Observation, nowUs: number, changedUs: number): readonly AwaitedChange[] {
-    // Under steady traffic, a backlog rises and falls for ever. Only a new low is progress then.
+    // Under steady traffic only a new low counts as progress, because a backlog then rises and falls for ever.
     const mayRise = this.inFlight === 0 || changedUs > this.sampledUs;
     this.sampledUs = nowUs;
     return [...this.listQueues(observation), ...this.listClients()].flatMap(
@@ -95,7 +95,8 @@ export class BacklogWatch {
         this.trends.set(key, trend);
         const hasShrunk = messages < trend.messages - this.inFlight;
         if (hasShrunk) this.shrunkUs = trend.movedUs = nowUs;
-        // Messages that have just come back from a delay are as fresh as any.
+        // An empty queue or client that gets messages, as from a delay queue, restarts its timer: they are not stuck
+        // yet.
         if (isServed && !this.hasEndlessTraffic && trend.messages === 0 && messages > 0)
           trend.movedUs = nowUs;
         if (hasShrunk || (mayRise && messages > trend.messages)) trend.messages = messages;
@@ -130,7 +131,7 @@ export class BacklogWatch {
     }));
   }
 
-  /** In a split-brain, each leader of a queue has its own messages. */
+  /** Lists the backlog of each queue. In a split-brain, each leader has its own. */
   private listQueues({ seenBy }: Observation): readonly HeldBacklog[] {
     const holdings = new Map<string, HeldBacklog>();
     let leaders: ReturnType<typeof findLeaders> | undefined;
@@ -171,7 +172,7 @@ export class BacklogWatch {
     });
   }
 
-  /** The leader has the settings in force, also for a delay queue that a client has declared on demand. */
+  /** Finds the longest timeout that can move the messages. It asks the leader, since clients can declare queues too. */
   private findTimeoutUs(name: string, queue: ObservedQueue, leader: BacklogHolder | undefined): number {
     const { scenario } = this;
     const settings = (this.settings ??= new ScenarioQueueSettings(scenario));

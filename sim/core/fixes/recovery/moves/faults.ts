@@ -1,4 +1,4 @@
-/** Moves that end what a step of the scenario has left in force. */
+/** Offers the moves that end a fault which a step of the scenario has left in force. */
 import { list, quoteFew } from '../../../analysis/words/phrases.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { isLink, toProcessKeys } from '../../../scenario/chaos/verb.ts';
@@ -25,7 +25,7 @@ export function awaitSteadyCluster({ result }: EndState): DoneWhen {
   return { kind: 'steady', nodes: Object.keys(result.nodes), forSeconds: 60 };
 }
 
-/** Once the sides meet, the partition handling may restart any of them. */
+/** Exports the definitions on all nodes, if the partition handling may restart any of them once the sides meet. */
 function exportAllSides(state: EndState): readonly RecoveryMove[] {
   const { kind } = state.scenario.partitionHandling;
   const mayRestart = kind !== 'ignore' && (kind !== 'pause_minority' || listOtherSides(state).length > 0);
@@ -41,7 +41,7 @@ export function mayRejoinAlone(state: EndState): boolean {
   return isApart && state.scenario.settlesUntilQuiet !== true;
 }
 
-/** A fixed `settle` can end a run while it is recovering. */
+/** Offers to wait, if a fixed `settle` has ended the run while it was recovering. */
 export function wait(state: EndState): readonly RecoveryOffer[] {
   if (state.result.unsettled?.ended_by !== 'settle' && !mayRejoinAlone(state)) return [];
   return offerMove({
@@ -109,7 +109,7 @@ function describeEnding(action: ChaosAction): Omit<RecoveryMove, 'acts'> | null 
   };
 }
 
-/** No step ends these faults, so they get a length. */
+/** Ends outages of dependencies, client freezes and shortages by giving their steps a `for`. No step ends them. */
 export function endShortages({ scenario, result }: EndState): readonly RecoveryOffer[] {
   const moves = scenario.chaos.flatMap(({ action, forUs, index, line, when }) => {
     const ending = forUs === null ? describeEnding(action) : null;
@@ -178,6 +178,6 @@ export function reverseCommands(state: EndState): readonly RecoveryOffer[] {
       return acts.length === 0 ? [] : [{ name, instruction: `${aim} on ${list(nodes)}`, acts, doneWhen }];
     },
   );
-  // A limit that the operator has set may have nothing to do with the outage.
+  // Each reversal is also offered alone, because a limit that the operator set may not be behind the outage.
   return [...moves.flatMap((move) => offerMove(move)), ...(moves.length > 1 ? [{ moves }] : [])];
 }

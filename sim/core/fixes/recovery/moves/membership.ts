@@ -1,4 +1,4 @@
-/** Moves that overrule a node's peers, or erase a node. None can be undone. */
+/** Offers the moves that overrule a node's peers, or erase a node. None can be undone. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { chooseVerb, list } from '../../../analysis/words/phrases.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
@@ -23,7 +23,7 @@ import { explainNames, formatPrintedLine, nameNode } from '../shell.ts';
 import { killVm, startApp, startHost, stopApp } from './nodes.ts';
 import { copyDataDirectories, DATA_AND_BACKUP, DATA_DIR_NOTE, exportDefinitions } from './precautions.ts';
 
-/** True if all of `kept` were emptied later than `node`. It may then have the only copy of what no scenario shows. */
+/** True if all of `kept` were erased later than `node`, which may then have the only copy of real data. */
 function hasOlderData(
   { inventory: { dataGenerations } }: EndState,
   node: string,
@@ -32,7 +32,7 @@ function hasOlderData(
   return kept.every((peer) => dataGenerations[peer]! > dataGenerations[node]!);
 }
 
-/** Nobody can type a command in a pod that is down. */
+/** Offers force_boot for each Mnesia node that is down. Not for pods, where nobody could type it. */
 export function forceBoot(state: EndState): readonly RecoveryOffer[] {
   const { scenario, result } = state;
   if (chooseMetadataStore(scenario) !== 'mnesia' || scenario.statefulSet !== undefined) return [];
@@ -86,7 +86,7 @@ export function forceStandalone(state: EndState): readonly RecoveryOffer[] {
   return [{ moves: [...(isOff ? [start] : []), force, ...joins], endangers: erased }];
 }
 
-/** A node does not start while its cluster has a member that denies it, so all are forgotten before the first joins. */
+/** Forgets the `stale` nodes before any joins, because a node does not start while a member denies it. */
 function eraseAndJoin(
   state: EndState,
   nodes: readonly string[],

@@ -1,4 +1,4 @@
-/** Moves that start and restart nodes. */
+/** Offers the moves that start and restart nodes. */
 import { list } from '../../../analysis/words/phrases.ts';
 import { toApplicationKey, toHostKeys } from '../../../scenario/chaos/verb.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
@@ -35,14 +35,14 @@ export const killVm = (node: string): OperatorAct =>
   addStep({ kill: [node] }, { node, text: 'systemctl kill --signal=KILL rabbitmq-server' });
 const restartApp = (node: string) => chainActs(node, stopApp(node), startApp(node));
 
-/** Pods and proxies have no service of this name. */
+/** Starts a host. Pods and proxies get no printed command, because they have no rabbitmq-server service. */
 export function startHost({ scenario, result }: EndState, node: string): OperatorAct {
   const hasService = scenario.statefulSet === undefined && node in result.nodes;
   const commands = hasService ? [{ node, text: 'systemctl start --no-block rabbitmq-server' }] : [];
   return { ...addStep({ start: [node] }, ...commands), isInBackground: true };
 }
 
-/** The one that stopped last comes first. A node that the others have forgotten is not missed. */
+/** Lists the hosts to start, the one that stopped last first. Nodes that their peers have forgotten are left out. */
 function listMissingHosts(state: EndState): readonly string[] {
   const { scenario, result } = state;
   const broken = listBrokenParts(scenario);
@@ -56,11 +56,11 @@ function listMissingHosts(state: EndState): readonly string[] {
   return [...nodes, ...proxies].toSorted((a, b) => findPlace(b) - findPlace(a));
 }
 
-/** A boot replaces what a node did during a partition with the Mnesia tables of its peers. */
+/** Backs up nodes that diverged in a partition, because a boot replaces their Mnesia tables with their peers'. */
 function copyDivergedData(state: EndState, nodes: readonly string[]): readonly RecoveryMove[] {
   const { scenario, inventory } = state;
   if (chooseMetadataStore(scenario) !== 'mnesia') return [];
-  // Nobody can type a command in a pod that is down.
+  // Of pods, only those with a stopped application are copied, because nobody can type in a pod that is down.
   const reachable = scenario.statefulSet === undefined ? nodes : listNodes(state, 'stopped');
   return copyDataDirectories(
     state,
@@ -83,14 +83,14 @@ function startInOrder(state: EndState, hosts: readonly string[]): RecoveryMove {
   };
 }
 
-/** An emptied node may be unable to boot until it has joined again. */
+/** Offers to start the intact hosts first, because an erased node may not boot until it has joined again. */
 export function startHosts(state: EndState): readonly RecoveryOffer[] {
   const hosts = listMissingHosts(state);
   const intact = hosts.filter((host) => !state.inventory.erasedNodes.includes(host));
   return [intact, hosts, hosts.toReversed()].flatMap((order) => offerMove(startInOrder(state, order)));
 }
 
-/** A zone also has clients. */
+/** Starts a zone that lost power as a whole, because it has clients as well as nodes. */
 export function powerZones(state: EndState): readonly RecoveryOffer[] {
   const { scenario } = state;
   const broken = listBrokenParts(scenario);
@@ -116,7 +116,7 @@ function awaitRejoin(state: EndState, node: string): DoneWhen {
 
 function restartTogether(state: EndState, nodes: readonly string[]): RecoveryOffer {
   const isOne = nodes.length === 1;
-  // With Khepri, a boot waits for a majority.
+  // With Khepri, the starts do not wait for each other, because a boot waits for a majority.
   const isInBackground = chooseMetadataStore(state.scenario) === 'khepri';
   const move: RecoveryMove = {
     name: 'restart',
@@ -160,7 +160,7 @@ export function restartSideInTurn(state: EndState): readonly RecoveryOffer[] {
     );
 }
 
-/** The leader of a queue that a fault has left stalled, a node that cannot reach it, a replica, or else all nodes. */
+/** For a stalled queue, offers to restart its leader, a node that cannot reach it, a replica, or else all nodes. */
 export function restartQueueNodes(state: EndState): readonly RecoveryOffer[] {
   const running = listNodes(state, 'running');
   const hasLostNode = state.result.timeline.some(({ event }) => event === 'nodedown');
@@ -180,11 +180,11 @@ export function restartQueueNodes(state: EndState): readonly RecoveryOffer[] {
   return [...suspects.map((node) => [node]), ...clusters].map((nodes) => restartTogether(state, nodes));
 }
 
-/** A node that hangs does not answer `stop_app`. */
+/** Kills and starts the nodes that hang, because they would not answer `stop_app`. */
 export function killHungNodes(state: EndState): readonly RecoveryOffer[] {
   const hung = listNodes(state, 'booting', 'paused', 'frozen', 'stopped');
   const hasPods = state.scenario.statefulSet !== undefined;
-  // Such a pod takes its data along, and one that hangs cannot be copied.
+  // A pod with an emptyDir is never deleted: it would lose its data, which cannot be copied while it hangs.
   if (hasPods && state.scenario.statefulSet.volumes === 'emptyDir') return [];
   const kill = (node: string): OperatorAct =>
     hasPods

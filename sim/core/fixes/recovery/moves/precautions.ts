@@ -1,4 +1,4 @@
-/** Steps that keep what a real cluster holds beyond its scenario, before another step discards it. */
+/** Builds the steps that back up definitions and data, because a real cluster holds more than its scenario. */
 import { list } from '../../../analysis/words/phrases.ts';
 import { type EndState, listNodes } from '../end-state.ts';
 import { chainActs, printOnly, type RecoveryMove, SUCCEEDED, typeCommand } from '../move.ts';
@@ -9,11 +9,11 @@ export const DATA_AND_BACKUP = '"${DATA_DIR:?}" "${DATA_DIR%/}.$(date +%s)"';
 export const DATA_DIR_NOTE =
   'Set DATA_DIR first, to the data directory of the node: usually /var/lib/rabbitmq/mnesia/NODE_NAME.';
 
-/** Only running nodes can be asked. */
+/** Exports the definitions on the endangered nodes that run. The others cannot answer. */
 export function exportDefinitions(state: EndState, endangered: readonly string[]): readonly RecoveryMove[] {
   const nodes = listNodes(state, 'running').filter((node) => endangered.includes(node));
   if (nodes.length === 0) return [];
-  // Packages run rabbitmqctl as another user, so the shell writes the file. It has the hashes of passwords.
+  // The shell writes the file, because packages run rabbitmqctl as another user. umask protects its password hashes.
   const tool = hasSyntax(state, 'definitions')
     ? 'rabbitmqctl -q export_definitions - >'
     : 'rabbitmqadmin export';
@@ -32,7 +32,7 @@ export function exportDefinitions(state: EndState, endangered: readonly string[]
   ];
 }
 
-/** The files of a running node would change during the copy, so it is stopped, and stays so. */
+/** Copies the data directories. A running node is stopped for good first, or its files would change meanwhile. */
 export function copyDataDirectories(state: EndState, nodes: readonly string[]): readonly RecoveryMove[] {
   const running = listNodes(state, 'running').filter((node) => nodes.includes(node));
   if (nodes.length === 0) return [];

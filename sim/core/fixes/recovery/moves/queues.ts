@@ -1,4 +1,4 @@
-/** Moves on queues, their routes and their clients. */
+/** Offers the moves that declare or replace queues, restore their routes, and restart their clients. */
 import { formatBindingName } from '../../../../model/world/rabbitmq/node/holdings.ts';
 import type { DefinitionKind } from '../../../../model/world/records/inventory.ts';
 import { toQueueKey } from '../../../../model/world/records/queue-key.ts';
@@ -48,7 +48,7 @@ function chooseNodes(state: EndState): readonly (readonly [string, string])[] {
   return [...new Map(running.map((node) => [findClusterKey(state.scenario.nodes, node), node]))];
 }
 
-/** The queues with their bindings, or without queues, all exchanges and bindings. */
+/** Declares the queues with their bindings. Without `queues`, it declares all exchanges and bindings. */
 function declare(state: EndState, node: string, queues: readonly Queue[]): RecoveryMove {
   const { topology, nodes } = state.scenario;
   const isLocal = ({ cluster = '' }: Binding | Exchange): boolean => cluster === findClusterKey(nodes, node);
@@ -101,7 +101,7 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
         : { 'exchange.bind': { destination, source, ...rest } },
     ),
   );
-  // An import from standard input can hang. Packages run rabbitmqctl as another user, who has to read the file.
+  // The import uses a file, since one from standard input can hang. rabbitmqctl may run as another user: hence chmod.
   const commands = [
     'DEFINITIONS=$(mktemp) && chmod a+r "$DEFINITIONS"',
     `${formatShellCommand('printf', '%s', definitions)} > "$DEFINITIONS"`,
@@ -114,7 +114,7 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
     : formatNounWithNames('queue', queues.map(toKey));
   return {
     name: 'declare',
-    // A lost route does not tell whether its exchange is gone too.
+    // The instruction covers exchanges too, because a lost route does not show whether its exchange is gone.
     instruction:
       isAll && bindings.length > 0
         ? `Restore the bindings of ${names}, and any missing exchange`

@@ -1,4 +1,4 @@
-/** Moves that give queues and streams their replicas back. */
+/** Offers the moves that give queues and streams their replicas back. */
 import { FORCED_SHRINK_SINCE } from '../../../../model/catalog/versions/old-releases/cli-syntax.ts';
 import { compareVersions, getVersion } from '../../../../model/catalog/versions/versions.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
@@ -45,12 +45,12 @@ function addReplicas(
   const target = nameNode(state, node);
   const change = (command: string, own: readonly InventoryQueue[]) =>
     typeForQueues(node, own, ({ vhost, name }) => [tool, command, ...selectVhost(vhost), name, target]);
-  // This also reaches the queues that the scenario lacks.
+  // `grow` is preferred where it fits, because it also reaches the real queues that the scenario lacks.
   const growsAll =
     type === 'quorum' &&
     state.scenario.nodes.length <= DEFAULT_GROUP_SIZE &&
     state.inventory.queues.every((queue) => queue.seen.type !== type || queues.includes(queue));
-  // Until then, add_replica succeeds without doing anything.
+  // The plan waits first, because add_replica does nothing until the old replica has been removed.
   const awaitRemoval: RecoveryMove = {
     name: 'wait',
     instruction: `Give the cluster a minute to remove the old stream replicas of ${node}`,
@@ -63,7 +63,7 @@ function addReplicas(
       instruction: `Give ${growsAll ? 'the quorum queues' : nameQueues(queues, noun)} a replica on ${node}`,
       precautions: type === 'stream' && state.inventory.erasedNodes.includes(node) ? [awaitRemoval] : [],
       acts: [
-        // A member that is not online on a running node is only a name in the group.
+        // A member that is offline on a running node has no data, so it is removed before it is added again.
         ...change(
           remove,
           queues.filter((queue) => isMember(queue, node)),
@@ -118,7 +118,7 @@ export function restoreReplicas(state: EndState): readonly RecoveryOffer[] {
   return [...ofGroups, ofMirrors].flatMap((moves) => (moves.length === 0 ? [] : { moves }));
 }
 
-/** A stream gets no replica on a node that joins later, and consumers on that node are refused. */
+/** Adds stream replicas on the nodes of their consumers. A node that joins later has none, and refuses them. */
 export function addReadersReplicas(state: EndState): readonly RecoveryOffer[] {
   const moves = listNodes(state, 'running').flatMap((node) => {
     const read = state.clients.all
@@ -136,7 +136,7 @@ export function addReadersReplicas(state: EndState): readonly RecoveryOffer[] {
 export function shrinkToSurvivor(state: EndState): readonly RecoveryOffer[] {
   const { scenario, inventory } = state;
   if (compareVersions(getVersion(scenario.rabbitmq).name, FORCED_SHRINK_SINCE) < 0) return [];
-  // A node that is down may have got a new replica since it was erased.
+  // Only running nodes count as erased, because one that is down may have got a new replica since.
   const emptied = listNodes(state, 'running').filter((node) => inventory.erasedNodes.includes(node));
   const down = listLastingStalls(state, 'queue_down').flatMap(({ queues }) => queues);
   const moves = listNodes(state, 'running').flatMap((node): readonly RecoveryMove[] => {
@@ -146,7 +146,7 @@ export function shrinkToSurvivor(state: EndState): readonly RecoveryOffer[] {
         down.includes(key) &&
         seen.online.join() === node &&
         seen.members.every((member) => member === node || emptied.includes(member)) &&
-        // Other characters would need escapes in Erlang.
+        // Only names of plain ASCII qualify, because other characters would need escapes in Erlang.
         /^[ !#-[\]-~]+$/.test(key),
     );
     if (queues.length === 0) return [];

@@ -1,4 +1,4 @@
-/** Moves that save the messages of some nodes, before another move discards them. */
+/** Offers the moves that save the messages of some nodes, before another move discards them. */
 import { DEFAULT_VHOST } from '../../../../model/world/records/resource-name.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { list, quoteFew } from '../../../analysis/words/phrases.ts';
@@ -139,7 +139,7 @@ function consume(
   });
 }
 
-/** For the queues that a scenario lacks, or has on another node. So a run has nothing to do for it. */
+/** Tells the operator to drain the real queues that the scenario lacks or places elsewhere. It is not simulated. */
 function consumeRest(state: EndState, endangered: readonly string[]): readonly RecoveryMove[] {
   const nodes = listNodes(state, 'running').filter((node) => endangered.includes(node));
   if (nodes.length === 0) return [];
@@ -155,7 +155,7 @@ function consumeRest(state: EndState, endangered: readonly string[]): readonly R
 }
 
 function shovel(state: EndState, queues: readonly EndangeredQueue[]): readonly RecoveryMove[] {
-  // A real node only lets the default user in from its own host.
+  // The operator is asked for a login, because a real node only accepts the default user from its own host.
   const preparations = [
     'rabbitmq-plugins enable rabbitmq_shovel',
     "read -rsp 'user:password (percent-encoded): ' LOGIN",

@@ -156,7 +156,7 @@ export class LeaderLifecycle {
     const running = (): void => {
       this.phase = 'running';
       if (mode !== 'recover') leader.limit();
-      else if (QueueLimits.concern(record, work.backingQueue)) leader.awaitsLimits = true;
+      else if (QueueLimits.needsConfiguring(record, work.backingQueue)) leader.awaitsLimits = true;
       leader.afterMessage();
       done();
       const { held } = this;

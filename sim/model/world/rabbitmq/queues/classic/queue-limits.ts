@@ -49,7 +49,7 @@ export class QueueLimits {
   }
 
   /** True if `configure` would change anything for a queue that was just recovered. */
-  static concern(record: QueueRecord, backingQueue: BackingQueue): boolean {
+  static needsConfiguring(record: QueueRecord, backingQueue: BackingQueue): boolean {
     return backingQueue.mayExpire || !saysNothing(readQueueSettings(record));
   }
 
