@@ -1,7 +1,12 @@
 /** Sentences and data about the simulation of an incident. */
 import { formatCounted, formatNumber, list } from '../../../core/public/wording.ts';
 import type { ComparableEvent } from '../replay/event-match.ts';
-import type { ReplayedLosses, SimulatedExplanation, IncidentRemedy, IncidentReplay } from '../replay/replay.ts';
+import type {
+  ReplayedLosses,
+  SimulatedExplanation,
+  IncidentRemedy,
+  IncidentReplay,
+} from '../replay/replay.ts';
 
 /** `A simulation of this possibility reproduces 22 of the 23 logged events`, without a full stop. */
 export function describeLikeness({ events, runs, best, losses }: IncidentReplay): string {

@@ -70,7 +70,8 @@ function describeFate(
     case 'lost_from_queue':
       return `${ofAll} ${were(count)} lost from one queue, but another queue also received ${count === 1 ? 'it' : 'them'}`;
     case 'dropped': {
-      const why = ends.droppedByDeliveryLimit === count ? 'after exceeding the delivery limit' : 'as configured';
+      const why =
+        ends.droppedByDeliveryLimit === count ? 'after exceeding the delivery limit' : 'as configured';
       return `${ofAll} ${were(count)} dropped ${why}; nothing else was lost`;
     }
     case 'missed':

@@ -28,6 +28,7 @@ export interface DescribedCause {
   /** `key` identifies the cause within a run. `ofAnyQueue` is also equal for the same cause in another queue. */
   readonly key: string;
   readonly ofAnyQueue?: string | undefined;
+  /** The cause, its impact and its references: `Autoheal restarted rabbit1: 3 confirmed messages lost (HAZ-8, …).` */
   readonly sentence: string;
   /** The sentence without its reference, for places where nobody can look up a code. */
   readonly plainSentence: string;
@@ -110,6 +111,7 @@ export function listCauseSentences(...facts: Parameters<typeof describeCauses>):
 
 function traceGroup(group: CauseAcrossQueues): TracedCause {
   const described = describeGroup(group);
+  // The `sentence` of an explanation is the cause alone, which a described cause has as `text`.
   const { text: sentence, afterOutages } = described;
   return { ...described, explanation: { ...group.cause, sentence, afterOutages: afterOutages ?? undefined } };
 }
