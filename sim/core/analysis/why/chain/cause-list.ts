@@ -1,4 +1,4 @@
-/** Sentences about causes: one for each cause that affects messages, and one for each reason of a stall. */
+/** Words the causes of a run: a sentence for each cause that affects messages, and for each reason of a stall. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { CauseShare } from '../message-fates/cause-index.ts';
 import { compareByImpact, type CauseGroup } from '../message-fates/cause-tally.ts';
@@ -25,9 +25,10 @@ const STALL_OUTCOME = 'stood_still';
 export interface DescribedCause {
   /** The kind of the cause, such as `autoheal`, or of the reason of a stall, such as `alarm`. */
   readonly kind: string;
-  /** Equal for the same cause within a run, and `ofAnyQueue` also for the same cause in another queue. */
+  /** `key` identifies the cause within a run. `ofAnyQueue` is also equal for the same cause in another queue. */
   readonly key: string;
   readonly ofAnyQueue?: string | undefined;
+  /** The cause, its impact and its references: `Autoheal restarted rabbit1: 3 confirmed messages lost (HAZ-8, …).` */
   readonly sentence: string;
   /** The sentence without its reference, for places where nobody can look up a code. */
   readonly plainSentence: string;
@@ -110,6 +111,7 @@ export function listCauseSentences(...facts: Parameters<typeof describeCauses>):
 
 function traceGroup(group: CauseAcrossQueues): TracedCause {
   const described = describeGroup(group);
+  // The `sentence` of an explanation is the cause alone, which a described cause has as `text`.
   const { text: sentence, afterOutages } = described;
   return { ...described, explanation: { ...group.cause, sentence, afterOutages: afterOutages ?? undefined } };
 }
