@@ -116,6 +116,7 @@ const OF_REASONS: Readonly<Record<ReasonText['kind'], StateTest | null>> = {
   deletedWriter: null,
   resendNeverConfirmed: null,
   moved: null,
+  handoverGap: null,
 };
 
 const OF_CAUSES: Readonly<Partial<Record<CauseKind, StateTest>>> = {

@@ -131,7 +131,6 @@ function* describeFix(context: CureContext, rows: readonly CureRow[]): Steps<Adv
   ];
   const ownCheck = {
     ...checks[0]!,
-    holds: true,
     set: change.set,
     command: change.command,
     result: after.run.result,

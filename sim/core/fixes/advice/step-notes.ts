@@ -17,16 +17,15 @@ export function listStepNotes(context: CureContext, rows: readonly CureRow[]): r
   const stated = new Set<string>();
   return rows.map(({ steps: [{ need } = {}], edits, applied }, nth) => {
     const migrated = listMigrations(apply(rows[nth - 1]?.applied), apply(applied));
+    const migration =
+      migrated.length > 0 && describeMigration(migrated, edits, context.reduced?.changes === null);
     const prices = [
-      ...(migrated.length === 0
-        ? []
-        : [describeMigration(migrated, edits, context.reduced?.changes === null)]),
       ...(mayRepeat(edits) && !toleratesRepeats ? [REPEATS] : []),
-      ...listCosts(edits).map((clause) => `${capitalise(clause)}.`),
+      ...(migration ? [] : listCosts(edits).map((clause) => `${capitalise(clause)}.`)),
     ];
     const price = prices.find((text) => !stated.has(text));
-    if (price !== undefined && migrated.length === 0) stated.add(price);
-    return joinSentences(need && need.each !== own && `For ${need.each.subject}.`, price);
+    if (price !== undefined) stated.add(price);
+    return joinSentences(need && need.each !== own && `For ${need.each.subject}.`, migration, price);
   });
 }
 

@@ -42,7 +42,13 @@ export interface Safety {
 
 /** A fix may lower the number of replicas, but not to fewer than this. */
 const SAFE_REPLICAS = 3;
-const REPLICA_KEYS = ['members', 'x-quorum-initial-group-size', 'x-initial-cluster-size', 'pattern', 'rabbitmq'];
+const REPLICA_KEYS = [
+  'members',
+  'x-quorum-initial-group-size',
+  'x-initial-cluster-size',
+  'pattern',
+  'rabbitmq',
+];
 
 export class SafetyGate {
   private readonly cases = new Map<string, TrialCase>();

@@ -97,7 +97,8 @@ export class StepChooser {
       const wanted = setback
         ? { measure: setback, isTolerated: (size: number) => size === 0, isPresent: true }
         : damage;
-      const trial = (yield* searcher.run(extend(held), each))!;
+      const trial = yield* searcher.run(extend(held), each);
+      if (trial === null) return undefined;
       // The key of a fallback includes the cause, so that it is tried again once the cause has changed.
       const identify = ({ kind, move }: FixOffer): string =>
         [

@@ -84,7 +84,10 @@ function* omitHarmful(
   const before = (yield* searcher.measure(base, searcher.own, 'lost'))!;
   function* harms(some: readonly CureStep[]): Steps<boolean> {
     const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
-    return after === null || compareDamages(before, after, failureMeasures)?.isBetter === false;
+    const change = after && compareDamages(before, after, failureMeasures);
+    if (after === null || change?.isBetter !== false) return after === null;
+    // A step for other runs shifts the timing of this one, so a remainder may grow a little, but not double.
+    return base.length === 0 || after[change.measure] > 2 * before[change.measure];
   }
   if (steps.length === 0 || !(yield* harms(steps))) return steps;
   for (const step of steps.toReversed()) {

@@ -462,6 +462,11 @@ const ownPreventions = {
     isEssential: true,
     causes: ['wait_no_reconnect'],
   },
+  supervisor: {
+    text: 'a supervisor that restarts a client that gives up',
+    settings: { supervisor: 'any' },
+    causes: ['client_stopped'],
+  },
   longer_idle_timeout: {
     text: 'a proxy timeout above the heartbeat interval',
     settings: { options: 'any' },
