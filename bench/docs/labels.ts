@@ -59,6 +59,8 @@ const SPECIFIC_MEANINGS: Readonly<Record<SpecificLabel, string>> = {
     'Clients failed over within 10 s, and could not send a few messages meanwhile. The kind is `refused`.',
   atRisk:
     'Nothing was lost, but the workload raised an alarm or made a node exceed its memory limit. The node is only killed for that with `oom_kill: true`. The label is green if the alarm has cleared.',
+  inconclusive:
+    'No damage was counted, but `keep_id` gave one ID to several messages of a subscriber, which [may hide drops or duplicates](#the-service-graph).',
 };
 
 export function formatOutcomes(): readonly string[] {

@@ -72,6 +72,7 @@ export const SPECIFIC_LABELS = {
   contained: 'Contained',
   recovered: 'Recovered',
   atRisk: 'At risk',
+  inconclusive: 'Inconclusive',
 };
 
 export const headlineKinds = Object.keys(headlines) as HeadlineKind[];

@@ -37,7 +37,7 @@ export interface InheritedDamage {
 
 export type ServiceDamage = OwnDamage | InheritedDamage;
 
-/** A reason why a subscriber may end up with more unprocessed messages than the run has counted. */
+/** A reason why a subscriber may end up with more unprocessed messages, or more duplicates, than the run has counted. */
 export type ServiceDoubt = {
   /** The name of the node at which it began. */
   readonly origin: string;
@@ -56,6 +56,8 @@ export type ServiceDoubt = {
     }
   /** Deduplication discarded messages because others, which stand for other work, had the same IDs. */
   | { readonly kind: 'shared_ids' }
+  /** It processed several messages with one ID, which may stand for the same work. */
+  | { readonly kind: 'repeated_ids' }
   /** The routing key of `publisher` seems to be meant for the binding with the key `expected`, which carried nothing. */
   | {
       readonly kind: 'unmatched_key';
@@ -111,7 +113,7 @@ export interface ServiceNode {
   readonly lateness: { readonly seconds: number; readonly at: number; readonly substantial: boolean } | null;
   /** Present if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
   readonly may_have_missed_more?: true;
-  /** Present if a handler module before it repeated work, whose outputs cannot be told from new ones. */
+  /** Present if repeated work cannot be told from new work: behind a handler module, or with `repeated_ids`. */
   readonly may_have_repeated_more?: true;
   /** Its own and those of the nodes before it, one of each kind. Absent if there are none. */
   readonly doubts?: readonly ServiceDoubt[];
@@ -143,7 +145,20 @@ export function isServiceDamage({ outcome }: Pick<ServiceDamage, 'outcome'>): bo
 /** True if messages may be gone for good, and not merely late or meant for nobody. */
 export function mayHideDrops(doubt: ServiceDoubt): boolean {
   if (doubt.kind === 'unsettled_backlog') return doubt.limit !== undefined;
-  return doubt.kind === 'shared_ids' || doubt.is_unroutable;
+  return doubt.kind === 'unmatched_key' ? doubt.is_unroutable : doubt.kind === 'shared_ids';
+}
+
+/** Such a doubt leaves the count of unprocessed messages exact. */
+export function mayHideDuplicates({ kind }: ServiceDoubt): boolean {
+  return kind === 'repeated_ids';
+}
+
+/** Those of one workload, or of all. */
+export function listDoubts(graph: ServiceGraph | undefined, workload?: string): readonly ServiceDoubt[] {
+  const nodes = (graph?.nodes ?? []).filter(
+    ({ workloads }) => workload === undefined || workloads.includes(workload),
+  );
+  return [...new Set(nodes.flatMap(({ doubts = [] }) => doubts))];
 }
 
 const WORST_FIRST: readonly ServiceOutcome[] = [...jobOutcomes, 'diverted', 'queued', 'intended'];

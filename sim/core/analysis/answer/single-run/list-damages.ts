@@ -120,7 +120,7 @@ export function listDamages(
           ...counts
         } = part;
         const { faults: traced = [], ...cause } = state();
-        const behind = DESTROYING.has(outcome) ? listFaultsBehind(part, traced, faults) : [];
+        const behind = DESTROYING.has(outcome) ? listFaultsBehind(part, traced, facts) : [];
         const inChain = compareWithChain(part, cause, answer, lead, faults);
         const step = inChain === 'some' ? findOtherStep(part, cause, answer.chain!, faults) : undefined;
         return {
@@ -144,18 +144,25 @@ export function listDamages(
 function listFaultsBehind(
   { origins = [] }: DamagePart,
   traced: readonly DamageFault[],
-  steps: readonly ChainLink[],
+  { explainer }: DamageFacts,
 ): readonly DamageFault[] {
-  const others = new Set(
-    origins
-      .flatMap(({ cause }) => cause?.fault ?? [])
-      .filter(({ line }) => traced.every((each) => each.line !== line))
-      .flatMap(
-        ({ line, timeUs }) =>
-          steps.findLast(({ fault }) => fault!.line === line && fault!.time <= timeUs / SECOND_US) ?? [],
-      ),
+  // Several steps can be written on one line, and one step can recur.
+  const bySteps = groupBy(
+    origins.flatMap(({ cause }) => cause?.fault ?? []),
+    ({ line, label }) => `${line} ${label}`,
   );
-  return [...traced, ...[...others].map(({ fault, text }) => ({ ...fault!, text }))].toSorted(
+  const others = [...bySteps.values()].flatMap((own) => {
+    const { line, label } = own[0]!;
+    const rounds = explainer.listFaults(
+      (step) => step.line === line && (step.isDrawn || step.label === label),
+    );
+    const isTraced = traced.some(
+      (each) => each.line === line && (label === undefined || rounds.some(({ text }) => text === each.text)),
+    );
+    if (isTraced) return [];
+    return own.flatMap(({ timeUs }) => rounds.findLast(({ time }) => time <= timeUs / SECOND_US) ?? []);
+  });
+  return [...traced, ...[...new Set(others)].map(({ fault, text }) => ({ ...fault!, text }))].toSorted(
     (a, b) => a.time - b.time,
   );
 }

@@ -34,6 +34,8 @@ import { hasFanOut } from '../../words/job-table.ts';
 import { describeWholeLoss } from '../../verdict/impacts/job-impacts.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { listImpactRows, listSharingRows } from '../../verdict/impacts/impact-rows.ts';
+import { listDoubts } from '../../result/services.ts';
+import { describeIdDoubt, isIdDoubt } from '../../verdict/expectations/doubts.ts';
 import { describeDoubts, describeReach } from './reach.ts';
 
 export interface SummaryFacts extends ImpactFacts {
@@ -51,6 +53,8 @@ type AnswerSummary = Pick<
   Answer,
   'what_happened' | 'in_short' | 'statements' | 'lost' | 'twice' | 'label' | 'smaller_harms'
 > & {
+  /** Present if it differs from that of the headline's kind. */
+  readonly gravity?: Answer['gravity'];
   /** True if `in_short` says that a node ran out of memory or disk space. */
   readonly statesCrash?: boolean;
   /** The impacts that only `smaller_harms` states. */
@@ -179,7 +183,8 @@ function describeCoping(worst: FoundImpact, facts: SummaryFacts): readonly [stri
     worst.level === 'contained' &&
     work.groups.every(({ poison }) => poison) &&
     work.intended === 0 &&
-    work.processed_once > 0
+    work.processed_once > 0 &&
+    !listDoubts(facts.services).some(isIdDoubt)
   )
     return [
       SPECIFIC_LABELS.contained,
@@ -227,8 +232,9 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   // The pauses between late confirms would understate the wait.
   const areConfirmsSlow =
     facts.serviceEffects?.some(({ kind }) => kind === 'slow_confirms' || kind === 'outbox') === true;
+  const ofIds = listDoubts(facts.services).find(isIdDoubt);
   const sentences = [
-    describeSuccess(facts),
+    ofIds ? describeIdDoubt(ofIds) : describeSuccess(facts),
     intended > 0 && (total === 0 || stages)
       ? `${formatCounted(intended, 'message')} went unprocessed, as intended.`
       : '',
@@ -241,7 +247,10 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   const statements = [[first, ...describeDoubts(facts.services)].join(' '), ...rest].map((text) => ({
     text,
   }));
-  return { ...none, ...stateAll(statements), what_happened: 'Nothing was lost.' };
+  const summary = { ...none, ...stateAll(statements) };
+  return ofIds
+    ? { ...summary, label: SPECIFIC_LABELS.inconclusive, gravity: 'unsure' }
+    : { ...summary, what_happened: 'Nothing was lost.' };
 }
 
 /** What became of the messages of a run without any adverse impact. */

@@ -16,14 +16,17 @@ export class Ancestry {
   private readonly inputs: MessageMap;
   /** Stored, because a loop makes chains of any length. */
   private readonly roots: MessageMap;
+  private readonly keptIds: MessageMap;
   private readonly bulk = new Map<PublisherAccount, BulkAncestry[]>();
 
   constructor(pool: PagePool) {
     this.inputs = new MessageMap(pool);
     this.roots = new MessageMap(pool);
+    this.keptIds = new MessageMap(pool);
   }
 
-  add(output: MessageKey, input: MessageKey): void {
+  add(output: MessageKey, input: MessageKey, keepsId: boolean): void {
+    if (keepsId) this.keptIds.set(output, this.findId(input));
     this.inputs.set(output, input);
     this.roots.set(output, this.findRoot(input));
   }
@@ -56,6 +59,11 @@ export class Ancestry {
     const range = ranges && findRangeFrom(ranges, sequence);
     if (range === undefined || range.from > sequence) return this.inputs.get(output);
     return { publisher: range.publisher, sequence: range.sequence + (sequence - range.from) * range.stride };
+  }
+
+  /** The message whose ID applications see on this one. */
+  findId(message: MessageKey): MessageKey {
+    return this.keptIds.get(message) ?? message;
   }
 
   findRoot(message: MessageKey): MessageKey {

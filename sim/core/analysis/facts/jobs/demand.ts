@@ -1,6 +1,6 @@
 /**
  * Whether anybody wanted the messages of a queue at a given time. That depends on what the scenario meant its
- * subscribers to do then, and on how the queue of that time ended: a later queue of the same name says nothing.
+ * subscribers to do then, on how the queue of that time ended, and on whether a successor is still to take it over.
  */
 import { SECOND_US } from '../../../../model/time.ts';
 import { isMqtt } from '../../../../model/world/records/protocols.ts';
@@ -12,6 +12,9 @@ import type { Stays } from '../messages/stays.ts';
 import type { Roles } from './roles.ts';
 import type { Subscribers } from './subscribers.ts';
 
+/** A subscriber has declared and bound its queue this long after its start. */
+const SUBSCRIBING_US = SECOND_US;
+
 export class Demand {
   constructor(
     private readonly subscribers: Subscribers,
@@ -20,9 +23,12 @@ export class Demand {
     private readonly history: History,
   ) {}
 
-  /** The times at which subscribers of the queue leave. */
-  listDeparturesUs(queue: string): readonly number[] {
-    return this.listSubscribers(queue).flatMap(({ stopUs }) => stopUs ?? []);
+  /** The times at which subscribers of the queue leave, and at which their successors have taken over. */
+  listChangesUs(queue: string): readonly number[] {
+    const subscribers = this.listSubscribers(queue);
+    const stopsUs = subscribers.flatMap(({ stopUs }) => stopUs ?? []);
+    const successors = subscribers.filter(({ startUs }) => stopsUs.some((stopUs) => stopUs <= startUs));
+    return [...stopsUs, ...successors.map(({ startUs }) => startUs + SUBSCRIBING_US)];
   }
 
   hasLastingSubscriber(queue: string): boolean {
@@ -53,12 +59,15 @@ export class Demand {
     return isConsumed && !hasLink && clients.every(hasLeft);
   }
 
-  /** True if this deletion ended the demand. A subscriber that only reconnects or restarts has not unsubscribed. */
+  /**
+   * True if this deletion ended the demand. A subscriber that only reconnects or restarts has not unsubscribed, and one
+   * that takes the queue over later wants the messages of the gap.
+   */
   endedWith(queue: string, deletion: QueueGone, timeUs: number): boolean {
     const isWaiting = (client: string, at: string): boolean => {
       const { spec } = this.roles.find(client);
-      if (spec === null || spec.startUs >= deletion.timeUs || (spec.stopUs ?? Infinity) <= timeUs)
-        return false;
+      if (spec === null || (spec.stopUs ?? Infinity) <= timeUs) return false;
+      if (spec.startUs >= deletion.timeUs) return timeUs < spec.startUs + SUBSCRIBING_US;
       const stay = this.stays.at(client, timeUs);
       return !stay?.move || stay.queues.includes(at);
     };

@@ -252,7 +252,7 @@ class PublisherSettlement {
       this.blockedFrom,
       ...publisher.copyAccounts.flatMap((account) => listShortMoves(this.context, account)),
       ...publisher.copyAccounts
-        .flatMap(({ queue }) => demand.listDeparturesUs(queue.name))
+        .flatMap(({ queue }) => demand.listChangesUs(queue.name))
         .map((timeUs) => this.clock.findFirstSince(timeUs)),
     ])
       if (sequence >= 0 && sequence <= publisher.highestPublished) singles.set(sequence, sequence + 1);

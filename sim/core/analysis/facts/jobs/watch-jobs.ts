@@ -9,7 +9,7 @@ import { bulkDelivered, bulkPublished } from '../../../../model/world/records/bu
 import { consumerStarted, deadLetterCycle } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import * as messages from '../../../../model/world/records/messages.ts';
-import { DEAD_LETTER_PROBE } from '../../../scenario/workload-roles.ts';
+import { DEAD_LETTER_PROBE, passesIdsOn } from '../../../scenario/workload-roles.ts';
 import type { History } from '../cluster/history.ts';
 import type { CopyAccount } from '../messages/accounts.ts';
 import { CopyFlag } from '../messages/message-flags.ts';
@@ -437,12 +437,12 @@ function watchContinuations(journal: Journal, jobs: JobAccounts, roles: Roles, h
       const source = isAmbiguous ? chooseInputCopy(jobs, sources, cause, workload) : sources.at(-1);
       if (source === undefined) return;
       const publisher = accounts.publishing(name, workload);
-      const { retriesOutputs, repeatsOutputs } = roles.get(workload);
+      const { retriesOutputs, repeatsOutputs, spec } = roles.get(workload);
       const delivery = { copies: source, sequence: causeSequence };
       const job = followsSuccess ? jobs.findJob(delivery) : delivery;
       const input = { publisher: job.copies.publisher, sequence: job.sequence };
       const output = { publisher, sequence };
-      jobs.ancestry.add(output, input);
+      jobs.ancestry.add(output, input, !followsSuccess || (spec !== null && passesIdsOn(spec)));
       if (followsSuccess && (retriesOutputs || repeatsOutputs)) {
         const book = jobs.getBook(job.copies, workload);
         jobs.openOutputs.add(book, job, output);

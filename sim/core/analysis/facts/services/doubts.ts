@@ -1,6 +1,6 @@
-/** Finds why subscribers may end up with more unprocessed work than was counted, and passes that down the graph. */
+/** Finds why subscribers may end up with more unprocessed or repeated work than was counted, and passes that down the graph. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
-import { mayHideDrops, type ServiceDoubt } from '../../result/services.ts';
+import { mayHideDrops, mayHideDuplicates, type ServiceDoubt } from '../../result/services.ts';
 import type { Inheritance } from './inheritance.ts';
 import { nameNode, type OpenSubscriber } from './open-graph.ts';
 
@@ -8,11 +8,14 @@ export type OwnDoubt = readonly [subscriber: OpenSubscriber, doubt: ServiceDoubt
 
 export function listSharedIds({ order }: Inheritance): readonly OwnDoubt[] {
   return order
-    .filter(({ mistakenForRepeats }) => mistakenForRepeats > 0)
-    .map((each) => [each, { kind: 'shared_ids', origin: nameNode(each), count: each.mistakenForRepeats }]);
+    .flatMap((each): readonly OwnDoubt[] => [
+      [each, { kind: 'shared_ids', origin: nameNode(each), count: each.mistakenForRepeats }],
+      [each, { kind: 'repeated_ids', origin: nameNode(each), count: each.repeatedIds }],
+    ])
+    .filter(([, { count }]) => count > 0);
 }
 
-/** A subscriber keeps one doubt of each kind: the one that may hide the most drops, or else the first. */
+/** A subscriber keeps one doubt of each kind: the one that may hide the most damage, or else the first. */
 export function inheritDoubts(
   doubts: readonly OwnDoubt[],
   inheritance: Inheritance,
@@ -33,5 +36,5 @@ export function inheritDoubts(
 }
 
 function countAtRisk(doubt: ServiceDoubt): number {
-  return mayHideDrops(doubt) ? doubt.count : 0;
+  return mayHideDrops(doubt) || mayHideDuplicates(doubt) ? doubt.count : 0;
 }

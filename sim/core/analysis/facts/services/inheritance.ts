@@ -20,7 +20,7 @@ export class Inheritance {
   /** Each comes after those that feed it, except in a loop. */
   readonly order: readonly OpenSubscriber[];
   readonly mayHaveMissed: Set<OpenSubscriber>;
-  readonly mayHaveRepeated = new Set<OpenSubscriber>();
+  readonly mayHaveRepeated: Set<OpenSubscriber>;
   /** By subscriber, and by the sender from which the work never came. */
   private readonly missing = new Map<OpenSubscriber, Map<OpenSender, MissingWork>>();
   private readonly byWorkload: ReadonlyMap<string, readonly { readonly subscriber: OpenSubscriber }[]>;
@@ -32,6 +32,9 @@ export class Inheritance {
     private readonly rules: InheritanceRules,
   ) {
     this.mayHaveMissed = new Set(graph.doubtful);
+    this.mayHaveRepeated = new Set(
+      [...graph.subscribers.values()].filter(({ repeatedIds }) => repeatedIds > 0),
+    );
     const members = [...graph.subscribers.values()].flatMap((subscriber) =>
       subscriber.workloads.map((workload) => ({ workload, subscriber })),
     );

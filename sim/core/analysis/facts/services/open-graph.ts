@@ -35,7 +35,7 @@ export type WorkEnding = Pick<OwnDamage, 'place' | 'queue'> & {
   readonly outcome?: 'duplicates' | 'diverted' | undefined;
   /** For inherited damage: the workload at which it began. */
   readonly origin?: string | undefined;
-  /** For diverted work: the service that processed it instead, and published an output of its own. */
+  /** For work that was diverted or left to a successor: the service that processed it instead, and published an output of its own. */
   readonly standIn?: OpenSubscriber | undefined;
 };
 
@@ -49,11 +49,15 @@ export class DamageTally {
   private readonly byGroup = new Map<OpenGroup, OpenDamage[]>();
 
   get(ending: WorkEnding): OpenDamage {
-    const { group, place, queue, outcome, origin } = ending;
+    const { group, place, queue, outcome, origin, standIn } = ending;
     const known = getOrInsert(this.byGroup, group, () => []);
     let damage = known.find(
       (each) =>
-        each.place === place && each.queue === queue && each.outcome === outcome && each.origin === origin,
+        each.place === place &&
+        each.queue === queue &&
+        each.outcome === outcome &&
+        each.origin === origin &&
+        each.standIn === standIn,
     );
     if (damage === undefined)
       known.push((damage = { ...ending, work: new WorkSet(), unforwarded: new WorkSet() }));
@@ -92,6 +96,8 @@ export class OpenSubscriber {
   forwarded = 0;
   /** The work that it never processed, because it took it for a repeat of other work. */
   mistakenForRepeats = 0;
+  /** The work that it processed although it had processed other work with the same ID. */
+  repeatedIds = 0;
   /** The counts of `work.end_to_end`, in which a message counts once for all inboxes. */
   readonly stage = { messages: 0, confirmed: 0, processed: 0, repeated: 0 };
   readonly damage = new DamageTally();

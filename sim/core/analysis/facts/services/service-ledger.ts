@@ -33,11 +33,12 @@ export function settleServices(
   const forwarders = collectNames(
     handlers.filter((each) => each.handlerModule === undefined && isForwarder(each)),
   );
+  const keepsIds = scenario.workloads.some(passesIdsOn);
   const {
     metrics,
     observer: tally,
     groups,
-  } = ledger.close(end, (context) => new ServiceTally(context, services));
+  } = ledger.close(end, (context) => new ServiceTally(context, services, keepsIds));
   const { context } = tally;
   const graph = tally.close();
   const routing = context.jobs.accounts.totals();
@@ -68,7 +69,7 @@ export function settleServices(
   const inheritance = new Inheritance(graph, audiences, { services, forwarders, isDamage });
   const doubts = inheritDoubts(
     [
-      ...(scenario.workloads.some(passesIdsOn) ? listSharedIds(inheritance) : []),
+      ...(keepsIds ? listSharedIds(inheritance) : []),
       ...unmatched,
       ...listUnsettledBacklogs(inheritance, scenario, context, end),
     ],

@@ -21,12 +21,15 @@ import {
   type WorkEnding,
   type WorkRange,
 } from './open-graph.ts';
+import { ProcessedIds } from './processed-ids.ts';
 
 /** A job in one of the inboxes to which it is owed. */
 interface OwedJob extends GroupedJob {
   readonly inbox: Inbox;
   readonly subscriber: OpenSubscriber;
   readonly edge: OpenEdge;
+  /** The reader of a stream that processed it after this one had stopped. */
+  readonly successor?: OpenSubscriber | undefined;
   /** For work with several outputs: the one that got furthest, and those that were processed. */
   readonly range?: WorkRange;
   readonly arrivals?: readonly MessageKey[];
@@ -61,6 +64,7 @@ export class ServiceTally implements JobObserver {
   private readonly graph = new OpenGraph();
   private readonly repeated = new Map<SiblingOutputs, PlannedOutput[]>();
   private readonly repeatOrigins: RepeatOrigins;
+  private readonly processedIds: ProcessedIds | undefined;
   private readonly downstream = new Map<OpenSubscriber, ReadonlySet<OpenSubscriber>>();
   private readonly reached = new Map<
     string,
@@ -71,7 +75,9 @@ export class ServiceTally implements JobObserver {
   constructor(
     readonly context: SettleContext,
     private readonly services: ReadonlySet<string>,
+    keepsIds: boolean,
   ) {
+    this.processedIds = keepsIds ? new ProcessedIds(context.jobs) : undefined;
     this.repeatOrigins = new RepeatOrigins(context.jobs);
   }
 
@@ -120,7 +126,29 @@ export class ServiceTally implements JobObserver {
         owed.push({ job, group, inbox, subscriber, edge: addEdge(sender.edges, subscriber, inbox) });
       }
     }
-    return { sender, origin, owed, unowed };
+    const withSuccessors = owed.map((each) =>
+      each.job.reader === undefined ? each : { ...each, successor: this.findSuccessor(each.job, owed) },
+    );
+    return { sender, origin, owed: withSuccessors, unowed };
+  }
+
+  /** A reader that began later than one that has stopped, and whose outputs reach some of the same subscribers. */
+  private findSuccessor(
+    { reader, home, state }: TracedJob,
+    owed: readonly OwedJob[],
+  ): OpenSubscriber | undefined {
+    const { roles, endUs } = this.context;
+    const { spec } = roles.find(reader!);
+    if (state !== 'waiting' || spec === null || (spec.stopUs ?? Infinity) > endUs) return undefined;
+    const { inboxes } = this.getReached(spec.name);
+    return owed.find(({ job }) => {
+      const other = job.reader === undefined ? null : roles.find(job.reader).spec;
+      if (other === null || job.home !== home || job.successes === 0) return false;
+      return (
+        other.startUs > spec.startUs &&
+        [...this.getReached(other.name).inboxes].some((inbox) => inboxes.has(inbox))
+      );
+    })?.subscriber;
   }
 
   private listInboxes(job: TracedJob, workload: string): readonly Inbox[] {
@@ -186,6 +214,8 @@ export class ServiceTally implements JobObserver {
           this.graph.doubtful.add(subscriber);
           subscriber.mistakenForRepeats += messages;
         }
+        if (this.processedIds && own.some(({ job }) => job.successes > 0))
+          subscriber.repeatedIds += this.processedIds.add(subscriber, range.client, range.from, range.to);
         stage.messages += messages;
         if (origin.isConfirmed) stage.confirmed += messages;
         if (own.every(({ job }) => job.reason === 'processed')) stage.processed += messages;
@@ -209,7 +239,11 @@ export class ServiceTally implements JobObserver {
     if (job.reason !== 'processed' && job.successes === 0) {
       const place = findDamagePlace(job);
       const origin = place === 'publish' ? sender.workload : undefined;
-      return this.countUnprocessed(owed, { group, place, queue: job.queue || job.home, origin }, range);
+      return this.countUnprocessed(
+        owed,
+        { group, place, queue: job.queue || job.home, origin, standIn: owed.successor },
+        range,
+      );
     }
     const standIn = job.standIn?.isSetAside === true ? this.findStandIn(job) : undefined;
     if (standIn === undefined) return this.countProcessed(owed, subscriber, range);

@@ -1,6 +1,12 @@
 /** Carries the doubts of the service graph to the checks that rest on its counts. */
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
-import { mayHideDrops, type ServiceDoubt, type ServiceGraph } from '../../result/services.ts';
+import {
+  listDoubts,
+  mayHideDrops,
+  mayHideDuplicates,
+  type ServiceDoubt,
+  type ServiceGraph,
+} from '../../result/services.ts';
 import { formatCounted, formatSeconds, quote } from '../../words/phrases.ts';
 import type { RunEvidence } from './expectations.ts';
 
@@ -10,16 +16,29 @@ const LIMIT_EFFECTS = {
   retention: 'Retention may delete messages first.',
 } as const;
 
+type IdDoubt = Extract<ServiceDoubt, { kind: 'shared_ids' | 'repeated_ids' }>;
+
+export function isIdDoubt(doubt: ServiceDoubt): doubt is IdDoubt {
+  return doubt.kind === 'shared_ids' || doubt.kind === 'repeated_ids';
+}
+
+/** The run cannot tell whether messages to which `keep_id` gave one ID stand for the same work. */
+export function describeIdDoubt({ kind, origin, count }: IdDoubt): string {
+  const messages = formatCounted(count, 'message');
+  return kind === 'shared_ids'
+    ? `Consumer ${quote(origin)} discarded ${messages} as duplicates of different messages with the same IDs.`
+    : `Consumer ${quote(origin)} processed ${messages} with an ID that it had already processed, so it may have repeated work.`;
+}
+
 /** What the run has left open, and what would decide it. */
 export function describeDoubt(doubt: ServiceDoubt): string {
-  const messages = formatCounted(doubt.count, 'message');
-  if (doubt.kind === 'shared_ids')
-    return `Consumer ${quote(doubt.origin)} discarded ${messages} as duplicates of different messages with the same IDs. Remove keep_id, or give each kind of message its own consumer.`;
+  if (isIdDoubt(doubt))
+    return `${describeIdDoubt(doubt)} If they stand for different work, remove keep_id, or give each kind of message its own consumer.`;
   if (doubt.kind === 'unmatched_key')
     return `Publisher ${quote(doubt.publisher)} uses routing key ${quote(doubt.key)}, while ${quote(doubt.origin)} gets nothing with ${quote(doubt.expected)}. Correct the key, or remove the idle binding.`;
-  const { origin, queue, seconds, limit } = doubt;
+  const { origin, count, queue, seconds, limit } = doubt;
   return [
-    `The run ended before ${quote(origin)} had processed ${messages} from queue ${quote(queue)}.`,
+    `The run ended before ${quote(origin)} had processed ${formatCounted(count, 'message')} from queue ${quote(queue)}.`,
     ...(limit === undefined ? [] : [LIMIT_EFFECTS[limit]]),
     `To decide this, set a longer "settle"${seconds === null ? '' : `: the backlog would take another ${formatSeconds(seconds)}`}.`,
   ].join(' ');
@@ -27,23 +46,24 @@ export function describeDoubt(doubt: ServiceDoubt): string {
 
 /** Those that may hide dropped messages, of one workload or of all. */
 export function listGraveDoubts(graph: ServiceGraph | undefined, workload?: string): readonly ServiceDoubt[] {
-  const nodes = (graph?.nodes ?? []).filter(
-    ({ workloads }) => workload === undefined || workloads.includes(workload),
-  );
-  return [...new Set(nodes.flatMap(({ doubts = [] }) => doubts))].filter(mayHideDrops);
+  return listDoubts(graph, workload).filter(mayHideDrops);
 }
 
-/** Makes the checks a second time, as if every message in doubt were dropped or parked. One that fails then is unknown. */
+/**
+ * Makes the checks again, as if every message in doubt were dropped or parked, or else a duplicate. One that fails then
+ * is unknown.
+ */
 export function checkWithDoubts(
   evidence: RunEvidence,
   check: (evidence: RunEvidence) => CheckedExpectation[],
 ): CheckedExpectation[] {
-  const checked = check(evidence);
-  const [doubt] = listGraveDoubts(evidence.services);
-  if (doubt === undefined) return checked;
-  const atWorst = check(assumeWorst(evidence));
-  return checked.map((each, index) => {
-    if (!each.held || atWorst[index]!.held) return each;
+  const worstCases = [mayHideDrops, mayHideDuplicates].flatMap((isAssumed) => {
+    const doubt = listDoubts(evidence.services).find(isAssumed);
+    return doubt === undefined ? [] : { doubt, checked: check(assumeWorst(evidence, isAssumed)) };
+  });
+  return check(evidence).map((each, index) => {
+    const doubt = worstCases.find(({ checked }) => !checked[index]!.held)?.doubt;
+    if (!each.held || doubt === undefined) return each;
     const { line, path, expected } = each;
     return {
       line,
@@ -57,34 +77,43 @@ export function checkWithDoubts(
   });
 }
 
-function assumeWorst(evidence: RunEvidence): RunEvidence {
+function assumeWorst(evidence: RunEvidence, isAssumed: (doubt: ServiceDoubt) => boolean): RunEvidence {
   const { services, scorecard, work, asBefore } = evidence;
   const countAtRisk = (workload?: string) => {
-    const doubts = listGraveDoubts(services, workload);
+    const doubts = listDoubts(services, workload).filter(isAssumed);
     return {
-      dropped: sumDoubts(doubts),
+      dropped: sumDoubts(doubts.filter(mayHideDrops)),
+      duplicates: sumDoubts(doubts.filter(mayHideDuplicates)),
       parked: sumDoubts(doubts.filter((doubt) => 'dead_letters' in doubt)),
     };
   };
-  const addTo = <Counts extends Pick<typeof work, 'gone' | 'parked' | 'parked_healthy'>>(
+  const addTo = <
+    Counts extends Pick<typeof work, 'gone' | 'parked' | 'parked_healthy' | 'processed_repeatedly'>,
+  >(
     counts: Counts,
     workload?: string,
   ): Counts => {
-    const { dropped, parked } = countAtRisk(workload);
+    const { dropped, parked, duplicates } = countAtRisk(workload);
     return {
       ...counts,
       gone: counts.gone + dropped,
       parked: counts.parked + parked,
       parked_healthy: counts.parked_healthy + parked,
+      processed_repeatedly: counts.processed_repeatedly + duplicates,
     };
   };
   const byConsumer = Object.entries(work.by_consumer).map(([name, own]) => [name, addTo(own, name)] as const);
-  const { dropped, parked } = countAtRisk();
+  const { dropped, parked, duplicates } = countAtRisk();
   return {
     ...evidence,
-    scorecard: { ...scorecard, dropped: scorecard.dropped + dropped, parked: scorecard.parked + parked },
+    scorecard: {
+      ...scorecard,
+      dropped: scorecard.dropped + dropped,
+      parked: scorecard.parked + parked,
+      duplicates: scorecard.duplicates + duplicates,
+    },
     work: { ...addTo(work), by_consumer: Object.fromEntries(byConsumer) },
-    ...(asBefore && { asBefore: assumeWorst(asBefore) }),
+    ...(asBefore && { asBefore: assumeWorst(asBefore, isAssumed) }),
   };
 }
 

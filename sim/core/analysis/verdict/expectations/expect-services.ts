@@ -8,6 +8,7 @@ import {
   listDuplicates,
   listUnprocessed,
   listWorkloadNodes,
+  mayHideDuplicates,
   type ServiceDamage,
   type ServiceGraph,
   type ServiceNode,
@@ -26,17 +27,17 @@ type ServiceCheck = Pick<CheckedExpectation, 'observed' | 'held' | 'cause' | 'or
 const COUNTS = {
   unprocessed: {
     listDamage: listUnprocessed,
-    findDoubt: ({ doubts: [doubt] = [], may_have_missed_more: isLowerBound }: ServiceNode) =>
-      doubt
-        ? describeDoubt(doubt)
-        : isLowerBound &&
-          'The run cannot show all that was due to it, as happens behind a handler module, several routing keys, a loop or a missing queue, or if it reads only part of a stream.',
+    findDoubt: ({ doubts = [], may_have_missed_more: isLowerBound }: ServiceNode) =>
+      doubts.filter((doubt) => !mayHideDuplicates(doubt)).map(describeDoubt)[0] ??
+      (isLowerBound &&
+        'The run cannot show all that was due to it, as happens behind a handler module, several routing keys, a loop or a missing queue, or if it reads only part of a stream.'),
   },
   duplicates: {
     listDamage: listDuplicates,
-    findDoubt: (node: ServiceNode) =>
-      node.may_have_repeated_more &&
-      'A handler module upstream repeated work, and those outputs cannot be told from new ones.',
+    findDoubt: ({ doubts = [], may_have_repeated_more: isLowerBound }: ServiceNode) =>
+      doubts.filter(mayHideDuplicates).map(describeDoubt)[0] ??
+      (isLowerBound &&
+        'A handler module upstream repeated work, and those outputs cannot be told from new ones.'),
   },
 } as const;
 

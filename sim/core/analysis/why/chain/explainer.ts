@@ -4,7 +4,7 @@ import type { Scenario } from '../../../scenario/model.ts';
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { faultBegan } from '../../../../model/world/records/cluster.ts';
 import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
-import type { Shortage } from '../../facts/cluster/fact.ts';
+import type { Shortage, StepFact } from '../../facts/cluster/fact.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { explainRecord } from '../clauses/create-reason.ts';
@@ -323,10 +323,10 @@ export class Explainer {
   }
 
   /** One link for each step that has happened and can be blamed. A nemesis has one for all that it drew. */
-  listFaults(): readonly ChainLink[] {
+  listFaults(isMeant: (step: StepFact) => boolean = () => true): readonly ChainLink[] {
     const { steps } = this.context;
     const drawn = new Set<number>();
-    return this.history.steps.all.flatMap((step) => {
+    return this.history.steps.all.filter(isMeant).flatMap((step) => {
       const { line, timeUs, isDrawn } = step;
       const { text, isRepair } = isDrawn ? steps.describeNemesis(step) : steps.describe(step);
       if (isRepair || steps.isStaging(step) || drawn.has(line)) return [];

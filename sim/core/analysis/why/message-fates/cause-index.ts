@@ -45,7 +45,7 @@ export class CauseIndex {
   private readonly shares = new Map<JobGroup, readonly CauseShare[]>();
 
   add(cause: Cause, queue: string, { publisher, from, to }: IdRange): void {
-    const key = `${cause.outcome} ${cause.rule} ${queue} ${cause.key} ${cause.fault?.line}`;
+    const key = `${cause.outcome} ${cause.rule} ${queue} ${cause.key} ${cause.fault?.line} ${cause.fault?.label}`;
     const entry = getOrInsert(this.byKey, key, (): IndexedCause => ({
       cause,
       queue,

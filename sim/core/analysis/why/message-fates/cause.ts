@@ -26,9 +26,9 @@ export interface Cause extends Reason {
   readonly words?: Vocabulary;
   /**
    * The step of the scenario behind the cause; null if there is none. `line` is its line in the file. A step that a
-   * nemesis drew has the line of the nemesis.
+   * nemesis drew has the line of the nemesis, and no `label`. That tells apart the steps that are written on one line.
    */
-  readonly fault: { readonly line: number; readonly timeUs: number } | null;
+  readonly fault: { readonly line: number; readonly timeUs: number; readonly label?: string } | null;
 }
 
 /** The decision behind a cause, as plain data. */
@@ -235,7 +235,7 @@ export function createCause(
     causes,
     ...(record !== 0 && { recordedCauses: findRecords(history, recordedBecause) }),
     decision: { timeUs, node: names.node, record, because },
-    fault: step && { line: step.line, timeUs: step.timeUs },
+    fault: step && { line: step.line, timeUs: step.timeUs, ...(!step.isDrawn && { label: step.label }) },
     ...(shortage && { shortage }),
   };
 }

@@ -199,6 +199,12 @@ describe('IDs that "keep_id" makes collide', () => {
     expect(runShared('order.paid', expected).failures).toEqual([]);
   });
 
+  test('keep the headline from saying that all were processed', () => {
+    const { answer } = runShared('order.*', COMPLETE);
+    expect(answer).toMatchObject({ label: 'Inconclusive', gravity: 'unsure' });
+    expect(answer.in_short).toMatch(/^Consumer "auditor" discarded 60 messages/);
+  });
+
   test('do not concern the service before them', () => {
     const expected = {
       lost: 0,
@@ -206,6 +212,135 @@ describe('IDs that "keep_id" makes collide', () => {
       workloads: { biller: { unprocessed: 0 } },
     };
     expect(runShared('order.*', expected).failures).toEqual([]);
+  });
+});
+
+const subscribe = (keys: object) => ({
+  declare: { durable: true, auto_delete: true },
+  bind: [{ exchange: 'events', routing_key: 'order.placed' }],
+  ...keys,
+});
+/** One message a second, from 0.5 s to 11.5 s. */
+const SLOW = { rate: '1/s', start: '500ms', messages: 12 };
+
+describe('two versions of a service that pass one ID to a consumer without "dedupe"', () => {
+  const runVersions = (start: string, expected: object, keepsId = true) =>
+    run({
+      exchanges: [{ name: 'events', type: 'topic' }],
+      queues: [{ name: 'payments' }, { name: 'books' }],
+      workloads: [
+        publish({ ...SLOW, exchange: 'events', routing_key: 'order.placed' }),
+        serve('blue', 'blue', 'payments', subscribe({ stop: '8s' }), { keep_id: keepsId }),
+        serve('green', 'green', 'payments', subscribe({ start }), { keep_id: keepsId }),
+        serve('clerk', 'payments', 'books'),
+        consume('ledger', 'books'),
+      ],
+      expect: expected,
+    });
+
+  test.each([
+    { strict: true },
+    { guarantee: 'exactly_once' },
+    { duplicates: 0 },
+    { work: { by_consumer: { clerk: { processed_repeatedly: 0 } } } },
+    { workloads: { clerk: { duplicates: 0 } } },
+    { workloads: { ledger: { duplicates: 0 } } },
+  ])('leave %j unknown if they overlap', (expected) => {
+    expect(runVersions('4s', expected).failures).toMatchObject([
+      { observed: 'unknown', cause: expect.stringContaining('keep_id') },
+    ]);
+    expect(runVersions('8s', expected).failures).toEqual([]);
+  });
+
+  test('pass the checks that duplicates would not fail, under a headline that is no all-clear', () => {
+    const workloads = { ledger: { unprocessed: 0 }, green: { duplicates: 0 } };
+    const result = runVersions('4s', { guarantee: 'at_least_once', duplicates: '<= 4', workloads });
+    expect(result.failures).toEqual([]);
+    expect(getNode(result, 'clerk').doubts).toEqual([{ kind: 'repeated_ids', origin: 'clerk', count: 4 }]);
+    expect(result.answer).toMatchObject({ label: 'Inconclusive', gravity: 'unsure' });
+    expect(result.answer.in_short).toMatch(/^Consumer "clerk" processed 4 messages/);
+  });
+
+  test('raise no doubt with new IDs', () => {
+    expect(runVersions('4s', { guarantee: 'exactly_once' }, false).failures).toEqual([]);
+  });
+});
+
+describe('a stream reader that stops', () => {
+  const runReaders = (target: string, keys: object = { start: '6s' }) =>
+    run({
+      queues: [{ name: 'orders', type: 'stream' }, { name: 'payments' }, { name: 'alerts' }],
+      workloads: [
+        publish(SLOW),
+        serve('blue', 'orders', 'payments', { stop: '6s' }, { keep_id: true }),
+        serve(
+          'green',
+          'orders',
+          target,
+          { arguments: { 'x-stream-offset': 'first' }, ...keys },
+          { keep_id: true },
+        ),
+        consume('ledger', 'payments'),
+        consume('pager', 'alerts'),
+      ],
+      expect: { workloads: { ledger: { duplicates: 0 } } },
+    });
+
+  test('is replaced by a later one with the same audience, whose replay may be duplicates', () => {
+    const result = runReaders('payments');
+    expect(listObserved(result)).toEqual(['unknown']);
+    expect(getNode(result, 'ledger')).toMatchObject({
+      inherited: [],
+      doubts: [{ count: 6 }],
+      may_have_repeated_more: true,
+    });
+  });
+
+  test.each([
+    ['with another audience', 'alerts', undefined],
+    ['that ran beside it from the start', 'payments', {}],
+  ])('is not replaced by one %s', (_, target, keys) => {
+    expect(getNode(runReaders(target, keys), 'ledger').inherited).toMatchObject([
+      { origin: 'blue', count: 6 },
+    ]);
+  });
+});
+
+describe.each([
+  ['beside another subscriber', [consume('auditor', 'audit', subscribe({}))]],
+  ['alone', []],
+])('a successor that declares an auto-delete queue again, %s,', (_, others) => {
+  const runHandover = (queue: string, keys: object) =>
+    run({
+      exchanges: [{ name: 'events', type: 'topic' }],
+      workloads: [
+        publish({ ...SLOW, exchange: 'events', routing_key: 'order.placed' }),
+        consume('blue', 'orders', subscribe({ stop: '3s' })),
+        consume('green', queue, subscribe(keys)),
+        ...others,
+      ],
+      expect: { guarantee: 'at_least_once', workloads: { green: { unprocessed: 0, outage: '< 2s' } } },
+    });
+
+  test('misses the messages of the gap', () => {
+    const result = runHandover('orders', { start: '8s' });
+    expect(result.failures).toHaveLength(3);
+    expect(getNode(result, 'blue + green')).toMatchObject({ due: 12, own: [{ outcome: 'lost', count: 5 }] });
+  });
+
+  test('misses none after its own stop', () => {
+    const result = runHandover('orders', { start: '6s', stop: '9s' });
+    expect(getNode(result, 'blue + green')).toMatchObject({ due: 9, processed: 6 });
+  });
+
+  test('misses none with a former key from a second after it has subscribed to another', () => {
+    const bind = [{ exchange: 'events', routing_key: 'order.paid' }];
+    expect(getNode(runHandover('orders', { start: '6s', bind }), 'blue + green').due).toBe(7);
+  });
+
+  test('misses none if it overlaps, or has a queue of its own', () => {
+    expect(runHandover('orders', { start: '2s' }).failures).toEqual([]);
+    expect(runHandover('other', { start: '8s' }).failures).toEqual([]);
   });
 });
 

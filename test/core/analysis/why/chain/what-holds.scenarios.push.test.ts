@@ -137,6 +137,18 @@ chaos: [{ at: 4s, dependency_down: clerk, for: 9s }, { at: 25s, power_off: elm, 
   );
 });
 
+test('two faults that destroy messages in the same way are both named, also if they share a line', () => {
+  const { damages } = explain(`rabbitmq: "4.2"
+nodes: [oak, elm, ash]
+queues: [{ name: scans, declare_on: elm }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: oak, rate: 1/s, stop: 25s, persistent: false, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: oak, start: 50s } }
+chaos: [{ at: 10s, kill: elm, for: 2s }, { at: 30s, kill: [elm, ash], for: 2s }]`);
+  const { faults } = damages!.find(({ outcome }) => outcome === 'lost')!;
+  expect(faults!.map(({ time }) => time)).toEqual([10, 30]);
+});
+
 describe('the headline', () => {
   test('leads with the whole loss of two queues', () => {
     const { result, statements } = explain(`rabbitmq: "4.2"
