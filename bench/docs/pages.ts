@@ -28,7 +28,7 @@ export interface ManualSection {
   readonly groups: readonly ManualSection[];
 }
 
-/** The manual in reading order, as the tables of its contents page list it. */
+/** The manual in reading order, as its contents page lists it. */
 export function sections(): readonly ManualSection[] {
   return splitSections(readFileSync(CONTENTS_PAGE, 'utf8'), '##');
 }
@@ -37,7 +37,7 @@ function splitSections(text: string, headingMark: string): readonly ManualSectio
   const [, ...parts] = text.split(`\n${headingMark} `);
   return parts.map((part) => ({
     title: part.slice(0, part.indexOf('\n')),
-    entries: [...part.matchAll(/^\| \[(.+?)\]\((.+?\.md)\)/gm)].map(([, title = '', link = '']) => ({
+    entries: [...part.matchAll(/^- \[(.+?)\]\((.+?\.md)\)/gm)].map(([, title = '', link = '']) => ({
       title,
       page: path.posix.join('docs', link),
     })),

@@ -56,18 +56,14 @@ test.each([...pages, 'bench/README.md'])('the links of %s lead to existing files
   expect(broken).toEqual([]);
 });
 
-test('every page and anchor of the last release still exists', () => {
-  const released = readFileSync(path.join(import.meta.dirname, 'released-links.txt'), 'utf8');
-  const broken = released
+test('every link into the manual that a released program prints still works', () => {
+  const links = readFileSync(path.join(import.meta.dirname, 'released-links.txt'), 'utf8');
+  const broken = links
     .trim()
     .split('\n')
-    .flatMap((line) => {
-      const [page = '', ...anchors] = line.split(' ');
-      if (!existsSync(page)) return page;
-      const existing = listAnchors(page);
-      return anchors
-        .filter((anchor) => !existing.includes(`#${anchor}`))
-        .map((anchor) => `${page}#${anchor}`);
+    .filter((link) => {
+      const [page = '', anchor] = link.split('#');
+      return !existsSync(page) || (anchor !== undefined && !listAnchors(page).includes(`#${anchor}`));
     });
   expect(broken).toEqual([]);
 });
@@ -80,12 +76,14 @@ test.each([...pages, 'bench/README.md'])('the source files that %s names exist',
 
 test('the contents list every page of the manual, and README.md links to each section', () => {
   const listed = sections().flatMap(({ entries }) => entries.map(({ page }) => page));
-  // These pages only keep released links working.
-  const current = manualPages.filter(
-    (page) => !readFileSync(page, 'utf8').includes('This page has moved to'),
-  );
-  expect(listed.filter((page) => page.startsWith('docs/')).toSorted()).toEqual(current.toSorted());
+  expect(listed.filter((page) => page.startsWith('docs/')).toSorted()).toEqual(manualPages.toSorted());
   for (const { title } of sections()) expect(readme).toContain(`(${CONTENTS_PAGE}${toAnchor(title)})`);
+});
+
+test.each([CONTENTS_PAGE, ...manualPages])('no table row in %s has more than 60 words', (page) => {
+  const prose = readFileSync(page, 'utf8').replaceAll(CODE_BLOCK, '');
+  const rows = prose.match(/^ *\|.*/gm) ?? [];
+  expect(rows.filter((row) => (row.match(/[^\s|]+/g) ?? []).length > 60)).toEqual([]);
 });
 
 test.each(manualPages)('the commands in %s need no clone', (page) => {

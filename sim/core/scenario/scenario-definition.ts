@@ -734,7 +734,7 @@ interface DefinedWorkloadsConsume {
   readonly fail_first?: number | string;
   /** whether rejected messages are requeued; defaults to `true` for spring, pika and STOMP (default: false) */
   readonly requeue?: boolean;
-  /** how the consumer fails a message: with `basic.reject` or `basic.nack` (the default for spring), by acknowledging and dropping it (`ack`), by never acknowledging it (`nothing`), or by crashing on every delivery and restarting after `reconnect` (`crash`). On RabbitMQ 4.3, quorum queues count only `basic.reject` as a failed delivery. With `ack: auto`, a failed message cannot be rejected, and is lost (default: reject) */
+  /** how the consumer fails a message. `ack` drops it, `nothing` leaves it unacknowledged, and `crash` restarts the consumer after `reconnect`. The default for spring is `nack`. On RabbitMQ 4.3, quorum queues count only `reject` as a failed delivery. With `ack: auto`, a failed message is lost (default: reject) */
   readonly refuse_with?: 'reject' | 'nack' | 'ack' | 'nothing' | 'crash';
   /** consumer arguments, such as `x-priority` */
   readonly arguments?: { readonly [key: string]: DefinedValue };
@@ -744,7 +744,7 @@ interface DefinedWorkloadsConsume {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction, which a service commits once its output is confirmed. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
+  /** `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect. That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
   /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;
@@ -917,7 +917,7 @@ interface DefinedWorkloadsService {
   readonly fail_first?: number | string;
   /** whether rejected messages are requeued; defaults to `true` for spring, pika and STOMP (default: false) */
   readonly requeue?: boolean;
-  /** how the consumer fails a message: with `basic.reject` or `basic.nack` (the default for spring), by acknowledging and dropping it (`ack`), by never acknowledging it (`nothing`), or by crashing on every delivery and restarting after `reconnect` (`crash`). On RabbitMQ 4.3, quorum queues count only `basic.reject` as a failed delivery. With `ack: auto`, a failed message cannot be rejected, and is lost (default: reject) */
+  /** how the consumer fails a message. `ack` drops it, `nothing` leaves it unacknowledged, and `crash` restarts the consumer after `reconnect`. The default for spring is `nack`. On RabbitMQ 4.3, quorum queues count only `reject` as a failed delivery. With `ack: auto`, a failed message is lost (default: reject) */
   readonly refuse_with?: 'reject' | 'nack' | 'ack' | 'nothing' | 'crash';
   /** consumer arguments, such as `x-priority` */
   readonly arguments?: { readonly [key: string]: DefinedValue };
@@ -927,7 +927,7 @@ interface DefinedWorkloadsService {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /** `shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction, which a service commits once its output is confirmed. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
+  /** `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect. That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
   /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;
@@ -2213,7 +2213,7 @@ export interface ScenarioDefinition {
   readonly chaos?: ReadonlyArray<DefinedChaos>;
   /** by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. They count as `intended` */
   readonly intended_loss?: { readonly [key: string]: 'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | 'misrouted' | ReadonlyArray<'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | 'misrouted'> };
-  /** how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until the cluster and the clients are quiet: at least 20s and at most 15m, or longer for long tasks and retries with limited attempts. With pods it continues for at least 15m, because Kubernetes timeouts are long */
+  /** how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until the cluster and the clients are quiet: at least 20s and at most 15m, or longer for long tasks and retries with limited attempts. With pods it continues for at least 15m */
   readonly settle?: string;
   /** whether to drain the queues at the end, to find out which messages survived (default: true) */
   readonly drain?: boolean;

@@ -80,7 +80,9 @@ function hasRow(rows: readonly KeyRow[], { key, words }: KeyRow): boolean {
 }
 
 function formatKeyTable(rows: readonly KeyRow[]): readonly string[] {
-  const cells = rows.map(({ key, type, default: value, words }) => [`\`${key}\``, type, value, words]);
+  // A table of metrics has no column of types, because the text above it says that each takes a bound.
+  const hasOnlyBounds = rows.every(({ type }) => type === 'bound');
+  const cells = rows.map((row) => [`\`${row.key}\``, hasOnlyBounds ? '' : row.type, row.default, row.words]);
   return formatTable(['Key', 'Type', 'Default', 'Description'], cells);
 }
 

@@ -63,7 +63,7 @@ export const scenario = z.strictObject({
       description:
         'how long the run continues after the last step and the last `stop` of a client. Without it, the run ' +
         'continues until the cluster and the clients are quiet: at least 20s and at most 15m, or longer for long tasks and retries with limited attempts. With pods it ' +
-        'continues for at least 15m, because Kubernetes timeouts are long',
+        'continues for at least 15m',
     }),
   ),
   drain: fact(flag(true, 'whether to drain the queues at the end, to find out which messages survived')),

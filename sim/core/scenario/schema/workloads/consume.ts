@@ -129,7 +129,7 @@ export const consumer = {
   refuse_with: setting(
     z.enum(['reject', 'nack', 'ack', 'nothing', 'crash']).optional().meta({
       description:
-        'how the consumer fails a message: with `basic.reject` or `basic.nack` (the default for spring), by acknowledging and dropping it (`ack`), by never acknowledging it (`nothing`), or by crashing on every delivery and restarting after `reconnect` (`crash`). On RabbitMQ 4.3, quorum queues count only `basic.reject` as a failed delivery. With `ack: auto`, a failed message cannot be rejected, and is lost',
+        'how the consumer fails a message. `ack` drops it, `nothing` leaves it unacknowledged, and `crash` restarts the consumer after `reconnect`. The default for spring is `nack`. On RabbitMQ 4.3, quorum queues count only `reject` as a failed delivery. With `ack: auto`, a failed message is lost',
       default: 'reject',
     }),
     {
@@ -169,7 +169,7 @@ export const consumer = {
       .union([z.boolean(), z.enum(['shared', 'by_flag'])])
       .default(false)
       .describe(
-        "`shared` keeps each message ID as a unique key in a store that the queue's consumers share. That survives a crash and holds when two copies run at once, but needs the key and the handler's effect in one transaction, which a service commits once its output is confirmed. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not",
+        "`shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect. That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not",
       ),
     {
       ...IN_CLIENT_CODE,
