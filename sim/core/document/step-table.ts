@@ -17,6 +17,8 @@ import type { Inline, TableBlock, TextSpan } from './document.ts';
 
 /** More columns of figures would leave too little of 80 characters for the steps. */
 const FIGURES_MAX = 4;
+/** A longer figure, such as `1 full disk and 1 alarm`, takes the room of several. */
+const FIGURE_CHARACTERS = 11;
 const UNNAMED_MAX = 20;
 
 /** If a table has too many columns, these are added up as `unprocessed`. */
@@ -112,7 +114,8 @@ function chooseFigures({ as_written: asWritten, rows }: StepTable): readonly Fig
     heading: asWritten.other_metric.name,
     read: (run: StepRun) => ({ text: run.other_metric?.text ?? '' }),
   };
-  const room = FIGURES_MAX - Number(metric !== undefined);
+  const metricCharacters = asWritten.other_metric?.text.length ?? 0;
+  const room = FIGURES_MAX - Math.ceil(metricCharacters / FIGURE_CHARACTERS);
   const all = listTellingColumns(cards);
   const summed = UNPROCESSED.filter((key) => all.includes(key));
   const sums = all.length > room && summed.length > 1;
@@ -120,7 +123,7 @@ function chooseFigures({ as_written: asWritten, rows }: StepTable): readonly Fig
   const rank = (key: ScorecardColumn): number =>
     key === 'not_recovered' ? Infinity : impactOrder.indexOf(key);
   const keys = all.filter((key) => !sums || !summed.slice(1).some((each) => each === key));
-  const kept = new Set(keys.toSorted((a, b) => rank(a) - rank(b)).slice(0, room));
+  const kept = new Set(keys.toSorted((a, b) => rank(a) - rank(b)).slice(0, Math.max(1, room)));
   // Several kinds of refusal would make a heading of many lines.
   const isMixed = new Set(cards.flatMap(({ refusals = [] }) => refusals)).size > 1;
   const figures = keys

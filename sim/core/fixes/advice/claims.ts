@@ -16,7 +16,6 @@ import {
 import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
 import { mayRepeat, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S } from '../measures/run-metrics.ts';
-import { type GoalMeasure, compareSizes } from '../search/compare.ts';
 import type { DamageLimit } from '../search/goals.ts';
 import { findCauseKind, toScorecardColumn } from '../search/sizes.ts';
 import type { Steps, TriedRun } from '../trials/trials.ts';
@@ -66,9 +65,9 @@ export function* claimRemains(
         each === cure.fullSize?.each && cure.fullSize.limits.find((own) => own.measure === limit.measure);
       if (yield* cure.searcher.isLeft(plan, unscaled || limit, each)) left.push({ one, measure, size });
     }
-    const worst = left.find(({ size }) =>
-      left.every((other) => size >= other.size || isNoise(limit.measure, size, other.size)),
-    );
+    const worst =
+      left.find(({ one }) => isOwnRun(context, one)) ??
+      left.find(({ size }) => left.every((other) => size >= other.size));
     if (worst === undefined || claims.some(({ measure }) => measure === worst.measure)) continue;
     for (const { one } of left) quoted.add(one);
     claims.push(claimRemainder(context, worst.one, worst.measure, compared));
@@ -76,8 +75,8 @@ export function* claimRemains(
   return claims;
 }
 
-function isNoise(measure: GoalMeasure, size: number, larger: number): boolean {
-  return Number.isFinite(larger) && compareSizes(measure, size, larger) === 0;
+function isOwnRun({ cure }: CureContext, { each }: ComparedCase): boolean {
+  return each === (cure.fullSize?.each ?? cure.searcher.own);
 }
 
 /** True for a wait that is not reported: a client's scripted downtime, or a quick failover in another run. */
@@ -96,7 +95,7 @@ function claimRemainder(
 ): Claim {
   const { each, after } = one;
   const { reduced, ...whole } = context;
-  const isOwn = each === (context.cure.fullSize?.each ?? context.cure.searcher.own);
+  const isOwn = isOwnRun(context, one);
   const subject = isOwn ? 'this run' : each.subject;
   const outcome = describeOutcome(one, measure, isOwn || (each.traffic === 'own' && !reduced));
   const wayOut = findWayOut(after.run, measure);

@@ -296,7 +296,8 @@ const limitDeliveries: FixRecipe = (ingredients) => {
     !work.groups.some(({ poison, reason }) => poison || reason === 'circling')
   )
     return [];
-  const prefetches = pick(ingredients, 'prefetch').map(({ target, entryName }) =>
+  const holdOne = scenario.workloads.flatMap((each) => ('prefetch' in each && each.prefetch === 1 ? each.name : []));
+  const prefetches = pick(ingredients, 'prefetch').filter(({ entryName }) => !holdOne.includes(entryName)).map(({ target, entryName }) =>
     deriveEdit(scenario, {
       target,
       entryName,

@@ -124,7 +124,7 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
   const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
   const own = listCandidates(scenario, focusOnDamage(run, measure));
   // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
-  const others = failureMeasures.includes(measure)
+  const others = failureMeasures.includes(measure) && measure !== 'split'
     ? Object.values({ ...listCandidates(scenario, run) }).flat()
     : [];
   const all = [
@@ -238,7 +238,7 @@ function limitAlternatives(moves: Plan): Plan {
   const isSized = ([edit]: Edits): boolean => edit!.isScaled === true && edit!.direction === 'higher';
   const single = [
     ...groupBy(moves, (move) =>
-      move[0]!.key ? `${move.map(({ target }) => target).join()} ${isSized(move)}` : move,
+      move[0]!.key ? `${move.map(({ target }) => target).join()} ${isSized(move)} ${move[0]!.direction}` : move,
     ).values(),
   ].map(([first]) => first!);
   const isFree = ([edit]: Edits): boolean => isCorrection(edit!) || edit!.isCited === true || !edit!.practice;

@@ -35,7 +35,8 @@ export function readSigns(
     groups.filter(test).flatMap(({ publishers }) => publishers);
   // A client's scripted downtime is not treated as a failover, because no setup shortens it.
   const isFailover = isAboutFailover(scenario) && findCauseKind(result, measure) !== 'wait_process_restart';
-  const isStall = isFailover && is(...STALLS);
+  const isSilent = scenario.chaos.some(({ action }) => silencesClients(scenario, action));
+  const isStall = (isFailover || isSilent) && is(...STALLS);
   const waiting = listHitServices(result, {
     measure: 'outage',
     isTolerated: measure === 'outage' ? damage.isTolerated : (size) => !isSubstantial('outage', size),
@@ -47,13 +48,13 @@ export function readSigns(
       is('lost', ...STALLS) &&
       result.timeline.some(({ event, state }) => event === 'pod_state' && state === 'gone'),
     split_brain:
-      is('lost', 'split') && (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
+      is('lost', 'split') && scenario.chaos.some(maySplit) && (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
     queue_failed:
       isFailover &&
       (is('stuck', 'down', 'not_recovered', 'outage') ||
         (is('lost') && groups.some(({ confirmed }) => confirmed))),
     client_stalled: isStall,
-    silent_peer: isStall && scenario.chaos.some(({ action }) => silencesClients(scenario, action)),
+    silent_peer: isStall && isSilent,
     publish_failed: is('lost', 'unconfirmed', 'refused')
       ? listPublishers(
           ({ confirmed, reason, messages, delivered = 0 }) =>
@@ -76,10 +77,16 @@ function listRepeating(result: Trial['run']['result'], { isTolerated }: DamageGo
     : listHitServices(result, { measure: 'duplicates', isTolerated: () => false });
 }
 
+/** A node that has lost its disk can end apart from its cluster too, but no partition strategy prevents that. */
+function maySplit({ action }: Scenario['chaos'][number]): boolean {
+  const verb = getVerb(action);
+  return verb.threat === 'partition' || isSilentFault(verb);
+}
+
 /** True if a client's connection can go silent. A node that is only cut off from its peers still sends heartbeats. */
 function silencesClients({ nodes }: Scenario, action: ChaosAction): boolean {
   const verb = getVerb(action);
-  if (!isSilentFault(verb)) return false;
+  if (!isSilentFault(verb)) return action.verb === 'cut_clients';
   if (verb.actsOn === 'hosts' || 'zone' in action) return true;
   if ('sides' in action && action.sides?.clients) return true;
   return listLinkEnds(action).some((end) => !nodes.some(({ name }) => name === end));

@@ -497,7 +497,7 @@ const ownPreventions = {
 
   smaller_wal: {
     text: 'a smaller WAL',
-    settings: { wal_max_size_bytes: 'any' },
+    settings: { wal_max_size_bytes: 'lower' },
     outcomes: ['memory', 'disk'],
   },
   more_memory: {

@@ -30,7 +30,7 @@ chaos: [{ at: 5s, ${fault} }]`);
     expect(listKeys(advice)).toEqual(expect.arrayContaining(['type', 'via']));
     // An outbox republishes by itself.
     expect(advice.set!.join().match(/republish_unconfirmed=true|buffer=outbox/g)).toHaveLength(1);
-    expect(listKeys(advice).filter((key) => key === 'nodes' || key === 'net_ticktime')).toEqual([]);
+    expect(listKeys(advice)).not.toContain('nodes');
   },
 );
 

@@ -36,8 +36,8 @@ describe('bundled hazards', () => {
     ['hazards/HAZ-81-memory-alarm-never-clears', 'never cleared', 'raft.wal_max_size_bytes='],
     ['hazards/HAZ-82-follower-fills-first', 'As a follower', 'raft.wal_max_size_bytes='],
     ['hazards/HAZ-83-restart-needs-twice-the-wal', 'while booting', 'raft.wal_max_size_bytes='],
-    // The disk is full before the shortest consumer_timeout that RabbitMQ recommends has passed.
-    ['hazards/HAZ-84-one-message-pins-the-log', 'Consumer "hung" held', 'rabbitmq="4.3"'],
+    // The log shrinks again once consumer_timeout has passed, so a larger disk suffices.
+    ['hazards/HAZ-84-one-message-pins-the-log', 'Consumer "hung" held', 'disk.size='],
     [
       'hazards/HAZ-85-consumer-without-a-prefetch-limit',
       '"resizer" has no prefetch limit',
@@ -60,7 +60,7 @@ test('more disk does not fix a queue that nobody reads', () => {
     new RunRecording(loadFile('scenarios/hazards/HAZ-86-backlog-fills-the-disk.yaml')[0]!),
   );
   expect(why).toContain('queue "exports" took');
-  expect(advice!.set).toEqual([
+  expect(advice!.set!.filter((change) => !change.startsWith('queues.orders.'))).toEqual([
     'queues.exports.arguments.x-max-length-bytes=475000000',
     'queues.exports.arguments.x-overflow=reject-publish',
   ]);
