@@ -6,7 +6,7 @@ import { BEYOND_BRIEF, type Blocks, command, details, field, only, TERMINAL, cod
 import { describeRemains, formatComparison } from './comparison.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
 import type { FieldBlock } from './document.ts';
-import { describeEachOtherRun, describeOtherRunsTable } from './other-runs.ts';
+import { describeEachOtherRun } from './other-runs.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeLines } from './tried-changes.ts';
 import { describeSteps, remarkOnSteps } from './step-table.ts';
@@ -52,7 +52,6 @@ export function describeChange(
     ],
     // Runs cannot tell whether their waits and duplicates are acceptable to the user.
     !steps && (kind === 'no_change' ? only(BEYOND_BRIEF, inWords) : inWords),
-    advice.other_runs && describeOtherRunsTable(advice.other_runs),
     describeRemains(advice, remains),
     describeOtherRisks(advice),
     describeMigrations(advice),

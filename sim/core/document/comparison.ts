@@ -5,6 +5,7 @@ import { describeMapRisk, findMeasure, listMapOutcomes, listPlacedMaps } from '.
 import { capitalise, formatNumber } from '../analysis/words/phrases.ts';
 import { type Blocks, field } from './blocks.ts';
 import { listMeasureRows, type MeasureRow } from './measures.ts';
+import { describeOtherRunsTable } from './other-runs.ts';
 
 /** One run as written and with the change; undefined without a change. */
 export function findComparison(advice: Advice | null): AnswerTable | undefined {
@@ -63,7 +64,7 @@ export function describeRemains(advice: Advice, remains = listRemains(advice)): 
   const checked = claims.flatMap(({ kind, text }) => (kind === 'checked' && isEarlier ? text : []));
   return [
     field(isAlone ? 'Do this' : '', further.join(' ').trim()),
-    field('Checked', checked.join(' ')),
+    advice.other_runs ? describeOtherRunsTable(advice.other_runs) : field('Checked', checked.join(' ')),
     remains.map((text, nth) => field(nth === 0 ? 'Remains' : '', text)),
     field('Note', caveats.join(' ')),
   ];

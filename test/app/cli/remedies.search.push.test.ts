@@ -53,10 +53,9 @@ describe('when remedies are tried', () => {
   test('`run` tries a remedy after a loss, and prints its step', async () => {
     const { runner, runs } = losing();
     const { out } = await perform(['run', file, '--details'], { runner });
-    // The run and its trial, and then both against each of eight other failures.
-    expect(runs).toEqual(Array.from({ length: 9 }, () => ['autoheal', 'pause_minority']).flat());
+    expect(runs).toEqual(['autoheal', 'pause_minority']);
     expect(out).toMatch(
-      /^Do this +lost .*\n +as written +10 .*\n +1\. +Switch to pause_minority +0 .*\n +Trade-off: /m,
+      /^Do this +lost .*\n +as written +10 .*\n +1\. +Switch to pause_minority +0 .*\n +A minority stops serving/m,
     );
     expect(out).toMatch(/^Step 1 .*, so that .*\n +cluster_partition_handling: pause_minority$/m);
     expect(out).toMatch(/^Try it {2}npx watership run .* --set cluster_partition_handling=pause_minority$/m);
@@ -96,7 +95,7 @@ describe('when remedies are tried', () => {
   test.each(['run', 'seeds'])('`%s` tries a remedy in the worst of several runs', async (command) => {
     const { runner, runs } = losing();
     const { out } = await perform([command, file, '--seeds', '2'], { runner });
-    expect(runs.filter((kind) => kind === 'pause_minority')).toHaveLength(9);
+    expect(runs.filter((kind) => kind === 'pause_minority')).toHaveLength(1);
     expect(out).toMatch(/^Worst +npx watership run .* --seed 1$.*^Do this .*1\. +Switch to pause_minority/ms);
   });
 

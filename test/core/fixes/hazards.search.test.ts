@@ -13,7 +13,7 @@ import type { Scenario } from '../../../sim/core/scenario/model.ts';
 const preventable: Readonly<Record<string, string>> = {
   'HAZ-1': 'routing_key=orders.new',
   'HAZ-2': 'persistent=true',
-  'HAZ-3': 'ha-promote-on-failure=when-synced',
+  'HAZ-3': 'ha-sync-mode=automatic',
   'HAZ-4': 'ha-sync-mode=automatic',
   'HAZ-5': 'ha-sync-mode=automatic',
   'HAZ-6': 'ha-promote-on-failure=when-synced',

@@ -123,8 +123,8 @@ test('a backlog in a green run is only searched if the run is small', () => {
 queues: [{ name: orders }]
 workloads:
   - { name: shop, publish: { routing_key: orders, rate: 1/s, stop: 3m, confirms: true } }
-  - { name: early, consume: { queue: orders, prefetch: 100, stop: 10500ms } }
-  - { name: late, consume: { queue: orders, prefetch: 100, start: 2m } }
+  - { name: slow, consume: { queue: orders, prefetch: 100, processing_time: 1.5s } }
+settle: 3m
 `;
   expect(searched(text, { events: 10_000 }).trials.length).toBeGreaterThan(0);
   expect(searched(text, { events: 1_000_000 }).trials.length).toBe(0);

@@ -27,6 +27,7 @@ import { describeUnconvertible } from '../candidates/to-quorum.ts';
 import { type Edit, type Edits, formatLabel, isCorrection, listChanges, listLines } from '../edits/edit.ts';
 import { expandLines, expandQueues } from '../edits/representatives.ts';
 import type { RefusedFix } from '../safety/safety-gate.ts';
+import { failureMeasures } from '../search/compare.ts';
 import type { FoundCure } from '../search/cure.ts';
 import { type DamageLimit, isFailure } from '../search/goals.ts';
 import { toScorecardColumn } from '../search/sizes.ts';
@@ -199,7 +200,11 @@ function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): Da
 /** Lists the damage that the user's fault still does. After hardening, it adds the worst from another fault. */
 function* listRemains(context: CureContext, compared: readonly ComparedCase[]): Steps<readonly Claim[]> {
   const { limits, hardening, searcher } = context.cure;
-  const claims = yield* claimRemains(context, compared, limits);
+  // A fix for one expectation has no limit for other failures, and its answer still has to name them.
+  const unlimited = failureMeasures
+    .filter((measure) => limits.every((limit) => limit.measure !== measure))
+    .map((measure) => ({ measure, isPresent: false, isTolerated: (size: number) => size === 0 }));
+  const claims = yield* claimRemains(context, compared, [...limits, ...unlimited]);
   const open = limits.filter(
     (limit) =>
       isFailure(limit) && !claims.some(({ measure }) => measure === toScorecardColumn(limit.measure)),

@@ -151,8 +151,9 @@ export class StepChooser {
       (yield* searcher.measure(after, each, measure))!,
     ];
     const removesCause = findCauseKind(from!.run.result, measure) !== findCauseKind(to.run.result, measure);
+    const start = (yield* searcher.measure(plan, each, measure))!;
     const grown = STRANDED.filter(
-      (other) => other !== measure && compareSizes(other, had[other], has[other]) > 0,
+      (other) => other !== measure && compareSizes(other, start[other], has[other]) > 0,
     );
     const isDefect = move.every((edit) => isEssential(edit) || edit.entersRange === true);
     const isEnough =

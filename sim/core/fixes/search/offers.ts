@@ -28,6 +28,7 @@ import {
   sets,
 } from '../edits/edit.ts';
 import { listSites } from '../edits/sites.ts';
+import { listShortages } from '../trials/affected.ts';
 import type { Trial, TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures, goalMeasures } from './compare.ts';
 import type { DamageLimit } from './goals.ts';
@@ -60,11 +61,19 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
     scenario,
   );
   // Practices that can repeat messages are not offered against duplicates, even if one run would have fewer.
-  const standard = listStandardMoves(searcher, trial, readSigns(trial, damage), changes).filter(
-    (move) => damage.measure !== 'duplicates' || !mayRepeat(move),
-  );
+  const standard = listStandardMoves(
+    searcher,
+    trial,
+    readSigns(focusOnLimit(trial, limit), damage),
+    changes,
+  ).filter((move) => damage.measure !== 'duplicates' || !mayRepeat(move));
+  // Later releases free disk space sooner, while a larger disk may only fill later.
+  const fillsDisk = listShortages(trial.run.result).includes('disk');
   const isRedesign = (move: Edits): boolean =>
-    move.some((edit) => edit.target === 'rabbitmq' || (scenario.nodes.length === 1 && needsCluster(edit)));
+    move.some(
+      (edit) =>
+        (edit.target === 'rabbitmq' && !fillsDisk) || (scenario.nodes.length === 1 && needsCluster(edit)),
+    );
   const postponed = standard.flat().flatMap(({ practice }) => practices[practice!].precedes ?? []);
   const isFallback = ({ practice, isStopgap }: Edit): boolean =>
     isStopgap === true ||
@@ -124,12 +133,13 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
   const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
   const own = listCandidates(scenario, focusOnDamage(run, measure));
   // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
-  const others = failureMeasures.includes(measure) && measure !== 'split'
-    ? Object.values({ ...listCandidates(scenario, run) }).flat()
-    : [];
+  const others =
+    failureMeasures.includes(measure) && measure !== 'split'
+      ? Object.values({ ...listCandidates(scenario, run) }).flat()
+      : [];
   const all = [
     [staggerMaintenance(scenario) ?? []].flat(),
-    ...own.preventions.filter(([edit]) => edit!.isCited),
+    ...own.preventions.filter(([edit]) => edit!.isCited === true || isCorrection(edit!)),
     ...own.cited.filter(([edit]) => edit!.isWritten),
     ...own.preventions,
     ...own.cited,
@@ -155,6 +165,14 @@ export function isAdvisable(edit: Edit): boolean {
   return (
     edit.practice !== undefined || isCorrection(edit) || isSize === true || edit.frameworkKey !== undefined
   );
+}
+
+/** A failed limit of one workload calls for no code in the services that do not affect it. */
+function focusOnLimit(trial: Trial, { measure }: DamageLimit): Trial {
+  const impacts = trial.run.impacts.filter(({ failsWorkload }) => failsWorkload);
+  return measure === 'expectations' && impacts.length > 0
+    ? { ...trial, run: { ...trial.run, impacts } }
+    : trial;
 }
 
 /** The run with only the causes of this damage. */
@@ -238,7 +256,9 @@ function limitAlternatives(moves: Plan): Plan {
   const isSized = ([edit]: Edits): boolean => edit!.isScaled === true && edit!.direction === 'higher';
   const single = [
     ...groupBy(moves, (move) =>
-      move[0]!.key ? `${move.map(({ target }) => target).join()} ${isSized(move)} ${move[0]!.direction}` : move,
+      move[0]!.key
+        ? `${move.map(({ target }) => target).join()} ${isSized(move)} ${move[0]!.direction}`
+        : move,
     ).values(),
   ].map(([first]) => first!);
   const isFree = ([edit]: Edits): boolean => isCorrection(edit!) || edit!.isCited === true || !edit!.practice;
@@ -260,6 +280,7 @@ function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
       // Without a fault, restarting a client ranks low, because whatever stopped it will do so again.
       chaos.length === 0 && move.every(onlyRecovers),
       move.some((edit) => edit.cost === 'high' || addsCapacity(edit) || isNewLimit(edit)),
+      move.some(({ purpose, cost }) => purpose === 'room' && cost === 'high'),
     ].lastIndexOf(true);
   };
   return moves.toSorted((a, b) => rank(a) - rank(b));

@@ -10,8 +10,9 @@ describe('advice for 3.5.3', () => {
   /** Written without the table, so that a missing row shows. The ID of the recovery's export is no command. */
   const LATER =
     /quorum queue|reject-publish|promote-on-failure|delivery.limit|consumer.timeout"?[:=]|rabbitmq\.conf\b|rabbitmq-(?:queues|diagnostics|upgrade|streams)|(?<!^"export)_definitions|_feature_flag/;
+  // The name of a row that begins with the upgrade says what it needs, too.
   const listSilent = (texts: readonly string[]) =>
-    texts.filter((text) => LATER.test(text) && !/RabbitMQ [\d.]+ added/.test(text));
+    texts.filter((text) => LATER.test(text) && !/RabbitMQ [\d.]+ added|^"\+ RabbitMQ 3\.13,/.test(text));
 
   test('every prevention and instruction of the catalog says what it needs, once', () => {
     const texts = [

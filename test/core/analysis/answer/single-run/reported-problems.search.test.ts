@@ -65,7 +65,7 @@ workloads:
 chaos: [{ at: 20s, power_off: rabbit1 }]\n`);
   expect(causes[0]).toMatch(/^rabbit2 got no response from rabbit1, the leader of .*HAZ-45/);
   const fix = findFix();
-  expect(fix).toMatch(/nodes=\[rabbit1, rabbit2, rabbit3\].*queues\.orders\.type=quorum/);
+  expect(fix).toMatch(/queues\.orders\.type=quorum.*nodes=\[rabbit1, rabbit2, rabbit3\]/);
   expect(fix).not.toContain('ha-');
 });
 
@@ -205,7 +205,7 @@ chaos: [{ at: 10s, power_off: rabbit2 }]\n`);
   expect(headline).toMatch(/^Client "app" got no reply to a declaration for \d+ s\./);
   expect(causes[0]).toMatch(/^rabbit1 got no response from rabbit2 .*HAZ-46/);
   // A lower net_ticktime would shorten this wait, and cause spurious partitions.
-  expect(findFix()).toMatch(/^ None of \d+ tested changes helped/);
+  expect(findFix()).not.toContain('net_ticktime');
 });
 
 test('a client without heartbeats never learns that its node has lost its power', () => {
@@ -246,14 +246,14 @@ test('retries in the consumer avoid the default delivery limit, and slow ones ar
   const [scenario] = parse(`name: x\n${requeues(30)}`);
   const { set, remains } = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this!;
   expect(set).toEqual([expect.stringContaining('endpoint.consume.retry=')]);
-  expect(remains).toEqual([expect.stringContaining('could not be run to the end')]);
+  expect(remains).toEqual([expect.stringContaining('could be made to its end')]);
 });
 
-test('the default delivery limit of 4.0 drops messages after too many returns, and a higher limit helps', () => {
+test('the default delivery limit of 4.0 drops messages after too many returns, and a dead-letter queue keeps them', () => {
   const { kind, headline, findFix } = describedRun(requeues(150));
   expect(kind).toBe('dropped');
   expect(headline).toMatch(/^5 of 5 messages were dropped by the delivery limit of queue "sales"/);
-  expect(findFix()).toBe('queues.sales.arguments.x-delivery-limit=200');
+  expect(findFix()).toContain('dead-letter-routing-key: sales.dead');
 });
 
 test('an upgrade that skips series gets the advice to upgrade through the series between', () => {

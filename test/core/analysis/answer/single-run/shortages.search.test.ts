@@ -36,8 +36,8 @@ describe('bundled hazards', () => {
     ['hazards/HAZ-81-memory-alarm-never-clears', 'never cleared', 'raft.wal_max_size_bytes='],
     ['hazards/HAZ-82-follower-fills-first', 'As a follower', 'raft.wal_max_size_bytes='],
     ['hazards/HAZ-83-restart-needs-twice-the-wal', 'while booting', 'raft.wal_max_size_bytes='],
-    // The log shrinks again once consumer_timeout has passed, so a larger disk suffices.
-    ['hazards/HAZ-84-one-message-pins-the-log', 'Consumer "hung" held', 'disk.size='],
+    // The disk is full before the shortest consumer_timeout that RabbitMQ recommends has passed.
+    ['hazards/HAZ-84-one-message-pins-the-log', 'Consumer "hung" held', 'rabbitmq="4.3"'],
     [
       'hazards/HAZ-85-consumer-without-a-prefetch-limit',
       '"resizer" has no prefetch limit',
