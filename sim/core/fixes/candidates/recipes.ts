@@ -296,16 +296,20 @@ const limitDeliveries: FixRecipe = (ingredients) => {
     !work.groups.some(({ poison, reason }) => poison || reason === 'circling')
   )
     return [];
-  const holdOne = scenario.workloads.flatMap((each) => ('prefetch' in each && each.prefetch === 1 ? each.name : []));
-  const prefetches = pick(ingredients, 'prefetch').filter(({ entryName }) => !holdOne.includes(entryName)).map(({ target, entryName }) =>
-    deriveEdit(scenario, {
-      target,
-      entryName,
-      label: 'prefetch: 1',
-      instruction: 'give {name} a prefetch of 1',
-      changes: [{ path: target, value: 1 }],
-    }),
+  const holdOne = scenario.workloads.flatMap((each) =>
+    'prefetch' in each && each.prefetch === 1 ? each.name : [],
   );
+  const prefetches = pick(ingredients, 'prefetch')
+    .filter(({ entryName }) => !holdOne.includes(entryName))
+    .map(({ target, entryName }) =>
+      deriveEdit(scenario, {
+        target,
+        entryName,
+        label: 'prefetch: 1',
+        instruction: 'give {name} a prefetch of 1',
+        changes: [{ path: target, value: 1 }],
+      }),
+    );
   const isConsumed = ({ entryName }: Edit): boolean =>
     scenario.workloads.some((each) => each.name === entryName || getWorkloadQueues(each).includes(entryName));
   return [

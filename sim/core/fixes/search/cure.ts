@@ -50,7 +50,10 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
   const chooser = new StepChooser(searcher);
   yield* chooser.cure(limits);
   const ofOwnRun = [...chooser.steps];
-  yield* chooser.cover(selectForOtherRuns(limits), cases.others.filter(({ check }) => check !== 'longer_run'));
+  yield* chooser.cover(
+    selectForOtherRuns(limits),
+    cases.others.filter(({ check }) => check !== 'longer_run'),
+  );
   yield* chooser.cure(limits);
   // Step 4: fix what only shows at full size. Not races, which one run cannot judge, or waits, which ignore the rate.
   const ofFullSize =

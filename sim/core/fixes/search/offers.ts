@@ -279,8 +279,8 @@ function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
       isDeadline([first.target]),
       // Without a fault, restarting a client ranks low, because whatever stopped it will do so again.
       chaos.length === 0 && move.every(onlyRecovers),
-      move.some((edit) => edit.cost === 'high' || addsCapacity(edit) || isNewLimit(edit)),
-      move.some(({ purpose, cost }) => purpose === 'room' && cost === 'high'),
+      move.some((edit) => edit.cost === 'high' || addsCapacity(edit)),
+      move.some((edit) => (edit.purpose === 'room' && edit.cost === 'high') || isNewLimit(edit)),
     ].lastIndexOf(true);
   };
   return moves.toSorted((a, b) => rank(a) - rank(b));

@@ -48,7 +48,9 @@ export function readSigns(
       is('lost', ...STALLS) &&
       result.timeline.some(({ event, state }) => event === 'pod_state' && state === 'gone'),
     split_brain:
-      is('lost', 'split') && scenario.chaos.some(maySplit) && (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
+      is('lost', 'split') &&
+      scenario.chaos.some(maySplit) &&
+      (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
     queue_failed:
       isFailover &&
       (is('stuck', 'down', 'not_recovered', 'outage') ||
