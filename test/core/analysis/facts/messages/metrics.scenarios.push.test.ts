@@ -226,13 +226,18 @@ describe('availability', () => {
 });
 
 describe('conservation of messages', () => {
-  test('a message in a queue that is down at the end is unreachable', () => {
+  test.each([
+    ['its node is down', true, 'HAZ-48'],
+    ['no record shows why', false, ''],
+  ])('a message in a queue that is down at the end is unreachable: %s', (_, isNodeDown, hazard) => {
     const { script, ledger } = open();
-    script.at(1).publish('shop-7', 'q').store('shop-7', 'q', 'rabbit1').confirm('shop-7');
+    script.at(1).write(cluster.queueDeclared, { queue: 'q', node: 'rabbit1', type: 'classic', durable: 1 });
+    script.publish('shop-7', 'q').store('shop-7', 'q', 'rabbit1').confirm('shop-7');
+    if (isNodeDown) script.at(2).write(cluster.nodeState, { node: 'rabbit1', state: 'down' });
     const observation = buildEndState({ state: 'down' });
     const { messages, causes } = ledger.close({ endUs: 1, observation });
     expect(messages).toMatchObject({ unreachable: 1, confirmed_lost: 1 });
-    expect(causes).toMatchObject([{ outcome: 'stuck', hazard: 'HAZ-48', messages: 1 }]);
+    expect(causes).toMatchObject([{ outcome: 'stuck', hazard, messages: 1 }]);
   });
 
   test('messages behind an unfinished synchronisation are unreachable after a drain; without a drain they wait', () => {

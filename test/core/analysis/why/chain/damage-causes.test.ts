@@ -97,8 +97,9 @@ chaos: [{ at: 8.01s, kill: elm }]`,
   });
 
   test('of dead letters name the consumer that processed them', () => {
+    // In 4.2 the empty queue would take a snapshot, and so replay nothing (QQ-56).
     const { work } = run(
-      '4.2',
+      '3.13',
       `queues:
   - { name: jobs, type: quorum, declare_on: elm, arguments: { x-quorum-initial-group-size: 1, x-dead-letter-exchange: "", x-dead-letter-routing-key: failed } }
   - { name: failed, type: quorum }
