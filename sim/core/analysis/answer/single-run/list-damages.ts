@@ -25,6 +25,7 @@ import {
   traceRedeliveries,
 } from '../../why/chain/damage-parts.ts';
 import { loopsInQueue } from '../../why/chain/impact-tracer.ts';
+import { addDroppedInput } from '../../why/factors/list-factors.ts';
 import { FEW_SHARE } from '../../words/brief.ts';
 import { formatWhy } from '../../words/why-lines.ts';
 import { failsOn, findCheckedWorkload } from './failed-check.ts';
@@ -126,6 +127,7 @@ export function listDamages(
         return {
           ...counts,
           ...cause,
+          ...(outcome === 'lost' && !inChain && addDroppedInput(cause, part, facts.explainer)),
           ...(behind.length > 0 && { faults: behind }),
           ...(part.services && { services: markServices(part, inChain === 'messages', lead, failed) }),
           substantial:

@@ -8,7 +8,7 @@ import { formatWhy, listShownSettings } from '../../words/why-lines.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { attribute } from './attribution.ts';
 import { DECIDED_BY_LEDGER } from './jobs.ts';
-import { findImpactLink } from './shorten.ts';
+import { findImpactLink, listCauseLinks } from './shorten.ts';
 
 /** An impact that a result attributes to steps of `chaos`. */
 export interface BlameClaim {
@@ -268,13 +268,6 @@ function moveImpact(chain: Chain): Chain {
   };
   const { share: _share, ...rest } = chain;
   return { ...rest, links: links.map(move) };
-}
-
-/** The links from which this one follows, directly or not. */
-function listCauseLinks({ because }: ChainLink, links: readonly ChainLink[]): readonly ChainLink[] {
-  const ancestors = new Set(because);
-  for (const index of ancestors) for (const cause of links[index]!.because) ancestors.add(cause);
-  return [...ancestors].map((index) => links[index]!);
 }
 
 /** What followed from a cleared fault stays in "Why" only if it also leads to the impact without that fault. */

@@ -364,6 +364,8 @@ export class Explainer {
       return { ...end, causes: backlogs.findRejections(queue) };
     if (follows === 'absence' && causes.length === 0)
       return { ...end, causes: backlogs.findAbsence(queue, end.timeUs) };
+    if (follows === 'backlog' && causes.length === 0)
+      return { ...end, causes: backlogs.findHoldUp(queue, { fromUs: end.timeUs - 1, untilUs: end.timeUs }) };
     if (follows !== 'channel_loss') return end;
     if (causes.length === 0)
       return { ...end, causes: backlogs.findAbsence(queue, end.timeUs).flatMap((wait) => wait.causes) };

@@ -57,10 +57,24 @@ export function findImpactLink(links: readonly ChainLink[]): ChainLink | undefin
   return links.findLast(({ role }) => role === 'impact') ?? links.at(-1);
 }
 
-/** The same, unless the impact is a mere detail, which the link before it states. */
+/**
+ * The same, unless the impact is a mere detail, which the link before it states. A chain also has the course of a
+ * partition, which says nothing about an impact that does not follow from it.
+ */
 export function findStatedLink(links: readonly ChainLink[]): ChainLink | undefined {
   const found = findImpactLink(links);
-  return found?.key === true ? found : (links.findLast(({ key, fault }) => key && !fault) ?? found);
+  if (found === undefined || found.key) return found;
+  const causes = listCauseLinks(found, links);
+  const bearsOnImpact = (link: ChainLink): boolean =>
+    link.role === undefined || link.role === 'condition' || causes.includes(link);
+  return links.findLast((link) => link.key && !link.fault && bearsOnImpact(link)) ?? found;
+}
+
+/** The links from which this one follows, directly or not. */
+export function listCauseLinks({ because }: ChainLink, links: readonly ChainLink[]): readonly ChainLink[] {
+  const ancestors = new Set(because);
+  for (const index of ancestors) for (const cause of links[index]!.because) ancestors.add(cause);
+  return [...ancestors].map((index) => links[index]!);
 }
 
 /** True if the chain begins with a fault, or with something that the workload and the settings explain. */

@@ -8,7 +8,7 @@ import type { AfterOutages } from '../../words/outages.ts';
 /** What a chain adds to the records of a cause. */
 export interface PlaceInChain {
   /** What the queue's consumers did before, to which the broker's record has no link. */
-  readonly follows?: 'rejections' | 'channel_loss' | 'absence';
+  readonly follows?: 'rejections' | 'channel_loss' | 'absence' | 'backlog';
   /** A state that it presupposes, and that `chain/conditions.ts` looks for. */
   readonly condition?: 'lost_quorum' | 'earlier_lost_quorum' | 'empty_mirror' | 'lost_leader' | 'bottleneck';
   /** A setting that no record cites. The consumers' `prefetch` only sizes a burst. */

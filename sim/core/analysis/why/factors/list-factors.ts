@@ -1,13 +1,14 @@
-/** Finds the factors of the headline's chain. */
+/** Finds the factors of the headline's chain, and the one without which another loss would have been harmless. */
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { ChainFactor } from '../../result/chain.ts';
+import type { DamageCause } from '../../result/damage-cause.ts';
 import { findImpactLink } from '../chain/shorten.ts';
 import type { FactorCase } from './factor.ts';
 import { brokerFactors } from './of-brokers.ts';
 import { consumerFactors } from './of-consumers.ts';
-import { publisherFactors } from './of-publishers.ts';
+import { findDroppedInput, publisherFactors } from './of-publishers.ts';
 
 const FINDERS = Object.entries({ ...publisherFactors, ...consumerFactors, ...brokerFactors });
 
@@ -40,4 +41,21 @@ export function listFactors(
     const factor = find(facts);
     return factor === null ? [] : { kind, ...factor };
   }).slice(0, FACTORS_MAX);
+}
+
+/** A nack alone loses no output of a service, so a cause outside the chain also says what ended the retries. */
+export function addDroppedInput(
+  { kind, text, settings }: Pick<DamageCause, 'kind' | 'text' | 'settings'>,
+  { groups, queues }: Pick<FactorCase, 'groups' | 'queues'>,
+  { scenario, history }: Pick<FactorCase, 'scenario' | 'history'>,
+): Pick<DamageCause, 'text' | 'settings'> {
+  const senders = scenario.workloads
+    .filter(isForwarder)
+    .filter(({ name }) => groups.some(({ publishers }) => publishers.includes(name)));
+  const factor =
+    senders.length > 0 &&
+    findDroppedInput(kind, { senders, history, queues, locate: createSettingLocator(scenario) });
+  return factor
+    ? { text: `${text} ${factor.text}`, settings: [...settings, ...factor.settings] }
+    : { text, settings };
 }

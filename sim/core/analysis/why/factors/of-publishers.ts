@@ -42,6 +42,28 @@ function describeSilence(facts: FactorCase, client: Workload, seconds: number): 
   };
 }
 
+/** A service sends its output again for as long as its input comes back. `kind` is the cause of the output's loss. */
+export function findDroppedInput(
+  kind: string,
+  { senders, history, queues, locate }: Pick<FactorCase, 'senders' | 'history' | 'queues' | 'locate'>,
+): ReturnType<FactorFinder> {
+  if (!BEFORE_CONFIRM.includes(kind)) return null;
+  const { records } = history;
+  for (const record of records.listSeries(copyEnded)) {
+    const { queue, how } = records.read(record, copyEnded);
+    if (how !== 'dropped_by_delivery_limit') continue;
+    const service = senders.find((each) => getWorkloadQueues(each).includes(queue));
+    const { failedAttempts } = history.queue(queue);
+    if (!service || !failedAttempts.some(({ refusedBy = '' }) => queues.includes(refusedBy))) continue;
+    const limit = record.settings.find(({ key }) => key.endsWith('delivery-limit'));
+    return {
+      text: `Consumer "${service.name}" requeued its input after each nack, until queue "${queue}" dropped it at its delivery limit.`,
+      settings: limit ? [locate(limit)] : [],
+    };
+  }
+  return null;
+}
+
 export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
   no_confirms: (facts) => {
     const sender = facts.senders.find((each) => !getOutput(each).confirms && !getOutput(each).transaction);
@@ -63,24 +85,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       settings: citeKey(facts, sender, 'republish_unconfirmed', 'false'),
     };
   },
-  // A service sends its output again for as long as its input comes back.
-  input_dropped: ({ senders, impact, history, queues, locate }) => {
-    if (!BEFORE_CONFIRM.includes(impact.kind)) return null;
-    const { records } = history;
-    for (const record of records.listSeries(copyEnded)) {
-      const { queue, how } = records.read(record, copyEnded);
-      if (how !== 'dropped_by_delivery_limit') continue;
-      const service = senders.find((each) => getWorkloadQueues(each).includes(queue));
-      const { failedAttempts } = history.queue(queue);
-      if (!service || !failedAttempts.some(({ refusedBy = '' }) => queues.includes(refusedBy))) continue;
-      const limit = record.settings.find(({ key }) => key.endsWith('delivery-limit'));
-      return {
-        text: `Consumer "${service.name}" requeued its input after each nack, until queue "${queue}" dropped it at its delivery limit.`,
-        settings: limit ? [locate(limit)] : [],
-      };
-    }
-    return null;
-  },
+  input_dropped: (facts) => findDroppedInput(facts.impact.kind, facts),
   dead_connection: (facts) => {
     const {
       impact,

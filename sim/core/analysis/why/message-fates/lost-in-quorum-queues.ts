@@ -158,6 +158,7 @@ export const inQuorumQueues: LossCauseRows = [
   {
     kind: 'over_limit',
     identity: ['node', 'queue'],
+    chain: { follows: 'backlog' },
     when: cites('QQ-15', 'Q4-19'),
     hazard: 'HAZ-66',
     text: ({ node, queue }) =>

@@ -288,6 +288,7 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'full',
     identity: ['queue'],
+    chain: { follows: 'backlog' },
     when: endedAs('refused'),
     hazard: 'HAZ-66',
     rule: 'BRK-41',

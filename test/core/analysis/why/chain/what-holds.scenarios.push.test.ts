@@ -149,6 +149,70 @@ chaos: [{ at: 10s, kill: elm, for: 2s }, { at: 30s, kill: [elm, ash], for: 2s }]
   expect(faults!.map(({ time }) => time)).toEqual([10, 30]);
 });
 
+test('the chain follows the fault that lost most messages, and the other fault is named', () => {
+  const { links, screen } = explain(`rabbitmq: "4.0"
+nodes: [oak, elm, ash]
+queues: [{ name: scans, type: quorum, declare_on: elm }]
+proxies: [{ name: door, balance: first, check: inter 2s fall 3 rise 2 }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: door, rate: 5/s, stop: 60s, heartbeat: 10s } }
+  - { name: tally, consume: { queue: scans, via: ash, prefetch: 10 } }
+chaos: [{ at: 10s, kill: door, for: 12s }, { at: 30s, power_off: oak, for: 30s }]`);
+  expect(links.flatMap(({ fault }) => fault?.time ?? [])).toEqual([30]);
+  expect(screen).toContain('also lost after the step at 0:10: door was killed');
+});
+
+test('messages are stuck because their consumer gave up, whatever a partition did afterwards', () => {
+  const { columns, damages } = explain(`rabbitmq: "3.13"
+nodes: [oak, elm, ash]
+net_ticktime: 8s
+cluster_partition_handling: pause_minority
+queues: [{ name: scans, type: quorum, declare_on: oak }]
+proxies: [{ name: door }]
+workloads:
+  - { name: gate, publish: { client: symfony, routing_key: scans, via: door, rate: 1/s, start: 1s, stop: 60s } }
+  - { name: tally, consume: { client: symfony, queue: scans, via: elm } }
+chaos: [{ at: 5s, partition: [oak], for: 40s }]`);
+  const gaveUp = { kind: 'client_stopped', actor: 'tally' };
+  expect(damages!.find(({ outcome }) => outcome === 'stuck')).toMatchObject(gaveUp);
+  expect(columns!.filter(({ column }) => column !== 'lost')).toMatchObject([
+    { column: 'stuck', cause: gaveUp },
+    { column: 'outage', cause: gaveUp },
+  ]);
+});
+
+test.each(['quorum', 'classic'])('a full %s queue leads back to the consumer that froze', (type) => {
+  const { links } = explain(`rabbitmq: "4.3"
+nodes: [oak, elm, ash]
+queues: [{ name: scans, type: ${type}, declare_on: elm, arguments: { x-max-length: 20, x-overflow: reject-publish } }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: elm, rate: 5/s, stop: 40s, confirms: true } }
+  - { name: tally, consume: { queue: scans, via: ash, prefetch: 5 } }
+chaos:
+  - { at: 3s, kill: oak, for: 2s }
+  - { at: 15s, freeze_client: tally, for: 15s }`);
+  expect(links.flatMap(({ fault }) => fault?.time ?? [])).toEqual([15]);
+  expect(links.at(-1)!.text).toContain('length limit');
+});
+
+test('nacked outputs outside the chain name the delivery limit that dropped their input', () => {
+  const result = simulateResult(`rabbitmq: "4.2"
+nodes: [oak, elm, ash]
+queues: [{ name: scans, type: quorum, declare_on: oak }, { name: totals, type: classic, declare_on: ash }]
+workloads:
+  - { name: gate, publish: { routing_key: scans, via: oak, rate: 3/s, stop: 25s, confirms: true } }
+  - { name: tally, service: { queue: scans, via: oak, prefetch: 10, publish: { routing_key: totals, confirms: true, persistent: false } } }
+  - { name: clerk, consume: { queue: totals, via: elm, prefetch: 1, processing_time: 2s } }
+chaos: [{ at: 15s, kill: ash, for: 3s }]`);
+  const screen = renderTerminal(describeOutcome(result)).replaceAll(/\s+/g, ' ');
+  expect(result.answer.damages!.find(({ kind }) => kind === 'found_home_refused')).not.toHaveProperty(
+    'in_chain',
+  );
+  expect(screen).toMatch(
+    /nacked these messages\. [^:]+ until queue "scans" dropped it at its delivery limit/,
+  );
+});
+
 describe('the headline', () => {
   test('leads with the whole loss of two queues', () => {
     const { result, statements } = explain(`rabbitmq: "4.2"

@@ -186,7 +186,8 @@ export class BacklogExplainer {
     return requeues.length > 0 ? requeues : findRecords(this.history, promotion?.number);
   }
 
-  private findHoldUp(queue: string, period: Span): readonly LoggedRecord[] {
+  /** What kept the consumers of a queue from taking its messages. */
+  findHoldUp(queue: string, period: Span): readonly LoggedRecord[] {
     const workloads = this.listConsumers(queue, period.fromUs);
     if (workloads.length === 0 && this.history.queue(queue).link === null) return [];
     const reason = this.obstacles.explain({ ...period, workloads, queue, wants: 'relief', isLasting: false });
