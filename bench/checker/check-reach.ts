@@ -8,6 +8,8 @@ import type { Violation } from './violation.ts';
 
 const TOTAL = / In all, (?:"(.+?)" missed )?(?:at least )?([\d,]+) of ([\d,]*\d)(?: did not get through)?\./;
 const OTHERS = / ([\d,]+) (other )?services? w(?:as|ere) hit(?: in all)?\./;
+const PLACE = /\d of [\d,]+ at "(.+?)"/g;
+const UNNAMED_PLACES = /more at ([\d,]+) other services?/;
 
 const toNumber = (digits = ''): number => Number(digits.replaceAll(',', ''));
 
@@ -31,9 +33,23 @@ export function checkReach(text: string, graph: ServiceGraph | undefined): reado
       claim: total,
       problem: 'no row of the graph has that',
     });
-  const [others, count, excludesSubject] = OTHERS.exec(text) ?? [];
-  const hit = nodes.filter(wasHit).length;
-  if (others && toNumber(count) !== hit && !(excludesSubject && toNumber(count) === hit - 1))
-    violations.push({ kind: 'wrong count: services', claim: others, problem: `${hit} were hit in all` });
+  const others = OTHERS.exec(text);
+  if (others === null) return violations;
+  const [claim, count, excludesSubjects] = others;
+  const hit = nodes.filter(wasHit).map((node) => node.name);
+  const { named, unnamed } = readSubjects(excludesSubjects ? text.slice(0, others.index) : null);
+  const most = hit.filter((each) => !named.includes(each)).length;
+  if (toNumber(count) > most || toNumber(count) < most - unnamed)
+    violations.push({ kind: 'wrong count: services', claim, problem: `${hit.length} were hit in all` });
   return violations;
+}
+
+/**
+ * The services that "other" leaves out: the places that the headline lists, or else its one subject. Those that are
+ * only counted may have too little damage to count as hit. `headline` is null if the count leaves nobody out.
+ */
+function readSubjects(headline: string | null): { named: readonly string[]; unnamed: number } {
+  if (headline === null) return { named: [], unnamed: 0 };
+  const named = [...headline.matchAll(PLACE)].map(([, name]) => name!);
+  return { named, unnamed: named.length === 0 ? 1 : toNumber(UNNAMED_PLACES.exec(headline)?.[1]) };
 }
