@@ -114,8 +114,11 @@ export const chosenByRevived = record('chosen_by_revived', 'queue node');
 export const resendRenumbered = record('resend_renumbered', 'queue node');
 /** A channel on `node` publishes to the writer of a deleted stream, although its name is in use again (S4-38). */
 export const deletedWriterUsed = record('deleted_writer_used', 'queue node');
-/** The coordinator has forgotten a channel on `node` that is still open, and tells it of no later change (S4-8). */
-export const listenerDropped = record('listener_dropped', 'queue node because');
+/**
+ * The coordinator has forgotten a channel on `node` that is still open, and tells it of no later change (S4-8). The
+ * channel's client runs on `host`.
+ */
+export const listenerDropped = record('listener_dropped', 'queue node host because');
 /** A channel has crashed, because the stream's member on `node` restarted while it read a chunk (S4-35). */
 export const streamReaderCrashed = record('stream_reader_crashed', 'queue node because');
 /** A queue no longer serves its consumers on `node`, although they still exist and were not cancelled. */

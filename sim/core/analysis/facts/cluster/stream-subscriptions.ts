@@ -11,9 +11,16 @@ interface StreamSubscription {
   readonly earlier: number;
 }
 
+interface ChannelDrop {
+  /** The node of the channel. */
+  readonly node: string;
+  readonly drop: LoggedRecord;
+}
+
 export class StreamSubscriptions {
   private readonly latest = new Map<string, Map<string, StreamSubscription>>();
   private readonly drops = new Map<string, Map<string, LoggedRecord>>();
+  private readonly dropsByHost = new Map<string, Map<string, ChannelDrop>>();
 
   constructor(journal: Journal, records: RecordLog, queues: Pick<QueueLookup, 'find'>) {
     journal.on(consumerStarted, ({ timeUs, workload, queue }) => {
@@ -22,9 +29,12 @@ export class StreamSubscriptions {
       const name = journal.text(workload);
       own.set(name, { timeUs, earlier: (own.get(name)?.earlier ?? -1) + 1 });
     });
-    journal.on(listenerDropped, ({ number, queue, node }) => {
+    journal.on(listenerDropped, ({ number, queue, node, host }) => {
+      const drop = records.get(number)!;
       const own = getOrInsert(this.drops, journal.text(queue), () => new Map<string, LoggedRecord>());
-      own.set(journal.text(node), records.get(number)!);
+      own.set(journal.text(node), drop);
+      const byHost = getOrInsert(this.dropsByHost, journal.text(queue), () => new Map<string, ChannelDrop>());
+      byHost.set(journal.text(host), { node: journal.text(node), drop });
     });
   }
 
@@ -35,5 +45,10 @@ export class StreamSubscriptions {
   /** The last record in which the stream forgot a channel on this node. */
   findDrop(stream: string, node: string): LoggedRecord | undefined {
     return this.drops.get(stream)?.get(node);
+  }
+
+  /** The last channel that the stream forgot, of those whose clients run on this host. */
+  findDropOfHost(stream: string, host: string): ChannelDrop | undefined {
+    return this.dropsByHost.get(stream)?.get(host);
   }
 }

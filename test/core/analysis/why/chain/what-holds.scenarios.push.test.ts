@@ -52,6 +52,38 @@ chaos: [{ at: 20s, kill: [oak, elm], for: 15s }]`);
   });
 });
 
+test.each([
+  [
+    'feeds',
+    'src-uri: "amqp://", src-queue: inbox, dest-uri: "amqp://elm", dest-queue: scans',
+    'inbox',
+    'fir',
+    'scans',
+    'ash',
+    /missed a leader change/,
+  ],
+  [
+    'reads',
+    'src-uri: "amqp://elm", src-queue: scans, dest-uri: "amqp://", dest-queue: inbox',
+    'scans',
+    'oak',
+    'inbox',
+    'fir',
+    /lost track of the consumers on elm/,
+  ],
+])('a stream forgets the channel of a shovel that %s it', (_, shovel, from, entry, to, exit, cause) => {
+  const { why } = explain(`rabbitmq: "4.2"
+nodes: { oak: { cluster: core }, elm: { cluster: core }, ash: { cluster: core }, fir: { cluster: edge } }
+net_ticktime: 8s
+queues: [{ name: scans, type: stream, declare_on: oak }, { name: inbox, cluster: edge }]
+parameters: [{ component: shovel, name: mover, cluster: edge, value: { ${shovel}, src-prefetch-count: 5 } }]
+workloads:
+  - { name: gate, publish: { routing_key: ${from}, via: ${entry}, rate: 1/s, start: 2s, stop: 90s, confirms: true } }
+  - { name: tally, consume: { queue: ${to}, via: ${exit}, prefetch: 5 } }
+chaos: [{ at: 5s, partition: [[elm], [oak, ash]], for: 20s }, { at: 40s, rabbitmq-streams: restart_stream scans, on: oak }]`);
+  expect(why).toMatch(cause);
+});
+
 describe('after the outage has ended, "Why" still has', () => {
   test.each([
     ['rabbitmqctl: stop, on: oak }, { at: 20s, start: oak', '{"ha-mode":"all"}'],

@@ -12,6 +12,7 @@ import { type HeldPeriod, since, type WaitObstacle } from './obstacle.ts';
 
 export function listStreamObstacles(history: History, period: HeldPeriod): readonly WaitObstacle[] {
   if (history.queue(period.queue).type !== 'stream') return [];
+  if (period.workloads.length === 0) return listForgottenLinks(history, period);
   return period.workloads.flatMap(
     (each) => findSkippedBacklog(history, each, period) ?? findForgottenChannel(history, each, period) ?? [],
   );
@@ -41,7 +42,7 @@ function findSkippedBacklog(
 
 /** A channel that the coordinator has forgotten hears of no new leader or replica (S4-8). A new channel does. */
 function findForgottenChannel(history: History, workload: Workload, period: HeldPeriod): WaitObstacle | null {
-  const { queue, wants, untilUs } = period;
+  const { queue, untilUs } = period;
   const client = history.client(workload.name);
   const hasSameChannel = (fromUs: number, { timeUs }: LoggedRecord): boolean =>
     fromUs <= timeUs &&
@@ -53,9 +54,31 @@ function findForgottenChannel(history: History, workload: Workload, period: Held
       const node = history.findServer(connection.node, name, connection.fromUs);
       const drop = history.streams.findDrop(queue, node);
       if (drop === undefined || !hasSameChannel(connection.fromUs, drop)) continue;
-      const text =
-        wants === 'delivery' ? reasonTexts.forgottenByStream(queue, node) : reasonTexts.writerMoved(queue);
-      return since(history.behind(drop.number, 'step') ?? drop, () => createReason(history, text, drop));
+      return createDropObstacle(history, period, node, drop);
     }
   return null;
+}
+
+/** The same for the shovels and federation links that read or feed the stream. A restarted link has new channels. */
+function listForgottenLinks(history: History, period: HeldPeriod): readonly WaitObstacle[] {
+  const { queue, wants, untilUs } = period;
+  const stream = history.queue(queue);
+  return (wants === 'delivery' ? [stream] : [...stream.linkSources])
+    .flatMap(({ link }) => history.links.workers.get(link ?? '')?.workers.at(untilUs - 1) ?? [])
+    .flatMap((worker) => {
+      const found = history.streams.findDropOfHost(queue, worker.node);
+      if (found === undefined || found.drop.timeUs < worker.fromUs) return [];
+      return createDropObstacle(history, period, found.node, found.drop);
+    });
+}
+
+function createDropObstacle(
+  history: History,
+  { queue, wants }: HeldPeriod,
+  node: string,
+  drop: LoggedRecord,
+): WaitObstacle {
+  const text =
+    wants === 'delivery' ? reasonTexts.forgottenByStream(queue, node) : reasonTexts.writerMoved(queue);
+  return since(history.behind(drop.number, 'step') ?? drop, () => createReason(history, text, drop));
 }

@@ -23,7 +23,8 @@ export class CoordinatorRecords {
     if (!process.alive) return;
     const { vm } = this.context;
     const queue = this.context.queueId(stream.queue);
-    vm.simulation.journal.record(listenerDropped, { queue, node, because: vm.why.lost(node) });
+    const host = process.clientSocket?.farEnd.host.name ?? '';
+    vm.simulation.journal.record(listenerDropped, { queue, node, host, because: vm.why.lost(node) });
   }
 
   /** Records a change of a stream. `because` is the record of the event behind the change. */
