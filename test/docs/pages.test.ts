@@ -26,6 +26,13 @@ describe('the life of a message', () => {
   });
 });
 
+test('the rows about strategies in README.md are those of the guide', () => {
+  const guide = readFileSync(path.join(root, 'docs/guides/survive-a-partition.md'), 'utf8');
+  const rows = readme.split('\n').filter((line) => line.startsWith('| The leader'));
+  expect(rows).not.toEqual([]);
+  expect(rows.filter((row) => !guide.includes(row))).toEqual([]);
+});
+
 test('the scenario in README.md is the tour', () => {
   const [, text = ''] = /```yaml\n([\s\S]*?)```/.exec(readme) ?? [];
   const selectSetup = ({ nodes, topology, workloads, chaos, partitionHandling }: Scenario): string =>
