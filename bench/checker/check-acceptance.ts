@@ -95,7 +95,7 @@ function findDefeat(pairs: FreshPairs, own: BeforeAndAfter<RunResult>, advice: A
   return isPrinted && after.some((metric, nth) => metric < before[nth]!) ? '' : 'no printed figure improves';
 }
 
-export function listOtherMetrics(result: RunResult): readonly number[] {
+function listOtherMetrics(result: RunResult): readonly number[] {
   const { availability, work, failures, resources = {}, worst_clients: clients } = result;
   const nodes = Object.values(resources);
   return [

@@ -41,11 +41,11 @@ function checkOtherRuns(
   const wrong = (['before', 'after'] as const).flatMap((side) => {
     const cards = runs.map((run) => runCommand(run[side].command).scorecard);
     return rows.flatMap(({ label, columns, [side]: { value } }) => {
-      const figure = columns.includes('outage')
+      const metric = columns.includes('outage')
         ? largest(cards.map((card) => readMetric(card, 'outage')))
         : cards.filter((card) => columns.some((column) => readMetric(card, column) > 0)).length;
-      const problem = `${side}: its commands show ${figure}, and not ${value}`;
-      return figure === (value ?? Infinity)
+      const problem = `${side}: its commands show ${metric}, and not ${value}`;
+      return metric === (value ?? Infinity)
         ? []
         : { kind: 'other runs: wrong figure', claim: label, problem };
     });

@@ -85,7 +85,7 @@ function countWord(count: number): string {
 }
 
 /** The logarithm to the base of 10, by squaring, because `Math.log10` may differ between machines. */
-export function log10(value: number): number {
+function log10(value: number): number {
   let whole = 0;
   let rest = value;
   for (; rest >= 10; rest /= 10) whole += 1;

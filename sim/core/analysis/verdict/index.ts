@@ -46,12 +46,7 @@ export {
   measureImpact,
   seriousColumns,
 } from './scorecard/impact-order.ts';
-export {
-  buildRangesField,
-  describeWorstRange,
-  listRiskRanges,
-  type MappedRun,
-} from './scorecard/risk-ranges.ts';
+export { buildRangesField, describeWorstRange, type MappedRun } from './scorecard/risk-ranges.ts';
 export {
   buildScorecardTable,
   columnHeadings,

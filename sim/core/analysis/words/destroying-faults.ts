@@ -46,7 +46,7 @@ export class DestroyingFaults {
     // Reruns take the mark of a fault from a step that the chain's own messages did not need.
     const isCleared = ({ line, time }: DamageFault): boolean =>
       inChain !== undefined &&
-      this.chain!.links.some(
+      (this.chain?.links ?? []).some(
         (link) =>
           link.kind === 'fault_began' &&
           !link.fault &&

@@ -38,7 +38,7 @@ import { showPatch } from '../patch-file/show-patch.ts';
 import type { Steps } from '../trials/trials.ts';
 import { describeChoice } from './choices.ts';
 import { claimChecked, claimRemains, claimUncured } from './claims.ts';
-import { type ComparedCase, compareCases, listChecks, tabulateEvidence } from './evidence.ts';
+import { type PairedRuns, compareCases, listChecks, tabulateEvidence } from './evidence.ts';
 import { describeReplay } from './parked.ts';
 import {
   type CureContext,
@@ -198,7 +198,7 @@ function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): Da
 }
 
 /** Lists the damage that the user's fault still does. After hardening, it adds the worst from another fault. */
-function* listRemains(context: CureContext, compared: readonly ComparedCase[]): Steps<readonly Claim[]> {
+function* listRemains(context: CureContext, compared: readonly PairedRuns[]): Steps<readonly Claim[]> {
   const { limits, hardening, searcher } = context.cure;
   // A fix for one expectation has no limit for other failures, and its answer still has to name them.
   const unlimited = failureMeasures
@@ -232,9 +232,10 @@ function endsLeak(edit: Edit): boolean {
 }
 
 function recordComparedRuns(
-  { reduced: _, ...whole }: CureContext,
-  pairs: readonly ComparedCase[],
+  context: CureContext,
+  pairs: readonly PairedRuns[],
 ): Pick<Advice, 'compared_runs'> {
+  const { reduced: _, ...whole } = context;
   if (whole.runner.representatives !== undefined) return {};
   return {
     compared_runs: pairs.map(({ before, after }) => ({

@@ -20,7 +20,7 @@ import type { DamageLimit } from '../search/goals.ts';
 import { findCauseKind, toScorecardColumn } from '../search/sizes.ts';
 import type { Steps, TriedRun } from '../trials/trials.ts';
 import { type CureContext, joinSentences, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
-import type { ComparedCase } from './evidence.ts';
+import type { PairedRuns } from './evidence.ts';
 import { nameStillHit } from './still-hit.ts';
 
 const ENDINGS: Readonly<Record<BadEnding, string>> = {
@@ -36,19 +36,18 @@ const CAUSE_CHARACTERS_MAX = 140;
 /** `compared` begins with the user's run. Each claim quotes the first of the worst runs. */
 export function* claimRemains(
   context: CureContext,
-  compared: readonly ComparedCase[],
+  compared: readonly PairedRuns[],
   limits: readonly DamageLimit[],
 ): Steps<readonly Claim[]> {
   const { cure } = context;
   const claims: Claim[] = [];
-  const quoted = new Set<ComparedCase>();
+  const quoted = new Set<PairedRuns>();
   const plan = listPatchedMoves(cure);
   const announcesRepeats = mayRepeat(cure.searcher.complete(plan));
   // If the fix parks failed messages on purpose, they are not reported. A note says how to replay them.
   const advisesParking = cure.searcher.complete(plan).some(onlyContains);
   for (const limit of limits.filter(({ measure }) => measure !== 'parked' || !advisesParking)) {
-    const left: { readonly one: ComparedCase; readonly measure: ClaimedMeasure; readonly size: number }[] =
-      [];
+    const left: { readonly one: PairedRuns; readonly measure: ClaimedMeasure; readonly size: number }[] = [];
     for (const one of compared) {
       const { each, after } = one;
       const measure = toStepMeasure(limit.measure, after);
@@ -75,12 +74,12 @@ export function* claimRemains(
   return claims;
 }
 
-function isOwnRun({ cure }: CureContext, { each }: ComparedCase): boolean {
+function isOwnRun({ cure }: CureContext, { each }: PairedRuns): boolean {
   return each === (cure.fullSize?.each ?? cure.searcher.own);
 }
 
 /** True for a wait that is not reported: a client's scripted downtime, or a quick failover in another run. */
-function isExpectedWait({ after: { run } }: ComparedCase, isOwn: boolean): boolean {
+function isExpectedWait({ after: { run } }: PairedRuns, isOwn: boolean): boolean {
   return (
     findCauseKind(run.result, 'outage') === 'wait_process_restart' ||
     (!isOwn && readMeasure(run.result.scorecard, 'outage') <= DETECTED_OUTAGE_S)
@@ -89,9 +88,9 @@ function isExpectedWait({ after: { run } }: ComparedCase, isOwn: boolean): boole
 
 function claimRemainder(
   context: CureContext,
-  one: ComparedCase,
+  one: PairedRuns,
   measure: ClaimedMeasure,
-  compared: readonly ComparedCase[],
+  compared: readonly PairedRuns[],
 ): Claim {
   const { each, after } = one;
   const { reduced, ...whole } = context;
@@ -141,7 +140,7 @@ function quoteCause({ result }: TriedRun, measure: ClaimedMeasure): string {
 }
 
 /** Words the damage: `loses 3 messages`. Counts are omitted at another rate, where they would mislead. */
-function describeOutcome({ after }: ComparedCase, measure: ClaimedMeasure, hasOwnTraffic: boolean): string {
+function describeOutcome({ after }: PairedRuns, measure: ClaimedMeasure, hasOwnTraffic: boolean): string {
   const { scorecard, services } = after.run.result;
   const value = readMeasure(scorecard, measure);
   const hit = nameStillHit(services, scorecard, measure);
@@ -169,7 +168,7 @@ function describeOutcome({ after }: ComparedCase, measure: ClaimedMeasure, hasOw
 /** For JSON: counts the other runs without the main damage. Empty for an outage, since some wait always remains. */
 export function claimChecked(
   context: CureContext,
-  others: readonly ComparedCase[],
+  others: readonly PairedRuns[],
   column: ScorecardColumn,
 ): readonly Claim[] {
   const held = others.filter(({ after }) => readMeasure(after.run.result.scorecard, column) === 0);
@@ -194,6 +193,9 @@ export function claimUncured(context: CureContext): readonly Claim[] {
     .flatMap(({ measure, isPresent }) => (isPresent ? (toScorecardColumn(measure) ?? []) : []))
     .find((each) => readMeasure(own.scorecard, each) > 0);
   if (column === undefined) return [];
-  const text = joinSentences('No tested change prevents this.', findWayOut(whole.run, column));
+  const text = joinSentences(
+    'No tested change prevents this.',
+    findWayOut(whole.run, column) || quoteCause(whole.run, column),
+  );
   return [{ ...createClaim('remains', text, column, [own]), as_written: true }];
 }

@@ -10,7 +10,7 @@ import type { DamageGoal } from '../search/goals.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type CureContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
 
-export interface ComparedCase {
+export interface PairedRuns {
   readonly each: FixCase;
   readonly before: Pick<Trial, 'scenario' | 'run'>;
   readonly after: Trial;
@@ -20,7 +20,7 @@ export interface ComparedCase {
 export function* compareCases(
   { cure }: CureContext,
   cases: readonly FixCase[],
-): Steps<readonly ComparedCase[]> {
+): Steps<readonly PairedRuns[]> {
   const { searcher } = cure;
   const fixed = yield* joinSteps(cases.map((each) => searcher.run(listPatchedMoves(cure), each)));
   const written = yield* joinSteps(cases.map((each) => each.run([])));
@@ -36,7 +36,7 @@ export function* compareCases(
 /** Undefined if there are too few runs for a table, or if a caller judges them itself. */
 export function tabulateEvidence(
   context: CureContext,
-  compared: readonly ComparedCase[],
+  compared: readonly PairedRuns[],
 ): OtherRuns | undefined {
   if (compared.length < 2 || compared.some(({ each }) => each.judge)) return undefined;
   const parksHealthy = compared.some(({ before }) => before.run.result.work.parked_healthy > 0);
@@ -54,7 +54,7 @@ export function tabulateEvidence(
 /** The runs that JSON lists as `checks`. `main` is the damage that the fix is for. */
 export function* listChecks(
   context: CureContext,
-  compared: readonly ComparedCase[],
+  compared: readonly PairedRuns[],
   main: DamageGoal | undefined,
 ): Steps<readonly TriedCheck[]> {
   const { cure } = context;

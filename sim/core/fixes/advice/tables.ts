@@ -22,7 +22,7 @@ import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { Safety } from '../safety/safety-gate.ts';
 import type { Trial } from '../trials/trials.ts';
 import { type CureContext, extendEdits, formatEdits, qualifyTitle, recordRun } from './context.ts';
-import type { ComparedCase } from './evidence.ts';
+import type { PairedRuns } from './evidence.ts';
 import type { CureRow } from './rows.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from './step-parts.ts';
 
@@ -40,7 +40,8 @@ export function tabulateRows(context: CureContext, rows: readonly CureRow[]): St
   const notes = listStepNotes(context, rows);
   const steps = rows.map((row, nth): AdviceStep => {
     const { role, edits, applied } = row;
-    const trial = nth === rows.length - 1 ? last : reduced ? null : row.trial;
+    const between = reduced ? null : row.trial;
+    const trial = nth === rows.length - 1 ? last : between;
     return {
       role,
       instruction: `${instruct(context, edits)}.`,
@@ -122,7 +123,7 @@ function noteExpansion(context: CureContext, edits: Edits, instruction: string):
 export function tabulateGains(
   context: CureContext,
   rows: readonly CureRow[],
-  pairs: readonly ComparedCase[],
+  pairs: readonly PairedRuns[],
   { runs }: Safety,
 ): Pick<Advice, 'gain' | 'steps' | 'seeds' | 'comparison' | 'one_run' | 'worse_in'> {
   const patch = rows.at(-1)!.applied;

@@ -1,8 +1,8 @@
 /** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
 import { buildAdviceLines } from '../../analysis/answer/index.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
-import { DELIVERY_LIMIT_SINCE, type RecipeName } from '../../../model/catalog/rules/practices.ts';
-import { compareVersions, getVersion } from '../../../model/catalog/versions/versions.ts';
+import type { RecipeName } from '../../../model/catalog/rules/practices.ts';
+import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { losesDependency } from '../../scenario/dependency-outages.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
 import { type DataMap, toMap } from '../../scenario/text/document.ts';
@@ -171,7 +171,8 @@ function addDeadLetterQueue(scenario: Scenario, queue: NamedQueue): Edits {
 /** A dead-letter queue for each converted queue that the default delivery limit could make drop failed messages. */
 export function keepExhausted(ingredients: Ingredients, conversions: Edits): Edits {
   const { scenario } = ingredients;
-  if (compareVersions(getVersion(scenario.rabbitmq).name, DELIVERY_LIMIT_SINCE) < 0) return [];
+  // The default delivery limit came together with the means to switch it off.
+  if (!getVersion(scenario.rabbitmq).hasUnlimitedDeliveries) return [];
   const failing = scenario.workloads
     .filter((each) => losesDependency(scenario, each.name) || ('poison' in each && Boolean(each.poison)))
     .flatMap(getWorkloadQueues);

@@ -244,6 +244,7 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
 
 /** By the kind of a recorded cause that no practice removes: why its damage is left, and what would help. */
 export const remainingCauses: Readonly<Record<string, string>> = {
+  found_lostQuorum: 'A majority of the replicas was down. Five replicas outlast the loss of two nodes.',
   found_cutOff: 'An isolated node delivers nothing, so also consume on another node.',
   found_onOtherSide: 'The queue is on the other side, so also consume on another node.',
 };

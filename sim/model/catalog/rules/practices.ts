@@ -79,9 +79,6 @@ export interface Practice {
   readonly mayRepeat?: true;
 }
 
-/** From this series on, a quorum queue has a delivery limit by default. */
-export const DELIVERY_LIMIT_SINCE = '4.0';
-
 /**
  * The standard setup, in the order in which it is tried. Each setting covers every queue or client that is exposed, and
  * code goes to the clients that a run shows to need it. Rows without a call only come with others.

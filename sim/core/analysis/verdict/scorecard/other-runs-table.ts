@@ -52,7 +52,11 @@ export function tabulateOtherRuns(runs: readonly OtherRun[], showsParked: boolea
       ),
     );
   const rows = [...counted, outage].filter(tells);
-  return { title: formatTitle(runs), rows: rows.length > 0 ? rows : [counted.find((row) => row.before.value! > 0) ?? counted[0]!], runs };
+  return {
+    title: formatTitle(runs),
+    rows: rows.length > 0 ? rows : [counted.find((row) => row.before.value! > 0) ?? counted[0]!],
+    runs,
+  };
 }
 
 function countRuns(cards: readonly Scorecard[], columns: readonly ScorecardColumn[]): OtherRunsRow['before'] {

@@ -6,10 +6,10 @@ import { createRuns } from './create-runs.ts';
 type Pair = readonly [written: Partial<Scorecard>, fixed: Partial<Scorecard>];
 
 function tabulate(...pairs: readonly Pair[]) {
-  const record = (figures: Partial<Scorecard>) => ({
+  const record = (metrics: Partial<Scorecard>) => ({
     seed: 1,
     command: '',
-    scorecard: createRuns(figures)[0]!,
+    scorecard: createRuns(metrics)[0]!,
   });
   const runs = pairs.map(([written, fixed]) => ({
     fault: '',
