@@ -11,7 +11,7 @@ const inPolicy = (key: string, value: string | number): Change => ({
 });
 
 test.each([
-  ['an upgrade that ends mirroring', [{ path: 'rabbitmq', value: '4.2' }], /switches off/],
+  ['an upgrade that ends mirroring', [{ path: 'rabbitmq', value: '4.2' }], /fewer replicas/],
   ['fewer mirrors', [inPolicy('ha-mode', 'exactly'), inPolicy('ha-params', 2)], /fewer replicas/],
   [
     'a key that classic queues lack',

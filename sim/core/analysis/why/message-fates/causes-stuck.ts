@@ -193,10 +193,6 @@ export function findWaitingCause(
   if (queue.wedged !== null) return stuck(streamWords.writer_never_chosen, queue.wedged);
   if (queue.brokenSinceUs !== null) return stuck(quorumWords.ignored_by_old_machine, moment);
   if (queue.outdated.size > 1) return stuck(words.members_too_old, moment);
-  const unexplained = (): Cause => stuck(unavailableAtEnd, { timeUs: endUs, because: 0 });
-  if (queue.type !== 'classic' && !lacksQuorum(queue, history)) return unexplained();
-  if (queue.type === 'quorum' && queue.members.lists.latest?.members.length === 1)
-    return stuck(onlyReplicaAway, moment);
   const transfer = history.waits.list('queue', queue.name).findLast(({ kind }) => kind === 'transfer');
   if (transfer?.untilUs === Infinity && findLastingLoss(queue, history) === null)
     return stuck(
@@ -204,6 +200,10 @@ export function findWaitingCause(
       { timeUs: transfer.fromUs, because: transfer.record.causes[0]?.number ?? 0 },
       { node: transfer.on },
     );
+  const unexplained = (): Cause => stuck(unavailableAtEnd, { timeUs: endUs, because: 0 });
+  if (queue.type !== 'classic' && !lacksQuorum(queue, history)) return unexplained();
+  if (queue.type === 'quorum' && queue.members.lists.latest?.members.length === 1)
+    return stuck(onlyReplicaAway, moment);
   if (queue.type !== 'classic') {
     const why = { ...words.no_majority_at_end, ...(queue.type === 'stream' && { rule: 'S4-18' }) };
     const loss = findLastingLoss(queue, history);

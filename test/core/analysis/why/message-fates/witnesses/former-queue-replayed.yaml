@@ -1,5 +1,6 @@
 name: former-queue-replayed
-rabbitmq: "4.1"
+# From 4.0.8 on, the empty queue takes a snapshot, and has nothing to replay.
+rabbitmq: "4.0.7"
 nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 3s
 config: { mqtt.durable_queue_type: quorum }
