@@ -7,5 +7,5 @@ import { program } from '../build.ts';
 test('the README works as typed, and quotes the current output', async () => {
   const workspace = new Workspace(inFolder('readme'), program, true);
   expect(readFileSync('README.md', 'utf8')).toBe(await workspace.follow('README.md'));
-  expect(workspace.exitCodes).toEqual([0, 0, 0, 0]);
+  expect(workspace.exitCodes).toEqual([0, 0, 0]);
 });

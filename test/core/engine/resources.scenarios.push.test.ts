@@ -119,7 +119,8 @@ describe('quorum queues', () => {
   test('consuming frees the memory of the WAL on 4.2, but not on 3.10, and never its file (MEM-8, DSK-5)', () => {
     const keys = { ...quorum, workloads: [shop({ messages: 200 }), worker()] };
     const [old, recent] = [measureNode({ ...keys, rabbitmq: '3.10' }), measureNode(keys)];
-    expect([megabytes(old.memory_bytes), megabytes(recent.memory_bytes)]).toEqual([330, 130]);
+    // An idle node has 130 MB. On 4.2, only the 15 messages since the last snapshot stay (QQ-56).
+    expect([megabytes(old.memory_bytes), megabytes(recent.memory_bytes)]).toEqual([330, 145]);
     expect([megabytes(old.disk_bytes), megabytes(recent.disk_bytes)]).toEqual([200, 200]);
   });
 
