@@ -43,7 +43,7 @@ export class RecoverySearch {
   /** The cheapest plan that has led to each state. */
   private readonly reached = new Map<string, PlanRun>();
 
-  /** With `isAssumed`, runs do not show where messages are, so every side is rescued before it is restarted. */
+  /** With `isAssumed`, the traffic is a guess. Messages could be anywhere, so each side is rescued before its restart. */
   constructor(
     private readonly rehearsals: Rehearsals,
     private readonly isAssumed: boolean,
@@ -138,7 +138,7 @@ export class RecoverySearch {
 
   private *tryMoves(state: PlanRun, added: readonly RecoveryMove[]): Steps<PlanRun | null> {
     const moves = [...state.moves, ...added];
-    // Losses outside any queue are ignored here. They are probes without a route, which a further move can save.
+    // Losses outside any queue are ignored here. They are unroutable test messages, which a later move can save.
     const lost = state.losingQueues.length === 0 ? 0 : state.lost;
     if (
       this.tried >= PLANS_MAX ||

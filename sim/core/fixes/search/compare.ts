@@ -7,29 +7,29 @@ interface MeasureNoise {
   readonly share: number;
 }
 
-const EXACT = { slack: 0, share: 0.1 };
+const TIGHT = { slack: 0, share: 0.1 };
 /** For measures that any reconnect moves a little, by skipping a publish or repeating a delivery. */
 const RECONNECT = { slack: 2, share: 0.25 };
 
 /**
- * The columns of the scorecard in their order, with what has no column in between. `ends` is divided into `down` and
- * `split`, because only the latter is a race. `outage` and `latency` are in seconds.
+ * The measures, the most serious first. With `down`, the cluster or a queue ends down. With `split`, the run ends
+ * partitioned or with a node down, which a race can decide. `outage` and `latency` are in seconds.
  */
 const NOISE = {
-  lost: EXACT,
-  dropped: EXACT,
-  stuck: EXACT,
-  down: EXACT,
+  lost: TIGHT,
+  dropped: TIGHT,
+  stuck: TIGHT,
+  down: TIGHT,
   split: { slack: 0, share: 0.25 },
-  not_recovered: EXACT,
-  unconfirmed: EXACT,
-  parked: EXACT,
-  shortages: EXACT,
+  not_recovered: TIGHT,
+  unconfirmed: TIGHT,
+  parked: TIGHT,
+  shortages: TIGHT,
   expectations: { slack: 0, share: 0 },
   outage: RECONNECT,
   refused: RECONNECT,
   latency: { slack: 10, share: 0.25 },
-  unroutable: EXACT,
+  unroutable: TIGHT,
   duplicates: RECONNECT,
   redelivered: RECONNECT,
 } satisfies Record<string, MeasureNoise>;

@@ -485,6 +485,7 @@ const ownPreventions = {
   disconnected_timeout: {
     text: 'another `consumer_disconnected_timeout`',
     settings: { consumer_disconnected_timeout: 'any', 'consumer-disconnected-timeout': 'any' },
+    causes: ['consumer_kept'],
   },
   on_confirm: { text: 'the on-confirm ack mode', settings: { 'ack-mode': 'any', ack_mode: 'any' } },
   cluster_name: {

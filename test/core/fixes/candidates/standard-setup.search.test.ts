@@ -221,10 +221,9 @@ test('nothing but the standard setup joins a correction', () => {
   const { set } = advise(standby('via: [n3, n1]')).do_this!;
   expect(set).toEqual([
     'config.consumer_disconnected_timeout=6000',
-    'workloads.desk.publish.republish_unconfirmed=true',
-    'workloads.desk.publish.watchdog=10s',
     'workloads.desk.publish.via=[n1, n2, n3]',
     'workloads.second.consume.via=[n2, n1, n3]',
+    'workloads.desk.publish.republish_unconfirmed=true',
   ]);
 });
 

@@ -25,6 +25,7 @@ export interface StrictRun {
   /** The limits of workloads: all of them, and those that a higher limit would accept. */
   readonly services: readonly MeasuredService[];
   readonly failedServices: readonly MeasuredService[];
+  /** The reasons for which the run proves too little, such as that nothing was published. */
   readonly gaps: readonly ProofGapKind[];
   readonly breaksGuarantee: boolean;
   /** `receives` or `receives_only` has failed. */

@@ -58,8 +58,8 @@ export function findImpactLink(links: readonly ChainLink[]): ChainLink | undefin
 }
 
 /**
- * The same, unless the impact is a mere detail, which the link before it states. A chain also has the course of a
- * partition, which says nothing about an impact that does not follow from it.
+ * The link that states the impact: its own, or the one before it if the impact is a mere detail. Links that only tell
+ * the course of a partition are skipped, unless the impact follows from them.
  */
 export function findStatedLink(links: readonly ChainLink[]): ChainLink | undefined {
   const found = findImpactLink(links);

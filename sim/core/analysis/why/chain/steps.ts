@@ -72,6 +72,7 @@ export class StepDescriber {
     };
   }
 
+  /** True for a step that only builds a backlog for another fault. */
   isStaging(step: StepFact): boolean {
     const found = this.find(step);
     return found !== null && isStaging(found.action);
@@ -95,7 +96,7 @@ export class StepDescriber {
     if (found === null) return false;
     const { outage, subjects } = describeStep(found.action, null);
     if (outage?.how === how && outage.nodes.includes(node)) return true;
-    // A step on one or two nodes goes for the first of them. Otherwise the reader needs to know which node it was.
+    // If the step names one or two nodes, its text implies the outage of the first. Otherwise the node has to be named.
     const isSubject = subjects.length <= 2 && subjects[0] === node;
     return isSubject && (timeUs === step.timeUs || how === 'stopped');
   }

@@ -1,4 +1,4 @@
-/** Lists the work behind each count of the service graph by its roots, which also name outputs that never existed. */
+/** Lists the original messages (roots) behind each count of the graph. An unpublished output is known by its root. */
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
 import type { Ancestry } from '../../../facts/jobs/ancestry.ts';
 import type { ServiceMetrics } from '../../../facts/services/close-graph.ts';
