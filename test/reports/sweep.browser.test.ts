@@ -68,7 +68,9 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     const { page, complaints } = await opener!.open((await result.report({ jobs: 1 }))!);
     expect(await barriers(page)).toEqual([]);
     expect(await copyPicture(page)).toContain('Length of the partition');
-    expect((await page.locator('.map-and-run .to-copy').allInnerTexts()).join()).toContain('pause_minority');
+    expect((await page.locator('.map-and-run .to-copy').allInnerTexts()).join()).toContain(
+      'x-queue-type: quorum',
+    );
     const cell = page.getByRole('button', { name: /^autoheal, a partition of 80 s/ });
     const [, lost] = /(\d+) lost/.exec((await cell.getAttribute('aria-label'))!)!;
     await cell.press('Enter');

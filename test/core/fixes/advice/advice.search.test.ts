@@ -318,7 +318,7 @@ chaos: [{ at: 15s, power_off: n1 }, { at: 30s, start: n1 }]
   );
   expect(advice!.set?.join()).toMatch(/via.*heartbeat=10s.*outbox/);
   expect(Math.max(...variations!.map(({ faultSeconds }) => faultSeconds!))).toBeGreaterThanOrEqual(30);
-  expect(advice!.comparison!.columns).not.toContain('lost');
+  expect(advice!.compared_runs!.filter(({ after }) => after.scorecard.lost > 0)).toEqual([]);
 });
 
 test('a correction that changes nothing by itself is tried with the setting that it enables', () => {
