@@ -1,4 +1,4 @@
-/** The causes and the first step of the fix, in a line each. The picture below them pushes "Why" off the first screen. */
+/** The causes and the fix's first step, a line each, because the picture pushes "Why" off the first screen. */
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { DamageFault } from '../../sim/core/analysis/result/damage-cause.ts';
 import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';

@@ -1,4 +1,4 @@
-/** What a filter selects of the service graph. The page then counts as the graph does: by root, with inherited damage. */
+/** What a filter selects of the service graph. The page then counts by root, with inherited damage. */
 import {
   hasInherited,
   listDuplicates,
@@ -19,7 +19,7 @@ import { chooseOutcomeTone, nameServiceOutcome } from './cards.ts';
 
 /**
  * Empty if the rows of outcomes have to answer: for a publisher, for one reader of a stream, and for one of a
- * subscriber's queues. The graph cannot divide inherited damage by queue, so a subscriber that has any is selected whole.
+ * subscriber's queues. Inherited damage has no queue, so a subscriber that has any is selected whole.
  */
 export function selectServices(graph: ServiceGraph | undefined, filter: ChartFilter): readonly ServiceNode[] {
   if (graph === undefined || !isFiltering(filter)) return [];

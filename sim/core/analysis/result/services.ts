@@ -37,7 +37,7 @@ export interface InheritedDamage {
 
 export type ServiceDamage = OwnDamage | InheritedDamage;
 
-/** A reason why a subscriber may end up with more unprocessed messages, or more duplicates, than the run has counted. */
+/** A reason why a subscriber may have more unprocessed messages or duplicates than the run has counted. */
 export type ServiceDoubt = {
   /** The name of the node at which it began. */
   readonly origin: string;
@@ -58,7 +58,7 @@ export type ServiceDoubt = {
   | { readonly kind: 'shared_ids' }
   /** It processed several messages with one ID, which may stand for the same work. */
   | { readonly kind: 'repeated_ids' }
-  /** The routing key of `publisher` seems to be meant for the binding with the key `expected`, which carried nothing. */
+  /** The routing key of `publisher` seems to be meant for the binding `expected`, which carried nothing. */
   | {
       readonly kind: 'unmatched_key';
       readonly publisher: string;

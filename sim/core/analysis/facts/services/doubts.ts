@@ -1,4 +1,4 @@
-/** Finds why subscribers may end up with more unprocessed or repeated work than was counted, and passes that down the graph. */
+/** Finds why a subscriber's unprocessed or repeated work may exceed its count, and passes that downstream. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { mayHideDrops, mayHideDuplicates, type ServiceDoubt } from '../../result/services.ts';
 import type { Inheritance } from './inheritance.ts';

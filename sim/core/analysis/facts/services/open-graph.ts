@@ -35,7 +35,7 @@ export type WorkEnding = Pick<OwnDamage, 'place' | 'queue'> & {
   readonly outcome?: 'duplicates' | 'diverted' | undefined;
   /** For inherited damage: the workload at which it began. */
   readonly origin?: string | undefined;
-  /** For work that was diverted or left to a successor: the service that processed it instead, and published an output of its own. */
+  /** The service that processed this work instead and published an output, after a diversion or a handover. */
   readonly standIn?: OpenSubscriber | undefined;
 };
 

@@ -304,7 +304,7 @@ export function findGapCause(jump: Decision, queue: string, history: History): C
   );
 }
 
-/** The same for a reader that resubscribed at `next` and has received nothing since, so that no delivery shows a gap. */
+/** The same for a reader that resubscribed at `next` and has received nothing since, so no gap shows. */
 export function findResumptionCause(
   client: string,
   queue: string,
