@@ -1,4 +1,4 @@
-/** Repeats each row of "Do this", and each run behind its table of other runs. It shares no comparison with the search. */
+/** Repeats each row of "Do this", and each of its other runs. It shares no comparison with the search. */
 import { isDeepStrictEqual } from 'node:util';
 import type { StepRun } from '../../sim/core/analysis/result/advice-steps.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';

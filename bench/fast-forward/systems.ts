@@ -1,4 +1,4 @@
-/** Draws chains of services with streams, retries and crashes, and compares their graphs with and without fast-forward. */
+/** Draws chains of services with streams, retries and crashes, and compares them with and without fast-forward. */
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import {
   countDuplicates,

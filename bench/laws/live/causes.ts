@@ -1,4 +1,4 @@
-/** Part of Live: a state of the brokers that "Why" gives as a cause is in the running model at the time it is given for. */
+/** Part of Live: a broker state that "Why" gives as a cause is in the running model at the stated time. */
 import type { RunResult, Stall } from '../../../sim/core/analysis/result/result.ts';
 import { findExplainedEffect } from '../../../sim/core/analysis/result/stated-effect.ts';
 import { findWorkloadName } from '../../../sim/core/analysis/words/names.ts';

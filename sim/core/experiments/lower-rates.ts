@@ -1,4 +1,4 @@
-/** Runs a scenario with fewer messages, by lowering the rates of its publishers. Their traffic lasts as long as before. */
+/** Lowers the rates of a scenario's publishers. Their traffic lasts as long as before, with fewer messages. */
 import { SECOND_US } from '../../model/time.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';

@@ -43,7 +43,7 @@ export class RecoverySearch {
   /** The cheapest plan that has led to each state. */
   private readonly reached = new Map<string, PlanRun>();
 
-  /** With `isAssumed`, the traffic is a guess. Messages could be anywhere, so each side is rescued before its restart. */
+  /** With `isAssumed`, the traffic is a guess. Messages could be anywhere, so each side is rescued first. */
   constructor(
     private readonly rehearsals: Rehearsals,
     private readonly isAssumed: boolean,

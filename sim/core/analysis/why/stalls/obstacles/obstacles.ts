@@ -46,7 +46,7 @@ export class Obstacles {
     return (this.madePaths ??= new MessagePaths(this.scenario.workloads, this.users));
   }
 
-  /** The reason for a period; null if no record shows it. `endless` is the lasting wait that the reason is given for. */
+  /** The reason for a period; null if no record shows it. `endless` is the lasting wait that it explains. */
   explain(held: HeldPeriod, endless = held.isLasting ? held : null): Reason | null {
     const period = this.turnToAwaitedQueue(held);
     const direct = this.listDirect(period).filter(({ spans }) =>

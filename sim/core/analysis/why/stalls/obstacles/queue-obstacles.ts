@@ -83,7 +83,7 @@ export class QueueObstacles {
     return obstacles;
   }
 
-  /** A transfer of leadership holds up all clients (QQ-53), and an ignored snapshot the consumers on its node (QQ-61). */
+  /** A transfer of leadership holds up all clients (QQ-53), and an ignored snapshot its node's consumers (QQ-61). */
   listMemberWaits({ queue, workloads, wants }: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
     const holdsConsumer = ({ on, fromUs, untilUs }: RecordedWait): boolean =>

@@ -1,6 +1,6 @@
 /**
  * Moves the leader of a quorum queue on command. The leader asks another member to stand for election at once, and
- * writes no commands until there is a leader. A node in maintenance gives up all its leaders and stops its other members
+ * writes no commands until there is a leader. A node in maintenance gives up its leaders and stops its other members
  * (BRK-56, Q4-12).
  */
 import { excludeDrained } from '../../broker/connections/maintenance.ts';
