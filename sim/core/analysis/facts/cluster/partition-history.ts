@@ -21,7 +21,7 @@ export interface AutohealRound {
   readonly winner: string;
   readonly losers: readonly string[];
   /** The number of the record in which it was aborted; 0 if it was not. */
-  aborted: number;
+  abortRecordNumber: number;
 }
 
 /** A node has lost a peer that a third node, the witness, can still reach. */
@@ -119,13 +119,13 @@ export class PartitionHistory {
         timeUs,
         winner: journal.text(winner),
         losers: journal.text(losers).split(' '),
-        aborted: 0,
+        abortRecordNumber: 0,
       });
       this.gaveUp = 0;
     });
     journal.on(records.autohealAborted, ({ number, node }) => {
       const round = rounds.at(-1);
-      if (round !== undefined) round.aborted = number;
+      if (round !== undefined) round.abortRecordNumber = number;
       this.gaveUp = number;
       linkToPartitions(number, [journal.text(node), ...(round?.losers ?? [])]);
     });
@@ -149,7 +149,7 @@ export class PartitionHistory {
       // A loser may be restarted before it has noticed the partition itself.
       if (log.records.get(number)?.causes.length === 0)
         linkToPartitions(number, [round.winner, ...round.losers]);
-      log.records.inferCause(number, round.aborted);
+      log.records.inferCause(number, round.abortRecordNumber);
     });
   }
 

@@ -230,12 +230,12 @@ export class PartitionTracer {
     outage: OutageFact | undefined,
     known: readonly LoggedRecord[],
   ): readonly PartitionAct[] {
-    const aborted = (outage && this.history.partitions.findRound(outage)?.aborted) ?? 0;
+    const abortRecordNumber = (outage && this.history.partitions.findRound(outage)?.abortRecordNumber) ?? 0;
     const failure = known.findLast(({ type }) => type === autohealAborted || type === autohealDenied);
     const records = findRecords(
       this.history,
       outage?.number,
-      failure?.number ?? (aborted < (outage?.number ?? 0) ? aborted : 0),
+      failure?.number ?? (abortRecordNumber < (outage?.number ?? 0) ? abortRecordNumber : 0),
     );
     const text = outage && this.describeTie(outage);
     return records.map((record) => ({

@@ -20,8 +20,8 @@ export function describeStrategyOutage(
   }
   const round = outage && partitions.findRound(outage);
   if (!round) return null;
-  const { winner, losers, aborted, timeUs } = round;
-  const isLate = aborted !== 0 && outage.number > aborted && outage.timeUs > timeUs;
+  const { winner, losers, abortRecordNumber, timeUs } = round;
+  const isLate = abortRecordNumber !== 0 && outage.number > abortRecordNumber && outage.timeUs > timeUs;
   const text = isLate
     ? `Autoheal's winner, ${winner}, was still waiting for ${list(losers)} to stop, and restarted ${chooseVerb(losers, 'it', 'them')} after all`
     : `Autoheal kept ${winner}'s side and restarted ${list(losers)}`;

@@ -252,7 +252,7 @@ export class ReasonsOfNodes {
     const { history } = this;
     const { rounds, gaveUp } = history.partitions;
     const failure = history.records.get(gaveUp);
-    const isAborted = rounds.some(({ aborted }) => aborted !== 0);
+    const isAborted = rounds.some(({ abortRecordNumber }) => abortRecordNumber !== 0);
     if (failure === null && rounds.length === 0) return this.explainUnstartedAutoheal(partition);
     const timeUs = Math.max(failure?.timeUs ?? 0, rounds.at(-1)?.timeUs ?? 0);
     const text = failure === null ? reasonTexts.healedInPart() : reasonTexts.healingGivenUp(isAborted);
@@ -288,11 +288,11 @@ export class ReasonsOfNodes {
         reason: this.reason(reasonTexts.neverForgotten(node), partition),
       };
     const { rounds } = this.history.partitions;
-    const first = rounds.find(({ aborted }) => aborted !== 0) ?? rounds[0];
+    const first = rounds.find(({ abortRecordNumber }) => abortRecordNumber !== 0) ?? rounds[0];
     const timeUs = Math.max(
       partition.timeUs,
       first?.timeUs ?? 0,
-      this.history.records.get(first?.aborted ?? 0)?.timeUs ?? 0,
+      this.history.records.get(first?.abortRecordNumber ?? 0)?.timeUs ?? 0,
     );
     // Autoheal can also ignore the report, so only restarts that did recur are a loop.
     const restarts = rounds.filter(
@@ -303,7 +303,7 @@ export class ReasonsOfNodes {
     return {
       ...(isLoop ? texts.restartedForEver : texts.stillListed)(node, peers),
       reason: createReason(this.history, reasonTexts.healsForEver(node), { ...partition, timeUs }, [
-        first?.aborted ?? 0,
+        first?.abortRecordNumber ?? 0,
       ]),
     };
   }

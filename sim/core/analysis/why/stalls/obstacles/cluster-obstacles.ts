@@ -106,11 +106,11 @@ export class ClusterObstacles {
     };
   }
 
-  /** The periods in which the nodes of the clients could not reach the queue's leader. */
-  listSeparations(period: HeldPeriod): readonly Span[] {
+  /** The periods in which `servers`, the nodes of the clients, could not reach the queue's leader. */
+  listSeparations(period: HeldPeriod, servers: readonly string[]): readonly Span[] {
     const { waits, peers } = this.history;
     const leaders = this.listLeaders(period);
-    return this.listServers(period).flatMap((node): readonly Span[] => [
+    return servers.flatMap((node): readonly Span[] => [
       ...leaders.flatMap((leader) => waits.listFor('host', node, leader)),
       ...peers
         .between(node, period)
@@ -239,7 +239,8 @@ export class ClusterObstacles {
     return claimants.between(fromUs, untilUs).map(({ node }) => node);
   }
 
-  private listServers(period: HeldPeriod): readonly string[] {
+  /** The nodes to which the waiting clients were connected. */
+  listServers(period: HeldPeriod): readonly string[] {
     const { workloads, fromUs, untilUs } = period;
     const servers = workloads.flatMap((workload) =>
       listQueueClients(workload, period).flatMap((name) =>

@@ -91,6 +91,8 @@ export class Obstacles {
       .flatMap((each) => queues.listOtherRegistrations(period, each, [...targets]))
       .some(({ spans }) => spans.some((span) => measureOverlapUs(span, period) > 0));
     if (isRegistering) return period;
+    // The publishers' nodes are the same for every target, and listing them takes a look at each publisher.
+    const servers = cluster.listServers(period);
     const measureHeldUs = (queue: string): number => {
       const own = { ...period, queue };
       const obstacles = [
@@ -98,7 +100,7 @@ export class Obstacles {
         ...queues.listLostQuorum(own),
         ...queues.listRefusals(own),
       ];
-      const spans = [...obstacles.flatMap((each) => each.spans), ...cluster.listSeparations(own)];
+      const spans = [...obstacles.flatMap((each) => each.spans), ...cluster.listSeparations(own, servers)];
       return measureSpansUs([period]) - measureSpansUs(subtractSpans([period], spans));
     };
     const [longest] = [...targets]
