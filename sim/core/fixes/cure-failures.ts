@@ -37,7 +37,7 @@ export interface JudgedFailure {
   readonly seed: number;
   /** The failure in the setup with a fix; null if it does not fit. */
   readonly stage: (fixed: Scenario) => Scenario | null;
-  /** The columns in which its run fails. Null stands for anything else. */
+  /** Lists the scorecard columns in which the run fails. A null entry is a failure without a column. */
   readonly judge: (fixed: Scenario, run: ScenarioRun) => readonly (ScorecardColumn | null)[];
 }
 
@@ -47,7 +47,7 @@ export interface FailuresToCure extends Pick<FixSearchOptions, 'undo' | 'effort'
   readonly failed: readonly JudgedFailure[];
   /** The scenario with the worst failure as overrides. Needed if reading its staged form again loses the failure. */
   readonly withWorst?: Scenario;
-  /** These have to pass with the fix too. */
+  /** The failures that the setup survives already. It has to survive them with the fix too. */
   readonly passed: readonly JudgedFailure[];
   /** If true, values that are the user's to choose count towards passing. */
   readonly allowsChoices: boolean;

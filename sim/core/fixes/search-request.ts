@@ -30,7 +30,7 @@ export interface FixSearchOptions extends AdviceOptions {
   readonly onlyPrevention?: boolean | undefined;
   /** Gets the way out of a bad ending, before the search for a fix begins. */
   readonly onRecovery?: ((plan: RecoveryPlan) => void) | undefined;
-  /** Tried before everything else, and judged and checked like everything else. */
+  /** The caller's own candidates. The search tries them first, and checks them like any other. */
   readonly proposed?: readonly ProposedFix[] | undefined;
   /** The share of the usual budget of trials; 1 if absent. */
   readonly effort?: number | undefined;

@@ -34,8 +34,8 @@ export function addRemedies(scenario: Scenario, run: ScenarioRun, options: Remed
 }
 
 /**
- * The same with a pause after each trial, so that the caller can do other work. The returned run
- * has the new answer in its result and in the data of its report. Without remedies the run is returned as it is.
+ * Like `addRemedies`, but pauses after each trial, so that the caller can do other work. The returned run has
+ * the new answer in its result and its report. Without remedies the run is returned as it is.
  */
 export function* addRemediesInSteps(
   scenario: Scenario,

@@ -29,7 +29,7 @@ export interface CureContext {
   readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words' | 'changes'> & {
     /** Extends edits of the reduced scenario to all queues. */
     readonly extend: (edits: Edits) => Edits;
-    /** The run as written with the whole fix. */
+    /** The trial of the whole fix on the user's scenario at full size. */
     readonly confirmed?: Trial;
   };
 }

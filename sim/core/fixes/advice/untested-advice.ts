@@ -38,7 +38,7 @@ export function findExplainedHazard({ result: { answer }, impacts }: TriedRun): 
   return hazard === '' && explains !== null ? (impacts[explains]?.hazard ?? '') : hazard;
 }
 
-/** What became of the messages of the impact that "Why" explains: their reason, and their column. */
+/** The reason and the scorecard column of the impact that "Why" explains. */
 function listExplainedOutcomes({ result: { answer }, impacts }: TriedRun): readonly string[] {
   const { explains = 0 } = answer;
   const impact = explains === null ? undefined : impacts[explains];

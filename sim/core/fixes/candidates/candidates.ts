@@ -25,7 +25,7 @@ const COSTS = ['low', 'medium', 'high'] as const;
 interface RankedEdit {
   readonly edit: Edit;
   readonly site: SettingSite;
-  /** The place of the edit among those of its setting. */
+  /** The edit's index among the edits of its setting; 0 is the most promising. */
   readonly rank: number;
 }
 

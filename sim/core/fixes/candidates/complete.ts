@@ -29,7 +29,7 @@ import type { MissingParts } from './standard-setup.ts';
 import type { Trials } from '../trials/trials.ts';
 import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
 
-/** Each move is one change for a class of queues or clients, without its companions. It is never split. */
+/** A fix as a list of moves. A move is one indivisible change for a class of queues or clients. */
 export type Plan = readonly Edits[];
 
 export class Completer {
@@ -120,7 +120,7 @@ export class Completer {
     );
   }
 
-  /** The edits that come with these, and with those in turn, as one move for each practice. */
+  /** Lists the further edits that these edits need, directly or not, as one move for each practice. */
   private listCompanions(edits: Edits): Plan {
     const { workloads } = this.trials.scenario;
     // An edit of the whole cluster concerns every client and queue, and an edit of a queue its consumers.
@@ -145,7 +145,7 @@ export class Completer {
     return [...groupBy(added, ({ practice }) => practice).values()];
   }
 
-  /** A shorter heartbeat only gets companions if nodes fail. A cluster only grows then, and only below three nodes. */
+  /** Only if nodes fail does a shorter heartbeat get companions, or a cluster below three nodes grow. */
   private mayAccompany(edit: Edit, { practice }: Edit): boolean {
     const { scenario, baseline } = this.trials;
     if (practice !== 'three_or_five_nodes')

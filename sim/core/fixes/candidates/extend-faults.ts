@@ -36,12 +36,12 @@ function extendAction(scenario: Scenario, action: ChaosAction, added: readonly s
     return [...action.pairs, ...nodes.flatMap(({ name }) => added.map((other) => [name, other]))];
   if (!('nodes' in action) || findActionZone(action) !== undefined || !isWholeCluster(action.nodes))
     return null;
-  // A step on all nodes is extended to the new ones. A lone node's crash is not: they are meant to survive it.
+  // A step on all nodes is extended to the new ones, but not the crash of a single-node cluster.
   const hitsAll = action.verb === 'rolling_restart' || (nodes.length > 1 && isUndoneForAll(scenario));
   return hitsAll ? [...action.nodes, ...added] : null;
 }
 
-/** False if steps bring nodes back one by one, because none of them would bring back a new node. */
+/** True if each step that brings nodes back names all of them, and so can cover new nodes too. */
 function isUndoneForAll({ chaos, nodes }: Scenario): boolean {
   return chaos.every(
     ({ action }) =>

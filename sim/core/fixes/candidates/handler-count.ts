@@ -6,17 +6,17 @@ import type { Workload } from '../../scenario/workload-model.ts';
 import { computeLongestWorkUs, isOriginator } from '../../scenario/workload-roles.ts';
 import { type Edit, sets } from '../edits/edit.ts';
 
-/** Their product is the number of handlers. */
+/** The settings of a workload whose product is its number of handlers. */
 const HANDLER_KEYS = ['count', 'channels', 'concurrency'] as const;
 
-/** The limit is the largest of a fixed count, a multiple of the written handlers, and one of the busy handlers. */
+/** Advice may reach the largest of 10 handlers, 4 times the written ones, and 3 times the busy ones. */
 const PLAUSIBLE = { handlers: 10, timesWritten: 4, timesBusy: 3 };
 
 export function addsHandlers(edit: Edit): boolean {
   return edit.direction === 'higher' && sets(edit, ...HANDLER_KEYS);
 }
 
-/** True if the edit exceeds that limit. `scenario` has the earlier steps, so their increases count too. */
+/** True if the edit exceeds `PLAUSIBLE`. `scenario` has the earlier steps, so their increases count too. */
 export function hasExcessHandlers(
   edit: Edit,
   scenario: Scenario,

@@ -64,7 +64,7 @@ export function realisePreventions(ingredients: Ingredients, offers: readonly Ed
   const leavesUnsettled =
     run.result.scorecard.stuck > 0 &&
     scenario.workloads.some((each) => 'leavesUnanswered' in each && each.leavesUnanswered);
-  // The first two are always candidates, because a bug or a link's unreplicated queue can be behind any hazard.
+  // The first two are always candidates: a bug or a link's unreplicated queue can cause any hazard.
   const main: readonly PracticeName[] = [
     'patch_release',
     'upstream_replicas',

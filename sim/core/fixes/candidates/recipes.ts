@@ -32,7 +32,7 @@ export interface Ingredients {
   readonly run: TriedRun;
   /** The names of the affected queues and clients. */
   readonly affected: ReadonlySet<string>;
-  /** The first choice of each setting that concerns them. */
+  /** The most promising edit of each setting of the affected queues and clients. */
   readonly edits: Edits;
 }
 

@@ -43,7 +43,7 @@ const STEPS_UP = {
 const STEP_DOWN = 10;
 /** For these settings, higher values are offered as milder forms of removing the limit. */
 const BOUNDS: ReadonlySet<SettingPurpose | undefined> = new Set(['TTL', 'expiry', 'limit']);
-/** By the sign of a change. */
+/** The direction of an edit, by the sign of the difference between the two values. */
 const DIRECTIONS: Readonly<Record<number, Edit['direction']>> = { 1: 'higher', [-1]: 'lower' };
 
 export interface SiteEdits {
@@ -224,7 +224,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     : { ...completed, lines: queues.flatMap((queue) => writeGrowth(context.scenario, queue, Number(value))) };
 }
 
-/** Names the default that the value replaces, since the user's file lacks it. Zero mostly means off, and is not. */
+/** Names the default that the value replaces. Empty for a default of zero, which mostly means off. */
 function formatReplacedDefault(
   { context, setting: { unit }, table, defaultValue }: SettingSite,
   value: Data,

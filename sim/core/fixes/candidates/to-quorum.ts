@@ -49,7 +49,7 @@ function isClassic({ fields }: WrittenDeclaration): boolean {
   return (fields['type'] ?? toMap(fields['arguments'])['x-queue-type'] ?? 'classic') === 'classic';
 }
 
-/** True for the type of a queue that cannot be converted, and for a client's that changes with the listed queue. */
+/** True if no type edit is offered: the queue cannot be converted, or the edit of `queues` covers it. */
 export function isTypeWithheld(site: SettingSite): boolean {
   const isOfClient = site.path.startsWith('workloads.');
   return findGroup(site).some(

@@ -83,7 +83,7 @@ export function listPatchUpgrades(scenario: Scenario, rules: readonly string[]):
       label: `RabbitMQ ${release}`,
       instruction: `upgrade to RabbitMQ ${release} or later`,
       changes: [{ path: 'rabbitmq', value: release }],
-      // These mark the upgrade as the correction of a mistake, because other changes would only hide the bug.
+      // These flags rank the upgrade as a correction, because other changes would only hide the bug.
       isWritten: true,
       entersRange: true,
     }),

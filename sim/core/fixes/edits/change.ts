@@ -40,7 +40,7 @@ function findTypeAxis(path: string, cell: RereadOptions['matrix']): string | und
   return path.endsWith(argument) && axis in cell ? axis : undefined;
 }
 
-/** The same settings as `--set` arguments only. The cell becomes a matrix with one value for each axis. */
+/** Turns the options into `--set` arguments. The cell becomes a matrix with one value for each axis. */
 export function toOverrides({ overrides, matrix }: RereadOptions): readonly Override[] {
   const isAxis = (path: string): boolean => Object.keys(matrix).some((axis) => path === `matrix.${axis}`);
   return [

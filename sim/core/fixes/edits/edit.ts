@@ -54,9 +54,9 @@ export interface Edit {
   /** The practice of the catalog that the edit realises. */
   readonly practice?: PracticeName | undefined;
   readonly recipe?: RecipeName;
-  /** Smaller steps in the same direction, the smallest first. */
+  /** Edits that move the value less far in the same direction, the mildest first. */
   readonly milder?: readonly Edit[];
-  /** For such a step: a somewhat smaller one, which has to suffice too. */
+  /** For an entry of `milder`: a slightly milder edit that must work too, so that there is headroom. */
   readonly withoutHeadroom?: Edit;
 }
 

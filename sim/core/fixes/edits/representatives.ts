@@ -40,7 +40,7 @@ export function expandChanges(
   return changes.flatMap((change) => expandChange(representatives, change));
 }
 
-/** The `lines` of these changes, with commands that do what `expandChanges` does. A command keeps its comment. */
+/** Repeats each command in `lines` for all that its representative stands for, with its comment. */
 export function expandLines(
   representatives: Representatives,
   changes: readonly Change[],

@@ -38,7 +38,7 @@ export interface SettingSite {
   readonly numberedPath: string;
   /** The name of the workload, queue, policy or node; empty for a setting of the whole scenario. */
   readonly entryName: string;
-  /** The values of its enum or boolean. */
+  /** The values that the setting can take, if it is an enum or a boolean. */
   readonly typeValues: readonly Data[];
   /** The documented default. A client library may have another one. */
   readonly defaultValue: Data | undefined;

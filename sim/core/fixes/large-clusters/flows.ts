@@ -62,7 +62,7 @@ export function findFlows(scenario: Scenario): readonly QueueFlow[] {
   return new FlowGraph(scenario).flows();
 }
 
-/** `queues` are those that it names, and `targets` those that each of its routing keys reaches. */
+/** A client with the `queues` that it names, and the `targets` that each of its routing keys reaches. */
 export interface ClientRoutes extends FlowClient {
   readonly queues: readonly string[];
   readonly targets: readonly (readonly string[])[];

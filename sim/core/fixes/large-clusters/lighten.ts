@@ -8,10 +8,10 @@ import type { Change } from '../edits/change.ts';
 import { formatSeconds, readRows } from '../edits/draft.ts';
 import { toScenarioData } from '../edits/reread.ts';
 
-/** Totals over all publishers and all queues. Up to these, a run takes a fraction of a second. */
+/** A scenario keeps its load up to these totals, because its run takes only a fraction of a second. */
 const TOTAL_RATE_PER_SECOND_MAX = 25;
 const TOTAL_BACKLOG_MAX = 1_000;
-/** What is left for each routing key of a publisher, and in each queue. */
+/** The light load: a rate for each routing key, clients for each publisher, and messages for each queue. */
 const LIGHT = { ratePerSecond: 0.5, instances: 2, backlog: 20 };
 
 /** Empty if the load is light enough. A sample of the queues no longer has its real load, so it always gets less. */

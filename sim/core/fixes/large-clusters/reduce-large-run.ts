@@ -5,7 +5,7 @@ import { isLargeRun } from '../measures/needs-fix.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { needsLoad } from './needs-load.ts';
 
-/** Enough to show what a failover does. */
+/** The publish rate of the reduced scenario, which is enough to show what a failover does. */
 const RATE_PER_SECOND = 0.5;
 
 /** Null if the run is small or green, or if its queues are too unlike. */

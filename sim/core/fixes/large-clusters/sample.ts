@@ -20,7 +20,7 @@ export interface QueueSample {
   readonly alike: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Each is a class of queues with a combination of clients. */
+/** The most kinds of queues that a sample keeps. A kind is a class of queues with a set of clients. */
 const KINDS_MAX = 12;
 
 /**

@@ -15,7 +15,7 @@ import { measureConfirmWait, measureLatency } from './run-metrics.ts';
 type MetricRemark = Pick<AnswerRow, 'remark' | 'other_metric'>;
 
 export interface OtherMetric {
-  /** Without and with the change; both are empty if there is no such figure. */
+  /** The metric's remark without and with the change; both are empty if no such metric was found. */
   readonly remarks: readonly [before: MetricRemark, after: MetricRemark];
   /** The same figure of any run; absent if there is none. */
   readonly read?: (run: RunResult) => MetricRemark;

@@ -9,7 +9,7 @@ export const LONG_OUTAGE_S = 20;
 /** A client with the advised heartbeat timeout of 10 s can take this long to notice a dead node. */
 export const DETECTED_OUTAGE_S = 30;
 
-/** Runs that differ only in timing differ by these shares of their jobs, and of their early acknowledgements. */
+/** The shares by which timing alone changes the jobs and the early acknowledgements of a run. */
 const NOISE_SHARES = { jobs: 0.01, early: 0.1 };
 
 export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[]): number {

@@ -23,7 +23,7 @@ import {
 import { declareAgain, replaceQueues, restartClients } from './moves/queues.ts';
 import { addReadersReplicas, shrinkToSurvivor } from './moves/replicas.ts';
 
-/** While one of these applies, it is the only offer, because nothing else can succeed until its fault ends. */
+/** Offers that end a fault. While one applies, nothing else is offered, because nothing else can succeed. */
 const PREREQUISITES = [endShortages, healLinks, powerZones];
 
 const CLUSTER_ROWS = [

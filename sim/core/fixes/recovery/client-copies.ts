@@ -20,9 +20,9 @@ const PROBE_MESSAGES = 3;
 export class ClientCopies {
   /** The user's workloads. */
   readonly all: readonly Workload[];
-  /** Those that still have work when the run ends. */
+  /** The workloads that still have work when the run ends. */
   readonly live: readonly Workload[];
-  /** Those that a probe stands in for, by its name: stopped clients, and publishers that have lost a route. */
+  /** By probe name, the workload that it copies: a stopped client, or a publisher that lost a route. */
   readonly probed: ReadonlyMap<string, Workload>;
   private readonly written: ReadonlyMap<unknown, Draft>;
 
@@ -45,7 +45,7 @@ export class ClientCopies {
     );
   }
 
-  /** Adds one instance of a workload. It only stops if `settings` say so. Plans are printed, so it has no passwords. */
+  /** Adds a copy of a workload, without its `stop`. Its passwords are masked, because plans are printed. */
   copy({ name: original, kind }: Workload, name: string, settings: FieldTable): Change {
     const own = setKeys(toMap(this.written.get(original)?.[kind]), { stop: undefined, ...settings });
     return { path: 'workloads.+', value: { name, [kind]: maskSetting(kind, own) } };

@@ -26,7 +26,7 @@ export interface ReplicaGap {
   readonly queue: InventoryQueue;
   readonly replicas: number;
   readonly wanted: number;
-  /** Where a member is missing, or a mirror is not synchronised. */
+  /** The nodes on which a member is missing, or a mirror is not synchronised. */
   readonly nodes: readonly string[];
 }
 

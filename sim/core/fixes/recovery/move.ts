@@ -49,7 +49,7 @@ export interface OperatorAct {
   /** `nextUs` is the time of the next act. */
   readonly toChanges: (atUs: number, nextUs: number) => readonly Change[];
   readonly commands: readonly RecoveryCommand[];
-  /** It is on the same command line as the act before, so no pause lies between them. */
+  /** True if the act shares a command line with the previous one, so that no pause lies between them. */
   readonly isChained?: boolean;
   /** The next act does not wait for it. */
   readonly isInBackground?: boolean;
@@ -74,7 +74,7 @@ export interface RecoveryOffer {
   readonly moves: readonly RecoveryMove[];
   /** The nodes whose messages it may discard. */
   readonly endangers?: readonly string[];
-  /** True if it stops none of them itself. */
+  /** True if the offer only ends a fault, and does not itself stop any of the nodes in `endangers`. */
   readonly onlyEndsFault?: true;
   /** Set if operators tend to try this first. It is the subject of a sentence: `Restarting mq1 at once`. */
   readonly temptation?: string;

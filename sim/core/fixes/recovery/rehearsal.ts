@@ -34,7 +34,7 @@ export interface PlanRun extends EndState, PacedPlan, PlanLosses {
 type Probes = ClientCopies['probed'];
 
 const PAUSE_MAX_MS = 15_000;
-/** Near the golden section of the longest pause, so that its multiples spread evenly. */
+/** Pauses are multiples of this, modulo the longest pause. Their golden ratio spreads them evenly. */
 const PAUSE_STRIDE_MS = 9_271;
 /** The pauses before the probes start, and before the final check. A client that still fails then is stalled. */
 const CLOSING_PAUSES_US = [0, LONG_WAIT_US];

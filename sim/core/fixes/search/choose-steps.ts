@@ -17,13 +17,13 @@ import type { FixSearcher } from './searcher.ts';
 import { findCauseKind } from './sizes.ts';
 
 export interface CureStep {
-  /** Several if they only gain together. */
+  /** The changes of the step. There are several if they only help together. */
   readonly moves: Plan;
   /** The damage that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
   readonly need?: { readonly measure: GoalMeasure; readonly each: FixCase };
 }
 
-/** A change that adds to one of these has only moved its messages, and has not saved them. */
+/** A change that adds to one of these damages has only moved messages elsewhere, and not saved them. */
 const STRANDED: readonly GoalMeasure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
 
 export function listMoves(steps: readonly CureStep[]): Plan {
@@ -51,7 +51,7 @@ export class StepChooser {
     for (const limit of limits) {
       if (!(yield* this.searcher.isLeft(this.plan, limit, each))) continue;
       const { run } = (yield* this.searcher.run(this.plan, each))!;
-      // The key mostly ignores the case, because the same cause in another case would get the same offers.
+      // This key of `exhausted` mostly omits the case: the same cause gets the same offers in any case.
       const question = JSON.stringify([
         limit.measure,
         each === this.searcher.own || each.judge ? each.subject : null,
@@ -88,7 +88,7 @@ export class StepChooser {
     let held: readonly FixOffer[] = [];
     const extend = (offers: readonly FixOffer[]): Plan => [...plan, ...offers.map(({ move }) => move)];
     for (;;) {
-      // If the held offers bring a worse damage, or turn this one into another, the next offer is sought against that.
+      // If the held offers bring a worse or a different damage, the next offer has to address that one.
       const setback =
         (yield* this.findSetback(extend(held), damage.measure, each)) ??
         ((yield* searcher.isLeft(extend(held), damage, each))

@@ -55,7 +55,8 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
     cases.others.filter(({ check }) => check !== 'longer_run'),
   );
   yield* chooser.cure(limits);
-  // Step 4: fix what only shows at full size. Not races, which one run cannot judge, or waits, which ignore the rate.
+  // Step 4: fix what only shows at full size. Splits are skipped, because one run cannot judge a race. So are
+  // waits, which do not depend on the rate.
   const ofFullSize =
     fullSize?.limits.filter(({ measure }) => !['split', 'outage', 'latency'].includes(measure)) ?? [];
   if (fullSize) yield* chooser.cure(ofFullSize, fullSize.each);
@@ -67,7 +68,7 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
   yield* choosing.cure(limits.filter(({ measure }) => measure !== 'outage' && measure !== 'latency'));
   if (fullSize) yield* choosing.cure(ofFullSize, fullSize.each);
 
-  // Hardening needs a step or a failing variation. Otherwise its steps would read as the fix of the user's failure.
+  // Hardening is skipped if the user's fault needs no fix, because its steps would read as that fix.
   const isDamaged = steps.length > 0 || cases.failsElsewhere;
   const risks = isDamaged ? listKnownRisks(searcher, listMoves(steps)) : [];
   const faults = isDamaged ? listOtherFaults(trials) : [];

@@ -12,7 +12,7 @@ export interface FullSize {
 /** The budget: as many runs as fit into `events`, but at least `least`. */
 const RUNS = { least: 3, events: 12_000_000 };
 
-/** `trials` has no budget of its own. `onSkipped` is called for each run that is beyond `RUNS`. */
+/** Limits `trials`, which has no budget of its own, to `RUNS`. `onSkipped` is called for each further run. */
 export function createFullSizeCase(
   trials: Trials,
   extend: (edits: Edits) => Edits,

@@ -31,7 +31,7 @@ export type CheckedRun = TriedRun & {
   readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
 };
 
-/** The order of repair. A split is early, as it strands messages. Duplicates are late, as other steps add some. */
+/** The order of fixing. A split is early, as it strands messages. Duplicates are late, as fixes add some. */
 export const CURE_ORDER: readonly GoalMeasure[] = [
   ...new Set<GoalMeasure>(['lost', 'dropped', 'split', ...failureMeasures]),
   'outage',
@@ -72,7 +72,7 @@ export function listDamageLimits(
       return { measure, isTolerated: expected, isPresent: !expected(size), isExpected: true };
     const isLargeShare =
       (measure === 'refused' || measure === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
-    // Small counts are normally excused as the cost of a reconnect. That excuse fails for drops, or without a fault.
+    // Even a small count is damage if it fails a check, is a large share or a drop, or has no fault.
     const countsAny = hasFailed || !hasFault || isLargeShare || (measure === 'dropped' && size > 0);
     const isDamage = (each: number): boolean => isSubstantialSize(measure, each, countsAny);
     const isUnwanted =

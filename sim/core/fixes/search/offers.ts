@@ -167,7 +167,7 @@ export function isAdvisable(edit: Edit): boolean {
   );
 }
 
-/** A failed limit of one workload calls for no code in the services that do not affect it. */
+/** For failed expectations, keeps only the impacts that broke a workload's limit, if there are any. */
 function focusOnLimit(trial: Trial, { measure }: DamageLimit): Trial {
   const impacts = trial.run.impacts.filter(({ failsWorkload }) => failsWorkload);
   return measure === 'expectations' && impacts.length > 0
@@ -270,7 +270,7 @@ function limitAlternatives(moves: Plan): Plan {
 function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
   const rank = (move: Edits): number => {
     const first = move[0]!;
-    // These two come first, because a failover would only work around a bug or a saturated link.
+    // A patch release and faster links come first, because a failover would only work around the cause.
     if (first.practice === 'patch_release' || first.practice === 'faster_links') return -2;
     return [
       !isCorrection(first) && !first.isCited,

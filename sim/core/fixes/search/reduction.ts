@@ -37,13 +37,13 @@ export interface ReductionTools {
   readonly keepQueues?: (scenario: Scenario, damaged: ReadonlySet<string>) => Scenario | null;
 }
 
-/** The rates of the fastest publisher, in order. Some damage needs the second, which keeps messages in flight. */
+/** The publish rates to try, in order. Some damage needs messages in flight, so 4 per second is too low. */
 const LOADS = [
   { ratePerSecond: 4, lower: limitRates },
   { ratePerSecond: 25, lower: slowDown },
   { ratePerSecond: Infinity, lower: limitRates },
 ];
-/** For a larger run, a form with only some of its damage is accepted, because the budget has too few full runs. */
+/** Above this many events, a reduction may show only part of the damage, because full runs cost too much. */
 const SEARCHABLE_EVENTS_MAX = 600_000;
 /** The smallest form is tried with this many seeds, because other traffic can decide a race differently. */
 const SEEDS = 4;

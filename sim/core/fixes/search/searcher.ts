@@ -84,7 +84,7 @@ export class FixSearcher {
     if (trial.variation.length === 0) return sizes;
     // A growing backlog is ignored in variations, or a fix would be blamed for letting more traffic in.
     const backlog = measure === 'stuck' ? 0 : countJobs(trial.run.result, 'growing');
-    // Expectations are ignored too, because they were written for the original fault.
+    // Variations also ignore expectations, because those were written for the original fault.
     return { ...sizes, stuck: Math.max(0, sizes.stuck - backlog), expectations: 0 };
   }
 

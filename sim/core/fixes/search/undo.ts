@@ -15,7 +15,7 @@ const ENTRY_NOUNS: Readonly<Record<string, string>> = {
   'bindings.+': 'binding',
 };
 
-/** `undo` has their earlier values. Each is a move, and so are all together. Traffic and faults are no settings. */
+/** Makes a move for each earlier value in `undo`, and one for all. Traffic and faults are skipped. */
 export function listUndoMoves(scenario: Scenario, undo: readonly Change[]): Plan {
   const ofSettings = (undo.length === 0 ? [] : listSites(scenario, [])).flatMap((site) =>
     undo

@@ -19,10 +19,10 @@ import { measureSizes } from './sizes.ts';
 
 export interface OfferedMove {
   readonly edit: Edit;
-  /** With the steps so far, which are `taken`. */
+  /** The scenario with the steps so far, whose edits are `taken`. */
   readonly scenario: Scenario;
   readonly taken: Edits;
-  /** Without them. */
+  /** The scenario without any step of the fix. */
   readonly asWritten: Scenario;
   /** The run that has the damage. */
   readonly run: TriedRun;
@@ -34,13 +34,13 @@ export interface OfferedMove {
 interface TriedMove extends BeforeAndAfter<RunResult> {
   readonly edits: Edits;
   readonly scenario: Scenario;
-  /** Without the edits. */
+  /** The scenario without `edits`. */
   readonly scenarioBefore: Scenario;
   readonly measure: GoalMeasure;
 }
 
 interface FixVeto {
-  /** A predicate that follows the name of the change. */
+  /** Why a change is refused, as words that follow the name of the change. */
   readonly name: string;
   /** Decides before any run. */
   readonly ofOffer?: (offer: OfferedMove) => boolean;

@@ -31,7 +31,7 @@ export function stageFailure(scenario: Scenario, failure: StagedFailure): Scenar
   return loadDraft(scenario, draft);
 }
 
-/** The same steps and traffic as overrides, which a command can repeat. Backlogs stay as they are. */
+/** The steps and the traffic of `stageFailure` as overrides for a command. Backlogs stay as they are. */
 export function listFailureChanges(scenario: Scenario, failure: StagedFailure): readonly Change[] {
   const written = toWrittenForm(scenario);
   const ofClients = scenario.workloads.flatMap(({ name, kind }, nth) => {

@@ -142,11 +142,11 @@ const BUDGET = {
   perCharacter: 0.5,
   /** A trial may grow to this multiple of a similar run, since a working cluster has more to do than a broken one. */
   growthMax: 8,
-  /** Or it may take this many events for each planned message, in case the publishers stalled at once as written. */
+  /** A trial may also take this many events per planned message, in case the original stalled early. */
   perMessageMax: 150,
 };
 
-/** The effort, up to the usual one, whose trials cost about as much as so many repeats of this run. */
+/** The share of the usual budget, at most 1, that costs about as much as `repeats` repeats of this run. */
 export function toEffort(repeats: number, { events }: TriedRun): number {
   return Math.min(1, (repeats * (events + BUDGET.perRun)) / BUDGET.total);
 }
@@ -167,7 +167,7 @@ export class Trials {
   private readonly scenarios = new Map<string, Scenario | null>();
   private readonly trials = new Map<TrialCase, Map<string, Trial | null>>();
   private readonly runs = new Map<string, TriedRun | null>();
-  /** The runs that stopped waiting for quiet because the search's own limit was near. */
+  /** The runs that ended before they had settled, because they neared the search's limit of events. */
   private readonly hurried = new Set<TriedRun | null>();
   private readonly budget: number;
   private readonly overhead: number;

@@ -125,7 +125,7 @@ export function endShortages({ scenario, result }: EndState): readonly RecoveryO
 }
 
 interface Reversal {
-  /** The command that takes the other one back. */
+  /** The name of the move that undoes the operator's command. */
   readonly name: RecoveryMove['name'];
   readonly aim: string;
   readonly listArguments?: (config: NodeSpec['config']) => readonly string[];

@@ -128,7 +128,7 @@ function resetBeforeJoin({ scenario, result }: EndState, node: string): readonly
 
 function joinEmpty(state: EndState, nodes: readonly string[], peer: string): readonly RecoveryMove[] {
   const down = listNodes(state, 'down').filter((node) => nodes.includes(node));
-  // Typed on the node that will join, this also tries the name, the network and the cookie.
+  // The joining node first queries its peer, which tests the peer's name, the network and the cookie.
   const checkPeer = (node: string): OperatorAct =>
     addStep(
       { rabbitmqctl: 'list_vhosts', on: peer },

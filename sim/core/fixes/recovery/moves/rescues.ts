@@ -21,7 +21,7 @@ import { synchronise } from './replicas.ts';
 
 interface EndangeredQueue extends InventoryQueue {
   readonly leader: string;
-  /** Its leader on a side that is kept. */
+  /** The queue's leader on a side of the partition that is kept, if it has one there. */
   readonly otherLeader: string | undefined;
   readonly consumer: Workload | undefined;
 }
