@@ -1,4 +1,4 @@
-/** The first stage of the analysis: what happened? */
+/** The first stage of the analysis: gathers the facts about what happened in a run. */
 import type { FlowWatch } from './jobs/flows.ts';
 import type { CauseSummary } from '../result/result.ts';
 import { getVersion, type BrokerVersion } from '../../../model/catalog/versions/versions.ts';

@@ -1,4 +1,4 @@
-/** What happened? All that code outside the analysis may use of this stage. */
+/** The exports of the stage that gathers facts. Code outside the analysis may use only these. */
 export { History, type OnStep } from './cluster/history.ts';
 export type { BootFailure } from './cluster/node-history.ts';
 export { PodHistories } from './cluster/pod-history.ts';

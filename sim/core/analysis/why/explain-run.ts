@@ -1,4 +1,4 @@
-/** The second stage of the analysis: what caused it? */
+/** The second stage of the analysis: finds the causes of what happened in a run. */
 import type { Ledger, LedgerMetrics } from './ledger.ts';
 import { describeCauses, type TracedCause } from './chain/cause-list.ts';
 import { Explainer } from './chain/explainer.ts';

@@ -1,4 +1,4 @@
-/** What caused it? All that code outside the analysis may use of this stage. */
+/** The exports of the stage that finds causes. Code outside the analysis may use only these. */
 export { attributeColumn } from './chain/attribution.ts';
 export {
   assignBlame,

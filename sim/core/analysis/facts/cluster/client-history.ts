@@ -159,7 +159,7 @@ export class ClientHistories {
 
   private watchStates(sessions: ProxySessions): void {
     const { journal } = this;
-    // How the simulator shuts a run down is no state of its clients.
+    // Changes during the teardown are ignored, because the simulator causes them and not the scenario.
     let isOver = false;
     journal.on(teardownBegan, () => void (isOver = true));
     journal.on(connectionChanged, ({ timeUs, client, node, state: phase }) => {

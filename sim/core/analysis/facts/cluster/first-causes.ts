@@ -1,6 +1,6 @@
 /**
- * A record names the event that triggered it, such as a restart. Some only do damage because of an earlier event, of
- * which the broker knows nothing by then. These links are added as the record is written.
+ * Links records to earlier causes that the broker no longer knows. A record only names its trigger, such as a
+ * restart, but may do damage only because of an earlier event, such as a partition.
  */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
@@ -17,7 +17,7 @@ export function linkFirstCauses(
   const link = (explains: number, cause: { readonly number: number } | null | undefined): void =>
     log.records.inferCause(explains, cause?.number ?? 0);
 
-  // A node that discards its side of a queue only has one because the queue was split.
+  // Erased content is linked to the split that gave the queue two sides.
   journal.on(records.contentErased, ({ number, leadership, ended }) =>
     link(number, findSplit(log, log.behind(ended, 'replica_ended'), leadership)),
   );

@@ -195,7 +195,7 @@ export class History extends FactLog {
     return this.sessions.at(host, `client-${client}`, timeUs);
   }
 
-  /** A node that misses a queue does not know why. The cause is the record by which the queue is gone now. */
+  /** Links records about a missing queue to the record by which it is gone, which nodes do not know. */
   private linkToQueues(): void {
     for (const type of [records.requestRefused, records.consumerCancelled, requestAbandoned])
       this.journal.on<HeardRecord<'queue'>>(type, ({ number, queue }) =>

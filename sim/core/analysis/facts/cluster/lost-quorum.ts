@@ -39,7 +39,7 @@ export function listLostQuorums(history: History, queue: QueueHistory): readonly
     if (deciding === undefined) return null;
     // A new member that is still catching up has no vote.
     if (now.quorums[0]!.withMajority.length > 0 && away.every(({ zone }) => zone === null)) return null;
-    // Members that went later only joined in. Among those that went at once, none was the last.
+    // `needed` has the members that left with the deciding one or before it. Later ones changed nothing.
     return { members, deciding, needed: away.filter(({ fromUs }) => fromUs <= deciding.fromUs) };
   });
   let sinceUs = 0;

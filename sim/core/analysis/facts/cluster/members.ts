@@ -13,7 +13,7 @@ export interface MemberList {
 }
 
 export class QueueMembers {
-  /** There is none while a classic queue has the name. */
+  /** The lists of members over time. There is none while the name belongs to a classic queue. */
   readonly lists = new Spans<Span & MemberList>();
   readonly processes = new Spans<Span & { readonly node: string }>();
 

@@ -36,7 +36,7 @@ export interface Synchronisation extends Span {
 export type OnQueueChange = (timeUs: number, queue: QueueHistory) => void;
 
 export interface QueueLookup {
-  /** Also the queues that were only asked for. */
+  /** All histories, including those of queues that were asked for but never declared. */
   readonly known: Iterable<QueueHistory>;
   /** Begins a history if there is none, which `find` does not. */
   get(name: string): QueueHistory;
@@ -103,7 +103,7 @@ export class QueueHistory {
   readonly ends = new Map<string, ReplicaEnded>();
   /** The first `CONSUMERS_LOST_MAX` consumers that the queue lost although they had not cancelled. */
   readonly consumersLost: OtherFact[] = [];
-  /** When the cause of failed attempts changed, and that of answers on the wrong channel. The broker knows neither. */
+  /** The causes of failed attempts, and of answers on the wrong channel, each time that they changed. */
   readonly failedAttempts: FailedAttempt[] = [];
   readonly staleAnswers: DecisionMoment[] = [];
   /** If workloads compete for the queue: those that had held the messages, by the record of their requeue. */

@@ -9,7 +9,7 @@ const DETECTED_US = 1_000_000;
 export interface PartitionState {
   /** The pairs of nodes whose link is cut, or of which one takes the other for partitioned. */
   readonly apart: readonly (readonly [string, string])[];
-  /** A single one in a partial partition. */
+  /** The groups of nodes that reach each other. A partial partition has only one. */
   readonly sides: readonly (readonly string[])[];
   /** The nodes that are cut off from their own cluster. */
   readonly partitioned: readonly string[];

@@ -26,7 +26,7 @@ export interface QuorumPeriod extends Span {
 }
 
 export interface LeadershipPeriod extends Span {
-  /** Several are a split-brain of a classic queue: superseded and forgotten leaders do not count. */
+  /** Several leaders mean a split-brain of a classic queue. Superseded and forgotten ones are omitted. */
   readonly leaders: readonly string[];
   /** Whether any member reaches a majority. Null for a classic queue. */
   readonly hasMajority: boolean | null;

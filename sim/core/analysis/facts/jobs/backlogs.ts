@@ -66,7 +66,7 @@ export function judgeBacklogs(
     });
   const wasDelayed = ({ queue }: OpenGroup): boolean =>
     [...accounts.expiryRoutes.values()].some((targets) => targets.has(queue));
-  // In a short run, even a backlog that has grown from the start is not old.
+  // The age up to which a backlog is young. It is lower in a short run, where none can be old.
   const youngUs = Math.min(LONG_WAIT_US, Math.max(SECOND_US, endUs / 4));
   let longestUs = 0;
   const queued = waiting.filter(({ reason, subscription }) => reason === 'draining' && subscription !== null);
@@ -86,7 +86,7 @@ export function judgeBacklogs(
       ? UNATTENDED
       : projectBacklog(own, subscription, recentUs, endUs, inPerSecond);
     for (const group of own) group.reason = reason;
-    // Behind a delay queue, even the messages in flight are old, so the time that they still need decides.
+    // Behind a delay queue all messages are old, so they count as in flight if they drain quickly.
     const isInFlight = own.every(mayGrow) && own.every(wasDelayed) && drainUs < youngUs;
     if (reason === 'draining' && !isInFlight) markUnsettled(own, rates, drainUs);
     longestUs = Math.max(longestUs, drainUs);
@@ -145,7 +145,7 @@ function projectBacklog(
   inPerSecond: number,
 ): Projection {
   const outPerSecond = progress.measureRate(recentUs, endUs);
-  // Work does not advance a queue that takes each delivery back before it is acknowledged.
+  // A queue that only redelivers and gets no acknowledgement is stalled, even if its handlers work.
   const isRepeating = lastAckUs < recentUs && recentUs < lastRedeliveryUs;
   if (outPerSecond === 0 || isRepeating) return STALLED;
   const jobs = countBacklog(groups);

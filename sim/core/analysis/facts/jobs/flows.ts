@@ -21,7 +21,7 @@ interface FlowTally {
   publishes: number;
   /** Copies by the journal's number for their queue. */
   readonly copies: Map<number, number>;
-  /** Likewise, without redeliveries. A queue that made only those has 0. */
+  /** Deliveries by queue, without redeliveries. A queue that only made redeliveries has 0. */
   readonly deliveries: Map<number, number>;
 }
 
@@ -32,7 +32,7 @@ interface PublisherFlows {
   readonly retries: Set<number>;
   /** The highest number among its messages that each queue has delivered. */
   readonly highestDelivered: Map<number, number>;
-  /** A message has one record for each of its queues. These two tell when the next message begins. */
+  /** The last routed message and its time. They mark the next message, as each queue writes a record. */
   lastSequence: number;
   lastUs: number;
 }
@@ -131,7 +131,7 @@ export class FlowWatch {
     return { published: tallies.map(({ flow }) => flow), consumers };
   }
 
-  /** A standby gets no message, and the name of a server-named queue is in no scenario. So both sources count. */
+  /** Joins planned and observed queues: a standby gets no message, and no plan has server-named queues. */
   private listSubscriptions(): ConsumerFlows['competitors'] {
     const active = new Map<string, Set<string>>();
     for (const [queue, clients] of this.receivers)

@@ -17,13 +17,13 @@ export class Inboxes {
 
   constructor(private readonly context: Pick<TraceContext, 'jobs' | 'subscribers' | 'roles' | 'history'>) {}
 
-  /** A job that ended in a delay queue or before a link can be owed to several. */
+  /** The inboxes to which a job is owed. There can be several behind a delay queue or a link. */
   listOwed({ home, reader, consumers }: TracedJob): readonly Inbox[] {
     if (consumers.length === 0) return [];
     if (reader !== undefined) return [this.get(home, reader)];
     return getOrInsert(this.byHome, home, () => {
       const { jobs, subscribers } = this.context;
-      // The job of a stream that names no reader is that of its link.
+      // A stream's job without a reader belongs to its link, so the link's targets are used.
       const queues = this.isStream(home) ? [...(jobs.routes.get(home) ?? [])] : [home];
       const consumed = queues.flatMap((queue) => subscribers.listDestinations(queue));
       return [...new Set(consumed.flatMap((queue) => this.listOfQueue(queue)))];

@@ -41,7 +41,7 @@ export const JobFlag = {
   /** The job was finished before its latest success. */
   finishedBefore: 1 << 15,
   received: 1 << 16,
-  /** A delivery has come that makes the job a duplicate if both are processed, whatever deliveries follow. */
+  /** A further delivery has come that makes the job a duplicate if it is processed too. */
   deliveredNeedlessly: 1 << 17,
   /** A running handler was interrupted, and the message has not been delivered since. */
   interrupted: 1 << 18,
@@ -151,7 +151,7 @@ export class Repetitions {
   }
 }
 
-/** One publisher's messages for one subscription. */
+/** The state of the jobs that one publisher's messages make for one subscription. */
 export class JobBook {
   /** Bits of `JobFlag`. */
   readonly flags: StateTable;

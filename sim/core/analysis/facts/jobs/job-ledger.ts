@@ -159,7 +159,7 @@ export class JobLedger {
     };
     const observer = createObserver(context);
     const tally = new JobTally(jobs, clock, routing, observer, (job) => isIntended(job, scenario));
-    // The tally needs none of the pauses.
+    // Runs the generator to its end, because the tally needs no pauses.
     Array.from(settleJobs(context, tally));
 
     const open = [...tally.groups.values()].filter((group) => group.jobs > 0);

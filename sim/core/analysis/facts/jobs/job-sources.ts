@@ -29,7 +29,7 @@ export class JobSources {
   readonly unsent: UnsentBatch[] = [];
   private readonly jobsByCause = new Map<LoggedRecord, number>();
   private firstBreak: LineageBreak | undefined;
-  /** The jobs with a break, less those without one. */
+  /** The number of jobs with a `LineageBreak`, minus the number of jobs without one. */
   private breakMajority = 0;
 
   /** Undefined unless it explains at least half of the jobs. */

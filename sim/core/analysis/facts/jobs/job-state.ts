@@ -44,7 +44,7 @@ export interface TracedJob {
 /** A job that has been attempted this often without success is going round in circles. */
 const CIRCLING_ATTEMPTS = 3;
 
-/** Shovels and federation share the work of a queue on purpose, so only dead letters and republished copies stray. */
+/** True if the message was dead-lettered or republished to consumers that cannot do its job. */
 export function isAstray({ subscribers }: TraceContext, home: Stop, stop: Stop): boolean {
   return stop.isSetAside && subscribers.isUnrelated(stop.queue, home.queue);
 }

@@ -18,7 +18,7 @@ export interface UnsettledBacklog {
   readonly jobs: number;
   /** The recent rate of processing; 0 if the run has not shown one. */
   readonly outPerSecond: number;
-  /** The same without the rounding that can overstate it, to judge whether a limit is reached. */
+  /** `outPerSecond` without the rounding that can overstate it, to judge whether a limit is reached. */
   readonly lowestPerSecond: number;
   /** The time until it is gone, allowing for what still arrives; 0 if it is too young to tell. */
   readonly drainUs: number;
@@ -49,7 +49,7 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   readonly sources: JobSources;
   /** When the oldest of the messages was published. */
   oldestUs: number;
-  /** When the newest one was. Only kept for backlogs. */
+  /** When the newest of the messages was published. Only kept for backlogs. */
   newestUs: number;
 }
 

@@ -22,7 +22,7 @@ export function findLossPlace(
     const end = decisions.at(copies.endDecisions.get(sequence));
     const { nodes } = copies.queue;
     const taker = nodes[copies.taker(sequence, word)];
-    // The other decisions are made by channels and links, which need not run beside a replica.
+    // Only these decisions name a replica's node. Channels and links make the others, on any node.
     const isOfReplica = end !== null && ['destroyed', 'dead_lettered', 'finished'].includes(end.kind);
     const [holder] = nodes.length === 1 ? nodes : listHolders(sequence, word, copies);
     const node = isOfReplica ? end.node : (taker ?? holder);

@@ -6,7 +6,7 @@ import type { CopyAccount } from '../messages/accounts.ts';
 import type { TracedJob } from './job-state.ts';
 import type { Stop, TraceContext } from './lineage.ts';
 
-/** No record names a queue that an exchange left out, as long as the message reached another. */
+/** Infers the jobs of queues that a moved message missed. No record names them if it reached another. */
 export function traceMissedTargets(context: TraceContext, stop: Stop): readonly TracedJob[] {
   const { subscribers } = context;
   const { copies, targets, mark } = stop;

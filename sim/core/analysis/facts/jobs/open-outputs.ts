@@ -98,7 +98,7 @@ export function hasArrived({ publisher, sequence }: PendingOutput): boolean {
   if (isAccepted) return true;
   // What the other queues of a fan-out deliver does nothing for the one that refused it.
   const isPartlyRefused = (id & IdFlag.nacked) !== 0 && findLackingQueue(publisher, sequence) !== undefined;
-  // Nor for the one that lost it before the confirm.
+  // Other queues' deliveries do not help a queue that lost the message before the confirm.
   const isPartlyMissing =
     publisher.hasConfirms &&
     publisher.copyAccounts.some(

@@ -19,12 +19,12 @@ export class OutcomeClock {
   }
 
   /**
-   * A lost job has its message's time in the series. A message that was delivered but not processed has no cause of
-   * its own. It shares that of the next lost message if one event destroyed both.
+   * Finds when the job's message was lost. A message that was delivered but not processed has no time of its
+   * own, and takes that of the next lost message if one event destroyed both.
    */
   private findLossUs({ reason, queue, mark, carrier }: TracedJob, original: MessageKey): number | undefined {
     const { publisher, sequence } = carrier ?? original;
-    // A job that never arrived in the next queue still has the name of the one that it left.
+    // A job that was lost on its way to the next queue still names the one that it left.
     const hasLeft = mark?.reason === 'dead_lettered' || mark?.reason === 'republished';
     if (reason !== 'lost') return undefined;
     const copies = publisher.copyAccounts.find((each) => each.queue.name === queue);

@@ -22,7 +22,7 @@ export function countOverTime(
     if (outcome !== null && !isWaiting(outcome) && kind !== 'gone_published' && !isFurther)
       add(outcome, atUs, count);
   }
-  // Only the whole tally shows which backlogs are damage, so it could not date them.
+  // Backlogs are dated from the table, because the tally only knew at its end that they are damage.
   const backlogs = new Set(
     work.groups.filter((group) => isWaiting(classifyGroup(group, routing)) || group.reason === 'no_consumer'),
   );

@@ -43,13 +43,13 @@ export class ProcessedSeries {
     return [...this.byConsumers.values()];
   }
 
-  /** Call while the flags do not count the success. */
+  /** Counts a first success. Call it before the success is set in the job's flags. */
   add(copies: CopyAccount, book: JobBook, moment: WorkMoment, messages = 1): void {
     if (messages > 1 || !this.wasFinished(copies, book, moment))
       this.get(copies, book, moment).add(moment.timeUs, messages);
   }
 
-  /** Call once the flags have taken a success back. */
+  /** Takes a success out of its series. Call it after the success was cleared from the job's flags. */
   withdraw(copies: CopyAccount, book: JobBook, moment: WorkMoment): void {
     if (!this.wasFinished(copies, book, moment)) this.get(copies, book, moment).removeLast();
   }

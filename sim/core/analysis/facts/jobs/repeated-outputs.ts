@@ -8,7 +8,7 @@ import type { PagePool } from '../messages/state-table.ts';
 import { ComputedOutputs, type StridedMessages } from './computed-outputs.ts';
 import { type MessageKey, MessageMap } from './message-map.ts';
 
-/** All outputs for one input, in order. They share this very array, so it identifies their work. */
+/** All outputs for one input, in order. They share one array, whose identity stands for their work. */
 export type SiblingOutputs = readonly MessageKey[];
 
 export class RepeatedOutputs<Subscriber> {

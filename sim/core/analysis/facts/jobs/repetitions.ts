@@ -51,7 +51,7 @@ export function noteDelivery(
 
   repetitions.furtherDeliveries.add(sequence, 1);
   if ((word & JobFlag.interrupted) !== 0) jobs.interruptions.get(name)!.handlers += 1;
-  // If an earlier handler has succeeded meanwhile, the delivery that was interrupted was needless already.
+  // The duplicate keeps the mark of an interrupted delivery if an earlier handler has succeeded since.
   const replacesNeedless =
     (word & JobFlag.succeeded) !== 0 &&
     (word & JobFlag.interrupted) !== 0 &&
@@ -85,7 +85,7 @@ export function countCompletions({ flags, repetitions }: JobBook, sequence: numb
   return 2 + repetitions!.furtherSuccesses.get(sequence);
 }
 
-/** The same, or 0 if none of them has published what it had to. */
+/** How often a handler has run to its end, or 0 if none has published the output that it had to. */
 export function countSuccesses(book: JobBook | undefined, sequence: number): number {
   return book !== undefined && isFinished(book.flags.get(sequence)) ? countCompletions(book, sequence) : 0;
 }

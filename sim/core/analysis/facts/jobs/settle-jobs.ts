@@ -129,9 +129,9 @@ interface TracedHistory {
 }
 
 class PublisherSettlement {
-  /** The queues that the publisher's latest message was meant for, if that says anything about its next one. */
+  /** The audience: the queues that the latest message was meant for, if that predicts the next one. */
   private audience: readonly CopyAccount[] = [];
-  /** The same for each of its routing keys, and the queues that each key reached first. */
+  /** The audience of each routing key, and the queues that each key reached first. */
   private readonly audiences: (readonly CopyAccount[])[];
   private readonly firstAudiences: (readonly CopyAccount[])[] = [];
   private readonly deadRoutes = new Set<number>();
@@ -239,7 +239,7 @@ class PublisherSettlement {
     const { jobs, demand } = this.context;
     const copies = publisher.copyAccounts.map((account) => jobs.getCopyJobs(account));
     const readers = copies.flatMap(({ readers: byClient }) => [...byClient.values()]);
-    // A word of its own takes a message out of its range.
+    // These messages get a state word of their own, so that each is settled alone and not in a range.
     const singles = new StateTable(jobs.accounts.pool);
     for (const sequence of [
       ...(this.chains.next.get(publisher)?.keys() ?? []),
@@ -351,7 +351,7 @@ class PublisherSettlement {
       if (this.isAbandoned(name, from) || this.metTeardown(name, from)) return false;
       const queue = history.queue(name);
       const fromUs = this.clock.estimateUs(from);
-      // Only the first message that misses a queue can have crossed its deletion.
+      // Routing time is only allowed for the first miss: later messages cannot have raced the deletion.
       const routedUs = fromUs + (this.missed.includes(root) ? 0 : ROUTING_US);
       if (this.awaitsLink(name, fromUs)) return true;
       const deletion = queue.findDeletion(routedUs) ?? queue.findDeletion(publishedUs + ROUTING_US);
@@ -583,7 +583,7 @@ class PublisherSettlement {
   }
 }
 
-/** A server repeats its work whether or not the caller gets a reply, so then each of them has its own outcome. */
+/** Keeps the server's job beside the caller's if the server processed the call more than once. */
 function keepDuplicate(ofServer: TracedJob, ofCaller: TracedJob): readonly TracedJob[] {
   if (ofServer.state !== 'processed_repeatedly' || ofCaller === ofServer) return [ofCaller];
   return [ofServer, { ...ofCaller, consumers: [], successes: 0, received: undefined }];

@@ -66,8 +66,8 @@ export class Subscribers {
   }
 
   /**
-   * True if the consumers of `queue` cannot stand in for those of `home`: they are other workloads, with work of their
-   * own. The consumers of a dead-letter queue have none.
+   * True if the consumers of `queue` cannot do the jobs of `home`, because they are other workloads with work
+   * of their own. Consuming a dead-letter queue does not count as such work.
    */
   isUnrelated(queue: string, home: string): boolean {
     const [other, owing] = [this.get(queue), this.get(home)];

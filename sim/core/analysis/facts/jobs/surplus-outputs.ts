@@ -23,7 +23,7 @@ export class SurplusOutputs {
     private readonly sink: JobSink,
   ) {}
 
-  /** As the sink's own, but surplus jobs go to `addSurplus`. */
+  /** Like `JobSink.createCounters`, but passes surplus jobs to `addSurplus`. */
   createCounters(jobs: readonly TracedJob[], origin: JobOrigin): readonly Pick<JobCounter, 'add'>[] {
     const { sink } = this;
     const { repeatedOutputs } = this.context.jobs;

@@ -63,7 +63,7 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
   return omitReplaced(context, traced);
 }
 
-/** What the readers of a stream process does nothing for the consumers behind its link. */
+/** Traces the job of the consumers behind a stream's link. The stream's own readers cannot finish it. */
 function traceLinkBesideReaders(context: TraceContext, stream: Stop): TracedJob {
   const behind = [...(context.jobs.routes.get(stream.queue) ?? [])];
   const consumers = [...new Set(behind.flatMap((queue) => context.subscribers.get(queue).workloads))];

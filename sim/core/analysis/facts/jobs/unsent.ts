@@ -59,7 +59,7 @@ export class Unsent {
     journal.on(publishSkipped, ({ timeUs, workload: client, durationUs }) => {
       const { name, lastPublishUs } = accounts.workload(client);
       const { spec } = roles.get(client);
-      // The turn at the start is never owed, even if a frozen client takes it late.
+      // Without a buffer, the first skipped publish is not counted, even if a frozen client is late.
       const isConnecting = !this.whileConnecting.has(name) || timeUs < (spec?.startUs ?? 0) + CONNECTING_US;
       if (lastPublishUs === -1 && isConnecting && !(spec && hasBuffer(spec))) {
         this.whileConnecting.set(name, (this.whileConnecting.get(name) ?? 0) + 1);
@@ -144,7 +144,7 @@ function countPlanned(workload: Workload, endUs: number): number {
   // Turns are rounded to microseconds, and none is due at the very end.
   const activeUs = Math.min(stopUs ?? endUs, endUs) - startUs - 0.5;
   const due = Math.ceil((activeUs * ratePerSecond) / 1_000_000);
-  // The turn at the start comes before the connection, so it is only owed by a buffer.
+  // The first publish is due before the connection is open, so it only counts if there is a buffer.
   const turns = Math.max(0, hasBuffer(workload) ? due : due - 1);
   return Math.min(turns, messages ?? turns);
 }

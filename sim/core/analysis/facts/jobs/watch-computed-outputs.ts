@@ -1,4 +1,4 @@
-/** Links the outputs that fast-forward computes for a service to their inputs, as `followed` does for a single one. */
+/** Links the outputs that fast-forward computes in bulk for a service to their inputs. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { bulkFollowed } from '../../../../model/world/records/bulk.ts';
 import type { StridedMessages } from './computed-outputs.ts';

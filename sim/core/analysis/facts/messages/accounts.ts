@@ -48,13 +48,13 @@ export class QueueAccount {
   readonly counts: Counts = createZeroCounts();
   /** Time at which a leader of the queue last handed out a message; -1 if none did. */
   lastTakenUs = -1;
-  /** Deliveries still to come that refill prefetch windows after a computed backlog. Their order means nothing. */
+  /** The deliveries that will refill prefetch windows after fast-forward. Their order is ignored. */
   refills = 0;
   /** The first `WAITS_MAX` long periods in which messages waited and no client received one. */
   private readonly longPauses: BacklogWait[] = [];
-  /** The first `WAITS_MAX` short ones. */
+  /** The first `WAITS_MAX` short periods in which messages waited and no client received one. */
   private readonly shortPauses: BacklogWait[] = [];
-  /** Those that only a finished message has ended, and after which no unseen one has turned up. */
+  /** Pauses that ended with a repeat of a finished message, so that perhaps no new one was waiting. */
   private readonly unproven = new Set<BacklogWait>();
   /** Number of messages that no client had received when the workloads ended. */
   left = 0;
@@ -164,7 +164,7 @@ export class QueueAccount {
     if (!isNew && (this.isStream || (word & CopyFlag.acked) !== 0)) this.unproven.add(pause);
   }
 
-  /** What an observer of real clients can measure (`backlog_gap`). They are no waits: a consumer may be busy. */
+  /** The pauses in deliveries (`backlog_gap`). They are not waits, because a consumer may be busy. */
   get pauses(): readonly BacklogWait[] {
     return [...this.longPauses, ...this.shortPauses].filter(
       (pause) => this.left > 0 || !this.unproven.has(pause),
@@ -218,7 +218,7 @@ export class CopyAccount {
   readonly returnDecisions: StateTable;
   /** Decisions by which copies were last handed out again. */
   readonly handOutDecisions: StateTable;
-  /** Those of them that made copies duplicates, or else led to their second delivery. */
+  /** The decisions that made copies duplicates, or else led to their second delivery. */
   readonly repeatDecisions: StateTable;
   /** The deliveries for which `CopyFlag.deliveries` has no room. */
   private readonly furtherDeliveries: StateTable;
@@ -318,7 +318,7 @@ export class CopyAccount {
     return word;
   }
 
-  /** The same for a leader. Its followers drop what it has dropped, without a record. */
+  /** Like `removed`, for a leader. Its followers drop the instance too, without a record. */
   removedByLeader(sequence: number, word: number, slot: number): number {
     const after = this.removed(sequence, word, slot);
     if ((word & CopyFlag.several) === 0) return after;

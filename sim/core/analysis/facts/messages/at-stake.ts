@@ -7,7 +7,7 @@ import type { History } from '../cluster/history.ts';
 import type { MessagesAtStake } from '../../result/measured-run.ts';
 import { listMessagesOnOneSide } from './at-a-moment.ts';
 
-/** The list grows whenever one of a queue's leaders goes down. A minority that pauses had no chance to win. */
+/** Returns a list that grows when one of several leaders goes down. A paused minority could not win. */
 export function watchStakes(
   journal: Journal,
   accounts: Accounts,

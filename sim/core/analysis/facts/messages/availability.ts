@@ -313,7 +313,7 @@ export class Availability {
     const { journal } = this;
     const byWorkload = groupBy([...this.clients.values()], ({ workload }) => workload.name);
     journal.on(connectionLost, ({ client }) => this.client(client)?.slow?.disconnect());
-    // The record names no single client, so each counts as back when the last of its workload is.
+    // The record names only the workload, so each client counts as reconnected when the last one is.
     journal.on(connectionOpened, ({ timeUs, workload }) => {
       for (const { slow } of byWorkload.get(journal.text(workload)) ?? []) slow?.connect(timeUs);
     });
@@ -511,7 +511,7 @@ function isSlowPublisher(workload: Workload): boolean {
   return publishes(workload) && computeTurnUs(workload) > SHORT_WAIT_US;
 }
 
-/** The idle time that a wait may include. That of a fast publisher runs from one success to the next. */
+/** The idle time that a wait may include: one publish interval, or none for a slow publisher. */
 export function computeSlackUs(workload: Workload): number {
   return isSlowPublisher(workload) ? 0 : computeTurnUs(workload);
 }

@@ -77,7 +77,7 @@ export interface Decision extends DecisionDetails {
   readonly rule: string | null;
   /** The number of the record that this record names as its cause; 0 if there is none. */
   readonly because: number;
-  /** The same if the record itself names it; 0 if the ledger may have inferred it. */
+  /** `because` for the kinds whose record names it; 0 if the ledger may have inferred it. */
   readonly recordedBecause: number;
   /**
    * For `taken_again`, `basis` is the decision that put the copy back (null if there is none), and `state` has bits of

@@ -232,7 +232,7 @@ class Deliveries {
     }));
   }
 
-  /** Without their latency, a run that never acknowledges its slow jobs would look faster than one that does. */
+  /** Adds the latency of handled messages that were never acknowledged, or their run would look faster. */
   countUnacknowledged(): void {
     for (const [copies, ofCopies] of this.unacknowledged)
       for (const [sequence, { timeUs, client, sentUs }] of ofCopies)

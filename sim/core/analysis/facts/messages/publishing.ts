@@ -333,8 +333,8 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
   });
 
   journal.on(connectionLost, ({ timeUs, node, client, because }) => {
-    // `state` gives each lost connection an entry of its own, because a missing publish needs the connection that was
-    // lost next.
+    // A unique `state` keeps lost connections from sharing a decision, because a missing publish is
+    // attributed to the next connection that was lost.
     const state = journal.recordsWritten;
     for (const publisher of accounts.workload(client).publishers) {
       const decision = decisions.add('connection_lost', { timeUs, node, because, state });

@@ -251,7 +251,7 @@ function watchEndsBySettings(journal: Journal, accounts: Accounts, history: Hist
     const metric =
       ENDED_AS.get(journal.text(how)) ??
       fail(`copy_ended of ${copies.formatName(sequence)} as ${journal.text(how)}`);
-    // Only closing its clients purges a queue after the end.
+    // A purge after the workloads have ended is not counted, because closing the clients causes it.
     if (metric !== 'purged' || !accounts.isAfterEnd) {
       copies.queue.counts[metric] += 1;
       copies.publisher.workload.counts[metric] += 1;

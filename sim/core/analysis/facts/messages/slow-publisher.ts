@@ -11,7 +11,7 @@ export class SlowPublisher {
   private confirmDueUs: number;
   private publishedUs = -1;
   private isCutOff = false;
-  /** When it last reconnected or gave a message up, since its latest publish and before it. Infinity if it did not. */
+  /** When it last reconnected or gave a message up, after and before its latest publish; else Infinity. */
   private idleFromUs = Infinity;
   private wasIdleFromUs = Infinity;
   private reconnectedUs = Infinity;
@@ -20,7 +20,7 @@ export class SlowPublisher {
     private readonly workload: Workload,
     private readonly turnUs: number,
   ) {
-    // The turn at the start comes before the connection, so it is only owed by a buffer.
+    // The first publish is due before the connection is open, so it only counts if there is a buffer.
     this.publishDueUs = workload.startUs + (this.hasBuffer ? 0 : Math.round(turnUs));
     this.confirmDueUs = this.publishDueUs;
   }

@@ -62,9 +62,9 @@ export class Audiences {
   }
 
   /**
-   * No record names a queue that an exchange left out. The table of outcomes infers that from earlier messages with the
-   * same route, so it cannot for a service with several keys, or a queue that was missing from the start. Nor does it
-   * for a client that got the message through another queue, which may have replaced this one.
+   * Lists the subscribers that may have missed messages unnoticed. No record names a queue that an exchange
+   * left out, so the table of outcomes infers it from earlier messages. That fails for a service with several
+   * keys, a queue that was missing from the start, and a client that got the message through another queue.
    */
   listUntraced(
     sender: OpenSender,
@@ -99,7 +99,7 @@ export class Audiences {
       });
   }
 
-  /** A subscriber that was owed every message of a route is owed the missing ones too. */
+  /** Infers the audience from the run. Whoever was owed all routed messages is owed the others too. */
   private observe(sender: OpenSender): Audience {
     const routes = this.listPlanned(sender);
     const others = routes.length > 1 ? this.listReachable(sender) : [];

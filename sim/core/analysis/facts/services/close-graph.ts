@@ -47,7 +47,7 @@ export interface SettledServices {
 export interface DamagedWork {
   /** The jobs in which the damage shows. */
   readonly group: JobGroup;
-  /** If the subscriber's own messages never existed, these are the last that did. */
+  /** The messages concerned. If they were never published, these are the last upstream ones that were. */
   readonly work: WorkSet;
   readonly copies: number;
 }

@@ -10,7 +10,7 @@ import { IdFlag } from '../messages/message-flags.ts';
 
 const CALL_FAILURES: ReadonlySet<JobReason> = new Set(['timed_out', 'call_failed', 'no_reply']);
 const OF_HANDLERS: ReadonlySet<JobReason> = new Set(['rejected', 'discarded', 'circling']);
-/** A queue does these to a message that was never delivered, and a handler to one on which it fails. */
+/** Damage with these reasons began at the handler if the job was attempted, and else at the queue. */
 const OF_EITHER: ReadonlySet<JobReason> = new Set(['set_aside', 'misrouted', 'processed']);
 
 /** A publisher owns what it could not send or get confirmed, and a caller its failed calls. */

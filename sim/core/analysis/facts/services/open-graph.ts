@@ -41,7 +41,7 @@ export type WorkEnding = Pick<OwnDamage, 'place' | 'queue'> & {
 
 export interface OpenDamage extends WorkEnding {
   readonly work: WorkSet;
-  /** The part for which no subscriber further down has a job. */
+  /** The part of `work` for which no subscriber downstream has a job. */
   readonly unforwarded: WorkSet;
 }
 
@@ -77,9 +77,9 @@ export class OpenEdge {
 
 /** What one workload publishes. */
 export class OpenSender {
-  /** With those that were never sent. */
+  /** All its messages, including those that were never sent. */
   messages = 0;
-  /** Those that ended before the run showed whom they were for. */
+  /** The messages that ended before the run showed which subscribers they were for. */
   unaddressed = 0;
   confirmed = 0;
   readonly damage = new DamageTally();

@@ -105,7 +105,7 @@ function listReachedLimits(
   const exposed =
     inHand > 0 && ageUs + measureWorkUs(perSecond, inHand) > consumerTimeoutUs ? jobs : jobs - inHand;
   const processed = perSecond === 0 ? 0 : (perSecond * later.forUs) / SECOND_US;
-  // So many are ready when the last of the later messages arrives.
+  // The backlog at the moment when the last message from upstream arrives.
   const peak = later.jobs === 0 ? 0 : Math.max(0, exposed + later.jobs - processed);
   const waitUs = Math.max(
     exposed === 0 ? 0 : ageUs + measureWorkUs(perSecond, exposed),

@@ -62,7 +62,7 @@ export class BusyPeriods {
   ): readonly GapSpan[] {
     const wait = { fromUs, untilUs };
     const ofClients = clients.map(({ client, workload: { startUs, stopUs } }) => [
-      // Nor are those of a competitor that starts later, or has stopped.
+      // A competing consumer counts as busy before its start and after its stop.
       ...(!hasSingleActive && startUs > fromUs ? [{ fromUs, untilUs: startUs }] : []),
       ...(!hasSingleActive && (stopUs ?? untilUs) < untilUs ? [{ fromUs: stopUs!, untilUs }] : []),
       ...(this.byClient.get(client)?.between(fromUs, untilUs) ?? []),

@@ -26,7 +26,7 @@ class PublisherSchedule {
   private readonly skipped: Span[] = [];
   private longestUs = 0;
   private latestUs = 0;
-  /** When the message was due from which on each has waited longer than the one before. */
+  /** The due time of the message since which the wait in the outbox has kept growing. */
   private growingSinceUs = 0;
 
   constructor(private readonly spec: Extract<Workload, { readonly kind: 'publish' | 'rpc' }>) {

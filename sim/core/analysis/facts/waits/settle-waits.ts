@@ -280,7 +280,7 @@ class WaitSettlement {
     const { publisher } = feed.copies;
     const { spec, repeatsOutputs } = this.meter.roles.get(publisher.workload.nameId);
     const delayUs = this.meter.estimateDelayUs(feed);
-    // A lost output counts as due even if another one replaced it, so that it is no lost job.
+    // A lost output counts as missing here even if another output replaced it, and no job was lost.
     const replaced = this.meter.jobs.repeatedOutputs
       .listReplaced(publisher)
       .filter((sequence) => (publisher.ids.get(sequence) & IdFlag.delivered) === 0)

@@ -11,7 +11,7 @@ import { compareByLength } from '../messages/gap-meter.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
 
-/** So many of the longest periods of each kind are kept. */
+/** The most periods of each kind that are kept. The longest ones stay. */
 const SPANS_MAX = 500;
 /** A message that starts within this time has not been pending. */
 const PROMPT_US = 100_000;
@@ -61,7 +61,7 @@ export class SubscriberLog {
   readonly pending: Span[] = [];
   /** The periods by which messages were late. */
   readonly late: Span[] = [];
-  /** That of the latest message of all. */
+  /** The period by which the most delayed message was late. */
   greatestLateness: Span | null = null;
   /** The client that published that message. */
   latestPublisher = '';
@@ -107,7 +107,7 @@ export class SubscriberLog {
     );
   }
 
-  /** A start that kills its process ends no wait. */
+  /** Takes back the last start, because a message that kills its consumer does not end the wait. */
   revokeStart(): void {
     if (this.gaps.at(-1)?.fromUs === this.startBeforeUs) this.gaps.pop();
     this.lastStartUs = this.startBeforeUs;

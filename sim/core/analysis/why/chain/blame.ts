@@ -49,7 +49,7 @@ export function listClaims(result: RunResult, workloads: readonly Workload[]): r
 export function findHeadlineEntry({ answer, causes, standstills: stalls }: RunResult): BlameClaim['entry'] {
   const { stall, scope, reasons = [] } = findExplainedEffect(answer) ?? {};
   if (stall !== undefined) return stalls[stall]!;
-  // A cause counts the messages of all services.
+  // An effect of one workload has no entry, because a cause counts the messages of all services.
   if (scope !== undefined) return null;
   if (answer.chain?.column !== undefined || !reasons.every((reason) => DECIDED_BY_LEDGER.has(reason)))
     return null;
@@ -109,7 +109,7 @@ function findStop({ clients, from }: Stall, workloads: readonly Workload[]): num
   return Number.isFinite(stop) && stop > from ? stop : null;
 }
 
-/** A message is no better off stuck for good than lost, nor the other way round. */
+/** True if the outcomes are equal. Stuck and lost count as equal, because neither is better. */
 function isAsBad(a: CauseSummary['outcome'], b: CauseSummary['outcome']): boolean {
   return a === b || [a, b].every((outcome) => outcome === 'stuck' || outcome === 'lost');
 }
@@ -250,7 +250,7 @@ function narrowColumns(
   });
 }
 
-/** What came before every fault that is left cannot be their impact. The first thing that followed from them is. */
+/** If the impact precedes all remaining faults, their first effect becomes the chain's impact instead. */
 function moveImpact(chain: Chain): Chain {
   const { links } = chain;
   const impact = findImpactLink(links);

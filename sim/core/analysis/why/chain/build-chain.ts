@@ -138,7 +138,7 @@ function chooseTimeUs(
   { timeUs, record, causes }: DraftLink,
   dateUs: (cause: LoggedRecord) => number,
 ): number {
-  // A conclusion follows all of its causes. A record has its own time, and may gain further causes while it lasts.
+  // A conclusion is dated after all its causes. A record only follows its main one: others may be later.
   const causeUs = Math.max(0, ...causes.slice(0, record?.type ? 1 : undefined).map(dateUs));
   if (causeUs <= timeUs) return timeUs;
   return Math.max(causeUs, record !== null && record.count > 1 ? record.untilUs : 0);
@@ -219,7 +219,7 @@ function draftRecord(
       isOrigin: true,
     };
     if (!steps.isStaging(step)) return { ...link, fault: { line: step.line, time: step.timeUs / SECOND_US } };
-    // A queue with a tight limit drops messages for this alone, which nothing else would explain.
+    // A staging step gets a link but no blame, because its backlog alone can make a queue drop messages.
     return { ...link, text: `${text}, to let messages pile up for the test.` };
   }
   const clause = describeRecord(record, history);
@@ -243,7 +243,7 @@ function identifyClause(kind: string, { actor, identity, rule }: Clause): string
   return JSON.stringify([kind, actor, identity, rule]);
 }
 
-/** True if the chain begins with this detail, and its end has not `restated` the same setting. */
+/** True if the record is an origin of the chain, and the chain's end does not restate its setting. */
 function isOpening(
   { isOrigin }: Clause,
   { causes, settings }: LoggedRecord,

@@ -219,7 +219,7 @@ export class Conditions {
     ];
   }
 
-  /** A mirror starts empty, so whatever made it start is the second cause of a loss. */
+  /** Finds why an unsynchronised mirror was started. It began empty, so that also caused the loss. */
   private findEmptyMirror({ chain, timeUs }: Explanation, queue: string): readonly Explanation[] {
     if (chain?.condition !== 'empty_mirror') return [];
     const { promotions, synchronisations } = this.history.queue(queue);

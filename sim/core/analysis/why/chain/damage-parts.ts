@@ -119,7 +119,7 @@ function splitJobs(
       origins: alike.map(({ cause, messages: count }) => ({ cause, count })),
     };
   });
-  // For the others, the record that ended the job is the cause.
+  // Messages for which the ledger has no cause are explained by the record that ended their job.
   const byEnding = groupBy(
     groups,
     ({ reason, queue, publishers }) => `${reason} ${queue || publishers.join()}`,
@@ -141,8 +141,8 @@ function lacksConfirms(groups: readonly JobGroup[], { byWorkload }: DamageFacts)
 }
 
 /**
- * A turn that came while its publisher was disconnected needs no further cause, if the chain can be about that
- * publisher. In a system it often is not.
+ * Splits unsent messages by publisher, and by whether it was disconnected. A disconnection is only traced
+ * further in a system of services, where the chain is often about another publisher.
  */
 function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly DamagePart[] {
   const { explainer, unsentByWorkload } = facts;

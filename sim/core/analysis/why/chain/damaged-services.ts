@@ -71,7 +71,7 @@ interface ServiceShare {
   readonly isEstimate?: boolean;
 }
 
-/** The ledger knows a retried message by its last copy, so what its IDs do not settle is shared out by size. */
+/** Divides the work among the parts by message ID. The rest, such as retried messages, goes by size. */
 function shareOut({ work }: DamagedWork, parts: readonly DamagePart[]): readonly ServiceShare[] {
   if (parts.length <= 1) return parts.map((part) => ({ part, count: work.count }));
   let open: readonly IdRange[] = (work.ranges ?? []).flatMap(({ client, from, to }) =>
@@ -87,7 +87,7 @@ function shareOut({ work }: DamagedWork, parts: readonly DamagePart[]): readonly
   let rest = work.count - sumCounts(shares);
   const measureRoom = ({ part, count }: ServiceShare): number => part.count * copies - count;
   const takers = shares.filter((share) => measureRoom(share) > 0);
-  // There is no choice if only one cause can take the rest, or if it fills them all.
+  // The division is exact if only one cause can take the rest, or if the rest fills all of them.
   const isEstimate =
     rest > 0 && takers.length > 1 && rest < takers.reduce((sum, share) => sum + measureRoom(share), 0);
   for (const share of takers.toSorted((a, b) => Number('ranges' in a.part) - Number('ranges' in b.part))) {

@@ -161,8 +161,8 @@ export class Explainer {
   }
 
   /**
-   * Nor does the record of a repeated publish. `holdUp` is the reason for the publishers' wait, which began at
-   * `fromUs`.
+   * Explains republished messages, whose record does not say what had held up their confirms. `holdUp` is the
+   * reason for the publishers' wait, which began at `fromUs`.
    */
   explainResends(
     end: Explanation,
@@ -171,7 +171,7 @@ export class Explainer {
     fromUs: number,
   ): Chain {
     const causes = [...getCauses(end), ...listEntryRecords(holdUp)];
-    // The timer that a wait cites need not have run out.
+    // The timer that a wait cites is not blamed, because it need not have run out.
     const despite = holdUp?.record?.type === waitBegan ? holdUp.record.settings[0]?.key : undefined;
     return this.build(
       [
@@ -210,14 +210,14 @@ export class Explainer {
 
   /** True if the queue of these jobs ends with two leaders, and nothing else holds up its consumers. */
   isStrandedBySplit(group: JobGroup): boolean {
-    // The other side's copy of a message that has failed counts as circling, although nobody gets it.
+    // Circling jobs count too: a failed message is circling even if nobody gets the other side's copy.
     if (group.reason !== 'stalled' && group.reason !== 'circling') return false;
     return this.jobs.findEnd({ ...group, reason: 'stalled' }, {})?.kind === 'onOtherSide';
   }
 
   /**
-   * A publisher can wait for a queue during one part of a stall, and have no connection during another. If that is when
-   * its unsent messages were due, this is their reason; otherwise null.
+   * The reason for unsent messages that were due while their publisher had no connection; otherwise null. It
+   * can differ from the stall's reason, because a stall can have several parts.
    */
   findOfflineReason(group: JobGroup, leads: JobLeads, { reason }: FoundStall): Reason | null {
     if (group.reason !== 'unsent' || leads.episode === undefined || reason?.kind.startsWith('wait_'))

@@ -67,7 +67,7 @@ export function traceImpact(facts: TracingFacts, subject: ImpactSubject): Traced
   return { cause, chain: kind === 'duplicated' ? explainer?.explainRepublishing() : undefined };
 }
 
-/** The pace of all consumers is not to blame if some of them got nothing. */
+/** Explains a backlog by uneven load if some consumers were idle, and else by the consumers' pace. */
 function traceLag({ explainer, subscribers, busy }: TracingFacts, queue: string): Chain | undefined {
   const subscriber = subscribers?.find((each) => each.queue === queue);
   const chain = subscriber && busy && explainer?.explainLateness(subscriber, busy);
@@ -89,7 +89,7 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedIm
       ? countDistinct(shares.flatMap(({ ranges }) => ranges))
       : (traced.messages ?? (part.messages < of ? part.messages : undefined));
   if (!messages || of === 0 || chain.links.length === 0) return { ...traced, chain };
-  // Such a chain follows the largest series of records, which need not be the first.
+  // Without a ledger cause, the chain follows the largest series of records, which may begin later.
   const isLate = (findImpactLink(chain.links)!.time - part.group.from) * SECOND_US > BURST_GAP_US;
   if (shares.length === 0 && part.group.state !== 'refused' && isLate) return { ...traced, messages, chain };
   if (shares.length === 0 && hasMixedOrigins(facts, part.group, chain)) return { ...traced, chain };
@@ -177,7 +177,7 @@ function findLargestPart(
       cause: describeShares(known, group),
       alike: shares.filter((each) => identify(each) === identify(known[0]!)),
     };
-  // Such a chain follows the records of one queue.
+  // Without a ledger cause, the chain follows the records of one queue, so only that queue counts.
   const own = parts.filter((part) => part.group.queue === group.queue);
   const isWhole = own.every((part) => !byGroup.has(part.group));
   return {

@@ -32,7 +32,7 @@ import { explainMissingRoute } from './unrouted-jobs.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { DEAD_LETTER_PROBE, isCaller, isOriginator } from '../../../scenario/workload-roles.ts';
 
-/** The ledger has a cause for each message that ends like this, which says more than the records of its job. */
+/** Jobs with these reasons take their cause from the ledger, which says more than their own records. */
 export const DECIDED_BY_LEDGER: ReadonlySet<JobReason> = new Set([
   'lost',
   'unroutable',
@@ -222,7 +222,7 @@ export class JobTracer {
     );
   }
 
-  /** What the workload of this client itself waited for, if that publishes on its own. */
+  /** Explains the period by the waits of the client's own workload. Null unless that originates messages. */
   findHeldPublisher(client: string, period: Span): Explanation | null {
     const workload = this.workloads
       .filter(isOriginator)
@@ -270,7 +270,7 @@ export class JobTracer {
     if (end?.asLink === undefined || isUnstored !== true) return end;
     const failure = `${formatSubject('consumer', group.consumers)} could not store the failed messages in an error queue that was down too, and rejected them when they were redelivered`;
     const asLink = { ...end.asLink, sentence: `${failure}. ${end.asLink.sentence}` };
-    // The record also counts the earlier rejections of messages that were republished for a retry.
+    // The end is not dated before the group, because the record also counts rejections before a retry.
     return { ...end, asLink, timeUs: Math.max(end.timeUs, Math.round(group.from * SECOND_US)) };
   }
 

@@ -7,7 +7,7 @@ import { isSubstantial } from '../../result/substantial.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import type { Explainer } from './explainer.ts';
 
-/** A node has one measurement for each of its queues. The lookup finds the one with the greatest lateness. */
+/** Returns a lookup for the measurement with the greatest lateness among a service's queues. */
 export function createLatestLookup(
   subscribers: readonly MeasuredSubscriber[],
 ): (node: ServiceNode) => MeasuredSubscriber | undefined {

@@ -157,7 +157,7 @@ export class PartitionTracer {
       const promotions = history
         .queue(name)
         .promotions.filter((each) => each.former !== each.node && follows(each) && !isPausing(each));
-      // While a cluster heals, further mirrors may take over for a moment. The sides date from the split-brain.
+      // The promotion that began the split-brain is preferred to brief ones while the cluster heals.
       const splits = discardsSide ? promotions.filter((each) => this.isSplitBrain(name, each)) : [];
       const promotion = splits.find(isKnown) ?? splits[0] ?? promotions.find(isKnown) ?? promotions[0];
       const [record] = findRecords(history, promotion?.number);

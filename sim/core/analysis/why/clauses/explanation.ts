@@ -42,7 +42,7 @@ export interface Explanation {
   readonly record: LoggedRecord | null;
   /** The main cause first. Absent if they are those of `record`, to which the analysis may yet add. */
   readonly causes?: readonly LoggedRecord[];
-  /** Present if the messages' own record holds it: the causes that this record names. Other ends are inferred. */
+  /** The causes that the messages' own record names. Absent if the analysis inferred the explanation. */
   readonly recordedCauses?: readonly LoggedRecord[];
   /** Settings that explain it without a record. Those that the scenario does not set are left out. */
   readonly written?: readonly SettingCitation[];

@@ -344,7 +344,7 @@ const RECORD_CLAUSES = new Map([
     isOrigin: record.causes.length === 0,
   })),
   row(messages.publishRefused, ({ queue }) => describeFullQueue(queue)),
-  // Only the limit that it cites shows that a channel has dropped a publish for a full quorum queue.
+  // A dropped publish only gets a clause if it cites a queue's limit, which means a full quorum queue.
   row(messages.publishDropped, (_, { record }) => {
     const limit = record.settings.find(({ scope }) => scope === 'queue');
     return limit && describeFullQueue(limit.subject);
@@ -401,7 +401,7 @@ const RECORD_CLAUSES = new Map([
   })),
   row(applications.failureHandled, ({ workload, outcome }) => ({
     actor: workload,
-    // Its instances all handle a failure alike, and the record of one stands for the messages of all.
+    // The text names the workload, because all its instances handle a failure alike.
     text: `Consumer "${findWorkloadName(workload)}" ${FAILURE_OUTCOMES[outcome as applications.FailureOutcome]}`,
     identity: outcome,
     isOrigin: true,
@@ -424,7 +424,7 @@ const RECORD_CLAUSES = new Map([
         actor: client,
         text: `Client "${client}" lost its connection to ${node} (${text})`,
         identity: `${node} ${text}`,
-        // The cause says the same.
+        // The loss is a detail after a crash or a step of the scenario, whose link already says so.
         isDetail: cause?.type === applications.consumerDied || SCRIPTED_TEXTS.has(text),
       };
     const server = history.findServer(node, client, record.timeUs);
@@ -521,7 +521,7 @@ const RECORD_CLAUSES = new Map([
     actor: link,
     text: `${capitalise(nameLink(link))} was disconnected (${translateLinkReason(reason)})`,
     identity: translateLinkReason(reason),
-    // What stopped it says more.
+    // A shutdown is a detail, because whatever stopped the link says more.
     isDetail: reason === 'shutdown',
     rule: 'BRK-53',
   })),

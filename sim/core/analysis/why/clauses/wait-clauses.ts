@@ -60,7 +60,7 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
   },
   no_reconnect: (client) => ({ text: `Client "${client}" never reconnects` }),
   server: (client, node, { cited, history }) => {
-    // A proxy stands for several nodes. So does a Service, although the wait names the pod that it chose.
+    // A proxy or a Kubernetes Service counts as several addresses, even if the wait names one pod.
     const hasOthers = cited('via') !== `[${node}]` || history.node(node).states.latest === undefined;
     const address = /^\[([^,]+)\]$/.exec(cited('via') ?? '')?.[1] ?? node;
     const rest = hasOthers ? '' : ', its only address';

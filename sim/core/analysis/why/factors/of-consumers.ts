@@ -21,7 +21,7 @@ function citePace(facts: FactorCase, consumer: FactorConsumer) {
   return ['processing_time', 'concurrency'].flatMap((key) => citeKey(facts, consumer, key));
 }
 
-/** What ended the handlers shows in how long after the SIGTERM that was. */
+/** Finds what interrupted the handlers in a restart, from how long after the SIGTERM they ended. */
 function explainShutdown(facts: FactorCase, consumer: FactorConsumer): ReturnType<FactorFinder> {
   const {
     scenario,

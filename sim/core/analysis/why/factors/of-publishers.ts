@@ -99,7 +99,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const seconds = impact.time - (failure ?? impact).time;
     return describeSilence(facts, sender, seconds);
   },
-  // A wait only cites its heartbeat after a rerun, which a large run does not get.
+  // Names a slow heartbeat. The chain only does so after a rerun, which a large run does not get.
   late_detection: (facts) => {
     const { history, scenario, links } = facts;
     const link = links.find(
@@ -160,7 +160,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       sender.kind === 'service' ? 'publish.mandatory' : 'mandatory',
       'false',
     );
-    // Only a repeat of such a message was unroutable, and the chain is about its first attempt.
+    // Skipped if the chain explains a loss before the confirm: only the repeat was unroutable.
     if (BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
     const isOfSubscriber = groups.every(({ queue }) => queue !== '');
     if (getOutput(sender).mandatory)

@@ -141,7 +141,7 @@ export class CauseIndex {
   }
 }
 
-/** A job may be lost on its way to the next queue. One that missed its queue owes nothing to the others. */
+/** True if the jobs were never routed to their queue, so that causes in other queues do not apply. */
 function hasMissedQueue({ reason, queue }: JobGroup): boolean {
   return reason === 'unroutable' && queue !== '';
 }

@@ -112,7 +112,7 @@ export class LossCauses {
 
   /** The loss that explains why the messages are lost: that of a copy, or of the publish if there was no copy. */
   private deciding(range: MessageRange, publishEnd: number): Loss {
-    // An attempt that no queue stored does not explain the loss of a later one that found no queue.
+    // If no copy was stored and the last attempt was unroutable, that attempt explains the loss.
     const isUnroutable = this.decisions.at(publishEnd)?.kind === 'unroutable' && !range.copies.some(isStored);
     if (range.copies.length === 0 || isUnroutable) return this.judgePublish(range, publishEnd);
     const refused = range.isConfirmed ? undefined : this.findRefusedCopy(range);
@@ -128,7 +128,7 @@ export class LossCauses {
     return copies.find(({ account }) => account.queue.name === target);
   }
 
-  /** A refusal says nothing about a queue of another type, or about a classic queue with another leader. */
+  /** True if a queue of another type or classic leader refused the publish, which says nothing here. */
   private wasRefusedElsewhere(copy: RangeCopies, range: MessageRange): boolean {
     const refused = this.findRefusedCopy(range) ?? copy;
     const [own, other] = [copy, refused].map(({ account }) => this.history.queue(account.queue.name));
@@ -310,7 +310,7 @@ function findLossCause(known: KnownCase): Cause {
     isErasureHarmless(known) || isRestored(known) ? { ...known, decision: null } : known,
   );
   const { decision, queue, forwarded, heldBy, successor } = lost;
-  // The end of a mirror took nothing away if another replica still has the copy. What keeps that one from clients did.
+  // If a replica still has the copy and no row explains the decision, the cause is sought without it.
   if (decision?.kind === 'destroyed' && heldBy.length > 0 && !table.some(({ when }) => when(lost)))
     return findLossCause({ ...known, decision: null });
   const link = decision?.kind === 'forwarded' ? decision : forwarded;
@@ -356,7 +356,7 @@ function describeLetterRoute({ decision, history }: LostCase): string {
   return alike.length === 0 ? '' : describeUnroutedLetters(history, alike);
 }
 
-/** A mirror loses nothing by erasing its copy to follow a leader that has it. Its later promotion does. */
+/** True if a mirror erased a copy that its leader has. The loss is then due to a later promotion. */
 function isErasureHarmless(known: KnownCase): boolean {
   const { decision, heldBy, queue } = known;
   if (decision === null) return false;

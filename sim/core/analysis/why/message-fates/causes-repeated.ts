@@ -129,7 +129,7 @@ const otherLeader = ({ again }: RepeatedCase): boolean =>
 const hadState = ({ again }: RepeatedCase, state: number): boolean =>
   again !== null && (again.state & state) !== 0;
 const timedOut = (message: RepeatedCase): boolean => message.republished?.state === 1;
-/** Both copies of a republished message pass through a delay queue, which is not its doing. */
+/** True for a dead letter, unless its publisher sent it twice: a delay queue passes on both copies. */
 const cameBack = (message: RepeatedCase): boolean =>
   (message.copy & CopyFlag.deadLetter) !== 0 && !republished(message);
 const republished = ({ id }: RepeatedCase): boolean => (id & IdFlag.republished) !== 0;
@@ -221,7 +221,7 @@ const sentAgain: DuplicateCauses = [
       `${capitalise(source)} got no confirm for the messages it had dead-lettered to ${queue}, so it sent them again`,
   },
 ];
-/** A link also forwards both copies of a message that its publisher has sent twice, which is not its doing. */
+/** Rows for messages that a link forwarded twice, unless their publisher had sent them twice. */
 const forwardedAgain: DuplicateCauses = [
   {
     kind: 'link_sent_again',

@@ -167,7 +167,7 @@ const onlyReplicaAway: CauseWords = {
   text: ({ queue }) => `${capitalise(queue)} has only one replica, which is unavailable`,
 };
 
-/** For a queue that clients cannot use, although it has all that it needs by the records. */
+/** The cause for a queue that is unavailable at the end, although no record shows why. */
 const unavailableAtEnd: CauseWords = {
   ...words.unread_at_end,
   hazard: '',
@@ -304,7 +304,7 @@ export function findGapCause(jump: Decision, queue: string, history: History): C
   );
 }
 
-/** The same for a reader that resubscribed at `next` and has received nothing since, so no gap shows. */
+/** Like `findGapCause`, for a reader that resubscribed at `next` and has received nothing since. */
 export function findResumptionCause(
   client: string,
   queue: string,

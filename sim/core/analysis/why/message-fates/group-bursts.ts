@@ -34,7 +34,7 @@ function sumCounts(ranges: readonly DatedRange[]): number {
   return ranges.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** The time of one message. Those late in a bin may have been published after the first was lost. */
+/** Dates one message of a range by its publish, limited to the period of the range. */
 export function dateMessage({ publisher, atUs, untilUs }: DatedRange, sequence: number): number {
   const publishedUs = publisher.sendTimes.of(sequence);
   return publishedUs === -1 ? untilUs : Math.min(untilUs, Math.max(atUs, publishedUs));

@@ -75,7 +75,7 @@ const leaderLost = ({ history, successor }: LostCase): LeaderLost | null => {
  */
 const wasCalledAnew = ({ history, outage }: LostCase): boolean =>
   history.behind(outage?.because ?? 0, 'lost_peer')?.reason === 'called_anew';
-/** True if the node confirmed in this way between the fault that paused it and the end of its replica. */
+/** True if the node confirmed at one of `times`, between the fault that paused it and its replica's end. */
 const confirmedBeforePause =
   (times: 'confirmsReleasedUs' | 'confirmsUnguardedUs'): Test =>
   ({ history, outage, replica }) => {

@@ -218,7 +218,7 @@ export const beforeQueues: LossCauseRows = [
   },
 ];
 
-/** A queue that has dead-lettered a message has not lost it, whatever becomes of the queue later. */
+/** Rows for messages that were lost as dead letters, whatever became of their first queue later. */
 export const asDeadLetters: LossCauseRows = [
   {
     kind: 'dead_letter_in_circle',
@@ -497,7 +497,7 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'home_refused',
     identity: ['home', 'node', 'queue'],
-    // A nack loses no confirmed message by itself.
+    // A message that was nacked and yet confirmed was republished, and then routed without its queue.
     when: all(refused, isAlone, ({ idFlags }) => (idFlags & IdFlag.confirmed) !== 0),
     hazard: 'HAZ-48',
     rule: 'MIR-30',

@@ -470,7 +470,7 @@ function noteUnanswered({ publisher, flags, from, to }: MessageRange, channelLos
   if ((flags & IdFlag.confirmed) !== 0) return;
   const { times, connectionsLost, unanswered } = publisher;
   const sentUs = times.of(to - 1);
-  // An answer takes the time of its publish away, and another attempt brings it back.
+  // A nacked publish has no stored time unless it was sent again, and so awaits no answer.
   if ((flags & IdFlag.nacked) !== 0 && sentUs < 0) return;
   const firstOnConnection = (connectionsLost.at(-1)?.highest ?? -1) + 1;
   const isRepublished = (flags & IdFlag.republished) !== 0;
@@ -482,7 +482,7 @@ function noteUnanswered({ publisher, flags, from, to }: MessageRange, channelLos
   };
 }
 
-/** Nobody has waited for these copies. */
+/** Counts the dead letters that only came when the clients were closed. Nobody has waited for them. */
 function countLateArrivals({ cameAfterEnd }: RangeCopies['account'], { from, count }: MessageRange): number {
   if (cameAfterEnd.size === 0) return 0;
   let late = 0;

@@ -92,7 +92,7 @@ export function listDetachedClients(workload: Workload, facts: EndingFacts): rea
       .toSorted((a, b) => b.untilUs - a.untilUs);
     const [last] = waits;
     if (last === undefined || isFrozenAtEnd(name, facts)) return [];
-    // Such a publisher tries again only when it has something to send.
+    // A lazy publisher that has finished is not detached, because it only reconnects to send.
     if (
       isLazyPublisher(workload) &&
       ['reconnect', 'reopen'].includes(last.kind) &&

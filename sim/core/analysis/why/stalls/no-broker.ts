@@ -37,7 +37,7 @@ function describeLockOut(own: StallDraft, drafts: readonly StallDraft[], facts: 
 /** Applies if no node ran for most of the stall. */
 function describeBlackout(own: StallDraft, { scenario, reasons, endUs }: StallFacts): Restatement {
   const { fromUs, clients = [], waited_until_stop: waited } = own;
-  // The broker is back, so the length of its outage would hide that these clients never recover.
+  // A stall without an end is not restated, or the broker's return would hide that it never ends.
   if ((own.untilUs ?? waited) === undefined) return undefined;
   const stall = { fromUs, untilUs: own.untilUs ?? fromUs + waited! * SECOND_US };
   const nodes = scenario.nodes.map(({ name }) => reasons.history.node(name));

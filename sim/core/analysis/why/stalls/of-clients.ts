@@ -56,7 +56,7 @@ export function findClientWaits(
       : undefined;
     const publisher =
       wait.wants === 'delivery' ? waitsFor.get(wait.queue)!.find((other) => holdsUp(other, wait)) : undefined;
-    // Consumers share what delayed the publisher's messages, not what kept it from sending others.
+    // The publisher's unsent messages are ignored here, because consumers only share its delays.
     const shared = publisher && explainWait({ ...publisher, unsent: 0 });
     const own = explainWait(wait);
     if (own?.course) courses.set(wait, own.course);
@@ -91,7 +91,7 @@ export function findClientWaits(
       (wasRefused && isAfterStop({ ...wait, workload: { ...workload, stopUs: findLastTurnUs(workload) } }))
     );
   };
-  // A publisher that has stopped cannot show that it would get through again, but the records of obstacles can.
+  // True if the publisher has stopped, and nothing would hold it up in the last second of the run.
   const isOutlived = (wait: ClientWait): boolean =>
     (wait.untilUs < endUs || hasFinished(wait)) &&
     !isStillFull(wait) &&

@@ -46,7 +46,7 @@ export function findQueueStalls(
     kind: 'queue_down',
     sentence: texts.queueDown(names, nodes),
     reason,
-    // A record may only be written during the drain.
+    // The start is limited to the end of the run, because the reason's record may come during the drain.
     fromUs: Math.min(reason.timeUs, endUs),
     nodes,
     queues: names,

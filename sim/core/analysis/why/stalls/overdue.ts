@@ -36,8 +36,8 @@ function isOngoing(
 }
 
 /**
- * Adds the longest wait of each subscriber. One without a backlog is no stall of its own if it only follows from that
- * of a publisher or service. Nor is the beginning of an outage that never ends.
+ * Adds the longest wait of each subscriber. It omits the beginning of an outage that never ends, and a wait
+ * without a backlog that only follows from the wait of a publisher or service.
  */
 export function addQueueWaits(
   { waits, queueWaits, deliveryPauses }: StallFacts,
@@ -101,7 +101,7 @@ export function describeQueueWaits(
   endUs: number,
   queues: QueueHistories,
 ): readonly QueueWait[] {
-  // Nothing is routed to such a queue any more, so no backlog shows that its consumers starve.
+  // True if consumers still wait on a queue whose record was deleted. No backlog shows that.
   const isStarved = ({ isLast, consumers, queue, untilUs }: MeasuredQueueWait): boolean =>
     isLast && consumers.some(({ stopUs }) => (stopUs ?? endUs) >= endUs) && queues.isOrphaned(queue, untilUs);
   const lasting = stalls.filter(isEndlessOutage);

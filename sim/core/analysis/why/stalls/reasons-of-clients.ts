@@ -67,7 +67,7 @@ export class ReasonsOfClients {
     const sinceUs =
       findQuorumLossUs(this.history, queue) ?? leaderlessUs ?? (memberLost ?? outage)?.timeUs ?? knownUs;
     const cause = findWaitingCause(queue, null, this.history, sinceUs);
-    // The loss of a replica that left a majority neither dates nor explains it.
+    // If no record explains the outage, it is not dated by a lost replica, which left a majority.
     if (cause.chain?.onlySays === 'run_ended') return { ...cause, timeUs: leaderlessUs ?? knownUs };
     return getCauses(cause).length > 0
       ? cause
@@ -107,7 +107,7 @@ export class ReasonsOfClients {
     );
   }
 
-  /** The last partition that the first node detected which detected any; null if none did. */
+  /** The last partition of the first node that has detected any; null if none has. */
   private firstPartition(): DecisionMoment | null {
     return this.scenario.nodes.flatMap(({ name }) => this.history.node(name).partition ?? [])[0] ?? null;
   }

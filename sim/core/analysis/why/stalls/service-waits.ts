@@ -31,7 +31,7 @@ export function addServiceWaits(
       .toSorted(compareWaits);
     const measured = findLongestWait(waits);
     const starved = measured?.end === 'never' ? null : findStarvation(node, own, settled);
-    // The meter cannot know a subscriber to which nothing ever came.
+    // A subscriber that never got a message has no measured wait, so it takes the one upstream.
     const unmeasured = node.processed === 0 && measured === null ? upstream[0] : undefined;
     const wait = unmeasured ?? [measured, starved].toSorted(compareWaits)[0] ?? null;
     const unfinished =
@@ -53,8 +53,8 @@ export function addServiceWaits(
 }
 
 /**
- * A service in an endless requeue loop keeps starting messages, so the meter has no wait to pass on. What is stuck
- * there stays pending for this subscriber, which waits from its last start.
+ * Finds the wait behind a service whose messages are stuck for good. A service in a requeue loop keeps
+ * starting messages, so no wait is measured. This subscriber then waits from its own last start.
  */
 function findStarvation(
   { inherited }: ServiceNode,

@@ -59,7 +59,7 @@ export function findStalls(facts: StallFacts): readonly FoundStall[] {
   const atEnd = [...clusters, ...queues];
   const letters = observation === null ? [] : findKeptLetters(facts, observation);
   const starving = findUnservedQueues(facts, atEnd);
-  // Messages that came repeatedly until their queue gave out nothing at all are not the problem anymore.
+  // A redelivery loop is not reported if its queue has since stopped delivering altogether.
   const spinning = findSpinningQueues(facts).filter(
     ({ queues = [] }) =>
       !starving.some((each) => each.queues?.some((queue) => queues.includes(queue)) === true),

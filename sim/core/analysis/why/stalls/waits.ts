@@ -109,9 +109,9 @@ type ServedQueue = Pick<
   | 'counts'
 >;
 
-/** A message that comes so often is not only late: something sends it around in a loop. */
+/** Unfinished messages count as a redelivery loop from this many redeliveries each. */
 const SPINNING_DELIVERIES = 5;
-/** Dead letters that wait and come back are retries, which often succeed in the end. So many have no end in sight. */
+/** Dead letters count as a loop from this many deliveries each. Fewer are retries that may succeed. */
 const CIRCLING_DELIVERIES = 10;
 
 /** The queues that each client of a scenario consumes. */

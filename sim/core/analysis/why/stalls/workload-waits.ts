@@ -20,12 +20,12 @@ import type { SubscriberWait } from './subscriber-waits.ts';
 
 /** A wait begins with the last confirm before a block, and ends with the first one after it. */
 const BLOCKED_SHARE_MIN = 0.75;
-/** Any more of a wait has another reason. */
+/** A wait only counts as blocked if at most this much of it lies outside the block. */
 const UNBLOCKED_SECONDS_MAX = 5;
 
 export interface WorkloadWait extends LaneWait, ClientOutage {
   readonly kind: 'stalled' | 'blocked' | 'awaiting confirms';
-  /** False if nothing need have been due, as for a consumer that is away at the end. That is no part of the outage. */
+  /** False if perhaps no message was due, as for an absent consumer. Such a wait is no outage. */
   readonly isDue: boolean;
 }
 

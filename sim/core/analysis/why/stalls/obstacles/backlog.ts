@@ -1,6 +1,6 @@
 /**
- * Continues chains where a record cannot name its cause. A queue that drops a message or fills its node knows its own
- * limit, but not why nobody took the message. That is what held up its consumers at the time.
+ * Infers causes that records cannot name. A queue that drops a message or fills its node knows its limit, but
+ * not why nobody took the message. The cause is then whatever held up its consumers at the time.
  */
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
@@ -25,7 +25,7 @@ import { findRecords, listAncestors } from '../../clauses/trace.ts';
 import { linkRequeued } from '../../../../../model/world/records/links.ts';
 import { clientDismissed } from '../../../../../model/world/records/protocols.ts';
 
-/** Space that consumers would have freed. */
+/** The reasons for a shortage in which consumers would have freed the space. */
 const HELD_FOR_CONSUMERS: ReadonlySet<string> = new Set<Shortage['retained']>([
   'no_consumers',
   'slow_consumers',
@@ -137,7 +137,7 @@ export class BacklogExplainer {
         queue,
         untilUs,
       );
-      // A message that is dropped on its first return was never requeued. How long its consumer stays away is moot.
+      // Without a requeue, the consumer's absence is the cause, but not the wait that only gives its length.
       return returns.length > 0
         ? returns
         : this.findAbsence(queue, timeUs).flatMap((each) => (each.type === waitBegan ? each.causes : [each]));

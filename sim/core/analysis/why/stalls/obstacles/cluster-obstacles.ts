@@ -47,7 +47,7 @@ export class ClusterObstacles {
     const nodes = [...new Set([...servers, ...leaders])];
     const feeders = period.wants === 'delivery' ? [...this.findPublishers(period).keys()] : [];
     const peers = [...new Set([...leaders, ...feeders, ...this.scenario.nodes.map(({ name }) => name)])];
-    // Of two faults that each would explain a wait, the later one only joined in.
+    // Waits are ordered by when their fault began, because a later fault added nothing to the wait.
     const findOriginUs = ({ record }: RecordedWait): number =>
       (history.behind(record.number, 'step') ?? record).timeUs;
     // Only a shovel or a federation link ties work to another cluster.
@@ -348,8 +348,8 @@ export class ClusterObstacles {
   }
 
   /**
-   * Null unless the node lost half of its cluster. `isOfQueue`: the faults that took the nodes which the work needs
-   * were enough for that. Any other fault then only joined in.
+   * Finds when the node was in a minority; null unless it lost half of its cluster. `isOfQueue` is true if
+   * the loss of the nodes that the work needs was enough for that, so that other faults added nothing.
    */
   private findMinority(
     node: string,

@@ -57,7 +57,7 @@ function isFirstPhase({ step, obstacle }: ObstacleHold, whole: ObstacleHold): bo
   );
 }
 
-/** Work went on in spite of the obstacle, which only covers the moment between the last success and the next hold. */
+/** True if the obstacle began long before the wait and holds only a moment of it, so it stopped no work. */
 function isIncidental({ obstacle, parts }: ObstacleHold, period: Span): boolean {
   return (
     measureSpansUs(parts) <= SHORT_WAIT_US &&

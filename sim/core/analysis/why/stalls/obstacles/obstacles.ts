@@ -129,7 +129,7 @@ export class Obstacles {
     return reason && extendSentence(reason, `. The outputs of ${services} were never confirmed`);
   }
 
-  /** What is over does not explain why a stall still lasts. */
+  /** Finds the obstacle of a lasting stall. Only those that last until the end of the period count. */
   private findLasting(direct: readonly WaitObstacle[], period: HeldPeriod): WaitObstacle | undefined {
     const { cluster, history } = this;
     const lasts = ({ spans }: WaitObstacle): boolean =>
@@ -161,9 +161,7 @@ export class Obstacles {
     return divideWait(this.history, this.clients.list(workload, period), period)[0]?.reason ?? null;
   }
 
-  /**
-   * False if there are no obstacles, or if they only came once the publishers were waiting for an unavailable queue.
-   */
+  /** False without obstacles, or if they came only while publishers waited for an unavailable queue. */
   private beginsEpisode(obstacles: readonly WaitObstacle[], { targets = [], fromUs }: HeldPeriod): boolean {
     const outages = targets
       .flatMap((name) => this.history.queue(name).outages)
@@ -339,7 +337,7 @@ function limitToHold(main: ObstacleHold, holds: readonly ObstacleHold[], period:
   return isPartial ? extendSentence(reason, '. That explains only part of the wait') : reason;
 }
 
-/** Work went on in spite of it before and after the wait, as over a lossy link. Any other obstacle says more. */
+/** True if work went on during the obstacle before and after the wait, as over a lossy link. */
 function isBackground({ spans }: WaitObstacle, { wants, fromUs, untilUs }: HeldPeriod): boolean {
   if (wants !== 'confirm' && wants !== 'delivery') return false;
   return spans.some((span) => span.fromUs < fromUs - SHORT_WAIT_US && span.untilUs > untilUs + SHORT_WAIT_US);
@@ -353,7 +351,7 @@ function beginsWait(parts: readonly Span[], { fromUs, workloads }: HeldPeriod): 
 
 /** False if the holds neither began the wait, nor outweigh a part of it for which no record shows a reason. */
 function accountsFor(holds: readonly ObstacleHold[], period: HeldPeriod): boolean {
-  // Work was only held up in some parts of such a period.
+  // Any hold is enough for replies and episodes, since their work was only held up at times.
   if (period.wants === 'reply' || period.wants === 'episode') return true;
   const parts = holds.flatMap((hold) => hold.parts);
   const heldUs = measureSpansUs(parts);

@@ -167,7 +167,7 @@ export class QueueObstacles {
             ),
           ),
       );
-    // A wait begins with a confirm, so refusals that had paused by then were over.
+    // Pauses of the refusals that began before the wait are left out, as the wait began with a confirm.
     const during = (record: LoggedRecord, text: ReasonText): WaitObstacle => {
       const obstacle = this.during(record, text);
       const over = record.pauses.filter((pause) => wants === 'confirm' && pause.fromUs < fromUs);
