@@ -1,4 +1,4 @@
-/** The last stage of the analysis: what do we say? */
+/** The last stage of the analysis: builds the result, the answer and the report data of a run. */
 import { describeUnboundKey } from '../verdict/setup-notes/of-file.ts';
 import { addColumnCauses } from '../verdict/expectations/strict.ts';
 import { type Ledger, type LedgerMetrics, listShownGroups } from '../why/ledger.ts';

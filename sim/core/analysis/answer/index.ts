@@ -1,4 +1,4 @@
-/** What do we say? All that code outside the analysis may use of this stage. */
+/** The exports of the stage that builds answers. Code outside the analysis may use only these. */
 export { answerRun } from './answer-run.ts';
 export { describeStakes } from './caveats/luck-caveats.ts';
 export { listOldReleaseCaveats } from './caveats/version-caveats.ts';

@@ -125,7 +125,7 @@ export interface AnswerStatement {
   readonly beside_lanes?: string;
   /** For a cause in several sentences, any of which "Why" may state too. */
   readonly cause_sentences?: readonly string[];
-  /** The index in `effects` of what it is about. */
+  /** The index in `effects` of the effect that the statement is about. */
   readonly effect?: number;
 }
 

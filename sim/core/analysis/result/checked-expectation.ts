@@ -14,7 +14,7 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   /** The observed value; null if nothing was observed. */
   readonly observed: Scalar;
   readonly held: boolean;
-  /** Present if it has not held only because the run leaves its count in doubt. */
+  /** Present if the expectation has not held only because the run leaves its count in doubt. */
   readonly isUndecided?: true;
   /** The field of `result.messages` or `result.availability` beside which the report shows the expectation. */
   readonly figure?: string;

@@ -30,11 +30,11 @@ export interface Damage {
   readonly unconsumed: number;
   /** A wait had not ended when the run did, or when its client stopped. `delayUs` leaves that wait out. */
   readonly isDelayCutShort: boolean;
-  /** All jobs. A run cannot gain by having fewer. */
+  /** All jobs. Comparisons use this so that a run does not look better for having fewer. */
   readonly jobs: number;
-  /** Deliveries that were acknowledged before the work. A run cannot gain by having more. */
+  /** Deliveries that were acknowledged before the work. Having more never makes a run better. */
   readonly acknowledgedEarly: number;
-  /** The part of `gone` that queues and consumers dropped on purpose. A run cannot gain by having more. */
+  /** The part of `gone` that queues and consumers dropped on purpose. More never makes a run better. */
   readonly discarded?: number;
   /** The part of `gone` that the broker had confirmed, and that a failure destroyed or no queue took. */
   readonly confirmedLost?: number;

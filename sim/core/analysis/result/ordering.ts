@@ -109,7 +109,7 @@ function countDistinctJobs(result: Pick<RunResult, 'work' | 'services'>): number
   return Math.min(result.work.total, countDueJobs(result));
 }
 
-/** Also those that never existed, because their input did not get through. */
+/** Counts all jobs, including outputs that were never published because their input did not arrive. */
 export function countDueJobs({ work, services }: Pick<RunResult, 'work' | 'services'>): number {
   if (services === undefined || work.end_to_end === undefined) return work.total;
   const unowed = sumJobs(work.groups.filter(({ consumers }) => consumers.length === 0));

@@ -22,7 +22,7 @@ export interface ServiceRow {
 export interface ServiceTree {
   /** Depth first, with the worst branch first. */
   readonly rows: readonly ServiceRow[];
-  /** Those without a row. `folded` ones are affected, the worst first, and `idle` ones had no message. */
+  /** The nodes without a row. `folded` ones are affected, the worst first; `idle` ones had no message. */
   readonly folded: readonly ServiceNode[];
   readonly unaffected: readonly ServiceNode[];
   readonly idle: readonly ServiceNode[];
@@ -48,7 +48,7 @@ export function wasHit({ own, inherited, wait, lateness }: ServiceNode): boolean
   );
 }
 
-/** Also by a few messages or a short wait, and if the run cannot tell. */
+/** True if the node was hit, had even slight damage or a short wait, or if the run cannot tell. */
 export function isAffected(node: ServiceNode): boolean {
   return (
     wasHit(node) ||

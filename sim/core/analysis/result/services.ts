@@ -148,7 +148,7 @@ export function mayHideDrops(doubt: ServiceDoubt): boolean {
   return doubt.kind === 'unmatched_key' ? doubt.is_unroutable : doubt.kind === 'shared_ids';
 }
 
-/** Such a doubt leaves the count of unprocessed messages exact. */
+/** True for a doubt about duplicates only, which leaves the count of unprocessed messages exact. */
 export function mayHideDuplicates({ kind }: ServiceDoubt): boolean {
   return kind === 'repeated_ids';
 }

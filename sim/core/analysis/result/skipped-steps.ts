@@ -20,7 +20,7 @@ export function disablesStep(other: Pick<RunResult, 'steps'>, original: Pick<Run
 
 /** False if the run ended before it was quiet, or before a step had finished. Its figures could still change. */
 export function isQuotable({ steps = [], unsettled }: Pick<RunResult, 'steps' | 'unsettled'>): boolean {
-  // A boot that outlasts the automatic wait hangs. Leaving that run out would hide a node that stays down.
+  // A run that reached the cap during a boot is final: the boot hangs, and its node stays down.
   const isFinal =
     unsettled === undefined ||
     (unsettled.ended_by === 'cap' && unsettled.pending.some(({ kind }) => kind === 'boot'));

@@ -1,4 +1,4 @@
-/** Apart from `waits.ts`, which the scripts of pages import: the clients of a workload bring the whole catalog. */
+/** Measures the outage of single workloads. Pages import `waits.ts`, where this would add the catalog. */
 import type { Workload } from '../../scenario/model.ts';
 import type { ClientOutage, RunResult } from './result.ts';
 import type { LongestOutage } from './measured-run.ts';

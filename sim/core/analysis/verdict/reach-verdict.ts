@@ -1,4 +1,4 @@
-/** The third stage of the analysis: does the run pass, and what does it prove? */
+/** The third stage of the analysis: decides whether a run passes, and what it proves. */
 import { collectEvidence } from './expectations/evidence.ts';
 import { measureCoverage } from './setup-notes/setup-coverage.ts';
 import { measureProof } from './setup-notes/proof.ts';

@@ -7,7 +7,7 @@ export const FEW_SHARE = 0.05;
 /** One length describes waits of which the shorter has this share of the longer. */
 export const ALIKE_SHARE = 0.8;
 
-/** True for a repeated error, and for a stop or a failed handler between a fault and a consequence that say as much. */
+/** True if the neighbouring links imply this one: a repeated error, a node's stop or a failed handler. */
 export function isImplied(link: ChainLink, nth: number, shown: readonly ChainLink[]): boolean {
   const [before, after] = [shown[nth - 1], shown[nth + 1]];
   if (link.kind === 'channel_closed' && before?.kind === 'found_channel_closed')

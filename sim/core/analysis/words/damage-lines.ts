@@ -23,7 +23,7 @@ const ENTRIES_MAX = 3;
 
 export interface WhyEntries {
   readonly main: readonly string[];
-  /** A first screen has no room for these. */
+  /** The entries for which the first screen has no room. */
   readonly rest: readonly string[];
   /** Redeliveries that did no damage, unless `main` has them. */
   readonly harmless: readonly string[];
@@ -66,7 +66,7 @@ export function listDamageEntries(
   const ofHarmless = isSubstantial('redelivered', sumCounts(harmless), isNeeded)
     ? describeRedeliveries(harmless, words)
     : [];
-  // In a system, the damage of its services is enough to read.
+  // In a system of services, harmless redeliveries are only shown if they fail a check or are all there is.
   const hasRoom =
     isNeeded ||
     (entries.length === 0 && !damages.some((each) => each.substantial && each.outcome !== 'redelivered'));
@@ -126,7 +126,7 @@ function listByPlace(
   faults: DestroyingFaults,
 ): DamageEntries {
   const { main, rest } = chooseDamagePlaces(open);
-  // The text of such a cause is about the queue of the chain, which is not that of these services.
+  // A cause that is shared with the chain is only referred to, because its text names another queue.
   const describe = (place: DamagePlace, isShown: boolean): string =>
     place.sharedWith === undefined
       ? describeDamage(place, words, isShown ? faults.claim(place) : undefined)
@@ -151,7 +151,7 @@ function describeRedeliveries(all: readonly DamageCause[], words: Vocabulary): r
   ];
 }
 
-/** A cause of a few duplicates can still be the main one of the redeliveries. */
+/** Weighs a damage by its redeliveries if these are substantial and its duplicates are not. */
 function weigh({ outcome, count, redeliveries = 0 }: DamageCause): Pick<DamageCause, 'outcome' | 'count'> {
   return !isSubstantial('duplicates', count) && isSubstantial('redelivered', redeliveries)
     ? { outcome: 'redelivered', count: redeliveries }

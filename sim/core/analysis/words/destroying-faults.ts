@@ -43,7 +43,7 @@ export class DestroyingFaults {
   }
 
   private listUnnamed({ faults = [], in_chain: inChain }: DamageCause): readonly DamageFault[] {
-    // Reruns take the mark of a fault from a step that the chain's own messages did not need.
+    // True if reruns have shown that the chain's own messages did not need this step.
     const isCleared = ({ line, time }: DamageFault): boolean =>
       inChain !== undefined &&
       (this.chain?.links ?? []).some(

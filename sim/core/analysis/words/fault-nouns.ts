@@ -1,4 +1,4 @@
-/** Released JSON calls a full disk or memory an `alarm`. But the alarm has another length, or is never raised. */
+/** Calls an `alarm` fault of released JSON a shortage, because the alarm may be shorter or never come. */
 export function nameFaultKind(fault: string): string {
   return fault === 'alarm' ? 'shortage' : fault;
 }

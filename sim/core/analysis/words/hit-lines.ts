@@ -31,7 +31,7 @@ function formatName(name: string): string {
   return quote(toExcerpt(name, NAME_CHARACTERS_MAX));
 }
 
-/** The wrap can waste the length of an entry. */
+/** Fits the entries into two lines. It reserves the length of one entry, which the wrap can waste. */
 function fitTwoLines(entries: readonly string[]): string {
   return fitList(entries, 2 * LINE_CHARACTERS_MAX - Math.max(0, ...entries.map(({ length }) => length)) - 1);
 }

@@ -68,7 +68,7 @@ export function isNearLimit(node: NodeResources, resource: 'memory' | 'disk'): b
   return risks.some((risk) => risk !== 'unlikely');
 }
 
-/** Less is what an idle node uses. */
+/** A node's usage has grown if it exceeds these sizes. An idle node uses less. */
 const GROWN_BYTES = { memory: 300_000_000, disk: 100_000_000 };
 
 export function hasGrown(node: NodeResources): boolean {

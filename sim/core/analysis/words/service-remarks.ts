@@ -118,7 +118,7 @@ function listInherited(node: ServiceNode): readonly ServiceRemark[] {
     ([isRepeat, damage]) => {
       const count = sumDamage(damage);
       const shortText = `${formatNumber(count)} ${isRepeat ? nameOutcome('duplicates', count) : 'never arrived'}`;
-      // Its origin states even a single loss.
+      // Inherited damage has the threshold of refusals, because its origin already states even one loss.
       return {
         kind: 'inherited',
         text: shortText,
@@ -136,7 +136,7 @@ export function countHeavyRepeats(node: ServiceNode, duplicates: number): number
   return duplicates > 0 && duplicates === countDuplicates(node) && repeats >= 2 * duplicates ? repeats : null;
 }
 
-/** A service knows only the sum of its repeats. That goes to the larger of its own and its inherited duplicates. */
+/** Shows a service's total repeats in the larger of its two remarks on duplicates, own or inherited. */
 function restateAsRepeats(remarks: readonly ServiceRemark[], node: ServiceNode): readonly ServiceRemark[] {
   const [larger, smaller] = remarks
     .filter(({ damage }) => damage[0]!.outcome === 'duplicates')

@@ -23,7 +23,7 @@ export function describePerformed(
   forUs: number | null,
 ): string {
   const { past, attempt } = describeStep(action, forUs);
-  // The process was launched, and its boot has events of its own.
+  // A start is not reported as failed, because a failed boot has events of its own.
   const isLaunch = action.verb === 'start' && outcome !== 'no_effect';
   return outcome === 'took_effect' || isLaunch ? past : `${attempt}, but that ${OUTCOME_PHRASES[outcome]}`;
 }

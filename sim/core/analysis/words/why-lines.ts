@@ -181,9 +181,9 @@ function collectSettings({ because }: ChainLink, links: readonly ChainLink[]): r
 function formatSetting({ key, value, line }: ChainSetting): string {
   if (key === 'cluster_partition_handling') {
     if (value.startsWith('pause_')) return value;
-    // Sentences about `ignore` and `autoheal` name them.
+    // A written `ignore` or `autoheal` is left out, because the sentence already names it.
     if (line !== null) return '';
   }
-  // The line says more than a dump of nested YAML.
+  // For nested YAML only the key is shown, because its line number says more than a dump.
   return /^[[{].*\{ /.test(value) ? key : `${key}: ${value || '""'}`;
 }

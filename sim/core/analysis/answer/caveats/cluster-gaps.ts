@@ -10,13 +10,13 @@ import { nameLink } from '../../words/names.ts';
 import { formatNounWithNames, formatNumber } from '../../words/phrases.ts';
 import type { GapFacts } from './known-gaps.ts';
 
-/** About one full WAL. */
+/** A backlog of this size is about as large as one full write-ahead log (WAL). */
 const LARGE_BACKLOG_BYTES = 500_000_000;
 /** At this rate, recorded crashes caused up to 26 duplicates where no seed has any. */
 const BUSY_RATE_PER_SECOND = 200;
 /** About what keeps one core busy with a single channel. */
 const HEAVY_RATE_PER_SECOND = 10_000;
-/** What credit flow lets a connection send ahead to its channel, and that to a queue. */
+/** The messages that credit flow lets wait in the mailboxes of a publisher's channel and its queue. */
 const MAILBOX_MESSAGES = 800;
 
 function hasShown({ rabbitmq }: GapFacts['scenario'], behaviour: keyof typeof UNEXPLAINED): boolean {

@@ -57,7 +57,7 @@ export function describeLibraryBuffers({
   );
 }
 
-/** The exception of NET-32. */
+/** Warns that a real node can still publish from a blocked connection that its client has left (NET-32). */
 export function describeReadsAfterClose({ scenario, explainer: { history } }: GapFacts): readonly string[] {
   const departed = scenario.workloads.filter(
     (each) =>
@@ -96,7 +96,7 @@ export function describeQos0AtCrash({
   );
 }
 
-/** An attempt that fails sooner only affects a client that has a limited number of them, and finds no other node. */
+/** Warns that clients with limited retries can use them up sooner, because ARP is not modelled. */
 export function describeAddressResolution({ scenario, explainer: { history } }: GapFacts): readonly string[] {
   const outages = [...history.nodes.all].flatMap((node) => node.listOutages('powered_off'));
   const lastUs = history.phaseFromUs('drain') ?? Number.MAX_SAFE_INTEGER;

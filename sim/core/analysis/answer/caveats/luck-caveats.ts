@@ -93,6 +93,6 @@ function listUnprotected({ scenario, byWorkload, hasUnconfirmedDeadLetters }: Lu
     ...describe('consumer', autoAcking, 'autoAcks'),
     isOfCluster && hasUnconfirmedDeadLetters ? 'classic queues dead-letter without confirms' : '',
   ]);
-  // Only a run can show that the fault loses them, and `Worse` then names it.
+  // The caveat claims no loss, because only a run can show one. `Worse` names that run.
   return gaps === '' ? [] : [`Messages in flight are not protected: ${gaps}.`];
 }

@@ -10,7 +10,7 @@ function listSaturatedNodeLinks({ nodes }: GapFacts['scenario'], { saturations }
   return saturations.filter(({ from, to }) => isNode(from) && isNode(to));
 }
 
-/** The model sends a snapshot as one call, and Ra sends it in chunks. */
+/** Warns that a real member may catch up later: Ra sends a snapshot in chunks, and the model in one call. */
 export function describeSlowCatchUp({
   scenario,
   explainer: { history },

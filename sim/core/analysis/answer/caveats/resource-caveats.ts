@@ -7,7 +7,7 @@ import type { NodeResources } from '../../../../model/world/records/resource-met
 import { formatBytes, formatConfiguredBytes } from '../../words/bytes.ts';
 import { listFew, formatNumber } from '../../words/phrases.ts';
 
-/** Each gives a sentence about the nodes to which it applies, with the metrics of the first one. */
+/** A caveat has one sentence for all nodes to which it applies, with the metrics of the first of them. */
 interface Caveat {
   readonly applies: (node: NodeResources) => boolean;
   readonly sentence: (names: string, node: NodeResources, arePods: boolean) => string;
@@ -162,7 +162,7 @@ function listIgnoredWalSettings({ rabbitmq, nodes }: CaveatCluster): readonly st
   return nodes.flatMap((node) => {
     const { name, footprint } = getVersion(node.rabbitmq ?? rabbitmq);
     const { wal = {} } = node.config;
-    // Every version reads the first key for segments.
+    // The first of `segmentKeys` is not checked, because every version reads it.
     return [...walKeys, ...segmentKeys.slice(1)].flatMap((key) => {
       const read = key.replace(/^\w+/, footprint.walKeys);
       return key in wal && !(read in wal)

@@ -76,7 +76,7 @@ export function describeRemovedSubscribers({
   return [];
 }
 
-/** The model keeps such buckets with Mnesia (CLU-33). Khepri's source reads alike, but was not recorded. */
+/** Warns that Khepri may keep a forgotten queue's hash buckets. Only Mnesia's were recorded (CLU-33). */
 export function describeForgottenBuckets({
   scenario: { topology },
   explainer: { history },

@@ -43,7 +43,7 @@ export function describeRetainedByNode(workloads: readonly Workload[], history: 
       ];
 }
 
-/** A worker that sets the key has the caveat about settings that are not modelled. */
+/** Warns that Celery lowers its prefetch at a reconnect. A worker that sets the key has another caveat. */
 export function describePrefetchReduction(reconnected: readonly SubscribingWorkload[]): readonly string[] {
   // Only the limit of a whole channel recovers for a running consumer, and quorum queues have no such limit.
   const workers = reconnected.filter(

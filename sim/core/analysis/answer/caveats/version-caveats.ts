@@ -38,7 +38,7 @@ export function listScenarioVersionCaveats(
   return [...listVersionCaveats(scenario, rules), ...describePatchBugs(scenario, rules)];
 }
 
-/** One line if the rule of a cause rests on a cell that the version only assumes. */
+/** One caveat if a cause cites a rule that this version is only assumed to share with another. */
 export function listAssumedCauseCaveats(
   minor: string | undefined,
   rules: readonly string[],

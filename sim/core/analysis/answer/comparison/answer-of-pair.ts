@@ -117,7 +117,7 @@ function hasWaits({ standstills: stalls, worst_clients: worst, availability }: S
   return stalls !== undefined && worst !== undefined && availability !== undefined;
 }
 
-/** The headline of earlier releases, which a new result also has the parts of. */
+/** The headline kind as earlier releases ranked it: from the counts of deliveries and the stalls. */
 function rankByDelivery({ headline: _headline, ...result }: StoredResult): HeadlineKind {
   return findWorstKind([readHeadlineKind(result), ...(result.standstills ?? []).map(({ kind }) => kind)])!;
 }

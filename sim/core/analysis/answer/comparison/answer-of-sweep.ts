@@ -48,7 +48,7 @@ export interface SweepFacts {
   readonly recommendations: readonly Recommendation[];
   /** Number of runs with each outcome, over all configurations. */
   readonly outcomes: ReadonlyMap<HeadlineKind, number>;
-  /** The same by the headlines that the runs show, and that of the worst run if it is not its outcome. */
+  /** The runs by the headline that each shows, and the worst run's headline if it is not its outcome. */
   readonly leads?: {
     readonly counts: ReadonlyMap<HeadlineKind, number>;
     readonly ofWorst: HeadlineKind | undefined;
@@ -183,11 +183,11 @@ function labelWinner(nth: number, facts: SweepFacts): string {
     : 'Recommended';
 }
 
-/** With another length of the fault, or another winner of a split-brain. */
+/** True if the configuration may do worse with another fault length or winner of a split-brain. */
 function mayDoWorse(nth: number, { cells, mapped }: Pick<SweepFacts, 'cells' | 'mapped'>): boolean {
   const cell = cells[nth]!;
   if (mapped === undefined) return countAtStake(cell) > 0 || missesDetection(cell);
-  // The row may have lighter traffic than these runs.
+  // The runs as written count too, because the map's row may have had lighter traffic.
   const others = [cell, mapped.contenders[nth]!].flatMap(({ scorecards }) => scorecards);
   return (
     !isCleanRow(findWorstMap(mapped.map, nth).rows[nth]!) ||

@@ -45,7 +45,7 @@ export function describeMapLead(
 ): string {
   const [own, rival] = [contenders[winner]!, contenders[loser]!];
   const isUnfinished = countUnfinishedRuns(rival) > 0;
-  // The map is then left out, and the table has these figures.
+  // If the length does not matter, the answer has no map, so the sentence quotes the table's figures.
   if (!ranksByPlacement && !dependsOnLength(map) && compareCells(cells[winner]!, cells[loser]!) < 0)
     return describeLead(cells[winner]!, cells[loser]!, isUnfinished);
   const [ours, theirs] = [winner, loser].map((nth) => {
@@ -96,7 +96,7 @@ export function explainPassedOver(
   const findObjection = (rival: SweepCell): keyof typeof OBJECTIONS | null => {
     if (eligible.includes(rival)) return findMovedRace(rival, contenders[cell]!);
     if (countUnfinishedRuns(rival) > 0) return 'unfinished';
-    // The headline may have said it already.
+    // No objection is made if the headline already says that every configuration risks a loss.
     return describeCommonLoss(map, choice) === null ? 'partitioned' : null;
   };
   const own = selectRanked(map).rows[cell]!;
@@ -124,7 +124,7 @@ export function listPlacementCaveats({ placements = [] }: LengthMap): readonly s
     : [`The answer depends on where the fault and the clients are: ${list(findings)}.`];
 }
 
-/** The written fault does not rank, but it may be the only one that reaches a TTL or a limit. */
+/** Warns if a rival did better in the written fault, which is not ranked but may alone reach a TTL. */
 export function listUnrankedCaveats(map: LengthMap, { cell, compared }: Recommendation): readonly string[] {
   const written = map.columns.findIndex(({ isWritten }) => isWritten);
   const own = { ...map.rows[cell]!, cells: [map.rows[cell]!.cells[written] ?? null] };

@@ -86,8 +86,7 @@ export function countEnds(
     heldBack: messages.held_back,
     unconfirmedLost: messages.unconfirmed_lost,
     lostFromQueue: messages.lost_from_queue,
-    // `droppedUnseen` never reached a consumer. The other three count messages that a consumer got and could not
-    // handle.
+    // `droppedUnseen` never reached a consumer. A consumer got the other three, but could not handle them.
     dropped:
       droppedUnseen +
       messages.dropped_by_delivery_limit +

@@ -88,7 +88,7 @@ export class ClientLanes {
   }
 }
 
-/** The states of single clients have the blocks. A publisher's own confirms show when an endless outage reached it. */
+/** Omits blocks, which the clients' states have, and endless waits of a publisher that uses confirms. */
 function selectStalls(workload: Workload, waits: readonly WorkloadWait[], endUs: number): ClientWaitSpan[] {
   const hasConfirms = isPublisher(workload) && workload.confirms;
   return waits

@@ -18,7 +18,7 @@ export function addFactors(
   if (chain === undefined) return answer;
   const lead = explains === null ? undefined : narrowToRow(impacts[explains], impacts, facts);
   const { groups: all = [], stall, row } = lead ?? {};
-  // A chain can be about only some of the headline's queues.
+  // Only the queues that the chain explains count. The headline may be about further ones.
   const explained = damages
     .flatMap(({ in_chain: inChain, queues }) => (inChain ? queues : []))
     .filter((queue) => !row || all.some((group) => group.queue === '' || group.queue === queue));

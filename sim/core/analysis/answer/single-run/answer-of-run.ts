@@ -36,7 +36,7 @@ export interface AnswerFacts extends SummaryFacts, TracingFacts {
   readonly rabbitmq?: string | undefined;
   readonly notes: readonly NoteSummary[];
   readonly assumed?: Answer['assumed'];
-  /** They come first, because the run is not the one that the scenario describes. */
+  /** Caveats about steps. They come first, because the run is not the one that the scenario describes. */
   readonly stepCaveats?: Answer['caveats'];
   readonly caveats?: readonly RunCaveat[];
   readonly ofShortages?: ShortageFacts | undefined;
@@ -161,7 +161,7 @@ function chooseServiceEffects(
   ];
 }
 
-/** True for a blind spot that "Why" states too, or refutes: a fault that affected messages has met traffic. */
+/** True if "Why" already states what the note says, or refutes it by showing that a fault met traffic. */
 function isSettledByChain(
   { kind, line }: NoteSummary,
   chain: Chain | undefined,

@@ -35,7 +35,7 @@ export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain
   const last = findImpactLink(links);
   const isTraced = last?.kind === 'copy_ended' && last.because.length > 0;
   if (isTraced && !CONTINUING_NOTES.has(kind)) return chain;
-  // The headline has the size of a backlog.
+  // A note on slow consumers adds nothing to a chain, because the headline has the backlog's size.
   const isNews = kind !== 'slow_consumers' || last === undefined;
   const note = {
     time: links.at(-1)?.time ?? 0,

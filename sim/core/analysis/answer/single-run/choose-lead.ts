@@ -35,7 +35,7 @@ function isWrittenDowntime({ stall }: FoundImpact): boolean {
 /** The messages that a wait cost before it ended. Infinity for any other damage. */
 function countUnsentInWait(impact: FoundImpact): number {
   const { stall, count = 0, share = 1 } = impact;
-  // At a high rate, even a quick reconnect costs hundreds.
+  // A small share of unsent messages counts as 0: at a high rate, a quick reconnect costs hundreds.
   if (stall === undefined && isUnsent(impact)) return share <= FEW_SHARE ? 0 : count;
   if (stall === undefined) return Infinity;
   if (stall.until === null) return Infinity;

@@ -231,7 +231,7 @@ function toMeasure(outcome: DamageOutcome): DamageMeasure {
     : getColumn(outcome);
 }
 
-/** These messages are no jobs. Events to which nobody listens at all are no impact either. */
+/** Builds the entry for unroutable messages from their impact, because they have no group of jobs. */
 function listUnroutable({ columns = [] }: Answer, impacts: readonly FoundImpact[]): readonly DamagePart[] {
   const count = impacts.find(({ column }) => column === 'unroutable')?.count;
   const cause = columns.find(({ column }) => column === 'unroutable')?.cause;
@@ -272,7 +272,7 @@ function compareWithChain(
   if (stall && outcome === 'circling' && queues.every((queue) => loopsInQueue(stall, queue)))
     return 'messages';
   if (!links.some((link) => link.text === text)) return undefined;
-  // The chain also cites the settings of its own publishers.
+  // The chain does not explain the refusals of other publishers, because it cites its own ones' settings.
   const isOfOthers =
     lead?.groups !== undefined &&
     groups.some(
@@ -305,8 +305,8 @@ function findOtherStep(
 }
 
 /**
- * True if more than a few of them may go back to another step than those of the chain. A broker's record does not say
- * why a client left, so there the latest step is a suspect.
+ * True if more than a few of the part's messages may go back to a step outside the chain. If a cause names no
+ * step, as when a client left, the latest step before it is assumed.
  */
 function hasOtherOrigins(
   { origins = [] }: DamagePart,

@@ -29,7 +29,7 @@ import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { listShownSettings } from '../../words/why-lines.ts';
 import { failsOnLatency, failsOnWait, findCheckedWorkload } from './failed-check.ts';
 
-/** Each needs a chain, and thousands of clients can wait. */
+/** The most delays whose causes are traced. Each needs a chain, and thousands of clients can wait. */
 const TRACED_MAX = 5;
 const TRACED_IN_SYSTEM_MAX = 20;
 
@@ -65,7 +65,7 @@ export function listDelays(
     failedWaits.size > 0 ||
     (inSystem && !stall.clients.some((name) => damaged.has(name)) && !isInherited(stall));
   const ended = stalls.filter((stall) => !isEndless(stall) && needsCause(stall));
-  // A limit for the whole run fails on the worst wait, unless the chain has that.
+  // A failed limit for the whole run marks the worst wait, unless "Why" is already about a stall.
   const worst = failedWaits.has(undefined) && lead?.stall === undefined ? stalls[0] : undefined;
   const toDelays = (outcome: DelayCause['outcome'], own: readonly FoundStall[]): readonly Delay[] =>
     own.map((stall) => ({
@@ -137,7 +137,7 @@ function hasReconnected({ clients, reason }: FoundStall, { explainer }: DamageFa
   return lost.untilUs <= last.fromUs && Math.abs(reason.timeUs - last.fromUs) < SECOND_US;
 }
 
-/** Only where it began: a message that is late for a service is late for all that follow it. */
+/** Lists lateness only at the service where it began, because all services after it inherit it. */
 function listLateness(
   { services }: RunResult,
   lead: FoundImpact | undefined,

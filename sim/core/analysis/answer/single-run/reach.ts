@@ -23,7 +23,7 @@ export function describeReach(
   const isShortfall = stall === undefined && groups !== undefined && level !== 'repeated';
   if (!isSystem(graph)) {
     const [node] = listSubscribers(graph);
-    // With several inboxes, the subscriber counts each message more often than the headline.
+    // No total is given for a subscriber with several queues, which counts a message in each of them.
     const isComparable =
       isShortfall &&
       groups.every(({ jobs, messages, consumers }) => jobs === messages && consumers.length > 0);

@@ -350,7 +350,7 @@ function describeEffect(
     const { queues, clients, hazard, reason } = stall;
     return { kind, queues, clients, hazard, reason: reason?.kind ?? null, ...ofJobs };
   }
-  // Jobs that were set aside are in another queue than the one that gave them up.
+  // The queue of jobs that were set aside is not used, because it is not the one that gave them up.
   const home = ofJobs.jobReason === 'set_aside' ? undefined : jobs[0]?.queue;
   const worst = home ?? (isLoss(kind) ? groups[0]?.queue : undefined);
   const queues = worst === undefined || worst === '' ? [] : [worst];

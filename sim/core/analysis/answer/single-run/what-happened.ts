@@ -138,7 +138,7 @@ export function findWholeLoss(
 
 export type JobRowFacts = Partial<ServiceMetrics> & Pick<SummaryFacts, 'countMessages'>;
 
-/** The impact as a headline states it that counts all these lost messages. */
+/** Widens the impact to all these groups of lost messages, for a headline that counts them together. */
 export function widenToLoss(lead: FoundImpact, groups: readonly JobGroup[], facts: JobRowFacts): FoundImpact {
   const { row: _, ...impact } = lead;
   const rows = listImpactRows(groups, facts, false);
@@ -229,7 +229,7 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   const none = { lost: 0, twice: 0, smaller_harms: describeDetails(facts) };
   if (messages.published === 0) return { ...none, ...stateAll([{ text: 'No messages were published.' }]) };
   const { intended, total, end_to_end: stages } = facts.work;
-  // The pauses between late confirms would understate the wait.
+  // With slow confirms, the longest wait is not stated: the pauses between them would understate it.
   const areConfirmsSlow =
     facts.serviceEffects?.some(({ kind }) => kind === 'slow_confirms' || kind === 'outbox') === true;
   const ofIds = listDoubts(facts.services).find(isIdDoubt);

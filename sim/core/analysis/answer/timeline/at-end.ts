@@ -44,7 +44,7 @@ function listNodes(
     names.filter((name) => !isRunning(name)),
     (name) => nodes[name]!.state,
   );
-  // Such as a pod that runs, but is not ready.
+  // Stalls of nodes that run but do not serve, such as a pod that is not ready.
   const unserving = stalls.filter(
     (stall) => findEnding(stall) === 'node_down' && stall.nodes.every(isRunning),
   );
@@ -93,7 +93,7 @@ function listQueues({ standstills: stalls }: RunResult): readonly FinalCondition
 
 /** An idle link or undeliverable dead letters make no client wait, so no lane shows them. */
 function listOtherStalls({ standstills: stalls, scorecard }: RunResult): readonly FinalCondition[] {
-  // Their count says more.
+  // If messages are stuck, their count is stated instead of these stalls.
   if (scorecard.stuck > 0) return [];
   const queues = stalls
     .filter(
@@ -134,7 +134,7 @@ function listMessages(result: RunResult): readonly FinalCondition[] {
   const unconsumed = work.groups.filter(
     (group) => group.reason === 'no_consumer' && classifyGroup(group, messages) === 'parked',
   );
-  // The scorecard counts these as stuck too.
+  // Messages that keep failing are mentioned, because the scorecard counts them as stuck too.
   const failing = countJobOutcomes(result, 'messages').circling ?? 0;
   const conditions: readonly FinalCondition[] = [
     describe(

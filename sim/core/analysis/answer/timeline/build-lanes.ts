@@ -25,7 +25,7 @@ export function buildRunLanes(
 ): RunLanes {
   const all = listCandidates(facts, metrics, result, ofWorkloads, false);
   const chosen = isSystem(result.services) ? chooseSystemLanes(all, result.answer) : chooseLanes(all);
-  // Where a changed subject has no room, a missing lane no longer means that nothing happened.
+  // Omitted lanes are only counted if one of them changed. Otherwise no lane means no change.
   const countOmitted = (group: 'nodes' | 'leaders', total: number): number =>
     chosen[group].length < all[group].length ? total - chosen[group].length : 0;
   return layOut(facts, metrics, result, ofWorkloads, chosen, {

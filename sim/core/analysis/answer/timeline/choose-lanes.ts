@@ -45,7 +45,7 @@ export function chooseLanes(all: LaneCandidates): LaneCandidates {
 export function chooseSystemLanes(all: LaneCandidates, { chain, damages = [] }: Answer): LaneCandidates {
   const explained = new Set([
     ...(chain?.links ?? []).flatMap(({ key, actor }) => (key ? actor : [])),
-    // An entry for several queues names only that of its cause.
+    // Of a damage in several queues, only the actor of its cause gets a lane.
     ...damages.flatMap(({ substantial, outcome, actor, queues }) =>
       substantial && outcome !== 'redelivered' ? [actor, ...(queues.length === 1 ? queues : [])] : [],
     ),

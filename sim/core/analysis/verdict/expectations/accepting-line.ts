@@ -22,7 +22,7 @@ const ROUND_LIMITS = [1, 1.5, 2, 3, 4, 5, 6, 8];
 export interface StrictRun {
   readonly scorecard: Scorecard;
   readonly failedColumns: readonly ScorecardColumn[];
-  /** The limits of workloads: all of them, and those that a higher limit would accept. */
+  /** The checked limits of workloads, and the failed ones that a higher limit would accept. */
   readonly services: readonly MeasuredService[];
   readonly failedServices: readonly MeasuredService[];
   /** The reasons for which the run proves too little, such as that nothing was published. */

@@ -44,7 +44,7 @@ export function describeDoubt(doubt: ServiceDoubt): string {
   ].join(' ');
 }
 
-/** Those that may hide dropped messages, of one workload or of all. */
+/** Lists the doubts that may hide dropped messages, for one workload or for all. */
 export function listGraveDoubts(graph: ServiceGraph | undefined, workload?: string): readonly ServiceDoubt[] {
   return listDoubts(graph, workload).filter(mayHideDrops);
 }

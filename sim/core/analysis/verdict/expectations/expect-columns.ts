@@ -58,7 +58,7 @@ function checkEnding(anyOf: readonly ClusterEnding[], scorecard: Scorecard): Col
   const { absentNodes } = scorecard;
   const ending = getEnding(scorecard);
   const held = anyOf.includes(ending);
-  // No answer explains this failure, because the cluster did nothing wrong.
+  // The text explains a degraded ending itself, because the answer has no impact to explain it.
   const observed =
     held || absentNodes === undefined
       ? ending

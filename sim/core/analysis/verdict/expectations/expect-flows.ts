@@ -45,7 +45,7 @@ export function checkFlows(
     // A strict check has its own limit for each way in which some messages can fail to arrive.
     const { gone = 0, unfinished = 0, parked_healthy: parked = 0 } = work.by_consumer[name] ?? {};
     const mindsSome = strictness === undefined && gone + unfinished + parked > 0;
-    // The routes above show what a key that matches no binding means for each pattern.
+    // Doubts about unmatched keys are skipped, because each pattern is checked against the routes.
     const doubt = listGraveDoubts(services, name).find(({ kind }) => kind !== 'unmatched_key');
     const ofPatterns = patterns.map((pattern) =>
       check(

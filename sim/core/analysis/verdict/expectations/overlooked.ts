@@ -8,7 +8,7 @@ import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { formatCounted, list } from '../../words/phrases.ts';
 import { checkUnnamedColumns, listForbiddenGaps } from './strict.ts';
 
-/** The older metrics with which a check shows that it has thought of a column. */
+/** For each column, the older metrics that cover it. A check that names one has not overlooked it. */
 const OLDER_NAMES: Readonly<Record<ScorecardColumn, readonly string[]>> = {
   lost: ['gone', 'confirmed_lost', 'lost_from_queue'],
   unconfirmed: ['refused', 'unconfirmed_lost'],

@@ -7,7 +7,7 @@ import { findHoldingCause, findPublisherStall, type TracingFacts } from '../../w
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import type { FoundImpact, ImpactDraft } from './impact.ts';
 
-/** No failure is behind these ends of a message, so the ledger has no cause for them. */
+/** The hazard of each way in which a setting ends a message. The ledger has no cause for these. */
 const HAZARDS_OF_SETTINGS: Readonly<Partial<Record<JobReason, HazardId>>> = {
   unroutable: 'HAZ-1',
   dropped_by_limit: 'HAZ-26',

@@ -1,4 +1,4 @@
-/** The damage that has broken the limit of a workload. It may have begun upstream, and beside larger damage. */
+/** Finds the damage that broke a workload's limit. It may begin upstream, and need not be the largest. */
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { type CheckedExpectation, listFailedServices } from '../../result/checked-expectation.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../result/services.ts';

@@ -30,7 +30,7 @@ import type { CheckedDamage } from './checked-damage.ts';
 export interface JobFacts
   extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
   readonly byQueue?: LedgerMetrics['byQueue'];
-  /** It gets impacts of its own, so that the answer can be about it alone. */
+  /** Damage that broke a workload's limit. It gets its own impacts, so that the answer can focus on it. */
   readonly checkedDamage?: CheckedDamage;
   readonly confirmedCopies?: number;
   readonly measureFlow?: LedgerMetrics['measureFlow'];
@@ -117,7 +117,7 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     `${share} ${were} processed more than once by ${isShared ? `consumers of ${queues}` : consumers}${size && `, ${size}`}.`,
 };
 
-/** Other queues have these messages. They may never have reached this one, so a subscriber says it better. */
+/** Words a loss that other queues did not share. It prefers the subscriber's name to the queue's. */
 function describePartialLoss({ share, were, queues, before }: Phrases): string {
   return `${share} ${were} lost${before || ` from ${queues}`}.`;
 }
@@ -158,7 +158,7 @@ export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts):
   return `${share} ${were} lost${before}${confirmed > 0 ? `, ${formatNumber(confirmed)} of them confirmed` : ''}.`;
 }
 
-/** Each row has a total of its own, so the whole has none. */
+/** Builds the phrases for damage in several rows. They state no total, because each row has its own. */
 function createWholePhrases(
   groups: readonly JobGroup[],
   rows: readonly ImpactedRow[],
@@ -264,7 +264,7 @@ function countConfirmed(groups: readonly JobGroup[], facts: JobFacts): number {
     : messages.confirmed - confirmedCopies;
 }
 
-/** In a chain, the groups count the outputs of every stage that they are in, repeats included. So does this. */
+/** Sums a metric over the groups' publishers. Like the groups, it includes every stage and repeat. */
 function countOfPublishers(
   groups: readonly JobGroup[],
   { byWorkload }: JobFacts,
@@ -355,7 +355,7 @@ function createPhrases(
   };
 }
 
-/** Those that missed all of these messages. Empty if no other subscriber can have processed any. */
+/** Names the consumers that missed all of these messages. Empty if every consumer did. */
 function nameMissingConsumers(groups: readonly JobGroup[], { work, countMessages }: JobFacts): string {
   const names = listNames(groups, 'consumers');
   if (groups[0]!.reason !== 'unconfirmed' || names.length === 0) return '';

@@ -156,7 +156,7 @@ function describeUnroutable(facts: ImpactFacts): readonly ImpactDraft[] {
   if (count === 0) return [];
   const clients = [...new Set(unbound.map(({ workload }) => workload))];
   const ofClients = clients.reduce((sum, name) => sum + (facts.byWorkload.get(name)?.published ?? 0), 0);
-  // All messages together would add up the stages of a chain.
+  // With services, the total is that of these publishers, or it would add up all stages of the chain.
   const hasService =
     work.end_to_end !== undefined || clients.some((name) => Object.hasOwn(work.by_consumer, name));
   const of = hasService ? Math.max(count, ofClients) : messages.published;

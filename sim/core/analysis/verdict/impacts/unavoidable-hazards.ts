@@ -18,7 +18,7 @@ interface UnavoidableHazard {
   /** What a user can do about it. It may depend on the release. */
   readonly wayOut: string | ((rabbitmq: string | undefined) => string);
   readonly explains?: (impact: Impact, run: RunWithImpacts) => boolean;
-  /** The cause of the lost messages that it allows. Without one, it allows none. */
+  /** The cause of the losses that accepting this hazard allows. If absent, no loss is allowed. */
   readonly lossCause?: CitedHazard;
 }
 

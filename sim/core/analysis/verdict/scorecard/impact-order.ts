@@ -12,7 +12,7 @@ const TIERS: readonly (readonly ScorecardColumn[])[] = [
   ['stuck', 'ends', 'not_recovered'],
   ['unconfirmed', 'parked'],
   ['outage', 'refused'],
-  // Such messages are often meant for nobody, and a publisher that is refused less often sends more of them.
+  // Unroutable messages rank low: many are meant for nobody, and fewer refusals mean more of them.
   ['unroutable'],
   ['duplicates'],
 ];

@@ -41,7 +41,7 @@ export function tabulateOtherRuns(runs: readonly OtherRun[], showsParked: boolea
     before: measureOutage(before),
     after: measureOutage(after),
   };
-  // A few unsent or repeated messages and a short wait follow any failover, and only get a row if the fix adds them.
+  // Minor damage, which follows any failover, only gets a row if it is substantial or the fix adds it.
   const tells = ({ columns, before: written, after: fixed }: OtherRunsRow): boolean =>
     (columns[0] !== 'outage' && fixed.value! > written.value!) ||
     [...before, ...after].some((card) =>

@@ -61,7 +61,7 @@ export function findWorstVariation(tried: readonly TriedVariation[]): TriedVaria
   return tried.toSorted((a, b) => compareRunsByImpact(b.scorecard, a.scorecard))[0];
 }
 
-/** The worst ones; a table has the others. */
+/** The most impacts that a sentence names, the worst first. A table has the others. */
 const IMPACTS_MAX = 3;
 
 /** How the runs beside the scenario's own ended, without a full stop. As in the table, a run counts in each column. */

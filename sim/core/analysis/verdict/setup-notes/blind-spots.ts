@@ -142,7 +142,7 @@ export function noteExceededClientLimits(
 ): readonly Note[] {
   return scenario.workloads.flatMap((workload): readonly Note[] => {
     const limit = INBOUND_BODY_LIMITS[workload.library ?? 'default'];
-    // A limit of the user's own has its caveat as a setting that is not modelled.
+    // A client that sets its own limit gets no note, since the caveat on ignored settings covers it.
     if (limit === undefined || workload.framework?.ignored.includes(limit.setting) === true) return [];
     const { name, line } = workload;
     return getWorkloadQueues(workload).flatMap((queue): readonly Note[] => {

@@ -102,7 +102,7 @@ const NOTED_JOBS: { readonly [Kind in Note['kind']]?: readonly JobReason[] } = {
 /** Settings whose absence users notice in a run without faults. */
 const LIMITS = /^(?:max-|message-ttl|expires|overflow|delivery-limit|dead-letter-)/;
 
-/** Those of them that would have ended a series of redeliveries. */
+/** The settings among `LIMITS` that would have ended a series of redeliveries. */
 const RETRY_LIMITS = /^(?:delivery-limit|dead-letter-)/;
 
 const OF_CONSUMERS: ReadonlySet<Note['kind']> = new Set([

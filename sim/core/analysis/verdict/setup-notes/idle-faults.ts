@@ -54,7 +54,7 @@ export function noteIdleRows(
     .map((own) => noteFaults(own, traffic)[0]!);
 }
 
-/** Without the faults that hit nothing, whose outcome says so. */
+/** Lists the faults that hit something. The others are reported by the outcome of their step. */
 function listPerformedFaults(
   { rowsOfSteps, steps }: PerformedChaos,
   history: History,
@@ -83,7 +83,7 @@ function createTrafficView(
   const waits = metrics.stalls.filter(({ clients }) => clients.length > 0);
   if (waits.length === 0 && metrics.causes.length === 0 && metrics.work.gone === 0)
     return { overUs, findMiss };
-  // A fault that may be behind the impact met something, however far away it seems. One elsewhere may have helped.
+  // No miss is reported for a fault that may be behind the impact, or that only hit other nodes.
   const causeLines = new Set([...waits, ...metrics.causes].map(({ fault }) => fault?.line));
   return {
     overUs,

@@ -185,7 +185,7 @@ function noteSlowWork(
   const { workloads } = scenario;
   const firstPublishUs = Math.min(...workloads.flatMap((each) => (isPublisher(each) ? [each.startUs] : [])));
   return workloads.flatMap((workload): readonly Note[] => {
-    // Messages that are older than their consumer did not wait for its work.
+    // A consumer that starts after the first publish is skipped: its messages waited for its start.
     if (!isFinalConsumer(workload) || getPrefetch(workload) === 1 || workload.startUs > firstPublishUs)
       return [];
     const { name, line, vhost = DEFAULT_VHOST } = workload;

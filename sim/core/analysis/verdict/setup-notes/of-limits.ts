@@ -49,7 +49,7 @@ function noteOverLimit(
   const { deadLetters } = ages.get(queue)!;
   const messages = byQueue.get(queue)?.drained_deliveries ?? 0;
   const refuses = overflow === 'reject-publish' || overflow === 'reject-publish-dlx';
-  // Other queues exceed their limit through requeues, or through a backlog that is older than the limit.
+  // Only quorum queues with a limit from the start count. Others overshoot by requeues or old backlogs.
   if (limit === null || !refuses || type !== 'quorum' || limit.sinceUs > 0) return [];
   if (messages <= Math.ceil(limit.value * TOLERANCE)) return [];
   const by = { messages, limit: limit.value, deadLetters: Math.min(deadLetters, messages) };
@@ -89,13 +89,13 @@ function noteOlderThanTimeToLive(
     .queue(queue)
     .outages.reduce((sum, { fromUs, untilUs }) => sum + Math.max(0, Math.min(untilUs, endUs) - fromUs), 0);
   const lateUs = lifeUs * TOLERANCE + SECOND_US + downUs;
-  // Messages from before the policy have no end of their own.
+  // Messages from before the policy are not counted, because its TTL does not apply to them.
   const fromBefore = life.sinceUs === 0 ? 0 : waiting.countAbove(endUs - life.sinceUs);
   const all = [...leaving.values(), waiting];
   const messages = all.reduce((sum, each) => sum + each.countAbove(lateUs), 0) - fromBefore;
   if (messages <= 0) return [];
   const oldestUs = Math.max(...all.map(({ maxUs }) => maxUs));
-  // Otherwise, nothing at the head can outlive the TTL of the queue.
+  // Only an older or a more urgent message at the head can keep others beyond the queue's TTL.
   if (life.sinceUs === 0 && !hasPriorities(scenario, settings, queue)) return [];
   const before = life.sinceUs > 0 ? 'older_than_policy' : 'more_urgent';
   return [{ kind: 'older_than_time_to_live', line: life.line, queue, messages, lifeUs, oldestUs, before }];

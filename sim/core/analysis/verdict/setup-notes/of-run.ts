@@ -155,7 +155,7 @@ function isTrueOfRun(
   history: History,
 ): boolean {
   switch (note.kind) {
-    // The run shows this better than the file.
+    // This note is dropped, because the run shows better than the file whether a fault met traffic.
     case 'load_over':
       return false;
     case 'policy_matches_nothing':
@@ -247,7 +247,7 @@ function noteLostMajorities({ queues }: Observation): readonly Note[] {
 
 /** Number of messages from which a backlog is worth a note. */
 const BACKLOG = 1_000;
-/** The same if consumers handled messages more than `LONG_WAIT_US` after their publish. */
+/** Replaces `BACKLOG` if consumers handled messages `LONG_WAIT_US` or more after their publish. */
 const LATE_BACKLOG = 100;
 
 /** Notes on queues that grow, and on streams whose consumers fall behind, although the consumers work to the end. */
@@ -311,13 +311,14 @@ function noteMinorityNodes(
 /** Time after which a broker gives up a silent client: two minutes with the default heartbeat of one minute. */
 const NOTICED_WITHIN_US = 120_000_000;
 
-/** Notes on consumers that are away, and on the reason why nothing brings them back. */
+/** Notes on consumers that moved to another cluster and left messages behind. */
 function noteMovesTooEarly({ stalls }: Pick<LedgerMetrics, 'stalls'>): readonly Note[] {
   return stalls.flatMap(({ kind, fault, clients, queues }): readonly Note[] =>
     kind === 'left_behind' ? [{ kind: 'moved_too_early', line: fault?.line ?? 0, clients, queues }] : [],
   );
 }
 
+/** Notes on consumers that are away, and on the reason why nothing brings them back. */
 function noteAbsentConsumers(
   scenario: Scenario,
   { byWorkload }: Pick<LedgerMetrics, 'byWorkload'>,

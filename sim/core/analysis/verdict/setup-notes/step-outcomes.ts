@@ -48,7 +48,7 @@ export function noteStepOutcomes(
   isComplete: boolean,
 ): readonly Note[] {
   const decided = steps.filter(({ report }) => isComplete || report.outcome !== 'unfinished');
-  // Steps by hand have no line, and nothing to do with each other.
+  // Steps that were taken by hand have line 0, and each is judged alone.
   const rows = groupBy(decided, ({ row, number }) => (row.line === 0 ? -number : row.index));
   return [...rows.values()].flatMap((own) => noteOutcome(own, scenario));
 }
@@ -74,7 +74,7 @@ function noteOutcome(own: readonly PerformedStep[], scenario: Scenario): readonl
   return [{ kind: 'step_outcome', line, step, outcome, reason, timeUs: shown.timeUs, isIdle }];
 }
 
-/** The sentences about steps from several runs of a scenario. Of a row, those of the first run that has any count. */
+/** Collects remarks on steps from several runs. For each row of `chaos`, the first run with any wins. */
 export class StepRemarks {
   /** The lines with a remark whose steps all failed or hit nothing. */
   readonly missedLines = new Set<number>();

@@ -184,7 +184,7 @@ export function findWorstColumn({ cells }: LengthRow): number | undefined {
     )[0];
 }
 
-/** The table has the others. */
+/** The most outcomes that a sentence names. The table has the others. */
 const OUTCOMES_MAX = 2;
 
 /** `messages lost at 60 s, stays partitioned at 75 to 85 s`. */

@@ -31,7 +31,7 @@ export function buildMapRow(
     const isIncomplete = merged.isIncomplete || runs.length < columns[nth]!.seeds;
     return { scorecard: { ...merged, isIncomplete }, ...worst };
   });
-  // The cell of a lost race says so. Its endless wait would hide what a tick time costs in all other runs.
+  // Endless waits are left out if other runs recover. They would hide what a tick time usually costs.
   const canRecover =
     columns.length > 1 && samples.at(-1)!.runs.some(({ scorecard }) => scorecard.outage.end !== 'never');
   const outage = samples
@@ -62,8 +62,8 @@ export function mapWrittenRuns(cells: readonly SweepCell[]): LengthMap {
 }
 
 /**
- * Amounts are those of the longest fault, which every configuration has noticed. At other lengths they mostly measure
- * the length itself, or luck in a race, so there only the kind of impact counts.
+ * Sums up a configuration for ranking. Amounts come from the longest fault, which all configurations notice.
+ * Other lengths only add the kinds of impact, since their amounts mostly reflect the length or luck.
  */
 export function toMapContender(
   cell: SweepCell,

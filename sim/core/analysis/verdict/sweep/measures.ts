@@ -40,14 +40,14 @@ export function averageRuns({ scorecards }: Contender, read: (run: Scorecard) =>
   return scorecards.reduce((sum, run) => sum + read(run), 0) / scorecards.length;
 }
 
-/** A few seconds are no reason to accept a worse column or a liability, and no wait is one to risk a partition. */
+/** True if the saved time justifies a worse column or a liability. It never justifies a short tick time. */
 function isWorthIt(savedSeconds: number, own: Contender, rival: Contender, hasPrice: boolean): boolean {
   const accepted = listOwnLiabilities(own, [rival]);
   if (accepted.some(({ name }) => name === SHORT_TICK)) return false;
   return (!hasPrice && accepted.length === 0) || savedSeconds * 1_000_000 >= LONG_DELAY_US;
 }
 
-/** Whether the shorter outage of `own` counts. One that its client did not sit out only seems short. */
+/** True if the shorter outage of `own` counts. It does not if more of its waits were cut short. */
 function countsOutage(own: Contender, rival: Contender, hasPrice: boolean): boolean {
   if (rival.outage.end === 'never') return true;
   const measureLead = (read: (run: Scorecard) => number): number =>
@@ -102,8 +102,8 @@ function compareTicks({ ticktimeOffsetUs: own = 0 }: Contender, { ticktimeOffset
 }
 
 /**
- * How the tick time of `own` differs, if it leads only in a race. Another tick time has the same races at other
- * lengths, so it is luck if its seeds have lost none.
+ * How the tick time of `own` differs from the rival's, if `own` only leads by losing no race; else null. Such
+ * a lead is luck, because another tick time has the same races at other lengths of the fault.
  */
 export function findMovedRace(own: Contender, rival: Contender): 'lower' | 'higher' | null {
   const gap = findExposureGap(own, rival);
@@ -119,7 +119,7 @@ function omitLostRaces(side: Contender): Contender {
   return scorecards.length === 0 ? side : { ...side, scorecards, outage: mergeScorecards(scorecards).outage };
 }
 
-/** A map has few seeds for its amounts, so in a lesser column every run of `own` must beat every run of `rival`. */
+/** On a map, which has few seeds, a lead in a lesser column needs every run to beat every rival run. */
 function isBeyondChance(column: ScorecardColumn, own: Contender, rival: Contender): boolean {
   if (own.exposure === undefined || seriousColumns.includes(column)) return true;
   const measure = ({ scorecards }: Contender) => scorecards.map((run) => readMeasure(run, column));
@@ -154,7 +154,7 @@ export function isEvading(own: Contender, rival: Contender): boolean {
   const lead = findLead(own, rival);
   if (lead === null) return false;
   const toWork = ({ damage }: Contender, other: Contender) => {
-    // What the seeds can explain is no difference.
+    // Means that differ only by the noise of the seeds are treated as equal.
     const settle = (key: 'jobs' | 'acknowledgedEarly' | 'discarded'): number =>
       compareMeans(damage[key], other.damage[key], 0, 0) === 0
         ? Math.max(damage[key].mean, other.damage[key].mean)
@@ -193,7 +193,7 @@ export function selectEligible(cells: readonly SweepCell[]): readonly SweepCell[
   const whole = finished.filter((cell) => !(measurePartitioned(cell) > 0));
   return unless(finished, (cell) => {
     const share = measurePartitioned(cell);
-    // At worst, ending the partition discards every message of such a run.
+    // All jobs of a run that ends partitioned are at risk, because healing may discard them.
     const atRisk = cell.damage.gone.mean + share * cell.damage.jobs.mean;
     return (
       share > 0 &&

@@ -17,7 +17,7 @@ export interface RankedRun extends StoredVocabulary {
   readonly seed: number;
   readonly verdict: Verdict;
   readonly kind: HeadlineKind;
-  /** Present if a tally counts the run under another kind, as its own headline does. None hides a grave outcome. */
+  /** The kind under which tallies count the run, if its headline shows another and hides nothing grave. */
   readonly leadKind?: HeadlineKind;
   readonly damage: Damage;
   readonly jobs: JobOutcomeCounts;
@@ -72,7 +72,7 @@ export function countLeads(runs: readonly RankedRun[]): ReadonlyMap<HeadlineKind
   return counts;
 }
 
-/** Negative if `a` is worse. The rest only decides between equal scorecards. */
+/** Negative if `a` is worse. The scorecards decide, and the other fields only break ties. */
 export function compareRuns(a: RankedRun, b: RankedRun): number {
   return (
     compareRunsByImpact(b.scorecard, a.scorecard) ||

@@ -12,7 +12,7 @@ import type { SweepCell } from './sweep.ts';
 
 type Measured = Exclude<ScorecardColumn, 'ends'> | 'latency';
 
-/** The table has the others. */
+/** The most columns that a sentence names. The table has the others. */
 const COLUMNS_MAX = 2;
 
 /** Whether anything is lost, and the worst of `columns` and of the serious ones that have anything to show. */
@@ -140,7 +140,7 @@ export function describeEvasion({ name, damage }: Contender, rival: Contender): 
 
 /** Why `own` wins a tie; empty if it is only the first of its equals. */
 export function describePreference(own: SweepCell, equals: readonly SweepCell[]): string {
-  // Where each has risks of its own, the scenario has not weighed them.
+  // No preference is stated if `own` has risks that its equals lack, because no run has weighed them.
   if (listOwnLiabilities(own, equals).length > 0) return '';
   const avoided = equals.flatMap((other) => listOwnLiabilities(other, [own]));
   const riskier = equals.filter((other) => listOwnLiabilities(other, [own]).length > 0);

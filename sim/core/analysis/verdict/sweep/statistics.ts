@@ -7,7 +7,7 @@ import { compareRuns, type RankedRun } from './ranked-run.ts';
 import type { MeanRange, OutcomeShare, RunStatistics, SweepOutcome } from './sweep.ts';
 import { readVocabulary, storeVocabulary } from '../../words/vocabulary.ts';
 
-/** Most runs of a configuration that have a mark of their own. */
+/** The most runs of a configuration that are listed one by one, in `eachRun`. */
 const RUNS_MAX = 100;
 const NO_RANGE: MeanRange = { min: 0, mean: 0, max: 0, error: 0 };
 

@@ -74,7 +74,7 @@ export interface RunStatistics extends StoredVocabulary {
     Record<'gone' | 'unfinished' | 'cutShort' | 'jobs' | 'acknowledgedEarly' | 'discarded', MeanRange>
   >;
   readonly jobs: Readonly<Record<JobOutcome, MeanRange>>;
-  /** The same outcomes as people read them: a message counts once, however many subscribers it has. */
+  /** `jobs` counted in messages: a message counts once, however many subscribers it has. */
   readonly messages: Readonly<Record<JobOutcome, MeanRange>>;
   /** One for each run. */
   readonly scorecards: readonly Scorecard[];

@@ -4,9 +4,9 @@ import { SECOND_US } from '../../../../../model/time.ts';
 import type { OutcomeRange } from '../../../result/outcome-rows.ts';
 import type { PackedRedelivery, RowGroup, RowListing, TimelineCell } from './run-report.ts';
 
-/** They take less than a megabyte. */
+/** The most ranges that a report lists. This many take less than a megabyte. */
 export const LISTED_RANGES_MAX = 40_000;
-/** A requeue loop has millions. Beyond this number, a report dates only those of messages that had a single one. */
+/** Beyond this many repeated redeliveries, a report only dates those of messages redelivered once. */
 export const REPEATED_REDELIVERIES_MAX = 10_000;
 
 /**

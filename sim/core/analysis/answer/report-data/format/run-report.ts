@@ -107,9 +107,9 @@ export interface QueueLane {
 export interface FaultSpan extends ReportSpan {
   /** The fault in words, such as `partition: rabbit1 | rabbit2 rabbit3 for 16 s`. */
   readonly label: string;
-  /** The same for people who do not know the scenario: `A network partition isolated rabbit1 for 16 s`. */
+  /** `label` for people who do not know the scenario: `A network partition isolated rabbit1 for 16 s`. */
   readonly past: string;
-  /** The same at the moment when the fault begins: `Clients cannot reach rabbit1`. */
+  /** The fault in the present tense, for the moment when it begins: `Clients cannot reach rabbit1`. */
   readonly now: string;
   /** Line in `scenarioSource`, counted from 1; null for a fault that a generator of the run chose. */
   readonly line: number | null;
@@ -197,7 +197,7 @@ export interface ClientLane {
   /** A connection lasts until the client notices its end. Behind a proxy, `node` is the node that served it. */
   readonly connections: readonly (NodeSpan & { readonly proxy?: string })[];
   readonly waits: readonly ClientWaitSpan[];
-  /** Those that it received itself. In the table of outcomes, competing consumers share theirs. */
+  /** The redeliveries to this workload alone. In the table of outcomes, competing consumers share them. */
   readonly redeliveries?: readonly Pick<TimelineCell, 'atUs' | 'count'>[];
 }
 
@@ -245,7 +245,7 @@ export interface RowGroup extends Pick<
   'publisher' | 'confirmed' | 'queue' | 'consumers' | 'messages'
 > {
   readonly kind: TimelineKind | QuietOutcome;
-  /** The subscriber's own queue, or several if its messages had yet to be routed on. They may have ended in another. */
+  /** The queues from which the subscriber was to take the messages. They may have ended in another. */
   readonly homes: readonly string[];
   /** The consumers, and the workload of a stream's reader. */
   readonly clients: readonly string[];

@@ -117,7 +117,7 @@ function formatEnd({ toUs }: Burst<TimelineCell>): string {
   return formatMoment(toUs / 1_000_000);
 }
 
-/** The other outcomes count at the time of the publish. */
+/** The verbs of outcomes that are stated when they happened. Others are stated at the publish. */
 const VERBS: Readonly<Partial<Record<TimelineKind, string>>> = {
   lost: 'lost',
   dropped: 'dropped',
@@ -136,7 +136,7 @@ function describeBurst(burst: Burst<TimelineCell>, { groups }: DamageCells, word
   if (kind === 'redelivered')
     return `${formatCounted(count, 'redelivery', 'redeliveries')} from ${place}${period}`;
   const own = [...new Set(cells.flatMap(({ group = -1 }) => groups[group] ?? []))];
-  // A cell names only the first of the subscribers that share its messages.
+  // If subscribers share the messages, the line names the publishers, as a cell has only one queue.
   const isShared = groups.some(
     (other) =>
       other.kind === kind &&

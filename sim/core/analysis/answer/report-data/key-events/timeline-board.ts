@@ -14,7 +14,7 @@ import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 /** A wait begins with the last confirm or delivery, which may come this long before the step that holds up the next. */
 const JUST_BEFORE_US = SHORT_WAIT_US;
 const TIMELINE_LINES_MAX = 15;
-/** The same for a large cluster, where many things of one kind happen at once. */
+/** The most lines for a large cluster, where many things of one kind happen at once. */
 const LARGE_TIMELINE_LINES_MAX = 10;
 /** Number of names in a line from which a cluster counts as large. */
 const MANY_NAMES = 6;

@@ -86,7 +86,7 @@ export class TimelineBuilder {
       untilUs,
       lastedUs: untilUs - fromUs,
       sentence: (who, _from, _until, lastedUs) => {
-        // The other clients of such a workload may get their confirms all along.
+        // For a workload with several clients, the line says "some": the others may still get confirms.
         const isPartial = who.some((name) => this.multiClientWorkloads.has(name));
         const subject = isPartial
           ? `Some clients of ${formatNounWithNames('publisher', who)} receive`

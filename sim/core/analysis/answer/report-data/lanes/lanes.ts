@@ -35,7 +35,7 @@ import {
 /** One lane for each node, in the scenario's order. */
 export function buildNodeLanes(history: History, nodes: readonly string[], endUs: number): NodeLane[] {
   return nodes.map((node) => {
-    // `buildStopSpans` has the shutdowns.
+    // A node that shuts down is drawn as running here, because `buildStopSpans` has the shutdowns.
     const spans = selectSpans(
       listNodeStates(history, node),
       endUs,

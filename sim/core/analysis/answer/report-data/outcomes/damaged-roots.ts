@@ -22,7 +22,7 @@ export function listDamagedRoots(
   );
   const sets: (readonly RootRange[] | null)[] = Array.from(indexes, () => null);
   let room = LISTED_RANGES_MAX;
-  // Small counts get their room first.
+  // The smallest counts are listed first, so that a large one does not use up the limit.
   for (const [work, index] of [...indexes].toSorted(([a], [b]) => a.count - b.count)) {
     const roots = listRoots(work, ancestry, room);
     sets[index] = roots;

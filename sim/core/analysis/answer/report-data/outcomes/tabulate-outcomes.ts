@@ -40,7 +40,7 @@ export function tabulateOutcomes(
     const { cells, published } = fate.isFurther ? further : first;
     for (const cell of listPublishedCells(explained, kind, group, cause)) {
       cells.add(dateByOutcome(cell, explained));
-      // These cells are most of a page's chart data, and their group has their names.
+      // The names are left to the cell's group, because these cells are most of a page's chart data.
       if (kind === 'lost' || kind === 'dropped')
         published.add({ ...cell, queue: '', client: '', example: '' });
     }
@@ -61,8 +61,8 @@ export function tabulateOutcomes(
 }
 
 /**
- * Only what key events need. Every run has those, and reading the table again can add a fifteenth to its time. So this
- * takes the cells of the first reading, each with the cause of its first message.
+ * Builds only the cells that key events need, each with the cause of its first message. It reuses the cells
+ * of the tally, because reading the table again can add a fifteenth to the time of every run.
  */
 export function tabulateDamage(
   metrics: TabulatedMetrics & Pick<LedgerMetrics, 'workCells' | 'workSources' | 'causeIndex'>,

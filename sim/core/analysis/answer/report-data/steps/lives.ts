@@ -43,8 +43,8 @@ export function traceLives(
   history?: History,
 ): MessageLife[] {
   const { steps, kinds } = log;
-  // Steps of one kind have the same words, unless they name a second message. Finding the words once for each kind
-  // saves 3 % of the tour with its report.
+  // The words are cached by kind of step, unless they name a second message. That saves 3 % of the time of
+  // the tour scenario with its report.
   const known = new Map<string, StepInWords>();
   return ids.slice(0, MESSAGE_LIVES_MAX).map(({ publisher, sequence, id, confirmed, group }) => {
     const { outcome, hazard, rule, sentence, ofAnyQueue } = group.cause;
