@@ -4,7 +4,7 @@ import { createLinkLookup } from '../../../sim/core/engine/run/topology.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
 import { separateOwnFaults } from '../../../sim/core/features/find/own-faults.ts';
 import { reread } from '../../../sim/core/fixes/edits/reread.ts';
-import { listVariations } from '../../../sim/core/fixes/trials/variations.ts';
+import { listVariations, moveToOtherNodes } from '../../../sim/core/fixes/trials/variations.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { fillRoles } from '../../../sim/core/scenario/chaos/action-nodes.ts';
@@ -222,7 +222,7 @@ describe.each([
 
   test('keeps its groups when it is tried on another node', () => {
     const scenario = loaded(write('[c, [a, b]]'));
-    const { changes } = listVariations(scenario, undefined).find(({ kind }) => kind === 'other_node')!;
+    const { changes } = moveToOtherNodes(scenario)[0]!;
     expect(findHit(reread(scenario, changes))).toEqual(findHit(loaded(write('[a, [c, b]]'))));
   });
 

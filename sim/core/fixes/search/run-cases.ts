@@ -136,11 +136,10 @@ function createVariedCase(trials: Trials, variation: FaultVariation, isLight: bo
 function listLongerCases(trials: Trials, isLight: boolean): readonly FixCase[] {
   const all = listVariations(trials.scenario, findBlamedLine(trials.baseline.run));
   const ofFaults = all.filter(({ kind }) => kind === 'longer_fault');
-  return (ofFaults.length > 0 ? ofFaults : all.filter(({ kind }) => kind !== 'other_node')).map(
-    ({ kind, fault, changes }) =>
-      createCase(trials, { subject: fault, traffic: isLight ? 'light' : 'extended', check: kind }, () =>
-        placeVariation(trials, changes, isLight),
-      ),
+  return (ofFaults.length > 0 ? ofFaults : all).map(({ kind, fault, changes }) =>
+    createCase(trials, { subject: fault, traffic: isLight ? 'light' : 'extended', check: kind }, () =>
+      placeVariation(trials, changes, isLight),
+    ),
   );
 }
 

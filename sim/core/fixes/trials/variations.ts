@@ -40,7 +40,6 @@ export function listVariations(scenario: Scenario, blamedLine: number | undefine
   const kinds = [...groupBy(spans, ({ row }) => row.action.verb).values()].slice(0, LONGER_FAULTS_MAX);
   return [
     ...kinds.map(([fault]) => prolongFault(scenario, fault!)),
-    ...moveToOtherNodes(scenario, blamedLine).slice(0, 1),
     ...(faults.length === 0 ? [] : shiftFaults(scenario, faults)),
     ...prolongTraffic(scenario),
   ];
