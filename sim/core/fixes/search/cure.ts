@@ -6,7 +6,7 @@ import type { Edits } from '../edits/edit.ts';
 import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trials } from '../trials/trials.ts';
 import { type CureStep, StepChooser, listMoves } from './choose-steps.ts';
-import { compareDamages, failureMeasures } from './compare.ts';
+import { type GoalMeasure, compareDamages, failureMeasures } from './compare.ts';
 import { type FixCase, createOwnCase } from './fix-case.ts';
 import type { FullSize } from './full-size.ts';
 import { type DamageLimit, isFailure, selectForOtherRuns } from './goals.ts';
@@ -86,12 +86,19 @@ function* omitHarmful(
   steps: readonly CureStep[],
 ): Steps<readonly CureStep[]> {
   const before = (yield* searcher.measure(base, searcher.own, 'lost'))!;
+  const written = (yield* searcher.measure([], searcher.own, 'lost'))!;
   function* harms(some: readonly CureStep[]): Steps<boolean> {
     const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
-    const change = after && compareDamages(before, after, failureMeasures);
-    if (after === null || change?.isBetter !== false) return after === null;
-    // A step for other runs shifts the timing of this one, so a remainder may grow a little, but not double.
-    return base.length === 0 || after[change.measure] > 2 * before[change.measure];
+    if (after === null) return true;
+    // Steps for other runs shift the timing of this one, so a remainder may grow a little. It may not double, or
+    // exceed the damage as written.
+    const isTolerated = (measure: GoalMeasure): boolean =>
+      base.length > 0 &&
+      after[measure] > before[measure] &&
+      after[measure] <= 2 * before[measure] &&
+      (after[measure] <= written[measure] || before[measure] > written[measure]);
+    const decisive = failureMeasures.filter((measure) => !isTolerated(measure));
+    return compareDamages(before, after, decisive)?.isBetter === false;
   }
   if (steps.length === 0 || !(yield* harms(steps))) return steps;
   for (const step of steps.toReversed()) {

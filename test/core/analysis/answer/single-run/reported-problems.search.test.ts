@@ -205,7 +205,11 @@ chaos: [{ at: 10s, power_off: rabbit2 }]\n`);
   expect(headline).toMatch(/^Client "app" got no reply to a declaration for \d+ s\./);
   expect(causes[0]).toMatch(/^rabbit1 got no response from rabbit2 .*HAZ-46/);
   // A lower net_ticktime would shorten this wait, and cause spurious partitions.
-  expect(findFix()).not.toContain('net_ticktime');
+  expect(findFix().match(/\S+(?==)/g)).toEqual([
+    'cluster_partition_handling',
+    'workloads.app.declare.via',
+    'workloads.app.declare.heartbeat',
+  ]);
 });
 
 test('a client without heartbeats never learns that its node has lost its power', () => {
