@@ -244,7 +244,8 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
 
 /** By the kind of a recorded cause that no practice removes: why its damage is left, and what would help. */
 export const remainingCauses: Readonly<Record<string, string>> = {
-  found_lostQuorum: 'A majority of the replicas was down. Five replicas outlast the loss of two nodes.',
-  found_cutOff: 'An isolated node delivers nothing, so also consume on another node.',
+  found_lostQuorum: 'A queue needs a majority of its replicas: two of three, or three of five.',
+  found_cutOff:
+    'An isolated node delivers nothing, so also consume on the side of a majority, if there is one.',
   found_onOtherSide: 'The queue is on the other side, so also consume on another node.',
 };
