@@ -1,6 +1,11 @@
 /** The answer checker: verifies the claims of an answer against the journal of its run. */
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { listDoubts } from '../../sim/core/analysis/result/services.ts';
+import {
+  describeSameWorkDoubt,
+  isSameWorkDoubt,
+} from '../../sim/core/analysis/verdict/expectations/doubts.ts';
 import { checkAcceptance } from './check-acceptance.ts';
 import { checkAdvice } from './check-advice.ts';
 import { checkConfirmedBlame } from './check-blame.ts';
@@ -79,9 +84,13 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
   ];
   // What the answer says about jobs is checked by its fields.
   const ofJobs = (effects ?? []).flatMap(({ state, sentence }) => (state === undefined ? [] : [sentence]));
+  // The journal has no IDs as applications see them, so it cannot confirm a doubt about those.
+  const ofDoubts = listDoubts(recording.run.result.services)
+    .filter(isSameWorkDoubt)
+    .map(describeSameWorkDoubt);
   const headline = effects?.length === 0 ? [] : [answer.what_happened, answer.in_short];
   const others = [...headline, ...answer.smaller_harms].map((text) =>
-    ofJobs.reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
+    [...ofJobs, ...ofDoubts].reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
   );
   const texts = [...others, ...why];
   const violations = [...new Set(texts)].flatMap((text) =>

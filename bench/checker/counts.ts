@@ -67,6 +67,18 @@ export function lost(scope: Scope): AllowedRange {
   return countByFate(scope, ['gone'], [...UNDECIDED, 'unreachable']);
 }
 
+/** A nacked output of a service is lost work if its input never came back, which only its job shows. */
+function countWithFailedOutputs(scope: Scope): AllowedRange {
+  const { judgeMessage } = fatesOf(scope.recording);
+  const meant = new Set(scope.messages);
+  const failed = jobsOf(scope.recording)
+    .filter(({ message, states }) => meant.has(message) && states.includes('gone'))
+    .map(({ message }) => message)
+    .filter((message) => judgeMessage(message) === 'nacked');
+  const { min, max } = countByFate(scope, ['gone'], UNDECIDED);
+  return { min, max: max + new Set(failed).size };
+}
+
 /** Messages that a consumer had to handle more than once. Each consumer of a stream reads it independently. */
 export function duplicated({ copies, recording }: Scope): AllowedRange {
   const streams = streamsOf(recording);
@@ -204,7 +216,11 @@ function eventCount({ recording, clients }: Scope, type: string): AllowedRange {
 
 /** For each kind of count, the values that a true sentence can state. */
 export const counters = {
-  total: (scope) => [exactly(scope.messages.length)],
+  // In a chain of services, a total counts the messages that entered it, and not the outputs of every stage.
+  total: ({ messages, recording }) => [
+    exactly(messages.length),
+    count(messages, (message) => !recording.attempts.causes.has(message)),
+  ],
   routable: (scope) => {
     const { min, max } = countByFate(scope, [], ['unroutable', 'unwanted']);
     return [{ min: scope.messages.length - max, max: scope.messages.length - min }];
@@ -215,6 +231,7 @@ export const counters = {
   lost: (scope) => [
     countByFate(scope, ['gone'], UNDECIDED),
     countByFate(scope, ['gone', 'unreachable'], UNDECIDED),
+    countWithFailedOutputs(scope),
   ],
   lostFromQueue: ({ copies, recording }) => {
     const { judgeCopy, judgeMessage } = fatesOf(recording);

@@ -58,6 +58,8 @@ export type ServiceDoubt = {
   | { readonly kind: 'shared_ids' }
   /** It processed several messages with one ID, which may stand for the same work. */
   | { readonly kind: 'repeated_ids' }
+  /** A stream reader replayed what its predecessor had processed, and sent it outputs with new IDs. */
+  | { readonly kind: 'replayed' }
   /** The routing key of `publisher` seems to be meant for the binding `expected`, which carried nothing. */
   | {
       readonly kind: 'unmatched_key';
@@ -113,7 +115,7 @@ export interface ServiceNode {
   readonly lateness: { readonly seconds: number; readonly at: number; readonly substantial: boolean } | null;
   /** Present if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
   readonly may_have_missed_more?: true;
-  /** Present if repeated work cannot be told from new work: behind a handler module, or with `repeated_ids`. */
+  /** Present if repeated work cannot be told from new work: behind a handler module, or with such a doubt. */
   readonly may_have_repeated_more?: true;
   /** Its own and those of the nodes before it, one of each kind. Absent if there are none. */
   readonly doubts?: readonly ServiceDoubt[];
@@ -150,7 +152,7 @@ export function mayHideDrops(doubt: ServiceDoubt): boolean {
 
 /** True for a doubt about duplicates only, which leaves the count of unprocessed messages exact. */
 export function mayHideDuplicates({ kind }: ServiceDoubt): boolean {
-  return kind === 'repeated_ids';
+  return kind === 'repeated_ids' || kind === 'replayed';
 }
 
 /** Those of one workload, or of all. */

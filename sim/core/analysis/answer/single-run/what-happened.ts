@@ -35,7 +35,7 @@ import { describeWholeLoss } from '../../verdict/impacts/job-impacts.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { listImpactRows, listSharingRows } from '../../verdict/impacts/impact-rows.ts';
 import { listDoubts } from '../../result/services.ts';
-import { describeIdDoubt, isIdDoubt } from '../../verdict/expectations/doubts.ts';
+import { describeSameWorkDoubt, isSameWorkDoubt } from '../../verdict/expectations/doubts.ts';
 import { describeDoubts, describeReach } from './reach.ts';
 
 export interface SummaryFacts extends ImpactFacts {
@@ -90,7 +90,8 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
       index === 0 && ownReason !== null ? [stateReason(ownReason, facts.impacts.indexOf(impact))] : [];
     return [...state(impact, [impact.sentence, impact.detail]), ...cause];
   });
-  const [label, first, ...details] = (lead === facts.impacts[0]
+  const doubt = listDoubts(facts.services).find(isSameWorkDoubt);
+  const [label, first, ...details] = (lead === facts.impacts[0] && doubt === undefined
     ? describeCoping(lead, facts)
     : undefined) ?? [
     chooseLabel(lead, facts),
@@ -99,8 +100,9 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
   const stated = wholeLoss ? widenToLoss(lead, wholeLoss, facts) : lead;
   const { total = [], others: hit = [] } =
     label === SPECIFIC_LABELS.recovered ? {} : describeReach(stated, facts.services, facts.work.groups);
-  const [headline, ...opening] = state(lead, [[first, ...total, ...hit].join(' '), ...details]);
-  const besideLanes = hit.length > 0 && { beside_lanes: [first, ...total].join(' ') };
+  const ofDoubt = doubt ? [describeSameWorkDoubt(doubt)] : [];
+  const [headline, ...opening] = state(lead, [[first, ...total, ...hit, ...ofDoubt].join(' '), ...details]);
+  const besideLanes = hit.length > 0 && { beside_lanes: [first, ...total, ...ofDoubt].join(' ') };
   const { level, column, count = 0 } = facts.impacts[0]!;
   return {
     label,
@@ -183,8 +185,7 @@ function describeCoping(worst: FoundImpact, facts: SummaryFacts): readonly [stri
     worst.level === 'contained' &&
     work.groups.every(({ poison }) => poison) &&
     work.intended === 0 &&
-    work.processed_once > 0 &&
-    !listDoubts(facts.services).some(isIdDoubt)
+    work.processed_once > 0
   )
     return [
       SPECIFIC_LABELS.contained,
@@ -232,9 +233,9 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   // With slow confirms, the longest wait is not stated: the pauses between them would understate it.
   const areConfirmsSlow =
     facts.serviceEffects?.some(({ kind }) => kind === 'slow_confirms' || kind === 'outbox') === true;
-  const ofIds = listDoubts(facts.services).find(isIdDoubt);
+  const doubt = listDoubts(facts.services).find(isSameWorkDoubt);
   const sentences = [
-    ofIds ? describeIdDoubt(ofIds) : describeSuccess(facts),
+    doubt ? describeSameWorkDoubt(doubt) : describeSuccess(facts),
     intended > 0 && (total === 0 || stages)
       ? `${formatCounted(intended, 'message')} went unprocessed, as intended.`
       : '',
@@ -248,7 +249,7 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
     text,
   }));
   const summary = { ...none, ...stateAll(statements) };
-  return ofIds
+  return doubt
     ? { ...summary, label: SPECIFIC_LABELS.inconclusive, gravity: 'unsure' }
     : { ...summary, what_happened: 'Nothing was lost.' };
 }

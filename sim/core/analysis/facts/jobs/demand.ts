@@ -2,6 +2,7 @@
  * Whether anybody wanted the messages of a queue at a given time. That depends on what the scenario meant its
  * subscribers to do then, on how the queue of that time ended, and on whether a successor is still to take it over.
  */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isMqtt } from '../../../../model/world/records/protocols.ts';
 import type { Workload } from '../../../scenario/model.ts';
@@ -9,6 +10,8 @@ import { declaresLastingQueue, isSubscriber } from '../../../scenario/workload-r
 import type { QueueGone } from '../cluster/fact.ts';
 import type { History } from '../cluster/history.ts';
 import type { Stays } from '../messages/stays.ts';
+import { bindsOtherKeys } from './handovers.ts';
+import type { WorkScenario } from './queue-purposes.ts';
 import type { Roles } from './roles.ts';
 import type { Subscribers } from './subscribers.ts';
 
@@ -16,11 +19,15 @@ import type { Subscribers } from './subscribers.ts';
 const SUBSCRIBING_US = SECOND_US;
 
 export class Demand {
+  /** By successor: true if it binds other keys than its predecessors. */
+  private readonly hasOtherKeys = new Map<Workload, boolean>();
+
   constructor(
     private readonly subscribers: Subscribers,
     private readonly roles: Roles,
     private readonly stays: Stays,
     private readonly history: History,
+    private readonly scenario: WorkScenario,
   ) {}
 
   /** The times at which subscribers of the queue leave, and at which their successors have taken over. */
@@ -67,7 +74,8 @@ export class Demand {
     const isWaiting = (client: string, at: string): boolean => {
       const { spec } = this.roles.find(client);
       if (spec === null || (spec.stopUs ?? Infinity) <= timeUs) return false;
-      if (spec.startUs >= deletion.timeUs) return timeUs < spec.startUs + SUBSCRIBING_US;
+      if (spec.startUs >= deletion.timeUs)
+        return timeUs < spec.startUs + SUBSCRIBING_US && this.takesOver(spec, at);
       const stay = this.stays.at(client, timeUs);
       return !stay?.move || stay.queues.includes(at);
     };
@@ -91,6 +99,13 @@ export class Demand {
         )
       );
     return this.subscribers.get(queue).isConsumed && !this.endedWith(queue, deletion, timeUs);
+  }
+
+  private takesOver(successor: Workload, queue: string): boolean {
+    return !getOrInsert(this.hasOtherKeys, successor, () => {
+      const predecessors = this.listSubscribers(queue).filter(({ startUs }) => startUs < successor.startUs);
+      return bindsOtherKeys(successor, predecessors, this.scenario);
+    });
   }
 
   private listSubscribers(queue: string): readonly Workload[] {

@@ -147,7 +147,7 @@ export class JobLedger {
       jobs,
       subscribers,
       inboxes: new Inboxes({ jobs, subscribers, roles, history }),
-      demand: new Demand(subscribers, roles, stays, history),
+      demand: new Demand(subscribers, roles, stays, history, scenario),
       roles,
       history,
       endUs,

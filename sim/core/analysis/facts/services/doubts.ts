@@ -6,13 +6,15 @@ import { nameNode, type OpenSubscriber } from './open-graph.ts';
 
 export type OwnDoubt = readonly [subscriber: OpenSubscriber, doubt: ServiceDoubt];
 
-export function listSharedIds({ order }: Inheritance): readonly OwnDoubt[] {
+/** The first two kinds only count if a service passes IDs on. */
+export function listSameWorkDoubts({ order }: Inheritance, keepsIds: boolean): readonly OwnDoubt[] {
   return order
     .flatMap((each): readonly OwnDoubt[] => [
       [each, { kind: 'shared_ids', origin: nameNode(each), count: each.mistakenForRepeats }],
       [each, { kind: 'repeated_ids', origin: nameNode(each), count: each.repeatedIds }],
+      [each, { kind: 'replayed', origin: nameNode(each), count: each.replayed }],
     ])
-    .filter(([, { count }]) => count > 0);
+    .filter(([, { kind, count }]) => count > 0 && (keepsIds || kind === 'replayed'));
 }
 
 /** A subscriber keeps one doubt of each kind: the one that may hide the most damage, or else the first. */

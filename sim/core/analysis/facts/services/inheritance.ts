@@ -33,7 +33,7 @@ export class Inheritance {
   ) {
     this.mayHaveMissed = new Set(graph.doubtful);
     this.mayHaveRepeated = new Set(
-      [...graph.subscribers.values()].filter(({ repeatedIds }) => repeatedIds > 0),
+      [...graph.subscribers.values()].filter(({ repeatedIds, replayed }) => repeatedIds + replayed > 0),
     );
     const members = [...graph.subscribers.values()].flatMap((subscriber) =>
       subscriber.workloads.map((workload) => ({ workload, subscriber })),

@@ -98,6 +98,8 @@ export class OpenSubscriber {
   mistakenForRepeats = 0;
   /** The work that it processed although it had processed other work with the same ID. */
   repeatedIds = 0;
+  /** The work for which two readers of a stream each sent it an output, because the later one replayed it. */
+  replayed = 0;
   /** The counts of `work.end_to_end`, in which a message counts once for all inboxes. */
   readonly stage = { messages: 0, confirmed: 0, processed: 0, repeated: 0 };
   readonly damage = new DamageTally();

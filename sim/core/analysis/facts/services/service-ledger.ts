@@ -12,7 +12,7 @@ import type { SettleContext } from '../jobs/settle-jobs.ts';
 import { chooseSentMeasure, type Traffic } from '../messages/traffic.ts';
 import { Audiences, mayLeadToAnybody } from './audiences.ts';
 import type { SettledServices } from './close-graph.ts';
-import { inheritDoubts, listSharedIds } from './doubts.ts';
+import { inheritDoubts, listSameWorkDoubts } from './doubts.ts';
 import { Inheritance } from './inheritance.ts';
 import type { OpenDamage, OpenGraph, OpenSubscriber } from './open-graph.ts';
 import { ServiceTally } from './service-tally.ts';
@@ -69,7 +69,7 @@ export function settleServices(
   const inheritance = new Inheritance(graph, audiences, { services, forwarders, isDamage });
   const doubts = inheritDoubts(
     [
-      ...(keepsIds ? listSharedIds(inheritance) : []),
+      ...listSameWorkDoubts(inheritance, keepsIds),
       ...unmatched,
       ...listUnsettledBacklogs(inheritance, scenario, context, end),
     ],

@@ -1,6 +1,7 @@
 /** Counts the settled jobs by subscriber and by work. It shares the walk that gives `result.work`. */
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { JobState } from '../../../scenario/results.ts';
+import { passesIdsOn } from '../../../scenario/workload-roles.ts';
 import type { Inbox } from '../jobs/inboxes.ts';
 import type { JobCounter, JobOrigin } from '../jobs/job-sink.ts';
 import type { TracedJob } from '../jobs/job-state.ts';
@@ -30,6 +31,8 @@ interface OwedJob extends GroupedJob {
   readonly edge: OpenEdge;
   /** The reader of a stream that processed it after this one had stopped. */
   readonly successor?: OpenSubscriber | undefined;
+  /** The subscribers that got an output for it from both this reader and its successor, under different IDs. */
+  readonly replayedFor?: readonly OpenSubscriber[];
   /** For work with several outputs: the one that got furthest, and those that were processed. */
   readonly range?: WorkRange;
   readonly arrivals?: readonly MessageKey[];
@@ -127,28 +130,32 @@ export class ServiceTally implements JobObserver {
       }
     }
     const withSuccessors = owed.map((each) =>
-      each.job.reader === undefined ? each : { ...each, successor: this.findSuccessor(each.job, owed) },
+      each.job.reader === undefined ? each : { ...each, ...this.findHandover(each.job, owed) },
     );
     return { sender, origin, owed: withSuccessors, unowed };
   }
 
-  /** A reader that began later than one that has stopped, and whose outputs reach some of the same subscribers. */
-  private findSuccessor(
-    { reader, home, state }: TracedJob,
+  /** Finds a reader that began later than this stopped one, and whose outputs reach some of the same subscribers. */
+  private findHandover(
+    { reader, home, state, successes }: TracedJob,
     owed: readonly OwedJob[],
-  ): OpenSubscriber | undefined {
+  ): Pick<OwedJob, 'successor' | 'replayedFor'> {
     const { roles, endUs } = this.context;
     const { spec } = roles.find(reader!);
-    if (state !== 'waiting' || spec === null || (spec.stopUs ?? Infinity) > endUs) return undefined;
+    if (spec === null || (spec.stopUs ?? Infinity) > endUs) return {};
     const { inboxes } = this.getReached(spec.name);
-    return owed.find(({ job }) => {
+    for (const { job, subscriber } of owed) {
       const other = job.reader === undefined ? null : roles.find(job.reader).spec;
-      if (other === null || job.home !== home || job.successes === 0) return false;
-      return (
-        other.startUs > spec.startUs &&
-        [...this.getReached(other.name).inboxes].some((inbox) => inboxes.has(inbox))
-      );
-    })?.subscriber;
+      if (other === null || job.home !== home || job.successes === 0 || other.startUs <= spec.startUs)
+        continue;
+      const shared = [...this.getReached(other.name).inboxes].filter((inbox) => inboxes.has(inbox));
+      if (shared.length === 0) continue;
+      if (state === 'waiting') return { successor: subscriber };
+      // If both readers pass the ID on, `processedIds` sees the repeat, or deduplication removes it.
+      if (successes > 0 && !(passesIdsOn(spec) && passesIdsOn(other)))
+        return { replayedFor: [...new Set(shared.map((inbox) => this.graph.getOwner(inbox)))] };
+    }
+    return {};
   }
 
   private listInboxes(job: TracedJob, workload: string): readonly Inbox[] {
@@ -235,6 +242,7 @@ export class ServiceTally implements JobObserver {
     const { job, group, edge, subscriber } = owed;
     const messages = range.to - range.from;
     edge.jobs += messages;
+    for (const each of owed.replayedFor ?? []) each.replayed += messages;
     // A server has done its work even if the caller got no reply in time.
     if (job.reason !== 'processed' && job.successes === 0) {
       const place = findDamagePlace(job);

@@ -16,15 +16,17 @@ const LIMIT_EFFECTS = {
   retention: 'Retention may delete messages first.',
 } as const;
 
-type IdDoubt = Extract<ServiceDoubt, { kind: 'shared_ids' | 'repeated_ids' }>;
+type SameWorkDoubt = Extract<ServiceDoubt, { kind: 'shared_ids' | 'repeated_ids' | 'replayed' }>;
 
-export function isIdDoubt(doubt: ServiceDoubt): doubt is IdDoubt {
-  return doubt.kind === 'shared_ids' || doubt.kind === 'repeated_ids';
+/** True if the run cannot tell whether some messages stand for the same work. */
+export function isSameWorkDoubt(doubt: ServiceDoubt): doubt is SameWorkDoubt {
+  return doubt.kind === 'shared_ids' || mayHideDuplicates(doubt);
 }
 
-/** The run cannot tell whether messages to which `keep_id` gave one ID stand for the same work. */
-export function describeIdDoubt({ kind, origin, count }: IdDoubt): string {
+export function describeSameWorkDoubt({ kind, origin, count }: SameWorkDoubt): string {
   const messages = formatCounted(count, 'message');
+  if (kind === 'replayed')
+    return `A stream reader replayed ${messages} that its predecessor had processed, so ${quote(origin)} may have repeated work.`;
   return kind === 'shared_ids'
     ? `Consumer ${quote(origin)} discarded ${messages} as duplicates of different messages with the same IDs.`
     : `Consumer ${quote(origin)} processed ${messages} with an ID that it had already processed, so it may have repeated work.`;
@@ -32,8 +34,10 @@ export function describeIdDoubt({ kind, origin, count }: IdDoubt): string {
 
 /** What the run has left open, and what would decide it. */
 export function describeDoubt(doubt: ServiceDoubt): string {
-  if (isIdDoubt(doubt))
-    return `${describeIdDoubt(doubt)} If they stand for different work, remove keep_id, or give each kind of message its own consumer.`;
+  if (doubt.kind === 'replayed')
+    return `${describeSameWorkDoubt(doubt)} Let it resume at its predecessor's offset, or use keep_id and dedupe.`;
+  if (isSameWorkDoubt(doubt))
+    return `${describeSameWorkDoubt(doubt)} If they stand for different work, remove keep_id, or give each kind of message its own consumer.`;
   if (doubt.kind === 'unmatched_key')
     return `Publisher ${quote(doubt.publisher)} uses routing key ${quote(doubt.key)}, while ${quote(doubt.origin)} gets nothing with ${quote(doubt.expected)}. Correct the key, or remove the idle binding.`;
   const { origin, count, queue, seconds, limit } = doubt;

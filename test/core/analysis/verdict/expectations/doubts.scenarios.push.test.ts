@@ -224,8 +224,9 @@ const subscribe = (keys: object) => ({
 const SLOW = { rate: '1/s', start: '500ms', messages: 12 };
 
 describe('two versions of a service that pass one ID to a consumer without "dedupe"', () => {
-  const runVersions = (start: string, expected: object, keepsId = true) =>
+  const runVersions = (start: string, expected: object, keepsId = true, chaos: readonly object[] = []) =>
     run({
+      chaos,
       exchanges: [{ name: 'events', type: 'topic' }],
       queues: [{ name: 'payments' }, { name: 'books' }],
       workloads: [
@@ -261,24 +262,30 @@ describe('two versions of a service that pass one ID to a consumer without "dedu
     expect(result.answer.in_short).toMatch(/^Consumer "clerk" processed 4 messages/);
   });
 
+  test('keep their doubt in the headline of a fault', () => {
+    const { answer } = runVersions('4s', {}, true, [{ at: '9.2s', kill: 'mq', for: '1s' }]);
+    expect(answer.effects).not.toEqual([]);
+    expect(answer.statements![0]!.text).toContain('Consumer "clerk" processed 4 messages with an ID');
+  });
+
   test('raise no doubt with new IDs', () => {
     expect(runVersions('4s', { guarantee: 'exactly_once' }, false).failures).toEqual([]);
   });
 });
 
 describe('a stream reader that stops', () => {
-  const runReaders = (target: string, keys: object = { start: '6s' }) =>
+  const runReaders = (target: string, keys: object = { start: '6s' }, keepsId = true) =>
     run({
       queues: [{ name: 'orders', type: 'stream' }, { name: 'payments' }, { name: 'alerts' }],
       workloads: [
         publish(SLOW),
-        serve('blue', 'orders', 'payments', { stop: '6s' }, { keep_id: true }),
+        serve('blue', 'orders', 'payments', { stop: '6s' }, { keep_id: keepsId }),
         serve(
           'green',
           'orders',
           target,
           { arguments: { 'x-stream-offset': 'first' }, ...keys },
-          { keep_id: true },
+          { keep_id: keepsId },
         ),
         consume('ledger', 'payments'),
         consume('pager', 'alerts'),
@@ -294,6 +301,15 @@ describe('a stream reader that stops', () => {
       doubts: [{ count: 6 }],
       may_have_repeated_more: true,
     });
+  });
+
+  test.each([
+    ['first', [{ kind: 'replayed', origin: 'ledger', count: 6 }]],
+    ['next', []],
+  ])('with new IDs, leaves duplicates unknown only if its successor replays: %s', (offset, doubts) => {
+    const result = runReaders('payments', { start: '6s', arguments: { 'x-stream-offset': offset } }, false);
+    expect(getNode(result, 'ledger').doubts ?? []).toEqual(doubts);
+    expect(listObserved(result)).toEqual(doubts.map(() => 'unknown'));
   });
 
   test.each([
@@ -333,9 +349,14 @@ describe.each([
     expect(getNode(result, 'blue + green')).toMatchObject({ due: 9, processed: 6 });
   });
 
-  test('misses none with a former key from a second after it has subscribed to another', () => {
-    const bind = [{ exchange: 'events', routing_key: 'order.paid' }];
-    expect(getNode(runHandover('orders', { start: '6s', bind }), 'blue + green').due).toBe(7);
+  test.each([
+    ['order.paid', 3],
+    ['*.paid', 3],
+    ['*.placed', 12],
+    ['#', 12],
+  ])('is owed the gap only if its own key %s matches those messages', (key, due) => {
+    const bind = [{ exchange: 'events', routing_key: key }];
+    expect(getNode(runHandover('orders', { start: '6s', bind }), 'blue + green').due).toBe(due);
   });
 
   test('misses none if it overlaps, or has a queue of its own', () => {

@@ -228,7 +228,7 @@ chaos:
 });
 
 test('nacked outputs outside the chain name the delivery limit that dropped their input', () => {
-  const result = simulateResult(`rabbitmq: "4.2"
+  const { damages, screen } = explain(`rabbitmq: "4.2"
 nodes: [oak, elm, ash]
 queues: [{ name: scans, type: quorum, declare_on: oak }, { name: totals, type: classic, declare_on: ash }]
 workloads:
@@ -236,10 +236,7 @@ workloads:
   - { name: tally, service: { queue: scans, via: oak, prefetch: 10, publish: { routing_key: totals, confirms: true, persistent: false } } }
   - { name: clerk, consume: { queue: totals, via: elm, prefetch: 1, processing_time: 2s } }
 chaos: [{ at: 15s, kill: ash, for: 3s }]`);
-  const screen = renderTerminal(describeOutcome(result)).replaceAll(/\s+/g, ' ');
-  expect(result.answer.damages!.find(({ kind }) => kind === 'found_home_refused')).not.toHaveProperty(
-    'in_chain',
-  );
+  expect(damages!.find(({ kind }) => kind === 'found_home_refused')).not.toHaveProperty('in_chain');
   expect(screen).toMatch(
     /nacked these messages\. [^:]+ until queue "scans" dropped it at its delivery limit/,
   );
