@@ -75,3 +75,16 @@ export function compareDamages(
   const measure = measures.find((each) => compareSizes(each, before[each], after[each]) !== 0);
   return measure === undefined ? null : { measure, isBetter: after[measure] < before[measure] };
 }
+
+/**
+ * True if further steps make the run with a fix worse. They shift its timing, so the damage that the fix leaves may
+ * grow a little. It may not double, or come to exceed the damage as written.
+ */
+export function spoilsFix(written: DamageSizes, fixed: DamageSizes, further: DamageSizes): boolean {
+  const isTolerated = (measure: GoalMeasure): boolean =>
+    further[measure] > fixed[measure] &&
+    further[measure] <= 2 * fixed[measure] &&
+    (compareSizes(measure, written[measure], further[measure]) <= 0 || fixed[measure] > written[measure]);
+  const decisive = failureMeasures.filter((measure) => !isTolerated(measure));
+  return compareDamages(fixed, further, decisive)?.isBetter === false;
+}

@@ -6,7 +6,7 @@ import type { Edits } from '../edits/edit.ts';
 import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trials } from '../trials/trials.ts';
 import { type CureStep, StepChooser, listMoves } from './choose-steps.ts';
-import { type GoalMeasure, compareDamages, failureMeasures } from './compare.ts';
+import { compareDamages, failureMeasures, spoilsFix } from './compare.ts';
 import { type FixCase, createOwnCase } from './fix-case.ts';
 import type { FullSize } from './full-size.ts';
 import { type DamageLimit, isFailure, selectForOtherRuns } from './goals.ts';
@@ -90,15 +90,9 @@ function* omitHarmful(
   function* harms(some: readonly CureStep[]): Steps<boolean> {
     const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
     if (after === null) return true;
-    // Steps for other runs shift the timing of this one, so a remainder may grow a little. It may not double, or
-    // exceed the damage as written.
-    const isTolerated = (measure: GoalMeasure): boolean =>
-      base.length > 0 &&
-      after[measure] > before[measure] &&
-      after[measure] <= 2 * before[measure] &&
-      (after[measure] <= written[measure] || before[measure] > written[measure]);
-    const decisive = failureMeasures.filter((measure) => !isTolerated(measure));
-    return compareDamages(before, after, decisive)?.isBetter === false;
+    return base.length === 0
+      ? compareDamages(before, after, failureMeasures)?.isBetter === false
+      : spoilsFix(written, before, after);
   }
   if (steps.length === 0 || !(yield* harms(steps))) return steps;
   for (const step of steps.toReversed()) {

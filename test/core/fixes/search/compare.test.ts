@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../../sim/core/analysis/result/measured-run.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { compareDamages, isSmaller } from '../../../../sim/core/fixes/search/compare.ts';
+import { compareDamages, isSmaller, spoilsFix } from '../../../../sim/core/fixes/search/compare.ts';
 import { measureSizes } from '../../../../sim/core/fixes/search/sizes.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';
@@ -51,4 +51,16 @@ test.each([
 ])('%i lost races become %i: better is %s', (before, after, isBetter) => {
   const sound = measure({});
   expect(compareDamages({ ...sound, split: before }, { ...sound, split: after })?.isBetter).toBe(isBetter);
+});
+
+test.each<[Metrics, Metrics, Metrics, boolean]>([
+  [{ lost: 100 }, { lost: 10 }, { lost: 15 }, false],
+  [{ lost: 100 }, { lost: 10 }, { lost: 21 }, true],
+  [{ lost: 100 }, {}, { lost: 1 }, true],
+  [{ lost: 100 }, { lost: 80 }, { lost: 150 }, true],
+  [{ lost: 100 }, { lost: 10 }, { lost: 15, stuck: 1000 }, true],
+  [{ lost: 100 }, { lost: 10 }, { stuck: 5 }, false],
+  [{ lost: 100 }, { stuck: 10 }, { stuck: 15 }, false],
+])('as written %j, fixed %j: further steps with %j spoil the fix: %s', (written, fixed, further, spoils) => {
+  expect(spoilsFix(measure(written), measure(fixed), measure(further))).toBe(spoils);
 });
