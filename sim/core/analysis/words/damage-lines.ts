@@ -168,7 +168,10 @@ function formatEntry(damage: DamageCause, words: Vocabulary, fault?: DamageFault
   return `${formatDamage(damage, words)}, for the reason above.`;
 }
 
-/** A chain about duplicates does not count the further redeliveries that came with them, in any of its queues. */
+/**
+ * Drops the damages that the chain explains. A chain about duplicates does not report the other redeliveries
+ * with the same cause, so these are summed over all queues into one entry, if there are substantially more.
+ */
 function listUnexplained(damages: readonly DamageCause[]): readonly DamageCause[] {
   const ofChain = damages.filter(({ outcome, redeliveries, in_chain: inChain }) =>
     outcome === 'redelivered' ? inChain === 'cause' : inChain === 'messages' && redeliveries !== undefined,

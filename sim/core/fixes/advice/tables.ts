@@ -1,4 +1,7 @@
-/** Builds the tables of a fix: after each step, in the user's run, over all variations, and in other failures. */
+/**
+ * Builds the before-and-after tables of a fix: for each step, for the user's run, for the compared runs with
+ * another seed or a varied fault, and for other failures that the fix makes worse.
+ */
 import type { AdviceStep, StepPart, StepRun, StepTable } from '../../analysis/result/advice-steps.ts';
 import type { Advice, AdviceLine, AnswerTable } from '../../analysis/result/answer.ts';
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
@@ -26,7 +29,7 @@ import type { PairedRuns } from './evidence.ts';
 import type { CureRow } from './rows.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from './step-parts.ts';
 
-/** After a reduced search, only the first and last rows have numbers, since only they ran at full size. */
+/** After a search on a scaled-down scenario, only "as written" and the last step have full-size numbers. */
 export function tabulateRows(context: CureContext, rows: readonly CureRow[]): StepTable {
   const { reduced, ...whole } = context;
   const last = reduced?.confirmed ?? rows.at(-1)!.trial;
@@ -104,7 +107,7 @@ export function instruct(context: CureContext, edits: Edits): string {
   );
 }
 
-/** Drops the companions that an earlier edit of the same client has named, so that each is named once. */
+/** Drops the extra settings (`companions`) that an earlier edit of the same client has already named. */
 function omitRepeatedCompanions(edits: Edits): Edits {
   return edits.map((edit, nth) => {
     const named = edits

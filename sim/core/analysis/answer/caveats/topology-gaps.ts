@@ -45,13 +45,16 @@ export function describeBindingCleanupRace({
   ];
 }
 
-/** A publisher's subscribers are known by the queues that its messages have reached. */
+/**
+ * Warns of a loss that is not counted. The analysis learns a publisher's subscribers from the queues that
+ * its messages reach, so it overlooks a queue that was deleted before the publisher started.
+ */
 export function describeRemovedSubscribers({
   scenario,
   explainer: { history },
   metrics,
 }: GapFacts): readonly string[] {
-  // Messages that reach no queue at all are counted.
+  // No warning if the run already reports lost or returned messages, which include unroutable ones.
   if (metrics.messages.confirmed_lost + metrics.messages.unconfirmed_lost + metrics.messages.returned > 0)
     return [];
   for (const { source, destination } of scenario.topology.bindings) {
@@ -76,7 +79,7 @@ export function describeRemovedSubscribers({
   return [];
 }
 
-/** Warns that Khepri may keep a forgotten queue's hash buckets. Only Mnesia's were recorded (CLU-33). */
+/** Warns that Khepri may keep a forgotten queue's hash buckets, as real Mnesia clusters do (CLU-33). */
 export function describeForgottenBuckets({
   scenario: { topology },
   explainer: { history },

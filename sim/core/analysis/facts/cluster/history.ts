@@ -168,7 +168,7 @@ export class History extends FactLog {
     this.stepListeners.push(listener);
   }
 
-  /** The time since which this client is blocked, and the alarm that blocks it now; null if it is not blocked. */
+  /** The alarm that blocks this client now, and since when this alarm has blocked it; null if not blocked. */
   blockedSince(client: string): DecisionMoment | null {
     const block = this.workloadOf(client).blocks().find(isLasting);
     if (block === undefined) return null;

@@ -34,7 +34,7 @@ export function watchHeldDeliveries(journal: Journal, queues: QueueLookup): void
 export function watchSynchronisations(journal: Journal, queues: QueueLookup, log: FactLog): void {
   journal.on(records.syncStarted, ({ number, timeUs, queue, node, because }) => {
     const { replicas, synchronisations, refilled } = queues.get(journal.text(queue));
-    // A synchronisation that no command began is linked to the end of the mirror that it replaces.
+    // Without a command, the cause is whatever ended the earlier replica on the node that got the new mirror.
     if (because === 0) log.records.inferCause(number, refilled?.number ?? 0);
     replicas.enter(timeUs, 'syncing');
     synchronisations.begin({

@@ -1,4 +1,4 @@
-/** The jobs of a message in a stream, where each reader owes its own. */
+/** Traces a stream message for each reader. A job is one reader's duty to process one message. */
 import { CopyFlag } from '../messages/message-flags.ts';
 import type { CopyAccount } from '../messages/accounts.ts';
 import { type JobBook, JobFlag, type MessageKey } from './job-accounts.ts';
@@ -15,7 +15,10 @@ import {
 const FIRST_OFFSETS: ReadonlySet<unknown> = new Set(['first', 0]);
 const TAIL_OFFSETS: ReadonlySet<unknown> = new Set(['next', 'last', undefined]);
 
-/** One job for each reader that the message was meant for. A reader owes nothing from before it subscribed. */
+/**
+ * One job for each reader that should get the message. A reader that starts at offset `first` or 0 should get
+ * all messages. Other readers are not expected to get those from before they subscribed.
+ */
 export function traceReaders(context: TraceContext, stream: Stop): readonly TracedJob[] {
   const { jobs, subscribers, roles } = context;
   const { copies, sequence, queue } = stream;

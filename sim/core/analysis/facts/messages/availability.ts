@@ -479,13 +479,13 @@ function wantsConfirms(workload: Workload): boolean {
   return isPublisher(workload) && workload.confirms;
 }
 
-/** A publisher with a confirm timeout gives a message up, or publishes it again. */
+/** True if a confirm is still awaited at `endUs`. A timeout ends the wait, unless the client republishes. */
 function awaitsConfirm(workload: Workload, sentUs: number | undefined, endUs: number): boolean {
   if (sentUs === undefined || !isPublisher(workload) || !workload.confirms) return false;
   return workload.republishUnconfirmed || sentUs + (workload.confirmTimeoutUs ?? Infinity) > endUs;
 }
 
-/** Without confirms, only its late publishes show that a publisher with a buffer was offline. */
+/** True if a publisher without confirms buffers while offline. Only its late publishes show the outage. */
 export function storesUnsent(workload: Workload): boolean {
   return (
     workload.kind === 'publish' &&
@@ -506,7 +506,7 @@ export function computeCommitUs(workload: Workload): number {
   return Math.round((messages - 1) * computeTurnUs(workload));
 }
 
-/** True if the time between two messages is longer than a latency, and could be taken for a wait. */
+/** True if the publish interval exceeds `SHORT_WAIT_US`, so that idle time could be mistaken for a wait. */
 function isSlowPublisher(workload: Workload): boolean {
   return publishes(workload) && computeTurnUs(workload) > SHORT_WAIT_US;
 }

@@ -75,7 +75,7 @@ export interface Decision extends DecisionDetails {
   readonly queue: string;
   /** The rule that the record cites; null if there is none. */
   readonly rule: string | null;
-  /** The number of the record that this record names as its cause; 0 if there is none. */
+  /** The number of the record that caused this one, as named or inferred; 0 if there is none. */
   readonly because: number;
   /** `because` for the kinds whose record names it; 0 if the ledger may have inferred it. */
   readonly recordedBecause: number;

@@ -47,7 +47,7 @@ export function applyStrictness(
   return [...named.map(tighten), ...implied];
 }
 
-/** Strict checks that were written before clients were accounted for must keep their verdict. */
+/** Plain `strict` skips `not_recovered`, so that older checks still pass. With `survives`, it is checked. */
 const STRICT_COLUMNS = scorecardColumns.filter((column) => column !== 'not_recovered');
 
 export function checkUnnamedColumns(

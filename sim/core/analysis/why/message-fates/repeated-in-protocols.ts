@@ -31,7 +31,7 @@ function reword(row: RepeatRow): readonly RepeatRow[] {
   return [];
 }
 
-/** The table with the rows of the other protocols, each before the general row that it stands for. */
+/** Puts `retainedAgain` first, and each MQTT row before the general row of which it is a special case. */
 export function addProtocolRows(table: readonly RepeatRow[]): readonly RepeatRow[] {
   return [retainedAgain, ...table.flatMap((row) => [...reword(row), row])];
 }
