@@ -1,5 +1,4 @@
 /** Asks about an incident at its own rate and at a production rate, and lists what the second answer lacks. */
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
 import type { Change } from '../../sim/core/fixes/edits/change.ts';
 import { readRows } from '../../sim/core/fixes/edits/draft.ts';
 import { reread, toScenarioData } from '../../sim/core/fixes/edits/reread.ts';
@@ -17,8 +16,9 @@ export function scoreHighRate(scenario: Scenario): CureScore {
   const { advice, result, text, cpuSeconds } = askForCure(raiseRates(scenario), { onlyPrevention: false });
   const lacks = {
     'its fix': light.step_table && !advice?.step_table,
-    'the figures of a step': advice?.step_table?.rows.some(({ run }) => !run || run.is_unsettled),
-    Checked: isChecked(light) && !isChecked(advice),
+    // The steps of a large run are chosen at a lower rate, so only the whole fix has figures.
+    'the figures of the fix': advice?.step_table?.rows.slice(-1).some(({ run }) => !run || run.is_unsettled),
+    Checked: light.other_runs && !advice?.other_runs,
     'its recovery': light.first_step && result.answer.at_end && !advice?.first_step,
     budget: advice?.settled === false,
   };
@@ -27,10 +27,6 @@ export function scoreHighRate(scenario: Scenario): CureScore {
     text,
     cpuSeconds,
   };
-}
-
-function isChecked(advice: Advice | null): boolean {
-  return advice?.claims?.some(({ kind }) => kind === 'checked') === true;
 }
 
 /** Handlers get faster by the same factor, so that consumers are as busy as before. */
