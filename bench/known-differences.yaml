@@ -1,5 +1,54 @@
 # For each task, the differences that it is known to find, by reason and case. See "Known differences" in README.md.
-answers: []
+answers:
+  - reason: The fix removes damage in this or other runs, but one run waits longer, skips a few publishes, gets stuck or
+      loses a race. The answer shows that in its tables or under Remains.
+    cases:
+      textbook-57203-0:
+        - '[advice: makes it worse] Let "checkout" reconnect to the next node after 10 s without a confirm. Let
+          "checkout" keep each message in an outbox until it is confirmed. Let "ledger" deduplicate by message ID in a
+          shared store. Optionally, let "ledger" resume from the last stream offset.'
+      textbook-57203-12:
+        - '[advice: makes it worse] Make "payments" a quorum queue. Let "checkout" reconnect to the next node after 10
+          s without a confirm.'
+      textbook-57203-20:
+        - '[advice: does not win] Let "checkout" keep each message in an outbox until it is confirmed. Optionally,
+          make "payments" a quorum queue (with 5 replicas).'
+      textbook-57203-31:
+        - '[advice: does not win] Restart "checkout". Restart "ledger". For next time: Give "checkout" the address of
+          every node, let "checkout" reconnect to the next node after 10 s without a confirm, and let "ledger" resume
+          from the last stream offset. Let "checkout" keep each message in an outbox until it is confirmed.'
+      textbook-57203-33:
+        - '[advice: makes it worse] Give "ledger" the address of every node, and let "checkout" reconnect to the next
+          node after 10 s without a confirm, and keep each message in an outbox until it is confirmed.'
+      textbook-57203-34:
+        - '[advice: does not win] Make "payments" a quorum queue (with 5 replicas). Give "checkout" the address of
+          every node, and let "checkout" keep each message in an outbox until it is confirmed. Let "checkout"
+          reconnect to the next node after 10 s without a confirm. Let "ledger" deduplicate by message ID in a shared
+          store.'
+  - reason: The steps improve no figure of the compared runs. One is optional, and the others only help with a change that
+      is left to the user.
+    cases:
+      pairs-57203-28-broken:
+        - '[advice: does not win] Optionally, put every node behind "lb".'
+      pairs-57203-40-broken:
+        - '[advice: does not win] Limit "work" to 2 redeliveries. Set on-marked-down shutdown-sessions on "lb".'
+  - reason: A node hangs during its boot, so the run never settles. The answer quotes it, because that state is final.
+    cases:
+      textbook-57203-36:
+        - "[claim: unsettled run] A partition of 66 s, seed 16: ends node down."
+        - "[claim: unsettled run] 11 of 11 other runs of the fix had no messages stuck."
+        - "[claim: unsettled run] A partition of 66 s still leaves a node down. mq2 hangs during boot in global:sync.
+          Its global name server has been out of step with mq3 since their connection dropped and came back."
+  - reason: A dead letter that no queue accepts counts as an endless outage, which the lanes do not draw.
+    cases:
+      pairs-57203-24-broken:
+        - "[false timeline] lanes"
+  - reason: Not traced. A cell of the JSON table is 0.2 s short, and a replay draws a working link as cut.
+    cases:
+      pairs-57203-44-broken:
+        - "[wrong cell: longest wait] no change: longest wait 86 s"
+      textbook-57203-41:
+        - "[false picture] frame: the link between mq1 and mq3 is cut"
 
 conformance:
   - reason: >-

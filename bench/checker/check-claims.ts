@@ -7,9 +7,9 @@ import { type CommandRunner, readFlag } from './commands.ts';
 import { largest, type Violation } from './violation.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 
-/** What a variation may change beside the advice: steps, the amount and time of traffic, and the end of the run. */
+/** What a variation may change beside the advice: steps, traffic, the clients' nodes, and the end of the run. */
 const VARIED =
-  /^(?:chaos[.=]|workloads\..+\.(?:rate|messages|body|start|stop|handler)=|(?:settle|limits|fast_forward|expect)=)/;
+  /^(?:chaos[.=]|workloads\..+\.(?:rate|messages|body|start|stop|handler|via)=|(?:settle|limits|fast_forward|expect)=)/;
 
 export function readMetric(run: Scorecard, measure: ClaimedMeasure): number {
   if (measure === 'outage') return run.outage.end === 'never' ? Infinity : run.outage.seconds;

@@ -130,7 +130,7 @@ export function* fateViolations(
   const totals = {
     gone: work.gone,
     circling: countJobs('circling'),
-    parked: countJobs('set_aside'),
+    parked: countJobs('set_aside') + countJobs('no_consumer'),
     stuck: work.unfinished - countJobs('circling'),
     'timed out': countJobs('timed_out'),
     'failed calls': countJobs('call_failed'),
