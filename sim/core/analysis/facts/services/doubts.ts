@@ -6,7 +6,7 @@ import { nameNode, type OpenSubscriber } from './open-graph.ts';
 
 export type OwnDoubt = readonly [subscriber: OpenSubscriber, doubt: ServiceDoubt];
 
-/** The first two kinds only count if a service passes IDs on. */
+/** Lists the doubts whether messages stand for the same work. Those about IDs need a service with `keep_id`. */
 export function listSameWorkDoubts({ order }: Inheritance, keepsIds: boolean): readonly OwnDoubt[] {
   return order
     .flatMap((each): readonly OwnDoubt[] => [

@@ -26,7 +26,7 @@ export function isSameWorkDoubt(doubt: ServiceDoubt): doubt is SameWorkDoubt {
 export function describeSameWorkDoubt({ kind, origin, count }: SameWorkDoubt): string {
   const messages = formatCounted(count, 'message');
   if (kind === 'replayed')
-    return `A stream reader replayed ${messages} that its predecessor had processed, so ${quote(origin)} may have repeated work.`;
+    return `Consumer ${quote(origin)} may have repeated the work of ${messages}, because a stream reader replayed what its predecessor had processed.`;
   return kind === 'shared_ids'
     ? `Consumer ${quote(origin)} discarded ${messages} as duplicates of different messages with the same IDs.`
     : `Consumer ${quote(origin)} processed ${messages} with an ID that it had already processed, so it may have repeated work.`;
@@ -35,7 +35,7 @@ export function describeSameWorkDoubt({ kind, origin, count }: SameWorkDoubt): s
 /** What the run has left open, and what would decide it. */
 export function describeDoubt(doubt: ServiceDoubt): string {
   if (doubt.kind === 'replayed')
-    return `${describeSameWorkDoubt(doubt)} Let it resume at its predecessor's offset, or use keep_id and dedupe.`;
+    return `${describeSameWorkDoubt(doubt)} Let that reader resume at its predecessor's offset.`;
   if (isSameWorkDoubt(doubt))
     return `${describeSameWorkDoubt(doubt)} If they stand for different work, remove keep_id, or give each kind of message its own consumer.`;
   if (doubt.kind === 'unmatched_key')
