@@ -19,8 +19,8 @@ import type { Subscribers } from './subscribers.ts';
 const SUBSCRIBING_US = SECOND_US;
 
 export class Demand {
-  /** By successor: true if it binds other keys than its predecessors. */
-  private readonly hasOtherKeys = new Map<Workload, boolean>();
+  /** By successor and queue: true if it binds other keys than its predecessors. */
+  private readonly hasOtherKeys = new Map<string, boolean>();
 
   constructor(
     private readonly subscribers: Subscribers,
@@ -75,7 +75,7 @@ export class Demand {
       const { spec } = this.roles.find(client);
       if (spec === null || (spec.stopUs ?? Infinity) <= timeUs) return false;
       if (spec.startUs >= deletion.timeUs)
-        return timeUs < spec.startUs + SUBSCRIBING_US && this.takesOver(spec, at);
+        return timeUs < spec.startUs + SUBSCRIBING_US && this.takesOver(client, spec, at);
       const stay = this.stays.at(client, timeUs);
       return !stay?.move || stay.queues.includes(at);
     };
@@ -101,8 +101,8 @@ export class Demand {
     return this.subscribers.get(queue).isConsumed && !this.endedWith(queue, deletion, timeUs);
   }
 
-  private takesOver(successor: Workload, queue: string): boolean {
-    return !getOrInsert(this.hasOtherKeys, successor, () => {
+  private takesOver(client: string, successor: Workload, queue: string): boolean {
+    return !getOrInsert(this.hasOtherKeys, JSON.stringify([client, queue]), () => {
       const predecessors = this.listSubscribers(queue).filter(({ startUs }) => startUs < successor.startUs);
       return bindsOtherKeys(successor, predecessors, this.scenario);
     });

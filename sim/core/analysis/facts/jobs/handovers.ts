@@ -8,8 +8,8 @@ import { listPublishedFlows } from './flows.ts';
 import type { WorkScenario } from './queue-purposes.ts';
 
 /**
- * True if the successor binds the same exchange, but none of the published keys that reached its predecessors. In any
- * other case it may want their messages, for example through a binding between exchanges.
+ * True if the successor binds other published keys of the same exchange, and none that reached its predecessors. A
+ * binding that matches no published key may be misspelt, and one to another exchange may still get their messages.
  */
 export function bindsOtherKeys(
   successor: Workload,
@@ -28,11 +28,12 @@ export function bindsOtherKeys(
         .flatMap((each) => (each.exchange === exchange ? { key: each.routingKey } : [])),
     );
   const [matchFormer, matchOwn] = [createMatcher(predecessors), createMatcher([successor])];
-  const formerKeys = workloads
+  const keys = workloads
     .flatMap(listClientSpecs)
     .flatMap(listPublishedFlows)
     .filter((flow) => flow.exchange === exchange && (flow.vhost ?? DEFAULT_VHOST) === vhost)
-    .map(({ key }) => key)
-    .filter((key) => matchFormer(key).length > 0);
-  return formerKeys.length > 0 && formerKeys.every((key) => matchOwn(key).length === 0);
+    .map(({ key }) => key);
+  const ownKeys = keys.filter((key) => matchOwn(key).length > 0);
+  const formerKeys = keys.filter((key) => matchFormer(key).length > 0);
+  return ownKeys.length > 0 && formerKeys.length > 0 && !ownKeys.some((key) => formerKeys.includes(key));
 }

@@ -326,7 +326,7 @@ describe.each([
   ['beside another subscriber', [consume('auditor', 'audit', subscribe({}))]],
   ['alone', []],
 ])('a successor that declares an auto-delete queue again, %s,', (_, others) => {
-  const runHandover = (queue: string, keys: object) =>
+  const runHandover = (queue: string, keys: object, more: readonly object[] = []) =>
     run({
       exchanges: [{ name: 'events', type: 'topic' }],
       workloads: [
@@ -334,6 +334,7 @@ describe.each([
         consume('blue', 'orders', subscribe({ stop: '3s' })),
         consume('green', queue, subscribe(keys)),
         ...others,
+        ...more,
       ],
       expect: { guarantee: 'at_least_once', workloads: { green: { unprocessed: 0, outage: '< 2s' } } },
     });
@@ -349,14 +350,25 @@ describe.each([
     expect(getNode(result, 'blue + green')).toMatchObject({ due: 9, processed: 6 });
   });
 
-  test.each([
-    ['order.paid', 3],
-    ['*.paid', 3],
-    ['*.placed', 12],
-    ['#', 12],
-  ])('is owed the gap only if its own key %s matches those messages', (key, due) => {
-    const bind = [{ exchange: 'events', routing_key: key }];
-    expect(getNode(runHandover('orders', { start: '6s', bind }), 'blue + green').due).toBe(due);
+  /** One payment at 9 s, after the handover. */
+  const till = {
+    ...publish({ exchange: 'events', routing_key: 'order.paid', start: '9s', messages: 1 }),
+    name: 'till',
+  };
+  const countLost = (key: string): number =>
+    runHandover('orders', { start: '6s', bind: [{ exchange: 'events', routing_key: key }] }, [till]).scorecard
+      .lost;
+
+  test.each(['order.paid', '*.paid'])('is not owed the gap if it moves to the published key %s', (key) => {
+    expect(countLost(key)).toBe(0);
+  });
+
+  test.each(['*.placed', '#'])('is owed the three messages of the gap if its key %s matches them', (key) => {
+    expect(countLost(key)).toBe(3);
+  });
+
+  test('is owed the gap if its key matches nothing that is published, because it may be misspelt', () => {
+    expect(countLost('order.plcaed')).toBeGreaterThanOrEqual(3);
   });
 
   test('misses none if it overlaps, or has a queue of its own', () => {
