@@ -10,6 +10,7 @@ import type { StatedEffect } from './stated-effect.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
 import type { Damage } from './damage.ts';
+import type { DividedWait } from './wait-parts.ts';
 import type { Gravity, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
@@ -64,6 +65,8 @@ export interface Answer {
   readonly delays?: readonly DelayCause[];
   /** With several subscribers: the further waits and late services, whose causes were not traced. */
   readonly delays_omitted?: number;
+  /** For one run: the longest wait of each service in its parts, the longest first. Absent if none waited for long. */
+  readonly waits?: readonly DividedWait[];
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
   readonly hazard: string;
   /** The rule behind `why`, such as `PAR-26`; empty if none is known. */

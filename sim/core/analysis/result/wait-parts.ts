@@ -1,0 +1,28 @@
+/** The longest wait of each service, divided into its parts, as `answer.waits` has it. Times are seconds. Types only. */
+import type { ChainSetting } from './chain.ts';
+import type { LanePeriod, LaneWait } from './lanes.ts';
+
+export interface WaitPart extends LanePeriod {
+  /** What ended the part, such as `net_tick_timeout` or `fault_ended`. It is `unknown` if no record shows that. */
+  readonly kind: string;
+  /** The words that follow its length, such as `until rabbit3 declared rabbit1 down`. */
+  readonly text: string;
+  /** The timer that ended the part, if the scenario can set it. */
+  readonly settings: readonly ChainSetting[];
+  /** The step of `chaos` that held up the work in this part. */
+  readonly fault?: { readonly line: number; readonly time: number };
+}
+
+export interface DividedWait extends Pick<LaneWait, 'from' | 'until' | 'end'> {
+  /** The name of its node in `services`. */
+  readonly service: string;
+  readonly workloads: readonly string[];
+  /** Consecutive, from the beginning of the wait to its end. */
+  readonly parts: readonly WaitPart[];
+  /** How much of the wait the records explain. A part can include short pieces that they do not. */
+  readonly recorded_seconds: number;
+  /** Present if the service only waited for this workload, which is further upstream. */
+  readonly behind?: string;
+  /** Present if the service waited several times for the same reason: since when, how often, and for how long in all. */
+  readonly recurrence?: { readonly first: number; readonly count: number; readonly seconds: number };
+}
