@@ -1,13 +1,15 @@
 /** The laws by which answers are judged. `docs/internals/answer-checker.md` describes them. */
 import type { Violation } from '../checker/violation.ts';
+import { checkBystander } from './bystander.ts';
 import { checkComplete } from './complete.ts';
 import { checkDrawnWaits } from './drawn-waits.ts';
 import { checkEquivalent } from './equivalent.ts';
 import { type AnswerLaw, joinLaws } from './law.ts';
 import { checkObservedWaits } from './observed-waits.ts';
+import { checkParts } from './parts.ts';
 import { checkSettled } from './settled.ts';
 import { checkSound } from './sound.ts';
-import type { AnswerTrial } from './trial.ts';
+import type { AnswerTrial, Tally } from './trial.ts';
 import { checkClientCounts, checkObservedCounts } from './observed-counts.ts';
 import { checkWitnessed } from './witnessed.ts';
 import { checkLiveCauses } from './live/causes.ts';
@@ -36,11 +38,14 @@ export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   'live-causes': checkLiveCauses,
   settled: checkSettled,
   equivalent: checkEquivalent,
+  parts: checkParts,
+  bystander: checkBystander,
 };
 
 export interface LawFindings {
   readonly applied: readonly string[];
   readonly violations: readonly (Violation & { readonly law: string })[];
+  readonly tallies: readonly Tally[];
 }
 
 /** A run that hit a limit has messages in flight, and is not judged. */
@@ -55,5 +60,6 @@ export function applyLaws(
   return {
     applied: outcomes.map(({ law }) => law),
     violations: outcomes.flatMap(({ law, violations }) => violations.map((each) => ({ law, ...each }))),
+    tallies: trial.tallies,
   };
 }

@@ -6,6 +6,8 @@
  *   --bundled        draws variants of the bundled scenarios instead
  *   --topologies     the same, with fan-out, streams, dead letters, RPC and shovels in turn
  *   --recoveries     draws streams, leadership transfers and healed faults in turn
+ *   --systems        draws systems of services, each with one fault
+ *   --coverage       applies no law, and measures in one run each how many long waits the records explain
  *   --from N         begins with the Nth incident, so that processes can share a seed
  *   --law NAME       applies only this law; can be repeated
  *   --no-reruns      judges the answer that rests on records alone, as that of `--json` does
@@ -17,8 +19,10 @@ import { basename, join } from 'node:path';
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { drawIncident } from './incidents/draw.ts';
+import { measureCoverage } from './coverage.ts';
+import { drawIncident, drawSystemIncident } from './incidents/draw.ts';
 import { listUndrawnKeys } from './incidents/further-keys.ts';
 import { drawRecovery } from './incidents/recovery.ts';
 import { answerLaws, applyLaws, type LawFindings } from './laws.ts';
@@ -32,6 +36,8 @@ const { values, positionals } = parseArgs({
     bundled: { type: 'boolean' },
     topologies: { type: 'boolean' },
     recoveries: { type: 'boolean' },
+    systems: { type: 'boolean' },
+    coverage: { type: 'boolean' },
     from: { type: 'string', default: '0' },
     law: { type: 'string', multiple: true },
     'no-reruns': { type: 'boolean' },
@@ -49,19 +55,25 @@ if (!(hasFiles || isDrawn) || values.law?.some((name) => !Object.hasOwn(answerLa
 const draw =
   (values.topologies && drawTopologyVariant) ||
   (values.recoveries && drawRecovery) ||
+  (values.systems && drawSystemIncident) ||
   (values.bundled && drawVariant) ||
   drawIncident;
 const indexes = Array.from({ length: isDrawn ? count : 0 }, (_, nth) => Number(values.from) + nth);
 
 function tryLaws(text: string): LawFindings {
   try {
-    return applyLaws(
-      new AnswerTrial(text, { isSampled: isDrawn, withoutReruns: values['no-reruns'] }),
-      values.law,
-    );
+    const trial = new AnswerTrial(text, { isSampled: isDrawn, withoutReruns: values['no-reruns'] });
+    const { scenario } = trial;
+    return values.coverage
+      ? measureCoverage(simulate(scenario, { seed: scenario.seed }).result)
+      : applyLaws(trial, values.law);
   } catch (error) {
     const problem = error instanceof Error ? String(error.stack) : String(error);
-    return { applied: [], violations: [{ law: 'run', kind: 'error', claim: 'the run', problem }] };
+    return {
+      applied: [],
+      violations: [{ law: 'run', kind: 'error', claim: 'the run', problem }],
+      tallies: [],
+    };
   }
 }
 
@@ -87,6 +99,15 @@ function judgeAll(): boolean {
   )) {
     const broken = outcomes.filter(({ violations }) => violations.some(({ law }) => law === name)).length;
     stdout.write(`${name}: broken by ${broken} of ${length}\n`);
+  }
+  for (const [name, tallies] of groupBy(
+    outcomes.flatMap((each) => each.tallies),
+    (each) => each.name,
+  )) {
+    const trials = tallies.reduce((sum, each) => sum + each.trials, 0);
+    const failures = tallies.reduce((sum, each) => sum + each.failures, 0);
+    const share = trials === 0 ? '' : ` (${((1 - failures / trials) * 100).toFixed(1)} %)`;
+    stdout.write(`${name}: ${trials - failures} of ${trials}${share}, ${failures} failed\n`);
   }
   const violated = outcomes.filter(({ violations }) => violations.length > 0).length;
   stdout.write(`${violated} of ${outcomes.length} answers break a law.\n`);

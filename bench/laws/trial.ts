@@ -9,15 +9,24 @@ import { fixEnd } from '../../sim/core/engine/run/schedule.ts';
 import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../sim/core/experiments/confirm-blame.ts';
-import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
+import { type Change, tryIfValid } from '../../sim/core/fixes/edits/change.ts';
+import { reread } from '../../sim/core/fixes/edits/reread.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import type { ChaosRow, Scenario } from '../../sim/core/scenario/model.ts';
 import { RunRecording } from '../checker/recording.ts';
 import { replaceSteps } from '../checker/variants.ts';
 import { formatIncident, type IncidentData } from './incidents/incident.ts';
 
+/** How often an experiment was made and failed, where a law makes several for one answer. */
+export interface Tally {
+  readonly name: string;
+  readonly trials: number;
+  readonly failures: number;
+}
+
 export class AnswerTrial {
   readonly scenario: Scenario;
+  readonly tallies: Tally[] = [];
   private readonly reruns = new Map<string, ScenarioRun | null>();
   private madeRecording: RunRecording | undefined;
   private madeReport: RunReport | undefined;
@@ -83,6 +92,17 @@ export class AnswerTrial {
       const edited = loadText('incident.yaml', formatIncident(data))[0]!;
       return simulate(fixEnd({ ...edited, expect: null }, this.recording.endUs), { seed });
     });
+    return getCompleteResult(run);
+  }
+
+  /** The run with these settings, as `--set` gives them, up to the same end. Null if it is invalid, or hits a limit. */
+  runChanged(changes: readonly Change[]): RunResult | null {
+    const { scenario, recording } = this;
+    const run = tryIfValid(() =>
+      simulate(fixEnd({ ...reread(scenario, changes), expect: null }, recording.endUs), {
+        seed: scenario.seed,
+      }),
+    );
     return getCompleteResult(run);
   }
 

@@ -2,6 +2,7 @@
 import { SetupDice } from '../../../bench/planted/dice.ts';
 import { tryIfValid } from '../../../sim/core/fixes/edits/change.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
+import { drawSystem } from '../../systems/draw-system.ts';
 import { addFurtherKey } from './further-keys.ts';
 import { formatIncident, type IncidentData } from './incident.ts';
 import { IncidentSetup } from './setup.ts';
@@ -36,4 +37,12 @@ export function drawIncident(seed: number, index: number): DrawnIncident {
     return { name, data, text: formatIncident(data), traits: [...traits] };
   }
   throw new Error(`${name}: ${DRAWS_MAX} draws in a row were invalid`);
+}
+
+/** A system of services with one fault, in the form of an incident. */
+export function drawSystemIncident(seed: number, index: number): DrawnIncident {
+  const name = `system-${seed}-${index}`;
+  const { scenario, fault } = drawSystem(new SetupDice(name).between(0, 2 ** 30));
+  const data = { ...scenario, name } as unknown as IncidentData;
+  return { name, data, text: formatIncident(data), traits: [fault] };
 }

@@ -1,0 +1,25 @@
+/** The waits that the laws about waits look at. */
+import type { LanePeriod } from '../../sim/core/analysis/result/lanes.ts';
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+
+export const LONG_WAIT_SECONDS = 10;
+
+export interface ServiceWait extends LanePeriod {
+  readonly service: string;
+}
+
+export function measureSeconds({ from, until }: LanePeriod): number {
+  return until - from;
+}
+
+export function formatPeriod({ from, until }: LanePeriod): string {
+  return `from ${from.toFixed(3)} s to ${until.toFixed(3)} s`;
+}
+
+/** Each service's longest wait, if that is long. The longest comes first. */
+export function listLongWaits({ services }: RunResult): readonly ServiceWait[] {
+  return (services?.nodes ?? [])
+    .flatMap(({ name, wait }) => (wait === null ? [] : { service: name, from: wait.from, until: wait.until }))
+    .filter((wait) => measureSeconds(wait) >= LONG_WAIT_SECONDS)
+    .toSorted((a, b) => measureSeconds(b) - measureSeconds(a));
+}
