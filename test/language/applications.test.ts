@@ -192,7 +192,7 @@ expect: { workloads: { b: { calls: ">= answers" } }, queues: { q: { calls: 1 } }
 `),
   ).toMatchInlineSnapshot(`
     [
-      "6: "Java" is not one of default, amqplib, java, spring, spring-3, dotnet, dotnet-7.0, pika, bunny, go, spring-boot, spring-cloud-stream, celery, masstransit, nestjs, golevelup, symfony",
+      "6: "Java" is not one of default, amqplib, java, spring, spring-3, dotnet, dotnet-7.0, pika, aio-pika, bunny, go, spring-boot, spring-cloud-stream, celery, masstransit, nestjs, golevelup, symfony",
       "6: a client can only bind a queue that it declares",
       "6: unknown exchange "nowhere"",
       "7: an RPC client does not accept prefetch",

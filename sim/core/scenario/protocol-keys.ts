@@ -45,7 +45,7 @@ const CONNECTION = split('heartbeat connection_timeout');
 const SENDER = [
   ...PUBLISHER,
   ...CONNECTION,
-  ...split('persistent expiration republish_unconfirmed confirm_timeout'),
+  ...split('persistent expiration republish_unconfirmed republish_nacked confirm_timeout'),
 ];
 const RECEIVER = [...CONSUMER, ...CONNECTION, ...split('ack fail poison fail_first')];
 
@@ -71,7 +71,7 @@ const PROTOCOL_KEYS: Readonly<Record<ProtocolName, ProtocolKeys>> = {
     publish: [
       ...PUBLISHER,
       ...MQTT_CLIENT,
-      ...split('session_expiry retain expiration republish_unconfirmed'),
+      ...split('session_expiry retain expiration republish_unconfirmed republish_nacked'),
     ],
     consume: [...CONSUMER, ...MQTT_CLIENT, ...split('session_expiry ack receive_maximum')],
     instead: { ...MQTT_INSTEAD, prefetch: 'use "receive_maximum", or set mqtt.prefetch under config' },

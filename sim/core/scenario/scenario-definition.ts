@@ -574,7 +574,7 @@ interface DefinedWorkloadsPublish {
   readonly start?: string;
   /** when the client stops publishing; at the end of the run by default. Without `rate`, confirms or transactions, it also closes its connection at that time */
   readonly stop?: string;
-  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny (default: 1s) */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
   /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
@@ -583,7 +583,7 @@ interface DefinedWorkloadsPublish {
   /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
-  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
+  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
   /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
@@ -614,8 +614,10 @@ interface DefinedWorkloadsPublish {
   readonly priority?: number | ReadonlyArray<number>;
   /** how long the client waits for a confirm (default: never) */
   readonly confirm_timeout?: 'never' | string;
-  /** whether the client republishes unconfirmed messages, which includes those that the broker nacks (default: false) */
+  /** whether the application republishes unconfirmed messages, which includes nacked ones unless `republish_nacked` says otherwise (default: false) */
   readonly republish_unconfirmed?: boolean;
+  /** whether the application republishes the messages that the broker nacks; by default, only with `republish_unconfirmed: true` or an outbox */
+  readonly republish_nacked?: boolean;
   /** keeps the messages that the client cannot send yet: at most this many in memory, or all in a durable `outbox`, which also republishes each message until it is confirmed */
   readonly buffer?: number | string | 'outbox';
   /** the maximum number of outstanding confirms; unlimited by default */
@@ -700,7 +702,7 @@ interface DefinedWorkloadsConsume {
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny (default: 1s) */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
   /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
@@ -709,7 +711,7 @@ interface DefinedWorkloadsConsume {
   /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
-  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
+  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
   /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
@@ -831,7 +833,7 @@ interface DefinedWorkloadsGet {
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny (default: 1s) */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
   /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
@@ -840,7 +842,7 @@ interface DefinedWorkloadsGet {
   /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
-  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
+  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
   /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
@@ -883,7 +885,7 @@ interface DefinedWorkloadsService {
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny (default: 1s) */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
   /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
@@ -892,7 +894,7 @@ interface DefinedWorkloadsService {
   /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
-  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
+  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
   /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
@@ -984,7 +986,7 @@ interface DefinedWorkloadsRpc {
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny (default: 1s) */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
   /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
@@ -993,7 +995,7 @@ interface DefinedWorkloadsRpc {
   /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
-  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
+  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
   /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
@@ -1029,7 +1031,7 @@ interface DefinedWorkloadsDeclare {
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny (default: 1s) */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
   /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
@@ -1038,7 +1040,7 @@ interface DefinedWorkloadsDeclare {
   /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
   /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
-  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
+  readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
   /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */

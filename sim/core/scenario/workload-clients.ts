@@ -1,5 +1,7 @@
 /** Makes the clients of a workload: `shop.1` and so on. `{n}` in names stands for the number of each client. */
+import { type HandlingClient, MESSAGE_HANDLING } from '../../model/catalog/clients/message-handling.ts';
 import { connectsLazily, LIBRARIES } from '../../model/world/clients/library.ts';
+import { PROTOCOL_LIBRARIES } from '../../model/world/clients/protocols/libraries.ts';
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { QueueDeclaration } from '../../model/world/clients/workload-options.ts';
 import type { Workload } from './workload-model.ts';
@@ -109,5 +111,12 @@ export function needsRecoveryCode({ library }: Workload): boolean {
 }
 
 export function isLazyPublisher(workload: Workload): boolean {
-  return isPublisher(workload) && connectsLazily(LIBRARIES[workload.library ?? 'default'], workload);
+  return isPublisher(workload) && connectsLazily(MESSAGE_HANDLING[findHandlingClient(workload)], workload);
+}
+
+/** The row of `MESSAGE_HANDLING` that describes the workload. */
+export function findHandlingClient({ protocol, framework, library }: Workload): HandlingClient {
+  if (protocol !== undefined) return PROTOCOL_LIBRARIES[protocol.name];
+  // py-amqp and php-amqp only come with their frameworks.
+  return framework?.name ?? (library as HandlingClient | undefined) ?? 'default';
 }

@@ -1,4 +1,5 @@
 /** Clients of the normalised scenario: a union that is distinguished by `kind`, with all defaults filled in. */
+import type { HandlingClient } from '../../model/catalog/clients/message-handling.ts';
 import type { LibraryName } from '../../model/world/clients/library.ts';
 import type {
   ConsumeOptions,
@@ -33,7 +34,7 @@ export interface WorkloadIdentity {
 
 export interface FrameworkUse {
   /** The value of `client`. */
-  readonly name: string;
+  readonly name: HandlingClient;
   /** The name and the modelled version. */
   readonly title: string;
   /** False if the model follows the framework's source code, and was never compared with a run of it. */

@@ -1,4 +1,5 @@
 /** Clients and proxies of a scenario. The same clients work in the simulator and on real nodes. */
+import { MESSAGE_HANDLING } from '../../../model/catalog/clients/message-handling.ts';
 import { extend } from '../../../model/kernel/extend.ts';
 import type { ClientContext } from '../../../model/world/clients/connection.ts';
 import type { Client } from '../../../model/world/clients/client.ts';
@@ -19,7 +20,7 @@ import { Publisher } from '../../../model/world/clients/publisher.ts';
 import { RpcClient } from '../../../model/world/clients/rpc-client.ts';
 import { PLAIN_CONSUMER } from '../../../model/world/clients/subscriber.ts';
 import type { Duration, Proxy } from '../../scenario/model.ts';
-import { getWorkloadClients } from '../../scenario/workload-clients.ts';
+import { findHandlingClient, getWorkloadClients } from '../../scenario/workload-clients.ts';
 import type { ClientSpec, ConsumeSpec, Workload } from '../../scenario/workload-model.ts';
 import { loadHandlerModule } from './handler-module.ts';
 import { drawUs } from './timings.ts';
@@ -64,6 +65,7 @@ function toClientOptions(workload: Workload & ClientSpec, name: string, originUs
     startUs: originUs + workload.startUs,
     stopUs: workload.stopUs === null ? null : originUs + workload.stopUs,
     library: getLibrary(workload),
+    handling: MESSAGE_HANDLING[findHandlingClient(workload)],
     user: workload.user ?? 'guest',
   };
 }

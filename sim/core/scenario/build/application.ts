@@ -1,4 +1,5 @@
 /** Builds the parts of an application around its handler. A key that the scenario sets overrides the framework. */
+import { MESSAGE_HANDLING } from '../../../model/catalog/clients/message-handling.ts';
 import type { ApplicationOptions, RetryPolicy } from '../../../model/world/clients/workload-options.ts';
 import { locatePath } from '../text/document.ts';
 import type { ConsumerParts, Optional } from '../frameworks/framework.ts';
@@ -11,6 +12,8 @@ import { DURABLE_QUEUE, type KnownQueues } from './known-queues.ts';
 export type WrittenConsumer = Omit<NonNullable<WrittenWorkload['service']>, 'publish'>;
 
 const RETRY_DELAY_US = 1_000_000;
+/** The value of `finish_after_disconnect` for what a library does with running handlers. */
+const FINISHES_AFTER_DISCONNECT = { finishes: undefined, finishes_first: true, cancelled: false };
 
 /** Leaves out what is not set, because the trace hash covers the scenario as JSON. */
 export function omitUnset<Fields extends object>(fields: Optional<Fields>): Partial<Fields> {
@@ -63,7 +66,10 @@ export function buildApplication(
     failsRedelivered: parts.failsRedelivered,
     confirms: (given.confirm_copies ?? parts.confirms) || undefined,
     blocksHeartbeats: given.blocks_heartbeats ?? parts.blocksHeartbeats,
-    finishesAfterDisconnect: given.finish_after_disconnect ?? parts.finishesAfterDisconnect,
+    finishesAfterDisconnect:
+      given.finish_after_disconnect ??
+      parts.finishesAfterDisconnect ??
+      FINISHES_AFTER_DISCONNECT[MESSAGE_HANDLING[given.client].running.kind],
     lostHandler: parts.lostHandler,
     shutdown: mode && { mode, timeoutUs: timeoutUs ?? parts.shutdown?.timeoutUs ?? null },
     pollUs: given.poll ?? parts.pollUs,

@@ -50,6 +50,7 @@ export const libraryDefaults = {
   spring,
   'spring-3': spring,
   pika: { ...reconnecting, acceptsServerHeartbeat: true, requeue: true },
+  'aio-pika': { ...recovering, reconnectBackoffUs: [1_000, recovering.reconnectUs] },
   bunny: { ...recovering, acceptsServerHeartbeat: true },
   go: { ...reconnecting, heartbeatUs: 10_000_000 },
   'py-amqp': reconnecting,
@@ -84,6 +85,7 @@ export function buildClient(
   if (stop !== undefined && stop <= start)
     at.in('stop').problem(`stop (${formatTime(stop)}) is earlier than start (${formatTime(start)})`);
   const defaults = libraryDefaults[library];
+  const usualBackoffUs = 'reconnectBackoffUs' in defaults ? defaults.reconnectBackoffUs : undefined;
   return {
     via,
     startUs: start,
@@ -97,7 +99,7 @@ export function buildClient(
     ...(user !== undefined && { user }),
     ...(vhost !== undefined && vhost !== '/' && { vhost }),
     ...omitUnset<ProcessOptions>({
-      reconnectBackoffUs: reconnect === undefined ? parts.reconnectBackoffUs : undefined,
+      reconnectBackoffUs: reconnect === undefined ? (parts.reconnectBackoffUs ?? usualBackoffUs) : undefined,
       maxReconnects: reconnect === undefined ? parts.maxReconnects : undefined,
       exitsOnChannelError: parts.exitsOnChannelError,
       rotatesAddresses: parts.rotatesAddresses,

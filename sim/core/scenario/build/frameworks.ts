@@ -6,6 +6,7 @@ import {
   type ConfiguredFramework,
   configureFramework,
   type FrameworkClient,
+  type FrameworkName,
   frameworkNames,
 } from '../frameworks/frameworks.ts';
 import { findMisspeltKey, findUnmodelled, type WrittenSetting } from '../frameworks/written-settings.ts';
@@ -77,7 +78,7 @@ export function describeUse(
   const ignored = new Set(written.flatMap((each) => findUnmodelled(framework, each) ?? []));
   return {
     framework: {
-      name: given.client,
+      name: given.client as FrameworkName,
       title: framework.title,
       wasRun: framework.wasRun,
       ignored: [...ignored],

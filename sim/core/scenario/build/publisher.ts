@@ -1,4 +1,5 @@
 /** Builds a publisher, and checks the rules between its fields. */
+import { MESSAGE_HANDLING } from '../../../model/catalog/clients/message-handling.ts';
 import { planDelayQueue } from '../../../model/world/clients/retries.ts';
 import type { ClientTopology, PublishOptions } from '../../../model/world/clients/workload-options.ts';
 import type { Workload } from '../workload-model.ts';
@@ -34,6 +35,7 @@ export function buildPublisher(
     at.in('transaction').key.problem('a channel cannot use both publisher confirms and transactions');
   const ofConfirms = {
     republish_unconfirmed: given.republish_unconfirmed === true && transaction === undefined,
+    republish_nacked: given.republish_nacked === true,
     confirm_timeout: given.confirm_timeout !== null,
     max_in_flight: given.max_in_flight !== undefined,
     watchdog: watchdog !== undefined,
@@ -42,6 +44,8 @@ export function buildPublisher(
     if (isGiven && !confirms) at.in(key).key.problem('this requires confirms: true');
   if (buffer === 'outbox' && !confirms && transaction === undefined)
     at.in('buffer').problem('an outbox requires confirms: true');
+  if (buffer === 'outbox' && given.republish_nacked === false)
+    at.in('republish_nacked').problem('an outbox republishes each message until it is confirmed');
   if (typeof buffer === 'number' && given.rate === undefined)
     at.in('buffer').problem(
       'a buffer in memory requires rate',
@@ -64,8 +68,7 @@ export function buildPublisher(
     expirationUs: given.expiration ?? null,
     priorities: given.priority,
     confirmTimeoutUs: given.confirm_timeout ?? ofConfirming.confirmTimeoutUs ?? null,
-    republishUnconfirmed:
-      buffer === 'outbox' || (given.republish_unconfirmed ?? ofConfirming.republishUnconfirmed ?? false),
+    ...planRepublishing(given, confirms, parts),
     maxInFlight: given.max_in_flight ?? ofConfirming.maxInFlight ?? null,
     ...(watchdog !== undefined && { watchdogUs: watchdog }),
     ...(given.trace && { trace: true as const }),
@@ -73,9 +76,34 @@ export function buildPublisher(
     ...(queueDeclaration && { queueDeclaration }),
     ...(topology && { topology }),
     ...(buffer !== undefined && { buffer }),
-    ...(parts.buffersWhileDisconnected && { buffersWhileDisconnected: true }),
+    ...(MESSAGE_HANDLING[given.client].disconnected.kind === 'buffered' && {
+      buffersWhileDisconnected: true,
+    }),
     ...(parts.sendRetry && { sendRetry: parts.sendRetry }),
     ...planCountdown(given, parts, exchange, topology),
+  };
+}
+
+/** A written `republish_unconfirmed` covers nacks too. Otherwise the library decides each of the two by itself. */
+function planRepublishing(
+  { client, buffer, republish_unconfirmed: written, republish_nacked: writtenNacked }: WrittenPublisher,
+  confirms: boolean,
+  parts: PublisherParts,
+): Pick<PublishOptions, 'republishUnconfirmed' | 'republishNacked' | 'republishPatienceUs'> {
+  if (buffer === 'outbox') return { republishUnconfirmed: true };
+  if (written !== undefined || !confirms)
+    return {
+      republishUnconfirmed: written ?? false,
+      ...(writtenNacked !== undefined && { republishNacked: writtenNacked }),
+    };
+  const { nacked, unconfirmed } = MESSAGE_HANDLING[client];
+  const republishUnconfirmed = parts.republishUnconfirmed ?? unconfirmed.kind === 'republished';
+  const isApart = writtenNacked !== undefined || [nacked.kind, unconfirmed.kind].includes('republished');
+  const { republishPatienceUs } = parts;
+  return {
+    republishUnconfirmed,
+    ...(isApart && { republishNacked: writtenNacked ?? nacked.kind === 'republished' }),
+    ...(republishUnconfirmed && republishPatienceUs !== undefined && { republishPatienceUs }),
   };
 }
 

@@ -161,6 +161,7 @@ const keys = {
 
 type CeleryValues = KeyValues<typeof keys>;
 
+const CONFIRM_PUBLISH = 'broker_transport_options.confirm_publish';
 const TASK_OPTION = /^(?:autoretry_for|max_retries|default_retry_delay|retry_)/;
 const RECONNECT_BACKOFF_US = Array.from({ length: 15 }, (_, index) => 2 * (index + 1) * SECOND_US);
 
@@ -203,7 +204,11 @@ export const celery = defineFramework({
     rate_limit dont_autoretry_for worker_max_tasks_per_child worker_max_memory_per_child worker_enable_remote_control
     broker_connection_timeout broker_failover_strategy broker_transport_options.max_retries
     broker_transport_options.interval_start broker_transport_options.interval_step broker_transport_options.interval_max`),
-  leavesToCode: ['supervisor'],
+  leavesToCode: ['supervisor', 'buffer'],
+  listCodeNeeds: (values) => ({
+    confirms: { ...(!values[CONFIRM_PUBLISH] && { [CONFIRM_PUBLISH]: true }) },
+    nextNode: {},
+  }),
   writeAddresses: (hosts) => `broker_url = ${formatUrls(hosts)}`,
   write(name, value) {
     const [outer, inner] = name.split('.');
@@ -241,8 +246,9 @@ export const celery = defineFramework({
       acksFailures: acksFailures || undefined,
       lostHandler: pool === 'prefork' ? afterLoss : undefined,
       retry: values.autoretry_for === true ? planRetries(values, hasQuorumQueue) : undefined,
-      confirms: values['broker_transport_options.confirm_publish'] || undefined,
-      finishesAfterDisconnect: !(isLate && values.worker_cancel_long_running_tasks_on_connection_loss),
+      confirms: values[CONFIRM_PUBLISH] || undefined,
+      finishesAfterDisconnect:
+        isLate && values.worker_cancel_long_running_tasks_on_connection_loss ? false : undefined,
       shutdown:
         values.REMAP_SIGTERM === undefined
           ? { mode: 'finish_running', timeoutUs: null }
@@ -262,16 +268,17 @@ export const celery = defineFramework({
           retry * values['task_publish_retry_policy.interval_step'],
         values['task_publish_retry_policy.interval_max'],
       );
-    const confirms = values['broker_transport_options.confirm_publish'];
+    const confirms = values[CONFIRM_PUBLISH];
+    const retries = values.task_publish_retry ? values['task_publish_retry_policy.max_retries'] : 0;
+    const sendRetry = planSendRetry(retries, findDelayUs);
     return {
       declares: declareQueue(values),
       confirms,
       maxInFlight: confirms ? 1 : null,
-      republishUnconfirmed: values.task_publish_retry,
+      republishUnconfirmed: retries === 0 ? false : undefined,
+      republishPatienceUs: retries === null ? undefined : (sendRetry?.patienceUs ?? 0),
       persistent: ['2', 'persistent'].includes(values.task_default_delivery_mode),
-      sendRetry: values.task_publish_retry
-        ? planSendRetry(values['task_publish_retry_policy.max_retries'], findDelayUs)
-        : undefined,
+      sendRetry,
       delayQueueType: findDelayQueueType(values, isQuorum(values, listed)),
       heartbeatUs: 0,
     };

@@ -8,7 +8,6 @@ import {
   key,
   type KeyValues,
   MILLISECOND_US,
-  type PublisherParts,
   seconds,
   table,
   text,
@@ -82,11 +81,8 @@ export function planConnection(
   };
 }
 
-export const BUFFERING: PublisherParts = {
-  confirms: true,
-  republishUnconfirmed: true,
-  buffersWhileDisconnected: true,
-};
+/** Both always publish on a confirm channel, and try their addresses in turn. */
+export const listCodeNeeds = () => ({ confirms: {}, nextNode: {} });
 
 export function writeOption(name: string, value: Data): string {
   if (name === 'enableShutdownHooks')

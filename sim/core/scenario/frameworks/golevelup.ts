@@ -3,10 +3,10 @@ import * as z from 'zod';
 import type { ClientTopology } from '../../../model/world/clients/workload-options.ts';
 import {
   addresses,
-  BUFFERING,
   declareQueue,
   enableShutdownHooks,
   heartbeat,
+  listCodeNeeds,
   persistent,
   planConnection,
   queueKeys,
@@ -95,7 +95,8 @@ export const golevelup = defineFramework({
   unmodelled: listKeys(`
     errorHandler batchOptions.errorHandler assertQueueErrorHandler queues bindings exchangeBindings handlers
     queueOptions.bindQueueArguments`),
-  leavesToCode: ['retry'],
+  leavesToCode: ['retry', 'republish_unconfirmed'],
+  listCodeNeeds,
   writeAddresses: (hosts) => `uri: ${formatUrls(hosts)}`,
   write: writeOption,
   planConsumer(values, context) {
@@ -110,7 +111,6 @@ export const golevelup = defineFramework({
       nacks: true,
       requeue: values.errorBehavior === 'REQUEUE',
       acksFailures: values.errorBehavior === 'ACK' || undefined,
-      finishesAfterDisconnect: true,
       resubscribe: values.recoverFromBrokerCancellation,
       shutdown: values.enableShutdownHooks ? { mode: 'finish_running', timeoutUs: null } : undefined,
     };
@@ -118,7 +118,7 @@ export const golevelup = defineFramework({
   planPublisher: (values, context) => ({
     topology: declareExchanges(values, context, []),
     ...connect(values),
-    ...BUFFERING,
+    confirms: true,
     persistent: values['defaultPublishOptions.persistent'],
   }),
 });

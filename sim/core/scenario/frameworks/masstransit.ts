@@ -159,6 +159,13 @@ export const massTransit = defineFramework({
     UseKillSwitch UseCircuitBreaker UseRateLimit UseTimeout UseEntityFrameworkOutbox UseBusOutbox BindDeadLetterQueue
     PurgeOnStartup RequestedConnectionTimeout Configure*`),
   leavesToCode: [],
+  listCodeNeeds: (values) => ({
+    confirms: {
+      ...(!values.PublisherConfirmation && { PublisherConfirmation: true }),
+      ...(!values.SetAwaitAck && { SetAwaitAck: true }),
+    },
+    nextNode: {},
+  }),
   writeAddresses: (hosts) => `h.UseCluster(c => { ${hosts.map((host) => `c.Node("${host}");`).join(' ')} });`,
   write(name, value, role) {
     if (name === 'Mandatory' || (name === 'Durable' && role === 'publisher'))
@@ -196,7 +203,6 @@ export const massTransit = defineFramework({
       acksFailures: values.DiscardFaultedMessages || undefined,
       requeue: true,
       nacks: true,
-      finishesAfterDisconnect: false,
       confirms: values.PublisherConfirmation || undefined,
       shutdown: { mode: 'finish_running', timeoutUs: stopUs === Infinity ? null : stopUs },
       reconnectUs: RECONNECT_BACKOFF_US[0],
@@ -206,8 +212,6 @@ export const massTransit = defineFramework({
   },
   planPublisher: (values) => ({
     confirms: values.PublisherConfirmation && values.SetAwaitAck,
-    republishUnconfirmed: true,
-    buffersWhileDisconnected: true,
     persistent: values.Durable,
     mandatory: values.Mandatory,
     delayQueueType: 'classic',

@@ -2,10 +2,10 @@
 import type { ClientTopology } from '../../../model/world/clients/workload-options.ts';
 import {
   addresses,
-  BUFFERING,
   declareQueue,
   enableShutdownHooks,
   heartbeat,
+  listCodeNeeds,
   persistent,
   planConnection,
   queueKeys,
@@ -94,7 +94,8 @@ export const nestjs = defineFramework({
     name transport replyQueue consumerTag serializer deserializer headers socketOptions.connectionOptions
     socketOptions.noDelay socketOptions.keepAlive* socketOptions.clientProperties`),
   unmodelled: listKeys('exchangeArguments maxMessageSize maxConnectionAttempts'),
-  leavesToCode: ['refuse_with', 'requeue', 'retry'],
+  leavesToCode: ['refuse_with', 'requeue', 'retry', 'republish_unconfirmed'],
+  listCodeNeeds,
   writeAddresses: (hosts) => `urls: ${formatUrls(hosts)}`,
   write: writeOption,
   planConsumer(values, context) {
@@ -110,13 +111,12 @@ export const nestjs = defineFramework({
       globalPrefetch: isGlobal ? prefetchCount : undefined,
       concurrency: 0,
       leavesUnanswered: true,
-      finishesAfterDisconnect: true,
       resubscribe: values.version === '12',
       shutdown: waits ? { mode: 'finish_running', timeoutUs: values.gracePeriod } : undefined,
     };
   },
   planPublisher(values, { exchanges }) {
-    const parts = { ...connect(values), ...BUFFERING, persistent: values.persistent };
+    const parts = { ...connect(values), confirms: true, persistent: values.persistent };
     // In any other case, a client sends straight to the queue, even if it has an exchange.
     const exchange =
       values.wildcards || values.exchangeType === 'fanout' ? (values.exchange ?? values.queue) : undefined;

@@ -118,7 +118,6 @@ export function planContainer(
     ack: mode === 'none' ? 'auto' : 'manual',
     nacks: true,
     leavesUnanswered: mode === 'manual' || undefined,
-    finishesAfterDisconnect: true,
     shutdown,
   };
 }

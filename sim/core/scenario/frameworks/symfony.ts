@@ -138,7 +138,6 @@ export const symfony = defineFramework({
       nacks: true,
       failsRedelivered: true,
       confirms: (values.dsn?.confirm_timeout ?? values['options.confirm_timeout']) !== undefined || undefined,
-      finishesAfterDisconnect: true,
       shutdown: { mode: trapsSigterm ? 'finish_running' : 'immediate', timeoutUs: null },
       reconnectUs: MILLISECOND_US,
       maxReconnects: isNew ? 1 : 0,

@@ -1,4 +1,5 @@
 /** Checks MQTT clients, and translates their topics and sessions into exchanges, queues and bindings. */
+import { MESSAGE_HANDLING } from '../../../model/catalog/clients/message-handling.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import type { MqttOptions } from '../../../model/world/clients/protocols/protocol-options.ts';
 import {
@@ -107,7 +108,9 @@ export const mqttTranslator: ProtocolTranslator = {
         ...spec,
         exchange: readMqttSettings(config).exchange,
         confirms: isAcknowledged,
-        buffersWhileDisconnected: true,
+        ...(MESSAGE_HANDLING['mqtt.js'].disconnected.kind === 'buffered' && {
+          buffersWhileDisconnected: true,
+        }),
       },
     };
   },

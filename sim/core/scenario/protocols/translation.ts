@@ -58,7 +58,13 @@ export function checkQueueName(
 
 /** Reports the keys that only work for a publisher whose messages are answered, as they are with `setting`. */
 export function refuseWithout(at: Checker, given: WrittenPublisher, setting: string): void {
-  for (const key of ['watchdog', 'max_in_flight', 'republish_unconfirmed', 'confirm_timeout'] as const)
+  for (const key of [
+    'watchdog',
+    'max_in_flight',
+    'republish_unconfirmed',
+    'republish_nacked',
+    'confirm_timeout',
+  ] as const)
     if (given[key]) at.in(key).key.problem(`this requires ${setting}`);
   if (given.buffer === 'outbox') at.in('buffer').problem(`an outbox requires ${setting}`);
 }

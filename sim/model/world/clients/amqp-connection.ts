@@ -82,6 +82,8 @@ export class AmqpConnection extends LibrarySocket<ServerMethod> implements Clien
 
   protected handle(method: ServerMethod): void {
     if (this.state === 'open') {
+      const isClose = method.type === 'connection.close' || method.type === 'channel.close';
+      if (isClose && this.owner.missesClose?.(this.because || (method.because ?? 0)) === true) return;
       if ('channel' in method) this.owner.channelMethod(method);
       else this.handleOpen(method);
     } else if (this.state === 'handshake') this.handshake(method);

@@ -155,6 +155,7 @@ export class HandlerAttempts implements HandlingContext {
 
   /** Ends an attempt. If one message of a batch fails, the whole batch does. */
   private finish(lane: Lane, task: HandlerTask): void {
+    if (task.jobs[0]!.isLeftOver && lane.channel.state !== 'open') return this.finishDetached(task);
     let failed: Job | undefined;
     for (const job of task.jobs) {
       if (job.isRepeat) continue;
@@ -282,7 +283,8 @@ export class HandlerAttempts implements HandlingContext {
     else this.interrupt(task, because);
   }
 
-  private finishDetached({ jobs }: HandlerTask): void {
+  private finishDetached(task: HandlerTask): void {
+    const jobs = task.jobs.filter(({ isLeftOver, isRepeat }) => !(isLeftOver && isRepeat));
     const fails = ({ message, outage, failure, handling }: Job): boolean =>
       handling.failed === true ||
       (failure === undefined ? this.detachedFailures.draw(message, outage) : failure) !== null;

@@ -10,6 +10,8 @@ import type { Circumstances } from '../records/circumstances.ts';
 import { SCRIPTED_LOSSES } from '../records/scripted-losses.ts';
 import { cite, type CitedSettings, Wait } from '../records/reasons.ts';
 import type { ClientId, WorkloadId } from '../records/names.ts';
+import type { HandlingQuestion, MessageHandling } from '../../catalog/clients/handling-questions.ts';
+import { MESSAGE_HANDLING } from '../../catalog/clients/message-handling.ts';
 import type { Rule } from '../../catalog/rules/registry.ts';
 import type { ClientConnection, ClientContext, ConnectionOptions } from './connection.ts';
 import { LIBRARIES, type Library } from './library.ts';
@@ -27,6 +29,8 @@ export interface ClientOptions extends Omit<ConnectionOptions, 'from' | 'node'>,
   readonly stopUs: number | null;
   /** The delay before the client tries again. Null: it never tries again. */
   readonly reconnectUs: number | null;
+  /** What the library or framework does with messages. Absent: as the default client. */
+  readonly handling?: MessageHandling;
   /** Present if a framework runs the library. */
   readonly framework?: object;
   /** The application's own limit for connecting, which `library` already has. Null: no limit. */
@@ -36,6 +40,9 @@ export interface ClientOptions extends Omit<ConnectionOptions, 'from' | 'node'>,
 export abstract class ClientProcess {
   readonly name: string;
   readonly workload: string;
+  /** The questions of `handling` whose answer has decided something. */
+  readonly metQuestions = new Set<HandlingQuestion>();
+  protected readonly handling: MessageHandling;
   protected readonly simulation: Simulation;
   protected readonly journal: Journal;
   /** The journal's number for the workload. Records of connections and consumers contain it. */
@@ -71,6 +78,7 @@ export abstract class ClientProcess {
     protected readonly options: ClientOptions,
   ) {
     this.library = options.library ?? LIBRARIES.default;
+    this.handling = options.handling ?? MESSAGE_HANDLING.default;
     this.name = options.name;
     this.workload = options.workload;
     this.simulation = context.internet.simulation;

@@ -51,6 +51,8 @@ export interface ConnectionOwner {
   silenced?(wait: number): void;
   unblocked?(): void;
   roomMade?(): void;
+  /** True if the library does not read now, and so misses that the broker closes its channel or connection. */
+  missesClose?(because: number): boolean;
   /** The connection has ended by itself. `code` is AMQP's reply code, or 0. `because`: the record of the cause. */
   connectionLost(code: number, text: string, because: number): void;
 }
@@ -92,6 +94,10 @@ export interface ClientConnection {
   readonly heldUpEnd: TcpEnd | undefined;
   /** As negotiated; 0 if heartbeats are disabled. */
   readonly heartbeatUs?: number;
+  /** The messages that the library itself keeps, unsent or unanswered. Absent: it keeps none. */
+  readonly messagesHeld?: number;
+  /** Leaves the socket unread, or reads it again. The kernel takes what fits into its buffer meanwhile. */
+  stopReading?(stopped: boolean): void;
   /** True if the socket is full because the server does not read. The owner then gets `roomMade`. */
   awaitsRoom?(): boolean;
   /** Writes a method. If the connection has ended, the method is lost. */

@@ -2,9 +2,8 @@
  * A consuming application: it takes deliveries from its channels, and starts as many handlers as its concurrency
  * allows. `DeliveryIntake` holds deliveries back, and `HandlerAttempts` runs the handlers.
  *
- * Acknowledgements belong to the channel on which the message came. When the channel is gone, waiting deliveries are
- * dropped, as a library drops stale acknowledgements (CLI-6). Messages that are already acknowledged live and die with
- * the process.
+ * Acknowledgements belong to the channel on which the message came, and a library drops stale ones (CLI-6). When the
+ * channel is gone, `DeliveryBuffer` decides which of its waiting deliveries still reach a handler.
  */
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
@@ -21,6 +20,7 @@ import type { ClientChannel } from './client.ts';
 import type { ClientOptions } from './client-process.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import { Deduplicator, remembersOnArrival } from './deduplicator.ts';
+import { DeliveryBuffer } from './delivery-buffer.ts';
 import { FailurePolicy, giveUp } from './failure-policy.ts';
 import { HandledMessages } from './handled-messages.ts';
 import type { Handler } from './handler.ts';
@@ -35,7 +35,7 @@ import type { ShutdownPolicy } from './workload-options.ts';
 
 export type { ConsumerOptions };
 
-const { CLI_13, CLI_20 } = rulesByName;
+const { CLI_13, CLI_20, CLI_31, CLI_32 } = rulesByName;
 
 export class Consumer extends Subscriber {
   readonly lanes: readonly Lane[];
@@ -45,9 +45,12 @@ export class Consumer extends Subscriber {
   private readonly deduplicator: Deduplicator;
   private readonly intake: DeliveryIntake;
   private readonly attempting: HandlerAttempts;
+  private readonly buffer: DeliveryBuffer;
   private readonly shutdown: ShutdownPolicy;
   /** Ends the process. Set while the application finishes its work after it was told to stop. */
   private leave: (() => void) | null = null;
+  /** True while the application itself closes a channel, which it does after it has taken its deliveries. */
+  private isRenewing = false;
 
   constructor(context: ClientContext, options: ClientOptions, spec: ConsumerOptions) {
     super(context, options, spec);
@@ -64,6 +67,10 @@ export class Consumer extends Subscriber {
     );
     this.intake = new DeliveryIntake(owner, spec, policy);
     this.attempting = new HandlerAttempts(owner, spec, this.lanes, this.settler, policy, this.deduplicator);
+    const isSerial = this.attempting.concurrency === 1 && spec.batch === undefined;
+    this.buffer = new DeliveryBuffer(owner, this.handling[this.bufferQuestion], isSerial, (job, because) =>
+      this.discard(job, because),
+    );
     this.shutdown = getShutdownPolicy(this.library, spec.shutdown);
   }
 
@@ -195,6 +202,7 @@ export class Consumer extends Subscriber {
   // --- channels ----------------------------------------------------------------------------------------------
 
   protected override channelOpened(channel: ClientChannel): void {
+    if (this.buffer.pausesReading) this.paceReading();
     if (!this.lanes[channel.index]!.outbox.prepare()) super.channelOpened(channel);
   }
 
@@ -211,7 +219,7 @@ export class Consumer extends Subscriber {
 
   protected override channelLost(channel: ClientChannel): void {
     const lane = this.lanes[channel.index]!;
-    const { ack, acksEarly, acksOnNewChannel, finishesAfterDisconnect } = this.spec;
+    const { acksOnNewChannel, finishesAfterDisconnect } = this.spec;
     super.channelLost(channel);
     lane.generation += 1;
     lane.lossRecord = this.channelLoss.because || lane.lossRecord;
@@ -221,14 +229,67 @@ export class Consumer extends Subscriber {
     lane.pause.end();
     lane.outbox.reset();
     if (acksOnNewChannel === true && this.leave === null) return;
-    if (ack !== 'auto') {
-      this.stopCollecting(lane);
-      this.intake.takeWaiting(lane);
-    }
-    if (ack !== 'auto' && acksEarly !== true && finishesAfterDisconnect !== true)
-      for (const task of lane.running.splice(0)) this.attempting.detach(lane, task, this.channelLoss.because);
+    this.releaseWaiting(lane);
+    this.releaseRunning(lane);
     if (finishesAfterDisconnect === true) this.leaveIfIdle();
     else if (this.channels.every(({ state }) => state !== 'open')) this.leave?.();
+  }
+
+  protected override renewChannel(channel: ClientChannel, because: number): void {
+    this.isRenewing = true;
+    super.renewChannel(channel, because);
+    this.isRenewing = false;
+  }
+
+  private get bufferQuestion(): 'autoAcked' | 'prefetched' {
+    return this.spec.ack === 'auto' ? 'autoAcked' : 'prefetched';
+  }
+
+  /** Decides the fate of the deliveries of a lost channel that no handler has started on. */
+  private releaseWaiting(lane: Lane): void {
+    const { ack, acksEarly } = this.spec;
+    // While a handler is free, whatever waits is a batch that the application is collecting.
+    const isInLibrary = this.isLive && lane.running.length >= this.attempting.concurrency;
+    if (isInLibrary && lane.waiting.length > 0) this.metQuestions.add(this.bufferQuestion);
+    if (ack === 'auto') {
+      if (!isInLibrary || this.isRenewing) return;
+    } else if (!isInLibrary || this.buffer.dropsAll || acksEarly === true) {
+      // An early acknowledgement on the closed channel raises before the work begins.
+      this.stopCollecting(lane);
+      return void this.intake.takeWaiting(lane);
+    } else {
+      this.intake.takeScheduled(lane);
+      for (const job of lane.waiting) job.isLeftOver = true;
+      if (lane.waiting.length > 0) this.markRule(CLI_31);
+    }
+    if (lane.waiting.length > 0) this.buffer.channelLost(lane, this.connection?.isOpen !== true);
+  }
+
+  /** Decides the fate of the handlers that run when their channel is lost. */
+  private releaseRunning(lane: Lane): void {
+    const { ack, acksEarly, finishesAfterDisconnect } = this.spec;
+    const { because } = this.channelLoss;
+    if (this.isLive && lane.running.length > 0) this.metQuestions.add('running');
+    if (finishesAfterDisconnect === true) return;
+    if (ack !== 'auto' && acksEarly !== true) {
+      // The handlers keep their places while the library works through the rest of the old channel.
+      if (lane.waiting.length > 0 && finishesAfterDisconnect === undefined)
+        for (const job of lane.running.flatMap(({ jobs }) => jobs)) job.isLeftOver = true;
+      else {
+        for (const task of lane.running.splice(0)) this.attempting.detach(lane, task, because);
+        if (lane.waiting.length > 0) this.dispatch(lane);
+      }
+    } else if (this.handling.running.kind === 'cancelled' && this.isLive && !this.isRenewing)
+      for (const task of lane.running.splice(0))
+        for (const job of this.attempting.interrupt(task, because)) this.discard(job, lane.lossRecord);
+  }
+
+  /** Drops a delivery unprocessed. Unless it is acknowledged, the broker has already requeued it. */
+  private discard(job: Job, because: number): void {
+    this.attempting.occupancy.stop(job);
+    if (!job.isAcked) return;
+    this.markRule(CLI_32);
+    this.settler.forget(job, because, { client: this.library.name }, CLI_32);
   }
 
   protected override channelRefused(text: string, channel: ClientChannel): number | null {
@@ -247,7 +308,13 @@ export class Consumer extends Subscriber {
   /** Moving an application restarts it. */
   override move(via: readonly string[]): void {
     super.move(via);
-    this.attempting.interruptDetached(this.simulation.because);
+    const { because } = this.simulation;
+    this.attempting.interruptDetached(because);
+    for (const lane of this.lanes) {
+      if (lane.waiting.peek()?.isLeftOver !== true) continue;
+      this.intake.takeWaiting(lane);
+      for (const task of lane.running.splice(0)) this.attempting.interrupt(task, because);
+    }
   }
 
   protected override stop(): void {
@@ -342,13 +409,20 @@ export class Consumer extends Subscriber {
     while (waiting.length > 0 && running.length < this.attempting.concurrency) {
       if (this.leave !== null && this.shutdown.mode !== 'finish_prefetched') break;
       if (batch !== undefined && this.intake.awaitBatch(lane, this.leave !== null)) break;
-      const jobs = [waiting.shift()!];
+      const jobs = [this.buffer.take(lane)];
       while (jobs.length < (batch?.size ?? 1) && waiting.length > 0) jobs.push(waiting.shift()!);
       this.attempting.attempt(lane, { jobs, timer: 0, endUs: 0, isResting: false, isBlocking: false });
     }
+    if (this.buffer.pausesReading) this.paceReading();
     if (this.leave !== null) this.leaveIfIdle();
     else if (pollUs !== undefined && running.length < this.attempting.concurrency && lane.outbox.isIdle)
       this.poll(lane.channel);
+  }
+
+  /** Leaves the socket unread while deliveries wait, as a library does whose only thread runs the handler. */
+  private paceReading(): void {
+    const isBehind = this.lanes.some(({ waiting, generation }) => waiting.peek()?.generation === generation);
+    this.connection?.stopReading?.(isBehind && this.leave === null);
   }
 
   private blockHeartbeats(durationUs: number): void {

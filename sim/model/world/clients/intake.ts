@@ -17,11 +17,18 @@ export class DeliveryIntake {
 
   /** Removes the jobs that have not started. */
   takeWaiting(lane: Lane): readonly Job[] {
+    const jobs = this.takeScheduled(lane);
+    while (lane.waiting.length > 0) jobs.push(lane.waiting.shift()!);
+    lane.taken = 0;
+    this.resetBatch(lane);
+    return jobs;
+  }
+
+  /** Removes the jobs that are not due yet. */
+  takeScheduled(lane: Lane): Job[] {
     const jobs = [...lane.scheduled.keys()];
     for (const timer of lane.scheduled.values()) this.owner.simulation.cancel(timer);
     lane.scheduled.clear();
-    while (lane.waiting.length > 0) jobs.push(lane.waiting.shift()!);
-    this.resetBatch(lane);
     return jobs;
   }
 

@@ -15,6 +15,8 @@ export class Lane {
   readonly detached = new Set<HandlerTask>();
   /** Messages that the application holds until they are due, with their timers. */
   readonly scheduled = new Map<Job, EventHandle>();
+  /** The number of deliveries at the front of `waiting` that the library has taken to hand over in one go. */
+  taken = 0;
   /** The number of channels that the lane has lost. A delivery tag is only valid on its own channel (CLI-6). */
   generation = 0;
   /** The latest recorded cause of a lost channel, or 0. */
@@ -60,6 +62,8 @@ export class Job implements Attempt {
   number = 1;
   /** True once the broker has removed the message, so that only this process has it. */
   isAcked = false;
+  /** True if the library hands the delivery over although its channel has ended. */
+  isLeftOver = false;
   /** True if an idempotent consumer has handled the message before. */
   isRepeat = false;
   /** The record of the dependency's outage when the attempt began, or 0. */

@@ -75,6 +75,11 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
     return this.end?.awaitsRoom() === true;
   }
 
+  stopReading(stopped: boolean): void {
+    this.end?.readSlowly();
+    this.end?.stopReading(stopped);
+  }
+
   roomMade(): void {
     this.owner.roomMade?.();
   }

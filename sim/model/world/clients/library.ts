@@ -1,19 +1,21 @@
 /**
  * The behaviour of client libraries where they differ: RabbitMQ's Java client with its automatic recovery, Spring AMQP
- * (listener containers and `RabbitTemplate`), which replaces that recovery by its own, RabbitMQ's .NET client and Bunny
- * with their automatic recovery, and amqplib, pika and amqp091-go in an application that reconnects. `default` is a
- * careful application on amqplib. py-amqp, php-amqp and MassTransit's use of the .NET client serve their frameworks.
+ * (listener containers and `RabbitTemplate`), which replaces that recovery by its own, RabbitMQ's .NET client, Bunny
+ * and aio-pika with their automatic recovery, and amqplib, pika and amqp091-go in an application that reconnects.
+ * `default` is a careful application on amqplib. py-amqp, php-amqp and MassTransit's use of the .NET client serve their
+ * frameworks. This table is about connections; `catalog/clients/message-handling.ts` has what becomes of messages.
  *
  * Not modelled: features that only cost processor time, blocked-connection listeners, and Spring's own handling of
  * publisher confirms.
  */
+import type { MessageHandling } from '../../catalog/clients/handling-questions.ts';
 import { rulesByName, type Rule } from '../../catalog/rules/registry.ts';
 import type { HeartbeatRhythm } from '../network/heartbeat-rhythm.ts';
 import type { CloseReason } from '../network/tcp.ts';
 import { SECOND_US } from '../../time.ts';
 import type { ShutdownPolicy } from './workload-options.ts';
 
-const { CLI_23, CLI_24, CLI_25 } = rulesByName;
+const { CLI_23, CLI_24, CLI_25, CLI_35 } = rulesByName;
 
 export type LibraryName =
   | 'default'
@@ -24,6 +26,7 @@ export type LibraryName =
   | 'dotnet'
   | 'dotnet-7.0'
   | 'pika'
+  | 'aio-pika'
   | 'bunny'
   | 'go'
   | 'py-amqp'
@@ -76,8 +79,6 @@ export interface Library {
   readonly reopensChannels: 'after-delay' | 'with-connection' | 'never';
   /** The failures while it restores a consumer for which the library drops the connection and starts over (CLI-27). */
   readonly repeatsRecoveryAfter?: readonly ('channel-error' | 'timeout')[];
-  /** Publishers only connect when they have a message to publish (CLI-12). */
-  readonly publishersConnectLazily: boolean;
   /** How often and when a consumer asks again for a missing queue, before it gives up (CLI-11). Null: it never asks. */
   readonly declarations: { readonly retries: number; readonly intervalUs: number } | null;
   /** The time that a stopped consumer has to finish its messages (CLI-13). 0: it stops at once. */
@@ -102,7 +103,6 @@ const recoveredByApplication = {
   needsRecoveryCode: true,
   firstAttemptOnly: false,
   reopensChannels: 'after-delay',
-  publishersConnectLazily: false,
   declarations: null,
   shutdownTimeoutUs: 0,
   failsOnSecondCancel: false,
@@ -139,7 +139,6 @@ const spring: Library = {
   addresses: 'all-listed',
   firstAttemptOnly: false,
   reopensChannels: 'after-delay',
-  publishersConnectLazily: true,
   declarations: { retries: 3, intervalUs: 5 * SECOND_US },
   shutdownTimeoutUs: 5 * SECOND_US,
 };
@@ -155,7 +154,6 @@ const dotnet: Library = {
   heartbeat: { missedChecks: 3, slackUs: 0 },
   reopensChannels: 'with-connection',
   repeatsRecoveryAfter: ['channel-error', 'timeout'],
-  publishersConnectLazily: false,
   declarations: null,
   shutdownTimeoutUs: 0,
   closeTexts: {
@@ -195,7 +193,6 @@ export const LIBRARIES: Readonly<Record<LibraryName, Library>> = {
     addresses: 'all-shuffled',
     firstAttemptOnly: true,
     reopensChannels: 'with-connection',
-    publishersConnectLazily: false,
     declarations: null,
     shutdownTimeoutUs: 0,
   },
@@ -226,6 +223,28 @@ export const LIBRARIES: Readonly<Record<LibraryName, Library>> = {
       `AMQPHeartbeatTimeout: No activity or too many missed heartbeats in the last ${seconds} seconds`,
     unknownConsumerText: (tag) => `Unexpected delivery: ${tag}`,
   },
+  'aio-pika': {
+    name: 'aio-pika',
+    rule: CLI_35,
+    connectTimeoutUs: Infinity,
+    handshakeTimeoutUs: null,
+    addresses: 'one',
+    firstAttemptOnly: true,
+    negotiation: 'client',
+    heartbeat: { silentIntervals: 3 },
+    reopensChannels: 'after-delay',
+    declarations: null,
+    shutdownTimeoutUs: 0,
+    closeTexts: {
+      fin: 'AMQPConnectionError: Server connection unexpectedly closed',
+      reset: 'ConnectionResetError: [Errno 104] Connection reset by peer',
+      timeout: 'TimeoutError: [Errno 110] Connection timed out',
+    },
+    heartbeatText: () => 'Server connection was stuck',
+    unknownConsumerText: (tag) => `No consumer ${tag}`,
+    failsOnSecondCancel: false,
+    answerTimeoutUs: null,
+  },
   bunny: {
     name: 'bunny',
     rule: CLI_24,
@@ -236,7 +255,6 @@ export const LIBRARIES: Readonly<Record<LibraryName, Library>> = {
     negotiation: 'lower-or-off',
     heartbeat: { silentIntervals: 2.2 },
     reopensChannels: 'never',
-    publishersConnectLazily: false,
     declarations: null,
     shutdownTimeoutUs: 0,
     closeTexts: {
@@ -275,7 +293,6 @@ export const LIBRARIES: Readonly<Record<LibraryName, Library>> = {
     addresses: 'one',
     negotiation: 'lower-or-off',
     heartbeat: { silentIntervals: 2 },
-    publishersConnectLazily: true,
     closeTexts: {
       fin: 'OSError: Server unexpectedly closed connection',
       reset: 'ConnectionResetError: [Errno 104] Connection reset by peer',
@@ -293,7 +310,6 @@ export const LIBRARIES: Readonly<Record<LibraryName, Library>> = {
     negotiation: 'lower-or-off',
     heartbeat: { silentIntervals: 2 },
     blocksWhileProcessing: true,
-    publishersConnectLazily: true,
     closeTexts: { fin: PHP_SOCKET_ERROR, reset: PHP_SOCKET_ERROR, timeout: PHP_SOCKET_ERROR },
     heartbeatText: () => 'Library error: heartbeat timeout, connection closed',
     unknownConsumerText: (tag) => `No consumer ${tag}`,
@@ -333,12 +349,13 @@ export function negotiateHeartbeatUs(
 
 /** True if a publisher connects only when it has something to send (CLI-12). */
 export function connectsLazily(
-  { publishersConnectLazily }: Library,
+  { disconnected }: MessageHandling,
   {
     buffer,
     messages,
     ratePerSecond,
   }: { readonly buffer?: unknown; readonly messages: number | null; readonly ratePerSecond: number | null },
 ): boolean {
-  return publishersConnectLazily && buffer === undefined && messages === null && ratePerSecond !== null;
+  const connects = disconnected.kind === 'connects';
+  return connects && buffer === undefined && messages === null && ratePerSecond !== null;
 }

@@ -19,7 +19,7 @@ import { recordConfirmed, recordPublished } from '../records/message-path.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import type { ClientContext } from './connection.ts';
 import type { ClientOptions } from './client-process.ts';
-import { Client } from './client.ts';
+import { Client, type ClientChannel } from './client.ts';
 import { ConfirmWindow } from './confirm-window.ts';
 import { listDeclarations } from './declarations.ts';
 import { DUE } from './job-headers.ts';
@@ -35,7 +35,7 @@ import { recordNack } from './record-nack.ts';
 const BURST = 100;
 const BURST_INTERVAL_US = 1_000;
 
-const { CLI_12, CLI_19, CLI_28 } = rulesByName;
+const { CLI_12, CLI_19, CLI_28, CLI_33, CLI_34 } = rulesByName;
 
 /**
  * The pause after a refusal if the publisher never reconnects and therefore has no `reconnect` time. Without a pause,
@@ -46,6 +46,7 @@ const REFUSED_PAUSE_US = 1_000_000;
 export class Publisher extends Client {
   readonly turns: Turns;
   private readonly reliable: boolean;
+  private readonly republishesNacked: boolean;
   /** True if the application or its library keeps the messages that it cannot send yet. */
   private readonly hasBuffer: boolean;
   private readonly properties: (BasicProperties | undefined)[] = [];
@@ -59,6 +60,9 @@ export class Publisher extends Client {
   private turnsInOutbox = 0;
   /** True when the channel is ready: confirm mode or transactions are switched on if the application uses them. */
   private begun = false;
+  private hasLostChannel = false;
+  /** True if the latest channel that was lost had been ready. */
+  private hadBegun = false;
   /** The largest number of unconfirmed publishes at present. Null: no limit. */
   protected inFlightLimit: number | null;
   protected readonly window = new ConfirmWindow();
@@ -79,6 +83,10 @@ export class Publisher extends Client {
   private readonly dueTimes = new Map<number, DueTime>();
   /** Connects only to publish or republish, as `RabbitTemplate` does. Without a connection a publish fails (CLI-12). */
   private readonly isLazy: boolean;
+  /** When the library gives up on `unanswered`, if it cannot connect. */
+  private republishesUntilUs = Infinity;
+  /** Until then, the application still waits for a confirm of its lost channel. */
+  private blockedUntilUs = 0;
   private uncommitted: number[] = [];
   /** The method that ends the transaction and has not been answered yet. */
   private ending: 'tx.commit' | 'tx.rollback' | null = null;
@@ -90,11 +98,12 @@ export class Publisher extends Client {
   ) {
     super(context, options);
     this.reliable = spec.republishUnconfirmed;
+    this.republishesNacked = spec.republishNacked ?? spec.republishUnconfirmed;
     this.hasBuffer =
       spec.ratePerSecond !== null && (spec.buffer !== undefined || spec.buffersWhileDisconnected === true);
     this.inFlightLimit = spec.maxInFlight;
     this.propertiesPeriod = Math.max(1, spec.headers.length) * Math.max(1, spec.priorities.length);
-    this.isLazy = connectsLazily(this.library, spec);
+    this.isLazy = connectsLazily(this.handling, spec);
     this.turns = new Turns(this.simulation, options.startUs, spec, () => {
       if (!this.isFrozen) this.pump();
     });
@@ -175,11 +184,21 @@ export class Publisher extends Client {
   /** A full buffer takes no new message. Those that are kept for republishing take room too. */
   private dropOverflow(): void {
     const { buffer } = this.spec;
-    if (typeof buffer !== 'number') return;
+    if (buffer === undefined) return this.dropBeyondLibraryLimit();
+    if (buffer === 'outbox') return;
     const kept = this.resendsAfterReconnect
       ? this.window.size + this.unanswered.length + this.retrying.messages
       : 0;
     this.dropNewest(this.turns.owed - Math.max(0, buffer - kept), 'overflow', 0);
+  }
+
+  /** The owed turns stand for messages in the library, unless the application itself holds them back. */
+  private dropBeyondLibraryLimit(): void {
+    const { fullBuffer } = this.handling;
+    if (fullBuffer.kind !== 'limited' || this.waitsAtSource || !this.hasChannel) return;
+    if ((this.inFlightLimit ?? Infinity) <= fullBuffer.messages) return;
+    const room = Math.max(0, fullBuffer.messages - (this.connection!.messagesHeld ?? 0));
+    this.dropNewest(this.turns.owed - room, 'library_full', 0, CLI_34);
   }
 
   /** Drops the latest unsent messages from the buffer. */
@@ -209,6 +228,8 @@ export class Publisher extends Client {
     if (this.isDown && !this.waitsAtSource) return this.skipOwed(this.turnsInOutbox);
     this.dropOverflow();
     if (!this.hasChannel) {
+      if (this.hasLostChannel && this.spec.buffer === undefined && !this.waitsAtSource && this.turns.owed > 0)
+        this.metQuestions.add('disconnected');
       if (this.isLazy) this.connectForTurn();
       else if (!this.waitsAtSource && !this.hasBuffer) this.skipOwed();
       return;
@@ -219,7 +240,7 @@ export class Publisher extends Client {
       if (inFlightLimit !== null && this.window.size >= inFlightLimit) return;
       if (written === BURST || this.connection!.bytesWaiting > APPLICATION_BUFFER_BYTES)
         return this.pumpLater();
-      if (this.connection!.awaitsRoom?.() === true) return;
+      if (this.connection!.awaitsRoom?.() === true) return void this.metQuestions.add('fullBuffer');
       this.takeTurn();
       this.endTransactionIfDue();
     }
@@ -235,7 +256,7 @@ export class Publisher extends Client {
     const dueUs = this.turns.take(turnsToCommit) + countdownUs;
     const due = new DueTime(dueUs, dueUs, countdownUs);
     this.sequence += 1;
-    if (this.resendsAfterReconnect && (confirms || transaction !== undefined))
+    if ((this.resendsAfterReconnect || this.republishesNacked) && (confirms || transaction !== undefined))
       this.dueTimes.set(this.sequence, due);
     this.publish(this.sequence, 1, due);
   }
@@ -258,10 +279,25 @@ export class Publisher extends Client {
 
   /** Drops the turn that needed the connection, and connects again for the next waiting turn. */
   protected override attemptFailed(): void {
+    if (this.simulation.nowUs >= this.republishesUntilUs) this.abandonUnanswered();
     if (!this.isLazy || this.turns.owed === 0) return;
     if (this.spec.sendRetry !== undefined) return this.retrySending(this.spec.sendRetry);
     this.skipTurn();
     this.connectForTurn();
+  }
+
+  /** A library that opens its channel for a publish fails that publish if the broker refuses the channel's setup. */
+  protected override channelRefused(text: string, channel: ClientChannel): number | null {
+    if (this.spec.republishPatienceUs !== undefined) this.abandonUnanswered();
+    if (this.isLazy && !this.hadBegun) this.skipOwed();
+    return super.channelRefused(text, channel);
+  }
+
+  private abandonUnanswered(): void {
+    for (const sequence of this.unanswered.splice(0)) {
+      this.publishCounts.delete(sequence);
+      this.dueTimes.delete(sequence);
+    }
   }
 
   /** Each turn has its own patience, like concurrent requests that each send a message. */
@@ -355,7 +391,7 @@ export class Publisher extends Client {
     this.connection!.send(method);
   }
 
-  protected publishAgain(sequence: number, because: number): void {
+  protected publishAgain(sequence: number, because: number, isNacked = false): void {
     const attempt = (this.publishCounts.get(sequence) ?? 1) + 1;
     this.publishCounts.set(sequence, attempt);
     this.markRule(CLI_19);
@@ -363,10 +399,8 @@ export class Publisher extends Client {
       message: { publisher: this.nameId, sequence },
       because,
     });
-    this.citeOnce(
-      repeated,
-      this.spec.buffer === 'outbox' ? { buffer: 'outbox' } : { republish_unconfirmed: true },
-    );
+    const key = isNacked ? this.nackKey : 'republish_unconfirmed';
+    this.citeOnce(repeated, this.spec.buffer === 'outbox' ? { buffer: 'outbox' } : { [key]: true });
     this.publish(sequence, attempt, this.dueTimes.get(sequence) ?? null);
   }
 
@@ -483,14 +517,22 @@ export class Publisher extends Client {
 
   private readonly onNacked = (sequence: number): void => {
     this.onNackedLate(sequence);
-    if (this.reliable) this.refused.push(sequence);
+    if (this.republishesNacked) this.refused.push(sequence);
+    else if (this.dueTimes.size > 0) this.dueTimes.delete(sequence);
   };
+
+  /** The key that decides what becomes of a nacked message. */
+  private get nackKey(): string {
+    return this.spec.republishNacked === undefined ? 'republish_unconfirmed' : 'republish_nacked';
+  }
 
   /** Records a nack. After the confirm timeout it causes no publish, because the message was already repeated. */
   private readonly onNackedLate = (sequence: number): void => {
     const { journal, nameId, nodeId, nack } = this;
     const nacked = recordNack(journal, nameId, sequence, nodeId, nack);
-    if (!this.reliable) this.citeOnce(nacked, { republish_unconfirmed: false });
+    if (this.republishesNacked) return;
+    this.metQuestions.add('nacked');
+    this.citeOnce(nacked, { [this.nackKey]: false });
   };
 
   private retryRefusedLater(): void {
@@ -502,9 +544,10 @@ export class Publisher extends Client {
     this.after(this.options.reconnectUs ?? REFUSED_PAUSE_US, () => {
       if (retrying !== this.retrying) return;
       retrying.messages -= again.length;
-      if (this.hasChannel) for (const sequence of again) this.publishAgain(sequence, because);
+      if (this.hasChannel) for (const sequence of again) this.publishAgain(sequence, because, true);
       else {
         this.unanswered.push(...again);
+        this.republishesUntilUs = Infinity;
         if (this.isLazy) this.reconnect();
       }
     });
@@ -540,6 +583,11 @@ export class Publisher extends Client {
   }
 
   private begin(): void {
+    const { connection, simulation } = this;
+    if (simulation.nowUs < this.blockedUntilUs)
+      return void this.after(this.blockedUntilUs - simulation.nowUs, () => {
+        if (this.connection === connection && super.hasChannel && !this.begun) this.begin();
+      });
     this.begun = true;
     this.window.restart();
     if (this.spec.transaction === undefined) this.resend();
@@ -559,16 +607,47 @@ export class Publisher extends Client {
   }
 
   protected override channelLost(): void {
+    const { simulation, spec } = this;
+    this.hadBegun = this.begun;
+    this.hasLostChannel = true;
     this.begun = false;
-    this.simulation.cancel(this.timeoutEvent);
+    simulation.cancel(this.timeoutEvent);
     this.timeoutEvent = 0;
+    this.awaitLostConfirm();
     const open = [...this.window.close(), ...this.beginTransaction()];
+    if (open.length > 0 && this.isLive) {
+      this.republishesUntilUs = simulation.nowUs + (spec.republishPatienceUs ?? Infinity);
+      if (this.reliable === (this.handling.unconfirmed.kind === 'republished'))
+        this.metQuestions.add('unconfirmed');
+    }
     if (this.resendsAfterReconnect) this.unanswered = [...this.unanswered, ...open].toSorted((a, b) => a - b);
+  }
+
+  /** A library that does not wake a caller whose channel has ended keeps it waiting until its own timeout. */
+  private awaitLostConfirm(): void {
+    const { unconfirmed } = this.handling;
+    if (unconfirmed.kind !== 'times_out' || this.window.size < (this.inFlightLimit ?? Infinity)) return;
+    if (this.isDown || this.connection?.isOpen === true) return;
+    const untilUs = this.window.oldestUs()! + (this.spec.confirmTimeoutUs ?? unconfirmed.timeoutUs);
+    // A watchdog is the application's own limit for that wait.
+    if (this.spec.watchdogUs === undefined) this.blockedUntilUs = untilUs;
+  }
+
+  missesClose(because: number): boolean {
+    const { confirms, transaction, queueDeclaration } = this.spec;
+    const awaitsReplies = confirms || (transaction ?? queueDeclaration) !== undefined || !this.begun;
+    if (awaitsReplies || this.handling.reading.kind !== 'for_replies') return false;
+    this.metQuestions.add('reading');
+    this.markRule(CLI_33);
+    const missed = this.journal.record(records.closeMissed, { client: this.nameId, because });
+    this.cite(missed, { confirms: false });
+    return true;
   }
 
   /** Only an outbox outlives the process. Without `buffer` or a supervisor, a kill only breaks the connection. */
   protected override processEnded(because: number): void {
     const { buffer } = this.spec;
+    this.blockedUntilUs = 0;
     if (buffer === 'outbox') {
       this.markRule(CLI_28);
       this.turnsInOutbox = this.turns.owed;

@@ -2,7 +2,7 @@
  * Ends a consumer's jobs: publishes what results from them, then acknowledges or rejects their deliveries. It writes
  * the records from which the ledger learns whether a job was done.
  */
-import { rulesByName } from '../../catalog/rules/registry.ts';
+import { rulesByName, type Rule } from '../../catalog/rules/registry.ts';
 import type { Journal } from '../../kernel/journal.ts';
 import { BasicAck, BasicNack } from '../rabbitmq/broker/amqp/message-methods.ts';
 import {
@@ -143,7 +143,7 @@ export class Settler {
   }
 
   /** Loses a message of which the broker has no copy any more. */
-  forget(job: Job, because: number, settings: CitedSettings = {}): void {
+  forget(job: Job, because: number, settings: CitedSettings = {}, rule: Rule = MIR_42): void {
     const { message, queueId } = job;
     const nodeId = this.owner.nodeId();
     this.journal.record(forgotten, this.identify(job));
@@ -151,7 +151,7 @@ export class Settler {
       message,
       queue: queueId,
       node: nodeId,
-      rule: MIR_42,
+      rule,
       because,
     });
     this.explain(lost, job, { ack: this.spec.acksEarly === true ? 'early' : 'auto', ...settings });

@@ -26,6 +26,10 @@ export interface PublishOptions {
   /** The time that the publisher waits for a confirm. Null: no limit. */
   readonly confirmTimeoutUs: number | null;
   readonly republishUnconfirmed: boolean;
+  /** Whether a nacked message is published again. Absent: as `republishUnconfirmed`. */
+  readonly republishNacked?: boolean;
+  /** How long after a lost channel the library tries to republish. Absent: for ever. */
+  readonly republishPatienceUs?: number;
   /** The largest number of unconfirmed publishes. Null: no limit. */
   readonly maxInFlight: number | null;
   /** The time without a confirm after which the publisher reconnects. Absent: it keeps waiting. */

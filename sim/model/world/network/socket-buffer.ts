@@ -31,6 +31,8 @@ const ROOM_PER_BURST_BYTE = 4;
 export class ReceiveBuffer<Segment extends { readonly bytes: number }> {
   capacityBytes: number = RECEIVE_BUFFER_BYTES.initial;
   isRead = true;
+  /** False if the owner reads in pieces with long pauses, which gives the kernel no reason to grow the buffer. */
+  canGrow = true;
   acceptedBytes = 0;
   /** What the owner was given since it stopped reading. Beyond the capacity, that is really still with the sender. */
   unreadBytes = 0;
@@ -58,7 +60,7 @@ export class ReceiveBuffer<Segment extends { readonly bytes: number }> {
     this.burstBytes = nowUs === this.burstUs ? this.burstBytes + bytes : bytes;
     this.burstUs = nowUs;
     const wantedBytes = this.burstBytes * ROOM_PER_BURST_BYTE;
-    if (wantedBytes > this.capacityBytes)
+    if (this.canGrow && wantedBytes > this.capacityBytes)
       this.capacityBytes = Math.min(wantedBytes, RECEIVE_BUFFER_BYTES.most);
   }
 

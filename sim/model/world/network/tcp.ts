@@ -369,6 +369,11 @@ export class TcpEnd implements StreamEnd {
     this.holdBack();
   }
 
+  /** Notifies the connection that its owner reads too slowly for the receive buffer to grow. */
+  readSlowly(): void {
+    this.peer.outgoing.receiveBuffer.canGrow = false;
+  }
+
   /** Notifies the connection that its owner has read part of a backlog. */
   noteRead(bytes: number): void {
     if (this.state === 'open') this.peer.outgoing.noteRead(bytes);

@@ -22,13 +22,21 @@ export const publishSkipped = record(
   'workload duration',
   takes<{ workload: ClientName }>(),
 );
-export type BufferDropReason = 'overflow' | 'process_ended' | 'resend_interrupted' | 'qos_2' | 'too_large';
+export type BufferDropReason =
+  | 'overflow'
+  | 'process_ended'
+  | 'library_full'
+  | 'resend_interrupted'
+  | 'qos_2'
+  | 'too_large';
 /** Explains skipped turns: the buffer of a publisher or its library has dropped messages unsent. */
 export const bufferDropped = record(
   'buffer_dropped',
   'workload reason messages because',
   takes<{ reason: BufferDropReason }>(),
 );
+/** A publisher has not read that the broker closes its channel or connection, and goes on publishing. */
+export const closeMissed = record('close_missed', 'client because');
 export const confirmed = record('confirmed', 'workload message node');
 /** The broker has refused a publish. `because` is the record of the end of the replica that caused the refusal. */
 export const nacked = record('nacked', 'workload message node because');

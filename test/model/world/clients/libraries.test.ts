@@ -1,5 +1,9 @@
 // The automatic behaviour of client libraries: RabbitMQ's Java client and Spring AMQP, compared with amqplib.
 import { describe, expect, test } from 'vitest';
+import {
+  type HandlingClient,
+  MESSAGE_HANDLING,
+} from '../../../../sim/model/catalog/clients/message-handling.ts';
 import type { ClientOptions } from '../../../../sim/model/world/clients/client-process.ts';
 import { Consumer } from '../../../../sim/model/world/clients/consumer.ts';
 import { getLibrary, LIBRARIES, type LibraryName } from '../../../../sim/model/world/clients/library.ts';
@@ -8,8 +12,12 @@ import { Priority } from '../../../../sim/model/kernel/simulation.ts';
 import { clientOptions, consuming as resubscribing, publishing as confirming } from './client-options.ts';
 import { SECOND, ClientWorld } from './fake-broker.ts';
 
-function buildOptions(library: LibraryName, changes: Partial<ClientOptions> = {}): ClientOptions {
-  return clientOptions('app', { reconnectUs: 5 * SECOND, library: LIBRARIES[library], ...changes });
+function buildOptions(
+  name: LibraryName & HandlingClient,
+  changes: Partial<ClientOptions> = {},
+): ClientOptions {
+  const own = { library: LIBRARIES[name], handling: MESSAGE_HANDLING[name] };
+  return clientOptions('app', { reconnectUs: 5 * SECOND, ...own, ...changes });
 }
 
 const consuming = { ...resubscribing, resubscribe: false };

@@ -49,6 +49,7 @@ const declared: readonly RecordType[] = [cluster, applications, links, pods, pro
 const SINGLE_TYPES: readonly RecordType[] = [
   ...declared.filter((type) => !isAboutMessage(type) && !ROUTINE.has(type)),
   applications.consumerDied,
+  messages.closeMissed,
   clientDismissed,
   publishesDiscarded,
   alarmCause,
@@ -61,6 +62,7 @@ const SERIES_TYPES: readonly RecordType[] = [
   applications.callTimedOut,
   cluster.deadLetterCycle,
   messages.bufferDropped,
+  messages.closeMissed,
   messages.copyEnded,
   messages.copyRequeued,
   messages.deadLetterHeld,

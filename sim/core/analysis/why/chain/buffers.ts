@@ -17,6 +17,10 @@ const CLAUSES: Readonly<
     sentence: `The messages that publisher "${publisher}" had buffered in memory were lost with its process`,
     rule: 'CLI-28',
   }),
+  library_full: (publisher) => ({
+    sentence: `The send buffer of the client library was full, so further sends of publisher "${publisher}" failed`,
+    rule: 'CLI-34',
+  }),
   resend_interrupted: (publisher) => ({
     sentence: `MQTT.js failed the publishes of "${publisher}" that were waiting behind its resend when the connection closed`,
     rule: 'MJ-6',

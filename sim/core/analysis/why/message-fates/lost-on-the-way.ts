@@ -3,6 +3,7 @@
  * queue.
  */
 import { DIRECT_REPLY_TO } from '../../../../model/world/rabbitmq/broker/amqp/methods.ts';
+import { closeMissed } from '../../../../model/world/records/messages.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import { nameQueue } from '../../words/names.ts';
@@ -296,6 +297,15 @@ export const onTheWay: LossCauseRows = [
       `${capitalise(queue)} reached its length limit and ${words.nacked} new messages`,
   },
   {
+    kind: 'discarded_by_library',
+    identity: ['queue'],
+    when: all(endedAs('delivery_lost'), cites('CLI-32')),
+    hazard: 'HAZ-20',
+    rule: 'CLI-32',
+    text: ({ queue }) =>
+      `When a consumer of ${queue} lost its channel, its client library discarded deliveries that were acknowledged but not yet processed`,
+  },
+  {
     kind: 'auto_acked',
     identity: ['queue'],
     when: all(endedAs('delivery_lost'), ({ copyFlags }) => (copyFlags & CopyFlag.acked) !== 0),
@@ -334,6 +344,16 @@ export const onTheWay: LossCauseRows = [
       `Acknowledgements of other deliveries removed these messages from ${queue} on ${node}`,
   },
   ...asUnroutable,
+  {
+    kind: 'close_missed',
+    identity: ['node'],
+    when: all(endedAs('publish_dropped'), (message) => findMissedClose(message) !== undefined),
+    at: (message) => ({ timeUs: message.decision!.timeUs, because: findMissedClose(message)!.number }),
+    hazard: 'HAZ-23',
+    rule: 'CLI-33',
+    text: ({ node }) =>
+      `A publisher did not read that ${node} had closed its channel, and went on sending. Each send returned normally, and ${node} discarded the message`,
+  },
   {
     kind: 'channel_closed',
     identity: ['node', 'reply'],
@@ -587,6 +607,17 @@ function whileNodeWasSilent({ decision, history, publisher }: LostCase): Decisio
     .outages.at(timeUs)
     .find(({ how }) => how === 'powered_off' || how === 'frozen');
   return outage === undefined ? decision! : { timeUs, because: outage.number };
+}
+
+/** The close that the publisher had left unread on the connection on which the message was dropped. */
+function findMissedClose({ decision, history, publisher }: LostCase) {
+  const { timeUs } = decision!;
+  const { records } = history;
+  return records.listSeries(closeMissed).findLast((entry) => {
+    if (entry.timeUs > timeUs || records.read(entry, closeMissed).client !== publisher) return false;
+    const { connections } = history.workloadOf(publisher);
+    return !connections.all.some(({ fromUs }) => entry.timeUs < fromUs && fromUs <= timeUs);
+  });
 }
 
 function heldUp({ queue, node }: CauseNames): string {

@@ -74,7 +74,7 @@ export const client = {
   reconnect: setting(
     timeOrNever.optional().meta({
       description:
-        'the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny',
+        'the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s',
       default: '1s',
     }),
     {
@@ -133,6 +133,7 @@ export const client = {
         'dotnet',
         'dotnet-7.0',
         'pika',
+        'aio-pika',
         'bunny',
         'go',
         ...frameworkNames,

@@ -1,6 +1,7 @@
 /** The keys of a publisher. */
 import * as z from 'zod';
-import { findFrameworkNeeds, isLeftToCode } from '../../frameworks/frameworks.ts';
+import { MESSAGE_HANDLING } from '../../../../model/catalog/clients/message-handling.ts';
+import { findFrameworkNeeds, isFrameworkName, isLeftToCode } from '../../frameworks/frameworks.ts';
 import {
   fact,
   IN_CLIENT,
@@ -34,6 +35,10 @@ const transaction = z.union([
 /** An application that republishes by itself awaits its own confirms, so it can also keep messages and time out. */
 function awaitsOwnConfirms(context: SettingContext): boolean {
   return isLeftToCode({ ...context, key: 'republish_unconfirmed' });
+}
+
+function isRepublishingFramework(name: unknown): boolean {
+  return isFrameworkName(name) && MESSAGE_HANDLING[name].unconfirmed.kind === 'republished';
 }
 
 export const publish = z.strictObject({
@@ -120,7 +125,7 @@ export const publish = z.strictObject({
   republish_unconfirmed: setting(
     optionalFlag(
       false,
-      'whether the client republishes unconfirmed messages, which includes those that the broker nacks',
+      'whether the application republishes unconfirmed messages, which includes nacked ones unless `republish_nacked` says otherwise',
     ),
     {
       ...IN_CLIENT_CODE,
@@ -129,6 +134,27 @@ export const publish = z.strictObject({
       applies: (context) => isLeftToCode(context) && context.siblings['buffer'] !== 'outbox',
       advice: 'let {name} republish unconfirmed messages',
       label: { '*': 'republishing' },
+    },
+  ),
+  republish_nacked: setting(
+    z
+      .boolean()
+      .optional()
+      .describe(
+        'whether the application republishes the messages that the broker nacks; by default, only with `republish_unconfirmed: true` or an outbox',
+      ),
+    {
+      ...IN_CLIENT_CODE,
+      values: [true],
+      needs: requireConfirms,
+      // Elsewhere `republish_unconfirmed` is the advice, which covers nacks.
+      applies: ({ value, siblings }) =>
+        value !== undefined ||
+        (siblings['republish_unconfirmed'] === undefined &&
+          siblings['buffer'] !== 'outbox' &&
+          isRepublishingFramework(siblings['client'])),
+      advice: 'let {name} republish nacked messages',
+      label: { '*': 'republishing after nacks' },
     },
   ),
   buffer: setting(
@@ -142,7 +168,7 @@ export const publish = z.strictObject({
       ...IN_CLIENT_CODE,
       values: ['outbox'],
       needs: requireConfirms,
-      applies: awaitsOwnConfirms,
+      applies: (context) => awaitsOwnConfirms(context) || isLeftToCode(context),
       advice: { outbox: 'let {name} keep each message in an outbox until it is {confirmed}' },
       label: { outbox: 'outbox' },
     },

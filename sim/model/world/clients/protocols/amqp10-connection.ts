@@ -58,6 +58,10 @@ export class RheaConnection extends TranslatingConnection<FrameFromAmqp10Server,
     return super.bytesWaiting + this.unsentBytes;
   }
 
+  get messagesHeld(): number {
+    return this.unsent.length + this.unsettled.size;
+  }
+
   protected greet(): void {
     const { user, vhost, heartbeatUs } = this.options;
     this.write({ type: 'OPEN', user, vhost, idleTimeoutUs: heartbeatUs, client: this.client });

@@ -2,7 +2,12 @@
 import { LIBRARIES, type Library } from '../library.ts';
 import type { ProtocolOptions } from './protocol-options.ts';
 
-const NAMES = { mqtt: 'mqtt.js', mqtt5: 'mqtt.js', stomp: 'stompit', amqp10: 'rhea' } as const;
+export const PROTOCOL_LIBRARIES = {
+  mqtt: 'mqtt.js',
+  mqtt5: 'mqtt.js',
+  stomp: 'stompit',
+  amqp10: 'rhea',
+} as const;
 
 /**
  * Like amqplib, they run on Node.js, try one address at a time, and have an application that starts over. `usual` has
@@ -11,7 +16,7 @@ const NAMES = { mqtt: 'mqtt.js', mqtt5: 'mqtt.js', stomp: 'stompit', amqp10: 'rh
 export function describeLibrary(protocol: ProtocolOptions, usual: Library = LIBRARIES.default): Library {
   return {
     ...LIBRARIES.amqplib,
-    name: NAMES[protocol.name],
+    name: PROTOCOL_LIBRARIES[protocol.name],
     connectTimeoutUs: 'connectTimeoutUs' in protocol ? protocol.connectTimeoutUs : usual.connectTimeoutUs,
     closeTexts: { ...LIBRARIES.amqplib.closeTexts, fin: 'Connection closed' },
   };

@@ -37,7 +37,7 @@ export class MqttPublisher extends Publisher {
   }
 
   protected override get resendsAfterReconnect(): boolean {
-    return true;
+    return this.handling.unconfirmed.kind === 'republished';
   }
 
   /** Messages that wait for a PUBACK that never comes do not keep a run from ending. */

@@ -27,6 +27,7 @@ const CLIENT_PROPERTIES: Readonly<Record<NonNullable<ClientSpec['library']>, Api
   'py-amqp': { product: 'py-amqp', platform: 'Python' },
   'php-amqp': { product: 'php-amqp extension', platform: 'PHP' },
   pika: { product: 'Pika Python Client Library', platform: 'Python' },
+  'aio-pika': { product: 'aiormq', platform: 'CPython' },
   bunny: { product: 'Bunny', platform: 'ruby' },
   go: { product: 'AMQP 0.9.1 Client', platform: 'golang' },
 };

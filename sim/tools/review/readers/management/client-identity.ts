@@ -17,6 +17,7 @@ const LIBRARIES: readonly (readonly [pattern: RegExp, name: string, model: strin
   [/^amqplib\|/, 'amqplib', 'amqplib'],
   [/^AMQPLib\|PHP/, 'php-amqplib', null],
   [/^pika\b/i, 'pika', 'pika'],
+  [/^aiormq\|/, 'aio-pika', 'aio-pika'],
   [/^bunny\|/i, 'Bunny', 'bunny'],
   [/amqp091|streadway|^AMQP 0\.9\.1 Client\|/i, 'amqp091-go', 'go'],
   [/^RabbitMQ\|Java/, 'Java client', 'java'],

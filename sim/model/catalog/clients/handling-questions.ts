@@ -1,0 +1,61 @@
+/** The questions about messages that each client library and framework answers, and the possible answers (CLI-31). */
+
+/** What becomes of the deliveries that no handler has started on when their channel ends. */
+export type BufferedDeliveries =
+  | { readonly kind: 'dropped' }
+  | { readonly kind: 'handled' }
+  /** The library does not read while deliveries wait, so the broker may still hold the rest in its socket. */
+  | { readonly kind: 'handled_if_received' }
+  /** It reads `readBytes` at a time, once it has handled the last read, and drops the read that ends the channel. */
+  | { readonly kind: 'last_read_dropped'; readonly readBytes: number }
+  /** Its dispatcher takes `blockSize` at a time, and takes no more from `graceUs` after the end of the connection. */
+  | { readonly kind: 'handled_for_a_time'; readonly graceUs: number; readonly blockSize: number };
+
+export interface HandlingAnswers {
+  /** Buffered deliveries with manual acknowledgements. The broker redelivers them, so each one handled is repeated. */
+  readonly prefetched: BufferedDeliveries;
+  /** Buffered deliveries with automatic acknowledgements. Each one dropped is lost. */
+  readonly autoAcked: BufferedDeliveries;
+  /** A handler that runs when its channel ends. `finishes_first`: before any handler of the next channel starts. */
+  readonly running: { readonly kind: 'finishes' | 'finishes_first' | 'cancelled' };
+  /** A message that the broker nacks. `fails`: the caller gets an error. */
+  readonly nacked: { readonly kind: 'fails' | 'republished' };
+  /** A message whose confirm is outstanding when its channel ends. `times_out`: the caller waits for it regardless. */
+  readonly unconfirmed:
+    | { readonly kind: 'fails' | 'republished' }
+    | { readonly kind: 'times_out'; readonly timeoutUs: number };
+  /** A publish without a connection. `connects`: the call opens one, and fails if it cannot. */
+  readonly disconnected: { readonly kind: 'fails' | 'buffered' | 'connects' };
+  /** A publish that the socket has no room for. `limited`: it fails while the library holds this many messages. */
+  readonly fullBuffer:
+    | { readonly kind: 'waits' | 'buffered' }
+    | { readonly kind: 'limited'; readonly messages: number };
+  /** When a publisher reads its socket. `for_replies`: only while it waits for a confirm or another reply. */
+  readonly reading: { readonly kind: 'always' | 'when_publishing' | 'for_replies' };
+}
+
+export type HandlingQuestion = keyof HandlingAnswers;
+
+export type HandlingEvidence =
+  /** The real library did this, in the named situation of `bench libraries` or the experiment behind a rule. */
+  | { readonly basis: 'recorded'; readonly situation: string }
+  /** Only read in the library's source, at this place. */
+  | { readonly basis: 'source'; readonly place: string }
+  /** The application decides, or the library does not offer the mode. This is the application that is assumed. */
+  | { readonly basis: 'application' };
+
+export type MessageHandling = {
+  readonly [Question in HandlingQuestion]: HandlingAnswers[Question] & HandlingEvidence;
+};
+
+/** The subject of each question, to complete "what the library does with" in notes and in the manual. */
+export const HANDLING_SUBJECTS: Readonly<Record<HandlingQuestion, string>> = {
+  prefetched: 'prefetched deliveries of a closed channel',
+  autoAcked: 'automatically acknowledged deliveries of a closed channel',
+  running: 'running handlers of a closed channel',
+  nacked: 'nacked messages',
+  unconfirmed: 'unconfirmed messages of a closed channel',
+  disconnected: 'publishes while it is disconnected',
+  fullBuffer: 'publishes that find the send buffer full',
+  reading: 'what the broker sends to an idle publisher',
+};
