@@ -272,6 +272,7 @@ export class Ledger {
   /** Call when the clients are about to be closed. */
   endWorkloads(): void {
     this.jobs.endWorkloads();
+    this.urgency.endWorkloads();
   }
 
   /** The size of the accounts, for tests: distinct pages, open pages, and all memory in 4-byte words. */
@@ -359,7 +360,7 @@ export class Ledger {
       },
       waits,
       groups,
-      work.countUnsent,
+      work,
     );
     const queueWaits = describeQueueWaits(measured, stalls, endUs, this.history.queues);
     const ofConsumers = queueWaits.flatMap((wait) => this.listOwnWaits(wait));
@@ -404,7 +405,7 @@ export class Ledger {
       unroutableCauses: fates.unroutable,
       distinct: fates.distinct,
       lostFromQueues: fates.lostFromQueues.sorted(),
-      priorityWaits: this.urgency.waits(),
+      priorityWaits: this.urgency.waits(endUs),
       unread: new Map(queues.filter(({ isStream }) => isStream).map(({ name, left }) => [name, left])),
       ages: new Map(
         queues.map(({ name, waitingAges, leavingAges, deadLetters, ackedYetWaiting }) => [
@@ -456,7 +457,7 @@ export class Ledger {
     >,
     waits: AvailabilitySummary['waits'],
     groups: readonly CauseGroup[],
-    countUnsent: WorkMetrics['countUnsent'],
+    { countUnsent, slowQueues }: Pick<WorkMetrics, 'countUnsent' | 'slowQueues'>,
   ): readonly FoundStall[] {
     const { history, consumers, scenario, reasons } = this;
     if (reasons === null || !isWhole(scenario)) return [];
@@ -484,7 +485,7 @@ export class Ledger {
       isDeserted: (cluster) => this.stays.isDeserted(cluster),
       leftBehind: consumers.leftBehind(queues, endUs),
       idleLinks: consumers.idleLinks(queues, endUs, (queue) => history.queue(queue), history.links.startedUs),
-      spinning: consumers.spinning(queues, groups),
+      spinning: consumers.spinning(queues, groups).filter(({ queue }) => !slowQueues.has(queue)),
       getCounts: (queue) => byQueue.get(queue) ?? createZeroCounts(),
       waits: [
         ...listPublisherWaits(waits, endUs, findFirstQueue, countUnsent),

@@ -4,6 +4,7 @@
  */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
+import { podState, probeFailed } from '../../../../model/world/records/pods.ts';
 import type { FactLog, Leadership, ReplicaEnded } from './fact.ts';
 import type { LostPeers } from './lost-peers.ts';
 import type { QueueHistories } from './queue-histories.ts';
@@ -27,6 +28,17 @@ export function linkFirstCauses(
     if (journal.text(kind) !== 'paused') return;
     for (const lost of peers.of(journal.text(node), timeUs))
       if (log.behind(lost.number, 'step') !== log.behind(because, 'step')) link(number, lost);
+  });
+
+  // A container that fails a probe is stopped, which its node only sees as a signal.
+  const failedProbes = new Map<number, { readonly number: number }>();
+  journal.on(probeFailed, ({ number, node }) => failedProbes.set(node, { number }));
+  journal.on(
+    podState,
+    ({ node, state }) => journal.text(state) === 'restarting' && failedProbes.delete(node),
+  );
+  journal.on(records.outageBegan, ({ number, node, kind }) => {
+    if (['stopped', 'killed'].includes(journal.text(kind))) link(number, failedProbes.get(node));
   });
 
   // Forgetting a node deletes the queues that went down with it.

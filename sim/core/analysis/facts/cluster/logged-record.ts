@@ -2,6 +2,7 @@
 import type { RecordType } from '../../../../model/kernel/journal.ts';
 import type { SubjectKind } from '../../../../model/world/records/reasons.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import type { MessageSet } from './message-set.ts';
 import type { Span } from './spans.ts';
 
 /** A setting that the code behind a record has read. */
@@ -25,6 +26,8 @@ export class LoggedRecord {
   settings: readonly SettingCitation[] = NONE;
   /** The number of records that the entry stands for. */
   count = 1;
+  /** For a series about single messages: those messages. */
+  messages: MessageSet | undefined = undefined;
   /** The time of the last of them, or the end of a wait: `Infinity` while it lasts. */
   untilUs: number;
   /** The first long periods between two of them. */

@@ -20,6 +20,7 @@ import {
 import { alarmCause, resourceExhausted } from '../../../../model/world/records/resources.ts';
 import { clientDismissed, publishesDiscarded } from '../../../../model/world/records/protocols.ts';
 import { LoggedRecord } from './logged-record.ts';
+import { MessageSet } from './message-set.ts';
 
 export type { LoggedRecord, SettingCitation } from './logged-record.ts';
 
@@ -168,9 +169,10 @@ export class RecordLog {
     const entries = getOrInsert(this.series, type, () => new Map<string, LoggedRecord>());
     const latest: (typeof this.latestInSeries)[number] = { number: 0, entry: null };
     this.latestInSeries.push(latest);
-    const compared = type.fields
-      .flatMap((field) => (field.type === 'message' ? [false, false] : true))
-      .flatMap((isCompared, slot) => (isCompared ? slot : []));
+    const areCompared = type.fields.flatMap((field) => (field.type === 'message' ? [false, false] : true));
+    const compared = areCompared.flatMap((isCompared, slot) => (isCompared ? slot : []));
+    // A message takes two slots: its publisher, and its sequence number.
+    const messageSlot = areCompared.indexOf(false);
     this.journal.on(type, (record) => {
       const { slots, number, timeUs } = record;
       const last = latest.entry;
@@ -181,6 +183,8 @@ export class RecordLog {
         if (entries.size < SERIES_MAX) entries.set(key, latest.entry);
       }
       latest.entry!.repeat(timeUs);
+      if (messageSlot !== -1)
+        (latest.entry!.messages ??= new MessageSet()).add(slots[messageSlot]!, slots[messageSlot + 1]!);
     });
   }
 }

@@ -35,7 +35,7 @@ export function judgeBacklogs(
   groups: readonly OpenGroup[],
   workloads: readonly Workload[],
   endUs: number,
-  accounts: Pick<JobAccounts, 'measureFlow' | 'expiryRoutes'>,
+  accounts: Pick<JobAccounts, 'measureFlow' | 'expiryRoutes' | 'hasActed'>,
 ): number {
   const byName = new Map(workloads.map((workload) => [workload.name, workload]));
   const waiting = groups.filter(({ state }) => state === 'waiting');
@@ -48,8 +48,18 @@ export function judgeBacklogs(
   const isRecent = (group: OpenGroup, waitUs: number): boolean =>
     endUs - group.oldestUs < findPatienceUs(group, waitUs) && !hasLeft(group);
 
+  /** True if no handler has failed, and the consumers are finishing jobs that were redelivered as these were. */
+  const isWorkedOff = (group: OpenGroup): boolean => {
+    const { queue, consumers, poison, subscription } = group;
+    const progressUs = Math.min(subscription?.lastLateSuccessUs ?? -1, subscription?.lastAckUs ?? -1);
+    const hasFailed = poison || consumers.some((name) => accounts.hasActed('circling', queue, name));
+    return !hasFailed && progressUs >= Math.max(0, endUs - findPatienceUs(group, LONG_WAIT_US));
+  };
+
   for (const group of waiting) {
     const { reason, poison } = group;
+    if (reason === 'circling' && isWorkedOff(group))
+      Object.assign(group, { reason: 'draining', isOnlySlow: true });
     const mayBeLate = reason === 'no_reply' || reason === 'stalled' || (reason === 'circling' && !poison);
     if (mayBeLate && !group.isCutOff && isRecent(group, LONG_WAIT_US)) group.reason = 'draining';
   }

@@ -118,6 +118,8 @@ export class Subscription {
   /** When a delivery was last acknowledged, automatically or not, and when one last came again; -1 if none did. */
   lastAckUs = -1;
   lastRedeliveryUs = -1;
+  /** When a job that had been redelivered repeatedly was last processed for the first time; -1 if none was. */
+  lastLateSuccessUs = -1;
   /** The clients that have subscribed or received a message, as interned names. */
   readonly clients = new Set<number>();
   /** When each workload first subscribed. */

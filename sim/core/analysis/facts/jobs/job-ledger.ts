@@ -58,6 +58,8 @@ export interface WorkMetrics {
   readonly missedJobs: readonly MissedJobs[];
   /** Queues whose consumers may have missed more than their jobs show. */
   readonly untracedQueues: readonly string[];
+  /** Queues that redeliver messages repeatedly, but whose consumers are working them off. */
+  readonly slowQueues: ReadonlySet<string>;
   /** When a job was last processed, or moved on to another queue; -1 if none was. */
   readonly lastProgressUs: number;
   /** How many of the confirmed messages are copies for retries and error queues. */
@@ -224,6 +226,9 @@ export class JobLedger {
         },
       },
       workCells,
+      slowQueues: new Set(
+        open.flatMap(({ isOnlySlow, reason, queue }) => (isOnlySlow && reason !== 'stalled' ? queue : [])),
+      ),
       missedJobs: [...tally.missed.values()],
       untracedQueues: listUntracedTargets(context),
       workSources: new Map(listed.map(([{ sources }, group]) => [group, sources])),

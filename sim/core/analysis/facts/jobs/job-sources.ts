@@ -1,5 +1,6 @@
 /** What leads from a group of jobs to their causes: their messages, and the records that ended them. */
 import type { PublisherAccount } from '../messages/accounts.ts';
+import { MessageSet } from '../cluster/message-set.ts';
 import type { LoggedRecord } from '../cluster/record-log.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { LineageBreak } from './lineage.ts';
@@ -25,6 +26,8 @@ export const WITHOUT_LEDGER_CAUSE: ReadonlySet<JobReason> = new Set([
 export class JobSources {
   /** The messages that carried the jobs last, to which the ledger's causes belong. */
   readonly ranges: { readonly publisher: PublisherAccount; readonly from: number; to: number }[] = [];
+  /** All messages that carried the jobs, copies for retries included. */
+  readonly messages = new MessageSet();
   /** For messages that were never sent: when they were due. */
   readonly unsent: UnsentBatch[] = [];
   private readonly jobsByCause = new Map<LoggedRecord, number>();
@@ -43,12 +46,14 @@ export class JobSources {
   }
 
   add(
-    { reason, mark, carrier, lineageBreak }: TracedJob,
+    { reason, mark, carrier, carriers = [], lineageBreak }: TracedJob,
     publisher: PublisherAccount,
     from: number,
     to: number,
   ): void {
     if (mark?.cause) this.jobsByCause.set(mark.cause, (this.jobsByCause.get(mark.cause) ?? 0) + to - from);
+    this.messages.add(publisher.number, from, to);
+    for (const copy of carriers) this.messages.add(copy.publisher.number, copy.sequence);
     this.firstBreak ??= lineageBreak;
     this.breakMajority += lineageBreak === undefined ? from - to : to - from;
     if (WITHOUT_LEDGER_CAUSE.has(reason)) return;

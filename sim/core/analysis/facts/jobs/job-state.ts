@@ -38,6 +38,8 @@ export interface TracedJob {
   readonly subscription: Subscription | null;
   /** The republished copy that carried an unprocessed job last. Absent if the original message did. */
   readonly carrier?: MessageKey | undefined;
+  /** All republished copies that carried it. */
+  readonly carriers?: readonly MessageKey[];
   readonly lineageBreak?: LineageBreak;
 }
 
@@ -70,6 +72,7 @@ export function decideState(
     repeatedUs: stops.find(({ repeatedUs }) => repeatedUs !== undefined)?.repeatedUs,
     standIn: home.successes === 0 ? stops.find((stop) => stop.successes > 0) : undefined,
     wasAttempted: home.attempts > 0,
+    carriers: stops.flatMap(({ republishedAs }) => republishedAs ?? []),
     subscription: null,
   };
   if (successes > 1) {

@@ -111,6 +111,8 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, proce
     book.flags.set(sequence, (word & ~(JobFlag.failures | JobFlag.owesOutput)) | bit | before);
     // Processing the same job again does not shorten a backlog.
     if (bit === JobFlag.succeeded) book.subscription.progress.add(timeUs, 1);
+    if (bit === JobFlag.succeeded && (book.repetitions?.redeliveries.counts.get(sequence) ?? 0) > 1)
+      book.subscription.lastLateSuccessUs = timeUs;
     if (sequence > book.highestSucceeded) book.highestSucceeded = sequence;
   };
   const take = (word: number): number =>

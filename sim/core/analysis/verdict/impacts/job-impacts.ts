@@ -29,6 +29,8 @@ import type { CheckedDamage } from './checked-damage.ts';
 
 export interface JobFacts
   extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
+  /** Queues that redeliver their backlog repeatedly while their consumers work it off. */
+  readonly slowQueues?: ReadonlySet<string>;
   readonly byQueue?: LedgerMetrics['byQueue'];
   /** Damage that broke a workload's limit. It gets its own impacts, so that the answer can focus on it. */
   readonly checkedDamage?: CheckedDamage;
@@ -391,12 +393,13 @@ function addPoison(
   return { sentence, detail: poison === 1 ? 'It is a poison message.' : 'They are poison messages.' };
 }
 
-/** A backlog that needs longer to drain than the whole scenario was planned to take is a long delay. */
+/** A backlog is a long delay if it is redelivered, or needs longer to drain than the scenario was planned to take. */
 export function describeBacklog(facts: JobFacts): readonly ImpactDraft[] {
   const { work, durationUs, lateBacklog: late, countMessages } = facts;
   const backlog = work.groups.filter(({ reason }) => reason === 'draining');
-  if (work.time_to_drain * 1_000_000 + (late?.drainedForUs ?? 0) <= (late?.plannedUs ?? durationUs))
-    return [];
+  const isShort =
+    work.time_to_drain * 1_000_000 + (late?.drainedForUs ?? 0) <= (late?.plannedUs ?? durationUs);
+  if (isShort && !backlog.some(({ queue }) => facts.slowQueues?.has(queue))) return [];
   if (backlog.length === 0 || work.time_to_drain === 0) {
     if (!late) return [];
     const longest = facts.byQueue?.get(late.queue)?.end_to_end_latency_max;

@@ -67,6 +67,9 @@ function rankDrafts(facts: ImpactFacts): readonly ImpactDraft[] {
   const isIdle = ({ kind, stall }: ImpactDraft): boolean =>
     kind === 'not_consumed' && stall?.messages === 0 && facts.work.waiting === 0 && facts.work.refused > 0;
   const rankTier = (impact: ImpactDraft): number => {
+    // Such a backlog is behind the redeliveries, and behind the consumers' waits for new messages.
+    if (isBacklog(impact) && impact.groups?.some(({ queue }) => facts.slowQueues?.has(queue)))
+      return findTier('outage');
     // A backlog that drains comes from the consumer's own pace, and parking is the best end for poison.
     if (isBacklog(impact) || isSlight(impact) || impact.level === 'contained') return LAST_TIER;
     if (isOutweighed(impact) || isWithinStall(impact, facts) || impact.kind === 'undecided')

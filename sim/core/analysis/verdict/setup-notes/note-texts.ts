@@ -171,8 +171,8 @@ const sentences: NoteFormatters = {
   declaration_is_no_use: ({ queue, expiresUs }) =>
     `Queue "${queue}" expired with its messages even though it was redeclared repeatedly. For a quorum queue, only consumers and basic.get count as use, and ` +
     `there was neither for ${formatDurationUs(expiresUs)} (x-expires)`,
-  urgent_waits: ({ queue, priority, waitedUs, lowest, lowestUs, why, consumer, prefetch }) =>
-    `Messages with priority ${priority} waited ${formatDurationUs(waitedUs)} (median), and those with priority ${lowest} waited ${formatDurationUs(lowestUs)}. ` +
+  urgent_waits: ({ queue, priority, waitedUs, lowest, lowestUs, isLowerBound, why, consumer, prefetch }) =>
+    `Messages with priority ${priority} waited ${formatDurationUs(waitedUs)} (median), and those with priority ${lowest} waited ${isLowerBound ? 'at least ' : ''}${formatDurationUs(lowestUs)}. ` +
     (why === 'no_priorities'
       ? `Queue "${queue}" was declared without x-max-priority, so it ignores priorities`
       : `Consumer "${consumer}" has ${describePrefetch(prefetch)}, so they wait in the client instead of in queue "${queue}", which ` +

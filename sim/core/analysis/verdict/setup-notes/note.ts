@@ -272,6 +272,8 @@ interface FactsOfRun {
     /** The lowest priority, and how long its messages waited. */
     lowest: number;
     lowestUs: number;
+    /** Some of those were still queued at the end. */
+    isLowerBound: boolean;
     /** `no_priorities`: the queue has none. `taken_ahead`: they waited in a consumer that takes messages ahead. */
     why: 'no_priorities' | 'taken_ahead';
     consumer: string;

@@ -57,8 +57,8 @@ function noteUrgentMessages(
     // The time of a message includes its own processing.
     const workUs = Math.max(0, ...(consumers.get(queue) ?? []).map(computeLongestWorkUs));
     if (waitedUs - workUs < URGENT_WAIT_US || waitedUs < least.medianUs * URGENT_SHARE) return [];
-    const { priority: lowest, medianUs: lowestUs } = least;
-    const note = { kind: 'urgent_waits', queue, priority, waitedUs, lowest, lowestUs } as const;
+    const { priority: lowest, medianUs: lowestUs, isLowerBound } = least;
+    const note = { kind: 'urgent_waits', queue, priority, waitedUs, lowest, lowestUs, isLowerBound } as const;
     const type = settings.getType(queue) ?? 'classic';
     // `priority_without_effect` is the note for a queue type that has no priorities at all.
     if (type === 'stream' || (type === 'quorum' && !hasQuorumPriorities(rabbitmq))) return [];

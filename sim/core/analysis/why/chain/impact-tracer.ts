@@ -23,7 +23,13 @@ export interface TracingFacts
     Partial<
       Pick<
         LedgerMetrics,
-        'workSources' | 'workCells' | 'causeIndex' | 'queuesByPublisher' | 'subscribers' | 'busy'
+        | 'workSources'
+        | 'workCells'
+        | 'causeIndex'
+        | 'queuesByPublisher'
+        | 'subscribers'
+        | 'busy'
+        | 'slowQueues'
       >
     > {
   /** The causes of all effects, the worst first. */
@@ -89,7 +95,7 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedIm
       ? countDistinct(shares.flatMap(({ ranges }) => ranges))
       : (traced.messages ?? (part.messages < of ? part.messages : undefined));
   if (!messages || of === 0 || chain.links.length === 0) return { ...traced, chain };
-  // Without a ledger cause, the chain follows the largest series of records, which may begin later.
+  // Without a ledger cause, the chain follows the series of records with most of the messages, which may begin later.
   const isLate = (findImpactLink(chain.links)!.time - part.group.from) * SECOND_US > BURST_GAP_US;
   if (shares.length === 0 && part.group.state !== 'refused' && isLate) return { ...traced, messages, chain };
   if (shares.length === 0 && hasMixedOrigins(facts, part.group, chain)) return { ...traced, chain };
@@ -192,6 +198,8 @@ export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   const { group } = part;
   const leads: JobLeads = {
     ...explainer?.findLeads(group, facts.workSources?.get(group)),
+    affected: facts.workSources?.get(group)?.messages,
+    isOnlySlow: facts.slowQueues?.has(group.queue),
     targets: group.publishers.flatMap((name) => facts.queuesByPublisher?.get(name) ?? []),
   };
   const publisherStall = findPublisherStall(facts, group, leads);

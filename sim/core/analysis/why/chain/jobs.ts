@@ -18,9 +18,11 @@ import type { LineageBreak } from '../../facts/jobs/lineage.ts';
 import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
+import type { MessageSet } from '../../facts/cluster/message-set.ts';
+import { listOwnRecords } from '../clauses/own-records.ts';
 import { explainRecord } from '../clauses/create-reason.ts';
 import { nameLink } from '../../words/names.ts';
-import { capitalise, formatNounWithNames, formatSubject } from '../../words/phrases.ts';
+import { capitalise, formatMoment, formatNounWithNames, formatSubject } from '../../words/phrases.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import type { HeldPeriod } from '../stalls/obstacles/obstacle.ts';
 import type { Obstacles } from '../stalls/obstacles/obstacles.ts';
@@ -55,11 +57,17 @@ interface UnsentEpisode extends Span {
 export interface JobLeads {
   /** The record that the ends of most of them name. */
   readonly cause?: LoggedRecord | undefined;
+  /** Their messages. */
+  readonly affected?: MessageSet | undefined;
   readonly lineageBreak?: LineageBreak | undefined;
   readonly episode?: UnsentEpisode | undefined;
+  /** Their queue redelivers its backlog only because the consumers take so long to work it off. */
+  readonly isOnlySlow?: boolean | undefined;
   /** The queues to which their publishers publish. */
   readonly targets?: readonly string[];
 }
+
+type TracedGroup = JobGroup & Pick<JobLeads, 'affected'>;
 
 export class JobTracer {
   constructor(
@@ -72,6 +80,12 @@ export class JobTracer {
 
   /** Null if the journal has nothing about the jobs. */
   findEnd(group: JobGroup, leads: JobLeads): Explanation | null {
+    const { affected } = leads;
+    const end = this.traceReason({ ...group, affected }, leads);
+    return end && { ...end, affected };
+  }
+
+  private traceReason(group: TracedGroup, leads: JobLeads): Explanation | null {
     const { cause, targets } = leads;
     const { reason, queue, consumers, publishers } = group;
     const ofConsumers = formatNounWithNames('consumer', consumers);
@@ -96,16 +110,16 @@ export class JobTracer {
         return this.dateBy(
           group,
           this.endWith(
-            this.findDeadLettering(queue) ?? this.findFailure(consumers, ['set_aside', 'republished']),
+            this.findDeadLettering(group) ?? this.findFailure(group, ['set_aside', 'republished']),
           ),
         );
       case 'misrouted':
-        return this.endWith(this.findFailure(consumers, ['retried', 'set_aside']));
+        return this.endWith(this.findFailure(group, ['retried', 'set_aside']));
       case 'discarded':
         return (
-          this.endWith(this.findHandling(consumers, 'dropped')) ??
+          this.endWith(this.findHandling(group, 'dropped')) ??
           this.findSkippedRedeliveries(group) ??
-          this.endWith(this.findFailure(consumers))
+          this.endWith(this.findFailure(group))
         );
       case 'skipped':
         if (this.isReadByLinkOnly(group)) return this.explainJumpOfLink(group, cause);
@@ -113,7 +127,7 @@ export class JobTracer {
       case 'circling':
         return this.traceRetries(group);
       case 'processed':
-        return this.endWith(this.findRequeue(queue) ?? this.findFailure(consumers));
+        return this.endWith(this.findRequeue(group) ?? this.findFailure(group));
       case 'no_consumer':
         return this.createOrigin(group, describeUnconsumed(group), [], []);
       case 'unroutable':
@@ -129,6 +143,7 @@ export class JobTracer {
       case 'growing':
         return this.blamePace(group);
       case 'draining':
+        if (leads.isOnlySlow) return this.blamePace(group);
         return this.findHoldUp(consumers, queue, 'relief', fromUs, this.endUs) ?? this.blamePace(group);
       case 'stalled':
         return (
@@ -137,11 +152,11 @@ export class JobTracer {
         );
       case 'nacked':
         return this.endWith(
-          this.findLargest([messages.publishRefused], (fields) => fields['queue'] === queue) ??
-            this.findLargest([messages.nacked], matchWorkloads(publishers)),
+          this.findRecord(group, [messages.publishRefused], (fields) => fields['queue'] === queue) ??
+            this.findRecord(group, [messages.nacked], matchWorkloads(publishers)),
         );
       case 'timed_out':
-        return this.findTimeout(publishers);
+        return this.findTimeout(group);
       case 'unsent':
         return (
           this.findUnsent(group, leads) ??
@@ -247,7 +262,7 @@ export class JobTracer {
 
   /** Null unless a publisher has republished messages. */
   findRepublishing(): Explanation | null {
-    const record = this.findLargest([messages.publishRepeated], () => true);
+    const [record, another] = this.history.records.listSeries(messages.publishRepeated);
     if (record === undefined) return null;
     const names = this.workloads.flatMap((each) =>
       'republishUnconfirmed' in each && each.republishUnconfirmed ? each.name : [],
@@ -259,13 +274,14 @@ export class JobTracer {
       queue: names[0] ?? '',
       from: record.timeUs / SECOND_US,
     } as const;
-    return { ...this.createOrigin(subject, text, names, ['republish_unconfirmed']), causes: record.causes };
+    const causes = another === undefined ? record.causes : [];
+    return { ...this.createOrigin(subject, text, names, ['republish_unconfirmed']), causes };
   }
 
   /** A consumer with an error queue only rejects a message for good if it cannot store it there. */
-  private traceRejection(group: JobGroup): Explanation | null {
+  private traceRejection(group: TracedGroup): Explanation | null {
     const end = this.endWith(this.findDiscard(group));
-    const rejection = this.findLargest([messages.rejectSent], matchWorkloads(group.consumers));
+    const rejection = this.findRecord(group, [messages.rejectSent], matchWorkloads(group.consumers));
     const isUnstored = rejection?.settings.some(({ key }) => key === 'error_queue_needs_dependency');
     if (end?.asLink === undefined || isUnstored !== true) return end;
     const failure = `${formatSubject('consumer', group.consumers)} could not store the failed messages in an error queue that was down too, and rejected them when they were redelivered`;
@@ -274,14 +290,16 @@ export class JobTracer {
     return { ...end, asLink, timeUs: Math.max(end.timeUs, Math.round(group.from * SECOND_US)) };
   }
 
-  private traceRetries({ queue, consumers }: JobGroup): Explanation | null {
+  private traceRetries(group: TracedGroup): Explanation | null {
+    const { queue } = group;
     const end = this.endWith(
-      this.findFailure(consumers, ['uncounted', 'retried', 'republished']) ?? this.findRequeue(queue),
+      this.findFailure(group, ['uncounted', 'retried', 'republished']) ?? this.findRequeue(group),
     );
-    const back = this.findLargest([messages.deadLetterRouted], (fields) => fields['queue'] === queue);
+    const back = this.findRecord(group, [messages.deadLetterRouted], (fields) => fields['queue'] === queue);
     if (end?.record?.type !== messages.rejectSent || back === undefined) return end;
     const { from } = this.history.records.read(back, messages.deadLetterRouted);
-    const away = this.findLargest(
+    const away = this.findRecord(
+      group,
       [messages.deadLetterRouted],
       (fields) => fields['queue'] === from && fields['from'] === queue,
     );
@@ -290,7 +308,7 @@ export class JobTracer {
       : reword(end, (text) => `${text}, and queue "${from}" dead-lettered them back to "${queue}"`);
   }
 
-  private tracePurge(group: JobGroup, cause: LoggedRecord | undefined): Explanation | null {
+  private tracePurge(group: TracedGroup, cause: LoggedRecord | undefined): Explanation | null {
     const end = this.endWith(this.findDiscard(group));
     if (end === null) return null;
     const traced = cause === undefined ? end : { ...end, causes: [cause] };
@@ -343,16 +361,22 @@ export class JobTracer {
     return { ...this.createOrigin(group, text, [], []), causes: cause ? [cause] : [] };
   }
 
-  private findSkippedRedeliveries(group: JobGroup): Explanation | null {
+  private findSkippedRedeliveries(group: TracedGroup): Explanation | null {
     const { queue, consumers } = group;
     const skipper = this.workloads.find(
       (each) => consumers.includes(each.name) && 'skipsRedelivered' in each && each.skipsRedelivered,
     );
     if (skipper === undefined) return null;
-    const text = `Consumer "${skipper.name}" takes the redelivered flag as proof of a duplicate, and skips such messages`;
-    const flagged =
-      this.findRequeue(queue) ??
-      findRecords(this.history, this.history.queue(queue).promotions.at(-1)?.number)[0];
+    const requeues = listOwnRecords(this.history.records, group.affected, {
+      types: [messages.copyRequeued],
+      isMeant: (fields) => fields['queue'] === queue,
+    });
+    const text = `Consumer "${skipper.name}" takes the redelivered flag as proof of a duplicate, and skips such messages${describeRequeues(requeues)}`;
+    // A new leader flags messages without a requeue.
+    const promotion = this.history
+      .queue(queue)
+      .promotions.findLast(({ timeUs }) => timeUs <= findBinEndUs(group.from * SECOND_US));
+    const flagged = requeues[0] ?? findRecords(this.history, promotion?.number)[0];
     return {
       ...this.createOrigin(group, text, [skipper.name], ['dedupe']),
       causes: flagged ? [flagged] : [],
@@ -416,8 +440,9 @@ export class JobTracer {
   }
 
   /** A caller knows its timeout, but not why the reply was late. */
-  private findTimeout(callers: readonly string[]): Explanation | null {
-    const record = this.findLargest([callTimedOut], matchWorkloads(callers));
+  private findTimeout(group: TracedGroup): Explanation | null {
+    const callers = group.publishers;
+    const record = this.findRecord(group, [callTimedOut], matchWorkloads(callers));
     if (record === undefined) return null;
     const holdUp = this.findHoldUp(callers, '', 'reply', record.timeUs - 1, record.untilUs);
     const end = {
@@ -471,8 +496,12 @@ export class JobTracer {
   }
 
   /** The dead letters left their queue for one reason, and found no other queue for another. */
-  private traceUnroutedLetters(group: JobGroup): Explanation | null {
-    const unrouted = this.findLargest([messages.deadLetterUnrouted], ({ from }) => from === group.queue);
+  private traceUnroutedLetters(group: TracedGroup): Explanation | null {
+    const unrouted = this.findRecord(
+      group,
+      [messages.deadLetterUnrouted],
+      ({ from }) => from === group.queue,
+    );
     const discard = this.findDiscard(group);
     if (unrouted === undefined || discard === undefined) return this.endWith(discard);
     return { ...this.endWith(unrouted)!, causes: [discard, ...unrouted.causes] };
@@ -484,15 +513,16 @@ export class JobTracer {
   }
 
   /** A cycle begins where the messages left the queue to which they cannot return. */
-  private traceCycle(group: JobGroup): Explanation | null {
+  private traceCycle(group: TracedGroup): Explanation | null {
     const cycle =
-      this.findLargest([deadLetterCycle], ({ kept, from }) => kept === '0' && from === group.queue) ??
-      this.findLargest([deadLetterCycle], ({ kept }) => kept === '0');
+      this.findRecord(group, [deadLetterCycle], ({ kept, from }) => kept === '0' && from === group.queue) ??
+      this.findRecord(group, [deadLetterCycle], ({ kept }) => kept === '0');
     if (cycle === undefined) return null;
     const end = this.endWith(cycle)!;
     const { queue } = this.history.records.read(cycle, deadLetterCycle);
     // A rejection anywhere on the way would have let the messages pass.
-    const departure = this.findLargest(
+    const departure = this.findRecord(
+      group,
       [messages.copyEnded],
       (fields) => fields['queue'] === queue && fields['reason'] !== 'rejected',
       cycle.untilUs,
@@ -500,55 +530,61 @@ export class JobTracer {
     return departure === undefined ? end : { ...end, causes: [departure, ...getCauses(end)] };
   }
 
-  private findDiscard({ queue, reason }: JobGroup): LoggedRecord | undefined {
+  private findDiscard(group: TracedGroup): LoggedRecord | undefined {
+    const { queue, reason } = group;
     const find = (isMeant: (fields: RecordTexts) => boolean): LoggedRecord | undefined =>
-      this.findLargest([messages.copyEnded], (fields) => fields['queue'] === queue && isMeant(fields));
+      this.findRecord(group, [messages.copyEnded], (fields) => fields['queue'] === queue && isMeant(fields));
     return find(({ how }) => how === reason) ?? find(() => true);
   }
 
   /** `outcomes` are the ways of handling a failure that end like the jobs, the most telling first. */
   private findFailure(
-    consumers: readonly string[],
+    group: TracedGroup,
     outcomes: readonly FailureOutcome[] = [],
   ): LoggedRecord | undefined {
+    const { consumers } = group;
     const isMeant = consumers.length === 0 ? (): boolean => true : matchWorkloads(consumers);
-    const handled = outcomes.map((outcome) => this.findHandling(consumers, outcome));
+    const handled = outcomes.map((outcome) => this.findHandling(group, outcome));
     return (
       handled.find((record) => record !== undefined) ??
-      this.findLargest([messages.rejectSent], isMeant) ??
-      this.findLargest([handlerFailed], isMeant)
+      this.findRecord(group, [messages.rejectSent], isMeant) ??
+      this.findRecord(group, [handlerFailed], isMeant)
     );
   }
 
-  private findHandling(consumers: readonly string[], outcome: FailureOutcome): LoggedRecord | undefined {
+  private findHandling(group: TracedGroup, outcome: FailureOutcome): LoggedRecord | undefined {
+    const { consumers } = group;
     const isMeant = consumers.length === 0 ? (): boolean => true : matchWorkloads(consumers);
-    return this.findLargest([failureHandled], (fields) => fields['outcome'] === outcome && isMeant(fields));
+    return this.findRecord(
+      group,
+      [failureHandled],
+      (fields) => fields['outcome'] === outcome && isMeant(fields),
+    );
   }
 
-  private findRequeue(queue: string): LoggedRecord | undefined {
-    return this.findLargest([messages.copyRequeued], (fields) => fields['queue'] === queue);
+  private findRequeue(group: TracedGroup): LoggedRecord | undefined {
+    return this.findRecord(group, [messages.copyRequeued], ({ queue }) => queue === group.queue);
   }
 
-  /** The record by which most dead letters left their queue for this one. */
-  private findDeadLettering(target: string): LoggedRecord | undefined {
-    const routed = this.findLargest([messages.deadLetterRouted], ({ queue }) => queue === target);
+  /** The record by which these dead letters left their queue. */
+  private findDeadLettering(group: TracedGroup): LoggedRecord | undefined {
+    const routed = this.findRecord(group, [messages.deadLetterRouted], ({ queue }) => queue === group.queue);
     if (routed === undefined) return undefined;
     const { from, reason } = this.history.records.read(routed, messages.deadLetterRouted);
-    return this.findLargest(
+    return this.findRecord(
+      group,
       [messages.deadLetterKept, messages.copyEnded],
       (fields) => fields['queue'] === from && fields['reason'] === reason,
     );
   }
 
-  /** The entry that stands for most records, of those that had begun by `untilUs`. */
-  private findLargest(
+  private findRecord(
+    { affected }: TracedGroup,
     types: readonly RecordType[],
     isMeant: (fields: RecordTexts) => boolean,
-    untilUs = Infinity,
+    untilUs?: number,
   ): LoggedRecord | undefined {
-    const { records } = this.history;
-    const all = types.flatMap((type) => records.listSeries(type)).filter(({ timeUs }) => timeUs <= untilUs);
-    return all.filter((record) => isMeant(records.read(record))).toSorted((a, b) => b.count - a.count)[0];
+    return listOwnRecords(this.history.records, affected, { types, isMeant, untilUs })[0];
   }
 }
 
@@ -559,6 +595,15 @@ function reword(end: Explanation, change: (sentence: string) => string): Explana
     sentence: change(sentence),
     ...(asLink && { asLink: { ...asLink, sentence: change(asLink.sentence) } }),
   };
+}
+
+/** Empty if one requeue dates the chain, or if the records do not give exactly two moments. */
+function describeRequeues(requeues: readonly LoggedRecord[]): string {
+  const moments = new Set(
+    requeues.toSorted((a, b) => a.timeUs - b.timeUs).map(({ timeUs }) => formatMoment(timeUs / SECOND_US)),
+  );
+  const isDated = requeues.every(({ timeUs, untilUs }) => untilUs - timeUs < SECOND_US);
+  return isDated && moments.size === 2 ? `, which were requeued at ${[...moments].join(' and ')}` : '';
 }
 
 function describeUnconsumed({ queue, publishers }: JobGroup): string {

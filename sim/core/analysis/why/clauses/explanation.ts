@@ -2,6 +2,7 @@
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import type { LinkRole } from '../../result/chain.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
+import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { AfterOutages } from '../../words/outages.ts';
 
@@ -61,6 +62,8 @@ export interface Explanation {
    * which in a chain have links of their own.
    */
   readonly asLink?: Pick<Explanation, 'kind' | 'sentence' | 'rule'>;
+  /** The messages that it is about, if they are known. */
+  readonly affected?: MessageSet | undefined;
 }
 
 /** An explanation under which impacts are grouped and reported. */

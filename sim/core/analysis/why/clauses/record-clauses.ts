@@ -181,8 +181,9 @@ const RECORD_CLAUSES = new Map([
   ),
   row(pods.probeFailed, ({ node, probe }) => ({
     actor: node,
-    text: `The ${probe} probe of ${node} failed`,
-    identity: probe,
+    text: `The ${probe} probe of ${node} failed, so the kubelet restarted its container`,
+    identity: statements.failedProbe(node, probe),
+    isCondition: true,
   })),
   row(pods.podState, ({ node, state }) => ({
     actor: node,

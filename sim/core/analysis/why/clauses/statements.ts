@@ -7,6 +7,7 @@ import type { NodeOutage } from '../../words/outages.ts';
 export const statements = {
   /** To a reader, it is all the same whether the node or only its application was stopped. */
   outage: ({ node, how }: NodeOutage) => `outage ${node} ${how === 'app_stopped' ? 'stopped' : how}`,
+  failedProbe: (node: string, probe: string) => `failed_probe ${node} ${probe}`,
   promotion: (node: string, queue: string) => `promotion ${node} ${queue}`,
   deletion: (queue: string) => `deletion ${queue}`,
   deletionWithNode: (queue: string) => `deletion_with_node ${queue}`,

@@ -30,6 +30,19 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
       hasDefault || new ScenarioQueueSettings(scenario).of(name, 'delivery-limit').length > 0;
     return mayHaveLimit ? null : { text: `Queue "${name}" has no delivery limit.`, settings: [] };
   },
+  mirroring_argument: ({ impact, history, scenario, queues, locate }) => {
+    const settings = new ScenarioQueueSettings(scenario);
+    const queue = queues.find((name) => {
+      const { type, mirrored, outages } = history.queue(name);
+      const wasDown = outages.some(({ fromUs }) => fromUs / SECOND_US <= impact.time);
+      return type === 'classic' && !mirrored && wasDown && settings.of(name, 'ha-policy').length > 0;
+    });
+    if (queue === undefined) return null;
+    return {
+      text: `The argument x-ha-policy has no effect, so queue "${queue}" is not mirrored.`,
+      settings: [locate({ scope: 'queue', subject: queue, key: 'x-ha-policy', value: '' })],
+    };
+  },
   one_replica: ({ impact, history, scenario, queues: [queue] }) => {
     const isUnstated =
       impact.kind === 'found_never_reached_home' || impact.kind === 'found_never_reached_replicas';

@@ -17,6 +17,8 @@ import { alarmCause, resourceExhausted } from '../../../../../model/world/record
 import type { RecordType } from '../../../../../model/kernel/journal.ts';
 import type { Shortage } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
+import { MessageSet } from '../../../facts/cluster/message-set.ts';
+import { listOwnRecords } from '../../clauses/own-records.ts';
 import type { LoggedRecord, RecordTexts } from '../../../facts/cluster/record-log.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import type { Obstacles } from './obstacles.ts';
@@ -48,37 +50,42 @@ export class BacklogExplainer {
     private readonly listConsumers: (queue: string, timeUs: number) => readonly Workload[],
   ) {}
 
-  /** Infers the missing causes of the records behind this end. */
-  extend(end: Pick<Explanation, 'record' | 'causes'>): void {
+  /** Infers the missing causes of the records behind this end, which is about the `affected` messages. */
+  extend(end: Pick<Explanation, 'record' | 'causes' | 'affected'>): void {
     for (const each of listAncestors(listRecords(end))) {
       if (this.extended.has(each)) continue;
       this.extended.add(each);
-      const found = each.causes.length === 0 ? this.findCauses(each) : [];
+      // A series can have further messages, and a record behind a backlog is about other messages altogether.
+      const shared = end.affected && each.messages?.intersect(end.affected);
+      const affected = shared?.size ? shared : each.messages;
+      const found = each.causes.length === 0 ? this.findCauses(each, affected) : [];
       for (const cause of found) each.addInferred(cause);
-      this.extend({ record: null, causes: found });
+      this.extend({ record: null, causes: found, affected });
     }
   }
 
   /** The rejections by the consumers of a queue, for messages that came back to it. */
   findRejections(queue: string): readonly LoggedRecord[] {
-    const own = this.findLargest([messages.rejectSent], queue, Infinity);
-    return own.length > 0 ? own : this.findRejectedLetters(queue);
+    const { records } = this.history;
+    const returns = [messages.copyRequeued, messages.deadLetterRouted]
+      .flatMap((type) => records.listSeries(type))
+      .filter((record) => (records.read(record) as RecordTexts)['queue'] === queue);
+    const affected = MessageSet.join(returns.map((record) => record.messages!));
+    const own = this.findOwn(affected, [messages.rejectSent], queue, Infinity);
+    return own.length > 0 ? own : this.findRejectedLetters(queue, affected);
   }
 
   /** An exchange can also bring a queue the dead letters that the consumers of another have rejected. */
-  private findRejectedLetters(target: string): readonly LoggedRecord[] {
+  private findRejectedLetters(target: string, affected: MessageSet): readonly LoggedRecord[] {
     const { records } = this.history;
-    const routes = records
-      .listSeries(messages.deadLetterRouted)
-      .toSorted((a, b) => b.count - a.count)
-      .map((record) => records.read(record, messages.deadLetterRouted));
     // The set grows while it is read.
     const queues = new Set([target]);
     for (const queue of queues) {
-      const route = routes.find((each) => each.queue === queue);
-      if (route === undefined) break;
+      const [routed] = this.findOwn(affected, [messages.deadLetterRouted], queue, Infinity);
+      if (routed === undefined) break;
+      const route = records.read(routed, messages.deadLetterRouted);
       if (route.reason === 'rejected')
-        return this.findLargest([messages.deadLetterKept, messages.copyEnded], route.from, Infinity);
+        return this.findOwn(affected, [messages.deadLetterKept, messages.copyEnded], route.from, Infinity);
       queues.add(route.from);
     }
     return [];
@@ -108,7 +115,7 @@ export class BacklogExplainer {
       .flatMap(({ record }) => record.causes.filter((cause) => cause.timeUs <= timeUs));
   }
 
-  private findCauses(record: LoggedRecord): readonly LoggedRecord[] {
+  private findCauses(record: LoggedRecord, affected: MessageSet | undefined): readonly LoggedRecord[] {
     const { type, timeUs, untilUs } = record;
     const {
       queue = '',
@@ -125,14 +132,15 @@ export class BacklogExplainer {
     if (type === queueDeleted || type === replicaEnded)
       return UNUSED.has(why ?? kind) ? this.findAbsence(queue, timeUs) : [];
     if (type === clientDismissed && (reason === 'send_refused' || reason === 'transfer_refused'))
-      return this.findLargest([messages.publishRefused], queue, timeUs);
-    if (type === linkRequeued) return this.findRefusals(queue, untilUs);
+      return this.findOwn(undefined, [messages.publishRefused], queue, timeUs);
+    if (type === linkRequeued) return this.findRefusals(queue, untilUs, affected);
     if (type === redeliveryIgnored) return this.findRedelivery(queue, timeUs);
-    if (type === messages.rejectSent) return this.findFailures(record);
+    if (type === messages.rejectSent) return this.findFailures(record, affected);
     if (DISCARDS.has(type) && reason === 'rejected')
-      return this.findLargest([messages.rejectSent], queue, untilUs);
+      return this.findOwn(affected, [messages.rejectSent], queue, untilUs);
     if (DISCARDS.has(type) && reason === 'delivery_limit') {
-      const returns = this.findLargest(
+      const returns = this.findOwn(
+        affected,
         [messages.rejectSent, linkRequeued, messages.copyRequeued],
         queue,
         untilUs,
@@ -149,10 +157,10 @@ export class BacklogExplainer {
   }
 
   /** A consumer rejects a message if its handler fails, and a service also if the broker nacks its output. */
-  private findFailures(rejections: LoggedRecord): readonly LoggedRecord[] {
+  private findFailures(rejections: LoggedRecord, affected: MessageSet | undefined): readonly LoggedRecord[] {
     const { records } = this.history;
     const { queue, workload } = records.read(rejections, messages.rejectSent);
-    const failures = this.findLargest([handlerFailed], queue, rejections.untilUs);
+    const failures = this.findOwn(affected, [handlerFailed], queue, rejections.untilUs);
     if (failures.length > 0) return failures;
     const nacks = records
       .listSeries(messages.nacked)
@@ -169,21 +177,29 @@ export class BacklogExplainer {
   }
 
   /** The refusals of the full queues to which a link forwards from this one. */
-  private findRefusals(source: string, untilUs: number): readonly LoggedRecord[] {
+  private findRefusals(
+    source: string,
+    untilUs: number,
+    affected: MessageSet | undefined,
+  ): readonly LoggedRecord[] {
     const { history } = this;
     const { records } = history;
     const targets = history.queues.all.filter(({ linkSources }) => linkSources.has(history.queue(source)));
     return targets.flatMap(({ name }) => [
-      ...this.findLargest([messages.publishRefused], name, untilUs),
+      ...this.findOwn(affected, [messages.publishRefused], name, untilUs),
       ...records.listSeries(messages.publishDropped).filter(({ settings }) => settings[0]?.subject === name),
     ]);
   }
 
   /** What made the queue deliver messages again: a requeue, or else a new leader. */
   private findRedelivery(queue: string, timeUs: number): readonly LoggedRecord[] {
-    const requeues = this.findLargest([messages.copyRequeued], queue, timeUs);
+    const { records } = this.history;
+    const hasRequeued = records
+      .listSeries(messages.copyRequeued)
+      .some((each) => each.timeUs <= timeUs && records.read(each, messages.copyRequeued).queue === queue);
+    if (hasRequeued) return this.findOwn(undefined, [messages.copyRequeued], queue, timeUs);
     const promotion = this.history.queue(queue).promotions.findLast((each) => each.timeUs <= timeUs);
-    return requeues.length > 0 ? requeues : findRecords(this.history, promotion?.number);
+    return findRecords(this.history, promotion?.number);
   }
 
   /** What kept the consumers of a queue from taking its messages. */
@@ -220,14 +236,16 @@ export class BacklogExplainer {
     return record === null ? [] : [record];
   }
 
-  /** The most frequent record about the queue's messages, of the first of these types that has one. */
-  private findLargest(types: readonly RecordType[], queue: string, untilUs: number): readonly LoggedRecord[] {
-    const { records } = this.history;
-    const isMeant = (record: LoggedRecord): boolean =>
-      record.timeUs <= untilUs && (records.read(record) as RecordTexts)['queue'] === queue;
-    const found = types
-      .map((type) => records.listSeries(type).filter(isMeant))
-      .find(({ length }) => length > 0);
-    return found?.toSorted((a, b) => b.count - a.count).slice(0, 1) ?? [];
+  /** The record of the affected messages in this queue, of the first of these types that has one. */
+  private findOwn(
+    affected: MessageSet | undefined,
+    types: readonly RecordType[],
+    queue: string,
+    untilUs: number,
+  ): readonly LoggedRecord[] {
+    const isMeant = (fields: RecordTexts): boolean => fields['queue'] === queue;
+    return types
+      .flatMap((type) => listOwnRecords(this.history.records, affected, { types: [type], isMeant, untilUs }))
+      .slice(0, 1);
   }
 }
