@@ -6,6 +6,7 @@ import { buildAllRows, drawRows, buildSummaryViews } from '../views/rows.ts';
 import { frameEventfulPart, type ChartScene, buildScene, frameWholeRun, pinWhy } from '../views/scene.ts';
 import { AXIS_SHARE, PLOT_WIDTH, type Spot } from '../views/time-row.ts';
 import { button, element, fill } from './dom.ts';
+import { addPartTip } from './part-tip.ts';
 import { openSpotCard } from './spot-card.ts';
 import { type ChartFilter, NO_FILTER } from '../outcomes/select.ts';
 import type { MessageSelection } from '../outcomes/words.ts';
@@ -172,7 +173,14 @@ export class ChartStack {
       openMessages && 'cells' in subject
         ? openMessages({ kind: subject.kind, ...spanCells(subject.cells) })
         : openSpotCard(spot, this.data(), this.filter);
-    return button(open, { class: 'spot', style, title, 'aria-label': title, 'aria-haspopup': 'dialog' });
+    const control = button(open, {
+      class: 'spot',
+      style,
+      title,
+      'aria-label': title,
+      'aria-haspopup': 'dialog',
+    });
+    return spot.isPart ? addPartTip(control, title) : control;
   }
 
   private addMarks(): void {

@@ -27,6 +27,7 @@ import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { describeInBrief } from './in-brief.ts';
+import { renderWaitParts } from './wait-parts.ts';
 
 export const OVERVIEW_STYLE = `
 .halves{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,26rem),1fr));gap:0 48px;margin-bottom:16px}
@@ -70,7 +71,7 @@ export function describeReasons(result: RunResult): Blocks {
 export function renderExplanation({ result }: RunReport): Html {
   const worse = selectBlocks(flatten(describeWorseRun(result.answer)), 'full');
   return html`<div class="halves">
-    <div class="say">${render(describeReasons(result), worse)}</div>
+    <div class="say">${render(describeReasons(result), worse)}${renderWaitParts(result.answer)}</div>
     <div class="say">${render(describeChange(result.answer))}</div>
   </div>`;
 }

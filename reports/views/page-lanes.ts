@@ -4,6 +4,7 @@ import type { RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes
 import { buildServiceTree, compareServices, isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
 import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
+import type { DividedWait } from '../../sim/core/analysis/result/wait-parts.ts';
 import { sumBins } from './steady-rates.ts';
 
 export interface PageTrafficLane extends TrafficLane {
@@ -17,6 +18,7 @@ export interface PageTrafficLane extends TrafficLane {
 
 export interface PageLanes extends RunLanes {
   readonly traffic: readonly PageTrafficLane[];
+  readonly waits?: readonly DividedWait[];
 }
 
 /** The workloads of a summary, and of the Timeline tab. A filter shows any other. */
@@ -25,8 +27,14 @@ export const TIMELINE_LANES_MAX = 100;
 /** With more bins in the lanes of all workloads together, neighbours are joined. */
 const TRAFFIC_BINS_MAX = 60_000;
 
+export function buildPageLanes(report: RunReport): PageLanes | undefined {
+  const lanes = chooseLanes(report);
+  const { waits } = report.result.answer;
+  return lanes && waits ? { ...lanes, waits } : lanes;
+}
+
 /** The terminal's lanes, but with every workload. Those of a system have the order of its graph. */
-export function buildPageLanes({ allLanes, result: { lanes, services } }: RunReport): PageLanes | undefined {
+function chooseLanes({ allLanes, result: { lanes, services } }: RunReport): PageLanes | undefined {
   if (lanes === undefined || allLanes === undefined) return lanes;
   if (!isSystem(services) && lanes.omitted.workloads === 0) return lanes;
   const chosen = new Set(lanes.traffic.map(({ workload }) => workload));

@@ -29,6 +29,7 @@ import {
   type Spot,
 } from './time-row.ts';
 import { levelBars, sumBins } from './steady-rates.ts';
+import { drawSegments, listSegments } from './wait-segments.ts';
 import type { PageLanes } from './page-lanes.ts';
 
 export const LANE_HEIGHT = 26;
@@ -141,25 +142,39 @@ export function buildWorkloadsView(scene: ChartScene, lanes: PageLanes, drawsWai
     traffic.some(({ hasRepeats }) => hasRepeats) && 'repeated processing is not drawn',
     scene.endUs - scene.fromUs < BARS_MIN * binUs && `averages over ${formatSeconds(toSeconds(barUs))}`,
   ];
-  const drawn = traffic.map((lane) => ({
+  const segments = traffic.map(({ workload, wait }, nth) =>
+    drawsWaits && wait && wait.queue === undefined
+      ? listSegments(scene, workload, wait, nth * LANE_HEIGHT)
+      : [],
+  );
+  const drawn = traffic.map((lane, nth) => ({
     text: lane.workload,
     measure: lane.isProcessed ? 'processed' : lane.measure,
     total: formatNumber(lane.total),
-    marks: drawTraffic(
-      scene,
-      levelBars(sumBins(lane.counts, binsPerBar)),
-      barUs,
-      drawsWaits && lane.wait?.queue === undefined ? lane.wait : null,
-    ),
+    marks:
+      drawSegments(segments[nth]!) +
+      drawTraffic(
+        scene,
+        levelBars(sumBins(lane.counts, binsPerBar)),
+        barUs,
+        drawsWaits && lane.wait?.queue === undefined ? lane.wait : null,
+      ),
   }));
   const sharedWaits = new Map(
-    traffic.flatMap(({ wait }) => (drawsWaits && wait?.queue ? [[wait.queue, wait]] : [])),
+    traffic.flatMap(({ workload, wait }) =>
+      drawsWaits && wait?.queue ? [[wait.queue, { workload, wait }]] : [],
+    ),
   );
-  const shared = [...sharedWaits].map(([text, wait]) => ({
-    text,
-    measure: SHARED_WAIT_LANE,
-    marks: drawWait(scene, wait, []),
-  }));
+  const shared = [...sharedWaits].map(([text, { workload, wait }], nth) => {
+    const spots = listSegments(scene, workload, wait, (traffic.length + nth) * LANE_HEIGHT);
+    return { text, measure: SHARED_WAIT_LANE, marks: drawSegments(spots) + drawWait(scene, wait, []), spots };
+  });
+  const spots = traffic.flatMap((lane, nth) => {
+    const whole = drawsWaits ? listWaitSpots(scene, lane, nth * LANE_HEIGHT) : [];
+    // A click on a segment opens the cause of its wait.
+    const own = segments[nth]!.map((each) => ({ ...each, subject: whole[0]?.subject ?? each.subject }));
+    return own.length > 0 ? own : whole;
+  });
   const rows = traffic.map(({ workload, total, wait }, nth) => [
     workload,
     `${formatNumber(total)} ${drawn[nth]!.measure}`,
@@ -169,7 +184,7 @@ export function buildWorkloadsView(scene: ChartScene, lanes: PageLanes, drawsWai
   ]);
   return {
     ...stackLanes(scene, [...drawn, ...shared], notes.filter(Boolean).join('; ')),
-    spots: drawsWaits ? traffic.flatMap((lane, nth) => listWaitSpots(scene, lane, nth * LANE_HEIGHT)) : [],
+    spots: [...spots, ...shared.flatMap((lane) => lane.spots)],
     name: 'workloads',
     heading: 'Workloads',
     description: `Workloads: ${formatRows(rows)}.`,

@@ -90,6 +90,8 @@ export interface Spot {
   readonly heightPx: number;
   readonly title: string;
   readonly subject: ImpactBurst | ChartedStall;
+  /** True for a segment of a wait. */
+  readonly isPart?: true;
 }
 
 export function toPixel(scale: TimeScale, us: number): number {

@@ -1,0 +1,40 @@
+/** Promise: a page shows the parts of a wait as segments of its bar, and lists them in words. */
+import { expect, test } from 'vitest';
+import { html } from '../../reports/page/markup.ts';
+import { renderWaitParts } from '../../reports/sections/wait-parts.ts';
+import { buildChartData } from '../../reports/views/chart-data.ts';
+import { buildWorkloadsView } from '../../reports/views/run-lanes.ts';
+import { buildScene, frameWholeRun } from '../../reports/views/scene.ts';
+import { makeDividedRun } from './divided-run.ts';
+
+const report = makeDividedRun();
+const data = buildChartData(report);
+const listSegments = (scene = frameWholeRun(data)) =>
+  buildWorkloadsView(scene, data.lanes!)!.spots!.filter(({ isPart }) => isPart);
+
+test('the segments of a bar follow each other, each with its length, its end and its setting', () => {
+  const [first, second, ...others] = listSegments();
+  expect([first!.title, second!.title, others]).toEqual([
+    '"mailer" waited 6 s until <oak> was back.',
+    expect.stringMatching(/^"mailer" waited 1\d s until it reconnected \(reconnect: 24s, line 6\)\.$/),
+    [],
+  ]);
+  expect(first!.rightPx).toBeCloseTo(second!.leftPx);
+});
+
+test('a zoomed chart has only the segments in sight', () => {
+  const scene = buildScene(data, 15_000_000, 20_000_000);
+  expect(listSegments(scene)).toMatchObject([{ leftPx: 0, rightPx: scene.plotPx }]);
+});
+
+test('the words list each part, and nothing for a wait that no record explains', () => {
+  const { answer } = report.result;
+  const { text } = html`${renderWaitParts(answer)}`;
+  expect(text).toContain('until &lt;oak&gt; was back');
+  expect(text).toContain('until it reconnected (reconnect: 24s, line 6)');
+  const waits = answer.waits!.map((wait) => ({
+    ...wait,
+    parts: wait.parts.map((part) => ({ ...part, kind: 'unknown' })),
+  }));
+  expect(renderWaitParts({ ...answer, waits })).toBe('');
+});
