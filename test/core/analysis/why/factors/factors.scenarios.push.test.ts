@@ -99,6 +99,15 @@ const CASES: readonly (readonly [kinds: string, parts: Partial<typeof DEFAULTS>]
   ],
   ['no_confirms one_replica', { till: 'via: elm', step: 'rolling_restart: oak' }],
   [
+    'no_confirms mirroring_argument',
+    {
+      version: '3.13',
+      queue: 'arguments: { x-ha-policy: all }',
+      till: 'via: elm',
+      step: 'rolling_restart: oak',
+    },
+  ],
+  [
     'batched_acks',
     { clerk: 'via: [elm, oak], batch: { size: 12, timeout: 9s }, processing_time: 4s', step: 'kill: elm' },
   ],
