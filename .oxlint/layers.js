@@ -11,6 +11,7 @@ export const MODULES = [
   'model/time.ts',
   'model/catalog/versions',
   'model/catalog/rules',
+  'model/catalog/clients',
   'model/kernel',
   'model/world/records',
   'model/world/network',

@@ -170,6 +170,8 @@ export const WITNESSES = {
   dead_letter_home_out_of_reach: 'scenarios/hazards/HAZ4-Q-06-dead-letter-finds-no-leader.yaml',
   full_in_silence: 'scenarios/hazards/HAZ-66-full-queue-refuses-in-silence.yaml',
   full: 'scenarios/hazards/HAZ-37-wedged-mirror-repeats-a-channel.yaml#1',
+  discarded_by_library: 'test/core/analysis/why/message-fates/witnesses/discarded-by-library.yaml',
+  close_missed: 'test/core/analysis/why/message-fates/witnesses/close-missed.yaml',
   auto_acked: 'scenarios/failover/auto-ack-loss.yaml',
   skipped_by_flag: 'scenarios/hazards/HAZ-39-skipping-flagged-messages-loses-them.yaml',
   acked_by_mistake: 'scenarios/hazards/HAZ-65-late-ack-removes-another-message.yaml',

@@ -4,8 +4,10 @@ import { policyKeyNames, queueArguments } from '../../sim/core/scenario/checks/a
 import { notModelledYet } from '../../sim/core/scenario/checks/not-modelled.ts';
 import { advancedConfigSettings } from '../../sim/core/scenario/settings/conf-keys.ts';
 import { formatOutcomes, formatSpecificLabels } from './labels.ts';
+import { formatLibraries } from './libraries.ts';
 
 const LISTS: Readonly<Record<string, () => readonly string[]>> = {
+  libraries: formatLibraries,
   outcomes: formatOutcomes,
   'specific labels': formatSpecificLabels,
   'rabbitmq.conf': () => formatKeys(modelledSettings.filter((key) => !notModelledYet.has(`config ${key}`))),

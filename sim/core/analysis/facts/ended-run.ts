@@ -1,4 +1,5 @@
 /** What the engine hands to the analysis besides the journal. `Experiment` in the engine describes each field. */
+import type { HandlingQuestion } from '../../../model/catalog/clients/handling-questions.ts';
 import type { Coverage } from '../../../model/kernel/coverage.ts';
 import type { Journal } from '../../../model/kernel/journal.ts';
 import type { LinkSaturation } from '../../../model/world/records/link-saturation.ts';
@@ -25,6 +26,12 @@ export interface PerformedChaos {
   }[];
 }
 
+/** An answer of `MESSAGE_HANDLING` that has decided something for a workload. */
+export interface MetQuestion {
+  readonly workload: string;
+  readonly question: HandlingQuestion;
+}
+
 export interface EndedRun extends PerformedChaos {
   readonly scenario: Scenario;
   readonly seed: number;
@@ -39,6 +46,7 @@ export interface EndedRun extends PerformedChaos {
   readonly pendingWork: PendingWork | undefined;
   readonly lateBacklog: LateBacklog | null;
   readonly assumedTimeouts: readonly string[];
+  readonly metQuestions: readonly MetQuestion[];
   readonly saturations: readonly LinkSaturation[];
   readonly observations: readonly Observation[];
   readonly unmetRows: readonly ChaosRow[];

@@ -4,6 +4,7 @@
  * journal, to which the caller listens. The returned value has the observations at the requested times, and how the run
  * ended.
  */
+import type { MetQuestion } from '../../analysis/facts/ended-run.ts';
 import type { ClientContext } from '../../../model/world/clients/connection.ts';
 import type { Client } from '../../../model/world/clients/client.ts';
 import { Coverage } from '../../../model/kernel/coverage.ts';
@@ -103,6 +104,7 @@ export interface Experiment {
   readonly lateBacklog: LateBacklog | null;
   /** The workloads that gave up an attempt to connect at the default client's limit. */
   readonly assumedTimeouts: readonly string[];
+  readonly metQuestions: readonly MetQuestion[];
   /** In the time of the scenario. */
   readonly saturations: readonly LinkSaturation[];
   /** Observations in time order. The last one shows the end, if the run came that far. */
@@ -439,6 +441,9 @@ export class OpenExperiment {
           this.clients.filter((client) => client.hasUsedAssumedTimeout).map(({ workload }) => workload),
         ),
       ],
+      metQuestions: this.clients.flatMap(({ workload, metQuestions }) =>
+        [...metQuestions].map((question) => ({ workload, question })),
+      ),
       saturations: [...this.network.allLinks()]
         .flatMap(({ saturations }) => saturations)
         .map((each) => ({

@@ -32,6 +32,7 @@ const TOPICS: Readonly<Record<string, string>> = {
   prefetch: 'prefetch',
   reconnect: 'reconnect delay',
   refuse_with: 'handling of failed messages',
+  republish_nacked: 'publish retries',
   republish_unconfirmed: 'publish retries',
   requeue: 'handling of failed messages',
   resubscribe: 'handling of cancellations',

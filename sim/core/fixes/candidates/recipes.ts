@@ -129,7 +129,9 @@ const spreadZones: FixRecipe = (ingredients) => {
 /** A full queue nacks new messages instead of dropping old ones, and publishers try again. */
 const pushBack: FixRecipe = (ingredients) => {
   const overflow = pick(ingredients, 'x-overflow', 'overflow');
-  return overflow.length === 0 ? [] : [[...overflow, ...pick(ingredients, 'republish_unconfirmed')]];
+  return overflow.length === 0
+    ? []
+    : [[...overflow, ...pick(ingredients, 'republish_unconfirmed', 'republish_nacked')]];
 };
 
 function hasDeadLetterExchange(scenario: Scenario, queue: NamedQueue): boolean {

@@ -48,14 +48,14 @@ export type MessageHandling = {
   readonly [Question in HandlingQuestion]: HandlingAnswers[Question] & HandlingEvidence;
 };
 
-/** The subject of each question, to complete "what the library does with" in notes and in the manual. */
+/** The subject of each question, to complete "what becomes of". */
 export const HANDLING_SUBJECTS: Readonly<Record<HandlingQuestion, string>> = {
-  prefetched: 'prefetched deliveries of a closed channel',
-  autoAcked: 'automatically acknowledged deliveries of a closed channel',
-  running: 'running handlers of a closed channel',
+  prefetched: 'prefetched deliveries',
+  autoAcked: 'buffered deliveries',
+  running: 'running handlers',
   nacked: 'nacked messages',
-  unconfirmed: 'unconfirmed messages of a closed channel',
-  disconnected: 'publishes while it is disconnected',
+  unconfirmed: 'unconfirmed messages',
+  disconnected: 'publishes without a connection',
   fullBuffer: 'publishes that find the send buffer full',
-  reading: 'what the broker sends to an idle publisher',
+  reading: 'a close that reaches an idle publisher',
 };

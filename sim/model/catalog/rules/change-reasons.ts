@@ -238,6 +238,7 @@ const settingReasons: Readonly<Record<string, string | ReasonRow>> = {
   persistent: SURVIVE_RESTART,
   mandatory: 'to notice unroutable messages',
   republish_unconfirmed: 'to lose none in flight',
+  republish_nacked: 'to retry what is refused',
   buffer: RECOVER,
   confirm_timeout: { higher: 'to outlast a failover', any: 'because a confirm may never come' },
   watchdog: { higher: 'to outlast a failover', any: RECOVER },
@@ -348,7 +349,11 @@ const NEEDS_QUORUM = 'because classic queues cannot count deliveries';
 const recipeReasons: Readonly<Record<RecipeName, ReasonRow>> = {
   alternate_exchange: { any: 'to keep unroutable messages' },
   at_least_once: { type: DEAD_LETTERS_WAIT, 'queue-type': DEAD_LETTERS_WAIT, any: DEAD_LETTERS_WAIT },
-  back_pressure: { republish_unconfirmed: 'to retry what is refused', any: 'to push back on publishers' },
+  back_pressure: {
+    republish_unconfirmed: 'to retry what is refused',
+    republish_nacked: 'to retry what is refused',
+    any: 'to push back on publishers',
+  },
   binding: { any: REACH_QUEUE },
   consumer: { any: 'so that it stops growing' },
   dead_letter_queue: { any: KEEP_FAILED },

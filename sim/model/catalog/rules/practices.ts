@@ -152,7 +152,7 @@ const standardSetup = {
   },
   send_again: {
     text: 'publishers that republish unconfirmed messages',
-    settings: { republish_unconfirmed: 'any' },
+    settings: { republish_unconfirmed: 'any', republish_nacked: 'any' },
     signs: ['publish_failed'],
     risk: 'publishers that do not resend',
     mayRepeat: true,

@@ -11,7 +11,7 @@ import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts';
 import type { MessageRun } from '../rabbitmq/queues/shared/backlog.ts';
 import { handlerBlocking } from '../records/applications.ts';
-import { skipped } from '../records/messages.ts';
+import { deliveriesLeftOver, skipped } from '../records/messages.ts';
 import { addCause } from '../records/reasons.ts';
 import type { QueueId } from '../records/names.ts';
 import { HandlerAttempts, type ConsumerOptions } from './attempts.ts';
@@ -250,19 +250,26 @@ export class Consumer extends Subscriber {
     const { ack, acksEarly } = this.spec;
     // While a handler is free, whatever waits is a batch that the application is collecting.
     const isInLibrary = this.isLive && lane.running.length >= this.attempting.concurrency;
-    if (isInLibrary && lane.waiting.length > 0) this.metQuestions.add(this.bufferQuestion);
+    if (isInLibrary && lane.waiting.length > 0 && !this.isRenewing)
+      this.metQuestions.add(this.bufferQuestion);
     if (ack === 'auto') {
       if (!isInLibrary || this.isRenewing) return;
-    } else if (!isInLibrary || this.buffer.dropsAll || acksEarly === true) {
-      // An early acknowledgement on the closed channel raises before the work begins.
+    } else if (isInLibrary && !this.buffer.dropsAll && acksEarly !== true && lane.waiting.length > 0)
+      this.keepLeftOvers(lane);
+    else {
+      // That includes early acknowledgements, which raise on the closed channel before the work begins.
       this.stopCollecting(lane);
-      return void this.intake.takeWaiting(lane);
-    } else {
-      this.intake.takeScheduled(lane);
-      for (const job of lane.waiting) job.isLeftOver = true;
-      if (lane.waiting.length > 0) this.markRule(CLI_31);
+      this.intake.takeWaiting(lane);
     }
     if (lane.waiting.length > 0) this.buffer.channelLost(lane, this.connection?.isOpen !== true);
+  }
+
+  private keepLeftOvers(lane: Lane): void {
+    const { waiting, lossRecord: because } = lane;
+    this.intake.takeScheduled(lane);
+    for (const job of waiting) job.isLeftOver = true;
+    this.markRule(CLI_31);
+    this.journal.record(deliveriesLeftOver, { workload: this.workloadId, messages: waiting.length, because });
   }
 
   /** Decides the fate of the handlers that run when their channel is lost. */

@@ -186,9 +186,10 @@ export class Publisher extends Client {
     const { buffer } = this.spec;
     if (buffer === undefined) return this.dropBeyondLibraryLimit();
     if (buffer === 'outbox') return;
-    const kept = this.resendsAfterReconnect
-      ? this.window.size + this.unanswered.length + this.retrying.messages
-      : 0;
+    const kept =
+      this.resendsAfterReconnect || this.republishesNacked
+        ? this.window.size + this.unanswered.length + this.retrying.messages
+        : 0;
     this.dropNewest(this.turns.owed - Math.max(0, buffer - kept), 'overflow', 0);
   }
 
@@ -584,10 +585,14 @@ export class Publisher extends Client {
 
   private begin(): void {
     const { connection, simulation } = this;
-    if (simulation.nowUs < this.blockedUntilUs)
+    if (simulation.nowUs < this.blockedUntilUs) {
+      this.cite(this.recovery.begin('lost_confirm', this.channelLoss.because), { client: this.library.name });
       return void this.after(this.blockedUntilUs - simulation.nowUs, () => {
-        if (this.connection === connection && super.hasChannel && !this.begun) this.begin();
+        if (this.connection !== connection || !super.hasChannel || this.begun) return;
+        this.recovery.end();
+        this.begin();
       });
+    }
     this.begun = true;
     this.window.restart();
     if (this.spec.transaction === undefined) this.resend();

@@ -62,6 +62,7 @@ export type RecordedWaitKind =
   | 'no_reopen'
   | 'no_resubscribe'
   | 'abandoned'
+  | 'lost_confirm'
   | 'retry'
   | 'batch'
   | 'prefetch'

@@ -84,7 +84,7 @@ describe('the .NET client', () => {
 
   /** A broker that answers `basic.consume` after `afterSeconds`, and then delivers a message. */
   function lateBroker(
-    library: LibraryName,
+    library: LibraryName & HandlingClient,
     afterSeconds: number,
   ): { world: ClientWorld; consumer: Consumer } {
     const world = new ClientWorld();

@@ -10,6 +10,7 @@ import * as clients from './unmodelled-defaults.ts';
 import * as cluster from './cluster-gaps.ts';
 import * as connections from './connection-gaps.ts';
 import * as deadLetters from './dead-letter-gaps.ts';
+import * as libraries from './library-gaps.ts';
 import * as replication from './replication-gaps.ts';
 import * as topology from './topology-gaps.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
@@ -50,6 +51,9 @@ export const KNOWN_GAPS = {
     describe: (facts) => clients.describeAssumedRecovery(listConsumers(facts), facts.explainer),
     topic: CLIENT_RECOVERY,
   },
+  recovery_race: { describe: libraries.describeRecoveryRace, topic: CLIENT_RECOVERY },
+  idle_publisher: { describe: libraries.describeIdlePublishers },
+  overflowed_session: { describe: libraries.describeOverflowedSessions },
   ignored_settling: { describe: (facts) => clients.describeIgnoredSettling(listConsumers(facts)) },
   retained_by_node: {
     describe: ({ scenario, explainer }) =>

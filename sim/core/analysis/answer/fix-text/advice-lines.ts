@@ -14,6 +14,7 @@ import { formatFlowValue } from '../../../scenario/text/flow-text.ts';
 const ofClients: Readonly<Record<string, (value: string) => string>> = {
   via: () => 'list every node as a connection endpoint',
   republish_unconfirmed: () => 'republish unconfirmed messages',
+  republish_nacked: () => 'republish nacked messages',
   buffer: (size) =>
     size === 'outbox'
       ? 'keep each message in an outbox until it is confirmed'

@@ -32,6 +32,8 @@ import type { Timeline } from '../../verdict/expectations/timeline.ts';
 import { describeHealedFailures, listLuckCaveats } from '../caveats/luck-caveats.ts';
 import { listPasswordCaveats } from '../caveats/password-caveats.ts';
 import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
+import { listSourceCaveats } from '../caveats/library-gaps.ts';
+import type { MetQuestion } from '../../facts/ended-run.ts';
 import { buildRunAnswer } from './answer-of-run.ts';
 import { type ImpactFacts, rankImpacts } from '../../verdict/impacts/rank-impacts.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
@@ -119,6 +121,7 @@ export interface ResultParts {
   readonly fastForward?: FastForwardSummary | undefined;
   readonly resources?: RunResult['resources'];
   readonly assumedTimeouts?: RunResult['assumed_timeouts'];
+  readonly metQuestions?: readonly MetQuestion[];
   readonly handlerLog?: RunResult['handler_log'];
 }
 
@@ -224,6 +227,7 @@ export function buildRunResult(parts: ResultParts): {
           ...listPluginCaveats(scenario),
           ...listNewFeatureCaveats(scenario),
           ...markAsLimits('settings that are not modelled', listIgnoredSettingsCaveats(scenario)),
+          ...listSourceCaveats(scenario.workloads, parts.metQuestions),
           ...markAsLimits('parts of the client framework', listFrameworkCaveats(scenario)),
           ...(parts.explainer
             ? listGapCaveats({

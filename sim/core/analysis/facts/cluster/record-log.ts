@@ -70,6 +70,7 @@ const SERIES_TYPES: readonly RecordType[] = [
   messages.deadLetterKept,
   messages.deadLetterRouted,
   messages.deadLetterUnrouted,
+  messages.deliveriesLeftOver,
   messages.nacked,
   messages.publishDropped,
   messages.publishHeldUp,

@@ -91,6 +91,10 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
     text: `The client library of "${client}" timed out, and stays connected without consuming`,
     rule: 'CLI-5',
   }),
+  lost_confirm: (client) => ({
+    text: `The client library of "${client}" kept waiting for a confirm on the lost connection, until its own timeout`,
+    rule: 'CLI-31',
+  }),
   stopped: (client) => ({ text: `Client "${client}" never starts again`, isDetail: true }),
   frozen: (client) => ({
     text: `Client "${client}" stopped responding without closing its connection`,

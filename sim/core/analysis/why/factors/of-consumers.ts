@@ -1,6 +1,7 @@
 /** How a consumer's own settings led to lost or repeated work. */
 import { SECOND_US } from '../../../../model/time.ts';
 import { handlerInterrupted } from '../../../../model/world/records/applications.ts';
+import { deliveriesLeftOver } from '../../../../model/world/records/messages.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';
 import { formatSeconds } from '../../words/phrases.ts';
@@ -93,7 +94,7 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
       ({ delivered = 0 }) => delivered > 2 * count * (concurrency || Infinity),
     );
     if (
-      !hasLink(facts, 'auto_acked') ||
+      !hasLink(facts, 'auto_acked', 'discarded_by_library') ||
       ack !== 'auto' ||
       !exceedsHandlers ||
       computeLongestWorkUs(consumer) === 0
@@ -126,6 +127,18 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
     );
     if (!isRequeued || !followsOutage || !requeue || retry || handlerModule) return null;
     return { text: `Consumer "${name}" requeues a failed message at once, without a backoff.`, settings: [] };
+  }),
+  left_over: requireSoleConsumer((facts, consumer) => {
+    const { records } = facts.history;
+    const isRepeated = facts.groups.some(({ state }) => state === 'processed_repeatedly');
+    const hadLeftOvers = records
+      .listSeries(deliveriesLeftOver)
+      .some((each) => records.read(each, deliveriesLeftOver).workload === consumer.name);
+    if (!isRepeated || !hadLeftOvers) return null;
+    return {
+      text: `The client library of "${consumer.name}" still runs the handler for the prefetched deliveries of a closed channel.`,
+      settings: citeKey(facts, consumer, 'client'),
+    };
   }),
   batched_acks: requireSoleConsumer((facts, consumer) => {
     if (

@@ -78,11 +78,24 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       (each) =>
         each.kind === 'publish' && each.confirms && !each.republishUnconfirmed && each.buffer !== 'outbox',
     );
-    const isUnconfirmed = facts.groups.some(({ reason }) => reason === 'unconfirmed' || reason === 'nacked');
+    // Where nacks have a key of their own, the next factor names it.
+    const coversNacks = sender?.kind === 'publish' && sender.republishNacked === undefined;
+    const isUnconfirmed = facts.groups.some(
+      ({ reason }) => reason === 'unconfirmed' || (reason === 'nacked' && coversNacks),
+    );
     if (sender === undefined || !isUnconfirmed || isCited(facts, 'republish_unconfirmed')) return null;
     return {
       text: `Publisher "${sender.name}" does not send such messages again.`,
       settings: citeKey(facts, sender, 'republish_unconfirmed', 'false'),
+    };
+  },
+  no_republishing_of_nacked: (facts) => {
+    const sender = facts.senders.find((each) => each.kind === 'publish' && each.republishNacked === false);
+    const isNacked = facts.groups.some(({ reason }) => reason === 'nacked');
+    if (sender === undefined || !isNacked || isCited(facts, 'republish_nacked')) return null;
+    return {
+      text: `Publisher "${sender.name}" does not republish nacked messages.`,
+      settings: citeKey(facts, sender, 'republish_nacked', 'false'),
     };
   },
   input_dropped: (facts) => findDroppedInput(facts.impact.kind, facts),

@@ -42,6 +42,23 @@ const TRIGGERS: Record<GapName, { readonly scenario: string; readonly miss: read
   },
   resubscription: { scenario: consume('resubscribe: false'), miss: ['false', 'true'] },
   assumed_recovery: { scenario: consume('client: pika'), miss: ['pika', 'java'] },
+  recovery_race: {
+    scenario: consume('prefetch: 1').replace('stop: 10s, confirms: true', 'stop: 30s, client: bunny'),
+    miss: ['bunny', 'java'],
+  },
+  idle_publisher: {
+    scenario: consume('prefetch: 1').replace('rate: 2/s', 'rate: 0.2/s, heartbeat: 2s, client: pika'),
+    miss: ['pika', 'go'],
+  },
+  overflowed_session: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a]
+queues: [{ name: jobs }]
+workloads: [{ name: shop, publish: { protocol: amqp10, address: /queues/jobs, rate: 300/s, stop: 12s } }]
+chaos: [{ at: 1s, fill_memory: a, for: 10s }]`,
+    miss: ['300/s', '30/s'],
+  },
   ignored_settling: { scenario: consume('ack: auto, handler: ./handler.cjs'), miss: ['auto', 'manual'] },
   retained_by_node: {
     scenario: `
