@@ -1,5 +1,5 @@
 /** What the engine hands to the analysis besides the journal. `Experiment` in the engine describes each field. */
-import type { HandlingQuestion } from '../../../model/catalog/clients/handling-questions.ts';
+import type { MetQuestion } from '../../../model/catalog/clients/handling-questions.ts';
 import type { Coverage } from '../../../model/kernel/coverage.ts';
 import type { Journal } from '../../../model/kernel/journal.ts';
 import type { LinkSaturation } from '../../../model/world/records/link-saturation.ts';
@@ -24,12 +24,6 @@ export interface PerformedChaos {
     readonly forUs: number;
     readonly action: ChaosAction;
   }[];
-}
-
-/** An answer of `MESSAGE_HANDLING` that has decided something for a workload. */
-export interface MetQuestion {
-  readonly workload: string;
-  readonly question: HandlingQuestion;
 }
 
 export interface EndedRun extends PerformedChaos {

@@ -4,7 +4,7 @@
  * journal, to which the caller listens. The returned value has the observations at the requested times, and how the run
  * ended.
  */
-import type { MetQuestion } from '../../analysis/facts/ended-run.ts';
+import type { MetQuestion } from '../../../model/catalog/clients/handling-questions.ts';
 import type { ClientContext } from '../../../model/world/clients/connection.ts';
 import type { Client } from '../../../model/world/clients/client.ts';
 import { Coverage } from '../../../model/kernel/coverage.ts';

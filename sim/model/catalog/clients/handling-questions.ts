@@ -48,6 +48,12 @@ export type MessageHandling = {
   readonly [Question in HandlingQuestion]: HandlingAnswers[Question] & HandlingEvidence;
 };
 
+/** An answer of `MESSAGE_HANDLING` that has decided something for a workload. */
+export interface MetQuestion {
+  readonly workload: string;
+  readonly question: HandlingQuestion;
+}
+
 /** The subject of each question, to complete "what becomes of". */
 export const HANDLING_SUBJECTS: Readonly<Record<HandlingQuestion, string>> = {
   prefetched: 'prefetched deliveries',

@@ -3,7 +3,7 @@
  * allows. `DeliveryIntake` holds deliveries back, and `HandlerAttempts` runs the handlers.
  *
  * Acknowledgements belong to the channel on which the message came, and a library drops stale ones (CLI-6). When the
- * channel is gone, `DeliveryBuffer` decides which of its waiting deliveries still reach a handler.
+ * channel is gone, `OrphanedWork` decides which of its deliveries are still processed.
  */
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
@@ -11,7 +11,7 @@ import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts';
 import type { MessageRun } from '../rabbitmq/queues/shared/backlog.ts';
 import { handlerBlocking } from '../records/applications.ts';
-import { deliveriesLeftOver, skipped } from '../records/messages.ts';
+import { skipped } from '../records/messages.ts';
 import { addCause } from '../records/reasons.ts';
 import type { QueueId } from '../records/names.ts';
 import { HandlerAttempts, type ConsumerOptions } from './attempts.ts';
@@ -20,13 +20,14 @@ import type { ClientChannel } from './client.ts';
 import type { ClientOptions } from './client-process.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import { Deduplicator, remembersOnArrival } from './deduplicator.ts';
-import { DeliveryBuffer } from './delivery-buffer.ts';
+import type { DeliveryBuffer } from './delivery-buffer.ts';
 import { FailurePolicy, giveUp } from './failure-policy.ts';
 import { HandledMessages } from './handled-messages.ts';
 import type { Handler } from './handler.ts';
 import { DeliveryIntake } from './intake.ts';
 import { Job, Lane } from './lane.ts';
 import { getShutdownPolicy } from './library.ts';
+import { OrphanedWork } from './orphaned-work.ts';
 import { Outbox } from './outbox.ts';
 import { countAttempts } from './retries.ts';
 import { Settler } from './settler.ts';
@@ -35,7 +36,7 @@ import type { ShutdownPolicy } from './workload-options.ts';
 
 export type { ConsumerOptions };
 
-const { CLI_13, CLI_20, CLI_31, CLI_32 } = rulesByName;
+const { CLI_13, CLI_20 } = rulesByName;
 
 export class Consumer extends Subscriber {
   readonly lanes: readonly Lane[];
@@ -45,11 +46,12 @@ export class Consumer extends Subscriber {
   private readonly deduplicator: Deduplicator;
   private readonly intake: DeliveryIntake;
   private readonly attempting: HandlerAttempts;
+  private readonly orphans: OrphanedWork;
   private readonly buffer: DeliveryBuffer;
   private readonly shutdown: ShutdownPolicy;
   /** Ends the process. Set while the application finishes its work after it was told to stop. */
   private leave: (() => void) | null = null;
-  /** True while the application itself closes a channel, which it does after it has taken its deliveries. */
+  /** True while the application itself closes a channel. */
   private isRenewing = false;
 
   constructor(context: ClientContext, options: ClientOptions, spec: ConsumerOptions) {
@@ -67,10 +69,9 @@ export class Consumer extends Subscriber {
     );
     this.intake = new DeliveryIntake(owner, spec, policy);
     this.attempting = new HandlerAttempts(owner, spec, this.lanes, this.settler, policy, this.deduplicator);
-    const isSerial = this.attempting.concurrency === 1 && spec.batch === undefined;
-    this.buffer = new DeliveryBuffer(owner, this.handling[this.bufferQuestion], isSerial, (job, because) =>
-      this.discard(job, because),
-    );
+    const { handling, metQuestions, intake, attempting, settler } = this;
+    this.orphans = new OrphanedWork(owner, spec, { handling, metQuestions, intake, attempting, settler });
+    this.buffer = this.orphans.buffer;
     this.shutdown = getShutdownPolicy(this.library, spec.shutdown);
   }
 
@@ -229,8 +230,8 @@ export class Consumer extends Subscriber {
     lane.pause.end();
     lane.outbox.reset();
     if (acksOnNewChannel === true && this.leave === null) return;
-    this.releaseWaiting(lane);
-    this.releaseRunning(lane);
+    const byBroker = this.connection?.isOpen === true ? 'channel' : 'connection';
+    this.orphans.release(lane, this.isRenewing ? 'application' : byBroker, this.channelLoss.because);
     if (finishesAfterDisconnect === true) this.leaveIfIdle();
     else if (this.channels.every(({ state }) => state !== 'open')) this.leave?.();
   }
@@ -239,64 +240,6 @@ export class Consumer extends Subscriber {
     this.isRenewing = true;
     super.renewChannel(channel, because);
     this.isRenewing = false;
-  }
-
-  private get bufferQuestion(): 'autoAcked' | 'prefetched' {
-    return this.spec.ack === 'auto' ? 'autoAcked' : 'prefetched';
-  }
-
-  /** Decides the fate of the deliveries of a lost channel that no handler has started on. */
-  private releaseWaiting(lane: Lane): void {
-    const { ack, acksEarly } = this.spec;
-    // While a handler is free, whatever waits is a batch that the application is collecting.
-    const isInLibrary = this.isLive && lane.running.length >= this.attempting.concurrency;
-    if (isInLibrary && lane.waiting.length > 0 && !this.isRenewing)
-      this.metQuestions.add(this.bufferQuestion);
-    if (ack === 'auto') {
-      if (!isInLibrary || this.isRenewing) return;
-    } else if (isInLibrary && !this.buffer.dropsAll && acksEarly !== true && lane.waiting.length > 0)
-      this.keepLeftOvers(lane);
-    else {
-      // That includes early acknowledgements, which raise on the closed channel before the work begins.
-      this.stopCollecting(lane);
-      this.intake.takeWaiting(lane);
-    }
-    if (lane.waiting.length > 0) this.buffer.channelLost(lane, this.connection?.isOpen !== true);
-  }
-
-  private keepLeftOvers(lane: Lane): void {
-    const { waiting, lossRecord: because } = lane;
-    this.intake.takeScheduled(lane);
-    for (const job of waiting) job.isLeftOver = true;
-    this.markRule(CLI_31);
-    this.journal.record(deliveriesLeftOver, { workload: this.workloadId, messages: waiting.length, because });
-  }
-
-  /** Decides the fate of the handlers that run when their channel is lost. */
-  private releaseRunning(lane: Lane): void {
-    const { ack, acksEarly, finishesAfterDisconnect } = this.spec;
-    const { because } = this.channelLoss;
-    if (this.isLive && lane.running.length > 0) this.metQuestions.add('running');
-    if (finishesAfterDisconnect === true) return;
-    if (ack !== 'auto' && acksEarly !== true) {
-      // The handlers keep their places while the library works through the rest of the old channel.
-      if (lane.waiting.length > 0 && finishesAfterDisconnect === undefined)
-        for (const job of lane.running.flatMap(({ jobs }) => jobs)) job.isLeftOver = true;
-      else {
-        for (const task of lane.running.splice(0)) this.attempting.detach(lane, task, because);
-        if (lane.waiting.length > 0) this.dispatch(lane);
-      }
-    } else if (this.handling.running.kind === 'cancelled' && this.isLive && !this.isRenewing)
-      for (const task of lane.running.splice(0))
-        for (const job of this.attempting.interrupt(task, because)) this.discard(job, lane.lossRecord);
-  }
-
-  /** Drops a delivery unprocessed. Unless it is acknowledged, the broker has already requeued it. */
-  private discard(job: Job, because: number): void {
-    this.attempting.occupancy.stop(job);
-    if (!job.isAcked) return;
-    this.markRule(CLI_32);
-    this.settler.forget(job, because, { client: this.library.name }, CLI_32);
   }
 
   protected override channelRefused(text: string, channel: ClientChannel): number | null {
@@ -317,11 +260,7 @@ export class Consumer extends Subscriber {
     super.move(via);
     const { because } = this.simulation;
     this.attempting.interruptDetached(because);
-    for (const lane of this.lanes) {
-      if (lane.waiting.peek()?.isLeftOver !== true) continue;
-      this.intake.takeWaiting(lane);
-      for (const task of lane.running.splice(0)) this.attempting.interrupt(task, because);
-    }
+    for (const lane of this.lanes) this.orphans.interruptLeftOvers(lane, because);
   }
 
   protected override stop(): void {

@@ -2,6 +2,7 @@
 import {
   HANDLING_SUBJECTS,
   type HandlingQuestion,
+  type MetQuestion,
 } from '../../../../model/catalog/clients/handling-questions.ts';
 import { MESSAGE_HANDLING } from '../../../../model/catalog/clients/message-handling.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
@@ -9,7 +10,6 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { findHandlingClient } from '../../../scenario/workload-clients.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
-import type { MetQuestion } from '../../facts/ended-run.ts';
 import { formatNounWithNames, list } from '../../words/phrases.ts';
 import type { GapFacts } from './known-gaps.ts';
 

@@ -33,7 +33,7 @@ import { describeHealedFailures, listLuckCaveats } from '../caveats/luck-caveats
 import { listPasswordCaveats } from '../caveats/password-caveats.ts';
 import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
 import { listSourceCaveats } from '../caveats/library-gaps.ts';
-import type { MetQuestion } from '../../facts/ended-run.ts';
+import type { MetQuestion } from '../../../../model/catalog/clients/handling-questions.ts';
 import { buildRunAnswer } from './answer-of-run.ts';
 import { type ImpactFacts, rankImpacts } from '../../verdict/impacts/rank-impacts.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
