@@ -1,5 +1,6 @@
-// Each scenario in test/recordings/clauses/more/ aims at one branch of RabbitMQ's source, and `conform --out` recorded
-// it on a real cluster. Its faults and commands act while clients work, so timing can shift a few messages.
+// Each scenario in test/recordings/clauses/more/ aims at one branch of RabbitMQ's or HAProxy's source, and
+// `conform --out` recorded it on a real cluster. Its faults and commands act while clients work, so timing can shift a
+// few messages.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { simulate } from '../../sim/core/engine/simulate.ts';

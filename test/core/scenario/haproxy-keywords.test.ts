@@ -14,8 +14,11 @@ const BACKEND = 'backend mq; server a a:5672';
 const write = (lines: string): string =>
   `name: t\nnodes: [a, b]\nproxies: |\n  ${lines.replaceAll('; ', '\n  ')}\n`;
 
-function load(lines: string) {
-  const { proxies, warnings = [] } = loadText('t.yaml', write(lines))[0]!;
+/** Without a limit for connections, each section gets a warning. */
+const limit = (lines: string): string => lines.replace(/(?:listen|backend) mq[^;]*(?=; server)/, '$&; timeout connect 5s');
+
+function load(lines: string, edit = limit) {
+  const { proxies, warnings = [] } = loadText('t.yaml', write(edit(lines)))[0]!;
   return { ...proxies[0]!, warnings: warnings.map(({ message }) => message) };
 }
 
@@ -34,6 +37,14 @@ test('each keyword does what its part of the table says', () => {
   for (const keyword of refused)
     expect(reported(write(`${LISTEN}; ${keyword}`)).join()).toContain(`"${keyword}" is not modelled`);
   expect(reported(write(`${LISTEN}; timeout clinet 5s`)).join()).toContain('did you mean "timeout client"');
+});
+
+test('a section without "timeout connect" has no such limit, and a warning says so', () => {
+  expect(load(LISTEN, String)).toMatchObject({
+    connectUs: Infinity,
+    warnings: [expect.stringContaining('no "timeout connect"')],
+  });
+  expect(load(`defaults; timeout connect 5s; ${LISTEN}`, String)).toEqual(PLAIN);
 });
 
 test('the lines of other sections stay out of a proxy', () => {

@@ -22,6 +22,7 @@ const HAPROXY = `${HEAD}proxies: |
     daemon
   defaults
     mode http
+    timeout connect 5s
     timeout client 50s
     timeout server 50s
   listen stats
@@ -102,9 +103,9 @@ test('a frontend and its backend can be one entry of the list', () => {
 });
 
 test.each([
-  ['21:5 servers with different health checks', HAPROXY.replace('check fall', 'fall')],
-  ['21:5 the server option "backup"', HAPROXY.replace('weight 1', 'backup')],
-  ['21:5 servers with different', HAPROXY.replace('weight 1', 'weight 3')],
+  ['22:5 servers with different health checks', HAPROXY.replace('check fall', 'fall')],
+  ['22:5 the server option "backup"', HAPROXY.replace('weight 1', 'backup')],
+  ['22:5 servers with different', HAPROXY.replace('weight 1', 'weight 3')],
   ['"option httpchk" is not modelled', HAPROXY.replace('clitcpka', 'httpchk')],
   ['unknown node "c"', HAPROXY.replace('server a ', 'server c ')],
   ['write balance: first', `${HEAD}proxies: [{ name: p, options: [balance first] }]`],

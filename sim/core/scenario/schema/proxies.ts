@@ -58,7 +58,7 @@ const check = z.union([
       'on-marked-down': z
         .literal('shutdown-sessions')
         .optional()
-        .describe('`shutdown-sessions` closes the connections to a server when it is marked down'),
+        .describe('`shutdown-sessions` resets the connections to a server when it is marked down'),
     })
     .transform((given) => ({ ...given, shutdownSessions: given['on-marked-down'] !== undefined })),
 ]);

@@ -29,6 +29,7 @@ const SECTION_KINDS = ['defaults', 'listen', 'frontend', 'backend', ...OTHER_SEC
 /** The lines that have keys of their own in a proxy. */
 const TRANSLATED = ['balance', 'server', 'default-server', 'mode'];
 const CLIENT_TIMEOUT = 'timeout client';
+const CONNECT_TIMEOUT = 'timeout connect';
 /** HAProxy does not apply these in a frontend, which can still inherit them. */
 const OF_BACKENDS = [...PROXY_KEYWORDS.modelled, ...PROXY_KEYWORDS.refused].filter(
   (keyword) => keyword !== 'disabled',
@@ -167,6 +168,14 @@ function buildProxy(name: string, lines: readonly ConfigLine[], context: Haproxy
       'add "balance roundrobin" or "balance leastconn" to haproxy.cfg',
     );
   const options = omitLines(lines, TRANSLATED).map((line) => line.join(' '));
+  if (findLine(lines, CONNECT_TIMEOUT) === undefined) {
+    context.warn(
+      servers[0]!.line,
+      `"${name}" has no "${CONNECT_TIMEOUT}", so it waits for a silent server until the kernel gives up`,
+      `paste the "defaults" section too, or add "${CONNECT_TIMEOUT} 5s" to haproxy.cfg`,
+    );
+    options.push(`${CONNECT_TIMEOUT} 0`);
+  }
   return {
     name,
     balance: balance ?? 'roundrobin',

@@ -1,7 +1,7 @@
 /** A1: AMQP 1.0, as a protocol of the broker from 4.0, and as a plugin from 3.11 to 3.13. */
 export const amqp10 = `
 A1-1 Addresses
-  From 4.0, senders attach to "/queues/NAME" or "/exchanges/NAME/KEY", and receivers to "/queues/NAME". Attaching declares nothing. 4.3 refuses the addresses of the plugin, unless the deprecated feature "amqp_address_v1" is permitted.
+  From 4.0, senders attach to "/queues/NAME" or "/exchanges/NAME/KEY", and receivers to "/queues/NAME". Attaching declares nothing, and a sender to an internal exchange is refused. 4.3 refuses the addresses of the plugin, unless the deprecated feature "amqp_address_v1" is permitted.
   rabbit_amqp_session:ensure_target/4
 A1-2 Outcomes for senders
   From 4.0, an unsettled message is "accepted" once all its queues have confirmed it, "released" if it has no route, and "rejected" if any queue is full or down. The link stays attached. A settled message gets no outcome.
@@ -16,13 +16,13 @@ A1-5 Outcomes of receivers
   From 4.0, "rejected" dead-letters a message. "released" requeues it, and so does "modified" with "delivery-failed", which counts as a failed delivery.
   rabbit_amqp_session:settle_op_from_outcome/1 | observed
 A1-6 A link loses its queue
-  From 4.0, the broker detaches receivers whose classic queue goes down, and any link whose queue is deleted. A receiver that attaches again waits up to a minute for a crashed queue. Before 4.2, a failed attach ends the whole session. An oversized message always does.
+  From 4.0, the broker detaches receivers whose classic queue goes down, and any link whose queue is deleted, also an idle sender that has used it. A message for a deleted exchange is released, and its link detached. A receiver that attaches again waits up to a minute for a crashed queue. Before 4.2, a failed attach ends the whole session. An oversized message or a refused topic always does.
   rabbit_amqp_session:handle_stashed_down/1, rabbit_amqp_session:destroy_links/4 | observed
 A1-8 Links are not resumed
   Unsettled deliveries return to their queue when the link ends, and a message that a sender repeats on a new link is stored again.
   rabbit_amqp_session:validate_attach/1
 A1-10 The plugin uses a channel
-  Before 4.0, each session is translated into the methods of an AMQP 0-9-1 channel, and an error of that channel ends it. Addresses are those of STOMP. A cancelled consumer crashes the connection.
+  Before 4.0, each session is translated into the methods of an AMQP 0-9-1 channel, and an error of that channel ends it. Addresses are those of STOMP. A cancelled consumer crashes the connection. Maintenance mode leaves these connections open.
   rabbit_amqp1_0_session_process:handle_info/2
 A1-13 Idle timeouts
   The broker sends empty frames often enough for the client's idle timeout, and watches the client by its own "heartbeat" setting, or twice that in the plugin. rhea drops a connection after twice its idle timeout without a frame.

@@ -183,7 +183,10 @@ const settingReasons: Readonly<Record<string, string | ReasonRow>> = {
   // Proxies
   balance: 'to spread clients over the nodes',
   servers: FAIL_OVER,
-  check: 'so that clients leave a dead node',
+  check: {
+    reason: 'so that clients leave a dead node',
+    givesUp: 'the proxy discards undelivered data, so publishers must republish what is unconfirmed',
+  },
   options: 'so that the proxy keeps clients connected',
 
   // Kubernetes

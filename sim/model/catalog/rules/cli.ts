@@ -49,10 +49,10 @@ CLI-16 An open port does not mean that a node is healthy
   Nodes in the minority, nodes with an alarm and isolated nodes that have not yet detected a partition all pass a TCP check. Paused, stopped and booting nodes fail it.
   CLU-15, PAR-6 | inferred
 CLI-17 Connections to a server marked down
-  By default, HAProxy keeps existing connections to a server that it has marked down. They hang if the node is unresponsive.
-  HAProxy manual | documented
+  By default, HAProxy keeps existing connections to a server that it has marked down. They hang if the node is unresponsive. "on-marked-down shutdown-sessions" resets them, which discards what the server has not received.
+  HAProxy manual; HAProxy 2.6 | observed
 CLI-18 Proxy idle timeouts
-  A proxy drops a connection that is silent for its idle timeout. After a message, both ends may skip a heartbeat (NET-30), so only a timeout above the whole heartbeat timeout is safe.
+  A proxy drops a connection that is silent for its idle timeout, and discards what the server has not received. After a message, both ends may skip a heartbeat (NET-30), so only a timeout above the whole heartbeat timeout is safe.
   HAProxy manual; HAProxy 2.6 with amqplib | observed
 CLI-19 A reliable publisher
   A reliable publisher keeps each message until it is confirmed, and republishes it otherwise. Every message arrives at least once, and some arrive more than once.

@@ -128,6 +128,7 @@ const standardSetup = {
     text: 'a proxy that closes the sessions of a failed node',
     settings: { check: 'any' },
     signs: ['silent_peer'],
+    comesWith: ['send_again'],
   },
   // A client that leaves its node has to know what its old connection has lost, and where it was in a stream.
   failover: {

@@ -1,7 +1,7 @@
 /** SP: the STOMP plugin, up to 4.3. */
 export const stomp = `
 SP-1 Destinations
-  "/queue/NAME" declares a durable queue, and "/amq/queue/NAME" uses one that exists. Each subscription to "/topic/KEY" or "/exchange/NAME/KEY" gets a new auto-delete queue, which is exclusive for "/exchange", and from 4.3 for both. A durable subscription has one queue that outlives its connections.
+  "/queue/NAME" declares a durable queue, and "/amq/queue/NAME" uses one that exists. Each subscription to "/topic/KEY" or "/exchange/NAME/KEY" gets a new auto-delete queue, which is exclusive for "/exchange", and from 4.3 for both. With the headers "durable:true", "auto-delete:false" and "exclusive:false", a subscription has one queue that outlives its connections.
   rabbit_stomp_processor:ensure_endpoint/5, rabbit_stomp_util:default_params/1
 SP-2 Receipts
   The broker answers a SEND that asks for a receipt when it would confirm the publish, so also if no queue took the message.
@@ -27,4 +27,7 @@ SP-8 Nothing is resumed
 SP-9 Heartbeats
   There are none unless CONNECT asks for them. The broker then drops a client that has been silent for two to three intervals.
   rabbit_stomp_processor:ensure_heartbeats/1
+SP-11 A failed SUBSCRIBE deletes its queue
+  If the plugin cannot consume from or bind the queue of a subscription to "/topic" or "/exchange", it deletes that queue, also a durable one with messages. A missing exchange or read permission is enough. The topic permission for "/topic" is checked earlier, and deletes nothing.
+  rabbit_stomp_processor:maybe_clean_up_queue/2 | observed
 `;

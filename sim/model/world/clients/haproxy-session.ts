@@ -1,8 +1,9 @@
 /**
  * One connection through HAProxy. The client's connection is accepted at once, and a second one is opened to a server.
  * Data from one side is written to the other. When one side ends, the other is closed, too: in order if the server's
- * side has ended, and with a reset if the client's side was reset. The proxy passes bytes and heartbeats on and knows
- * nothing of the protocol. While one side takes no more data, it does not read the other (NET-31).
+ * side has ended, and with a reset if the client's side was reset. If the proxy itself ends the session, it resets the
+ * server's side (CLI-17, CLI-18). The proxy passes bytes and heartbeats on and knows nothing of the protocol. While one
+ * side takes no more data, it does not read the other (NET-31).
  *
  * Measured on HAProxy 2.6: after a refused connection, the proxy tries the same server again, `retries` times at
  * intervals of 1 s. With `option redispatch` it tries another server at once. After the last try the client's
@@ -65,10 +66,16 @@ export class ProxySession {
     this.assign(null);
   }
 
-  /** `because` is the record of the proxy's decision. */
-  shutDown(because: number): void {
-    if (!this.isOver) for (const end of [this.front, this.back]) end?.close('fin', because);
-    this.end('fin', 'fin');
+  /** Ends the session by the proxy's own `decision`, a record. The reset discards what the server has not received. */
+  shutDown(decision: number): void {
+    if (this.isOver) return;
+    const { front, back } = this;
+    // What was sent to a machine without power is lost with or without the reset.
+    const discards = back !== undefined && back.bytesWaiting > 0 && back.remoteHost.powered;
+    const because = discards ? this.proxy.discarded(this, decision) : decision;
+    front.close('fin', because);
+    back?.close('reset', because);
+    this.end('fin', 'reset');
   }
 
   /** Ends the session with the proxy's process. The kernel closes both sides, with a reset if bytes are unread. */

@@ -319,6 +319,12 @@ export class ProxyProcess {
     return cite(journal, timedOut, 'proxy', name, { options: `timeout ${limits.idleUs / 1_000}ms` });
   }
 
+  /** Records that a reset discards data which a client had sent, and returns the record. */
+  discarded({ server }: ProxySession, because: number): number {
+    const fields = { proxy: this.nameId, server: server!.name, because };
+    return this.simulation.journal.record(records.proxyDiscarded, fields);
+  }
+
   private findObstacle(server: ProxyServer): number {
     return this.context.internet.findObstacle(this.host.name, server.name);
   }

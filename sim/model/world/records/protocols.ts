@@ -57,6 +57,7 @@ export type DismissalReason =
   | 'send_refused'
   | 'transfer_refused'
   | 'subscription_lost'
+  | 'subscription_deleted'
   | 'receiver_lost';
 /** `queue` is the queue concerned, or empty. `text` is the broker's error, or empty. */
 export const clientDismissed = record(

@@ -10,5 +10,7 @@ export const proxySession = record('proxy_session', 'proxy server client');
 export const proxyRefused = record('proxy_refused', 'proxy client reason because');
 /** The proxy has closed a connection on which no byte had passed for too long. */
 export const proxyTimedOut = record('proxy_timed_out', 'proxy client because');
+/** The proxy has reset a connection to a server that had not received all of the client's data. */
+export const proxyDiscarded = record('proxy_discarded', 'proxy server because');
 export const proxyKilled = record('proxy_killed', 'proxy');
 export const proxyStarted = record('proxy_started', 'proxy');

@@ -187,14 +187,14 @@ describe('CLI-17: an established connection through HAProxy', () => {
     expect(client.notifications).toEqual(['0.0 connected']);
   });
 
-  test('on-marked-down shutdown-sessions closes the connections of the server that is down, and no others', () => {
+  test('on-marked-down shutdown-sessions resets the connections of the server that is down, and no others', () => {
     const { world, brokers, call } = setUp({ check: { ...check, shutdownSessions: true } });
     const [client, other] = [call('a'), call('b')];
     world.runTo(1);
     brokers[0]!.shut();
     world.runTo(40);
     expect(client.notifications.at(-1)).toContain('Unexpected close');
-    expect(brokers[0]!.sessions.find((session) => session.received.length > 0)!.closedBy).toBe('fin');
+    expect(brokers[0]!.sessions.find((session) => session.received.length > 0)!.closedBy).toBe('reset');
     expect(other.notifications).toEqual(['0.0 connected']);
   });
 

@@ -103,6 +103,11 @@ const DISMISSALS: Readonly<
     text: `${node} cancelled the subscription of "${client}" to queue "${queue}" with an ERROR frame`,
     rule: 'SP-5',
   }),
+  subscription_deleted: ({ node, client, text }) => ({
+    text: `The SUBSCRIBE of "${client}" failed on ${node} (${formatBrokerError(0, text)}). The STOMP plugin then deletes the subscription's queue, even a durable one`,
+    rule: 'SP-11',
+    isOrigin: true,
+  }),
   receiver_lost: ({ node, client, queue }) => ({
     text: `${node} closed the connection of "${client}", because its link had lost queue "${queue}"`,
     rule: 'A1-10',

@@ -518,6 +518,12 @@ const RECORD_CLAUSES = new Map([
     rule: 'CLI-18',
     isOrigin: true,
   })),
+  row(proxies.proxyDiscarded, ({ proxy, server }) => ({
+    actor: proxy,
+    text: `Proxy ${proxy} reset its connection to ${server}, which discarded the data that it had not delivered`,
+    identity: server,
+    rule: 'CLI-17',
+  })),
   row(links.linkTerminated, ({ link, reason }) => ({
     actor: link,
     text: `${capitalise(nameLink(link))} was disconnected (${translateLinkReason(reason)})`,

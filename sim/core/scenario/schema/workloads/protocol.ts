@@ -160,6 +160,9 @@ const protocolClient = {
   ),
 };
 
+/** Without any one of these, the queue of a STOMP subscription to an exchange does not last (SP-1). */
+const DURABLE_HEADERS = 'durable:true, auto-delete:false, exclusive:false';
+
 const CLEAN_SESSION = 'MQTT: whether the client discards its earlier session when it connects';
 
 export const protocolPublisher = {
@@ -211,15 +214,15 @@ export const protocolConsumer = {
   durable: protocolSetting(
     optionalFlag(
       false,
-      'STOMP: whether a subscription to a topic or an exchange keeps its queue between connections',
+      `STOMP: whether a subscription to a topic or an exchange keeps its queue between connections; stands for the headers \`${DURABLE_HEADERS}\``,
     ),
     {
       ...IN_CLIENT,
       values: [true],
       applies: ({ siblings }) => /^\/(?:topic|exchange)\//.test(siblings['destination'] as string),
-      advice: 'give {name} a durable subscription',
+      advice: `give {name} a durable subscription (${DURABLE_HEADERS})`,
       label: { true: 'a durable subscription' },
-      write: (_value, _context, { entryName }) => `id:${entryName}, durable:true, auto-delete:false`,
+      write: (_value, _context, { entryName }) => `id:${entryName}, ${DURABLE_HEADERS}`,
     },
   ),
   settled: settled('ack', 'let {name} receive unsettled messages, and accept each after processing it'),

@@ -100,6 +100,8 @@ export interface ChannelPort {
   rejected(queue: string, confirmNumbers: readonly number[], because?: number): void;
   /** This queue was deleted together with these publishes. */
   deleted(queue: string, confirmNumbers: readonly number[]): void;
+  /** A queue that this process has used was deleted. Called after `deleted`, also if no publish was open. */
+  queueDeleted?(queue: string): void;
   deliver(noAck: boolean, deliveries: readonly QueueDelivery[]): void;
   /** The leader is gone, for the `reason` in the DOWN message. Consumers subscribe again or are notified (MIR-43). */
   consumersLost(queue: string, reason: string, because?: number): void;

@@ -136,14 +136,14 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
     return dismissal;
   }
 
-  protected recordDismissal(reason: DismissalReason, queue: string, because: number): number {
+  protected recordDismissal(reason: DismissalReason, queue: string, because: number, text = ''): number {
     const { node, client } = this;
     return this.vm.simulation.journal.record(clientDismissed, {
       node: node.nodeId,
       client,
       reason,
       queue: queue === '' ? '' : node.context.queueId(queue),
-      text: '',
+      text,
       because,
     });
   }

@@ -15,6 +15,7 @@ export interface QueueEvents {
   rejected(queue: string, confirmNumbers: readonly number[], because: number): void;
   deliver(port: QueuePort, noAck: boolean, deliveries: readonly QueueDelivery[]): void;
   consumersLost(queue: string, because: number, isDeleted: boolean): void;
+  queueDeleted?(queue: string): void;
   consumerTimedOut(consumerTag: string): void;
   failed(error: ChannelError): void;
   /** A port has run out of credit, or has all of it back. */
@@ -46,6 +47,10 @@ export class QueuePort implements ChannelPort {
   /** Counts the publishes in a deleted queue as confirmed (BRK-52), because nothing is left to report. */
   deleted(queue: string, confirmNumbers: readonly number[]): void {
     this.confirmed(queue, confirmNumbers);
+  }
+
+  queueDeleted(queue: string): void {
+    this.events.queueDeleted?.(queue);
   }
 
   deliver(noAck: boolean, deliveries: readonly QueueDelivery[]): void {

@@ -69,7 +69,8 @@ export class NodeListeners implements ConnectionTracking {
 
   /** Maintenance mode leaves direct connections open (BRK-56). */
   closeNetworkConnections(explanation: string, because: number): void {
-    for (const connection of this.networkConnections) connection.forceClose(explanation, because);
+    for (const connection of this.networkConnections)
+      if (connection.outlastsDrain !== true) connection.forceClose(explanation, because);
   }
 
   private get networkConnections(): readonly ProtocolConnection[] {

@@ -14,6 +14,8 @@ const { A1_2, A1_3, A1_6 } = rulesByName;
 
 const MESSAGE_SIZE_EXCEEDED = 311;
 const MAX_LINK_CREDIT = 170;
+/** An estimate of the sections around a body, which count towards `max_message_size`. */
+const SECTION_BYTES = 40;
 
 export class IncomingLink {
   private readonly confirms = new Confirms();
@@ -25,7 +27,7 @@ export class IncomingLink {
 
   constructor(
     private readonly session: Amqp10Session,
-    private readonly target: Amqp10Attach,
+    readonly target: Amqp10Attach,
   ) {
     this.unroutable = new UnroutableRecords(session.node);
     this.renewCredit();
@@ -38,8 +40,9 @@ export class IncomingLink {
     invariant(this.credit > 0, 'a sender keeps within its link credit');
     this.credit -= 1;
     this.deliveryCount += 1;
-    if (bodyBytes > node.maxMessageBytes) {
-      const text = `message size (${bodyBytes} bytes) > maximum message size (${node.maxMessageBytes} bytes)`;
+    const payloadBytes = bodyBytes + SECTION_BYTES;
+    if (payloadBytes > node.maxMessageBytes) {
+      const text = `message size (${payloadBytes} bytes) > maximum message size (${node.maxMessageBytes} bytes)`;
       return void session.drop(
         transfer.message,
         A1_6,
@@ -48,15 +51,16 @@ export class IncomingLink {
     }
     const source = toResourceName(vhost, exchange);
     const route = context.router.route(source, routingKey, properties.headers);
-    const error = session.topics?.findRefusal('write', source, routingKey) ?? null;
-    if (error !== null || route === undefined)
-      return void session.drop(transfer.message, A1_6, session.detach(error ?? exchangeNotFound(source)));
+    if (route === undefined) {
+      this.answer(transfer.id, 'released');
+      return void session.drop(transfer.message, A1_6, session.detach(exchangeNotFound(source)));
+    }
+    const refusal = session.topics?.findRefusal('write', source, routingKey) ?? null;
+    if (refusal !== null) return void session.drop(transfer.message, A1_6, session.detach(refusal, 'END'));
     const message = transfer.message.copyForBroker(exchange, context.serials.next());
     if (route.names.length === 0) {
       this.unroutable.record(vhost, route, message, A1_2);
       this.answer(transfer.id, 'released');
-      const deletion = session.checkTarget(this.target);
-      if (deletion !== null) return void session.detach(deletion);
     } else {
       const confirmNumber = session.takeNumber();
       this.unconfirmed.set(confirmNumber, transfer.id);

@@ -26,6 +26,7 @@ const SENDER_CREDIT = 65_536;
 const PASSIVE = { passive: true, durable: false, exclusive: false, autoDelete: false, arguments: {} };
 
 export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFromAmqp10Server> {
+  readonly outlastsDrain = true;
   /** Null while the client has no session. Frames of the last one may still arrive. */
   private attached: Amqp10Attach | null = null;
   private deliveryCount = 0;

@@ -7,7 +7,13 @@ import { invariant } from '../../../../kernel/invariant.ts';
 import type { Task } from '../../../../kernel/task.ts';
 import { requestRefused } from '../../../records/cluster.ts';
 import { toResourceName } from '../../../records/resource-name.ts';
-import { exchangeNotFound, queueNotFound, type ChannelError } from '../../broker/errors.ts';
+import {
+  accessRefused,
+  exchangeNotFound,
+  formatExchange,
+  queueNotFound,
+  type ChannelError,
+} from '../../broker/errors.ts';
 import type { QueueEvents } from '../../broker/channels/queue-port.ts';
 import { rabbitDurableQueue, rabbitQueue } from '../../broker/queue-record.ts';
 import { checkExclusivity } from '../../broker/queue-facts.ts';
@@ -28,6 +34,7 @@ const { A1_1, A1_6, A1_8, A1_13 } = rulesByName;
 const INVALID_FIELD = 402;
 const NOT_ALLOWED = 530;
 const CONNECTION_FORCED = 320;
+const RESOURCE_DELETED = 'amqp:resource-deleted';
 
 export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, FrameFromAmqp10Server, never> {
   private incoming: IncomingLink | null = null;
@@ -49,6 +56,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     consumersLost: (queue, because, isDeleted) => this.queueLost(queue, because, isDeleted),
     // The link stays attached, and the queue ignores the late outcome (Q4-31).
     consumerTimedOut: () => {},
+    queueDeleted: (queue) => this.targetDeleted(queue),
     failed: (error) => this.detach(error),
     flowChanged: () => {},
   };
@@ -115,12 +123,18 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
   }
 
   /** A sender may attach to a queue that is down. */
-  checkTarget({ exchange, queue }: Amqp10Attach): ChannelError | null {
+  private checkTarget({ exchange, queue }: Amqp10Attach): ChannelError | null {
     const { database, router } = this.context;
     const refusal = this.access?.onExchange('write', exchange) ?? null;
     if (refusal !== null) return refusal;
     const name = toResourceName(this.vhost, queue || exchange);
-    if (queue === '') return router.route(name, '') === undefined ? exchangeNotFound(name) : null;
+    if (queue === '') {
+      const route = router.route(name, '');
+      if (route === undefined) return exchangeNotFound(name);
+      return route.internal
+        ? accessRefused(`forbidden to publish to internal ${formatExchange(name)}`)
+        : null;
+    }
     const record = database.read(rabbitQueue, name) ?? database.read(rabbitDurableQueue, name);
     return record === undefined ? queueNotFound(name) : null;
   }
@@ -138,7 +152,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
   }
 
   /** Ends the link because of an error. */
-  detach({ code, text, queue }: ChannelError, type: 'DETACH' | 'END' = 'DETACH'): number {
+  detach({ code, text, queue }: ChannelError, type: 'DETACH' | 'END' = 'DETACH', condition?: string): number {
     const { context, node, vm } = this;
     vm.markRule(A1_6);
     const because = vm.simulation.journal.record(requestRefused, {
@@ -150,8 +164,15 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     this.incoming = null;
     this.outgoing = null;
     this.detachment = because;
-    this.write({ type, code, text: formatCondition(code, text), because });
+    this.write({ type, code, text: condition ?? formatCondition(code, text), because });
     return because;
+  }
+
+  /** The session only hears of a queue to which it has sent a message. From then on, an idle sender is detached too. */
+  private targetDeleted(queue: string): void {
+    const target = this.incoming?.target.queue;
+    if (!target || toResourceName(this.vhost, target) !== queue || this.isEnding) return;
+    this.detach(queueNotFound(queue), 'DETACH', RESOURCE_DELETED);
   }
 
   private queueLost(queue: string, because: number, isDeleted: boolean): void {
@@ -161,7 +182,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     this.write({
       type: 'DETACH',
       code: 0,
-      text: isDeleted ? 'amqp:resource-deleted' : 'amqp:illegal-state',
+      text: isDeleted ? RESOURCE_DELETED : 'amqp:illegal-state',
       because,
     });
   }

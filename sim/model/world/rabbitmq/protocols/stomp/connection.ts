@@ -1,5 +1,6 @@
 /** The process of a STOMP client (`rabbit_stomp_reader` and `rabbit_stomp_processor`). */
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import { requestRefused } from '../../../records/cluster.ts';
 import { publishDropped } from '../../../records/messages.ts';
 import { PROTOCOL_PORTS } from '../../../records/protocols.ts';
 import { cite } from '../../../records/reasons.ts';
@@ -7,7 +8,9 @@ import { toResourceName } from '../../../records/resource-name.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import { BasicAck, BasicNack } from '../../broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer, ConnectionMethodFromServer } from '../../broker/amqp/methods.ts';
+import { formatReplyText } from '../../broker/amqp/reply-codes.ts';
 import type { Protocol } from '../../broker/connections/protocol.ts';
+import type { ChannelError } from '../../broker/errors.ts';
 import { rabbitQueue } from '../../broker/queue-record.ts';
 import { PUBLISH_COST_US } from '../../broker/channels/time-slice.ts';
 import { CHANNEL, ChannelPlugin, CONSUMER_TAG } from '../channel-plugin.ts';
@@ -18,10 +21,14 @@ import {
   type StompSubscription,
 } from './frames.ts';
 
-const { SP_1, SP_2, SP_3, SP_4, SP_5, SP_6, SP_7, SP_9, SP_10 } = rulesByName;
+const { SP_1, SP_2, SP_3, SP_4, SP_5, SP_6, SP_7, SP_9, SP_10, SP_11 } = rulesByName;
 
 /** An estimate of the command and the headers of a SEND frame. */
 const SEND_HEADER_BYTES = 100;
+/** The channel on which the plugin deletes the queue of a failed subscription. */
+const CLEANUP_CHANNEL = CHANNEL + 1;
+
+type StompError = Omit<FrameFromStompServer & { type: 'ERROR' }, 'type'>;
 
 export const STOMP: Protocol = {
   port: PROTOCOL_PORTS.stomp,
@@ -34,6 +41,10 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
   private hasSent = false;
   private queue = '';
   private acksCumulatively = false;
+  /** True while a subscription to a topic or an exchange is being set up. */
+  private isBinding = false;
+  /** The error of a failed SUBSCRIBE. It ends the connection once the queue is deleted. */
+  private failure: StompError | undefined;
 
   protected handleFrame(frame: FrameFromStompClient): void {
     switch (frame.type) {
@@ -89,6 +100,9 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
   /** No request has to wait for the answer to the one before: a channel that has failed ignores the rest. */
   private subscribe({ destination, queue: wanted, isDurable, ack, prefetch }: StompSubscription): void {
     const { exchange, routingKey, kind } = destination;
+    const source = toResourceName(this.vhost, exchange);
+    const refusal = kind === 'topic' ? this.topics?.findRefusal('read', source, routingKey) : null;
+    if (refusal) return this.refuseTopic(refusal);
     const channel = CHANNEL;
     const { stompTopicQueuesAreExclusive } = this.node.context.config;
     const declaration = describeStompQueue(destination, isDurable, stompTopicQueuesAreExclusive);
@@ -102,8 +116,39 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
     if (prefetch > 0) this.request({ type: 'basic.qos', channel, prefetchCount: prefetch });
     const consumer = { consumerTag: CONSUMER_TAG, noAck: ack === 'auto', exclusive: false, arguments: {} };
     this.request({ type: 'basic.consume', channel, queue, ...consumer });
-    if (kind === 'topic' || kind === 'exchange')
+    this.isBinding = kind === 'topic' || kind === 'exchange';
+    if (this.isBinding)
       this.request({ type: 'queue.bind', channel, queue, exchange, routingKey, arguments: {} });
+  }
+
+  private refuseTopic({ code, text }: ChannelError): void {
+    const refusal = { node: this.node.nodeId, queue: '', code, because: 0 };
+    const because = this.vm.simulation.journal.record(requestRefused, refusal);
+    this.fail({ code, text: formatReplyText(code, text), because });
+  }
+
+  /** Deletes the queue of a subscription whose consumer or binding was refused, with all its messages (SP-11). */
+  private cleanUp({ code, text, because }: StompError): void {
+    const queue = toResourceName(this.vhost, this.queue);
+    this.vm.markRule(SP_11);
+    this.failure = {
+      code,
+      text,
+      because: this.recordDismissal('subscription_deleted', queue, because, text),
+    };
+    this.request({ type: 'channel.open', channel: CLEANUP_CHANNEL });
+  }
+
+  private deleteQueue({ because }: StompError): void {
+    const channel = CLEANUP_CHANNEL;
+    this.vm.why.noteRequest(this.byNumber[channel]!, because);
+    this.request({ type: 'queue.delete', channel, queue: this.queue, ifUnused: false, ifEmpty: false });
+  }
+
+  private fail(error: StompError): void {
+    this.vm.markRule(SP_7);
+    this.writeFrame({ type: 'ERROR', ...error });
+    this.closeSocket(error.because);
   }
 
   /** RabbitMQ draws a name for each subscription. Reusing a free one does the same, and keeps results readable. */
@@ -124,9 +169,14 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
       case 'connection.open-ok':
         return this.openPluginChannel();
       case 'channel.open-ok':
-        return this.writeFrame({ type: 'CONNECTED' });
+        return this.failure ? this.deleteQueue(this.failure) : this.writeFrame({ type: 'CONNECTED' });
       case 'basic.consume-ok':
         return this.writeFrame({ type: 'SUBSCRIBED', queue: this.queue });
+      case 'queue.bind-ok':
+        this.isBinding = false;
+        return;
+      case 'queue.delete-ok':
+        return this.fail(this.failure!);
       case 'basic.deliver': {
         const { message, deliveryTag: id, redelivered } = method;
         return this.writeFrame({ type: 'MESSAGE', message, id, redelivered });
@@ -144,10 +194,10 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
       }
       case 'channel.close':
       case 'connection.close': {
-        const { code, text, because = 0 } = method;
-        this.vm.markRule(SP_7);
-        this.writeFrame({ type: 'ERROR', code, text, because });
-        return this.closeSocket(because);
+        const { type, code, text, during, because = 0 } = method;
+        const isRefused = type === 'channel.close' && (during === 'basic.consume' || during === 'queue.bind');
+        if (isRefused && this.isBinding) return this.cleanUp({ code, text, because });
+        return this.fail(this.failure ?? { code, text, because });
       }
       default:
     }

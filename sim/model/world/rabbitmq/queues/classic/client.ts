@@ -317,6 +317,7 @@ export class ClassicQueueClient implements QueueClient {
       state.deletedLeader = replica.pid;
       const open = state.unconfirmed.takeAll();
       if (open.length > 0) port.deleted(state.name, open);
+      port.queueDeleted?.(state.name);
     } else if (isBenign(reason)) {
       const { confirmed, rejected } = state.unconfirmed.withdraw(replica.bit);
       this.report(state, confirmed, rejected, replica.pid);

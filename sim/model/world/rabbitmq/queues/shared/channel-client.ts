@@ -56,6 +56,7 @@ export abstract class ChannelClient<One extends ClientOfQueue> {
   protected deleted({ queue, isSlow, hasConsumers }: One, open: readonly number[]): void {
     this.port.context.vm.markRule(BRK_52);
     if (open.length > 0) this.port.deleted(queue, open);
+    this.port.queueDeleted?.(queue);
     if (isSlow) this.flowChanged();
     if (hasConsumers) this.port.consumersLost(queue, 'eol');
   }

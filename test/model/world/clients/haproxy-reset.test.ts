@@ -1,0 +1,47 @@
+// Promise: a session that HAProxy ends by itself loses what the server has not received, as with HAProxy 2.6.
+import { expect, test } from 'vitest';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+
+const SHUTDOWN = 'check: inter 1s on-marked-down shutdown-sessions';
+const IDLE = 'options: [timeout client 3s]';
+const CUT = 'cut: [lb, mq1], for: 10s';
+
+function run(proxy: string, fault: string, publisher = '') {
+  const text = `name: test
+rabbitmq: "4.2"
+nodes: [mq1]
+queues: [{ name: jobs }]
+proxies: [{ name: lb, ${proxy} }]
+workloads:
+  - { name: app, publish: { routing_key: jobs, via: lb, heartbeat: 0s, rate: 5/s, stop: 7s, ${publisher} } }
+chaos: [{ at: 5100ms, ${fault} }]
+settle: 30s`;
+  return simulate(loadText('test.yaml', text)[0]!, { seed: 1 }).result;
+}
+
+const blamesReset = (result: object): boolean => JSON.stringify(result).includes('proxy_discarded');
+
+test.each([SHUTDOWN, IDLE])(
+  'with %s, a cut loses what was sent into it, and the answer says why',
+  (proxy) => {
+    const result = run(proxy, CUT);
+    expect(result.messages.unconfirmed_lost).toBe(9);
+    expect(blamesReset(result)).toBe(true);
+  },
+);
+
+test('a session that stays delivers everything after the cut', () => {
+  expect(run('check: inter 1s', CUT).messages.unconfirmed_lost).toBe(0);
+});
+
+test('a publisher that republishes loses nothing to the reset', () => {
+  const { messages } = run(SHUTDOWN, CUT, 'confirms: true, republish_unconfirmed: true');
+  expect(messages.drained).toBe(messages.published);
+});
+
+test('the reset is not blamed for what was sent to a machine without power', () => {
+  const result = run(SHUTDOWN, 'power_off: mq1, for: 10s');
+  expect(result.messages.unconfirmed_lost).toBeGreaterThanOrEqual(9);
+  expect(blamesReset(result)).toBe(false);
+});
