@@ -44,4 +44,4 @@ export {
   type ManifestKind,
   type ManifestRemedy,
 } from '../inputs/manifests/remedies.ts';
-export { predictProbe } from '../scenario/predictions/probes.ts';
+export { listProbeCaveats, predictProbe } from '../scenario/predictions/probes.ts';

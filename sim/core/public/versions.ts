@@ -33,7 +33,7 @@ export {
 // Upgrades
 export { brings, findSettingChange, isShippedPlugin } from '../../model/catalog/versions/changes.ts';
 export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
-export { findRelease, listSeries, listSeriesCaveats } from '../scenario/series.ts';
+export { findPodRelease, findRelease, listSeries, listSeriesCaveats } from '../scenario/series.ts';
 export { describeSettingFix, findBootRefusals } from '../../model/catalog/versions/boot-refusals.ts';
 export { findPluginsInName, MESSAGE_PLUGINS } from '../../model/catalog/versions/plugins.ts';
 export { confRows } from '../../model/catalog/versions/settings/rows.ts';

@@ -4,7 +4,7 @@
  */
 import { readWords } from '../../model/world/rabbitmq/node/operator/command-line-words.ts';
 import { type ToolName, getTools } from '../../model/world/rabbitmq/node/operator/tools.ts';
-import { getVersion, versions } from '../../model/catalog/versions/versions.ts';
+import { getVersion, versions, type Version } from '../../model/catalog/versions/versions.ts';
 import { CLI_COMMANDS, type CliTool, type StepPurpose } from '../../model/catalog/versions/cli-commands.ts';
 import { readProgramCall } from './text/invocation.ts';
 
@@ -40,6 +40,11 @@ export function isCliTool(program: string): program is CliTool {
 
 export function isSimulatedTool(program: string): program is ToolName {
   return Object.hasOwn(simulatedCommands, program);
+}
+
+/** True if the model of this version has the command. */
+export function simulatesCommand(version: Version, tool: CliTool, name: string): boolean {
+  return isSimulatedTool(tool) && getTools(version)[tool].has(name);
 }
 
 /** The commands that the real tool has in any version. */

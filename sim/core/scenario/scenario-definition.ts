@@ -507,7 +507,7 @@ interface DefinedProxiesCheck {
   readonly rise?: number;
   /** the number of consecutive failed checks that mark a server down (default: 3) */
   readonly fall?: number;
-  /** `shutdown-sessions` closes the connections to a server when it is marked down */
+  /** `shutdown-sessions` resets the connections to a server when it is marked down */
   readonly 'on-marked-down'?: 'shutdown-sessions';
 }
 
@@ -814,7 +814,7 @@ interface DefinedWorkloadsConsume {
   readonly clean_session?: boolean;
   /** MQTT 5: the maximum number of unacknowledged deliveries, up to `mqtt.prefetch` */
   readonly receive_maximum?: number | string;
-  /** STOMP: whether a subscription to a topic or an exchange keeps its queue between connections (default: false) */
+  /** STOMP: whether a subscription to a topic or an exchange keeps its queue between connections; stands for the headers `durable:true, auto-delete:false, exclusive:false` (default: false) */
   readonly durable?: boolean;
   /** AMQP 1.0: whether messages are sent settled, so that they get no outcome (default: false) */
   readonly settled?: boolean;

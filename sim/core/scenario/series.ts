@@ -23,6 +23,14 @@ export function findRelease(
   return own === rabbitmq ? (statedRelease ?? own) : own;
 }
 
+/** The release with which pods start: that of their image, if it names one. */
+export function findPodRelease(
+  scenario: Pick<Scenario, 'rabbitmq' | 'statedRelease' | 'statefulSet'>,
+): string {
+  const template = scenario.statefulSet?.template;
+  return template?.release ?? template?.rabbitmq ?? findRelease(scenario);
+}
+
 /** The releases that steps bring to a node, or to any. An image may name a patch release. */
 export function listLaterReleases(
   chaos: Scenario['chaos'],

@@ -2,12 +2,20 @@
 import type { Internet } from '../../../model/world/network/dial.ts';
 import { runTool } from '../../../model/world/rabbitmq/node/operator/run-tool.ts';
 import { type ToolName, getTools } from '../../../model/world/rabbitmq/node/operator/tools.ts';
-import type { Simulation } from '../../../model/kernel/simulation.ts';
+import { Priority, type Simulation } from '../../../model/kernel/simulation.ts';
 import type { Container, PageFacts } from '../../../model/world/kubernetes/container.ts';
 import { rulesByName, type Rule } from '../../../model/catalog/rules/registry.ts';
-import { moveCommandFirst } from '../../scenario/commands.ts';
+import { moveCommandFirst, simulatesCommand } from '../../scenario/commands.ts';
+import { findToolEffect } from '../../scenario/kubernetes/tool-effect.ts';
+import type { CliTool } from '../../../model/catalog/versions/cli-commands.ts';
+import {
+  findPageEffect,
+  type NodeTrouble,
+  type ProbeEffect,
+} from '../../../model/catalog/versions/probe-effects.ts';
+import { EXIT_USAGE } from '../../../model/world/rabbitmq/node/operator/results.ts';
 import { hasClusterSizePage } from '../../../model/catalog/versions/in-kubernetes.ts';
-import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import { getVersion, parseMinorVersion } from '../../../model/catalog/versions/versions.ts';
 import type { TimingDraws } from './timings.ts';
 import type { WorldNode } from './world.ts';
 
@@ -24,23 +32,38 @@ const PLUGIN_PORTS: readonly number[] = [
   15_672, 15_671, 15_692, 15_691, 5552, 5551, 1883, 8883, 61_613, 61_614,
 ];
 
-/** Pages of the management plugin, with the command that makes the same check. */
-const PAGES: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/^\/api\/health\/checks\/local-alarms/, ['check_local_alarms']],
-  [/^\/api\/health\/checks\/alarms/, ['check_alarms']],
-  [/^\/api\/health\/checks\/virtual-hosts/, ['check_virtual_hosts']],
-  [/^\/api\/health\/checks\/node-is-quorum-critical/, ['check_if_node_is_quorum_critical']],
-];
+/** The listeners of plugins, which the simulated tools do not list. */
+const PLUGIN_PROTOCOL = /^(?:https?|management|prometheus|stream|mqtt|stomp|amqps|amqp\/ssl)/;
 
-/** Commands that only need a running node, and that the simulator does not have in each version. */
-const NEEDS_RUNNING: readonly string[] = [
-  'status',
-  'cluster_status',
-  'node_health_check',
-  'environment',
-  'wait',
-  'await_startup',
-];
+/** `await_startup` gives up after this time. */
+const BOOT_PATIENCE_US = 300_000_000;
+const BOOT_LOOK_US = 1_000_000;
+
+interface ToolCall {
+  readonly tool: ToolName;
+  readonly words: readonly string[];
+}
+
+/** For a command or page that is not simulated: a command that needs as much of the node. */
+function standIn({ needs }: ProbeEffect): ToolCall {
+  return { tool: 'rabbitmq-diagnostics', words: [needs === 'application' ? 'check_running' : 'ping'] };
+}
+
+function asksForPlugin([name, ...rest]: readonly string[]): boolean {
+  if (name === 'check_protocol_listener') return rest.some((word) => PLUGIN_PROTOCOL.test(word));
+  return (
+    name === 'check_port_listener' && rest.some((word) => [...PLUGIN_PORTS, 5671].includes(Number(word)))
+  );
+}
+
+/** An imported path may have lost its argument. */
+function findPageCall(effect: ReturnType<typeof findPageEffect>): ToolCall {
+  const { command = '', argument = '' } = effect;
+  const words = command.endsWith('_listener') ? [command, argument] : [command];
+  return words.includes('') || asksForPlugin(words)
+    ? standIn(effect)
+    : { tool: 'rabbitmq-diagnostics', words };
+}
 
 export class PodContainer implements Container {
   constructor(
@@ -49,6 +72,8 @@ export class PodContainer implements Container {
     private readonly node: WorldNode,
     private readonly timings: TimingDraws,
     private readonly markRule: (rule: Rule) => void,
+    /** The release with which the pod starts. */
+    private readonly firstRelease: string,
   ) {}
 
   get isUp(): boolean {
@@ -88,26 +113,69 @@ export class PodContainer implements Container {
     this.node.commands().membership.forceBoot();
   }
 
-  run([program = '', ...rest]: readonly string[], facts: PageFacts, done: (exit: number) => void): void {
-    const { node, simulation, timings } = this;
-    const tools = getTools(node.version);
-    const tool = (Object.hasOwn(tools, program) ? program : 'rabbitmqctl') as ToolName;
-    const words = moveCommandFirst(tool, rest);
-    const [name = ''] = words;
+  run(tool: CliTool, given: readonly string[], facts: PageFacts, done: (exit: number) => void): void {
+    const { node, timings } = this;
+    const words = moveCommandFirst(tool, given);
+    const effect = findToolEffect(tool, given, this.findRelease(facts));
     const startUpUs = timings.of(node.version).drawForNode(node.name).cliUs();
-    if (name === 'eval' && rest.join(' ').includes('reached_target_cluster_size'))
+    if (effect === undefined) return done(0);
+    if (effect.countsMembers && (effect.needs === 'vm' || this.isServing))
       return this.countMembers(facts, startUpUs, done);
-    const isKnown = tools[tool].has(name);
-    runTool(simulation, {
-      tools,
-      tool: isKnown ? tool : 'rabbitmq-diagnostics',
-      command: rest.join(' '),
-      words: isKnown || !NEEDS_RUNNING.includes(name) ? words : ['check_running'],
+    const isSimulated = effect.unmodelled === undefined && simulatesCommand(node.version, tool, words[0]!);
+    const call = isSimulated && !asksForPlugin(words) ? { tool: tool as ToolName, words } : standIn(effect);
+    this.check(effect, call, startUpUs, done);
+  }
+
+  /** The release in the container. A version's model also stands for older releases. */
+  private findRelease({ release }: PageFacts): string {
+    const { name } = this.node.version;
+    return (
+      release ?? (getVersion(parseMinorVersion(this.firstRelease)).name === name ? this.firstRelease : name)
+    );
+  }
+
+  /** Runs the call, and then looks for the troubles on which the check fails. */
+  private check(effect: ProbeEffect, call: ToolCall, startUpUs: number, done: (exit: number) => void): void {
+    const { node, simulation } = this;
+    if (effect.isMissing || effect.needs === 'nothing')
+      return void simulation.after(startUpUs, Priority.world, () => done(effect.isMissing ? EXIT_USAGE : 0));
+    const untilUs = simulation.nowUs + BOOT_PATIENCE_US;
+    const ended = (exit: number): void => {
+      const isWaiting = effect.awaitsBoot && node.state !== 'down' && simulation.nowUs < untilUs;
+      if (exit === 0) this.findTrouble(effect.failsOn ?? [], (isFound) => done(isFound ? 1 : 0));
+      else if (isWaiting) this.runCall(call, BOOT_LOOK_US, ended);
+      else done(exit);
+    };
+    this.runCall(call, startUpUs, ended);
+  }
+
+  private runCall({ tool, words }: ToolCall, startUpUs: number, done: (exit: number) => void): void {
+    const { node } = this;
+    runTool(this.simulation, {
+      tools: getTools(node.version),
+      tool,
+      command: words.join(' '),
+      words,
       node: node.commands(),
       startUpUs,
       isSilent: true,
       done: ({ exit }) => done(exit),
     });
+  }
+
+  private findTrouble(troubles: readonly NodeTrouble[], done: (isFound: boolean) => void): void {
+    if (troubles.length === 0) return done(false);
+    const { maintenance, name } = this.node.commands();
+    const alarms = maintenance.alarms();
+    const present = {
+      alarm: alarms.length > 0,
+      local_alarm: alarms.some(({ node }) => node === name),
+      maintenance: maintenance.isDrained(),
+    };
+    if (troubles.some((trouble) => trouble !== 'partition' && present[trouble])) done(true);
+    else if (troubles.includes('partition'))
+      maintenance.partitions((refusal, peers) => done(refusal !== null || peers.length > 0));
+    else done(false);
   }
 
   /** `rabbit_nodes:reached_target_cluster_size/0` counts members, not running nodes (KB-44). */
@@ -125,25 +193,14 @@ export class PodContainer implements Container {
   get(path: string, port: number, facts: PageFacts, done: (isGood: boolean) => void): void {
     this.simulation.after(PAGE_US, 0, () => {
       if (!this.accepts(port)) return done(false);
-      if (/reached-target-cluster-size/.test(path)) {
+      const effect = findPageEffect(path, this.findRelease(facts));
+      const answer = (exit: number): void => done(exit === 0);
+      if (effect.countsMembers) {
         this.markRule(KB_44);
         const release = facts.release ?? this.node.version.release.rabbitmq;
-        if (hasClusterSizePage(release) !== true) return done(false);
-        return this.countMembers(facts, 0, (exit) => done(exit === 0));
+        return hasClusterSizePage(release) === true ? this.countMembers(facts, 0, answer) : done(false);
       }
-      const [, command] = PAGES.find(([page]) => page.test(path)) ?? [];
-      if (command === undefined) return done(true);
-      const { node, simulation } = this;
-      runTool(simulation, {
-        tools: getTools(node.version),
-        tool: 'rabbitmq-diagnostics',
-        command: command.join(' '),
-        words: command,
-        node: node.commands(),
-        startUpUs: 0,
-        isSilent: true,
-        done: ({ exit }) => done(exit === 0),
-      });
+      this.check(effect, findPageCall(effect), 0, answer);
     });
   }
 

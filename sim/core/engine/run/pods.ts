@@ -7,6 +7,7 @@ import type { Rule } from '../../../model/catalog/rules/registry.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import { resolveStatefulSet } from '../../scenario/kubernetes/written-set.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { findPodRelease } from '../../scenario/series.ts';
 import { PodContainer } from './pod-container.ts';
 import type { TimingDraws } from './timings.ts';
 import type { World } from './world.ts';
@@ -19,15 +20,17 @@ export interface PodParts {
   readonly markRule: (rule: Rule) => void;
 }
 
-export function startKubernetes({ statefulSet, nodes }: Scenario, parts: PodParts): Kubernetes | null {
+export function startKubernetes(scenario: Scenario, parts: PodParts): Kubernetes | null {
+  const { statefulSet, nodes } = scenario;
   if (statefulSet === undefined) return null;
   const { simulation, internet, world, timings, markRule } = parts;
   // The first cluster is that of the pods.
   const [pods] = listClusters(nodes).map((cluster) => cluster.nodes.map(({ name }) => name));
+  const release = findPodRelease(scenario);
   const containers = new Map(
     pods!.map((name) => [
       name,
-      new PodContainer(simulation, internet, world.nodes.get(name)!, timings, markRule),
+      new PodContainer(simulation, internet, world.nodes.get(name)!, timings, markRule, release),
     ]),
   );
   const kubernetes = new Kubernetes({

@@ -27,7 +27,7 @@ export interface PodBehaviour {
 }
 
 /** What the set's probes, hooks, budget and update strategy amount to in its version of Kubernetes. */
-export function predictPodBehaviour(set: StatefulSet): PodBehaviour {
+export function predictPodBehaviour(set: StatefulSet, release: string): PodBehaviour {
   const {
     builtBy,
     template,
@@ -39,10 +39,11 @@ export function predictPodBehaviour(set: StatefulSet): PodBehaviour {
   const { startupProbe, readinessProbe, livenessProbe, postStart } = template;
   const { counts, waitsForAvailable } = updateRules(set.kubernetes);
   return {
-    readinessProbe: readinessProbe && predictProbe(readinessProbe),
-    livenessProbe: livenessProbe && predictProbe(livenessProbe),
+    readinessProbe: readinessProbe && predictProbe(readinessProbe, release),
+    livenessProbe: livenessProbe && predictProbe(livenessProbe, release),
     awaitsAllMembers: builtBy?.kind === 'operator' && hasSizeProbe(builtBy.version) && startupProbe !== null,
-    waitsInStartHook: postStart !== null && passesEarly({ kind: 'exec', script: postStart }) === false,
+    waitsInStartHook:
+      postStart !== null && passesEarly({ kind: 'exec', script: postStart }, release) === false,
     hookWaitSeconds: computeHookWaitSeconds(template),
     evictablePods: budget === null ? replicas : Math.max(0, replicas - countWantedPods(budget, replicas)),
     honoursMinReady: podManagementPolicy === 'OrderedReady' || waitsForAvailable,

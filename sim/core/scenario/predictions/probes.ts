@@ -1,6 +1,11 @@
 /** Reads probes and hooks without a run: whether a check needs a booted node, and how long a hook waits. */
-import { healthScript, type ScriptCommand } from '../../../model/world/kubernetes/script-command.ts';
+import { findPageEffect, type ProbeEffect } from '../../../model/catalog/versions/probe-effects.ts';
+import { getVersion, parseMinorVersion } from '../../../model/catalog/versions/versions.ts';
+import { readAction, type ScriptAction } from '../../../model/world/kubernetes/script-command.ts';
 import type { PodProbe, PodTemplate, ProbeCheck } from '../../../model/world/kubernetes/stateful-set.ts';
+import { moveCommandFirst, onlyLooks, simulatesCommand } from '../commands.ts';
+import { findToolEffect } from '../kubernetes/tool-effect.ts';
+import { findPodRelease } from '../series.ts';
 
 export interface ProbeBehaviour {
   /** Whether it passes on a node that is still booting, or has paused. Null: its command is not known. */
@@ -18,14 +23,19 @@ export interface ProbeBehaviour {
   readonly failsAfterSeconds: number;
 }
 
-export function predictProbe(probe: PodProbe): ProbeBehaviour {
+/** `release` is that of the pods. */
+export function predictProbe(probe: PodProbe, release: string): ProbeBehaviour {
   const { check, timeoutSeconds, initialDelaySeconds, failureThreshold, periodSeconds } = probe;
+  const actions = listActions(check);
+  const effects = actions.flatMap((action) => findEffect(action, release) ?? []);
   return {
-    passesEarly: passesEarly(check),
-    runsTool: runsTool(check),
-    failsWithAlarm: alarms.test(formatRequest(check)),
-    dependsOnPeers: peers.test(formatRequest(check)),
-    ports: listPorts(check),
+    passesEarly: passesEarly(check, release),
+    runsTool: actions.some(({ kind }) => kind === 'tool'),
+    failsWithAlarm: effects.some(
+      ({ failsOn }) => failsOn?.includes('alarm') || failsOn?.includes('local_alarm'),
+    ),
+    dependsOnPeers: effects.some(({ dependsOnPeers }) => dependsOnPeers),
+    ports: actions.flatMap(listPorts),
     timeoutSeconds,
     failsAfterSeconds: initialDelaySeconds + (failureThreshold - 1) * periodSeconds,
   };
@@ -34,78 +44,97 @@ export function predictProbe(probe: PodProbe): ProbeBehaviour {
 /** Ports that are open before RabbitMQ has booted: those of epmd and of the Erlang distribution. */
 const earlyPorts = [4_369, 25_672];
 
-/** Commands of RabbitMQ's tools that only need the Erlang VM. */
-const needVmOnly = ['ping', 'erlang_version', 'os_env', 'is_booting'];
+function listActions(check: ProbeCheck): readonly ScriptAction[] {
+  return check.kind === 'exec' ? check.script.map(({ words }) => readAction(words)) : [check];
+}
 
-/** Commands that need the application. */
-const needsApplication =
-  /^(?:check_|await_startup$|status$|cluster_status$|node_health_check$|list_|report$|listeners$|alarms$|memory_breakdown$)/;
-
-const tools = /(?:^|\/)rabbitmq(?:ctl|-diagnostics|-queues|-upgrade)$/;
+/** Undefined if the action is not known. */
+function findEffect(action: ScriptAction, release: string): ProbeEffect | undefined {
+  switch (action.kind) {
+    case 'tool':
+      return findToolEffect(action.tool, action.words, release);
+    case 'httpGet':
+      return findPageEffect(action.path, release);
+    case 'tcpSocket':
+      return { needs: earlyPorts.includes(action.port) ? 'vm' : 'application' };
+    case 'health_script':
+      return { needs: 'application' };
+    case 'shell':
+      return { needs: 'nothing' };
+    case 'unknown':
+      return undefined;
+  }
+}
 
 /**
  * Whether a check passes on a node that boots and waits for the others, and on a node that has paused. Null: the
  * command is not known.
  */
-export function passesEarly(check: ProbeCheck): boolean | null {
-  if (check.kind === 'httpGet') return false;
-  if (check.kind === 'tcpSocket') return earlyPorts.includes(check.port);
+export function passesEarly(check: ProbeCheck, release: string): boolean | null {
+  const passes = (action: ScriptAction): boolean | null => {
+    if (action.kind === 'shell') return action.exit === 0;
+    const effect = findEffect(action, release);
+    return effect === undefined ? null : effect.needs !== 'application';
+  };
+  if (check.kind !== 'exec') return passes(check);
   let result: boolean | null = true;
-  for (const command of check.script) {
-    if (command.when === 'passed' && result === false) continue;
-    if (command.when === 'failed' && result === true) continue;
-    result = commandPasses(command);
+  for (const { words, when, repeatsAfterSeconds } of check.script) {
+    if (when === 'passed' && result === false) continue;
+    if (when === 'failed' && result === true) continue;
+    if (words[0] === 'exit') return words[1] === undefined || result === null ? result : words[1] === '0';
+    result = passes(readAction(words));
     // A loop that waits for the node ends with the boot.
-    if (command.repeatsAfterSeconds !== undefined && result !== true) return result;
+    if (repeatsAfterSeconds !== undefined && result !== true) return result;
   }
   return result;
 }
 
-function commandPasses({ words }: ScriptCommand): boolean | null {
-  const [program = ''] = words;
-  const text = words.join(' ');
-  if (tools.test(program)) {
-    const name = findSubcommand(words);
-    if (needVmOnly.includes(name)) return true;
-    return needsApplication.test(name) ? false : null;
-  }
-  if (program === 'true' || program === 'exit') return true;
-  if (/https?:/.test(text) || healthScript.test(text)) return false;
-  return /\b(?:5672|5671|15672)\b/.test(text) ? false : null;
+function listPorts(action: ScriptAction): readonly number[] {
+  const text = action.kind === 'tool' ? action.words.join(' ') : action.kind === 'httpGet' ? action.path : '';
+  const asked = [...text.matchAll(/port.listener[ /](\d+)/g)].map(([, port]) => Number(port));
+  return 'port' in action ? [action.port, ...asked] : asked;
 }
 
-/** True if the check starts a tool of RabbitMQ. */
-function runsTool(check: ProbeCheck): boolean {
-  return check.kind === 'exec' && check.script.some(({ words: [program = ''] }) => tools.test(program));
+/** What a run and a check of these pods leave out about their probes, and the probes that can never pass. */
+export function listProbeCaveats(scenario: Parameters<typeof findPodRelease>[0]): readonly string[] {
+  const { statefulSet: set } = scenario;
+  if (set === undefined) return [];
+  const release = findPodRelease(scenario);
+  const caveats = (['startupProbe', 'readinessProbe', 'livenessProbe'] as const).flatMap((key) => {
+    const probe = set.template[key];
+    const subject = `the ${key} of "${set.name}"`;
+    const actions = probe === null ? [] : listActions(probe.check);
+    const isPiped = /rabbitmq(?:ctl|-\w+) [^|;&]*\|(?!\|)/.test(
+      [set.written[key]?.exec?.command].flat().join(' '),
+    );
+    return [
+      ...actions.flatMap((action) => describeGap(action, subject, release) ?? []),
+      ...(isPiped
+        ? [`Not modelled: the pipe in ${subject}. Only the exit code of its first command counts.`]
+        : []),
+    ];
+  });
+  return [...new Set(caveats)];
 }
 
-/** Options of the tools that have a value behind them. */
-const withValue = ['-n', '--node', '-t', '--timeout', '-p', '--vhost', '-s', '--silent-for', '--formatter'];
-
-function findSubcommand(words: readonly string[]): string {
-  for (let at = 1; at < words.length; at++) {
-    const word = words[at]!;
-    if (withValue.includes(word)) at++;
-    else if (!word.startsWith('-')) return word;
-  }
-  return '';
-}
-
-const alarms =
-  /check_(?:local_)?alarms|node_health_check|health\/checks\/(?:local-)?alarms|healthchecks\/node/;
-
-const peers = /(?:quorum|mirror.sync).critical|await_online_|cluster_status|list_queues|aliveness-test/;
-const namedPorts = /(?:(?:localhost|127\.0\.0\.1)[: /]|port.listener[ /])(\d+)/g;
-
-/** The path or the commands of a check. */
-function formatRequest(check: ProbeCheck): string {
-  if (check.kind === 'tcpSocket') return '';
-  return check.kind === 'httpGet' ? check.path : check.script.map(({ words }) => words.join(' ')).join('\n');
-}
-
-function listPorts(check: ProbeCheck): readonly number[] {
-  const named = [...formatRequest(check).matchAll(namedPorts)].map(([, port]) => Number(port));
-  return check.kind === 'exec' ? named : [check.port, ...named];
+/** Names commands and pages without their arguments, which may hold passwords. */
+function describeGap(action: ScriptAction, subject: string, release: string): string | undefined {
+  const effect = findEffect(action, release);
+  if (effect === undefined)
+    return `Not checked: ${subject} runs a command that Watership does not recognise.`;
+  if (action.kind === 'health_script')
+    return `Not checked: ${subject} runs a script, which counts as "rabbitmq-diagnostics check_running".`;
+  if (action.kind !== 'tool' && action.kind !== 'httpGet') return undefined;
+  const [name = ''] = action.kind === 'tool' ? moveCommandFirst(action.tool, action.words) : [];
+  const asked = action.kind === 'tool' ? `${action.tool} ${name}` : action.path.replace(/\?.*/, '');
+  if (effect.isMissing)
+    return `RabbitMQ ${release} has no "${asked}", so that part of ${subject} always fails.`;
+  if (effect.unmodelled !== undefined)
+    return `Not modelled: "${asked}" in ${subject} can also fail because of ${effect.unmodelled}.`;
+  if (action.kind !== 'tool' || effect.countsMembers || onlyLooks(action.tool, name)) return undefined;
+  return simulatesCommand(getVersion(parseMinorVersion(release)), action.tool, name)
+    ? undefined
+    : `Not modelled: what "${asked}" in ${subject} changes.`;
 }
 
 /** Seconds for which the preStop hook keeps a node that others cannot spare; 0 if the hook does not ask. */

@@ -184,8 +184,10 @@ const settingReasons: Readonly<Record<string, string | ReasonRow>> = {
   balance: 'to spread clients over the nodes',
   servers: FAIL_OVER,
   check: {
-    reason: 'so that clients leave a dead node',
-    givesUp: 'the proxy discards undelivered data, so publishers must republish what is unconfirmed',
+    any: {
+      reason: 'so that clients leave a dead node',
+      givesUp: 'the proxy discards undelivered data, so publishers must republish what is unconfirmed',
+    },
   },
   options: 'so that the proxy keeps clients connected',
 

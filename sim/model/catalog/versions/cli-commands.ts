@@ -86,7 +86,7 @@ export type CliTool = keyof typeof CLI_COMMANDS;
 
 /** Commands that the model has for fewer versions than RabbitMQ does. */
 export const PARTLY_MODELLED: Readonly<Partial<Record<CliTool, readonly string[]>>> = {
-  rabbitmqctl: ['eval', 'node_health_check', 'rename_cluster_node'],
+  rabbitmqctl: ['eval', 'rename_cluster_node'],
   'rabbitmq-queues': ['transfer_leadership'],
 };
 

@@ -42,6 +42,11 @@ export function choosePodDiscovery(
     : { nodes: pods, retries: 10, intervalUs: SECOND_US / 2, listed: 'joins' };
 }
 
+/** Like `isFrom`, for a `first` release such as `4.1.1`. */
+export function isFromRelease(release: string, first: string): boolean | null {
+  return isFrom(release, first.split('.').map(Number));
+}
+
 /** True if all patches of `release` are as new as `first`, false if none is, and null if some are. */
 function isFrom(release: string, first: readonly number[]): boolean | null {
   const numbers = release.split('.').map(Number);

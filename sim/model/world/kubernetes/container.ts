@@ -1,4 +1,6 @@
 /** The container of a pod, with RabbitMQ inside, as far as the kubelet sees. */
+import type { CliTool } from '../../catalog/versions/cli-commands.ts';
+
 export interface Container {
   /** Process 1 lives. */
   readonly isUp: boolean;
@@ -13,8 +15,8 @@ export interface Container {
   eraseData(): void;
   /** `rabbitmqctl force_boot`, if the volume has data. */
   forceBoot(): void;
-  /** Runs a command line inside the container. `done` gets the exit code. */
-  run(words: readonly string[], facts: PageFacts, done: (exit: number) => void): void;
+  /** Runs one of RabbitMQ's tools inside the container. `done` gets the exit code. */
+  run(tool: CliTool, words: readonly string[], facts: PageFacts, done: (exit: number) => void): void;
   /** Asks a page of the management plugin. `done` gets true for an answer below 400. */
   get(path: string, port: number, facts: PageFacts, done: (isGood: boolean) => void): void;
   accepts(port: number): boolean;

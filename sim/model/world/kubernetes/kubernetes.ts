@@ -149,7 +149,8 @@ export class Kubernetes {
     const { statefulSet, getContainer } = this.options;
     if (statefulSet.builtBy?.kind === 'operator')
       getContainer(formatPodName(statefulSet, 0)).run(
-        ['rabbitmq-queues', 'rebalance', 'all'],
+        'rabbitmq-queues',
+        ['rebalance', 'all'],
         statefulSet.template,
         () => {},
       );

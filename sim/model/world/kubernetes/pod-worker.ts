@@ -234,6 +234,7 @@ export class PodWorker {
     // Each command of the hook follows from whatever stops the pod, not only the first.
     const shell: ScriptShell = {
       get: (...request) => container.get(...request),
+      accepts: (port) => container.accepts(port),
       run: (...command) => this.because(() => container.run(...command)),
     };
     runScript(this.clock, shell, preStop!, pod.template, () => {

@@ -1,11 +1,10 @@
 /** Runs the commands of a probe or hook one after the other, as a shell does. */
 import { perform, wait, type Task } from '../../kernel/task.ts';
 import type { ProbeCheck } from './stateful-set.ts';
-import { healthScript, type ScriptCommand } from './script-command.ts';
-import { parseShellSeconds } from './shell-seconds.ts';
+import { readAction, type ScriptAction, type ScriptCommand } from './script-command.ts';
 import type { Container, PageFacts } from './container.ts';
 
-export type ScriptShell = Pick<Container, 'get' | 'run'>;
+export type ScriptShell = Pick<Container, 'get' | 'run' | 'accepts'>;
 
 export interface ScriptClock {
   after(delayUs: number, action: () => void): number;
@@ -32,11 +31,10 @@ function* runCommands(
   for (const { when, words, repeatsAfterSeconds } of script) {
     const isDue = when === 'always' || (when === 'passed') === (exit === 0);
     if (!isDue) continue;
-    const [path = '', ...rest] = words;
-    const program = path.replace(/^.*\//, '');
-    if (program === 'exit') return Number(rest[0] ?? exit);
+    if (words[0] === 'exit') return Number(words[1] ?? exit);
+    const action = readAction(words);
     for (;;) {
-      exit = yield* wait<number>((ended) => runProgram(clock, container, program, rest, facts, ended));
+      exit = yield* wait<number>((ended) => runAction(clock, container, action, facts, ended));
       if (exit === 0 || repeatsAfterSeconds === undefined) break;
       yield* wait((over) => clock.after(repeatsAfterSeconds * 1_000_000, over));
     }
@@ -44,24 +42,28 @@ function* runCommands(
   return exit;
 }
 
-/** Runs one program with its arguments. A program that is not modelled succeeds at once. */
-function runProgram(
+function runAction(
   clock: ScriptClock,
   container: ScriptShell,
-  program: string,
-  words: readonly string[],
+  action: ScriptAction,
   facts: PageFacts,
   done: (exit: number) => void,
 ): void {
-  if (program === 'sleep') clock.after(parseShellSeconds(words.join(' ')) * 1_000_000, () => done(0));
-  else if (program === 'curl' || program === 'wget') {
-    const url =
-      words.find((word) => /^(?:https?:\/\/)?[^\s/]+:\d+\/?/.test(word) && !word.startsWith('-')) ?? '';
-    const [, port = '15672', path = '/'] = /:(\d+)(\/.*)?$/.exec(url) ?? [];
-    container.get(path, Number(port), facts, (isGood) => done(isGood ? 0 : 22));
-  } else if (program.startsWith('rabbitmq')) container.run([program, ...words], facts, done);
-  else if (healthScript.test(program)) container.run(['rabbitmq-diagnostics', 'check_running'], facts, done);
-  else done(program === 'false' ? 1 : 0);
+  switch (action.kind) {
+    case 'tool':
+      return container.run(action.tool, action.words, facts, done);
+    case 'health_script':
+      return container.run('rabbitmq-diagnostics', ['check_running'], facts, done);
+    case 'httpGet':
+      return container.get(action.path, action.port, facts, (isGood) => done(isGood ? 0 : 22));
+    case 'tcpSocket':
+      return done(container.accepts(action.port) ? 0 : 1);
+    case 'shell':
+      if (action.seconds === 0) return done(action.exit);
+      return void clock.after(action.seconds * 1_000_000, () => done(action.exit));
+    case 'unknown':
+      return done(0);
+  }
 }
 
 export function runCheck(

@@ -1,5 +1,6 @@
 /** What to rehearse: the upgrade strategies, and common mistakes in the default one. */
 import { predictPodBehaviour } from '../../../core/public/kubernetes.ts';
+import { findPodRelease } from '../../../core/public/versions.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { list } from '../../../core/public/wording.ts';
 import { addResilientClients } from './resilient-clients.ts';
@@ -120,7 +121,7 @@ function outlineAllAtOnce(baseline: Scenario, subject: UpgradeSubject): readonly
   const { hops, statefulSet } = subject;
   if (
     isSingleNode(baseline) ||
-    (statefulSet !== undefined && !predictPodBehaviour(statefulSet).canScaleToZero)
+    (statefulSet !== undefined && !predictPodBehaviour(statefulSet, findPodRelease(baseline)).canScaleToZero)
   )
     return [];
   const all = statefulSet === undefined ? 'all nodes' : 'all pods';

@@ -34,7 +34,7 @@ interface Happened {
 
 /** The readiness probe of this image. The image is a part of the template. */
 function buildProbe(image: string) {
-  return { exec: { command: ['rabbitmq-ready', image] }, periodSeconds: 1, failureThreshold: 1 };
+  return { exec: { command: ['rabbitmqctl', image] }, periodSeconds: 1, failureThreshold: 1 };
 }
 
 function simulated(experiment: KubernetesExperiment): ReadonlyMap<string, readonly Happened[]> {
@@ -78,7 +78,7 @@ function simulated(experiment: KubernetesExperiment): ReadonlyMap<string, readon
       powerOff: () => void startedUs.delete(name),
       eraseData: () => {},
       forceBoot: () => {},
-      run: ([, image], _facts, done) => {
+      run: (_tool, [image], _facts, done) => {
         const hasBooted = simulation.nowUs - (startedUs.get(name) ?? Infinity) >= BOOT_US;
         const isAlone = experiment.readyTogether === true && startedUs.size < pods.length;
         done(hasBooted && !isAlone && !unready.has(name) && image !== 'rabbitmq:bad' ? 0 : 1);

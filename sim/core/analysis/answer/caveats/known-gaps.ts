@@ -14,12 +14,13 @@ import * as libraries from './library-gaps.ts';
 import * as replication from './replication-gaps.ts';
 import * as topology from './topology-gaps.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
+import { listProbeCaveats } from '../../../scenario/predictions/probes.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
 
 export interface GapFacts {
   readonly scenario: Pick<
     Scenario,
-    'workloads' | 'nodes' | 'rabbitmq' | 'statedRelease' | 'topology' | 'netTicktimeUs'
+    'workloads' | 'nodes' | 'rabbitmq' | 'statedRelease' | 'topology' | 'netTicktimeUs' | 'statefulSet'
   >;
   readonly explainer: Explainer;
   readonly metrics: LedgerMetrics;
@@ -71,6 +72,7 @@ export const KNOWN_GAPS = {
   exceeded_hops: { describe: cluster.describeExceededHops },
   slow_fragments: { describe: cluster.describeSlowFragments },
   expired_segments: { describe: cluster.describeExpiredSegments },
+  unmodelled_probe: { describe: ({ scenario }) => listProbeCaveats(scenario) },
   binding_cleanup_race: { describe: topology.describeBindingCleanupRace },
   forgotten_bucket: { describe: topology.describeForgottenBuckets },
   removed_subscriber: { describe: topology.describeRemovedSubscribers },

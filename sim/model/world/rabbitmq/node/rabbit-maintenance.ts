@@ -32,6 +32,8 @@ import type {
   RebalanceCommand,
 } from './node-commands.ts';
 import { changeEach, changeMember, findMembership, shrink } from './queue-operations.ts';
+import type { MonitorStatus } from '../metadata/partitions/autoheal.ts';
+import { NODE_MONITOR } from '../metadata/partitions/port.ts';
 import { rebalance } from './rebalance.ts';
 import { isReplicated } from '../broker/queue-facts.ts';
 import { listRecords } from '../metadata/database.ts';
@@ -150,6 +152,23 @@ export class RabbitMaintenance extends ApplicationCommands {
   /** The alarms of the whole cluster, as this node knows them. */
   alarms(): ClusterStatus['alarms'] {
     return this.node.application?.broker.alarms.list() ?? [];
+  }
+
+  /** True while this node is in maintenance mode. */
+  isDrained(): boolean {
+    const context = this.node.application?.context;
+    return context !== undefined && isBeingDrained(context.database, context.node);
+  }
+
+  /** The nodes from which this node reports a partition. No other node is asked. */
+  partitions(done: Answered<readonly string[]>): void {
+    this.ask(done, [], ({ node }, steps, answer) =>
+      steps.call(
+        { node, name: NODE_MONITOR },
+        { type: 'status' },
+        { reply: ({ partitions }: MonitorStatus) => answer(partitions), failed: () => answer([]) },
+      ),
+    );
   }
 
   /** Mirrored queues led here that have no synchronised mirror on a running node. */

@@ -3,7 +3,7 @@ import {
   type FileKind,
   formatRemedyLines,
   type ManifestRemedy,
-  predictPodBehaviour,
+  listProbeCaveats,
   type RemedyLine,
 } from '../../../../core/public/kubernetes.ts';
 import { readDocuments, type Place } from '../../../../core/public/parsing.ts';
@@ -72,7 +72,7 @@ export function listPodCaveats({ set, invalidSettings, scenarios }: ClusterOfPod
     ...set.keys
       .filter(({ key }) => invalidSettings.has(key))
       .map(({ key }) => `Not checked: ${key} of "${set.name}": ${invalidSettings.get(key)!.message}.`),
-    ...scenarios.flatMap(checkUnknownProbes),
+    ...scenarios.flatMap(listProbeCaveats),
   ];
 }
 
@@ -100,22 +100,12 @@ function checkUnknownOperator({ keys, image, isDefaultImage, name }: FoundSet): 
 /** What the judgement of scenarios from one file had to assume. */
 export function listScenarioCaveats(scenarios: readonly Scenario[]): readonly string[] {
   const isGuessed = scenarios.some(
-    ({ statefulSet, rabbitmq }) => statefulSet?.template.rabbitmq === null && rabbitmq === undefined,
+    ({ statefulSet, isVersionAssumed }) => statefulSet?.template.rabbitmq === null && isVersionAssumed,
   );
   return [
     ...(isGuessed ? [`RabbitMQ ${DEFAULT_VERSION} is a guess: the scenario has no "rabbitmq:".`] : []),
-    ...new Set(scenarios.flatMap(checkUnknownProbes)),
+    ...new Set(scenarios.flatMap(listProbeCaveats)),
   ];
-}
-
-function checkUnknownProbes({ statefulSet: set }: Scenario): readonly string[] {
-  if (set === undefined) return [];
-  const behaviour = predictPodBehaviour(set);
-  return (['readinessProbe', 'livenessProbe'] as const)
-    .filter((key) => behaviour[key]?.passesEarly === null)
-    .map(
-      (key) => `Not checked: the ${key} of "${set.name}" runs a command that Watership does not recognise.`,
-    );
 }
 
 export function checkSet(pods: ClusterOfPods): readonly PodFinding[] {

@@ -5,7 +5,7 @@ import {
   predictPodBehaviour,
 } from '../../../../core/public/kubernetes.ts';
 import { chooseMetadataStore, type Scenario } from '../../../../core/public/scenario.ts';
-import { DEFAULT_VERSION } from '../../../../core/public/versions.ts';
+import { DEFAULT_VERSION, findPodRelease } from '../../../../core/public/versions.ts';
 
 export interface PodFacts extends PodBehaviour {
   readonly set: StatefulSet;
@@ -35,7 +35,7 @@ const longWaitSeconds = 300;
 export function collectPodFacts(scenario: Scenario): PodFacts | null {
   const { statefulSet: set, partitionHandling, rabbitmq = DEFAULT_VERSION, topology } = scenario;
   if (set === undefined) return null;
-  const behaviour = predictPodBehaviour(set);
+  const behaviour = predictPodBehaviour(set, findPodRelease(scenario));
   const needsNode = behaviour.readinessProbe?.passesEarly === false;
   const isMnesia = chooseMetadataStore(scenario) === 'mnesia';
   const types = topology.queues.map(({ arguments: table }) => table['x-queue-type']);

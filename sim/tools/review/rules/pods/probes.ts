@@ -1,6 +1,7 @@
 /** Probes that fail on a healthy node, in conditions that a run does not have or the model does not simulate. */
 import { predictProbe } from '../../../../core/public/kubernetes.ts';
 import { type DataMap, toMap } from '../../../../core/public/parsing.ts';
+import { findPodRelease } from '../../../../core/public/versions.ts';
 import { toText } from '../cluster/scenario-data.ts';
 import { createRisk, type RuleCheck } from '../rule.ts';
 import { toLocation } from '../../readers/project/project-files.ts';
@@ -39,10 +40,14 @@ const FLAWS = {
 
 export const checkProbes: RuleCheck = (cluster) => {
   const { pods, scenario, model, deployment } = cluster;
+  const release = findPodRelease({ ...scenario, statefulSet: pods?.set });
   return (['startup', 'readiness', 'liveness'] as const).flatMap((role) => {
     const probe = pods?.set.template[`${role}Probe`];
     if (!probe) return [];
-    const { failsWithAlarm, dependsOnPeers, ports, failsAfterSeconds, passesEarly } = predictProbe(probe);
+    const { failsWithAlarm, dependsOnPeers, ports, failsAfterSeconds, passesEarly } = predictProbe(
+      probe,
+      release,
+    );
     const effect = PROBE_EFFECTS[role];
     const closedPort = ports.find(
       (port) => scenario !== null && !hasListener(port, toMap(model?.written['config'])),

@@ -354,6 +354,12 @@ workloads: [{ name: worker, consume: { queue: jobs, client: celery, start: 2s } 
 chaos: [{ at: 1s, power_off: a, for: 40s }]`,
     miss: ['power_off', 'kill'],
   },
+  unmodelled_probe: {
+    scenario: `
+nodes: { kind: StatefulSet, replicas: 1, livenessProbe: { exec: ./alive.sh, timeoutSeconds: 10 } }
+settle: 1s`,
+    miss: ['./alive.sh', 'rabbitmq-diagnostics ping'],
+  },
   redeclaration_race: {
     scenario: `
 nodes: [a]

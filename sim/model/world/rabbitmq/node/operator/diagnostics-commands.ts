@@ -1,4 +1,5 @@
 /** The commands of `rabbitmq-diagnostics` with which users and probes check the health of a node. */
+import { findCommandEffect } from '../../../../catalog/versions/probe-effects.ts';
 import type { Version } from '../../../../catalog/versions/versions.ts';
 import type { ClusterStatus, PortListener } from '../node-commands.ts';
 import { checkPositiveInteger, readTimeoutSeconds, doNothing, type ToolCommand } from './command.ts';
@@ -157,7 +158,6 @@ export const rabbitmqDiagnostics: readonly ToolCommand[] = [
       finish((isUp ? success : failure)(describeRunning(isUp, node)));
     },
   },
-  checkLocalAlarms,
   {
     usage: `check_alarms ${TIMEOUT}`,
     banner: ({ node }) => `Asking node ${node} to report any local resource alarms ...`,
@@ -240,7 +240,7 @@ export const rabbitmqDiagnostics: readonly ToolCommand[] = [
 ];
 
 /** The deprecated `node_health_check` of old probes. It fails on any node's alarm and on a partition of this node. */
-export const nodeHealthCheck: ToolCommand = {
+const nodeHealthCheck: ToolCommand = {
   usage: `node_health_check ${TIMEOUT}`,
   banner: (call) =>
     [
@@ -251,12 +251,11 @@ export const nodeHealthCheck: ToolCommand = {
       `Checking health of node ${call.node} ...`,
     ].join('\n'),
   run: ({ control }, finish) =>
-    control.clusterStatus((refusal, status) => {
-      if (status === null) return finish(refusal ?? { reason: 'nodedown' });
-      const found = status.alarms.map(
-        ({ node, resource }) => `{resource_limit,${resource},${toFullName(node)}}`,
-      );
-      const parted = status.partitions.find(({ node }) => node === control.name)?.peers ?? [];
+    control.maintenance.partitions((refusal, parted) => {
+      if (refusal !== null) return finish(refusal);
+      const found = control.maintenance
+        .alarms()
+        .map(({ node, resource }) => `{resource_limit,${resource},${toFullName(node)}}`);
       const faults = [
         ...(found.length > 0 ? [`resource alarm(s) in effect:[${found.join(',')}]`] : []),
         ...(parted.length > 0 ? [`cluster partition in effect: [${parted.map(toFullName).join(',')}]`] : []),
@@ -266,11 +265,11 @@ export const nodeHealthCheck: ToolCommand = {
     }),
 };
 
-// --- 4.x -------------------------------------------------------------------------------------------------
+// --- later versions --------------------------------------------------------------------------------------
 
 const NO_OP = 'This command is DEPRECATED and is a no-op. It will be removed in a future version.';
 
-export const healthCheckWithoutEffect: ToolCommand = {
+const healthCheckWithoutEffect: ToolCommand = {
   usage: 'node_health_check',
   arguments: [0, Infinity],
   banner: () =>
@@ -285,15 +284,26 @@ export const mirrorCheckWithoutEffect: ToolCommand = {
   run: (call, finish) => finish(passed(call, 'ok')),
 };
 
-/** Commands that differ from 3.x: `check_local_alarms` no longer checks anything. */
-export const diagnosticsOf4: readonly ToolCommand[] = [
-  {
-    ...checkLocalAlarms,
-    banner: () => NO_OP,
-    run: (call, finish) => finish(passed(call, `Node ${call.node} reported no local alarms`)),
-  },
-  checkPortConnectivity(true),
-];
+const localAlarmsWithoutEffect: ToolCommand = {
+  ...checkLocalAlarms,
+  banner: () => NO_OP,
+  run: (call, finish) => finish(passed(call, `Node ${call.node} reported no local alarms`)),
+};
+
+function checksNothing(name: string, version: Version): boolean {
+  return findCommandEffect('rabbitmq-diagnostics', name, version.name).failsOn === undefined;
+}
+
+export function defineHealthCheck(version: Version): ToolCommand {
+  return checksNothing('node_health_check', version) ? healthCheckWithoutEffect : nodeHealthCheck;
+}
+
+export function defineLocalAlarmsCheck(version: Version): ToolCommand {
+  return checksNothing('check_local_alarms', version) ? localAlarmsWithoutEffect : checkLocalAlarms;
+}
+
+/** Commands that differ from 3.x. */
+export const diagnosticsOf4: readonly ToolCommand[] = [checkPortConnectivity(true)];
 
 // --- versions --------------------------------------------------------------------------------------------
 

@@ -6,9 +6,9 @@ import { indexByName, type ToolCommand } from './command.ts';
 import { closeAllConnections } from './connection-commands.ts';
 import {
   diagnosticsOf4,
-  healthCheckWithoutEffect,
+  defineHealthCheck,
+  defineLocalAlarmsCheck,
   mirrorCheckWithoutEffect,
-  nodeHealthCheck,
   rabbitmqDiagnostics,
   defineStatusCommand,
   defineVersionCommands,
@@ -48,6 +48,7 @@ export type Tools = Readonly<Record<ToolName, ReadonlyMap<string, ToolCommand>>>
 /** Commands of `rabbitmqctl` that `rabbitmq-diagnostics` also has. */
 const SHARED: readonly string[] = [
   'cluster_status',
+  'node_health_check',
   'list_queues',
   'list_exchanges',
   'list_bindings',
@@ -74,6 +75,7 @@ function defineCommonCommands(version: Version): readonly ToolCommand[] {
     ...featureFlagCommands,
     closeAllConnections,
     defineStatusCommand(version),
+    defineHealthCheck(version),
     defineClusterStatus(version),
     listQueues(version),
     importDefinitions(version),
@@ -90,7 +92,7 @@ function defineTools3(version: Version): Readonly<Record<ToolName, readonly Tool
     'rabbitmq-queues': [...defineRabbitmqQueues(texts), mirrorSyncCheck],
     'rabbitmq-streams': defineRabbitmqStreams(version),
     'rabbitmq-upgrade': defineRabbitmqUpgrade(version, texts),
-    'rabbitmq-diagnostics': [...defineQueueChecks(texts), mirrorSyncCheck, nodeHealthCheck],
+    'rabbitmq-diagnostics': [...defineQueueChecks(texts), mirrorSyncCheck],
   };
 }
 
@@ -103,7 +105,6 @@ function defineTools4(version: Version): Readonly<Record<ToolName, readonly Tool
       ...(isKhepri ? [...khepriCommands, deleteAnyUser] : mnesiaCommands),
       ...checkingCommands,
       listDeprecatedFeatures,
-      healthCheckWithoutEffect,
       evaluate,
     ],
     'rabbitmq-queues': [
@@ -118,7 +119,6 @@ function defineTools4(version: Version): Readonly<Record<ToolName, readonly Tool
       ...diagnosticsOf4,
       ...(isKhepri ? storeCommands : []),
       listDeprecatedFeatures,
-      healthCheckWithoutEffect,
       mirrorCheckWithoutEffect,
     ],
   };
@@ -135,6 +135,7 @@ function buildTools(version: Version): Tools {
     'rabbitmq-upgrade': indexByName(tools['rabbitmq-upgrade']),
     'rabbitmq-diagnostics': indexByName([
       ...rabbitmqDiagnostics,
+      defineLocalAlarmsCheck(version),
       ...defineVersionCommands(version),
       ...SHARED.map((name) => rabbitmqctl.get(name)!),
       ...tools['rabbitmq-diagnostics'],

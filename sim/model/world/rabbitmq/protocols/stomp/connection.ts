@@ -122,7 +122,7 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
   }
 
   private refuseTopic({ code, text }: ChannelError): void {
-    const refusal = { node: this.node.nodeId, queue: '', code, because: 0 };
+    const refusal = { node: this.node.nodeId, queue: '', code, because: 0 } as const;
     const because = this.vm.simulation.journal.record(requestRefused, refusal);
     this.fail({ code, text: formatReplyText(code, text), because });
   }

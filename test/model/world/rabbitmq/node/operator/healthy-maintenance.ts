@@ -15,6 +15,8 @@ export function healthyMaintenance(): NodeCommands['maintenance'] {
     sees: () => true,
     accepts: () => true,
     alarms: () => [],
+    isDrained: () => false,
+    partitions: unused,
     mirrorSyncCritical: unused,
     quorumCritical: unused,
     quorumStatus: unused,

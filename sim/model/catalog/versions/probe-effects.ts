@@ -1,0 +1,156 @@
+/**
+ * When the commands and pages that Kubernetes probes use fail, by release. `check` predicts a probe from this table,
+ * and `run` executes it by the same rows. They follow the modules of `rabbitmq_cli` and `rabbit_mgmt_dispatcher`.
+ */
+import { CLI_COMMANDS, type CliTool } from './cli-commands.ts';
+import { isFromRelease } from './in-kubernetes.ts';
+import { findLacking } from './old-releases/additions.ts';
+
+/** `alarm` is that of any node. `partition` is one that the node itself has noticed. */
+export type NodeTrouble = 'local_alarm' | 'alarm' | 'partition' | 'maintenance';
+
+export interface ProbeEffect {
+  /** What must run on the node. */
+  readonly needs: 'nothing' | 'vm' | 'application';
+  /** The release has no such command or page, so the check always fails. */
+  readonly isMissing?: true;
+  /** It waits for the application, instead of failing at once. */
+  readonly awaitsBoot?: true;
+  readonly failsOn?: readonly NodeTrouble[];
+  /** It can fail on a healthy node because another node is down. */
+  readonly dependsOnPeers?: true;
+  /** It passes once the cluster has its target number of members (KB-44). */
+  readonly countsMembers?: true;
+  /** For a page: the command of `rabbitmq-diagnostics` that makes the same check. */
+  readonly command?: string;
+  /** What else can make it fail on a real node, as the object of "fails because of". */
+  readonly unmodelled?: string;
+}
+
+interface ProbeRow extends Partial<ProbeEffect> {
+  readonly since?: string;
+  readonly removedIn?: string;
+  /** From this release on, it only needs the application, and checks nothing else. */
+  readonly idleSince?: string;
+}
+
+const NEEDS_APPLICATION: ProbeEffect = { needs: 'application' };
+const MISSING: ProbeEffect = { ...NEEDS_APPLICATION, isMissing: true };
+
+const OLD_HEALTH_CHECK: ProbeRow = { failsOn: ['alarm', 'partition'] };
+const CERTIFICATES: ProbeRow = { unmodelled: 'certificates that expire' };
+const LEADERLESS_QUEUES: ProbeRow = { dependsOnPeers: true, unmodelled: 'queues without a leader' };
+const CONNECTION_LIMIT: ProbeRow = { since: '4.1.1', unmodelled: 'the connection limit' };
+
+/** Each key has one or more names. A command without a row needs the application, and checks nothing else. */
+const COMMANDS = indexRows({
+  [`autocomplete decode encode hash_password help list_ciphers list_hashes version directories list
+    erlang_cookie_sources`]: { needs: 'nothing' },
+  [`ping is_booting is_running environment erlang_version server_version erlang_cookie_hash certificates
+    cipher_suites command_line_arguments list_network_interfaces log_location log_tail resolver_info
+    start_app stop_app stop shutdown force_gc`]: { needs: 'vm' },
+  'await_startup wait': { awaitsBoot: true },
+  check_alarms: { failsOn: ['alarm'] },
+  check_local_alarms: { failsOn: ['local_alarm'], idleSince: '4.3' },
+  node_health_check: { ...OLD_HEALTH_CHECK, idleSince: '3.13' },
+  'await_online_nodes await_online_quorum_plus_one check_if_node_is_quorum_critical cluster_status list_queues':
+    {
+      dependsOnPeers: true,
+    },
+  await_online_synchronized_mirror: { dependsOnPeers: true, removedIn: '4.0' },
+  check_if_node_is_mirror_sync_critical: { dependsOnPeers: true, idleSince: '4.0' },
+  has_reached_target_cluster_size: { countsMembers: true, since: '4.2.4' },
+  'check_if_metadata_store_is_initialized check_if_metadata_store_is_initialized_with_data': {
+    since: '4.0.6',
+  },
+  check_for_quorum_queues_without_an_elected_leader: { ...LEADERLESS_QUEUES, since: '4.0.8' },
+  check_if_new_quorum_queue_replicas_have_finished_initial_sync: {
+    since: '3.13',
+    unmodelled: 'replicas that catch up',
+  },
+  check_if_any_deprecated_features_are_used: { since: '3.13', unmodelled: 'deprecated features' },
+  check_if_cluster_has_classic_queue_mirroring_policy: { unmodelled: 'mirroring policies' },
+  check_certificate_expiration: { ...CERTIFICATES, needs: 'vm' },
+  authenticate_user: { unmodelled: 'a wrong password' },
+  is_enabled: { needs: 'nothing', unmodelled: 'a disabled plugin' },
+  resolve_hostname: { needs: 'vm', unmodelled: 'an unknown host name' },
+  'eval eval_file exec': { needs: 'vm', unmodelled: 'its expression' },
+  'consume_event_stream log_tail_stream observer remote_shell': { needs: 'vm', unmodelled: 'never ending' },
+});
+
+const HEALTH_CHECKS = '/api/health/checks/';
+const HEALTH_CHECKS_SINCE = '3.8.10';
+
+/** By the first part of the path after `HEALTH_CHECKS`. */
+const HEALTH_PAGES = indexRows({
+  alarms: { failsOn: ['alarm'] },
+  'local-alarms': { failsOn: ['local_alarm'] },
+  'virtual-hosts': {},
+  'port-listener': { command: 'check_port_listener' },
+  'protocol-listener': { command: 'check_protocol_listener' },
+  'certificate-expiration': CERTIFICATES,
+  'node-is-quorum-critical': { dependsOnPeers: true, command: 'check_if_node_is_quorum_critical' },
+  'node-is-mirror-sync-critical': {
+    dependsOnPeers: true,
+    command: 'check_if_node_is_mirror_sync_critical',
+    removedIn: '4.0',
+  },
+  'metadata-store': { since: '4.0.6' },
+  'quorum-queues-without-elected-leaders': { ...LEADERLESS_QUEUES, since: '4.1' },
+  'is-in-service': { failsOn: ['maintenance'], since: '4.1.1' },
+  'below-node-connection-limit': CONNECTION_LIMIT,
+  'ready-to-serve-clients': { ...CONNECTION_LIMIT, failsOn: ['maintenance'] },
+  // `hasClusterSizePage` knows its releases.
+  'reached-target-cluster-size': { countsMembers: true },
+});
+
+/** By the start of the path. Any other page only needs the application. */
+const OTHER_PAGES = indexRows({
+  '/api/healthchecks/node': OLD_HEALTH_CHECK,
+  '/api/aliveness-test': { dependsOnPeers: true, unmodelled: 'its test queue', idleSince: '4.1' },
+});
+
+/** The path of each page that has a row. */
+export const PROBE_PAGES: readonly string[] = [
+  ...[...HEALTH_PAGES.keys()].map((name) => HEALTH_CHECKS + name),
+  ...OTHER_PAGES.keys(),
+];
+
+function indexRows(rows: Readonly<Record<string, ProbeRow>>): ReadonlyMap<string, ProbeRow> {
+  return new Map(
+    Object.entries(rows).flatMap(([names, row]) => names.split(/\s+/).map((name) => [name, row] as const)),
+  );
+}
+
+/** A series has what any of its patch releases added. */
+function resolveRow({ since, removedIn, idleSince, ...effect }: ProbeRow, release: string): ProbeEffect {
+  const hasCome = (first: string | undefined): boolean =>
+    first !== undefined && isFromRelease(release, first) !== false;
+  if ((since !== undefined && !hasCome(since)) || hasCome(removedIn)) return MISSING;
+  return hasCome(idleSince) ? NEEDS_APPLICATION : { ...NEEDS_APPLICATION, ...effect };
+}
+
+const NAMES_BY_TOOL = new Map(
+  Object.entries(CLI_COMMANDS).map(([tool, table]) => [
+    tool,
+    new Set(Object.values(table).join(' ').split(/\s+/)),
+  ]),
+);
+
+/** `release` is a series or a patch release. */
+export function findCommandEffect(tool: CliTool, name: string, release: string): ProbeEffect {
+  const lacking = findLacking(release, `${tool} ${name}`) ?? findLacking(release, tool);
+  if (!NAMES_BY_TOOL.get(tool)!.has(name) || lacking !== undefined) return MISSING;
+  return resolveRow(COMMANDS.get(name) ?? {}, release);
+}
+
+/** `argument` is what follows the name of a health check, such as its port. */
+export function findPageEffect(path: string, release: string): ProbeEffect & { readonly argument?: string } {
+  if (!path.startsWith(HEALTH_CHECKS))
+    return resolveRow([...OTHER_PAGES].find(([start]) => path.startsWith(start))?.[1] ?? {}, release);
+  const [name = '', argument = ''] = path.slice(HEALTH_CHECKS.length).replace(/\?.*/, '').split('/');
+  const row = HEALTH_PAGES.get(name);
+  return row === undefined
+    ? MISSING
+    : { ...resolveRow({ since: HEALTH_CHECKS_SINCE, ...row }, release), argument };
+}
