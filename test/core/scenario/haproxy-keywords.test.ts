@@ -15,7 +15,8 @@ const write = (lines: string): string =>
   `name: t\nnodes: [a, b]\nproxies: |\n  ${lines.replaceAll('; ', '\n  ')}\n`;
 
 /** Without a limit for connections, each section gets a warning. */
-const limit = (lines: string): string => lines.replace(/(?:listen|backend) mq[^;]*(?=; server)/, '$&; timeout connect 5s');
+const limit = (lines: string): string =>
+  lines.replace(/(?:listen|backend) mq[^;]*(?=; server)/, '$&; timeout connect 5s');
 
 function load(lines: string, edit = limit) {
   const { proxies, warnings = [] } = loadText('t.yaml', write(edit(lines)))[0]!;

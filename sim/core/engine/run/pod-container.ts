@@ -10,7 +10,7 @@ import { findToolEffect } from '../../scenario/kubernetes/tool-effect.ts';
 import type { CliTool } from '../../../model/catalog/versions/cli-commands.ts';
 import {
   findPageEffect,
-  type NodeTrouble,
+  type NodeCondition,
   type ProbeEffect,
 } from '../../../model/catalog/versions/probe-effects.ts';
 import { EXIT_USAGE } from '../../../model/world/rabbitmq/node/operator/results.ts';
@@ -134,7 +134,7 @@ export class PodContainer implements Container {
     );
   }
 
-  /** Runs the call, and then looks for the troubles on which the check fails. */
+  /** Runs the call, and then looks for the conditions on which the check fails. */
   private check(effect: ProbeEffect, call: ToolCall, startUpUs: number, done: (exit: number) => void): void {
     const { node, simulation } = this;
     if (effect.isMissing || effect.needs === 'nothing')
@@ -142,7 +142,7 @@ export class PodContainer implements Container {
     const untilUs = simulation.nowUs + BOOT_PATIENCE_US;
     const ended = (exit: number): void => {
       const isWaiting = effect.awaitsBoot && node.state !== 'down' && simulation.nowUs < untilUs;
-      if (exit === 0) this.findTrouble(effect.failsOn ?? [], (isFound) => done(isFound ? 1 : 0));
+      if (exit === 0) this.findCondition(effect.failsOn ?? [], (isFound) => done(isFound ? 1 : 0));
       else if (isWaiting) this.runCall(call, BOOT_LOOK_US, ended);
       else done(exit);
     };
@@ -163,8 +163,8 @@ export class PodContainer implements Container {
     });
   }
 
-  private findTrouble(troubles: readonly NodeTrouble[], done: (isFound: boolean) => void): void {
-    if (troubles.length === 0) return done(false);
+  private findCondition(conditions: readonly NodeCondition[], done: (isFound: boolean) => void): void {
+    if (conditions.length === 0) return done(false);
     const { maintenance, name } = this.node.commands();
     const alarms = maintenance.alarms();
     const present = {
@@ -172,8 +172,8 @@ export class PodContainer implements Container {
       local_alarm: alarms.some(({ node }) => node === name),
       maintenance: maintenance.isDrained(),
     };
-    if (troubles.some((trouble) => trouble !== 'partition' && present[trouble])) done(true);
-    else if (troubles.includes('partition'))
+    if (conditions.some((condition) => condition !== 'partition' && present[condition])) done(true);
+    else if (conditions.includes('partition'))
       maintenance.partitions((refusal, peers) => done(refusal !== null || peers.length > 0));
     else done(false);
   }

@@ -90,9 +90,11 @@ export function passesEarly(check: ProbeCheck, release: string): boolean | null 
 }
 
 function listPorts(action: ScriptAction): readonly number[] {
-  const text = action.kind === 'tool' ? action.words.join(' ') : action.kind === 'httpGet' ? action.path : '';
-  const asked = [...text.matchAll(/port.listener[ /](\d+)/g)].map(([, port]) => Number(port));
-  return 'port' in action ? [action.port, ...asked] : asked;
+  const findAsked = (text: string): readonly number[] =>
+    [...text.matchAll(/port.listener[ /](\d+)/g)].map(([, port]) => Number(port));
+  if (action.kind === 'tool') return findAsked(action.words.join(' '));
+  if (action.kind === 'httpGet') return [action.port, ...findAsked(action.path)];
+  return action.kind === 'tcpSocket' ? [action.port] : [];
 }
 
 /** What a run and a check of these pods leave out about their probes, and the probes that can never pass. */

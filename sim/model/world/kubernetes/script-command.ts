@@ -34,7 +34,8 @@ const isTool = (program: string): program is CliTool => Object.hasOwn(CLI_COMMAN
 
 /** Both the run and the predictions read a command with this. */
 export function readAction(words: readonly string[]): ScriptAction {
-  const [program = '', ...rest] = [removeFolder(words[0] ?? ''), ...words.slice(1)];
+  const [path = '', ...rest] = words;
+  const program = removeFolder(path);
   if (isTool(program)) return { kind: 'tool', tool: program, words: rest };
   const wrapped = WRAPPERS.has(program) ? rest.findIndex((word) => isTool(removeFolder(word))) : -1;
   if (wrapped !== -1) return readAction(rest.slice(wrapped));
