@@ -31,6 +31,8 @@ function nodeWith({ vm = 'running', app = true, ...changes }: State): NodeComman
     sees: () => true,
     accepts: () => true,
     alarms: () => [],
+    isDrained: () => false,
+    partitions: (answer) => answer(null, []),
     mirrorSyncCritical: (answer) => answer(null, { applies: true, queues: [] }),
     quorumCritical: (answer) => answer(null, { applies: true, queues: [] }),
     quorumStatus: (_queue, answer) => answer(null, []),
