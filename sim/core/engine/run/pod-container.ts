@@ -10,7 +10,7 @@ import { findToolEffect } from '../../scenario/kubernetes/tool-effect.ts';
 import type { CliTool } from '../../../model/catalog/versions/cli-commands.ts';
 import {
   findPageEffect,
-  type NodeCondition,
+  type ProbedCondition,
   type ProbeEffect,
 } from '../../../model/catalog/versions/probe-effects.ts';
 import { EXIT_USAGE } from '../../../model/world/rabbitmq/node/operator/results.ts';
@@ -163,7 +163,7 @@ export class PodContainer implements Container {
     });
   }
 
-  private findCondition(conditions: readonly NodeCondition[], done: (isFound: boolean) => void): void {
+  private findCondition(conditions: readonly ProbedCondition[], done: (isFound: boolean) => void): void {
     if (conditions.length === 0) return done(false);
     const { maintenance, name } = this.node.commands();
     const alarms = maintenance.alarms();

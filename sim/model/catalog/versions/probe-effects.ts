@@ -7,7 +7,7 @@ import { isFromRelease } from './in-kubernetes.ts';
 import { findLacking } from './old-releases/additions.ts';
 
 /** `alarm` is that of any node. `partition` is one that the node itself has noticed. */
-export type NodeCondition = 'local_alarm' | 'alarm' | 'partition' | 'maintenance';
+export type ProbedCondition = 'local_alarm' | 'alarm' | 'partition' | 'maintenance';
 
 export interface ProbeEffect {
   /** What must run on the node. */
@@ -16,7 +16,7 @@ export interface ProbeEffect {
   readonly isMissing?: true;
   /** It waits for the application, instead of failing at once. */
   readonly awaitsBoot?: true;
-  readonly failsOn?: readonly NodeCondition[];
+  readonly failsOn?: readonly ProbedCondition[];
   /** It can fail on a healthy node because another node is down. */
   readonly dependsOnPeers?: true;
   /** It passes once the cluster has its target number of members (KB-44). */
