@@ -33,5 +33,5 @@ expect:
   timeline:
     - { event: consumer_cancelled, count: 3, after: 10s, before: 11s }
     - { event: channel_closed, workload: spring, code: 404, count: 4 }
-    - { event: client_stopped, workload: spring, count: 1, after: 30s, before: 31s }
+    - { event: client_stopped, workload: spring, count: 1, after: 25s, before: 26100ms }
     - { event: connection_lost, never: true }

@@ -4,8 +4,8 @@ description: >-
   The node that all clients are connected to is killed, and each client has the addresses of the others. The amqplib
   publisher reconnects after 1 s. The Java publisher waits 5 s before trying all addresses (CLI-4), and its publishes
   fail in the meantime. Spring's RabbitTemplate reconnects on its next publish, tries the whole list at once, and misses
-  almost nothing (CLI-12). The amqplib consumer recovers after 1 s, and the Java consumer and Spring's container after 5
-  s (CLI-11). The 250 messages that the container held are redelivered.
+  almost nothing (CLI-12). The amqplib consumer recovers after 1 s, Spring's container within 1 s (CLI-11), and the Java
+  consumer after 5 s. The 250 messages that the container held are redelivered.
 rabbitmq: "3.10"
 nodes: [rabbit1, rabbit2, rabbit3]
 policies:
@@ -39,4 +39,4 @@ expect:
     - { event: connection_opened, workload: spring-out, node: rabbit2, count: 1, after: 15s, before: 15100ms }
     - { event: connection_opened, workload: amqplib-out, node: rabbit2, count: 1, after: 16s, before: 16100ms }
     - { event: connection_opened, workload: java-out, count: 2 }
-    - { event: connection_opened, workload: spring-in, node: rabbit2, count: 1, after: 20s, before: 20100ms }
+    - { event: connection_opened, workload: spring-in, node: rabbit2, count: 1, after: 15s, before: 16100ms }

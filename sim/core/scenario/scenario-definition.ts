@@ -860,7 +860,7 @@ interface DefinedWorkloadsServicePublish {
   readonly exchange?: string;
   /** the routing key, or a list of keys to use in rotation (default: ) */
   readonly routing_key?: string | ReadonlyArray<string>;
-  /** declares the queue named by the routing key before every publish, on the consuming channel; requires the default exchange */
+  /** declares the queue named by the routing key before every publish, on the channel that publishes; requires the default exchange */
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** whether the service waits for its outgoing message to be confirmed before acknowledging the incoming one (default: false) */
   readonly confirms?: boolean;
@@ -870,6 +870,8 @@ interface DefinedWorkloadsServicePublish {
   readonly mandatory?: boolean;
   /** gives each outgoing message the ID of the incoming one, like an order number, so that `dedupe` further down recognises repeated outputs. It also discards different messages with one ID, as after fan-in (default: false) */
   readonly keep_id?: boolean;
+  /** whether the service publishes on a second connection, so that an alarm does not block its acknowledgements. Some frameworks always do (default: false) */
+  readonly own_connection?: boolean;
   /** the message size (default: 100B) */
   readonly body?: string;
   /** publishes the outgoing message and acknowledges the incoming one in a single transaction (default: false) */

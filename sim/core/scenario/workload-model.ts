@@ -41,6 +41,8 @@ export interface FrameworkUse {
   readonly wasRun: boolean;
   /** The settings that can affect messages, and are not modelled. */
   readonly ignored: readonly string[];
+  /** The other settings that have no effect on a run. Absent if there are none. */
+  readonly irrelevant?: readonly string[];
 }
 
 export interface ClientSpec extends ProcessOptions {
@@ -108,6 +110,8 @@ export interface RpcSpec extends ClientSpec {
   readonly prefetch: number;
   /** The share of requests that a server rejects on every delivery; none if absent. */
   readonly poison?: number;
+  /** As in `ApplicationOptions`. */
+  readonly receiveTimeoutUs?: number;
   /** The number of requests that a server handles at once, 0 for no limit; one if absent. */
   readonly concurrency?: number;
   readonly processingTime: Duration;

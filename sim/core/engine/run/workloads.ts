@@ -19,6 +19,8 @@ import { getLibrary } from '../../../model/world/clients/library.ts';
 import { Publisher } from '../../../model/world/clients/publisher.ts';
 import { RpcClient } from '../../../model/world/clients/rpc-client.ts';
 import { PLAIN_CONSUMER } from '../../../model/world/clients/subscriber.ts';
+import { TwoConnectionConsumer } from '../../../model/world/clients/two-connection-consumer.ts';
+import { UnpooledPublisher } from '../../../model/world/clients/unpooled-publisher.ts';
 import type { Duration, Proxy } from '../../scenario/model.ts';
 import { findHandlingClient, getWorkloadClients } from '../../scenario/workload-clients.ts';
 import type { ClientSpec, ConsumeSpec, Workload } from '../../scenario/workload-model.ts';
@@ -99,7 +101,7 @@ function makeClient(
         });
   switch (workload.kind) {
     case 'publish':
-      return new Publisher(context, options, workload);
+      return new (workload.closesWhenIdle ? UnpooledPublisher : Publisher)(context, options, workload);
     case 'consume': {
       const isIdle = workload.ack === 'never' && (workload.handlerModule ?? workload.framework) === undefined;
       const handle = isIdle ? null : customise(workload, createPlainHandler(timed(workload.processingTime)));
@@ -118,7 +120,9 @@ function makeClient(
         handle: customise(workload, createServiceHandler(timed(processingTime), publish)),
         dedupeStores,
       });
-      return new Consumer(context, options, service);
+      return workload.ownConnection === undefined
+        ? new Consumer(context, options, service)
+        : new TwoConnectionConsumer(context, options, service, workload.ownConnection);
     }
     case 'rpc': {
       if (workload.role === 'client') return new RpcClient(context, options, workload);

@@ -1,7 +1,12 @@
 /** Builds what all workloads share: the connection, the defaults of its library, and declarations. */
-import type { ProcessOptions, QueueDeclaration } from '../../../model/world/clients/workload-options.ts';
+import type {
+  ApplicationOptions,
+  ProcessOptions,
+  QueueDeclaration,
+} from '../../../model/world/clients/workload-options.ts';
 import type { ClientSpec, ViaTarget } from '../workload-model.ts';
-import type { ConnectionParts } from '../frameworks/framework.ts';
+import type { ConnectionParts, ConsumerParts } from '../frameworks/framework.ts';
+import { RECEIVE_TIMEOUT_US } from '../frameworks/spring.ts';
 import { configureFramework, findFramework, isFrameworkName } from '../frameworks/frameworks.ts';
 import type { WrittenWorkload } from '../schema/scenario.ts';
 import { toShortNodeName } from '../values/values.ts';
@@ -60,6 +65,16 @@ export const libraryDefaults = {
 
 export function findLibrary({ client: name }: Pick<WrittenClient, 'client'>): keyof typeof libraryDefaults {
   return isFrameworkName(name) ? findFramework(name)!.library : name;
+}
+
+/** Spring's simple container only waits for `reconnect` after a failed start, unless the scenario sets that key. */
+export function planRestart(
+  given: Pick<WrittenClient, 'client' | 'reconnect'>,
+  parts?: ConsumerParts,
+): Pick<ApplicationOptions, 'receiveTimeoutUs'> {
+  const isSpring = given.client === 'spring' || given.client === 'spring-3';
+  const receiveTimeoutUs = isSpring ? RECEIVE_TIMEOUT_US : parts?.receiveTimeoutUs;
+  return receiveTimeoutUs === undefined || given.reconnect !== undefined ? {} : { receiveTimeoutUs };
 }
 
 export function buildClient(

@@ -7,7 +7,7 @@ import { buildApplication, type WrittenConsumer } from './application.ts';
 import { checkConsumeArguments, checkQueueArguments } from '../checks/arguments.ts';
 import { checkSettings } from './frameworks.ts';
 import { type WorkloadPlace, knownIn } from './workload-place.ts';
-import { buildClient, buildDeclaration, findLibrary, libraryDefaults } from './client.ts';
+import { buildClient, buildDeclaration, findLibrary, libraryDefaults, planRestart } from './client.ts';
 
 export function buildConsumer(place: WorkloadPlace, given: WrittenConsumer): ConsumeSpec {
   const { at } = place;
@@ -73,6 +73,14 @@ export function buildConsumer(place: WorkloadPlace, given: WrittenConsumer): Con
     ...(given.track_offset && { tracksOffset: true as const }),
     ...(given.acks_on_new_channel && { acksOnNewChannel: true as const }),
     ...(given.watchdog !== undefined && { watchdogUs: given.watchdog }),
+    ...planRestart(given, parts),
+    ...('publish' in given &&
+      parts.ownConnection && {
+        ownConnection: {
+          ...parts.ownConnection,
+          ...(given.heartbeat !== undefined && { heartbeatUs: given.heartbeat }),
+        },
+      }),
     ...buildApplication(at, given, parts, place.queues),
   };
 }

@@ -61,7 +61,7 @@ function checkValue(at: Checker, type: z.ZodType, value: WrittenSetting['value']
 
 /** What every client of a framework has. `given` is the client's map, whose general keys take precedence. */
 export function describeUse(
-  { framework, written }: ConfiguredFramework,
+  { framework, written, irrelevant = [] }: ConfiguredFramework,
   given: WrittenFrameworkClient,
 ): Pick<ProcessOptions, 'citedAs' | 'restartUs'> & { readonly framework: FrameworkUse } {
   const citedAs: Record<string, Record<string, string>> = {};
@@ -82,6 +82,7 @@ export function describeUse(
       title: framework.title,
       wasRun: framework.wasRun,
       ignored: [...ignored],
+      ...(irrelevant.length > 0 && { irrelevant }),
     },
     restartUs: RESTART_US,
     citedAs: { client: { client: given.client }, ...citedAs },

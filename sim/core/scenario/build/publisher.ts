@@ -80,6 +80,7 @@ export function buildPublisher(
       buffersWhileDisconnected: true,
     }),
     ...(parts.sendRetry && { sendRetry: parts.sendRetry }),
+    ...(parts.closesWhenIdle && { closesWhenIdle: true }),
     ...planCountdown(given, parts, exchange, topology),
   };
 }

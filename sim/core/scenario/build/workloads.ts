@@ -17,7 +17,7 @@ import {
   type WrittenSubscriber,
 } from '../protocols/translation.ts';
 import { type WorkloadPlace, knownIn } from './workload-place.ts';
-import { buildClient, buildTargetDeclaration, findLibrary, libraryDefaults } from './client.ts';
+import { buildClient, buildTargetDeclaration, findLibrary, libraryDefaults, planRestart } from './client.ts';
 import { buildPublisher } from './publisher.ts';
 import { buildConsumer } from './consumer.ts';
 
@@ -77,7 +77,7 @@ function buildWorkload(
   }
   if (second !== undefined) {
     const hint =
-      'two workloads are independent clients, each with its own connection; service: { queue: ..., publish: { ... } } publishes a message for each delivery, on the same connection. A publisher with its own rate cannot share a connection';
+      'two workloads are independent clients, each with its own connection; service: { queue: ..., publish: { ... } } publishes a message for each delivery, on the same connection or a second one. A publisher with its own rate cannot share a connection';
     at.in(second).key.problem(
       `a workload has only one role, and this one already has ${kind}`,
       row.publish && row.consume && hint,
@@ -170,15 +170,21 @@ function buildService(place: WorkloadPlace, given: NonNullable<WrittenWorkload['
     transaction,
     keep_id: keepsId,
     declare: _declare,
+    own_connection: hasOwnConnection,
     ...others
   } = given.publish;
   knownIn(place, given.vhost, ['publish', 'exchange'], exchange, 'exchange');
-  const spec = buildConsumer(place, given);
+  const { ownConnection: ofFramework, ...spec } = buildConsumer(place, given);
   const { key } = place.at.in('publish', 'transaction');
   if (transaction && (others.confirms || spec.confirms === true))
     key.problem('a channel cannot use both publisher confirms and transactions');
   if (transaction && (spec.ack !== 'manual' || spec.acksEarly === true))
     key.problem('transactions require ack: manual');
+  if (transaction && hasOwnConnection === true)
+    place.at
+      .in('publish', 'own_connection')
+      .key.problem('a transaction cannot span two connections', 'use confirms: true instead of transaction');
+  const isOwn = hasOwnConnection ?? (ofFramework !== undefined && !transaction);
   const queueDeclaration = buildTargetDeclaration(place.at.in('publish'), given.publish);
   const publish = {
     exchange,
@@ -189,7 +195,13 @@ function buildService(place: WorkloadPlace, given: NonNullable<WrittenWorkload['
     ...(keepsId && { keepsId: true as const }),
     ...(queueDeclaration && { queueDeclaration }),
   };
-  return { kind: 'service', ...place.identity, ...spec, publish };
+  return {
+    kind: 'service',
+    ...place.identity,
+    ...spec,
+    publish,
+    ...(isOwn && { ownConnection: ofFramework ?? {} }),
+  };
 }
 
 function buildRpc(place: WorkloadPlace, given: NonNullable<WrittenWorkload['rpc']>): Workload {
@@ -227,6 +239,7 @@ function buildRpc(place: WorkloadPlace, given: NonNullable<WrittenWorkload['rpc'
     ...(given.concurrency !== undefined && { concurrency: given.concurrency ?? 0 }),
     bodyBytes: given.body,
     prefetch: given.prefetch ?? libraryDefaults[findLibrary(given)].prefetch,
+    ...(role === 'server' && planRestart(given)),
     processingTime: given.processing_time ?? { kind: 'fixed', us: 0 },
   };
 }

@@ -137,6 +137,13 @@ const keys = {
   'task_publish_retry_policy.interval_start': key(seconds, 0),
   'task_publish_retry_policy.interval_step': key(seconds, 0.2),
   'task_publish_retry_policy.interval_max': key(seconds, 1),
+  // A pool of any size keeps its connections, so only the values that turn it off differ.
+  broker_pool_limit: key(
+    z
+      .union([z.number(), z.string(), yesNo, none])
+      .transform((limit) => (limit && limit !== '0' ? 'on' : 'off')),
+    10,
+  ),
   broker_connection_retry: key(yesNo, true, {
     decides: ['max_reconnects'],
     fix: { of: 'consumer', values: [true] },
@@ -191,8 +198,8 @@ export const celery = defineFramework({
     event_queue_ttl event_queue_expires event_queue_prefix event_exchange control_queue_ttl control_queue_expires
     control_exchange cache_* database_* security_* event_serializer send_* chord_propagates message_compression
     broker_url broker_read_url broker_write_url broker_transport broker_host broker_port broker_user broker_password
-    broker_vhost broker_use_ssl broker_pool_limit broker_login_method broker_connection_retry_on_startup
-    broker_heartbeat_checkrate broker_transport_options.visibility_timeout broker_transport_options.client_properties
+    broker_vhost broker_use_ssl broker_login_method
+    broker_transport_options.visibility_timeout broker_transport_options.client_properties
     task_serializer task_compression task_protocol task_default_queue task_default_exchange task_default_routing_key
     task_ignore_result task_track_started task_send_sent_event task_result_expires task_eager_* task_store_*
     task_remote_tracebacks task_queue_ha_policy worker_send_* worker_log_* worker_task_log_* worker_hijack_*
@@ -200,7 +207,7 @@ export const celery = defineFramework({
     worker_lost_wait worker_disable_rate_limits worker_disable_prefetch loglevel`),
   unmodelled: listKeys(`
     task_routes task_queues task_annotations task_queue_max_priority task_default_priority task_default_rate_limit
-    worker_enable_prefetch_count_reduction
+    worker_enable_prefetch_count_reduction broker_connection_retry_on_startup broker_heartbeat_checkrate
     rate_limit dont_autoretry_for worker_max_tasks_per_child worker_max_memory_per_child worker_enable_remote_control
     broker_connection_timeout broker_failover_strategy broker_transport_options.max_retries
     broker_transport_options.interval_start broker_transport_options.interval_step broker_transport_options.interval_max`),
@@ -259,6 +266,8 @@ export const celery = defineFramework({
       maxReconnects: values.broker_connection_retry ? values.broker_connection_max_retries || undefined : 0,
       exitsOnChannelError: !values.broker_channel_error_retry || undefined,
       heartbeatUs: values.broker_heartbeat,
+      // Tasks publish through the pool of producers, whose connections have no heartbeats.
+      ownConnection: { heartbeatUs: 0, ...planPool(values) },
     };
   },
   planPublisher(values, { listed }) {
@@ -281,9 +290,14 @@ export const celery = defineFramework({
       sendRetry,
       delayQueueType: findDelayQueueType(values, isQuorum(values, listed)),
       heartbeatUs: 0,
+      ...planPool(values),
     };
   },
 });
+
+function planPool({ broker_pool_limit: pool }: CeleryValues): { readonly closesWhenIdle?: true } {
+  return pool === 'off' ? { closesWhenIdle: true } : {};
+}
 
 function declareQueue({ task_default_queue_type: type }: CeleryValues) {
   return { arguments: { ...(type === 'quorum' && { 'x-queue-type': type }) } };

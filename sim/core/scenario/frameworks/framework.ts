@@ -98,6 +98,7 @@ export type PublisherParts = ConnectionParts &
       | 'confirmTimeoutUs'
       | 'topology'
       | 'sendRetry'
+      | 'closesWhenIdle'
       | 'exchange'
     > & {
       /** The type of the queue in which a message with a countdown waits. Absent: a consumer holds it. */
@@ -129,9 +130,12 @@ export interface Framework<Table extends FrameworkKeys = FrameworkKeys> {
   /** Matches the framework's keys in a file that it shares with others. Beside such a key, foreign ones are ignored. */
   readonly namespace?: RegExp;
   readonly sections?: readonly SectionRule[];
-  /** Keys that do not affect messages, such as credentials, and everything below them. `*` stands for any text. */
+  /**
+   * Keys that do not affect messages, such as credentials, or that the scenario's own keys replace, such as addresses.
+   * Each covers everything below it, and `*` stands for any text. One caveat names those that a client has.
+   */
   readonly irrelevant: readonly string[];
-  /** Keys that can affect messages, and everything below them. Like any unknown key, they get a caveat. */
+  /** Keys that can affect messages, and everything below them. They get a caveat even if `irrelevant` covers them. */
   readonly unmodelled: readonly string[];
   /** The general keys that the framework leaves to the application's code. */
   readonly leavesToCode: readonly string[];

@@ -89,12 +89,13 @@ export const golevelup = defineFramework({
     },
   ],
   irrelevant: listKeys(`
-    name connection queue connectionInitOptions enableControllerDiscovery enableDirectReplyTo usePersistentReplyTo
-    registerHandlers defaultRpc* logger serializer deserializer allowNonJsonMessages
+    name connection queue enableControllerDiscovery enableDirectReplyTo usePersistentReplyTo
+    defaultRpc* logger serializer deserializer allowNonJsonMessages
     connectionManagerOptions.connectionOptions queueOptions.consumerOptions.consumerTag`),
   unmodelled: listKeys(`
     errorHandler batchOptions.errorHandler assertQueueErrorHandler queues bindings exchangeBindings handlers
-    queueOptions.bindQueueArguments`),
+    queueOptions.bindQueueArguments connectionInitOptions registerHandlers *.connectionOptions.timeout
+    *.connectionOptions.keepAlive*`),
   leavesToCode: ['retry', 'republish_unconfirmed'],
   listCodeNeeds,
   writeAddresses: (hosts) => `uri: ${formatUrls(hosts)}`,

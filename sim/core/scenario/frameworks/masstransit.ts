@@ -152,12 +152,11 @@ export const massTransit = defineFramework({
   ],
   irrelevant: listKeys(`
     Host Port VirtualHost Username Password UseSsl UseCluster ConnectionName WaitUntilStarted StartTimeout
-    DiscardSkippedMessages Consumer Bind ExchangeType Lazy Use*Serializer Use*Deserializer UseInstrumentation
-    ConfigureConsume* ConfigureEndpoints ConfigureSaga* ConfigureJson* ConfigureNewtonsoft*
+    DiscardSkippedMessages Consumer ExchangeType Use*Serializer Use*Deserializer UseInstrumentation
     UseInMemoryOutbox UseMessageScope UseDelayedMessageScheduler Set*EndpointNameFormatter PublishFaults`),
   unmodelled: listKeys(`
     UseKillSwitch UseCircuitBreaker UseRateLimit UseTimeout UseEntityFrameworkOutbox UseBusOutbox BindDeadLetterQueue
-    PurgeOnStartup RequestedConnectionTimeout Configure*`),
+    PurgeOnStartup RequestedConnectionTimeout Bind Lazy Configure*`),
   leavesToCode: [],
   listCodeNeeds: (values) => ({
     confirms: {

@@ -92,8 +92,10 @@ export const nestjs = defineFramework({
   ],
   irrelevant: listKeys(`
     name transport replyQueue consumerTag serializer deserializer headers socketOptions.connectionOptions
-    socketOptions.noDelay socketOptions.keepAlive* socketOptions.clientProperties`),
-  unmodelled: listKeys('exchangeArguments maxMessageSize maxConnectionAttempts'),
+    socketOptions.noDelay socketOptions.clientProperties`),
+  unmodelled: listKeys(`
+    exchangeArguments maxMessageSize maxConnectionAttempts socketOptions.keepAlive* *.connectionOptions.timeout
+    *.connectionOptions.keepAlive*`),
   leavesToCode: ['refuse_with', 'requeue', 'retry', 'republish_unconfirmed'],
   listCodeNeeds,
   writeAddresses: (hosts) => `urls: ${formatUrls(hosts)}`,
@@ -111,6 +113,8 @@ export const nestjs = defineFramework({
       globalPrefetch: isGlobal ? prefetchCount : undefined,
       concurrency: 0,
       leavesUnanswered: true,
+      // A handler publishes through a ClientProxy.
+      ownConnection: {},
       resubscribe: values.version === '12',
       shutdown: waits ? { mode: 'finish_running', timeoutUs: values.gracePeriod } : undefined,
     };

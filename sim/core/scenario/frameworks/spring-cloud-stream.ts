@@ -32,6 +32,7 @@ import {
   planContainer,
   planRetries,
   planTemplate,
+  RECEIVE_TIMEOUT_US,
   SPRING_NAMESPACE,
   up,
   writeAddresses,
@@ -147,7 +148,8 @@ export const springCloudStream = defineFramework({
     ...listKeys(`
       rabbit.consumer.max-concurrency rabbit.consumer.dlq-max-length rabbit.consumer.delayed-exchange
       rabbit.producer.delayed-exchange rabbit.producer.auto-bind-dlq consumer.retryable-exceptions consumer.partitioned
-      producer.partition-count producer.partition-key-expression instance-count instance-index`),
+      producer.partition-count producer.partition-key-expression instance-count instance-index
+      *.declare-exchange`),
   ],
   leavesToCode: ['republish_unconfirmed'],
   listCodeNeeds,
@@ -182,6 +184,8 @@ export const springCloudStream = defineFramework({
       errorTarget: republishes && hasExchange ? { exchange, routingKey } : undefined,
       acksFailures: republishes || isCustom || undefined,
       requeue: values['rabbit.consumer.requeue-rejected'] && attempts === 1,
+      receiveTimeoutUs: RECEIVE_TIMEOUT_US,
+      ownConnection: {},
       reconnectUs: Math.max(values['rabbit.consumer.recovery-interval'], MILLISECOND_US),
     };
   },

@@ -25,6 +25,7 @@ import {
 import { SECOND_US } from '../../../model/time.ts';
 
 const SHUTDOWN_TIMEOUT_US = 5 * SECOND_US;
+export const RECEIVE_TIMEOUT_US = SECOND_US;
 export const up = { of: 'consumer', values: [], scale: 'up' } as const;
 
 export const connectionKeys = {
@@ -80,7 +81,7 @@ export const CONNECTION_DETAILS = listKeys(`
   template.allowed-list-patterns *.observation-enabled`);
 
 export const CONNECTION_LIMITS = listKeys(
-  'connection-timeout channel-rpc-timeout max-inbound-message-body-size',
+  'connection-timeout channel-rpc-timeout max-inbound-message-body-size cache.connection cache.channel.checkout-timeout',
 );
 
 export const acknowledgeMode = key(word('auto', 'manual', 'none'), 'auto', {
@@ -190,9 +191,15 @@ export const springBoot = defineFramework({
       decides: ['batch.size'],
       fix: { ...up, scale: 'down' },
     }),
-    'listener.simple.receive-timeout': key(milliseconds, '1s', { decides: ['batch.timeout'] }),
+    'listener.simple.receive-timeout': key(milliseconds, '1s', {
+      decides: ['batch.timeout', 'receive_timeout'],
+    }),
     'listener.simple.auto-startup': onlyDefault(true),
     'listener.simple.retry.stateless': onlyDefault(true),
+    setUsePublisherConnection: key(yesNo, false, {
+      decides: ['own_connection'],
+      fix: { of: 'consumer', values: [true], applies: ({ entry }) => 'service' in entry },
+    }),
     setShutdownTimeout: key(milliseconds, 5_000, { decides: ['shutdown_timeout'], fix: up }),
     setRecoveryInterval: key(milliseconds, 5_000, {
       decides: ['reconnect'],
@@ -208,7 +215,7 @@ export const springBoot = defineFramework({
     [/^spring[._]rabbitmq[._]/i, ''],
     [/^listener[._]direct[._]consumers[-_]?per[-_]?queue$/i, 'listener.simple.concurrency'],
     [/^listener[._]direct[._]/i, 'listener.simple.'],
-    [/^(shutdown-?timeout|recovery-?interval)$/i, 'set$1'],
+    [/^(shutdown-?timeout|recovery-?interval|use-?publisher-?connection)$/i, 'set$1'],
   ],
   namespace: SPRING_NAMESPACE,
   sections: [{ noun: 'container', pattern: /listener[._](simple|direct)[._]/i, selector: 'listener.type' }],
@@ -226,14 +233,16 @@ export const springBoot = defineFramework({
       : name,
   write: (name, value) =>
     name.startsWith('set')
-      ? `container.${name}(${formatPlain(value)});`
+      ? `${name === 'setUsePublisherConnection' ? 'rabbitTemplate' : 'container'}.${name}(${formatPlain(value)});`
       : `spring.rabbitmq.${name}=${formatPlain(value)}`,
   planConsumer(values) {
     const retries = values['listener.simple.retry.max-retries'];
     const isRetrying = values['listener.simple.retry.enabled'];
     const size = values['listener.simple.batch-size'];
     const prefetch = values['listener.simple.prefetch'];
-    const isFatal = values['listener.simple.missing-queues-fatal'] ?? values['listener.type'] === 'simple';
+    const isSimple = values['listener.type'] === 'simple';
+    const isFatal = values['listener.simple.missing-queues-fatal'] ?? isSimple;
+    const timeoutUs = Math.max(values['listener.simple.receive-timeout'], MILLISECOND_US);
     return {
       ...planContainer(
         values['listener.simple.acknowledge-mode'],
@@ -243,9 +252,7 @@ export const springBoot = defineFramework({
       ...planConnection(values),
       prefetch: prefetch === 0 ? 0 : Math.max(prefetch, size),
       channels: values['listener.simple.concurrency'],
-      batch: values['listener.simple.consumer-batch-enabled']
-        ? { size, timeoutUs: Math.max(values['listener.simple.receive-timeout'], MILLISECOND_US) }
-        : undefined,
+      batch: values['listener.simple.consumer-batch-enabled'] ? { size, timeoutUs } : undefined,
       // The default recoverer rejects a message whose attempts are used up.
       requeue: values['listener.simple.default-requeue-rejected'] && !isRetrying,
       retry: isRetrying
@@ -256,6 +263,8 @@ export const springBoot = defineFramework({
             values['listener.simple.retry.max-interval'],
           )
         : undefined,
+      receiveTimeoutUs: isSimple ? timeoutUs : undefined,
+      ownConnection: values.setUsePublisherConnection ? {} : undefined,
       waitsForMissingQueue: !isFatal || undefined,
       reconnectUs: Math.max(values.setRecoveryInterval, MILLISECOND_US),
     };

@@ -104,7 +104,7 @@ export const symfony = defineFramework({
     options.use_notify options.check_delayed_interval options.queue_name`),
   unmodelled: listKeys(`
     buses.*.default_middleware rate_limiter limit time-limit memory-limit failure-limit options.queues.*.flags
-    options.read_timeout options.write_timeout options.connect_timeout options.rpc_timeout`),
+    options.read_timeout options.write_timeout options.connect_timeout options.rpc_timeout options.persistent`),
   leavesToCode: ['supervisor'],
   writeAddresses: (hosts) => `# a DSN has one host: use a load balancer for ${hosts.join(', ')}`,
   write(name, value) {

@@ -27,6 +27,8 @@ interface SettingsOwner {
 export interface SettingsReading {
   /** The settings that concern the client and can affect messages. A later one takes precedence. */
   readonly written: readonly WrittenSetting[];
+  /** The entries of the framework's `irrelevant` that the client's other settings fall under. */
+  readonly irrelevant?: readonly string[];
   /** Why it is unclear which of them concern the client. */
   readonly problem?: { readonly message: string; readonly hint: string };
 }
@@ -40,7 +42,10 @@ export function readSettings(framework: Framework, settings: DataMap, owner: Set
     setting.key !== undefined ||
     findListed(framework.unmodelled, setting.name) !== undefined ||
     (!isHarmless(framework, setting) && !(isWholeFile && isForeign(framework, setting)));
-  return { ...reading, written: reading.written.filter(matters) };
+  const irrelevant = reading.written.flatMap((setting) =>
+    matters(setting) ? [] : (findListed(framework.irrelevant, setting.name) ?? []),
+  );
+  return { ...reading, written: reading.written.filter(matters), irrelevant: [...new Set(irrelevant)] };
 }
 
 /** The key of the framework's table that a pasted key stands for. */

@@ -22,8 +22,10 @@ export const IDIOMS: readonly Idiom[] = [
       '{ name: caller, rpc: { role: client, queue: QUEUE, rate: 2/s, timeout: 5s, direct_reply_to: true } }, { name: server, rpc: { role: server, queue: QUEUE, processing_time: 50ms } }',
   },
   {
-    words: 'service shared_connection same_connection forward relay pipeline output',
-    meaning: 'a service publishes a message for each one that it consumes, always on the same connection',
+    words:
+      'service shared_connection same_connection separate_connection publisher_connection forward relay pipeline output',
+    meaning:
+      'a service publishes a message for each one that it consumes, on the same connection unless its publish has own_connection: true',
     workloads:
       '{ name: relay, service: { queue: QUEUE, publish: { exchange: amq.topic, routing_key: done } } }',
   },

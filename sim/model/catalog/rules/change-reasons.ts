@@ -269,6 +269,7 @@ const settingReasons: Readonly<Record<string, string | ReasonRow>> = {
   'batch.timeout': 'so that the last messages do not wait',
   dedupe: 'to skip duplicates',
   keep_id: 'so that its subscribers recognise duplicates',
+  own_connection: 'so that it can acknowledge while its publishes are held up',
   resubscribe: 'to keep consuming',
   consumer_cancel_notify: 'to notice that deliveries have ended',
   'cancel-on-ha-failover': 'to keep consuming through a failover',

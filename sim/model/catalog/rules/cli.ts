@@ -31,8 +31,8 @@ CLI-10 Spring listener containers
   Spring listener containers prefetch 250 messages, acknowledge after the listener returns, and requeue on an exception. A message that always fails is therefore redelivered endlessly.
   Spring AMQP SimpleMessageListenerContainer | documented
 CLI-11 Spring restarts consumers
-  A listener container restarts its consumer 5 s after any failure. A simple container stops permanently if a queue is still missing after three declaration attempts.
-  Spring AMQP reference | documented
+  A simple listener container restarts a failed consumer within its receive timeout of 1 s, and waits 5 s only after a failed start. It asks for missing queues four times, 5 s apart. Then it goes on with those that exist and looks for the others every minute, or stops permanently if none exists.
+  Spring AMQP SimpleMessageListenerContainer and BlockingQueueConsumer | source
 CLI-12 Spring's RabbitTemplate
   RabbitTemplate publishes persistent messages on cached channels, without confirms or retries.
   Spring AMQP CachingConnectionFactory | documented

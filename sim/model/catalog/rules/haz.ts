@@ -273,7 +273,7 @@ HAZ-54 stall: Nodes are started in the wrong order
 HAZ-55 stall: An alarm on one node blocks all publishers
   When: Any node raises a memory or disk alarm
   What: Every node blocks its publishing connections, and consumers that share those connections cannot acknowledge
-  Prevented by: enough memory and disk on every node for the limits that are set; separate connections for publishing and consuming
+  Prevented by: enough memory and disk on every node for the limits that are set; {separate_connections}
   Follows from: BRK-44 BRK-45
 HAZ-56 stall: A dead client keeps its resources
   When: A client disappears without closing its connection

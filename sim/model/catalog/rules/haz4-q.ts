@@ -168,7 +168,7 @@ HAZ4-Q-50 reorder: An exclusive consumer is not exclusive
 HAZ4-Q-51 stall: Acknowledgements are stuck behind publishes
   When: A channel both consumes and publishes, and a quorum queue stops confirming its publishes
   What: The channel's acks do not take effect until the queue responds
-  Prevented by: separate connections for publishing and consuming
+  Prevented by: {separate_connections}
   Follows from: QQ-14
 HAZ4-Q-52 loss: A stream confirms lost publishes as duplicates
   When: Publishes are lost in transit to a stream's writer, later ones from the same channel arrive, and then the writer moves

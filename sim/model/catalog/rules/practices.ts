@@ -210,6 +210,10 @@ const standardSetup = {
 const ownPreventions = {
   none: { text: 'none' },
 
+  separate_connections: {
+    text: 'separate connections for publishing and consuming',
+    settings: { own_connection: 'any' },
+  },
   durable_queue: { text: 'a durable queue', settings: { durable: 'any' } },
   lasting_queue: {
     text: 'a durable named queue',

@@ -31,10 +31,12 @@ export interface ClientChannel {
   /** The place among the client's channels. */
   readonly index: number;
   number: number;
-  state: 'none' | 'opening' | 'open' | 'closing';
+  state: 'none' | 'opening' | 'open' | 'closing' | 'releasing';
   timer: EventHandle;
   /** The server has closed the channel because of an error, and the library opens no other on this connection. */
   isDead: boolean;
+  /** The delay that takes the place of `reconnect` once, after the channel was lost at work. */
+  restartUs: number | undefined;
 }
 
 /** The state of a client as a person would describe it. */
@@ -49,7 +51,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   /** The latest loss of the channel. It has a cause only if the connection was lost with the channel. */
   protected readonly channelLoss = { because: 0 };
   /** The record of the lost connection from which the client has not recovered; 0 if there is none. */
-  private loss = 0;
+  protected loss = 0;
   /** The latest cause that kept the client from each host during the present wait. */
   private readonly obstacles = new Map<string, number>();
   /** The number of attempts to reconnect since the last connection. */
@@ -88,6 +90,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       state: 'none',
       timer: 0,
       isDead: false,
+      restartUs: undefined,
     }));
     this.via = options.via;
   }
@@ -142,10 +145,13 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.announceConnection('closed');
   }
 
-  private announceConnection(state: ConnectionPhase): void {
+  protected announceConnection(state: ConnectionPhase): void {
     if (this.isLive || state === 'closed')
       this.journal.announce(connectionChanged, { client: this.nameId, node: this.nodeId, state });
   }
+
+  /** Called before the record of a lost or refused connection, or of a channel error. */
+  protected announceDisruption(): void {}
 
   protected override dropConnection(how: 'close' | 'abort', text: string, because: RecordNumber): void {
     const { connection } = this;
@@ -232,13 +238,31 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     if (channel.state !== 'open') return;
     this.loseChannel(channel);
     channel.state = 'closing';
-    this.awaitRetry('reopen', because);
+    this.awaitRetry('reopen', because, channel.restartUs);
     this.send({ type: 'channel.close', channel: channel.number, code: 200, text: 'Goodbye' });
     channel.timer = this.after(CHANNEL_CLOSE_TIMEOUT_US, () => {
       // The server still uses the old channel's number.
       channel.number += this.channels.length;
       this.reopenChannel(channel);
     });
+  }
+
+  /** Closes the only channel, which waits for the broker to read all that was sent, and then the connection. */
+  protected release(): void {
+    const channel = this.channels[0]!;
+    this.loseChannel(channel);
+    channel.state = 'releasing';
+    this.send({ type: 'channel.close', channel: channel.number, code: 200, text: 'Goodbye' });
+  }
+
+  /** Called when `release` has closed the connection. */
+  protected released(): void {}
+
+  private endRelease(channel: ClientChannel): void {
+    channel.state = 'none';
+    this.connection?.close();
+    this.connection = undefined;
+    this.released();
   }
 
   /** Opens a channel if there is none and none is being opened. Connects first if necessary. */
@@ -249,6 +273,11 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   }
 
   protected attemptFailed(): void {}
+
+  /** The time until the application replaces an open channel that is lost now. Undefined: `reconnect` decides. */
+  protected findRestartUs(_channel: ClientChannel): number | undefined {
+    return undefined;
+  }
 
   /** True if the application had set the channel up, so that a library's automatic recovery can restore its work. */
   protected isRestorable(_channel: ClientChannel): boolean {
@@ -261,7 +290,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       this.exit(text, this.findCitation('exit_on_channel_error'), this.channelError);
       return null;
     }
-    if (this.library.reopensChannels === 'after-delay') return this.options.reconnectUs;
+    if (this.library.reopensChannels === 'after-delay') return channel.restartUs ?? this.options.reconnectUs;
     this.markRule(CLI_6);
     channel.isDead = true;
     this.awaitForGood(this.channelError);
@@ -279,12 +308,15 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   }
 
   /** Begins the delay of `reconnect`, or a wait without end if the client never tries again. */
-  private awaitRetry(kind: 'reconnect' | 'reopen', because: RecordNumber): void {
+  private awaitRetry(kind: 'reconnect' | 'reopen', because: RecordNumber, restartUs?: number): void {
     const { reconnectUs } = this.options;
     // A client that had already stopped for good loses nothing more.
     if (reconnectUs === null && this.recovery.kind?.startsWith('no_') === true) return;
     const wait = this.recovery.begin(reconnectUs === null ? `no_${kind}` : kind, because);
-    this.cite(wait, { reconnect: { us: reconnectUs } });
+    this.cite(
+      wait,
+      restartUs === undefined ? { reconnect: { us: reconnectUs } } : this.findCitation('receive_timeout'),
+    );
   }
 
   /** Notes that an attempt to connect meets an obstacle. All attempts up to the next connection are one wait. */
@@ -355,7 +387,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     return this.reconnects === maxReconnects || (reconnectUs === null && supervisor !== undefined);
   }
 
-  private retry(text: string, intervals = 1): void {
+  private retry(text: string, intervals = 1, restartUs?: number): void {
     const { reconnectUs, reconnectBackoffUs: backoffUs } = this.options;
     this.connection = undefined;
     if (!this.isWorking) return;
@@ -365,7 +397,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     }
     if (reconnectUs === null) return;
     if (this.library.name === 'java') this.markRule(CLI_4);
-    const delayUs = backoffUs?.[this.reconnects] ?? backoffUs?.at(-1) ?? reconnectUs;
+    const delayUs = restartUs ?? backoffUs?.[this.reconnects] ?? backoffUs?.at(-1) ?? reconnectUs;
     this.reconnects += 1;
     this.resumesAtUs = this.simulation.nowUs + intervals * delayUs;
     this.after(intervals * delayUs, () => this.reconnect());
@@ -404,6 +436,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     if (words === this.refusal) return;
     this.refusal = words;
     const node: NodeName = this.connection?.node ?? '';
+    this.announceDisruption();
     const refused = this.journal.record(clientRefused, {
       workload: this.workloadId,
       client: this.nameId,
@@ -442,8 +475,11 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.announceConnection('disconnected');
     this.channelLoss.because = because;
     this.loseChannels();
+    const restartUs = this.channels.find((channel) => channel.restartUs !== undefined)?.restartUs;
+    for (const channel of this.channels) channel.restartUs = undefined;
     if (this.isLive) {
       const { workloadId, nodeId, nameId } = this;
+      this.announceDisruption();
       this.loss = this.journal.record(records.connectionLost, {
         workload: workloadId,
         node: nodeId,
@@ -452,10 +488,11 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
         client: nameId,
         because,
       });
-      if (this.isWorking && !this.isOutOfReconnects) this.awaitRetry('reconnect', this.loss);
+      if (this.isWorking && !this.isOutOfReconnects) this.awaitRetry('reconnect', this.loss, restartUs);
     }
     // At the end of its list, Bunny spends one attempt on finding that no address is left (CLI-24).
-    this.retry(text, this.library.addresses === 'shuffled-once' && this.addressesLeft.length === 0 ? 2 : 1);
+    const intervals = this.library.addresses === 'shuffled-once' && this.addressesLeft.length === 0 ? 2 : 1;
+    this.retry(text, intervals, restartUs);
   }
 
   blocked(_reason: string, because = 0): void {
@@ -481,16 +518,21 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     } else if (method.type === 'channel.close')
       this.serverClosedChannel(channel, method.code, method.text, method.because);
     else if (method.type === 'channel.close-ok' && channel.state === 'closing') this.reopenChannel(channel);
+    else if (method.type === 'channel.close-ok' && channel.state === 'releasing') this.endRelease(channel);
   }
 
   private openChannel(channel: ClientChannel): void {
     if (!this.isWorking || channel.isDead || this.connection?.isOpen !== true) return;
     channel.state = 'opening';
+    channel.restartUs = undefined;
     this.recovery.end();
     this.send({ type: 'channel.open', channel: channel.number });
   }
 
-  private reopenChannel(channel: ClientChannel, delayUs: number | null = this.options.reconnectUs): void {
+  private reopenChannel(
+    channel: ClientChannel,
+    delayUs: number | null = channel.restartUs ?? this.options.reconnectUs,
+  ): void {
     this.simulation.cancel(channel.timer);
     channel.state = 'none';
     const { connection } = this;
@@ -502,11 +544,12 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
 
   private serverClosedChannel(channel: ClientChannel, code: number, text: string, because = 0): void {
     this.send({ type: 'channel.close-ok', channel: channel.number });
-    const wasClosing = channel.state === 'closing';
+    const { state } = channel;
     this.channelLoss.because = 0;
     this.loseChannel(channel);
     if (this.isLive) {
       const { journal, workloadId, nodeId } = this;
+      this.announceDisruption();
       this.channelError = journal.record(records.channelClosed, {
         workload: workloadId,
         node: nodeId,
@@ -517,9 +560,10 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       this.channelErrorCause = because;
       // The client worked until it lost its connection, and has not worked since.
       addCause(journal, this.channelError, this.loss);
-      if (this.options.exitsOnChannelError !== true) this.awaitRetry('reopen', this.channelError);
+      if (this.options.exitsOnChannelError !== true)
+        this.awaitRetry('reopen', this.channelError, channel.restartUs);
     }
-    if (wasClosing) channel.state = 'closing';
+    if (state === 'closing' || state === 'releasing') channel.state = state;
     else this.reopenChannel(channel, this.channelRefused(text, channel));
   }
 
@@ -542,7 +586,9 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.watchdog = 0;
     const was = channel.state;
     channel.state = 'none';
-    if (was === 'open') this.channelLost(channel);
+    if (was !== 'open') return;
+    channel.restartUs = this.findRestartUs(channel);
+    this.channelLost(channel);
   }
 }
 

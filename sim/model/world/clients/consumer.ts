@@ -28,7 +28,7 @@ import { DeliveryIntake } from './intake.ts';
 import { Job, Lane } from './lane.ts';
 import { getShutdownPolicy } from './library.ts';
 import { OrphanedWork } from './orphaned-work.ts';
-import { Outbox } from './outbox.ts';
+import { Outbox, type OutboxContext } from './outbox.ts';
 import { countAttempts } from './retries.ts';
 import { Settler } from './settler.ts';
 import { type Received, type SourceQueue, Subscriber } from './subscriber.ts';
@@ -54,14 +54,19 @@ export class Consumer extends Subscriber {
   /** True while the application itself closes a channel. */
   private isRenewing = false;
 
-  constructor(context: ClientContext, options: ClientOptions, spec: ConsumerOptions) {
+  constructor(
+    context: ClientContext,
+    options: ClientOptions,
+    spec: ConsumerOptions,
+    createOutbox = (sender: OutboxContext, channel: ClientChannel) => new Outbox(sender, channel),
+  ) {
     super(context, options, spec);
     const policy = new FailurePolicy(spec, this.simulation.random.stream(`client/${options.name}/jitter`));
     const owner = this.createOwner(spec);
     this.owner = owner;
     this.handle = spec.handle;
     this.lanes = this.channels.map(
-      (channel) => new Lane(channel, new Outbox(owner, channel), this.createWait()),
+      (channel) => new Lane(channel, createOutbox(owner, channel), this.createWait()),
     );
     this.settler = new Settler(owner, spec);
     this.deduplicator = new Deduplicator(owner, this.settler, spec.dedupe, (queueId) =>
@@ -202,9 +207,15 @@ export class Consumer extends Subscriber {
 
   // --- channels ----------------------------------------------------------------------------------------------
 
+  /** Undefined if the application publishes on another connection. */
+  private findOutbox({ index }: ClientChannel): Outbox | undefined {
+    const { outbox } = this.lanes[index]!;
+    return outbox.ownRoute === undefined ? outbox : undefined;
+  }
+
   protected override channelOpened(channel: ClientChannel): void {
     if (this.buffer.pausesReading) this.paceReading();
-    if (!this.lanes[channel.index]!.outbox.prepare()) super.channelOpened(channel);
+    if (this.findOutbox(channel)?.prepare() !== true) super.channelOpened(channel);
   }
 
   protected override subscribed(_queue: string, channel: ClientChannel): void {
@@ -215,7 +226,7 @@ export class Consumer extends Subscriber {
     if (method.type === 'basic.deliver') super.method(method, channel);
     else if (method.type === 'confirm.select-ok' || method.type === 'tx.select-ok')
       super.channelOpened(channel);
-    else if (!this.lanes[channel.index]!.outbox.handle(method)) super.method(method, channel);
+    else if (this.findOutbox(channel)?.handle(method) !== true) super.method(method, channel);
   }
 
   protected override channelLost(channel: ClientChannel): void {
@@ -228,7 +239,7 @@ export class Consumer extends Subscriber {
     lane.lastHoldRecord = lane.holdRecord;
     lane.holdRecord = 0;
     lane.pause.end();
-    lane.outbox.reset();
+    this.findOutbox(channel)?.reset();
     if (acksOnNewChannel === true && this.leave === null) return;
     const byBroker = this.connection?.isOpen === true ? 'channel' : 'connection';
     this.orphans.release(lane, this.isRenewing ? 'application' : byBroker, this.channelLoss.because);

@@ -18,3 +18,6 @@ export function listDeclarations(
     ...bindings.map((each) => ({ type: 'queue.bind', channel, ...each }) as const),
   ];
 }
+
+/** The declaration of a queue that must exist already. Its properties have no meaning. */
+export const PASSIVE = { passive: true, durable: false, exclusive: false, autoDelete: false, arguments: {} };

@@ -16,7 +16,7 @@ import {
   type ClientContext,
   type ConnectionOwner,
 } from './connection.ts';
-import { PASSIVE } from './subscriber.ts';
+import { PASSIVE } from './declarations.ts';
 
 const CHANNEL_TIMEOUT_US = 3_000_000;
 const ANSWER_TIMEOUT_US = 6_000_000;

@@ -43,14 +43,26 @@ export interface OutboxContext {
   markRule(rule: Rule): void;
 }
 
+/** A connection that only publishes. Its channels and the consuming ones can each be lost alone. */
+export interface OwnRoute extends Pick<OutboxContext, 'nodeId' | 'send'> {
+  /** False if a publish fails at once. `isOnlyCopy`: the broker will not deliver its cause again. */
+  admit(isOnlyCopy: boolean): boolean;
+  isWritable(): boolean;
+  /** The record of why a publish fails. */
+  findCause(): number;
+}
+
 interface NumberedPublish {
   readonly sequence: number;
   readonly attempt: number;
   readonly due: DueTime | null;
 }
 
-/** `unsent`: the channel was lost before all messages were written. */
-export type PublishOutcome = 'sent' | 'refused' | 'unsent';
+/**
+ * `unsent`: the channel was lost before all messages were written. `failed`: the same on a route of their own.
+ * `unconfirmed`: such a route was lost before all were confirmed.
+ */
+export type PublishOutcome = 'sent' | 'refused' | 'unsent' | 'failed' | 'unconfirmed';
 
 /** The publications that result from one delivery. */
 interface Parcel {
@@ -61,6 +73,8 @@ interface Parcel {
   readonly done: (outcome: PublishOutcome) => void;
   /** Called when the client knows whether the broker has taken them. Without confirms, it assumes so at once. */
   readonly onAnswer: ((isTaken: boolean) => void) | undefined;
+  /** Called before the first of them is written. */
+  readonly onWrite: (() => void) | undefined;
   written: number;
   unconfirmed: number;
   isRefused: boolean;
@@ -80,11 +94,16 @@ export class Outbox {
   private readonly returnedSequences = new Set<number>();
   /** The cause of the broker's latest `basic.nack`. */
   private nackCause: NackCause = { because: 0 };
+  private readonly route: Pick<OutboxContext, 'nodeId' | 'send'>;
 
   constructor(
     private readonly sender: OutboxContext,
     private readonly channel: { readonly number: number },
-  ) {}
+    /** Absent if it publishes on the consuming channel. */
+    readonly ownRoute?: OwnRoute,
+  ) {
+    this.route = ownRoute ?? sender;
+  }
 
   get isIdle(): boolean {
     return this.waiting.length === 0 && this.open.size === 0;
@@ -96,7 +115,7 @@ export class Outbox {
     this.window.restart();
     if (mode === 'plain') return false;
     const type = mode === 'confirms' ? 'confirm.select' : 'tx.select';
-    this.sender.send({ type, channel: this.channel.number });
+    this.route.send({ type, channel: this.channel.number });
     return true;
   }
 
@@ -111,6 +130,19 @@ export class Outbox {
     for (const { done } of waiting) done('unsent');
   }
 
+  /** Drops everything with a route of its own. Returns the function that reports it to the deliveries. */
+  takeAll(): () => void {
+    const unwritten = this.waiting.splice(0);
+    const parcels = new Set([...[...this.open.values()].map(({ parcel }) => parcel), ...unwritten]);
+    this.reset();
+    return () => {
+      for (const { done, onAnswer, written, publications } of parcels) {
+        onAnswer?.(false);
+        done(written < publications.length ? 'failed' : 'unconfirmed');
+      }
+    };
+  }
+
   /** Publishes the messages, and calls `done` when their cause can be settled. */
   send(
     cause: BasicMessage,
@@ -118,6 +150,7 @@ export class Outbox {
     due: DueTime | null,
     done: Parcel['done'],
     onAnswer?: Parcel['onAnswer'],
+    onWrite?: Parcel['onWrite'],
   ): void {
     this.waiting.push({
       cause,
@@ -125,6 +158,7 @@ export class Outbox {
       due,
       done,
       onAnswer,
+      onWrite,
       written: 0,
       unconfirmed: 0,
       isRefused: false,
@@ -158,7 +192,7 @@ export class Outbox {
         simulation.journal.record(returned, {
           workload: nameId,
           message: method.message,
-          node: this.sender.nodeId(),
+          node: this.route.nodeId(),
           code: method.code,
         });
         if (this.open.has(sequence)) this.returnedSequences.add(sequence);
@@ -174,11 +208,13 @@ export class Outbox {
     this.flush();
   }
 
-  private flush(): void {
+  /** Writes what can be written. */
+  flush(): void {
     const { mode } = this.sender;
     while (this.awaited === null && this.waiting.length > 0) {
       const parcel = this.waiting[0]!;
       const next = parcel.publications[parcel.written];
+      if (next !== undefined && this.ownRoute?.isWritable() === false) return;
       if (next?.queueDeclaration !== undefined) this.declare(parcel, next);
       else if (next !== undefined) this.write(parcel);
       else {
@@ -193,7 +229,7 @@ export class Outbox {
     this.awaited = 'commit';
     this.committing = parcel;
     parcel.done('sent');
-    this.sender.send({ type: 'tx.commit', channel: this.channel.number });
+    this.route.send({ type: 'tx.commit', channel: this.channel.number });
   }
 
   private declare(parcel: Parcel, publication: Publication): void {
@@ -201,7 +237,7 @@ export class Outbox {
     const sequence = this.findRefused(parcel)?.sequence ?? sender.published + 1;
     this.awaited = 'declaration';
     sender.markRule(CLI_22);
-    sender.send({
+    this.route.send({
       type: 'queue.declare',
       channel: this.channel.number,
       queue: pickRoutingKey(publication, sequence),
@@ -221,6 +257,7 @@ export class Outbox {
     const { nameId, simulation } = sender;
     const { journal } = simulation;
     const { cause, written: place } = parcel;
+    if (place === 0) parcel.onWrite?.();
     const publication = parcel.publications[place]!;
     const earlier = this.findRefused(parcel);
     const attempt = (earlier?.attempt ?? 0) + 1;
@@ -240,7 +277,7 @@ export class Outbox {
         because: this.nackCause.because,
       });
     }
-    recordPublished(journal, nameId, sequence, sender.nodeId(), attempt);
+    recordPublished(journal, nameId, sequence, this.route.nodeId(), attempt);
     const { exchange, mandatory, bodyBytes } = publication;
     const routingKey = pickRoutingKey(publication, sequence);
     const own = completeProperties(publication, cause, nameId, sequence);
@@ -248,7 +285,7 @@ export class Outbox {
     const properties = keepsId ? { ...own, keptId: passIdOn(cause) } : own;
     const channel = this.channel.number;
     const due = earlier?.due ?? planDueTime(parcel, publication);
-    sender.send(
+    this.route.send(
       new BasicPublish(
         channel,
         exchange,
@@ -270,13 +307,13 @@ export class Outbox {
 
   private readonly onConfirmed = (sequence: number): void => {
     const { simulation, nameId } = this.sender;
-    recordConfirmed(simulation.journal, nameId, sequence, this.sender.nodeId());
+    recordConfirmed(simulation.journal, nameId, sequence, this.route.nodeId());
     this.answered(sequence, !this.returnedSequences.delete(sequence));
   };
 
   private readonly onNacked = (sequence: number): void => {
     const { simulation, nameId } = this.sender;
-    recordNack(simulation.journal, nameId, sequence, this.sender.nodeId(), this.nackCause);
+    recordNack(simulation.journal, nameId, sequence, this.route.nodeId(), this.nackCause);
     this.answered(sequence, false);
   };
 

@@ -100,15 +100,20 @@ export class Settler {
   end(job: Job, ending: JobEnding): void {
     const { lane, message } = job;
     const { reason, publish } = ending;
+    const canPublish = this.canPublish(job, publish);
     // The output cannot be sent, and the input will not come again.
-    if (reason === 'done' && job.isAcked && publish.length > 0 && !this.canPublish(lane, publish))
-      return this.forget(job, lane.lossRecord);
-    if (reason === 'done') recordWorked(this.journal, this.owner.nameId, message, job.queueId);
-    else if (reason === 'republished' || ending.settle === 'ack' || job.isAcked)
-      this.noteFailure(job, ending);
+    if (reason === 'done' && job.isAcked && publish.length > 0 && !canPublish)
+      return this.forget(job, findUnsentCause(lane));
+    // Such an input is also lost while its output waits for a connection, so it is only done once that is written.
+    const isAtRisk =
+      reason === 'done' && job.isAcked && publish.length > 0 && lane.outbox.ownRoute !== undefined;
+    const onWrite = isAtRisk ? () => this.noteDone(job) : undefined;
+    if (reason !== 'done') {
+      if (reason === 'republished' || ending.settle === 'ack' || job.isAcked) this.noteFailure(job, ending);
+    } else if (!isAtRisk) this.noteDone(job);
     // In a transaction, a rejection also needs a commit.
     if (publish.length === 0 && this.owner.mode !== 'transactions') return this.settle(job, ending);
-    if (!this.canPublish(lane, publish)) return this.abandon(job, ending);
+    if (!canPublish) return this.abandon(job, ending);
     const readyUs = this.owner.simulation.nowUs;
     let isLate = false;
     const done = (outcome: PublishOutcome): void => {
@@ -117,20 +122,34 @@ export class Settler {
         this.journal.announce(outputDelayed, { workload: this.owner.nameId, queue: job.queueId, durationUs });
       if (outcome === 'sent') this.settle(job, ending);
       else if (outcome === 'unsent') this.abandon(job, ending, durationUs);
+      else if (outcome !== 'refused') this.failToPublish(job, ending, outcome === 'failed', durationUs);
       else if (job.isAcked) this.drop(job, ending);
       else this.reject(job, true, {});
       if (isLate && outcome !== 'unsent') this.owner.settledLater(lane);
     };
     // An output is as late as its input was, apart from the backlog of a service that works at full capacity.
     const lateUs = Math.max(0, job.startedUs - job.backlogUs - (message.due?.firstUs ?? Infinity));
-    lane.outbox.send(message, publish, new DueTime(readyUs, readyUs - lateUs), done, ending.onAnswer);
+    lane.outbox.send(
+      message,
+      publish,
+      new DueTime(readyUs, readyUs - lateUs),
+      done,
+      ending.onAnswer,
+      onWrite,
+    );
     isLate = true;
   }
 
-  /** Ends a job whose handler has succeeded without its channel, so that it can neither publish nor acknowledge. */
+  private noteDone({ message, queueId }: Job): void {
+    recordWorked(this.journal, this.owner.nameId, message, queueId);
+  }
+
+  /** Ends a job whose handler has succeeded without its channel. It cannot acknowledge, nor publish on that channel. */
   succeedDetached(job: Job): void {
-    recordWorked(this.journal, this.owner.nameId, job.message, job.queueId);
-    this.abandon(job, { settle: 'none', reason: 'done', publish: job.handling.publish ?? [] });
+    const ending = { settle: 'none', reason: 'done', publish: job.handling.publish ?? [] } as const;
+    if (job.lane.outbox.ownRoute !== undefined) return this.end(job, ending);
+    this.noteDone(job);
+    this.abandon(job, ending);
   }
 
   /** Acknowledges a delivery. Without a reason, the acknowledgement means that the handler has succeeded. */
@@ -206,9 +225,18 @@ export class Settler {
       this.journal.announce(outputUnsent, {
         ...this.identify(job),
         durationUs,
-        because: job.lane.lossRecord,
+        because: findUnsentCause(job.lane),
       });
     this.drop(job, ending);
+  }
+
+  /** Ends a job whose publishing connection has failed, while its consuming channel may still be open. */
+  private failToPublish(job: Job, ending: JobEnding, isUnsent: boolean, durationUs: number): void {
+    job.failedRecord = findUnsentCause(job.lane);
+    if (job.isAcked && isUnsent) return this.forget(job, job.failedRecord, ending.settings);
+    if (isUnsent) this.abandon(job, ending, durationUs);
+    else this.drop(job, ending);
+    this.reject(job, true, {});
   }
 
   /** Gives up on publishing. The broker delivers the message again, if it still has it. */
@@ -242,9 +270,17 @@ export class Settler {
     return !isAcked && (generation === lane.generation || this.spec.acksOnNewChannel === true);
   }
 
-  private canPublish({ channel }: Lane, publications: readonly Publication[]): boolean {
+  private canPublish(
+    { lane: { channel, outbox }, isAcked }: Job,
+    publications: readonly Publication[],
+  ): boolean {
+    if (outbox.ownRoute !== undefined) return publications.length === 0 || outbox.ownRoute.admit(isAcked);
     if (channel.state === 'open') return true;
     const needsAnswer = publications.some(({ queueDeclaration }) => queueDeclaration !== undefined);
     return this.spec.acksOnNewChannel === true && !needsAnswer;
   }
+}
+
+function findUnsentCause({ outbox, lossRecord }: Lane): number {
+  return outbox.ownRoute?.findCause() ?? lossRecord;
 }

@@ -17,13 +17,15 @@ import type {
 import type { MessageRun } from '../rabbitmq/queues/shared/backlog.ts';
 import { requestAbandoned, returnsCounted, subscribedLate, traced } from '../records/applications.ts';
 import { consumerCancelled, consumerLost, consumerStarted } from '../records/cluster.ts';
+import type { Wait } from '../records/reasons.ts';
 import type { QueueId } from '../records/names.ts';
 import { recordDelivered } from '../records/message-path.ts';
 import type { ClientContext } from './connection.ts';
 import { Client, type ClientChannel, type ClientState } from './client.ts';
 import type { ClientOptions } from './client-process.ts';
-import { listDeclarations } from './declarations.ts';
+import { listDeclarations, PASSIVE } from './declarations.ts';
 import { LIBRARIES } from './library.ts';
+import { MissingQueues } from './missing-queues.ts';
 import { StreamPosition } from './stream-position.ts';
 import { findTraceRoot } from './trace.ts';
 import type { ConsumeOptions } from './workload-options.ts';
@@ -41,9 +43,6 @@ export const PLAIN_CONSUMER = {
   dedupe: false,
   resubscribe: true,
 };
-
-/** The declaration of a queue that must exist already. Its properties have no meaning. */
-export const PASSIVE = { passive: true, durable: false, exclusive: false, autoDelete: false, arguments: {} };
 
 /** The shortest time limit for answers among the client libraries. */
 const SHORTEST_ANSWER_TIMEOUT_US = LIBRARIES.dotnet.answerTimeoutUs ?? Infinity;
@@ -82,15 +81,19 @@ class ChannelSubscription {
   askedUs = 0;
   /** The number of late answers to come, for which the library no longer waits. The next answers are theirs. */
   abandoned = 0;
-  /** True while the application asks whether its queue exists. `refusals` counts the negative answers. */
-  isAsking = false;
+  /** The number of negative answers to the question whether its queues exist. */
   refusals = 0;
+  /** True from the start of its consumers until the channel is lost. */
+  isStarted = false;
   /** The place of the queue that is being polled; null if the application may poll. */
   polled: number | null = 0;
   /** Ends the wait for an answer, or the pause between two polls. */
   timer: EventHandle = 0;
 
-  constructor(readonly channel: ClientChannel) {}
+  constructor(
+    readonly channel: ClientChannel,
+    readonly missing: MissingQueues,
+  ) {}
 }
 
 export abstract class Subscriber extends Client {
@@ -101,6 +104,8 @@ export abstract class Subscriber extends Client {
   /** The application's positions in the streams that it reads, by the journal's number for the queue. */
   private readonly positions = new Map<number, StreamPosition>();
   private heardUs = 0;
+  /** The wait of a listener container that goes on without some of its queues. */
+  private readonly withoutQueues: Wait;
 
   constructor(
     context: ClientContext,
@@ -110,7 +115,27 @@ export abstract class Subscriber extends Client {
     super(context, options, spec.channels);
     this.queues = [spec.queue, ...(spec.otherQueues ?? [])];
     this.firstQueue = this.findQueue(spec.queue);
-    this.subscriptions = this.channels.map((channel) => new ChannelSubscription(channel));
+    this.subscriptions = this.channels.map(
+      (channel) => new ChannelSubscription(channel, this.createMissingQueues(channel)),
+    );
+    this.withoutQueues = this.createWait();
+  }
+
+  private createMissingQueues({ index }: ClientChannel): MissingQueues {
+    return new MissingQueues({
+      nowUs: () => this.simulation.nowUs,
+      after: (delayUs, action) => this.after(delayUs, action),
+      send: (method) => this.send(method),
+      // A consuming channel may move up by one round of numbers meanwhile.
+      findFreeChannel: () => this.channels[index]!.number + 2 * this.channels.length,
+      found: (queue) => this.addConsumer(this.subscriptions[index]!, queue),
+    });
+  }
+
+  override mayReconnectAfter(timeUs: number): boolean {
+    const mayFindQueue = ({ isStarted, missing }: ChannelSubscription): boolean =>
+      isStarted && missing.names.size > 0 && missing.checkedUs < timeUs;
+    return super.mayReconnectAfter(timeUs) || (!this.isFrozen && this.subscriptions.some(mayFindQueue));
   }
 
   /** The client's state. It is `cancelled` from the server's cancel until the application consumes again. */
@@ -131,8 +156,22 @@ export abstract class Subscriber extends Client {
   }
 
   override move(via: readonly string[]): void {
+    this.forgetStart();
     super.move(via);
     this.firstQueue = this.findQueue(this.spec.queue);
+  }
+
+  protected override crash(text: string, because: number): void {
+    this.forgetStart();
+    super.crash(text, because);
+  }
+
+  /** A new process does not restart the consumers of the old one. */
+  private forgetStart(): void {
+    for (const subscription of this.subscriptions) {
+      subscription.isStarted = false;
+      subscription.channel.restartUs = undefined;
+    }
   }
 
   /** Closes the client. A client that is still frozen never receives the deliveries in its socket. */
@@ -168,22 +207,28 @@ export abstract class Subscriber extends Client {
 
   protected override channelOpened(channel: ClientChannel): void {
     const subscription = this.subscriptions[channel.index]!;
-    const { queue, declare, waitsForMissingQueue } = this.spec;
+    const { queue, declare } = this.spec;
     subscription.queue = queue;
     subscription.byTag.clear();
     subscription.cancelledTags.clear();
     subscription.abandoned = 0;
-    subscription.isAsking =
-      declare === null && this.library.declarations !== null && waitsForMissingQueue !== true;
     if (declare !== null && this.library.name === 'java') this.markRule(CLI_5);
     subscription.preparations = this.listPreparations(subscription);
     this.sendNext(subscription);
   }
 
+  /** True if the application first asks whether its queues exist. With a single one, only to give up on it. */
+  private get asksForQueues(): boolean {
+    const { declare, waitsForMissingQueue } = this.spec;
+    const hasChoice = waitsForMissingQueue !== true || this.queues.length > 1;
+    return declare === null && this.library.declarations !== null && hasChoice;
+  }
+
   private listPreparations(subscription: ChannelSubscription): ChannelSubscription['preparations'] {
     const { queue, declare, bind = [], topology, prefetch, globalPrefetch, pollUs } = this.spec;
     const channel = subscription.channel.number;
-    const asked = subscription.isAsking ? [{ queue, ...PASSIVE }] : [];
+    const queues = this.queues.filter((name) => !subscription.missing.names.has(name));
+    const asked = this.asksForQueues ? queues.map((name) => ({ queue: name, ...PASSIVE })) : [];
     const declared =
       declare === null ? asked : this.queues.map((name) => ({ queue: name, passive: false, ...declare }));
     // The limit for each consumer comes first, because setting it removes the limit of the whole channel.
@@ -191,7 +236,7 @@ export abstract class Subscriber extends Client {
       ...(prefetch === 0 ? [] : [{ prefetchCount: prefetch }]),
       ...(globalPrefetch === undefined ? [] : [{ prefetchCount: globalPrefetch, global: true }]),
     ];
-    const consumed = pollUs === undefined ? this.queues : [];
+    const consumed = pollUs === undefined ? queues : [];
     return [
       ...declared.map((each) => () => ({ type: 'queue.declare', channel, ...each }) as const),
       ...listDeclarations(topology, channel).map((method) => () => method),
@@ -220,8 +265,18 @@ export abstract class Subscriber extends Client {
   private prepared(subscription: ChannelSubscription): void {
     subscription.polled = null;
     subscription.isRecorded = true;
+    if (!subscription.isStarted) subscription.missing.watch();
+    subscription.isStarted = true;
+    subscription.refusals = 0;
+    if (subscription.missing.names.size === 0) this.withoutQueues.end();
     if (this.spec.pollUs !== undefined) for (const name of this.queues) this.started(this.findQueue(name));
     this.subscribed(subscription.queue, subscription.channel);
+  }
+
+  private addConsumer(subscription: ChannelSubscription, queue: string): void {
+    if (!this.isWorking || this.spec.pollUs !== undefined) return;
+    subscription.preparations.push(() => this.requestConsumer(queue, subscription.channel.number));
+    if (subscription.awaited === null) this.sendNext(subscription);
   }
 
   /** Goes on without the answer to a request. The broker may still answer, and then has a consumer unknown here. */
@@ -264,18 +319,47 @@ export abstract class Subscriber extends Client {
     super.processRestarted();
   }
 
-  /** Handles a refusal. A listener container asks a few times, and gives up if the queue stays away (CLI-11). */
+  /** A listener container notices the loss when its wait for the next delivery ends, and restarts at once (CLI-11). */
+  protected override findRestartUs({ index }: ClientChannel): number | undefined {
+    const { receiveTimeoutUs } = this.spec;
+    if (receiveTimeoutUs === undefined || !this.subscriptions[index]!.isStarted) return undefined;
+    if (this.isWorking) this.markRule(CLI_11);
+    return receiveTimeoutUs - ((this.simulation.nowUs - this.heardUs) % receiveTimeoutUs);
+  }
+
+  /**
+   * Handles a refusal. A listener container asks for its queues a few times. Then it goes on with those that exist, or
+   * gives up if none does (CLI-11).
+   */
   protected override channelRefused(text: string, channel: ClientChannel): number | null {
     const subscription = this.subscriptions[channel.index]!;
+    const { awaited, missing } = subscription;
     const { declarations } = this.library;
     if (this.repeatRecovery(subscription, 'channel-error', this.channelError)) return null;
-    if (!subscription.isAsking || declarations === null) return super.channelRefused(text, channel);
-    subscription.isAsking = false;
+    if (awaited?.type !== 'queue.declare' || !awaited.passive || declarations === null) {
+      this.forgetRefusals(subscription);
+      return super.channelRefused(text, channel);
+    }
     subscription.refusals += 1;
     if (subscription.refusals <= declarations.retries) return declarations.intervalUs;
     this.markRule(CLI_11);
-    this.giveUp(`queue ${this.spec.queue} is not available: ${text}`);
+    missing.names.add(awaited.queue);
+    if (missing.names.size < this.queues.length) {
+      this.cite(this.withoutQueues.begin('missing_queue', this.channelError, awaited.queue), {
+        client: this.library.name,
+      });
+      return 0;
+    }
+    this.forgetRefusals(subscription);
+    if (this.spec.waitsForMissingQueue === true) return super.channelRefused(text, channel);
+    this.giveUp(`queue ${awaited.queue} is not available: ${text}`);
     return null;
+  }
+
+  private forgetRefusals(subscription: ChannelSubscription): void {
+    subscription.refusals = 0;
+    subscription.missing.clear();
+    this.withoutQueues.end();
   }
 
   private requestConsumer(queue: string, channel: number): ChannelMethodFromClient {
@@ -320,6 +404,11 @@ export abstract class Subscriber extends Client {
     this.journal.record(consumerStarted, { workload: this.workloadId, queue: queue.id, node: this.nodeId });
   }
 
+  override channelMethod(method: ChannelMethodFromServer): void {
+    if (method.type === 'basic.deliver' || !this.subscriptions.some(({ missing }) => missing.handle(method)))
+      super.channelMethod(method);
+  }
+
   protected override method(method: ChannelMethodFromServer, channel: ClientChannel): void {
     const subscription = this.subscriptions[channel.index]!;
     if (subscription.abandoned > 0 && ANSWERS.includes(method.type)) {
@@ -337,8 +426,6 @@ export abstract class Subscriber extends Client {
       case 'basic.get-empty':
         return this.get(subscription, (subscription.polled ?? 0) + 1);
       case 'queue.declare-ok':
-        subscription.isAsking = false;
-        subscription.refusals = 0;
         if (subscription.queue === '') {
           subscription.queue = method.queue;
           this.firstQueue = this.findQueue(method.queue);
@@ -381,10 +468,12 @@ export abstract class Subscriber extends Client {
     const subscription = this.subscriptions[channel.index]!;
     this.simulation.cancel(subscription.timer);
     subscription.polled = 0;
+    if (subscription.isStarted) this.forgetRefusals(subscription);
+    subscription.isStarted = false;
   }
 
   protected override reconnect(): void {
-    for (const subscription of this.subscriptions) subscription.refusals = 0;
+    for (const subscription of this.subscriptions) this.forgetRefusals(subscription);
     super.reconnect();
   }
 

@@ -50,6 +50,8 @@ export interface PublishOptions {
   readonly buffersWhileDisconnected?: true;
   /** How often and how long a publisher that connects on demand tries to send. Absent: once. Null: without limit. */
   readonly sendRetry?: { readonly intervalUs: number; readonly patienceUs: number | null };
+  /** True if the publisher closes its connection whenever it has nothing to send. Absent: it keeps it. */
+  readonly closesWhenIdle?: true;
   /** The time after its publish until which a consumer holds a message. Absent: none. */
   readonly countdownUs?: number;
 }
@@ -160,10 +162,24 @@ export interface ApplicationOptions {
   readonly pollUs?: number;
   /** True if the application keeps asking for a missing queue, although its library would give up. */
   readonly waitsForMissingQueue?: true;
+  /**
+   * How long a listener container waits for a delivery before it looks at its channel. It then restarts a consumer that
+   * has lost its channel. Absent: the application waits for `reconnect`.
+   */
+  readonly receiveTimeoutUs?: number;
+  /** Present if the application publishes on a second connection. */
+  readonly ownConnection?: OwnConnection;
   /** Declared on each new channel, after the application's own queues. */
   readonly topology?: ClientTopology;
   /** The user's own handler: the file as the scenario names it, and its code as CommonJS. */
   readonly handlerModule?: { readonly file: string; readonly code: string };
+}
+
+/** How the connection on which a consumer publishes differs from the one on which it consumes. */
+export interface OwnConnection {
+  readonly heartbeatUs?: number;
+  /** As in `PublishOptions`. Only for an application with one channel. */
+  readonly closesWhenIdle?: true;
 }
 
 /** An attempt that would take longer fails at this time. */

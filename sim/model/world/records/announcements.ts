@@ -31,6 +31,8 @@ export const connectionChanged = record(
   'client node state',
   takes<{ state: ConnectionPhase }>(),
 );
+/** The next lost or refused connection, or channel error, is that of a connection on which a service only publishes. */
+export const publishingDisrupted = record('publishing_disrupted', 'workload');
 /**
  * A mirror has started, caught up, or learnt of another leader. A node can run an outdated replica beside a new one, so
  * `explains` has the `mirror_added` record of this one.

@@ -61,6 +61,7 @@ export type RecordedWaitKind =
   | 'reopen'
   | 'no_reopen'
   | 'no_resubscribe'
+  | 'missing_queue'
   | 'abandoned'
   | 'lost_confirm'
   | 'retry'

@@ -131,6 +131,8 @@ function listConsumers({ scenario }: GapFacts) {
 function listReconnected(facts: GapFacts) {
   const { history } = facts.explainer;
   return listConsumers(facts).filter(
-    ({ name, count }) => history.client(name).connections.all.length > count,
+    ({ name, count, ownConnection }) =>
+      history.client(name).connections.all.length > count &&
+      (ownConnection === undefined || history.client(name).disconnections.size > 0),
   );
 }

@@ -17,6 +17,7 @@ import { watchdogFired } from '../../../../model/world/records/reasons.ts';
 import {
   connectionChanged,
   type ConnectionPhase,
+  publishingDisrupted,
   teardownBegan,
 } from '../../../../model/world/records/announcements.ts';
 import type { ProxySessions } from './proxy-sessions.ts';
@@ -84,10 +85,12 @@ export class ClientHistory {
   readonly troubles = new Spans<ClientDisruption>(KEPT_MAX);
   readonly connections = new Spans<ConnectionSpan>(KEPT_MAX);
   readonly moves: ClientMove[] = [];
-  /** By the interned name of each client of the workload. */
+  /** By the interned name of each client of the workload. A service's publishing connection does not count. */
   readonly disconnections = new Map<number, { count: number; lastUs: number }>();
   hasConsumed = false;
   consumes = false;
+  /** True if the next disruption only hits a connection on which the client publishes. */
+  isNextOfPublishing = false;
   /** The time since which a disruption keeps the client from consuming; null if there is none. */
   idleSinceUs: number | null = null;
   /** The longest period in which disruptions kept the client from consuming, and after which it consumed; else null. */
@@ -186,15 +189,20 @@ export class ClientHistories {
       records.connectionLost,
       ({ timeUs, workload, node, code, text: said, client: own, because }) => {
         const client = this.get(text(workload));
-        client.disconnections.set(own, {
-          count: (client.disconnections.get(own)?.count ?? 0) + 1,
-          lastUs: timeUs,
-        });
+        if (!client.isNextOfPublishing)
+          client.disconnections.set(own, {
+            count: (client.disconnections.get(own)?.count ?? 0) + 1,
+            lastUs: timeUs,
+          });
         const connection = client.connections.lasting().findLast((each) => each.node === text(node));
         if (connection !== undefined) connection.untilUs = timeUs;
         end(client, timeUs, ['blocked']);
         begin(client, 'disconnected', timeUs, { node: text(node), code, text: text(said), because });
       },
+    );
+    journal.on(
+      publishingDisrupted,
+      ({ workload }) => void (this.get(text(workload)).isNextOfPublishing = true),
     );
     journal.on(watchdogFired, ({ workload }) => {
       const loss = this.get(text(workload)).troubles.all.findLast(({ kind }) => kind === 'disconnected');
@@ -248,10 +256,11 @@ function begin(
   disruption: Partial<ClientDisruption>,
 ): void {
   const { node = '', code = 0, text = '', because = 0 } = disruption;
-  if (kind !== 'blocked') {
+  if (kind !== 'blocked' && !client.isNextOfPublishing) {
     client.consumes = false;
     client.idleSinceUs ??= timeUs;
   }
+  client.isNextOfPublishing = false;
   const again = client.troubles.all.findLast((each) => each.kind === kind);
   // Retries that fail alike are one disruption. A block that has ended has no bearing on the next.
   const isOver = kind === 'blocked' && again?.untilUs !== Infinity;

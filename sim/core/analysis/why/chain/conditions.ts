@@ -428,7 +428,7 @@ export class Conditions {
   private findSharedConnection(clients: readonly string[]): readonly Explanation[] {
     const { history } = this;
     for (const service of this.scenario.workloads.filter(isForwarder)) {
-      if (!clients.includes(service.name)) continue;
+      if (!clients.includes(service.name) || service.ownConnection !== undefined) continue;
       const block = getWorkloadClients(service)
         .flatMap(({ name }) => history.waits.list('host', CLIENT_HOST_PREFIX + name))
         .find(({ kind }) => kind === 'blocked');

@@ -87,6 +87,11 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
     hazard: 'HAZ-57',
     rule: 'CLI-7',
   }),
+  missing_queue: (client, queue) => ({
+    text: `Consumer "${client}" went on without queue "${queue}", and only looked for it once a minute`,
+    identity: queue,
+    rule: 'CLI-11',
+  }),
   abandoned: (client) => ({
     text: `The client library of "${client}" timed out, and stays connected without consuming`,
     rule: 'CLI-5',

@@ -1,5 +1,7 @@
 /** The keys of a service: those of a consumer, and the message that it publishes. */
 import * as z from 'zod';
+import { isFrameworkName } from '../../frameworks/frameworks.ts';
+import { readField } from '../../text/document.ts';
 import { isIdempotent } from '../../workload-roles.ts';
 import { isWritten } from '../../settings/alternatives.ts';
 import { fact, IN_CLIENT, IN_CLIENT_CODE, setting, type SettingContext } from '../../settings/setting.ts';
@@ -7,6 +9,7 @@ import { application } from '../application.ts';
 import { flag, oneOrMore, shortText, size } from '../../values/values.ts';
 import { ownQueue } from './client.ts';
 import { consumer } from './consume.ts';
+import { optionalFlag } from './protocol.ts';
 
 /** A kept ID only helps a consumer that deduplicates, and only if no other message has that ID. */
 function canUseKeptIds({ scenario, entry, wouldShareIds }: SettingContext): boolean {
@@ -14,6 +17,12 @@ function canUseKeptIds({ scenario, entry, wouldShareIds }: SettingContext): bool
     scenario.workloads.some((other) => other.name !== entry['name'] && isIdempotent(other)) &&
     !wouldShareIds()
   );
+}
+
+/** Frameworks decide it by their own settings, and a transaction needs one channel. */
+function canAddConnection({ entry, siblings, value }: SettingContext): boolean {
+  const hasFramework = isFrameworkName(readField(entry['service'], 'client'));
+  return siblings['transaction'] !== true && (value !== undefined || !hasFramework);
 }
 
 export const service = z.strictObject({
@@ -32,7 +41,7 @@ export const service = z.strictObject({
       declare: ownQueue
         .optional()
         .describe(
-          'declares the queue named by the routing key before every publish, on the consuming channel; requires the default exchange',
+          'declares the queue named by the routing key before every publish, on the channel that publishes; requires the default exchange',
         ),
       confirms: setting(
         flag(
@@ -66,6 +75,19 @@ export const service = z.strictObject({
           values: [true],
           applies: canUseKeptIds,
           advice: 'let {name} pass on the ID of each incoming message',
+        },
+      ),
+      own_connection: setting(
+        optionalFlag(
+          false,
+          'whether the service publishes on a second connection, so that an alarm does not block its acknowledgements. Some frameworks always do',
+        ),
+        {
+          ...IN_CLIENT_CODE,
+          values: [true],
+          applies: canAddConnection,
+          advice: 'let {name} publish on a connection of its own',
+          label: { '*': 'separate connections' },
         },
       ),
       body: fact(size.default(100).describe('the message size')),
