@@ -135,7 +135,7 @@ export class Baseline {
     { matches_baseline: _ofShard, ...report }: CaseReport,
     replay: ((seed: number) => string) | null,
   ): CaseReport {
-    const { entry, corrected, isOutdated } = correctEntry(stored, report);
+    const { entry, corrected, isOutdated } = correctEntry(stored, report, this.request.exact);
     if (isOutdated && stored.fingerprint !== undefined) this.outdatedCases += 1;
     const known = new Map(entry.runs.map((run) => [run.seed, run]));
     const moved: MovedMetric[] = [];
@@ -162,7 +162,10 @@ export class Baseline {
     const gridMoves = listGridMoves(entry, report);
     const grid = gridMoves.filter((move) => !isToleratedMove(move, this.tolerances));
     moved.push(...grid.map((move) => toMovedMetric(move, pairs[0]![1].seed)));
-    const comparison = compareWithBaseline(pairs, isOnlyRenamed(entry.fingerprint, report.fingerprint), {
+    // A rename must not hide what a corrected model finds.
+    const isRenamed =
+      stored.revision === METRICS_REVISION && isOnlyRenamed(entry.fingerprint, report.fingerprint);
+    const comparison = compareWithBaseline(pairs, isRenamed, {
       shortfalls: this.compareSetups(entry, report),
       grid,
       doubtfulGains: isOutdated ? listOverstatedColumns(report) : [],

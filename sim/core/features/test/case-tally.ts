@@ -73,6 +73,7 @@ import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { checkBlame } from '../run/index.ts';
 import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
+import { hashSource } from './unedited.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
 import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
@@ -206,6 +207,7 @@ export class CaseTally {
     if (this.survival !== null) this.worsen(this.survival.verdict);
     // An imported file may have changed since it was loaded.
     const settings = tryIfValid(() => collectSettings(this.planned.plan.scenario));
+    const source = tryIfValid(() => hashSource(this.planned.plan.scenario));
     const causes = this.causes.list();
     const window = describeWorstRange(this.mappedRuns);
     const notes = [
@@ -219,7 +221,10 @@ export class CaseTally {
     return this.addAcceptingLine({
       ...this.skipped(),
       status: this.worst,
-      fingerprint: computeFingerprint(this.planned.plan.scenario, readPackageVersion()),
+      fingerprint: {
+        ...computeFingerprint(this.planned.plan.scenario, readPackageVersion()),
+        ...(source !== null && { source }),
+      },
       ...collectAssumed([this.planned.plan.scenario]),
       runs: this.runs,
       ...(this.variedRuns.length > 0 && { varied_runs: this.variedRuns }),

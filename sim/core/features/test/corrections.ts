@@ -11,16 +11,22 @@ import type { Scenario } from '../../scenario/model.ts';
 import { isForwarder, isSubscriber } from '../../scenario/workload-roles.ts';
 import type { BaselineEntry, BaselineRun } from './baseline-file.ts';
 import type { CaseReport, RunMetrics } from './report.ts';
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import { tryIfValid } from '../../fixes/edits/change.ts';
+import { omitUnset } from '../../scenario/build/application.ts';
+import { computeFingerprint } from './fingerprint.ts';
+import { restoreFormerClients } from './former-clients.ts';
 import { computeFormerFingerprint } from './former-kubectl.ts';
 import type { ChaosRow } from '../../scenario/chaos/row-model.ts';
 import { computeFingerprintOnModel } from './former-defaults.ts';
 import { formatGridMove, hasSameFaults, hasSameSeeds, listGridMoves, storeCells } from './grid-moves.ts';
 import { listKnownColumns, readScorecard } from './stored-scorecard.ts';
 import { listFlowShortfalls } from './flow-changes.ts';
-import { listChangedSettings } from './settings.ts';
+import { listResilienceShortfalls } from './resilience-changes.ts';
+import { isUnedited as isScenarioUnedited } from './unedited.ts';
 
-/** Entries without it were written before 2.3.0, which wrote 2. Each release up to 2.8.0 added one. */
-export const METRICS_REVISION = 7;
+/** Entries without it were written before 2.3.0, which wrote 2. Each release since has added one: 2.8.0 wrote 7. */
+export const METRICS_REVISION = 8;
 
 /** Earlier revisions could overstate these, so that a lower figure need not be the merit of an edit. */
 export const OVERSTATED_COLUMNS: readonly ScorecardColumn[] = [
@@ -55,14 +61,25 @@ function usesCorrectedModel({ chaos, statefulSet, links, clientLinks }: Scenario
   );
 }
 
+const formerFingerprints = new WeakMap<Scenario, RunMetrics['corrections']>();
+
+/** The fingerprints that earlier releases gave the scenario, as far as they differ from today's. */
+function computeFormerFingerprints(scenario: Scenario): RunMetrics['corrections'] {
+  const former = tryIfValid(() => restoreFormerClients(scenario));
+  if (!former) return {};
+  return omitUnset({
+    former_fingerprint: computeFormerFingerprint(former),
+    fingerprint_on_model: computeFingerprintOnModel(former),
+    fingerprint_of_clients: former === scenario ? undefined : computeFingerprint(former, '').written,
+  });
+}
+
 /** Says which corrections can have affected a run. Absent if none has. */
 export function buildCorrectionsField(
   scenario: Scenario,
   result: RunResult,
 ): Pick<RunMetrics, 'corrections'> {
   const { chaos, workloads } = scenario;
-  const formerFingerprint = computeFormerFingerprint(scenario);
-  const onModel = computeFingerprintOnModel(scenario);
   const addedSeconds = measureOutage(result).seconds - measureOutage(omitQueueWaits(result)).seconds;
   const hasService = workloads
     .filter(isSubscriber)
@@ -73,8 +90,7 @@ export function buildCorrectionsField(
     ...(hasService && { outputs: true }),
     ...(chaos.some(isCorrectedStep) && { steps: true }),
     ...(usesCorrectedModel(scenario) && { model: true }),
-    ...(formerFingerprint !== undefined && { former_fingerprint: formerFingerprint }),
-    ...(onModel !== undefined && { fingerprint_on_model: onModel }),
+    ...getOrInsert(formerFingerprints, scenario, () => computeFormerFingerprints(scenario)),
     ...(chaos.some(({ action }) => action.verb === 'nemesis') && { nemesis: true }),
   };
   return Object.keys(corrections).length === 0 ? {} : { corrections };
@@ -89,22 +105,11 @@ interface CorrectedEntry {
   readonly isOutdated: boolean;
 }
 
-/** The fingerprint leaves this setting out, because releases before 2.6.0 ignored it. */
-function hasEditedQueueVersion({ settings: stored }: BaselineEntry, { settings }: CaseReport): boolean {
-  const edits = stored && settings ? listChangedSettings(stored, settings) : [];
-  return edits.some(({ path }) => path.includes('default_version'));
-}
-
-export function correctEntry(entry: BaselineEntry, report: CaseReport): CorrectedEntry {
+/** `isExact`: the trace hash is compared like a figure. */
+export function correctEntry(entry: BaselineEntry, report: CaseReport, isExact: boolean): CorrectedEntry {
   if ((entry.revision ?? 0) >= METRICS_REVISION) return { entry, corrected: [], isOutdated: false };
-  const { former_fingerprint: former, fingerprint_on_model: onModel } = report.runs[0]?.corrections ?? {};
-  // Fingerprints have not changed since 2.4.0, so there an earlier one means an edit.
-  const fingerprints = [report.fingerprint?.written, ...((entry.revision ?? 0) < 3 ? [former, onModel] : [])];
   // Only in a scenario that nobody has edited can a difference be put down to the release.
-  const isUnedited =
-    entry.fingerprint !== undefined &&
-    !hasEditedQueueVersion(entry, report) &&
-    fingerprints.includes(entry.fingerprint.written);
+  const isUnedited = isScenarioUnedited(entry, report);
   if (!isUnedited && entry.revision !== undefined) return { entry, corrected: [], isOutdated: true };
   const current = new Map(report.runs.map((run) => [run.seed, run]));
   const runsAlike = entry.runs.some(({ seed, trace_hash: hash }) => current.get(seed)?.trace_hash === hash);
@@ -112,11 +117,12 @@ export function correctEntry(entry: BaselineEntry, report: CaseReport): Correcte
   const runs = entry.runs.map((stored) => {
     const now = current.get(stored.seed);
     if (now === undefined) return stored;
-    const run = isUnedited ? { ...now, trace_hash: stored.trace_hash } : correctRun(stored, now, runsAlike);
+    const hash = (isExact ? now : stored).trace_hash;
+    const run = isUnedited ? { ...now, trace_hash: hash } : correctRun(stored, now, runsAlike);
     for (const [name, change] of listChanges(stored, run)) if (!changes.has(name)) changes.set(name, change);
     return run;
   });
-  const ofGrid = isUnedited || runsAlike ? correctGrid(entry, report) : null;
+  const ofGrid = isUnedited || runsAlike ? correctGrid(entry, report, isUnedited) : null;
   const flows = isUnedited && entry.flows !== undefined ? report.flows : undefined;
   if (flows && listFlowShortfalls(entry.flows!, flows, report.survival !== undefined).length > 0)
     changes.set('who gets what', '');
@@ -129,21 +135,25 @@ export function correctEntry(entry: BaselineEntry, report: CaseReport): Correcte
 }
 
 /** Null for a grid with other faults, which are no part of a fingerprint. */
-function correctGrid(entry: BaselineEntry, report: CaseReport) {
+function correctGrid(entry: BaselineEntry, report: CaseReport, isUnedited: boolean) {
   const [was, is] = [entry.resilience, report.survival?.resilience];
   if (was === undefined || is === undefined || !hasSameFaults(was, is)) return null;
   const { scorecard, waits, outages, latencies, full_queues: full } = is;
   const isItemised = was.outages !== undefined && hasSameSeeds(entry, report);
+  const measured = {
+    ...was,
+    scorecard,
+    waits,
+    latencies,
+    outages: was.outages && outages,
+    full_queues: was.full_queues && full,
+  };
+  // Safeguards, routes and risks also follow from the defaults of libraries and frameworks.
+  const hasOtherSetup =
+    isUnedited && listResilienceShortfalls(measured, report.survival, (name) => name).length > 0;
   return {
     fields: {
-      resilience: {
-        ...was,
-        scorecard,
-        waits,
-        latencies,
-        outages: was.outages && outages,
-        full_queues: was.full_queues && full,
-      },
+      resilience: hasOtherSetup ? is : measured,
       cells: entry.cells && storeCells(report.survival!),
     },
     corrected: [
@@ -153,6 +163,7 @@ function correctGrid(entry: BaselineEntry, report: CaseReport) {
       ...(was.full_queues === undefined || areEqual(was.full_queues, full)
         ? []
         : ['the queues that fill up']),
+      ...(hasOtherSetup ? ['the safeguards and risks'] : []),
     ],
   };
 }
@@ -230,7 +241,11 @@ function listChanges(
   const changes = Object.keys({ ...after, ...before })
     .filter((name) => (before[name] ?? 0) !== (after[name] ?? 0))
     .map((name) => [name, `${before[name] ?? 0} → ${after[name] ?? 0}`] as const);
-  return areEqual(was.bursts, is.bursts) ? changes : [...changes, ['the times of bursts', '']];
+  return [
+    ...changes,
+    ...(areEqual(was.bursts, is.bursts) ? [] : [['the times of bursts', ''] as const]),
+    ...(was.trace_hash === is.trace_hash ? [] : [['the trace hash', ''] as const]),
+  ];
 }
 
 function areEqual(a: unknown, b: unknown): boolean {

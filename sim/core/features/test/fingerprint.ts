@@ -47,7 +47,7 @@ const IGNORED: ReadonlySet<string> = new Set<keyof Scenario>([
 
 /** Names also occur within roles, commands and URIs, and before the number of a client. */
 const SEPARATORS = /([\s@/:"',]+|\.\d+$)/;
-const HASH_DIGITS = 16;
+export const HASH_DIGITS = 16;
 
 /** The structure includes Watership's version, so that a rename cannot hide what a corrected model finds. */
 export function computeFingerprint(scenario: Scenario, version: string): ScenarioFingerprint {

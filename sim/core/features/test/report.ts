@@ -61,6 +61,8 @@ const run = z.strictObject({
       former_fingerprint: z.string(),
       /** The fingerprint with the defaults of the model, which early 3.8 releases had up to 2.3.0. */
       fingerprint_on_model: z.string(),
+      /** The fingerprint with the clients as releases up to 2.8.0 built them. */
+      fingerprint_of_clients: z.string(),
     })
     .partial()
     .optional(),
@@ -114,8 +116,13 @@ const moved = z.strictObject({
 
 const column = z.enum(scorecardColumns);
 
-/** Hashes of what a scenario simulates: `structure` without its names and their order, and `written` with them. */
-export const fingerprint = z.strictObject({ structure: z.string(), written: z.string() });
+export const fingerprint = z.strictObject({
+  /** Hashes of what a scenario simulates: `structure` without its names and their order, and `written` with them. */
+  structure: z.string(),
+  written: z.string(),
+  /** A hash of its files, which no release changes. Absent in reports and baselines of 2.8.0 and earlier. */
+  source: z.string().optional(),
+});
 
 /** Less work was done, fewer faults met traffic, a consumer lost a flow, or the setup survives faults less well. */
 const shortfall = z.strictObject({

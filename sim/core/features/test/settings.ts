@@ -36,11 +36,16 @@ const SECTION_SETTINGS_MAX = 1_000;
 const VALUE_CHARACTERS_MAX = 300;
 const DIGEST_DIGITS = 8;
 
+/** False for the top-level keys that only describe a scenario, or that hold values for its other keys. */
+export function isSetting(key: string): boolean {
+  return !NO_SETTINGS.includes(key) && !ANCHOR_HOLDER.test(key);
+}
+
 /** By path, with imported definitions and overrides, and without secrets. A huge section is only a digest. */
 export function collectSettings(scenario: Scenario): StoredSettings {
   const data = toScenarioData(scenario);
   const sections = Object.entries(data)
-    .filter(([key]) => !NO_SETTINGS.includes(key) && !ANCHOR_HOLDER.test(key))
+    .filter(([key]) => isSetting(key))
     .flatMap(([key, value]) => {
       const settings = flattenSetting(key, withholdSecrets(key, maskSetting(key, value)));
       return settings.length > SECTION_SETTINGS_MAX ? [condenseSection(key, settings)] : settings;

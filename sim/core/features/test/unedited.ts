@@ -1,0 +1,63 @@
+/** Decides whether a scenario is still the one that a baseline recorded, whatever Watership has made of it since. */
+import { hashText } from '../../../model/kernel/digest.ts';
+import { toScenarioData } from '../../fixes/edits/reread.ts';
+import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { isErlangCookie, isSecretPath, maskSetting } from '../../scenario/redaction/passwords.ts';
+import { WITHHELD } from '../../scenario/redaction/values.ts';
+import type { BaselineEntry } from './baseline-file.ts';
+import { HASH_DIGITS } from './fingerprint.ts';
+import type { CaseReport } from './report.ts';
+import { isSetting, listChangedSettings } from './settings.ts';
+
+/** These choose runs and judge them. They change no run. */
+const OF_THE_CHECK = /^(?:expect|seeds?)(?:[.:]|$)/;
+
+/**
+ * A hash of what the user wrote: the file with its overrides, its imports and its handlers. It has no default and no
+ * translation of Watership's, and no password. Erlang cookies only count as equal or different.
+ */
+export function hashSource(scenario: Scenario): string {
+  const sections = Object.entries(toScenarioData(scenario))
+    .filter(([key]) => isSetting(key) && !OF_THE_CHECK.test(key))
+    .map(([key, value]) => [key, maskSetting(key, value)]);
+  const cookies = scenario.nodes.map(({ cookie }) => cookie);
+  const files = Object.values(scenario.source.files ?? {}).map((text) => text.replaceAll('\r', ''));
+  const parts = [sections, cookies.map((each) => cookies.indexOf(each)), files, listHandlerModules(scenario)];
+  return hashText(JSON.stringify(parts)).slice(0, HASH_DIGITS);
+}
+
+export function isUnedited(entry: BaselineEntry, report: CaseReport): boolean {
+  const [was, is] = [entry.fingerprint, report.fingerprint];
+  if (was === undefined || is === undefined) return false;
+  const hasSources = was.source !== undefined && is.source !== undefined;
+  if (hasSources && was.source === is.source) return true;
+  const edits = listEdits(entry, report);
+  // The same scenario is simulated. Its hash leaves this setting out, because releases before 2.6.0 ignored it.
+  if (was.written === is.written) return !edits.some((path) => path.includes('default_version'));
+  if (hasSources || edits.length > 0) return false;
+  // Up to 2.8.0, the only hash included defaults that have been corrected since.
+  const ofRun = report.runs[0]?.corrections ?? {};
+  const before24 = (entry.revision ?? 0) < 3 ? [ofRun.former_fingerprint, ofRun.fingerprint_on_model] : [];
+  return [ofRun.fingerprint_of_clients, ...before24].includes(was.written) || hasSameSettings(entry, report);
+}
+
+function listEdits({ settings: before }: BaselineEntry, { settings: after }: CaseReport): readonly string[] {
+  const changes = before && after ? listChangedSettings(before, after) : [];
+  return changes.map(({ path }) => path).filter((path) => !OF_THE_CHECK.test(path));
+}
+
+/** True if the settings are the same, in the same order, and show everything that affects a run. */
+function hasSameSettings({ settings: before }: BaselineEntry, { settings: after }: CaseReport): boolean {
+  if (before === undefined || after === undefined) return false;
+  const [was, is] = [before, after].map((each) =>
+    Object.entries(each).filter(([path]) => !OF_THE_CHECK.test(path)),
+  );
+  return JSON.stringify(was) === JSON.stringify(is) && !is!.some(canHideEdit);
+}
+
+/** A baseline has neither the code of a handler, nor cookies, nor the headers that look like secrets. */
+function canHideEdit([path, value]: readonly [string, string]): boolean {
+  if (path.endsWith('.handler') || path.includes(WITHHELD)) return true;
+  return value === WITHHELD && (isErlangCookie(path) || !isSecretPath(path));
+}

@@ -1,0 +1,1 @@
+export default () => ({ durationMs: 1000, publish: [{ routingKey: 'labels' }] });
