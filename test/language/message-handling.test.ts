@@ -105,6 +105,22 @@ describe('the deliveries in a buffer when the connection ends', () => {
   });
 });
 
+test.each(['java', 'amqplib', 'spring', 'spring-boot'])(
+  'a %s service with a shared store rolls back the jobs whose output has no channel',
+  (client) => {
+    const { work } = simulateResult(
+      describeRun(
+        `{ name: shop, publish: { routing_key: jobs, confirms: true, messages: 60 } },
+         { name: billing, service: { queue: jobs, client: ${client}, start: 1s, processing_time: 300ms, prefetch: 3,
+           dedupe: shared, publish: { routing_key: bills, confirms: true, keep_id: true } } }`,
+        CLOSE,
+        '}, { name: bills',
+      ),
+    );
+    expect(work.by_consumer['billing']).toMatchObject({ processed_once: 60, processed_repeatedly: 0 });
+  },
+);
+
 describe('a nacked message', () => {
   test('is republished by no library', () => {
     const confirmed = CLIENTS.map((client) => publishToFullQueue(`client: ${client}`).messages.confirmed);

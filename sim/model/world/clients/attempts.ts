@@ -288,7 +288,9 @@ export class HandlerAttempts implements HandlingContext {
     const fails = ({ message, outage, failure, handling }: Job): boolean =>
       handling.failed === true ||
       (failure === undefined ? this.detachedFailures.draw(message, outage) : failure) !== null;
-    if (jobs.some(fails)) return jobs.forEach((job) => this.occupancy.stop(job));
+    const rollsBack = ({ isLeftOver, handling }: Job): boolean =>
+      isLeftOver && this.spec.sharesDedupeStore === true && (handling.publish?.length ?? 0) > 0;
+    if (jobs.some(fails) || jobs.some(rollsBack)) return jobs.forEach((job) => this.occupancy.stop(job));
     for (const job of jobs) this.announceSuccess(job);
     // Without its output a job is not finished, so its ID is not remembered.
     for (const job of jobs)

@@ -87,7 +87,13 @@ export class OrphanedWork {
     const { ack, acksEarly, finishesAfterDisconnect } = this.spec;
     const { handling, attempting, metQuestions } = this.parts;
     if (this.owner.isLive() && lane.running.length > 0) metQuestions.add('running');
-    if (finishesAfterDisconnect === true) return;
+    if (finishesAfterDisconnect === true) {
+      // With a shared store, the effect of such a handler is only committed together with its output.
+      if (handling.running.kind === 'finishes_first' && this.spec.sharesDedupeStore === true)
+        for (const job of lane.running.flatMap(({ jobs }) => jobs))
+          job.isLeftOver = !job.isAcked && (job.handling.publish?.length ?? 0) > 0;
+      return;
+    }
     if (ack === 'auto' || acksEarly === true) {
       if (handling.running.kind !== 'cancelled' || !this.owner.isLive() || end === 'application') return;
       for (const task of lane.running.splice(0))
