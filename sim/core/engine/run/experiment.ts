@@ -526,6 +526,7 @@ export class OpenExperiment {
   private *close(): Generator<void, void> {
     const { world, clients } = this;
     this.durationUs = this.nowUs;
+    for (const node of world.nodes.values()) node.endWaits();
     this.simulation.journal.announce(teardownBegan, { elapsedUs: this.durationUs });
     this.chaos.end();
     this.rehearsal = this.operator?.end();

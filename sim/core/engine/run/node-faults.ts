@@ -113,7 +113,7 @@ export class NodeFaults implements SimulatedTargetNode {
   }
 
   setFsync(fsync: Duration | null): void {
-    this.rabbit.disk.fsyncUs = this.drawFsync(fsync);
+    this.rabbit.disk.setSpeed(this.drawFsync(fsync), fsync === null ? 0 : this.rabbit.simulation.because);
   }
 
   wipeDisk(): void {

@@ -60,6 +60,10 @@ export class RabbitWorldNode implements WorldNode {
     return new RabbitNodeCommands(this.host, this.markRule);
   }
 
+  endWaits(): void {
+    this.host.vm?.endWaits();
+  }
+
   stopLinks(): void {
     this.host.application?.links?.end();
   }

@@ -29,6 +29,8 @@ export interface WorldNode {
   readonly faults: SimulatedTargetNode;
   /** The node as a command line tool sees it that starts now. */
   commands(): NodeCommands;
+  /** Announces the waits inside the node that last until the end of the scenario. */
+  endWaits(): void;
   /** Ends shovels and federation links in order, at the end of the scenario. */
   stopLinks(): void;
 

@@ -203,7 +203,8 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
         // A partitioned node still accepts connections, so the library's own choice could lead back to it.
         if (this.choosesNextNode) this.nextAddress = this.via.indexOf(this.dialled) + 1;
         this.breakOff(`nothing came for ${patienceUs / 1_000_000} s`, this.connection.heldUpEnd?.because);
-        if (this.isLive) this.journal.announce(watchdogFired, { workload: this.workloadId });
+        if (this.isLive)
+          this.journal.announce(watchdogFired, { workload: this.workloadId, client: this.nameId });
       }
     });
   }

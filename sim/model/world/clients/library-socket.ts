@@ -7,6 +7,7 @@ import type { Dialling } from '../network/dial.ts';
 import type { CloseReason, TcpEnd, TcpOwner } from '../network/tcp.ts';
 import { CLIENT_SOCKET } from '../network/socket-buffer.ts';
 import type { ClientContext, ConnectionOptions, ConnectionOwner } from './connection.ts';
+import { announceWait, type MeasuredWaitEnd } from '../records/measured-waits.ts';
 import { LIBRARIES, type Library } from './library.ts';
 
 /** The time after which Linux gives up a connection that nothing answers (`tcp_syn_retries`). */
@@ -27,7 +28,10 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
   protected state: LibrarySocketState = 'dialling';
   protected end: TcpEnd | undefined;
   private readonly dialling: Dialling;
+  private readonly dialledUs: number;
   private timer: EventHandle = 0;
+  /** True while the action of the timer runs, which ends the connection if the server has been silent for too long. */
+  private isTimerDue = false;
   /** Events that arrived while the client was frozen. Undefined while the client runs. */
   private inbox: (() => void)[] | undefined;
 
@@ -39,6 +43,7 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
   ) {
     this.simulation = context.internet.simulation;
     this.library = options.library ?? LIBRARIES.default;
+    this.dialledUs = this.simulation.nowUs;
     const { connectTimeoutUs } = this.library;
     if (connectTimeoutUs !== Infinity) this.rearm(connectTimeoutUs, () => this.giveUpConnecting());
     this.dialling = context.internet.dial({
@@ -120,6 +125,7 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
 
   /** Ends the handshake and its time limit. The caller then notifies the owner. */
   protected opened(): void {
+    this.announceAttempt('done');
     this.state = 'open';
     this.simulation.cancel(this.timer);
   }
@@ -143,9 +149,20 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
 
   protected failConnecting(text: string): void {
     if (this.state !== 'dialling' && this.state !== 'handshake') return;
+    this.announceAttempt(this.isTimerDue ? 'timed_out' : 'abandoned');
     this.dialling.cancel();
     this.leave('fin');
     this.owner.connectFailed(text, this.because);
+  }
+
+  private announceAttempt(ending: MeasuredWaitEnd): void {
+    const { from, node } = this.options;
+    announceWait(this.simulation, this.dialledUs, ending, () => ({
+      kind: 'connect',
+      host: from.name,
+      on: [node],
+      client: from.name,
+    }));
   }
 
   private peerGone(reason: CloseReason): void {
@@ -164,6 +181,7 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
   protected leave(how: 'fin' | 'reset', because = 0): void {
     this.state = 'closed';
     this.simulation.cancel(this.timer);
+    if (this.end !== undefined) this.end.hasTimedOut = this.isTimerDue;
     this.end?.close(how, because || this.because);
     this.inbox = undefined;
   }
@@ -171,7 +189,13 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
   /** Sets the connection's only timer. */
   protected rearm(delayUs: number, action: () => void): void {
     this.simulation.cancel(this.timer);
-    this.timer = this.simulation.after(delayUs, Priority.timer, () => this.whenAwake(action));
+    this.timer = this.simulation.after(delayUs, Priority.timer, () =>
+      this.whenAwake(() => {
+        this.isTimerDue = true;
+        action();
+        this.isTimerDue = false;
+      }),
+    );
   }
 
   private whenAwake(action: () => void): void {

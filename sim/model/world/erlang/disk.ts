@@ -4,6 +4,7 @@
  * out, and so is the page cache of the operating system: a writer that needs it keeps its own.
  */
 import { Priority, type Simulation } from '../../kernel/simulation.ts';
+import { MEASURED_WAIT_MIN_US, slowSyncBegan } from '../records/measured-waits.ts';
 
 /** A file whose bytes are in the node's account. Other files are small and not counted. */
 export interface SizedFile {
@@ -12,12 +13,33 @@ export interface SizedFile {
 
 export class Disk {
   private readonly files = new Map<string, unknown>();
+  /** The step of `chaos` that has slowed the disk down; 0: none. */
+  private slowedBy = 0;
 
   constructor(
     private readonly simulation: Simulation,
     /** Draws the duration of the next fsync. A slow disk takes longer. */
-    public fsyncUs: () => number,
+    private drawFsyncUs: () => number,
+    private readonly host = '',
   ) {}
+
+  /** `because` is the step of `chaos` that makes the disk slower; 0 if it has no fault. */
+  setSpeed(drawFsyncUs: () => number, because: number): void {
+    this.drawFsyncUs = drawFsyncUs;
+    this.slowedBy = because;
+  }
+
+  /** Returns the duration of an fsync that begins now. */
+  beginSync(): number {
+    const durationUs = this.drawFsyncUs();
+    if (durationUs >= MEASURED_WAIT_MIN_US)
+      this.simulation.journal.announce(slowSyncBegan, {
+        host: this.host,
+        durationUs,
+        because: this.slowedBy,
+      });
+    return durationUs;
+  }
 
   read<T>(path: string): T | undefined {
     return this.files.get(path) as T | undefined;
@@ -42,7 +64,7 @@ export class Disk {
 
   /** Calls `done` when an fsync that begins now is over. The caller's VM may be dead by then: it must check. */
   sync(done: () => void): void {
-    this.simulation.after(this.fsyncUs(), Priority.timer, done);
+    this.simulation.after(this.beginSync(), Priority.timer, done);
   }
 }
 

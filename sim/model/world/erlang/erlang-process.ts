@@ -28,6 +28,8 @@ import {
 } from './message.ts';
 import type { Vm } from './vm.ts';
 import { allAtOnce } from '../../kernel/callbacks.ts';
+import { appendTo } from '../../kernel/append-to.ts';
+import { type MeasuredWaitEnd, type WaitParties, WaitWatch } from '../records/measured-waits.ts';
 
 /** Handlers for the end of a call. One of the two is called, in the caller, before the caller does anything else. */
 export interface CallOutcome<T> {
@@ -72,6 +74,13 @@ export abstract class ErlangProcess<
   private deferredCalls: (() => void)[] | undefined;
   /** The work that `whenFree` has put off. */
   private interrupted: (() => void)[] | undefined;
+  private watches: WaitWatch[] | undefined;
+  private callWatch: WaitWatch | undefined;
+  private portWatch: WaitWatch | undefined;
+  /** The node whose distribution buffer last suspended this process. */
+  private busyPeer = '';
+  /** What the present blocking call waits for: a process, or nodes. */
+  private callee: Destination | readonly string[] = [];
 
   constructor(
     readonly vm: Vm,
@@ -89,6 +98,36 @@ export abstract class ErlangProcess<
   /** The socket of the client that this process serves. Only connections and channels have one. */
   get clientSocket(): TcpEnd | null {
     return null;
+  }
+
+  /** Whose work this process does, if it is that of a queue or a Raft group. Only for the records of waits. */
+  get servedGroup(): Pick<WaitParties, 'queue' | 'group'> | null {
+    return null;
+  }
+
+  /** Only the waits of channels, queues and Raft members hold up messages. */
+  private get servesWork(): boolean {
+    return (this.clientSocket ?? this.servedGroup) !== null;
+  }
+
+  /** Returns a watch whose wait ends with this process at the latest. */
+  watchWaits(describe: () => Omit<WaitParties, 'host' | 'client'>): WaitWatch {
+    const watch = new WaitWatch(this.vm.simulation, () => this.locateWait(describe()));
+    this.watches = appendTo(this.watches, watch);
+    return watch;
+  }
+
+  locateWait(wait: Omit<WaitParties, 'host' | 'client'>): WaitParties {
+    return { host: this.vm.node, client: this.clientSocket?.farEnd.host.name, ...wait };
+  }
+
+  endWaits(ending: MeasuredWaitEnd): void {
+    for (const watch of this.watches ?? []) watch.end(ending);
+  }
+
+  protected override retire(): void {
+    this.endWaits('abandoned');
+    super.retire();
   }
 
   protected handle(message: Message): void {
@@ -157,7 +196,19 @@ export abstract class ErlangProcess<
     message: NoInfer<Accepted>,
     bytes: number = SMALL_MESSAGE_BYTES,
   ): void {
-    if (this.vm.send(to, message, bytes)) this.vm.netKernel.suspend(to.node, this);
+    if (this.vm.send(to, message, bytes)) this.awaitPort(to.node);
+  }
+
+  private awaitPort(node: string): void {
+    this.busyPeer = node;
+    if (this.portWatch === undefined && this.servesWork)
+      this.portWatch = this.watchWaits(() => ({
+        kind: 'busy_port',
+        on: [this.busyPeer],
+        ...this.servedGroup,
+      }));
+    this.portWatch?.begin();
+    this.vm.netKernel.suspend(node, this);
   }
 
   /** `erlang:suspend_process`: blocks the process until all its suspenders have resumed it. */
@@ -167,7 +218,9 @@ export abstract class ErlangProcess<
   }
 
   resumeBy(suspender: object): void {
-    if (this.suspenders?.delete(suspender) === true && this.suspenders.size === 0) this.unhalt();
+    if (this.suspenders?.delete(suspender) !== true || this.suspenders.size > 0) return;
+    this.portWatch?.end();
+    this.unhalt();
   }
 
   /** Only a process with `DOWN` in its mailbox can monitor. */
@@ -209,11 +262,12 @@ export abstract class ErlangProcess<
 
   /**
    * Blocks while other code works for this process (a transaction, a command). `start` gets a function that ends the
-   * wait. The argument of that function runs in this process before all messages in the mailbox.
+   * wait. The argument of that function runs in this process before all messages in the mailbox. `nodes` are those
+   * that have to answer, if they are known.
    */
-  blockUntil(start: (resumeWith: (then: () => void) => void) => void): void {
-    if (this.isCalling) return this.deferCall(() => this.blockUntil(start));
-    this.beginBlocking();
+  blockUntil(start: (resumeWith: (then: () => void) => void) => void, nodes: readonly string[] = []): void {
+    if (this.isCalling) return this.deferCall(() => this.blockUntil(start, nodes));
+    this.beginBlocking(nodes);
     start((then) =>
       this.deliverUrgent(() => {
         this.endBlocking();
@@ -230,12 +284,27 @@ export abstract class ErlangProcess<
     (this.deferredCalls ??= []).push(begin);
   }
 
-  private beginBlocking(): void {
+  private beginBlocking(callee: Destination | readonly string[]): void {
     this.isCalling = true;
+    this.callee = callee;
+    if (this.callWatch === undefined && this.servesWork)
+      this.callWatch = this.watchWaits(() => this.describeCall());
+    this.callWatch?.begin();
     this.suspend();
   }
 
-  private endBlocking(): void {
+  /** A call is about the caller's queue, or else about that of the callee. */
+  private describeCall(): Omit<WaitParties, 'host' | 'client'> {
+    const { callee, vm } = this;
+    if (!('node' in callee)) return { kind: 'call', on: callee, ...this.servedGroup };
+    // The members of a Raft group have the same name on every node.
+    const process = 'name' in callee ? vm.whereis<string>(callee.name) : callee.process;
+    return { kind: 'call', on: [callee.node], ...(this.servedGroup ?? process?.servedGroup) };
+  }
+
+  private endBlocking(ending: MeasuredWaitEnd = 'done'): void {
+    this.callWatch?.end(ending);
+    this.callee = [];
     this.isCalling = false;
     const { deferredCalls } = this;
     if (deferredCalls !== undefined && deferredCalls.length > 0)
@@ -282,7 +351,7 @@ export abstract class ErlangProcess<
     bytes?: number,
   ): void {
     if (this.isCalling) return this.deferCall(() => this.call<Accepted, Type>(to, request, outcome, bytes));
-    this.beginBlocking();
+    this.beginBlocking(to);
     this.startCall(to, request, outcome, true, bytes);
   }
 
@@ -298,11 +367,13 @@ export abstract class ErlangProcess<
 
   /** `rpc:call`: runs `run` on another node, and blocks until the result comes. It is undefined if the node is lost. */
   callNode<T>(node: string, run: (vm: Vm) => T, done: (result: T | undefined) => void): void {
-    this.blockUntil((resumeWith) =>
-      this.vm.remoteCall(node, run, {
-        reply: (result) => resumeWith(() => done(result)),
-        failed: () => resumeWith(() => done(undefined)),
-      }),
+    this.blockUntil(
+      (resumeWith) =>
+        this.vm.remoteCall(node, run, {
+          reply: (result) => resumeWith(() => done(result)),
+          failed: () => resumeWith(() => done(undefined)),
+        }),
+      [node],
     );
   }
 
@@ -337,7 +408,7 @@ export abstract class ErlangProcess<
       };
       const timer = timeoutUs === undefined ? 0 : simulation.after(timeoutUs, Priority.timer, end);
       allAtOnce(nodes, ask, end);
-    });
+    }, nodes);
   }
 
   /** Calls `then` once `target` is dead or unreachable, out of turn, even while this process is blocked. */
@@ -374,17 +445,17 @@ export abstract class ErlangProcess<
   }
 
   private callFailed(ref: object, reason: ExitReason): void {
-    this.endCall(ref)?.outcome.failed(reason);
+    this.endCall(ref, reason === 'timeout' ? 'timed_out' : 'done')?.outcome.failed(reason);
   }
 
-  private endCall(ref: object): PendingCall | undefined {
+  private endCall(ref: object, ending: MeasuredWaitEnd = 'done'): PendingCall | undefined {
     const call = this.calls?.get(ref);
     if (call === undefined) return undefined;
     this.calls!.delete(ref);
     this.receiveInTurn();
     this.cancelTimer(call.timeout);
     this.demonitor(call.monitor);
-    if (call.suspends) this.endBlocking();
+    if (call.suspends) this.endBlocking(ending);
     return call;
   }
 

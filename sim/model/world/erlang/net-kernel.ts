@@ -13,6 +13,7 @@ import type { PeerLoss } from '../records/cluster.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import type { NetworkHost, TcpEnd } from '../network/tcp.ts';
 import { BUSY_LIMIT_BYTES, DRAINED_BYTES, Peer, type Signal, type Suspendable } from './peer.ts';
+import { announceWait } from '../records/measured-waits.ts';
 import { cite } from '../records/reasons.ts';
 import type { NodeName } from '../records/names.ts';
 
@@ -421,6 +422,7 @@ export class NetKernel {
     peer.state = 'gone';
     this.connectionsVersion++;
     const because = told || peer.end!.because;
+    peer.end!.hasTimedOut = reason === 'net_tick_timeout';
     // A deliberate disconnect still sends the messages before it (PAR-14: the proxy is notified of the disconnect).
     peer.end!.close(reason === 'disconnect' ? 'fin' : 'reset', because);
     peer.port.resumeAll();
@@ -432,6 +434,11 @@ export class NetKernel {
     if (this.peers.get(peer.node) !== peer || peer.state === 'up') return;
     this.peers.delete(peer.node);
     this.abandon(peer);
+    announceWait(this.vm.simulation, peer.beganUs, 'timed_out', () => ({
+      kind: 'connect',
+      host: this.vm.node,
+      on: [peer.node],
+    }));
     this.vm.connectionFailed(peer.node);
     for (const answer of peer.waiting.splice(0)) answer(false);
   }

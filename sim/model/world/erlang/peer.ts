@@ -57,7 +57,7 @@ export class Peer {
   constructor(
     readonly node: string,
     /** Start of the attempt to connect. From then on, ticker checks wait for the process that connects (NET-23). */
-    private readonly beganUs: number,
+    readonly beganUs: number,
   ) {}
 
   /** True if this VM's own attempt took so long that the connection ends as soon as it is up. */

@@ -156,6 +156,11 @@ export class Vm implements ProcessHost, DistributedVm {
     return pid.node === this.node && pid.creation === this.creation && pid.process.alive;
   }
 
+  /** Announces the waits that last until the end of the run. */
+  endWaits(): void {
+    for (const process of this.processes) process.endWaits('open');
+  }
+
   processExited(process: ErlangProcess, reason: ExitReason): void {
     this.processes.delete(process);
     this.nodeWatchers.delete(process);

@@ -49,7 +49,7 @@ export interface TcpOptions {
 
 /** One end of the connection, as its two directions see it. */
 export interface StreamEnd {
-  readonly host: { readonly powered: boolean };
+  readonly host: { readonly name: string; readonly powered: boolean };
   readonly isOpen: boolean;
   readonly owner: TcpOwner;
   /** Called when the stream from this end stalls or goes on. */

@@ -11,6 +11,7 @@ export interface TcpSegment {
   ending: CloseReason | undefined;
   /** Planned time of arrival; Infinity while the connection is stalled or loses packets, or has no room for it. */
   arrivesUs: number;
+  writtenUs: number;
 }
 
 /** Payload of a segment object that waits to be used again, and of each part of a large write but the last. */
@@ -23,19 +24,30 @@ export class TcpSegments {
   /** The object of the last arrived segment, which is used again: most connections have one segment on its way. */
   private spare: TcpSegment | undefined;
 
-  constructor(private readonly segmentMaxBytes: number) {}
+  constructor(
+    private readonly segmentMaxBytes: number,
+    private readonly clock: { readonly nowUs: number },
+  ) {}
 
   get isEmpty(): boolean {
     return this.queue.length === 0;
   }
 
   add(payload: object, bytes: number, ending: CloseReason | undefined, arrivesUs: number): TcpSegment {
-    const segment = this.spare ?? { payload, more: undefined, bytes, ending, arrivesUs };
+    const segment = this.spare ?? {
+      payload,
+      more: undefined,
+      bytes,
+      ending,
+      arrivesUs,
+      writtenUs: this.clock.nowUs,
+    };
     this.spare = undefined;
     segment.payload = payload;
     segment.bytes = bytes;
     segment.ending = ending;
     segment.arrivesUs = arrivesUs;
+    segment.writtenUs = this.clock.nowUs;
     this.queue.push(segment);
     this.tail = segment;
     return segment;

@@ -3,6 +3,7 @@
  * links lose packets, a `PacketFlow` decides that. `tcp.ts` describes connections and what is left out.
  */
 import { Priority, type EventHandle } from '../../kernel/simulation.ts';
+import { announceWait, MEASURED_WAIT_MIN_US } from '../records/measured-waits.ts';
 import type { LinkListener, PacketPath } from './network.ts';
 import { PacketFlow, type FlowOwner } from './packet-flow.ts';
 import { SEND_BUFFER_BYTES, WaitingWrites, WRITE_PART_BYTES } from './send-buffer.ts';
@@ -38,6 +39,7 @@ export class TcpStream implements LinkListener {
   private epoch: number;
   private readonly stall: TcpStall;
   private mutedSinceUs = Infinity;
+  private announcedUs = -Infinity;
   bytesWaiting = 0;
   readonly receiveBuffer = new ReceiveBuffer<TcpSegment>();
   private isRoomAwaited = false;
@@ -55,7 +57,7 @@ export class TcpStream implements LinkListener {
     this.pieceBytes = options.pieceBytes ?? 0;
     this.highWatermarkBytes = options.highWatermarkBytes ?? Infinity;
     this.lowWatermarkBytes = options.lowWatermarkBytes ?? 0;
-    this.segments = new TcpSegments(options.segmentMaxBytes ?? Infinity);
+    this.segments = new TcpSegments(options.segmentMaxBytes ?? Infinity, stack.simulation);
     this.keepsPacketsInFlight = options.keepsPacketsInFlight ?? false;
     this.stall = new TcpStall(stack, this);
     this.id = stack.add(this);
@@ -234,6 +236,8 @@ export class TcpStream implements LinkListener {
     const segment = this.segments.queue.shift();
     if (segment === undefined) return;
     if (!this.target.isOpen) return this.answerWithReset();
+    if (this.stack.simulation.nowUs - segment.writtenUs >= MEASURED_WAIT_MIN_US)
+      this.announceTransit(segment);
     this.bytesWaiting -= segment.bytes;
     if (!this.waiting.isEmpty) this.fillBuffer();
     const { receiveBuffer } = this;
@@ -242,6 +246,15 @@ export class TcpStream implements LinkListener {
     receiveBuffer.withhold(segment);
     // After an orderly close, the kernel sends the rest whenever the target reads it.
     if (segment.ending !== undefined) this.admitWithheld(true);
+  }
+
+  /** Announces a late segment. Of many in a row, one a second and the last suffice. */
+  private announceTransit({ writtenUs }: TcpSegment): void {
+    const { simulation } = this.stack;
+    if (simulation.nowUs - this.announcedUs < MEASURED_WAIT_MIN_US && !this.segments.isEmpty) return;
+    this.announcedUs = simulation.nowUs;
+    const [host, on] = [this.source.host.name, [this.target.host.name]];
+    announceWait(simulation, writtenUs, 'done', () => ({ kind: 'transit', host, on }));
   }
 
   private admitWithheld(ignoresRoom: boolean): void {

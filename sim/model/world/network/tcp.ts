@@ -24,7 +24,7 @@ import { CLIENT_SEND_BUFFER_BYTES } from './socket-buffer.ts';
 import type { CloseReason, StreamEnd, TcpOptions, TcpOwner } from './tcp-owner.ts';
 import { TcpStream } from './tcp-stream.ts';
 import type { TcpStack } from './tcp-stack.ts';
-import { addCause, Wait } from '../records/reasons.ts';
+import { addCause, type SilenceEnd, silenceEnded, Wait } from '../records/reasons.ts';
 
 export type { CloseReason, TcpOptions, TcpOwner } from './tcp-owner.ts';
 
@@ -122,6 +122,8 @@ export class TcpEnd implements StreamEnd {
   /** The end of a relay's other connection. The relay writes data from each of the two ends into the other. */
   private relayed: TcpEnd | undefined;
   private silence: Wait | undefined;
+  /** Set by an owner that is about to close the connection because its heartbeats or ticks got no answer. */
+  hasTimedOut = false;
   /** Shared by both ends. Undefined on links without an idle timeout. */
   private entry: FirewallEntry | undefined;
 
@@ -255,11 +257,27 @@ export class TcpEnd implements StreamEnd {
   private updateSilence(): void {
     const silent = this.isOpen ? [this, this.peer.relayed].find((end) => end?.isSilent) : undefined;
     const because = silent === undefined ? 0 : silent.peer.closing.because || silent.because;
-    if (silent === undefined || because === 0) return this.silence?.end();
+    if (silent === undefined || because === 0) return this.endSilence();
     this.silence ??= new Wait(this.stack.simulation.journal, 'host', this.host.name);
     if (this.silence.kind !== null) return;
     const wait = this.silence.begin('silence', because, silent.peer.host.name);
     this.owner.silenced?.(wait);
+  }
+
+  private endSilence(): void {
+    const { silence } = this;
+    if (silence === undefined || silence.kind === null) return;
+    // A proxy closes its sessions before the client hears of it.
+    const because = this.closing.because || this.peer.closing.because;
+    const ending = this.describeSilenceEnd();
+    this.stack.simulation.journal.announce(silenceEnded, { explains: silence.record, ending, because });
+    silence.end();
+  }
+
+  private describeSilenceEnd(): SilenceEnd {
+    if (this.isOpen) return this.peer.isOpen && this.peer.relayed?.isOpen !== false ? 'resumed' : 'closed';
+    if (this.ending !== undefined) return this.ending === 'timeout' ? 'tcp_timeout' : 'closed';
+    return this.hasTimedOut ? 'timed_out' : 'left';
   }
 
   private get isSilent(): boolean {
@@ -440,8 +458,8 @@ export class TcpEnd implements StreamEnd {
   peerClosed(reason: CloseReason): void {
     if (this.state !== 'open') return;
     this.closing.because ||= this.peer.closing.because;
-    this.leave('closed');
     this.ending = reason;
+    this.leave('closed');
     this.owner.closed(reason);
   }
 

@@ -46,6 +46,7 @@ export class Leading extends MemberPart<
   | 'stepDown'
   | 'system'
   | 'waitFor'
+  | 'waits'
   | 'write',
   'commitIndex' | 'isChangePermitted' | 'takeMembers' | 'updateTerm'
 > {
@@ -178,6 +179,7 @@ export class Leading extends MemberPart<
       timeUs: member.vm.systemTimeUs,
     };
     log.append(entry);
+    member.waits.commit.begin();
     if (command.kind === 'members') {
       state.takeMembers(entry);
       state.isChangePermitted = false;
@@ -209,7 +211,7 @@ export class Leading extends MemberPart<
     else if (reply.term === state.term) {
       const matchIndex = this.replicating.accepted(reply);
       this.promote(reply.from, matchIndex);
-      this.evaluate();
+      this.evaluate(reply.from);
     }
   }
 
@@ -235,13 +237,14 @@ export class Leading extends MemberPart<
     else this.replicating.installed(result);
   }
 
-  /** Commits and applies the entries of this term that a majority has on disk. */
-  evaluate(): void {
+  /** Commits and applies the entries of this term that a majority has on disk. `node` has just stored some. */
+  evaluate(node: string): void {
     const { member, state } = this;
     const agreed = this.replicating.agreedIndex();
     if (agreed > state.commitIndex && state.log.termAt(agreed) === state.term) {
       member.vm.markRule(member.rules.majority);
       member.vm.markRule(member.rules.commit);
+      member.waits.committed(node, agreed < state.log.lastIndex);
       state.commitIndex = agreed;
       this.member.applying.applyTo(agreed);
       if (!member.alive) return;

@@ -31,6 +31,7 @@ import { Electing, type VoteHandedOn } from './electing.ts';
 import { FollowedLeader } from './followed-leader.ts';
 import { Following } from './following.ts';
 import { Leading } from './leading.ts';
+import { MemberWaits } from './member-waits.ts';
 import type { RaftSystem } from './member-supervisor.ts';
 import { PostponedCommands } from './postponed-commands.ts';
 import type { MachineCall, MachineMessage, StateMachine } from './state-machine.ts';
@@ -88,6 +89,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
   readonly followed: FollowedLeader;
   readonly postponed: PostponedCommands;
   readonly timer: StateTimer;
+  readonly waits: MemberWaits;
   private tickTimer: EventHandle = 0;
   private walWriter: WalWriter | undefined;
 
@@ -103,6 +105,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
     this.safety = system.safety;
     this.rules = system.rules;
     this.state = new RaftState(group, this.node, log, system.appliedIndexes);
+    this.waits = new MemberWaits(this);
     this.followed = new FollowedLeader(this);
     this.postponed = new PostponedCommands(this);
     this.timer = new StateTimer(this);
@@ -114,6 +117,10 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
     this.vm.register(this.name, this);
     this.vm.monitorNodes(this);
     this.recover();
+  }
+
+  override get servedGroup(): StateMachine['subject'] {
+    return this.stateMachine.subject;
   }
 
   /** Replays the entries that were applied before, without effects. Then waits for a leader. */
@@ -162,6 +169,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
     invariant(role !== 'candidate' || former === 'pre_vote', 'a member stands only after a pre-vote');
     invariant(role !== 'leader' || former === 'candidate', 'only a candidate is elected');
     this.timer.cancel();
+    this.waits.roleChanges(role);
     this.state.role = role;
     if (role === 'follower') {
       this.leading.end();
@@ -389,7 +397,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
 
   private written({ index, term }: WalWritten): void {
     this.log.noteWritten(index, term);
-    if (this.state.isLeader) this.leading.evaluate();
+    if (this.state.isLeader) this.leading.evaluate(this.node);
     else if (this.state.leader !== null && this.state.role === 'follower') this.following.acknowledge();
   }
 
@@ -412,8 +420,9 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
   private nodeEvent({ node, event }: NodeEvent): void {
     if (node !== this.state.leader) return;
     if (this.state.role === 'follower') {
-      if (event === 'down') this.timer.setElection('long');
-      else this.cancelElectionTimer();
+      if (event === 'up') return this.cancelElectionTimer();
+      this.waits.suspect(node);
+      this.timer.setElection('long');
     } else if (this.state.role === 'await_condition' && event === 'down') this.enter('follower');
   }
 

@@ -67,6 +67,11 @@ export class Replicating extends MemberPart<'crash' | 'pid'> {
     return have * 2 > peers.length + 1 - state.learners.length;
   }
 
+  /** The last entry that this member is known to have on disk. */
+  findStored(node: string): number {
+    return node === this.state.node ? this.state.log.lastWritten : (this.find(node)?.matchIndex ?? 0);
+  }
+
   isFullyReplicated(): boolean {
     const { commitIndex } = this.state;
     return this.peers.every((peer) => peer.matchIndex >= commitIndex && peer.commitSent >= commitIndex);

@@ -4,6 +4,7 @@
  * its member, which knows whether it leads. Subclasses override the methods that they need.
  */
 import type { CallFrom, ExitReason } from '../erlang/message.ts';
+import type { WaitParties } from '../records/measured-waits.ts';
 import type { LogCommand, LogEntry } from './raft-messages.ts';
 import type { MemberEnd } from './member-supervisor.ts';
 import type { Member } from './member.ts';
@@ -23,6 +24,11 @@ export type MachineCall = MachineCalls[keyof MachineCalls];
 
 export abstract class StateMachine {
   constructor(readonly member: Member) {}
+
+  /** What the group stores. Only for the records of waits. */
+  get subject(): Pick<WaitParties, 'queue' | 'group'> {
+    return {};
+  }
 
   /** The newest version that this member can run, and the version of all members now; null: there is only one. */
   get versions(): { readonly own: number; readonly effective: number } | null {

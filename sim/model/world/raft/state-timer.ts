@@ -20,7 +20,7 @@ export interface StateTimeout extends Message {
   readonly number: number;
 }
 
-export class StateTimer extends MemberPart<'cancelTimer' | 'startTimer'> {
+export class StateTimer extends MemberPart<'cancelTimer' | 'startTimer' | 'waits'> {
   private timer: EventHandle = 0;
   private number = 0;
   private isForElection = false;
@@ -34,6 +34,7 @@ export class StateTimer extends MemberPart<'cancelTimer' | 'startTimer'> {
     const random = vm.simulation.random.stream(`raft/election/${vm.node}`);
     this.start(random.uniformUs(shortest, longest) * US_PER_MS, 'election_timeout');
     this.isForElection = true;
+    if (this.state.role === 'follower') this.member.waits.electionTimeout.begin();
   }
 
   start(delayUs: number, type: StateTimeout['type']): void {
@@ -44,6 +45,7 @@ export class StateTimer extends MemberPart<'cancelTimer' | 'startTimer'> {
 
   cancel(): void {
     this.member.cancelTimer(this.timer);
+    this.member.waits.electionTimeout.end('abandoned');
     this.timer = 0;
     this.number += 1;
     this.isForElection = false;
@@ -52,6 +54,7 @@ export class StateTimer extends MemberPart<'cancelTimer' | 'startTimer'> {
   /** Handles a timeout from the mailbox. Returns false if the timer was cancelled while the timeout waited there. */
   take({ number }: StateTimeout): boolean {
     if (number !== this.number) return false;
+    this.member.waits.electionTimeout.end();
     this.timer = 0;
     this.isForElection = false;
     return true;

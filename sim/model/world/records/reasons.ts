@@ -46,8 +46,8 @@ export const settingRead = record(
 );
 /** The record `explains` has another cause besides its own `because`. */
 export const causeAdded = record('cause_added', 'explains because');
-/** The `watchdog` of a client has ended the connection that the workload has just lost. Announced. */
-export const watchdogFired = record('watchdog_fired', 'workload');
+/** The `watchdog` of a client has ended the connection that it has just lost. Announced. */
+export const watchdogFired = record('watchdog_fired', 'workload client');
 /** The next `publish_repeated` is due to the `confirm_timeout` of its publisher. Announced. */
 export const confirmTimedOut = record('confirm_timed_out', 'workload');
 /** What a subject waits for. With `no_`, it waits for good. */
@@ -95,6 +95,18 @@ export const waitBegan = record(
   takes<{ scope: SubjectKind; subject: string; kind: RecordedWaitKind; on: string }>(),
 );
 export const waitEnded = record('wait_ended', 'explains');
+/**
+ * How a silence ends. `resumed`: a retransmission got through. `timed_out`: the owner's heartbeats or ticks gave the
+ * connection up. `left`: the owner closed it for another reason, or died. `closed`: the other side closed or reset it.
+ * `tcp_timeout`: the kernel stopped retransmitting.
+ */
+export type SilenceEnd = 'resumed' | 'timed_out' | 'left' | 'closed' | 'tcp_timeout';
+/** Precedes the `wait_ended` of a silence. `because` is the reason that the other side had for closing. Announced. */
+export const silenceEnded = record(
+  'silence_ended',
+  'explains ending because',
+  takes<{ ending: SilenceEnd }>(),
+);
 
 /** Names the settings that led to a record, the decisive one first. Skips undefined values. Returns `explains`. */
 export function cite(

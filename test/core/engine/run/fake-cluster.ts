@@ -216,6 +216,7 @@ function fakeNode(
     host,
     faults: faults as SimulatedTargetNode,
     commands: () => commands,
+    endWaits: () => {},
     leadsMetadata: false,
     usesPageCache: false,
     hasMetadataMember: false,

@@ -91,7 +91,7 @@ export class TestGroup {
 
   /** Slows down the disk of this node: each sync takes `fsyncUs`. */
   slowDown(node: string, fsyncUs: number): void {
-    this.disks.get(node)!.fsyncUs = () => fsyncUs;
+    this.disks.get(node)!.setSpeed(() => fsyncUs, 0);
   }
 
   /** Starts the node and its member with the content of the node's disk. */

@@ -149,6 +149,7 @@ describe('a leader', () => {
       safety: { elected: () => true },
       stateMachine: { elected: ignored, settled: ignored, followerOnline: ignored, commandBytes: () => 0 },
       tell: ignored,
+      waits: { commit: { begin: ignored }, committed: ignored },
       write: () => made.flush(),
       applying,
       state,

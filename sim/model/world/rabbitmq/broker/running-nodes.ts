@@ -40,7 +40,7 @@ export function pollNodes(
         failed: answered,
       });
     allAtOnce(nodes, ask, end);
-  });
+  }, nodes);
 }
 
 /** The members that run (`rabbit_nodes:list_running/0`). Newer versions ask those that are connected (CLU-30). */

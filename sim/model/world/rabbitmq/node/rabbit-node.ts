@@ -109,7 +109,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.outages = new NodeOutages(this.journal, this.name, internet.host(this.name).circumstances);
     this.resources = new HostResources(scheduler.simulation, settings.resources, settings.cluster);
     this.resourceGuard = new ResourceGuard(this, markRule);
-    this.disk = new Disk(scheduler.simulation, settings.fsyncUs);
+    this.disk = new Disk(scheduler.simulation, settings.fsyncUs, this.name);
     this.store = createStore(settings, this);
     this.hasKhepriOf3 = !this.hasRunAs4 && (this.store.kind === 'khepri' || this.flags.has(KHEPRI));
   }

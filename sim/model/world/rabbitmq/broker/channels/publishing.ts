@@ -10,6 +10,7 @@ import { formatReplyText } from '../amqp/reply-codes.ts';
 import { confirmsUnguarded } from '../../../records/cluster.ts';
 import { NO_REPLY_CONSUMER, replyDirectly, type DirectReplies } from './direct-reply.ts';
 import { linkRouted } from '../../../records/links.ts';
+import type { WaitWatch } from '../../../records/measured-waits.ts';
 import { publishDropped } from '../../../records/messages.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
 import type { Channel } from './channel.ts';
@@ -41,6 +42,8 @@ export class Publishing {
   transaction: ChannelTransaction | null = null;
   private lastNumber = 0;
   private guard: 'initial' | 'active' | 'bypassed' = 'initial';
+  /** Absent until the guard first withholds confirms. */
+  private guardWatch: WaitWatch | undefined;
   /** True once the channel can make up the IDs that classic queues need for their messages. */
   private hasIdSeed = false;
   /** The publishes until the next credit for the connection. `grantsDeferred`: grants held back by slow queues. */
@@ -234,11 +237,15 @@ export class Publishing {
     const { context } = this.channel.node;
     if (this.channel.closing) this.confirms.discard();
     else if (this.mayConfirm()) {
+      this.guardWatch?.end();
       if (this.transaction === null) {
         const confirmed = this.confirms.flush(this.tell);
         this.channel.counters?.confirmed(confirmed);
       } else this.transaction.maybeComplete();
-    } else context.vm.markRule(PAR_10);
+    } else {
+      context.vm.markRule(PAR_10);
+      (this.guardWatch ??= this.channel.watchWaits(() => ({ kind: 'confirm_guard', on: [] }))).begin();
+    }
   }
 
   /** The guard starts from "no peers, and all is well", and looks again only when the peers change (PAR-41). */

@@ -19,7 +19,7 @@ export class HeartbeatMonitor {
   /** Calls `expired` once when the peer has been silent for too long. With an interval of 0 it is never called. */
   constructor(
     private readonly vm: Vm,
-    private readonly end: Pick<TcpEnd, 'lastHeardUs'>,
+    private readonly end: Pick<TcpEnd, 'lastHeardUs'> & Partial<Pick<TcpEnd, 'hasTimedOut'>>,
     private readonly intervalUs: number,
     private readonly expired: () => void,
   ) {
@@ -52,6 +52,7 @@ export class HeartbeatMonitor {
     this.lastLookUs = this.vm.simulation.nowUs;
     this.looksWithoutNews = hasNews ? 0 : this.looksWithoutNews + 1;
     if (this.looksWithoutNews < LOOKS_WITHOUT_NEWS) return this.startTimer();
+    this.end.hasTimedOut = true;
     this.expired();
   }
 }

@@ -219,6 +219,10 @@ class KhepriMachine extends StateMachine {
     tables.install((snapshot?.state as TableSnapshot | undefined) ?? { disc: new Map(), ram: new Map() });
   }
 
+  override get subject(): StateMachine['subject'] {
+    return { group: 'metadata' };
+  }
+
   apply({ index, term, command }: LogEntry): unknown {
     const { member, tables } = this;
     const answer = command instanceof KhepriChange ? this.change(command) : undefined;

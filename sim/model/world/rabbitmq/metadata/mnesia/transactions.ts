@@ -5,6 +5,7 @@
  */
 import type { RandomStream } from '../../../../kernel/random.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import type { WaitWatch } from '../../../records/measured-waits.ts';
 import type { Transaction, TransactionOptions } from '../database.ts';
 import { TransactionView, type TableWrite } from '../table-store.ts';
 import type { Mnesia, MnesiaPid } from './mnesia.ts';
@@ -39,7 +40,26 @@ interface Running {
 export class Coordinator {
   private readonly running = new Map<object, Running>();
 
-  constructor(private readonly mnesia: Mnesia) {}
+  /** The oldest transaction stands for all. Its wait ends whenever a node answers it, or is known to be down. */
+  private readonly watch: WaitWatch;
+
+  constructor(private readonly mnesia: Mnesia) {
+    this.watch = mnesia.watchWaits(() => ({ kind: 'transaction', on: this.listAwaited() }));
+  }
+
+  private listAwaited(): readonly string[] {
+    const [oldest] = this.running.values();
+    const { committing, answering, asked } = oldest!;
+    return [...(committing ?? answering ?? (asked === null ? [] : [asked]))];
+  }
+
+  private noteAnswer(transaction: object | null, node: string): void {
+    const [oldest] = this.running.keys();
+    if (oldest === undefined || (transaction ?? oldest) !== oldest) return;
+    if (!this.listAwaited().includes(node)) return;
+    this.watch.end();
+    this.watch.begin();
+  }
 
   private release(node: string, transaction: object): void {
     this.mnesia.tell(node, { type: 'release', transaction });
@@ -71,12 +91,14 @@ export class Coordinator {
       result: undefined,
     };
     this.running.set(running.id, running);
+    this.watch.begin();
     this.lockNext(running);
   }
 
   granted(transaction: object, node: string): void {
     const running = this.running.get(transaction);
     if (running === undefined) return this.release(node, transaction);
+    this.noteAnswer(transaction, node);
     if (running.answering !== null) {
       running.answering.delete(node);
       return this.endRound(running);
@@ -107,10 +129,12 @@ export class Coordinator {
 
   committed(transaction: object, node: string): void {
     const running = this.running.get(transaction);
+    this.noteAnswer(transaction, node);
     if (running?.committing?.delete(node) === true) this.finishIfCommitted(running);
   }
 
   peerDown(node: string): void {
+    this.noteAnswer(null, node);
     for (const running of [...this.running.values()]) {
       running.locked.delete(node);
       if (running.committing !== null) {
@@ -188,6 +212,7 @@ export class Coordinator {
   }
 
   private finish(running: Running): void {
+    if (this.running.size === 1) this.watch.end();
     this.running.delete(running.id);
     this.release(this.mnesia.vm.node, running.id);
     running.done(running.result);

@@ -20,6 +20,7 @@ import type {
 import type { Destination, DownMessage, Pid } from '../../../erlang/message.ts';
 import { allAtOnce, inTurn } from '../../../../kernel/callbacks.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import type { WaitWatch } from '../../../records/measured-waits.ts';
 import { askLeader } from './calls.ts';
 import { CreditAccount, type BumpCredit } from './credit-flow.ts';
 import { isBenign } from './exit-reasons.ts';
@@ -51,6 +52,8 @@ class KnownReplica {
   readonly account = new CreditAccount();
   /** Deliveries of this replica that were sent to the client and not yet reported to the replica. */
   sent = 0;
+  /** Absent until the channel first runs out of credit. */
+  creditWatch: WaitWatch | undefined;
 
   constructor(
     readonly queue: QueueState,
@@ -73,6 +76,8 @@ class QueueState {
   usedBits = 0;
   /** The leader whose normal exit showed that the queue was deleted. The state outlives any other exit (BRK-74). */
   deletedLeader: QueuePid | undefined;
+  /** Absent until the first publish that needs a confirm. */
+  confirms: WaitWatch | undefined;
 
   constructor(readonly name: string) {}
 }
@@ -101,7 +106,10 @@ export class ClassicQueueClient implements QueueClient {
     let mirrored = false;
     for (const record of queues) {
       const state = this.getState(record);
-      if (confirmNumber > 0 && state.bits !== 0) state.unconfirmed.add(confirmNumber, state.bits);
+      if (confirmNumber > 0 && state.bits !== 0) {
+        state.unconfirmed.add(confirmNumber, state.bits);
+        (state.confirms ??= this.watchConfirms(state)).begin();
+      }
       if (state.mirrors.length > 0) mirrored = true;
       if (state.leaderReplica === undefined) continue;
       this.spend(state.leaderReplica);
@@ -213,7 +221,8 @@ export class ClassicQueueClient implements QueueClient {
       }
       case 'bump_credit': {
         const { from, credit } = message;
-        if (this.replicas.get(from)?.account.refill(credit) === true) this.unblocked();
+        const replica = this.replicas.get(from);
+        if (replica?.account.refill(credit) === true) this.unblocked(replica);
         return true;
       }
       case 'DOWN':
@@ -292,16 +301,34 @@ export class ClassicQueueClient implements QueueClient {
     const replica = this.replicas.get(pid);
     if (replica === undefined) return;
     this.port.context.vm.markRule(MIR_30);
-    const confirmed = replica.queue.unconfirmed.confirm(confirmNumbers, replica.bit);
-    if (confirmed.length > 0) this.port.confirmed(replica.queue.name, confirmed);
+    const { queue: state, bit } = replica;
+    if ((state.unconfirmed.awaited & bit) !== 0) state.confirms!.end();
+    const confirmed = state.unconfirmed.confirm(confirmNumbers, bit);
+    if (!state.unconfirmed.isEmpty) state.confirms!.begin();
+    if (confirmed.length > 0) this.port.confirmed(state.name, confirmed);
+  }
+
+  /** Each wait names the replicas that the oldest publish lacks, and ends when one of them answers or dies. */
+  private watchConfirms(state: QueueState): WaitWatch {
+    const { process, context } = this.port;
+    return process.watchWaits(() => ({
+      kind: 'answer',
+      queue: context.queueId(state.name),
+      on: [...this.replicas.values()]
+        .filter(({ queue, bit }) => queue === state && (state.unconfirmed.awaited & bit) !== 0)
+        .map(({ pid }) => pid.node),
+    }));
   }
 
   /** Rejects a publish as soon as one replica refuses it, whatever mirrors report later (BRK-41). */
   private refused(pid: Pid, confirmNumber: number): void {
     const replica = this.replicas.get(pid);
-    if (replica?.queue.unconfirmed.take(confirmNumber) === true) {
-      this.port.rejected(replica.queue.name, [confirmNumber]);
-    }
+    if (replica === undefined) return;
+    const { unconfirmed, confirms, name } = replica.queue;
+    confirms?.end();
+    const wasPending = unconfirmed.take(confirmNumber);
+    if (!unconfirmed.isEmpty) confirms!.begin();
+    if (wasPending) this.port.rejected(name, [confirmNumber]);
   }
 
   private replicaDown({ target, reason }: DownMessage<Destination>): boolean {
@@ -310,6 +337,7 @@ export class ClassicQueueClient implements QueueClient {
     const { port } = this;
     const state = replica.queue;
     const isLeader = state.leader === replica.pid;
+    state.confirms?.end();
     this.forget(replica);
     port.context.vm.markRule(MIR_32);
     if (isLeader && reason === 'normal') {
@@ -322,6 +350,7 @@ export class ClassicQueueClient implements QueueClient {
       const { confirmed, rejected } = state.unconfirmed.withdraw(replica.bit);
       this.report(state, confirmed, rejected, replica.pid);
     } else this.report(state, [], state.unconfirmed.takeAllAwaiting(replica.bit), replica.pid);
+    if (!state.unconfirmed.isEmpty) state.confirms!.begin();
     if (isLeader) {
       state.consumerTags.clear();
       port.consumersLost(state.name, reason, port.context.vm.why.gone(replica.pid));
@@ -352,7 +381,7 @@ export class ClassicQueueClient implements QueueClient {
     this.replicas.delete(replica.pid);
     state.usedBits &= ~replica.bit;
     state.record = undefined;
-    if (replica.account.isBlocked) this.unblocked();
+    if (replica.account.isBlocked) this.unblocked(replica);
   }
 
   /** Counts deliveries that the writer has sent. It reports them in batches, and the queue delivers more (BRK-27). */
@@ -379,12 +408,20 @@ export class ClassicQueueClient implements QueueClient {
 
   private spend(replica: KnownReplica): void {
     if (!replica.account.spend() || !this.port.context.config.classicQueuesGrantCredit) return;
-    this.port.context.vm.markRule(MIR_47);
+    const { process, context } = this.port;
+    context.vm.markRule(MIR_47);
+    replica.creditWatch ??= process.watchWaits(() => ({
+      kind: 'credit',
+      queue: context.queueId(replica.queue.name),
+      on: [replica.pid.node],
+    }));
+    replica.creditWatch.begin();
     this.blockedReplicas += 1;
     if (this.blockedReplicas === 1) this.port.flow(replica.queue.name);
   }
 
-  private unblocked(): void {
+  private unblocked({ creditWatch }: KnownReplica): void {
+    creditWatch?.end();
     if (!this.port.context.config.classicQueuesGrantCredit) return;
     this.blockedReplicas -= 1;
     if (this.blockedReplicas === 0) return this.port.flow(undefined);

@@ -217,7 +217,7 @@ export class LeaderLifecycle {
   private closeContent(reason: ExitReason): void {
     const { mirroring, process, context, work } = this.leader;
     const flush = (obstacles?: CitedSettings): void => {
-      process.sleep(context.vm.disk.fsyncUs(), () => {
+      process.sleep(context.vm.disk.beginSync(), () => {
         context.vm.markRule(CLU_23);
         const ended = this.ended('shutdown');
         work.backingQueue.terminate('shutdown');

@@ -77,6 +77,10 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     this.decorators = new ConsumerStateNotifier(context, process, declared.name);
   }
 
+  get queueId(): QueueBehaviour['queueId'] {
+    return this.work.records.queue;
+  }
+
   get backingQueue(): BackingQueue {
     return this.work.backingQueue;
   }

@@ -9,6 +9,7 @@
 import type { QueueStatistics } from '../../broker/queue-type.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { CallFrom, ExitMessage, ExitReason, Incoming, Pid } from '../../../erlang/message.ts';
+import type { QueueId } from '../../../records/names.ts';
 import type { Vm } from '../../../erlang/vm.ts';
 import { CreditGrants } from './credit-flow.ts';
 import type { QueueMailbox, QueueRequest, QueueTerm } from './leader-messages.ts';
@@ -26,6 +27,8 @@ export interface QueueBehaviour {
   onShutdown(reason: ExitReason): void;
   /** Handles the death of the VM. Only journal records may be written. */
   onVmDeath(): void;
+  /** The journal's number for the queue. Absent before the process is a replica. */
+  readonly queueId?: QueueId;
   /** Only leaders have statistics. */
   statistics?(): QueueStatistics | undefined;
 }
@@ -43,6 +46,10 @@ export class QueueProcess extends ErlangProcess<QueueMailbox, QueueRequest> {
     super(vm, name);
     this.trapExit = true;
     this.behaviour = behave(this);
+  }
+
+  override get servedGroup(): ErlangProcess['servedGroup'] {
+    return { queue: this.behaviour.queueId };
   }
 
   /** Exchanges the behaviour. Waiting messages keep the priorities with which they came. */

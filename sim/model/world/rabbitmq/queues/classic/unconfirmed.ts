@@ -25,6 +25,11 @@ export class Unconfirmed {
     return this.count === 0;
   }
 
+  /** The replicas for which the oldest publish waits. */
+  get awaited(): number {
+    return this.count === 0 ? 0 : this.masks[this.head]! & REPLICA_BITS;
+  }
+
   /** Adds a publish that waits for these replicas (at least one bit). */
   add(confirmNumber: number, replicas: number): void {
     if (this.count === this.numbers.length) this.grow();

@@ -99,6 +99,10 @@ export class Mirror implements QueueBehaviour {
     this.isListed = new CachedCheck(context.database, () => isListedMirror(this.record(), process.pid));
   }
 
+  get queueId(): QueueBehaviour['queueId'] {
+    return this.records.queue;
+  }
+
   record(): QueueRecord | undefined {
     return this.context.database.read(rabbitQueue, this.queue);
   }

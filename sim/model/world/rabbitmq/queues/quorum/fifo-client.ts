@@ -11,6 +11,7 @@ import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import { IntMap } from '../../../../kernel/int-map.ts';
 import type { EventHandle } from '../../../../kernel/simulation.ts';
 import { leaderAskedOnce } from '../../../records/cluster.ts';
+import type { WaitWatch } from '../../../records/measured-waits.ts';
 import { Wait } from '../../../records/reasons.ts';
 import { publishDropped, publishHeldUp } from '../../../records/messages.ts';
 import { rulesByName, type Rule } from '../../../../catalog/rules/registry.ts';
@@ -82,6 +83,7 @@ export class FifoClient {
   /** Settlements that wait while `holdsBack` is true, by consumer tag. */
   private readonly unsent = new Map<string, Record<SettleOperation, number[]>>();
   private timer: EventHandle = 0;
+  private readonly answers: WaitWatch;
 
   constructor(
     private readonly port: ChannelPort,
@@ -93,6 +95,11 @@ export class FifoClient {
     this.group = toGroupName(record.name);
     this.servers = parts.members(port.context, record);
     this.consumption = new Consumption(port, parts, this.queue, (...settled) => this.settle(...settled));
+    this.answers = port.process.watchWaits(() => ({
+      kind: 'answer',
+      queue: port.context.queueId(this.queue),
+      on: [this.target],
+    }));
   }
 
   /** A call to the leader. The last known leader is asked first, then the other members. */
@@ -238,6 +245,7 @@ export class FifoClient {
     const commandNumber = this.nextCommandNumber;
     this.nextCommandNumber += 1;
     this.pending.set(commandNumber, { command, confirmNumber });
+    this.answers.begin();
     return commandNumber;
   }
 
@@ -327,11 +335,11 @@ export class FifoClient {
       case 'timed_out':
         return this.port.consumerTimedOut(this.queue, event.tag);
       case 'leader_change':
-        this.leader = from;
+        this.turnTo(from);
         return this.resendAll();
       case 'not_leader':
         if (this.leader === event.leader) return;
-        this.leader = event.leader;
+        this.turnTo(event.leader);
         this.resendAll();
         return this.cancelTimer();
       case 'news':
@@ -340,19 +348,26 @@ export class FifoClient {
     }
   }
 
+  /** Ends the wait for the former leader. The commands that are resent begin the next. */
+  private turnTo(leader: string | null): void {
+    if (leader !== this.leader) this.answers.end();
+    this.leader = leader;
+  }
+
   /** Answers of another leader than the known one. They may be stale, so the channel asks who leads (QQ-12). */
   private appliedByOther(from: string, commands: readonly Applied[]): void {
     const { leader: former } = this;
     this.applied(from, commands);
     askLeader({ ...this.leaderCall(MEMBERS_TIMEOUT_US), members: [from] }, (answer) => {
       if ('error' in answer || answer.leader === former) return;
-      this.leader = answer.leader;
+      this.turnTo(answer.leader);
       this.resendAll();
     });
   }
 
   /** Handles the leader's answers: forgets the commands, and tells the channel which publishes are confirmed. */
   private applied(from: string, commands: readonly Applied[]): void {
+    this.answers.end();
     this.leader = from;
     let confirmed: number[] | undefined;
     for (const { commandNumber, reply } of commands) {
@@ -368,6 +383,7 @@ export class FifoClient {
       this.pending.delete(commandNumber);
       if (pending.confirmNumber > 0) confirmed = appendTo(confirmed, pending.confirmNumber);
     }
+    if (this.pending.size > 0) this.answers.begin();
     if (confirmed !== undefined) {
       this.port.context.vm.markRule(QQ_11);
       this.port.confirmed(this.queue, confirmed);
@@ -409,7 +425,7 @@ export class FifoClient {
     this.timer = 0;
     askLeader({ ...this.leaderCall(FIND_LEADER_TIMEOUT_US), members: this.servers }, (answer) => {
       if ('error' in answer) return this.startTimer();
-      this.leader = answer.leader;
+      this.turnTo(answer.leader);
       this.resendAll();
       this.noteLastSearch(answer.leader);
     });
@@ -429,6 +445,7 @@ export class FifoClient {
   /** Drops all pending commands of a deleted queue. Returns the numbers of publishes that wait for a confirm. */
   abandon(): number[] {
     this.cancelTimer();
+    this.answers.end('abandoned');
     const open = [...this.pending].map(([, { confirmNumber }]) => confirmNumber);
     this.pending.clear();
     this.unsent.clear();

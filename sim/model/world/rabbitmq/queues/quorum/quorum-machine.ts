@@ -93,6 +93,10 @@ export class QuorumMachine extends StateMachine {
     return this.parts.fifo.number;
   }
 
+  override get subject(): StateMachine['subject'] {
+    return { queue: this.records.queue };
+  }
+
   override get versions(): StateMachine['versions'] {
     return this.upgrades === null ? null : this.runs;
   }

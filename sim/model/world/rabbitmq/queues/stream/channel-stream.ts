@@ -15,6 +15,7 @@ import type { ChannelPort, ConsumeRequest, Delivery, QueueDelivery } from '../..
 import type { Pid } from '../../../erlang/message.ts';
 import { invariant } from '../../../../kernel/invariant.ts';
 import { deletedWriterUsed, resendRenumbered, streamReaderCrashed } from '../../../records/cluster.ts';
+import type { WaitWatch } from '../../../records/measured-waits.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { findMemberPid, type MovedTo, type RegisterListener } from './coordinator-state.ts';
 import type { StreamCoordinator } from './coordinator.ts';
@@ -48,6 +49,7 @@ export class ChannelStream implements LogReaders {
   private nextSequence = 1;
   private readonly open = new Map<number, Delivery>();
   private readonly cursors = new Map<string, StreamCursor>();
+  private readonly confirms: WaitWatch;
 
   constructor(
     private readonly port: ChannelPort,
@@ -58,6 +60,11 @@ export class ChannelStream implements LogReaders {
     this.id = getStreamIdentity(record).id;
     this.queue = record.name;
     this.writer = record.pid === null ? null : getWriterPid(record.pid);
+    this.confirms = port.process.watchWaits(() => ({
+      kind: 'answer',
+      queue: port.context.queueId(this.queue),
+      on: this.writer === null ? [] : [this.writer.node],
+    }));
   }
 
   get pid(): Pid {
@@ -122,7 +129,10 @@ export class ChannelStream implements LogReaders {
     this.nextSequence += 1;
     this.write(sequence, delivery);
     // Publishes without confirms are not kept.
-    if (delivery.confirmNumber > 0) this.open.set(sequence, delivery);
+    if (delivery.confirmNumber > 0) {
+      this.open.set(sequence, delivery);
+      this.confirms.begin();
+    }
     if (this.isSlow || this.open.size < SOFT_LIMIT) return;
     const { process, context } = this.port;
     context.vm.markRule(S4_4);
@@ -158,6 +168,8 @@ export class ChannelStream implements LogReaders {
       this.open.delete(sequence);
       confirmed.push(delivery.confirmNumber);
     }
+    if (confirmed.length > 0) this.confirms.end();
+    if (this.open.size > 0) this.confirms.begin();
     if (this.isSlow && this.open.size < SOFT_LIMIT) {
       this.isSlow = false;
       this.flowChanged();
@@ -167,8 +179,11 @@ export class ChannelStream implements LogReaders {
 
   private moveTo(writer: WriterPid): void {
     if (writer === this.writer) return;
+    this.confirms.end();
     this.writer = writer;
-    if (this.open.size > 0) this.resend();
+    if (this.open.size === 0) return;
+    this.confirms.begin();
+    this.resend();
   }
 
   /** The writer confirms the numbers that it got, so a publish that is resent under another number stays open. */
@@ -299,6 +314,7 @@ export class ChannelStream implements LogReaders {
   abandon(): number[] {
     const open = [...this.open.values()].map(({ confirmNumber }) => confirmNumber);
     this.open.clear();
+    this.confirms.end('abandoned');
     return open;
   }
 }

@@ -62,6 +62,10 @@ export class CoordinatorMachine extends StateMachine {
     if (snapshot !== null) this.install(snapshot.state);
   }
 
+  override get subject(): StateMachine['subject'] {
+    return { group: 'stream_coordinator' };
+  }
+
   /** The state of a stream as this member knows it. The leader may know a later one. */
   stream(id: string): StreamRecord | undefined {
     return this.streams.get(id);

@@ -49,6 +49,13 @@ export class Writer extends LogMember<WriterMailbox> {
   /** Readers on this node. Each sends the log to one replica. */
   private readers: Pid<typeof MORE>[] = [];
   private readonly depth: DepthRecorder;
+  /** The replicas that lacked the oldest uncommitted chunk before the present acknowledgements. */
+  private lagging: readonly string[] | undefined;
+  private readonly commits = this.watchWaits(() => ({
+    kind: 'commit',
+    queue: this.records.queue,
+    on: this.lagging ?? this.listLagging(),
+  }));
   /** True if there is a later epoch. The end of this writer is then no news of the stream, and not recorded. */
   isOutdated = false;
   /** Number of messages in the metrics of the node, which are updated every 5 s (S4-19). */
@@ -85,6 +92,7 @@ export class Writer extends LogMember<WriterMailbox> {
       case 'stream_write':
         return this.take(message.entry);
       case 'stream_ack':
+        if (this.commits.isLong) this.lagging ??= this.listLagging();
         if (message.chunk > (this.acked.get(message.node) ?? Infinity))
           this.acked.set(message.node, message.chunk);
         return;
@@ -127,6 +135,7 @@ export class Writer extends LogMember<WriterMailbox> {
     this.count();
     const chunk = new Chunk(log.nextOffset, this.epoch, this.vm.systemTimeUs, batch);
     this.append(chunk);
+    this.commits.begin();
     const bySender = new Map<ChannelPid, number[]>();
     for (const { sender, sequence } of batch) {
       if (sender !== null) getOrInsert(bySender, sender, () => []).push(sequence);
@@ -168,14 +177,21 @@ export class Writer extends LogMember<WriterMailbox> {
     );
     if (agreed > this.committed) {
       this.vm.markRule(S4_2);
+      this.commits.end();
+      if (agreed < this.log.lastChunk!.id) this.commits.begin();
       this.committed = agreed;
       while ((this.unconfirmed.peek()?.chunk ?? Infinity) <= agreed) this.confirm(this.unconfirmed.shift()!);
       this.notifyListeners();
     }
+    this.lagging = undefined;
     if (this.repeated.length === 0) return;
     const { repeated } = this;
     this.repeated = repeated.filter(({ chunk }) => chunk > this.committed);
     for (const one of repeated) if (one.chunk <= this.committed) this.confirm(one);
+  }
+
+  private listLagging(): readonly string[] {
+    return [...this.acked].flatMap(([node, chunk]) => (chunk > this.committed ? [] : node));
   }
 
   private agreed(): number {

@@ -62,7 +62,7 @@ describe('a transaction', () => {
   test('CLU-9: a transaction waits for the local disk only if it writes a disc table', () => {
     const { world, nodes } = cluster();
     const [a] = nodes as [MnesiaNode];
-    a.vm.disk.fsyncUs = () => 500_000;
+    a.vm.disk.setSpeed(() => 500_000, 0);
     const ram = a.write(facts, 'sky', 'blue');
     const disc = a.write(invariants, 'speed', '50');
     world.runUntil(4);

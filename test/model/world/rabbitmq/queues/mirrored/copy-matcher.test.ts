@@ -72,7 +72,7 @@ describe('the two copies of a publish', () => {
 
   it('MIR-31: a mirror confirms a persistent message only after its own disk sync', () => {
     const { world, channel, leader, mirror } = setUp();
-    world.disks.get('b')!.fsyncUs = () => 300_000;
+    world.disks.get('b')!.setSpeed(() => 300_000, 0);
     const message = world.message(1);
     sendTo(channel, leader, message, 1, false);
     sendTo(channel, mirror, message, 1, true);

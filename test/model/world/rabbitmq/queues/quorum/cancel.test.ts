@@ -18,6 +18,7 @@ test.each([
   const process = {
     pid: pid('a'),
     call: () => {},
+    watchWaits: () => ({ begin: () => {}, end: () => {} }),
     send: (_to: unknown, { command }: { command: { ids: number[] } }) => sent.push(...command.ids),
   };
   const vm = { markRule: () => {}, netKernel: { options: { netTicktimeUs: 0 } } };
