@@ -117,6 +117,9 @@ const OF_REASONS: Readonly<Record<ReasonText['kind'], StateTest | null>> = {
   resendNeverConfirmed: null,
   moved: null,
   handoverGap: null,
+  waitedForMetadata: outOfContact,
+  heldDeliveries: null,
+  slowDisk: null,
 };
 
 const OF_CAUSES: Readonly<Partial<Record<CauseKind, StateTest>>> = {

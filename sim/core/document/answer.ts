@@ -1,5 +1,6 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
 import type { Answer } from '../analysis/result/answer.ts';
+import type { ChainSetting } from '../analysis/result/chain.ts';
 import { listWhyLines } from '../analysis/words/why-lines.ts';
 import { type Blocks, caveat, field, paragraph } from './blocks.ts';
 import type { Block, Tone, VerdictBlock } from './document.ts';
@@ -41,14 +42,18 @@ export function chooseTone({
   return twice > 0 ? 'duplicated' : rating;
 }
 
-/** `entries` explain further damage, below the chain. */
+/** `further` explains other damage and waits below the chain, and cites these `timers`. */
 export function describeWhy(
   answer: Pick<Answer, 'why' | 'chain' | 'is_uneventful' | 'delays'>,
   further: readonly Block[] = [],
+  timers: readonly ChainSetting[] = [],
 ): Blocks {
   const { why, chain } = answer;
   if (answer.is_uneventful) return further.length > 0 && field('Why', '', further);
   if (chain === undefined) return field('Why', why, further);
-  const events = listWhyLines(chain, answer.delays).map(({ moment, text }) => ({ time: moment, text }));
+  const events = listWhyLines(chain, answer.delays, timers).map(({ moment, text }) => ({
+    time: moment,
+    text,
+  }));
   return field('Why', '', { kind: 'timeline', events }, further);
 }

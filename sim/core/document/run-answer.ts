@@ -15,6 +15,7 @@ import { capitalise, formatCounted } from '../analysis/words/phrases.ts';
 import { describeVerdict, describeWhy } from './answer.ts';
 import { type Blocks, command, details, field, flatten, IN_FULL, only, paragraph, prose } from './blocks.ts';
 import type { Block, Inline, VerdictBlock } from './document.ts';
+import { describeWaits } from './wait-parts.ts';
 import { chooseTone } from './tone.ts';
 import { describeRunNotes, listLimits } from './run-notes.ts';
 import { listDamageEntries, type WhyEntries } from '../analysis/words/damage-lines.ts';
@@ -28,11 +29,12 @@ export function describeOutcome(result: RunResult): Blocks {
   const { answer, lanes, services } = result;
   const entries = listDamageEntries(answer, findPublisherWords(result));
   const verdict = describeHeadline(result);
+  const waits = describeWaits(result);
   const conditions = listNewConditions(result, entries);
   return [
     { ...verdict, text: (lanes && answer.statements?.[0]?.beside_lanes) ?? verdict.text },
     lanes && { kind: 'lanes', lanes, services },
-    describeWhy(answer, describeOtherDamage(entries)),
+    describeWhy(answer, [...describeOtherDamage(entries), ...waits.blocks], waits.timers),
     field('At end', conditions.map(({ text }) => text).join(' ')),
     describeRunNotes(result),
   ];

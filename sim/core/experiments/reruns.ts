@@ -140,11 +140,11 @@ export class Reruns {
   }
 }
 
-export function countAffordableReruns({ events }: ScenarioRun): number {
+function countAffordableReruns({ events }: ScenarioRun): number {
   return Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, events)));
 }
 
-export function toRerunResult({ result, deliveryWaits }: ScenarioRun): RerunResult {
+function toRerunResult({ result, deliveryWaits }: ScenarioRun): RerunResult {
   return { ...result, deliveryWaits };
 }
 

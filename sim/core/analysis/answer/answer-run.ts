@@ -30,6 +30,7 @@ import type { ChainLink } from '../result/chain.ts';
 import { addFactors } from './single-run/add-factors.ts';
 import { findUnstatedFailure } from './single-run/failed-check.ts';
 import { listDelays } from './single-run/list-delays.ts';
+import { citeTimers } from '../why/chain/timers.ts';
 import { explainRedeliveries, listDamages } from './single-run/list-damages.ts';
 import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
 import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
@@ -164,11 +165,13 @@ function buildExplainedResult(
   const atEnd = listFinalConditions(result, facts);
   const damages = listDamages(explained, impacts, damageFacts, verdict.judgement.checked);
   const delays = listDelays(explained, impacts, damageFacts, verdict.judgement.checked);
+  const waits = explainer.divideWaits(metrics);
   const drawn = {
     ...explained,
     answer: {
-      ...addFactors({ ...explained.answer, ...damages }, impacts, scenario, damageFacts),
+      ...citeTimers(addFactors({ ...explained.answer, ...damages }, impacts, scenario, damageFacts), waits),
       ...delays,
+      ...(waits.length > 0 && { waits }),
       ...(atEnd.length > 0 && { at_end: atEnd }),
     },
     lanes: buildRunLanes(

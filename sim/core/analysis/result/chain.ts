@@ -86,7 +86,7 @@ export interface ChainLink {
   readonly ended_at?: number;
   /** The settings that decided it, the decisive one first. */
   readonly settings: readonly ChainSetting[];
-  /** Timers that ran during a wait, but that no rerun has shown to change it. */
+  /** Timers that ran during a wait, but that ended no part of it. */
   readonly timers?: readonly ChainSetting[];
   /** The indexes of the links that caused it. */
   readonly because: readonly number[];

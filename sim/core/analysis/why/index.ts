@@ -11,7 +11,6 @@ export {
 } from './chain/blame.ts';
 export type { DescribedCause } from './chain/cause-list.ts';
 export { findImpactLink } from './chain/shorten.ts';
-export { blameTimers } from './chain/timers.ts';
 export { explainRun } from './explain-run.ts';
 export { Ledger } from './ledger.ts';
 export { summariseStalls } from './stalls/stall-texts.ts';

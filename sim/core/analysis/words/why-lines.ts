@@ -25,28 +25,45 @@ const NO_LINKS = 'No record shows the cause.';
 const isNote = ({ kind }: ChainLink): boolean => kind.startsWith('note_');
 const identifySetting = ({ path, key }: ChainSetting): string => path ?? key;
 
-/** The key links of a chain, and how much they explain. The settings of the links in between move to the next line. */
-export function listWhyLines(chain: Chain, delays: readonly DelayCause[] = []): readonly WhyLine[] {
+/**
+ * The key links of a chain, and how much they explain. The settings of the links in between move to the next line.
+ * `timers` are left to the parts of a wait that follow these lines.
+ */
+export function listWhyLines(
+  chain: Chain,
+  delays: readonly DelayCause[] = [],
+  timers: readonly ChainSetting[] = [],
+): readonly WhyLine[] {
   const { links } = chain;
   const named = new Set<string>();
+  const isInParts = (setting: ChainSetting): boolean =>
+    timers.some((timer) => identifySetting(timer) === identifySetting(setting));
   const lines = listShownLinks(chain).map((link) => {
     const sharers = delays.filter((delay) => sharesWait(delay, link));
-    const settings = [...listShownSettings(link, links), ...sharers.flatMap((each) => each.settings)].filter(
-      (setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)),
-    );
+    const settings = listShownSettings(link, links)
+      .filter((setting) => link.timers === undefined || !isInParts(setting))
+      .filter((setting) => sharers.every((sharer) => sharesSetting(sharer, setting)))
+      .filter((setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)));
     return {
       moment: isNote(link) ? '' : formatMoment(link.time),
       text: appendSettings(addSharers(link, sharers), settings),
     };
   });
-  const factors = (chain.factors ?? []).map((factor) =>
-    appendSettings(
-      factor,
-      factor.settings.filter((setting) => !named.has(identifySetting(setting))),
-    ),
-  );
+  const factors = (chain.factors ?? [])
+    .filter(({ settings }) => !settings.some(isInParts))
+    .map((factor) =>
+      appendSettings(
+        factor,
+        factor.settings.filter((setting) => !named.has(identifySetting(setting))),
+      ),
+    );
   const remarks = [...factors, ...describeAttribution(chain), ...describeExtent(chain)];
   return [...lines, ...remarks.map((text) => ({ moment: '', text }))];
+}
+
+/** A line about several clients cites only what all of them have. */
+function sharesSetting({ settings }: DelayCause, { key, value }: ChainSetting): boolean {
+  return settings.some((own) => own.key === key && own.value === value);
 }
 
 /** Waits with one cause share a line. */

@@ -1,17 +1,12 @@
-/** Confirms the faults and the timers of "Why" by reruns. */
+/** Confirms the faults of "Why" by reruns. */
 import { confirmBlame } from '../../experiments/confirm-blame.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AsyncFeature } from '../../experiments/rounds.ts';
 import { isLargeRun } from '../../fixes/measures/needs-fix.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { checkTimers } from './check-timers.ts';
-
-export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<ScenarioRun> {
-  return yield* checkTimers(scenario, yield* checkFaults(scenario, run));
-}
 
 /** A large run is spared its reruns if its representatives need the same faults. */
-async function* checkFaults(scenario: Scenario, run: ScenarioRun): AsyncFeature<ScenarioRun> {
+export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<ScenarioRun> {
   const { answer, headline, seed } = run.result;
   const { chain } = answer;
   const blamed = listBlamedSteps(scenario, run);

@@ -18,6 +18,7 @@ import { FactLog, type DecisionMoment, type OtherFact, type StepFact } from './f
 import { linkFirstCauses } from './first-causes.ts';
 import { LinkHistories } from './link-history.ts';
 import { LostPeers } from './lost-peers.ts';
+import { MeasuredWaits } from './measured-waits.ts';
 import { type NodeHistory, NodeHistories } from './node-history.ts';
 import { MissingRoutes } from './missing-routes.ts';
 import { PartitionHistory } from './partition-history.ts';
@@ -71,6 +72,7 @@ export class History extends FactLog {
   readonly steps = new Spans<StepFact>(STEPS_MAX);
   readonly alarms: AlarmHistory;
   readonly waits: WaitHistory;
+  readonly measuredWaits: MeasuredWaits;
   readonly shortages: ShortageHistory;
   readonly phases = new Spans<HistoryPhase>();
   /** In the order in which they began. */
@@ -88,13 +90,14 @@ export class History extends FactLog {
   readonly streams: StreamSubscriptions;
   /** The periods in which a link had more to send than its bandwidth allows. Known when the run has ended. */
   saturations: readonly LinkSaturation[] = [];
-  private readonly sessions: ProxySessions;
+  readonly sessions: ProxySessions;
   private readonly stepListeners: OnStep[] = [];
 
   /** Subscribes to the journal, before its first record. */
   constructor(journal: Journal) {
     super(journal);
     this.waits = new WaitHistory(journal, this.records);
+    this.measuredWaits = new MeasuredWaits(journal);
     this.peers = new LostPeers(journal, this);
     this.separations = new Separations(journal);
     this.nodes = new NodeHistories(journal, this);

@@ -3,11 +3,17 @@ import type { Journal } from '../../../../model/kernel/journal.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { waitingForTables } from '../../../../model/world/records/cluster.ts';
 import * as records from '../../../../model/world/records/pods.ts';
-import { type Span, Spans } from './spans.ts';
+import { type Span, Spans, StateSpans } from './spans.ts';
+
+export interface PodPeriod extends Span {
+  readonly state: records.PodState | 'volume';
+}
 
 export interface PodHistory {
   readonly name: string;
   state: records.PodState;
+  /** Its states since the first change. `volume`: it is `waiting` for its volume. */
+  readonly periods: StateSpans<PodPeriod>;
   /** The reason for which the pod is `terminating`; null in other states. */
   deletion: records.PodDeletion | null;
   /** True: the set has become smaller, and wants no such pod anymore. */
@@ -59,6 +65,7 @@ export class PodHistories {
     journal.on(records.podState, ({ timeUs, node, state, why, because }) => {
       const pod = getPod(node);
       pod.state = journal.text(state) as records.PodState;
+      pod.periods.enter({ state: pod.state, fromUs: timeUs, untilUs: Infinity });
       pod.deletion = pod.state === 'terminating' ? (journal.text(why) as records.PodDeletion) : null;
       pod.because = because || pod.because;
       if (pod.deletion === 'rolling update') this.rollouts.add(pod.because);
@@ -73,7 +80,8 @@ export class PodHistories {
       } else pod.troubledSinceUs ??= timeUs;
       this.updateWait();
     });
-    journal.on(records.volumeAwaited, ({ node, machine, why }) => {
+    journal.on(records.volumeAwaited, ({ timeUs, node, machine, why }) => {
+      getPod(node).periods.enter({ state: 'volume', fromUs: timeUs, untilUs: Infinity });
       getPod(node).volume = { machine: journal.text(machine), isInUse: journal.text(why) === 'in use' };
     });
     journal.on(records.probeFailed, ({ node, probe }) => {
@@ -123,6 +131,7 @@ export class PodHistories {
     return getOrInsert(this.byName, name, () => ({
       name,
       state: 'ready',
+      periods: new StateSpans(),
       deletion: null,
       isSurplus: false,
       troubledSinceUs: null,
@@ -131,6 +140,10 @@ export class PodHistories {
       volume: null,
       awaitsTables: false,
     }));
+  }
+
+  listPeriods(name: string): readonly PodPeriod[] {
+    return this.byName.get(name)?.periods.all ?? [];
   }
 
   /** Pods that have changed their state at least once. */

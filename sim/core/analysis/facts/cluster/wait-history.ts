@@ -1,9 +1,16 @@
 /** The waits that clients, connections and links have recorded. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
-import { type SubjectKind, waitBegan, waitEnded } from '../../../../model/world/records/reasons.ts';
+import {
+  type SilenceEnd,
+  silenceEnded,
+  type SubjectKind,
+  waitBegan,
+  waitEnded,
+  watchdogFired,
+} from '../../../../model/world/records/reasons.ts';
 import type { LoggedRecord, RecordLog } from './record-log.ts';
-import type { Span } from './spans.ts';
+import { type Span, Spans } from './spans.ts';
 
 /** Beyond this many waits of one subject, neighbours of the same kind are merged. */
 const WAITS_MAX = 200;
@@ -13,12 +20,19 @@ export interface RecordedWait extends Span {
   /** The node, queue or peer that is waited for; empty if there is none. */
   readonly on: string;
   readonly record: LoggedRecord;
+  readonly subject: string;
+  /** For a silence that has ended: how, and the record for which the other side closed the connection. */
+  ending?: { readonly how: SilenceEnd; readonly because: number };
 }
 
 export class WaitHistory {
   /** By subject, and by what it waits for. */
   private readonly bySubject = new Map<string, Map<string, RecordedWait[]>>();
   private readonly open = new Map<number, RecordedWait>();
+  /** The silences that a heartbeat or net tick timeout has ended, in that order. */
+  readonly timedOut = new Spans<RecordedWait>();
+  /** By client: the moments at which its watchdog dropped its connection. */
+  private readonly watchdogs = new Map<string, Spans<Span>>();
 
   constructor(journal: Journal, log: RecordLog) {
     journal.on(waitBegan, ({ number, timeUs, scope, subject, kind, on }) => {
@@ -28,6 +42,7 @@ export class WaitHistory {
         kind: journal.text(kind),
         on: journal.text(on),
         record,
+        subject: journal.text(subject),
         fromUs: timeUs,
         untilUs: Infinity,
       };
@@ -40,6 +55,16 @@ export class WaitHistory {
       if (waits.length % WAITS_MAX === WAITS_MAX - 1) mergeClosest(waits);
       waits.push(wait);
       this.open.set(number, wait);
+    });
+    journal.on(silenceEnded, ({ explains, ending, because }) => {
+      const wait = this.open.get(explains);
+      if (wait === undefined) return;
+      wait.ending = { how: journal.text(ending) as SilenceEnd, because };
+      if (wait.ending.how === 'timed_out') this.timedOut.begin(wait);
+    });
+    journal.on(watchdogFired, ({ timeUs, client }) => {
+      const own = getOrInsert(this.watchdogs, journal.text(client), () => new Spans<Span>(WAITS_MAX));
+      own.begin({ fromUs: timeUs, untilUs: timeUs });
     });
     journal.on(waitEnded, ({ timeUs, explains }) => {
       const wait = this.open.get(explains);
@@ -54,6 +79,10 @@ export class WaitHistory {
   list(scope: SubjectKind, subject: string): readonly RecordedWait[] {
     const all = [...(this.bySubject.get(`${scope} ${subject}`)?.values() ?? [])].flat();
     return all.toSorted((a, b) => a.record.number - b.record.number);
+  }
+
+  hasWatchdogFired(client: string, timeUs: number): boolean {
+    return this.watchdogs.get(client)?.all.some(({ fromUs }) => fromUs === timeUs) === true;
   }
 
   listFor(scope: SubjectKind, subject: string, on: string): readonly RecordedWait[] {
@@ -74,6 +103,7 @@ function mergeClosest(waits: RecordedWait[]): void {
   const merged = new Set<RecordedWait>();
   for (const pair of pairs.toReversed().filter((each) => closest.has(each))) {
     pair.before.untilUs = Math.max(pair.before.untilUs, pair.wait.untilUs);
+    pair.before.ending = pair.wait.ending;
     merged.add(pair.wait);
   }
   waits.splice(0, waits.length, ...waits.filter((wait) => !merged.has(wait)));

@@ -58,6 +58,7 @@ export interface MeasuredSubscriber {
   readonly lateness: GapSpan | null;
   /** The client that published that message. */
   readonly latestPublisher: string;
+  readonly wasLatestRequeued: boolean;
   /** A fault has delayed its messages for long, here or upstream, beyond any backlog and planned retries. */
   readonly isDelayedByFault: boolean;
 }
@@ -96,6 +97,7 @@ export function settleWaits(meter: WaitMeter, sources: WaitSources): readonly Me
     waits: settlement.listWaits(log),
     lateness: findLateness(log),
     latestPublisher: log.latestPublisher,
+    wasLatestRequeued: log.wasLatestRequeued,
     isDelayedByFault: log.greatestLateness !== null && settlement.isDelayedByFault(log, new Set()),
   }));
 }

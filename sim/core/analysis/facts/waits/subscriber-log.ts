@@ -7,6 +7,7 @@ import {
   type QueueAccount,
   SHORT_WAIT_US,
 } from '../messages/accounts.ts';
+import { CopyFlag } from '../messages/message-flags.ts';
 import { compareByLength } from '../messages/gap-meter.ts';
 import { type PagePool, StateTable } from '../messages/state-table.ts';
 import type { PossibleConsumer } from '../messages/stays.ts';
@@ -65,6 +66,8 @@ export class SubscriberLog {
   greatestLateness: Span | null = null;
   /** The client that published that message. */
   latestPublisher = '';
+  /** True if the queue had taken that message back from a consumer. */
+  wasLatestRequeued = false;
   /** For a service: when outputs were overdue because its work was in vain. */
   readonly owed: Span[] = [];
   /** When a fault made attempts fail, up to the next attempt at the same job. A service owes its outputs meanwhile. */
@@ -131,7 +134,7 @@ export class SubscriberLog {
     else heldUs.sinceFault = Math.max(heldUs.sinceFault, untilUs - Math.max(fromUs, firstFaultUs));
   }
 
-  addLateness({ copies }: MessageFeed, dueUs: number, untilUs: number): void {
+  addLateness({ copies }: MessageFeed, sequence: number, dueUs: number, untilUs: number): void {
     const fromUs = Math.max(dueUs, this.startUs);
     if (untilUs - fromUs < SHORT_WAIT_US) return;
     merge(this.late, fromUs, untilUs);
@@ -139,6 +142,7 @@ export class SubscriberLog {
     if (known !== null && untilUs - fromUs <= known.untilUs - known.fromUs) return;
     this.greatestLateness = { fromUs, untilUs };
     this.latestPublisher = copies.publisher.name;
+    this.wasLatestRequeued = (copies.flags.get(sequence) & CopyFlag.requeued) !== 0;
   }
 }
 

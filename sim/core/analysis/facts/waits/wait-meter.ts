@@ -137,6 +137,7 @@ export class WaitMeter {
       const startedUs = timeUs - elapsedUs;
       log.addLateness(
         feed,
+        sequence,
         latencyUs === -1 ? this.estimateDueUs(feed, sequence) : startedUs - latencyUs,
         startedUs,
       );
@@ -149,7 +150,8 @@ export class WaitMeter {
       feed.takenCount += feed.taken.addBits({ sequence, messages, stride }, 1);
       feed.highestTaken = sequence + (messages - 1) * stride;
       log.start(timeUs, Infinity);
-      if (latencyUs === -1) log.addLateness(feed, this.estimateDueUs(feed, feed.highestTaken), timeUs);
+      if (latencyUs === -1)
+        log.addLateness(feed, feed.highestTaken, this.estimateDueUs(feed, feed.highestTaken), timeUs);
     });
   }
 

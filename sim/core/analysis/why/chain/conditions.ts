@@ -378,7 +378,7 @@ export class Conditions {
     const period = { ...moment, queue, workloads: [], wants: 'confirm', isLasting: false } as const;
     return new QueueObstacles(history)
       .listLostQuorum(period)
-      .map(({ explain }): Explanation => ({ ...explain(), role: 'condition' }))
+      .map(({ explain }): Explanation => ({ ...explain!(moment), role: 'condition' }))
       .filter((loss) => !isOffline || combinesFaults(loss, known));
   }
 

@@ -5,7 +5,7 @@ import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import type { AlarmMetrics, NodeResources } from '../../../../model/world/records/resource-metrics.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
-import { listFew, formatSeconds } from '../../words/phrases.ts';
+import { listFew, formatMoment, formatSeconds, formatTimes } from '../../words/phrases.ts';
 import {
   describeFailedBoots,
   describeFilling,
@@ -58,7 +58,15 @@ function describeAlarm(shortage: Shortage, facts: ShortageFacts): string {
   const scope = Object.keys(facts.resources).length > 1 ? 'publishers on every node' : 'all publishers';
   if (alarm === undefined) return `The alarm blocked ${scope}.`;
   const end = alarm.until === null ? 'never cleared' : `lasted ${formatSeconds(alarm.until - alarm.from)}`;
-  return `The alarm blocked ${scope} and ${end}.`;
+  return joinSentences(`The alarm blocked ${scope} and ${end}.`, describeRecurrence(shortage, facts));
+}
+
+function describeRecurrence({ node, resource }: Shortage, { resources }: ShortageFacts): string {
+  const alarms = resources[node]!.alarms.filter((alarm) => alarm.resource === resource);
+  if (alarms.length < 2) return '';
+  const seconds = alarms.reduce((sum, { from, until }) => sum + (until ?? from) - from, 0);
+  const total = `${alarms.at(-1)!.until === null ? 'more than ' : ''}${formatSeconds(seconds)}`;
+  return `It was raised ${formatTimes(alarms.length)} from ${formatMoment(alarms[0]!.from)} on, for ${total} in all.`;
 }
 
 function describeOtherAlarms({ node, resource }: Shortage, { shortages }: ShortageFacts): string {

@@ -17,6 +17,8 @@ import type { JobGroup } from '../../result/work.ts';
 import type { BacklogExplainer } from '../stalls/obstacles/backlog.ts';
 import { buildChain, type ChainContext } from './build-chain.ts';
 import type { ConfirmLatencyLookup } from './confirm-window.ts';
+import type { DividedWait } from '../../result/wait-parts.ts';
+import { WaitDivider, type DividedMetrics } from './divided-waits.ts';
 import { Conditions } from './conditions.ts';
 import { DECIDED_BY_LEDGER, type JobLeads, JobTracer, listKeys } from './jobs.ts';
 import { explainLineageBreak } from './lineage-breaks.ts';
@@ -53,7 +55,7 @@ export class Explainer {
   /** `describeShortage` has the metrics of memory and disk, which no record holds. */
   constructor(
     readonly history: History,
-    reasons: Reasons | null,
+    private readonly reasons: Reasons | null,
     readonly scenario: Scenario,
     performed: PerformedChaos & { readonly durationUs: number },
     describeShortage: (shortage: Shortage) => string,
@@ -99,11 +101,7 @@ export class Explainer {
     if (reason === null) {
       const workloads = this.scenario.workloads.filter(({ name }) => clients.includes(name));
       const period = { fromUs: from * SECOND_US, untilUs: (until ?? from) * SECOND_US };
-      return this.buildFrom(
-        explainFailingHandlers(this.history, workloads, period) ??
-          this.jobs.findCompetingQueues(clients, from),
-        queues,
-      );
+      return this.buildFrom(explainFailingHandlers(this.history, workloads, period), queues);
     }
     const escape =
       until === null ? [] : this.conditions.findEscape(clients, from * SECOND_US, until * SECOND_US);
@@ -282,10 +280,13 @@ export class Explainer {
     const end =
       // Brief failures do not explain the backlog of consumers that kept working.
       explainFailingHandlers(this.history, workloads, period, wasBusy ? halfUs : 0) ??
+      (subscriber.wasLatestRequeued ? this.jobs.findHeldDelivery(queue, period) : null) ??
       explainUnevenLoad(this.history, subscriber, period, busy) ??
       (wasBusy ? explainRepeatedWork(workloads, repeats, period) : null) ??
       // Consumers that were free, and got other messages, only lacked those of one publisher.
-      (wasBusy || hasWaited ? null : this.jobs.findHeldPublisher(subscriber.latestPublisher, period)) ??
+      (wasBusy || hasWaited
+        ? null
+        : this.jobs.findHeldPublisher(subscriber.latestPublisher, queue, period)) ??
       this.jobs.findDelay(
         workloads.map(({ name }) => name),
         queue,
@@ -293,6 +294,14 @@ export class Explainer {
         wasBusy,
       );
     return withholdTimers(this.buildFrom(end, [queue]));
+  }
+
+  /** The longest wait of each service, in its parts. */
+  divideWaits(metrics: DividedMetrics): readonly DividedWait[] {
+    const { reasons, scenario, context } = this;
+    return reasons === null
+      ? []
+      : new WaitDivider(reasons.obstacles, scenario.workloads, context.locate, metrics).list();
   }
 
   explainLag(queue: string): Chain {

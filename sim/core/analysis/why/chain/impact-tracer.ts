@@ -231,7 +231,8 @@ export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
     traceResends(facts, part) ?? explainer?.explainJobs(group, leads, publisherStall ? undefined : cause);
   if (explainer === undefined || chain === undefined) return { cause, chain, messages };
   const confirmStall = findConfirmStall(facts, group);
-  const holdUp = confirmStall?.reason;
+  const holdUp =
+    confirmStall?.reason?.further?.find(({ kind }) => kind === 'lostQuorum') ?? confirmStall?.reason;
   // Without a quorum, no other node could have confirmed the messages either.
   const lacksQuorum =
     holdUp?.kind === 'lostQuorum' &&

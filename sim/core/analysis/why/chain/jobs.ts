@@ -237,27 +237,26 @@ export class JobTracer {
     );
   }
 
-  /** Explains the period by the waits of the client's own workload. Null unless that originates messages. */
-  findHeldPublisher(client: string, period: Span): Explanation | null {
-    const workload = this.workloads
-      .filter(isOriginator)
-      .find((each) => listClientNames(each).includes(client));
-    return (workload && this.obstacles?.explainOwn(workload, period)) ?? null;
+  /** What kept a message with its publisher. Null unless that was held up from the time at which it was due. */
+  findHeldPublisher(client: string, queue: string, period: Span): Explanation | null {
+    const workloads = this.workloads.filter(
+      (each) => isOriginator(each) && listClientNames(each).includes(client),
+    );
+    if (workloads.length === 0 || this.obstacles === null) return null;
+    const held = {
+      ...period,
+      workloads,
+      queue,
+      wants: 'publish',
+      isLasting: false,
+      isCutShort: true,
+    } as const;
+    return this.obstacles.divide(held)[0]?.reason ? this.obstacles.explain(held) : null;
   }
 
-  /** The queues of one channel share its prefetch and its handlers, which no record shows as a wait. */
-  findCompetingQueues(clients: readonly string[], from: number): Explanation | null {
-    const consumer = this.workloads.find(
-      (each) => clients.includes(each.name) && getWorkloadQueues(each).length > 1,
-    );
-    if (consumer === undefined) return null;
-    const text = `Consumer "${consumer.name}" consumes from several queues on one channel`;
-    return this.createOrigin(
-      { reason: 'stalled', queue: consumer.name, from },
-      text,
-      [consumer.name],
-      ['global_prefetch', 'prefetch'],
-    );
+  findHeldDelivery(queue: string, period: Span): Explanation | null {
+    const held = { ...period, workloads: [], queue, wants: 'delivery', isLasting: false } as const;
+    return this.obstacles?.explainHeldDelivery(held) ?? null;
   }
 
   /** Null unless a publisher has republished messages. */

@@ -1,7 +1,9 @@
 /**
  * A record of a wait cites the timers that were running, but the wait may have ended for another reason. So a link
- * holds them in `timers`, and they only join its `settings` once a rerun with another value has changed the wait.
+ * holds them in `timers`, and they only join its `settings` if they have ended a part of a wait.
  */
+import type { Answer } from '../../result/answer.ts';
+import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
 import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
 
 /** Frameworks have names of their own, and often take a plain number. */
@@ -33,8 +35,40 @@ export function withholdTimers(chain: Chain): Chain {
   return { ...chain, links };
 }
 
-/** The link or cause with the timers of these paths among its settings. */
-export function blameTimers<Link extends Pick<ChainLink, 'settings' | 'timers'>>(
+/** The answer in which the timers that ended a part of these waits count as settings. */
+export function citeTimers(answer: Answer, waits: readonly DividedWait[]): Answer {
+  const { chain, columns } = answer;
+  const parts = waits.flatMap((wait) => wait.parts);
+  const paths = parts.flatMap(({ settings }) => settings.flatMap(({ path }) => path ?? []));
+  if (parts.length === 0) return answer;
+  return {
+    ...answer,
+    ...(chain && {
+      chain: { ...chain, links: omitIdleDetection(chain, parts).map((link) => blameTimers(link, paths)) },
+    }),
+    ...(columns && {
+      columns: columns.map((each) =>
+        each.cause ? { ...each, cause: blameTimers(each.cause, paths) } : each,
+      ),
+    }),
+  };
+}
+
+/** That a node declared a peer down is no part of a wait that something else has ended. */
+function omitIdleDetection(
+  { links, wait_ended: ended }: Chain,
+  parts: readonly WaitPart[],
+): readonly ChainLink[] {
+  const hasMattered =
+    parts.some(({ kind }) => kind === 'net_tick_timeout') ||
+    links.some(({ key, role }) => key && role === 'strategy');
+  if (ended === undefined || hasMattered) return links;
+  return links.map((link) =>
+    link.role === 'detection' && link.kind === 'nodedown' ? { ...link, key: false } : link,
+  );
+}
+
+function blameTimers<Link extends Pick<ChainLink, 'settings' | 'timers'>>(
   link: Link,
   paths: readonly string[],
 ): Link {

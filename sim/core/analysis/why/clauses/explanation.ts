@@ -81,7 +81,7 @@ export interface Reason extends Explanation {
   /** For a stall: the queue as a noun phrase, if the reason is that it was unavailable. */
   readonly unavailable?: string;
   /** For a stall: what explains the parts that this reason does not cover. */
-  readonly further?: readonly Explanation[];
+  readonly further?: readonly Reason[];
   /** For a stall: the sentences of this reason and the further ones, in the order in which they held. */
   readonly course?: string;
   /** For a stall: present if neither the clients nor their queue recorded it, but something further along the path. */

@@ -73,10 +73,8 @@ export interface QueueRoles {
   readonly replicas: readonly string[];
   /** The waiting node hears from no majority of the replicas. */
   readonly lacksQuorum?: boolean;
-  /** A publisher to the queue that is connected to the peer for which the node waits. */
-  readonly publisher?: string | undefined;
-  /** The leader hears from no publisher's node, so it has no new message for which to wait for its replicas. */
-  readonly lacksPublishers?: boolean;
+  /** A workload that is connected to the waiting node, if the reader cannot know that it matters. */
+  readonly client?: string;
 }
 
 /** Why a node that hears nothing from a peer cannot serve a queue. */
@@ -84,12 +82,10 @@ function describeDependency(node: string, peer: string, queue: QueueRoles | null
   const silence = `${node} got no response from ${peer}`;
   if (queue === null) return silence;
   const name = nameQueue(queue.name, queue.type);
+  const subject = queue.client === undefined ? node : `${node}, to which "${queue.client}" was connected,`;
   if (peer === queue.leader)
-    return `${silence}, ${queue.isReplicated ? 'the leader' : 'the only replica'} of ${name}`;
+    return `${subject} got no response from ${peer}, ${queue.isReplicated ? 'the leader' : 'the only replica'} of ${name}`;
   const isAwaited = queue.replicas.includes(peer) && (queue.type === 'classic' || queue.lacksQuorum === true);
-  const isStarved = queue.type === 'classic' && queue.lacksPublishers === true;
-  if ((!isAwaited || isStarved) && queue.publisher !== undefined)
-    return `${silence}, to which publisher "${queue.publisher}" was connected`;
   if (!isAwaited)
     return node === queue.leader ? `${node}, which hosts ${name}, got no response from ${peer}` : silence;
   if (queue.type === 'classic') return `${silence}, and mirrored ${name} waits for every mirror`;
@@ -451,6 +447,23 @@ const reasons = {
     ),
   waitedForPeer: (node: string, peer: string, queue: QueueRoles | null, [hazard, rule]: Citation) =>
     cited(hazard, rule, describeDependency(node, peer, queue)),
+  waitedForMetadata: (node: string, peer: string, [hazard, rule]: Citation) =>
+    cited(hazard, rule, `${node} got no response from ${peer}, which held up its changes of metadata`),
+  /** `queue` is a noun phrase, or empty for a change of metadata. */
+  slowDisk: (nodes: readonly string[], queue: string) =>
+    cited(
+      '',
+      '',
+      `${queue === '' ? 'A change of metadata' : capitalise(queue)} waited for an fsync on ${listFew(nodes, 'nodes')}`,
+    ),
+  heldDeliveries: (queue: string, holder: string, isClient: boolean) =>
+    cited(
+      'HAZ-45',
+      'NET-3',
+      isClient
+        ? `Consumer ${holder} fell silent, and ${queue} requeued its unacknowledged messages only when its connection timed out`
+        : `${capitalise(queue)} requeued the unacknowledged messages of consumers on ${holder} only when that node was declared down`,
+    ),
   handoverGap: (queue: string, stopped: string, started: string) =>
     cited(
       '',

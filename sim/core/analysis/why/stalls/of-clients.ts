@@ -61,7 +61,7 @@ export function findClientWaits(
     const own = explainWait(wait);
     if (own?.course) courses.set(wait, own.course);
     const findFault = (reason: Reason) => findStep(listRecords(reason), reasons.history);
-    const isShared = shared && (own === null || findFault(own) === findFault(shared));
+    const isShared = shared && own !== null && findFault(own) === findFault(shared);
     if (down?.reason && (own === null || down.reason.timeUs <= wait.untilUs)) return down.reason;
     return isShared ? shared : own;
   };

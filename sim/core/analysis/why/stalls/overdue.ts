@@ -54,7 +54,7 @@ export function addQueueWaits(
   ];
   // In a chain, the wait upstream begins first.
   for (const group of groups.toSorted(([a], [b]) => a!.fromUs - b!.fromUs)) {
-    const { queue, consumers, reader, fromUs, untilUs } = group[0]!;
+    const { queue, consumers, reader, fromUs, untilUs, isCutShort } = group[0]!;
     const alike = group.filter((each) => measureOverlapUs(each, group[0]!) * 2 > untilUs - fromUs);
     const wait: ClientWait = {
       workload: consumers[0]!,
@@ -64,6 +64,7 @@ export function addQueueWaits(
       fromUs,
       untilUs,
       isLasting: false,
+      isCutShort,
       unsent: 0,
       planned: 0,
       ...(reader !== undefined && { clients: new Set(alike.map((each) => each.reader)).size }),

@@ -21,7 +21,7 @@ export class Reasons {
   ) {
     this.identity = new Identity(history, scenario.workloads, users);
     this.nodes = new ReasonsOfNodes(history, scenario);
-    this.obstacles = new Obstacles(history, scenario, this.identity, users);
+    this.obstacles = new Obstacles(history, scenario, users);
     this.clients = new ReasonsOfClients(history, scenario, this.obstacles, users.listConsumers);
     this.backlogs = new BacklogExplainer(history, this.obstacles, users.listConsumers);
   }

@@ -77,6 +77,8 @@ export interface ClientWait {
   readonly untilUs: number;
   /** The wait was not over when the run ended, or when the client stopped. */
   readonly isLasting: boolean;
+  /** It only ended because the consumers or their traffic stopped. */
+  readonly isCutShort?: boolean;
   /** `planned` is the number of messages that the workload should have sent, `unsent` how many of them it did not. */
   readonly unsent: number;
   readonly planned: number;

@@ -14,7 +14,7 @@ const listFaultTimes = (result: RunResult) => listLinks(result).flatMap(({ fault
 const listSettings = ({ answer }: RunResult) =>
   answer.chain!.links.flatMap(({ settings }) => settings.map(({ key }) => key));
 const listTimers = ({ answer }: RunResult) =>
-  answer.chain!.links.flatMap(({ timers = [] }) => timers.map(({ key }) => key));
+  answer.waits![0]!.parts.flatMap(({ settings }) => settings.map(({ key }) => key));
 const listNotes = ({ notes, answer }: RunResult) =>
   notes.filter(({ sentence }) => answer.caveats.includes(sentence)).map(({ kind }) => kind);
 

@@ -36,7 +36,7 @@ workloads:
   - { name: web, publish: { routing_key: jobs, via: mq2, rate: 2/s, stop: 25s } }
   - { name: worker, consume: { queue: jobs, via: mq1 } }
 chaos: [{ at: 5s, cut: [mq1, mq2], for: 15s }]`);
-  expect(findCause(result, 'outage').text).toContain('mq2, to which publisher "web" was connected');
+  expect(findCause(result, 'outage').text).toContain('mq2, to which "web" was connected');
 });
 
 test('a node whose boot has failed is no longer waiting', () => {

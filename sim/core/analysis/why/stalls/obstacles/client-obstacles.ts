@@ -10,11 +10,20 @@ import { explainRecord, extendSentence, type StallScenario } from '../../clauses
 import type { Reason } from '../../clauses/explanation.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import { isRefusal } from '../../clauses/wait-clauses.ts';
-import { type HeldPeriod, type WaitObstacle, findLongest } from './obstacle.ts';
+import { createClientEnding } from '../../clauses/wait-endings.ts';
+import type { ClientPhases } from './client-phases.ts';
+import {
+  during,
+  findLongest,
+  follows,
+  type HeldPeriod,
+  measureSpansUs,
+  subtractSpans,
+  type WaitObstacle,
+} from './obstacle.ts';
 import { findStep } from '../../clauses/trace.ts';
 import { SECOND_US } from '../../../../../model/time.ts';
 import { formatSeconds } from '../../../words/phrases.ts';
-import { listQueueClients } from './queue-clients.ts';
 import { PROTOCOL_WAIT_CLAUSES } from '../../clauses/protocol-clauses.ts';
 
 interface ClientObstacle extends WaitObstacle {
@@ -26,38 +35,62 @@ export class ClientObstacles {
   constructor(
     private readonly history: History,
     private readonly scenario: StallScenario,
+    private readonly phases: ClientPhases,
   ) {}
 
   listWaits(client: string): readonly RecordedWait[] {
     const { waits } = this.history;
-    return [...waits.list('client', client), ...waits.list('host', CLIENT_HOST_PREFIX + client)];
+    const ofHost = waits.list('host', CLIENT_HOST_PREFIX + client).filter(({ kind }) => kind !== 'slow_link');
+    return [...waits.list('client', client), ...ofHost];
+  }
+
+  /** For how long the client had a wait of its own in the period. */
+  measureWaitsUs(client: string, period: Span): number {
+    return measureSpansUs([period]) - measureSpansUs(subtractSpans([period], this.listWaits(client)));
   }
 
   /** Waits of one client that have the same kind and the same fault make one obstacle. */
   list(
     workload: Workload,
-    period: Span & Partial<Pick<HeldPeriod, 'queue' | 'wants'>>,
+    client: string,
+    period: Span & Partial<Pick<HeldPeriod, 'wants'>>,
   ): readonly ClientObstacle[] {
     const { history } = this;
-    return listQueueClients(workload, period).flatMap((name) => {
-      const waits = this.includeAttempts(workload, this.listWaits(name)).filter(
-        (wait) =>
-          measureOverlapUs(wait, period) > 0 &&
-          (wait.kind !== 'silence' || wait.untilUs - wait.fromUs >= SHORT_WAIT_US) &&
-          (wait.kind !== 'slow_link' || this.isInUse(workload, name, wait)),
-      );
-      // One step can cause several outages, as a rolling restart does. Each is an episode of its own.
-      const findEpisode = ({ record }: RecordedWait): number | undefined =>
-        (period.wants === 'episode' ? history.behind(record.number, 'outage') : null)?.number ??
-        findStep([record], history)?.number;
-      const alike = groupBy(waits, (wait) => `${wait.kind} ${findEpisode(wait)}`);
-      return [...alike.values()].map((spans) => ({
-        kind: spans[0]!.kind,
-        spans: this.isRefusedAgain(spans)
-          ? [{ fromUs: spans[0]!.fromUs, untilUs: spans.at(-1)!.untilUs }]
-          : spans,
-        explain: () => this.explain(workload, findLongest(spans, period), period),
-      }));
+    const waits = this.includeAttempts(workload, this.listWaits(client)).filter(
+      (wait) =>
+        measureOverlapUs(wait, period) > 0 &&
+        (wait.kind !== 'silence' || wait.untilUs - wait.fromUs >= SHORT_WAIT_US),
+    );
+    // One step can cause several outages, as a rolling restart does. Each is an episode of its own.
+    const findEpisode = ({ record }: RecordedWait): number | undefined =>
+      (period.wants === 'episode' ? history.behind(record.number, 'outage') : null)?.number ??
+      findStep([record], history)?.number;
+    return [...groupBy(waits, (wait) => `${wait.kind} ${findEpisode(wait)}`).values()].map((alike) => {
+      const { kind, fromUs, record } = alike[0]!;
+      const explain = (held: Span): Reason => this.explain(workload, findLongest(alike, held), period);
+      if (this.isRefusedAgain(alike))
+        return {
+          ...during([{ fromUs, untilUs: alike.at(-1)!.untilUs }], () =>
+            createClientEnding('client_accepted', client),
+          ),
+          kind,
+          explain,
+          listBehind: (held) => this.phases.listBehindRefusals(record, held),
+        };
+      return {
+        kind,
+        spans: alike,
+        explain,
+        listBehind: (held) => this.phases.listBehind(client, findLongest(alike, held), held),
+        findEnding: (timeUs) => {
+          const wait = alike.findLast(({ untilUs }) => follows(timeUs, untilUs));
+          const ending = wait && this.phases.describeEnd(client, wait);
+          // An alarm only stops the deliveries of a client that also publishes.
+          const isShared =
+            ending?.kind === 'alarm_cleared' && kind === 'blocked' && period.wants === 'delivery';
+          return isShared ? createClientEnding('shared_connection', client, [], ending.text) : ending;
+        },
+      };
     });
   }
 
@@ -149,13 +182,5 @@ export class ClientObstacles {
   private isHungForGood(workload: Workload): boolean {
     const isHung = 'ack' in workload && workload.ack === 'never';
     return isHung && this.scenario.nodes[0]!.config.queuesTimeConsumers === true;
-  }
-
-  /** True if the client was connected over the link during its slowdown. */
-  private isInUse(workload: Workload, client: string, wait: RecordedWait): boolean {
-    const connections = [workload.name, client].flatMap((name) => this.history.client(name).connections.all);
-    return connections.some(
-      (connection) => connection.node === wait.on && measureOverlapUs(connection, wait) > 0,
-    );
   }
 }

@@ -6,7 +6,8 @@ import { listClientNames } from '../../../facts/messages/availability.ts';
 import { listHandovers } from '../../../facts/waits/handovers.ts';
 import { createReason, explainRecord } from '../../clauses/create-reason.ts';
 import { reasonTexts } from '../../clauses/reason-texts.ts';
-import type { WaitObstacle } from './obstacle.ts';
+import { createClientEnding, createEnding } from '../../clauses/wait-endings.ts';
+import { during, type WaitObstacle } from './obstacle.ts';
 
 /** The periods in which a fault made the handlers of these services fail. */
 export function listFailingServices(
@@ -20,7 +21,9 @@ export function listFailingServices(
   return failures
     .filter((record) => clients.has(records.read(record, handlerFailed).workload))
     .map((record) => ({
-      spans: [{ fromUs: record.timeUs, untilUs: record.untilUs }],
+      ...during([{ fromUs: record.timeUs, untilUs: record.untilUs }], () =>
+        createClientEnding('dependency_back', records.read(record, handlerFailed).workload),
+      ),
       explain: () => explainRecord(history, record),
     }));
 }
@@ -34,6 +37,9 @@ export function listHandoverGaps(
     const before = consumers.find(({ stopUs }) => stopUs === gap.fromUs)!;
     const after = consumers.find(({ startUs }) => startUs === gap.untilUs)!;
     const text = reasonTexts.handoverGap(queue, before.name, after.name);
-    return { spans: [gap], explain: () => createReason(history, text, gap) };
+    return {
+      ...during([gap], () => createEnding('successor_started', [after.name])),
+      explain: () => createReason(history, text, gap),
+    };
   });
 }

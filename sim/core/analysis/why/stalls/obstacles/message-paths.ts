@@ -40,6 +40,10 @@ export class MessagePaths {
       .flatMap((copies) => (this.listEarlier(copies).length === 0 ? copies.queue.name : []));
   }
 
+  listInputs(workload: Workload): readonly string[] {
+    return this.inputs.get(workload) ?? [];
+  }
+
   /** The queue, and what new messages pass on their way to it. Retries only bring back what it has had. */
   findUpstream({ queue, workloads: own }: HeldPeriod) {
     const workloads = new Set<Workload>();

@@ -2,7 +2,9 @@
 import type { Workload } from '../../../../scenario/model.ts';
 import type { DecisionMoment } from '../../../facts/cluster/fact.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
+import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import type { Reason } from '../../clauses/explanation.ts';
+import type { WaitEnding } from '../../clauses/wait-endings.ts';
 
 /** A period in which work did not go on. */
 export interface HeldPeriod extends Readonly<Span> {
@@ -17,18 +19,58 @@ export interface HeldPeriod extends Readonly<Span> {
   readonly wants: 'confirm' | 'delivery' | 'publish' | 'declaration' | 'reply' | 'relief' | 'episode';
   /** It was not over when the run ended. */
   readonly isLasting: boolean;
+  /** It only ended because the workloads or their traffic stopped. */
+  readonly isCutShort?: boolean | undefined;
+  /** The workloads are not the ones whose wait is explained, but those that feed them. */
+  readonly isUpstream?: boolean | undefined;
   /** The number of messages that the workloads could not send. */
   readonly unsent?: number;
   /** The queues to which the workloads publish, for messages that have not reached any. */
   readonly targets?: readonly string[];
 }
 
-/** Something that work had to wait for, during these spans. */
+/** A recorded wait, or a state that work had to wait for, during these spans. */
 export interface WaitObstacle {
   readonly spans: readonly Readonly<Span>[];
-  readonly explain: () => Reason;
-  /** The spans of other obstacles that are only its first phase, if the same fault is behind them. */
-  readonly phases?: readonly Span[];
+  /** Why it held up the work in this period. Absent if only the obstacles behind it can say that. */
+  readonly explain?: (period: Span) => Reason;
+  /** What it waited for in turn. */
+  readonly listBehind?: (period: Span) => readonly WaitObstacle[];
+  /** What ended it at about this time; undefined if it went on. */
+  readonly findEnding?: (timeUs: number) => WaitEnding | undefined;
+  /** Adds to the reason that the obstacles behind it give. */
+  readonly reword?: (reason: Reason) => Reason;
+  /** Present if it held up a workload further upstream, for whose messages the client waited. */
+  readonly upstream?: string;
+}
+
+/** True if work that resumed at `timeUs` did so because of the event at `eventUs`. */
+export function follows(timeUs: number, eventUs: number): boolean {
+  return Math.abs(timeUs - eventUs) <= SHORT_WAIT_US;
+}
+
+/** An obstacle whose spans end in the way that `describe` says. */
+export function during<S extends Readonly<Span>>(
+  spans: readonly S[],
+  describe: (span: S) => WaitEnding | undefined,
+): WaitObstacle {
+  const findEnding = (timeUs: number): WaitEnding | undefined => {
+    const span = spans.findLast(({ untilUs }) => follows(timeUs, untilUs));
+    return span && describe(span);
+  };
+  return { spans, findEnding };
+}
+
+/** The obstacles, as far as they lie within these spans. */
+export function limitTo(
+  spans: readonly Readonly<Span>[],
+  listBehind: NonNullable<WaitObstacle['listBehind']>,
+): WaitObstacle {
+  return { spans, listBehind };
+}
+
+export function intersect(span: Readonly<Span>, period: Readonly<Span>): Span {
+  return { fromUs: Math.max(span.fromUs, period.fromUs), untilUs: Math.min(span.untilUs, period.untilUs) };
 }
 
 /** An obstacle that lasts from this moment to the end. */

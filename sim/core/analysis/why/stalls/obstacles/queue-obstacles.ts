@@ -26,7 +26,10 @@ import { listLostQuorums, type LostQuorum } from '../../../facts/cluster/lost-qu
 import { explainRecord, createReason } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { type ReasonText, reasonTexts } from '../../clauses/reason-texts.ts';
-import { type HeldPeriod, type WaitObstacle, since, subtractSpans } from './obstacle.ts';
+import { createEnding, type WaitEnding } from '../../clauses/wait-endings.ts';
+import { nameQueue } from '../../../words/names.ts';
+import { listOutagePhases } from './node-obstacles.ts';
+import { during, type HeldPeriod, type WaitObstacle, since, subtractSpans } from './obstacle.ts';
 import { findRecords } from '../../clauses/trace.ts';
 import { findVocabulary } from '../../../words/vocabulary.ts';
 import { listQuorumLosses } from '../../../facts/cluster/states.ts';
@@ -83,7 +86,10 @@ export class QueueObstacles {
     return obstacles;
   }
 
-  /** A transfer of leadership holds up all clients (QQ-53), and an ignored snapshot its node's consumers (QQ-61). */
+  /**
+   * A transfer of leadership (QQ-53) or a deletion (QQ-60) holds up all clients, and an ignored snapshot its node's
+   * consumers (QQ-61).
+   */
   listMemberWaits({ queue, workloads, wants }: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
     const holdsConsumer = ({ on, fromUs, untilUs }: RecordedWait): boolean =>
@@ -94,13 +100,27 @@ export class QueueObstacles {
           .connections.between(fromUs, untilUs)
           .some(({ node }) => node === on),
       );
+    const describeEnd = ({ kind, on }: RecordedWait): WaitEnding | undefined => {
+      if (kind === 'transfer') return createEnding('transfer_ended', [this.name(queue)]);
+      return kind === 'snapshot' ? createEnding('snapshot_sent', [on]) : undefined;
+    };
     return history.waits
       .list('queue', queue)
-      .filter((wait) => wait.kind === 'transfer' || (wait.kind === 'snapshot' && holdsConsumer(wait)))
-      .map((wait) => ({ spans: [wait], explain: () => explainRecord(history, wait.record) }));
+      .filter((wait) =>
+        wait.kind === 'snapshot' ? holdsConsumer(wait) : ['transfer', 'deletion'].includes(wait.kind),
+      )
+      .map((wait) => ({
+        ...during([wait], describeEnd),
+        explain: () => explainRecord(history, wait.record),
+        listBehind: (held) => (wait.kind === 'deletion' ? listOutagePhases(history, wait.on, held) : []),
+      }));
   }
 
-  listLostQuorum(period: HeldPeriod): readonly WaitObstacle[] {
+  name(queue: string): string {
+    return nameQueue(queue, this.history.queue(queue).type);
+  }
+
+  listLostQuorum(period: Span & Pick<HeldPeriod, 'queue'>): readonly WaitObstacle[] {
     const { history } = this;
     const queue = history.queue(period.queue);
     const losses = getOrInsert(this.lostQuorums, queue, () => listLostQuorums(history, queue));
@@ -115,16 +135,18 @@ export class QueueObstacles {
           const written = lost.missing.length === 1 ? listSizeSettings(queue.name, lost.members) : [];
           return { ...reason, written };
         };
-        return { spans: [lost.span], explain };
+        const listBehind = (held: Span): readonly WaitObstacle[] =>
+          // The quorum is back with the first member that returns, so no later one decides the wait.
+          lost.missing
+            .filter((node) => history.node(node).outages.at(lost.span.untilUs + SHORT_WAIT_US).length === 0)
+            .slice(0, 1)
+            .flatMap((node) => listOutagePhases(history, node, held));
+        return {
+          ...during([lost.span], () => createEnding('quorum_back', [this.name(queue.name)])),
+          explain,
+          listBehind,
+        };
       });
-  }
-
-  /** The periods without a leader, except those in which a successor only waited for a silent node. */
-  listOutages(name: string): readonly WaitObstacle[] {
-    const queue = this.history.queue(name);
-    return queue.outages
-      .filter((outage) => !this.awaitsDetection(queue, outage))
-      .map((outage) => ({ spans: [outage], explain: () => this.explainOutage(queue, outage) }));
   }
 
   /** A service that declares the queue to which it publishes is held up by that queue's outages (CLI-22). */
@@ -144,7 +166,11 @@ export class QueueObstacles {
             const text = reasonTexts.targetUnavailable(service.name, target, node);
             // While its own queue is unavailable too, the service would get nothing without the declaration either.
             const spans = subtractSpans([outage, ...refusals], history.queue(own).outages);
-            return { spans, explain: () => createReason(history, text, outage.gone) };
+            return {
+              ...during(spans, () => createEnding('queue_back', [this.name(target)])),
+              explain: () => createReason(history, text, outage.gone),
+              listBehind: (held: Span) => listOutagePhases(history, outage.gone.node, held),
+            };
           });
         }),
     );
@@ -168,22 +194,22 @@ export class QueueObstacles {
           ),
       );
     // Pauses of the refusals that began before the wait are left out, as the wait began with a confirm.
-    const during = (record: LoggedRecord, text: ReasonText): WaitObstacle => {
-      const obstacle = this.during(record, text);
+    const refusing = (record: LoggedRecord, text: ReasonText): WaitObstacle => {
+      const obstacle = this.whileRefusing(queue, record, text);
       const over = record.pauses.filter((pause) => wants === 'confirm' && pause.fromUs < fromUs);
       return { ...obstacle, spans: subtractSpans(obstacle.spans, over) };
     };
     const full = records
       .listSeries(publishRefused)
       .filter((record) => records.read(record, publishRefused).queue === queue)
-      .map((record) => during(record, reasonTexts.full(queue)));
+      .map((record) => refusing(record, reasonTexts.full(queue)));
     const dropped = records.listSeries(publishDropped).flatMap((record) => {
       const { node, rule } = records.read(record, publishDropped);
       if (workloads.length > 0 && !hasServed(node, record)) return [];
       if (Number(rule) === QQ_10.index)
-        return during(record, reasonTexts.refusesPublishes(node, findVocabulary(workloads).nacks));
+        return refusing(record, reasonTexts.refusesPublishes(node, findVocabulary(workloads).nacks));
       const isFull = Number(rule) === QQ_15.index && workloads.length > 0;
-      return isFull ? during(record, reasonTexts.full(queue)) : [];
+      return isFull ? refusing(record, reasonTexts.full(queue)) : [];
     });
     return [...dropped, ...full];
   }
@@ -204,7 +230,11 @@ export class QueueObstacles {
         ),
       );
       if (refused.length === 0) return [];
-      return this.during(record, reasonTexts.refusesPublishes(node, findVocabulary(refused).nacks));
+      return this.whileRefusing(
+        queue,
+        record,
+        reasonTexts.refusesPublishes(node, findVocabulary(refused).nacks),
+      );
     });
   }
 
@@ -222,7 +252,7 @@ export class QueueObstacles {
       .flatMap((target) => {
         const text = reasonTexts.registersElsewhere(publisher.name, channel, target, queue);
         return this.listRegistrations(publisher, target).map(({ fromUs, untilUs, record }) => ({
-          spans: [{ fromUs, untilUs }],
+          ...during([{ fromUs, untilUs }], () => createEnding('queue_back', [this.name(target)])),
           explain: () => createReason(history, text, { fromUs, because: record.causes[0]?.number }),
         }));
       });
@@ -278,7 +308,10 @@ export class QueueObstacles {
   listKeptConsumers({ queue, wants }: HeldPeriod): readonly WaitObstacle[] {
     const { history } = this;
     const kept = wants === 'delivery' || wants === 'relief' ? history.vacancies.listKeptConsumers(queue) : [];
-    return kept.map((span) => ({ spans: [span], explain: () => explainRecord(history, span.record) }));
+    return kept.map((span) => ({
+      ...during([span], () => createEnding('consumer_released', [this.name(queue)], span.record.settings)),
+      explain: () => explainRecord(history, span.record),
+    }));
   }
 
   listHeldLetters({ queue, wants }: HeldPeriod): readonly WaitObstacle[] {
@@ -286,7 +319,7 @@ export class QueueObstacles {
     if (wants !== 'delivery') return [];
     return [...history.queue(queue).heldLetters].flatMap(([source, spans]) =>
       spans.map((span) => ({
-        spans: [span],
+        ...during([span], () => createEnding('letters_released', [this.name(source)])),
         explain: () => {
           const held = history.records
             .listSeries(deadLetterHeld)
@@ -304,18 +337,21 @@ export class QueueObstacles {
     const { history } = this;
     return history.queue(queue).synchronisations.all.flatMap((sync) =>
       findRecords(history, sync.obstacle || sync.record).map((record) => ({
-        spans: [sync],
+        ...during([sync], () => createEnding('sync_ended', [this.name(queue)])),
         explain: () => explainRecord(history, record),
       })),
     );
   }
 
-  private during(record: LoggedRecord, text: ReasonText): WaitObstacle {
+  private whileRefusing(queue: string, record: LoggedRecord, text: ReasonText): WaitObstacle {
     const span = { fromUs: record.timeUs, untilUs: record.untilUs };
-    return { spans: [span], explain: () => explainRecord(this.history, record, text) };
+    return {
+      ...during([span], () => createEnding('refusals_ended', [this.name(queue)])),
+      explain: () => explainRecord(this.history, record, text),
+    };
   }
 
-  private explainOutage(queue: QueueHistory, { gone }: QueueOutage): Reason {
+  explainOutage(queue: QueueHistory, { gone }: QueueOutage): Reason {
     const { history } = this;
     const { name, type, mirrored } = queue;
     const isWithNode = history.behind(gone.because, 'outage') !== null;
@@ -333,7 +369,7 @@ export class QueueObstacles {
   }
 
   /** Another replica takes over at once, unless the node of the leader fell silent. */
-  private awaitsDetection(queue: QueueHistory, { gone, fromUs }: QueueOutage): boolean {
+  awaitsDetection(queue: QueueHistory, { gone, fromUs }: QueueOutage): boolean {
     const silent = this.history.behind(gone.because, 'outage', ({ how }) => SILENT_OUTAGES.includes(how));
     return silent !== null && this.hasSuccessor(queue, fromUs);
   }

@@ -1,0 +1,175 @@
+/** The longest wait of each service, in its parts. */
+import { SECOND_US } from '../../../../model/time.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
+import { describeRole, isCaller, isOriginator } from '../../../scenario/workload-roles.ts';
+import { measureOverlapUs } from '../../facts/cluster/spans.ts';
+import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
+import { listClientNames } from '../../facts/messages/availability.ts';
+import { mergeWindows } from '../../facts/messages/gap-meter.ts';
+import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
+import type { ServiceNode } from '../../result/services.ts';
+import type { DividedWait } from '../../result/wait-parts.ts';
+import { compareWaits, measureWait } from '../../result/waits.ts';
+import type { LedgerMetrics } from '../ledger.ts';
+import { type HeldPeriod, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
+import type { ExplainedPiece, Obstacles } from '../stalls/obstacles/obstacles.ts';
+import { joinPieces, PART_SHARE_MIN } from './wait-parts.ts';
+
+/** A wait of a few seconds can fail an expectation, and an election takes that long. */
+const DIVIDED_SECONDS_MIN = 3;
+/** Thousands of services can wait, and each as often as a link flaps. */
+const SERVICES_MAX = 20;
+const ROUNDS_MAX = 100;
+
+export type DividedMetrics = Pick<
+  LedgerMetrics,
+  'services' | 'queueWaits' | 'confirmGaps' | 'queuesByPublisher' | 'stalls'
+>;
+
+type WaitPeriod = Pick<LaneWait, 'from' | 'until' | 'end'>;
+
+export class WaitDivider {
+  constructor(
+    private readonly obstacles: Obstacles,
+    private readonly workloads: readonly Workload[],
+    private readonly locate: LocateSetting,
+    private readonly metrics: DividedMetrics,
+  ) {}
+
+  list(): readonly DividedWait[] {
+    return this.metrics.services.nodes
+      .filter(({ wait }) => measureWait(wait) >= DIVIDED_SECONDS_MIN)
+      .toSorted((a, b) => compareWaits(a.wait, b.wait))
+      .slice(0, SERVICES_MAX)
+      .map((node) => this.describe(node));
+  }
+
+  private describe(node: ServiceNode): DividedWait {
+    const { from, until, end } = node.wait!;
+    const pieces = this.completeEndless(node, this.divide(node, { from, until, end }));
+    const main = findMain(pieces);
+    const own = pieces.filter(({ reason, upstream }) => reason !== null && upstream === undefined);
+    const isInherited = measureSpansUs(own) < PART_SHARE_MIN * measureSpansUs(pieces);
+    // The explanation of a shortage counts its alarms itself.
+    const recurrence = main && !main.reason!.shortage ? this.findRecurrence(node, main) : undefined;
+    return {
+      service: node.name,
+      workloads: node.workloads,
+      from,
+      until,
+      end,
+      ...joinPieces(
+        pieces,
+        end,
+        this.locate,
+        new Set(this.findWorkloads(node.workloads).flatMap(listClientNames)),
+      ),
+      ...(isInherited && main?.upstream !== undefined && { behind: main.upstream }),
+      ...(recurrence && { recurrence }),
+    };
+  }
+
+  /** Nothing blocks a redelivery loop, or a consumer that has left its queue behind. Their stalls have the reason. */
+  private completeEndless(
+    { wait, workloads }: ServiceNode,
+    pieces: readonly ExplainedPiece[],
+  ): readonly ExplainedPiece[] {
+    const last = pieces.at(-1)!;
+    if (wait!.end !== 'never' || last.reason !== null) return pieces;
+    const { reason = null } =
+      this.metrics.stalls.find(
+        ({ until, clients, reason: own }) =>
+          until === null && own?.endedUs === undefined && clients.some((name) => workloads.includes(name)),
+      ) ?? {};
+    return [...pieces.slice(0, -1), { ...last, reason }];
+  }
+
+  /** A service waits for deliveries, a publisher for confirms, and a caller for either. */
+  private divide(node: ServiceNode, wait: WaitPeriod): readonly ExplainedPiece[] {
+    const own = this.findWorkloads(node.workloads);
+    const base = { ...toSpan(wait), isLasting: wait.end === 'never', isCutShort: wait.end === 'cut_short' };
+    const [shared] = this.metrics.queueWaits
+      .filter(({ consumers, callers = [] }) =>
+        [...consumers, ...callers].some((name) => node.workloads.includes(name)),
+      )
+      .filter((each) => measureOverlap(each, wait) > 0)
+      .toSorted((a, b) => measureOverlap(b, wait) - measureOverlap(a, wait));
+    const queue = shared?.queue ?? node.sources.flatMap(({ queues }) => queues)[0];
+    const periods: HeldPeriod[] = [];
+    if (own.some(isOriginator) || own.some((each) => describeRole(each).churnsQueues)) {
+      const [target = ''] = own
+        .flatMap(listClientNames)
+        .flatMap((name) => this.metrics.queuesByPublisher.get(name) ?? []);
+      // A publisher that is still waiting when it stops has not recovered.
+      periods.push({
+        ...base,
+        isLasting: wait.end !== 'recovered',
+        workloads: own,
+        queue: target,
+        wants: own.some(isOriginator) ? 'confirm' : 'declaration',
+      });
+    }
+    if (own.some(isCaller)) periods.push({ ...periods[0]!, wants: 'reply' });
+    else if (periods.length === 0)
+      periods.push({
+        ...base,
+        workloads: shared ? this.findWorkloads(shared.consumers) : own,
+        queue: queue ?? '',
+        wants: 'delivery',
+      });
+    const measureExplainedUs = (pieces: readonly ExplainedPiece[]): number =>
+      measureSpansUs(pieces.filter(({ reason }) => reason));
+    return periods
+      .map((period) => this.obstacles.divide(period))
+      .toSorted((a, b) => measureExplainedUs(b) - measureExplainedUs(a))[0]!;
+  }
+
+  /** The other waits of the service count if their records lead to the same kind of reason. */
+  private findRecurrence(node: ServiceNode, main: ExplainedPiece): DividedWait['recurrence'] {
+    const { confirmGaps, queueWaits } = this.metrics;
+    const clients = new Set(this.findWorkloads(node.workloads).flatMap(listClientNames));
+    const all =
+      node.kind === 'publisher'
+        ? confirmGaps.filter(({ client }) => clients.has(client))
+        : queueWaits
+            .filter(({ consumers }) => consumers.some((name) => node.workloads.includes(name)))
+            .map(toSpan);
+    const longest = toSpan(node.wait!);
+    const leastUs = Math.min(LONG_WAIT_US, Math.max(SHORT_WAIT_US, measureSpansUs([longest]) / 10));
+    // Waits that only touch are rounds of their own.
+    const others = mergeWindows(all, -SHORT_WAIT_US)
+      .filter((span) => measureSpansUs([span]) >= leastUs && measureOverlapUs(span, longest) < SHORT_WAIT_US)
+      .slice(0, ROUNDS_MAX)
+      .filter(({ fromUs, untilUs }) => {
+        const wait = { from: fromUs / SECOND_US, until: untilUs / SECOND_US, end: 'cut_short' } as const;
+        return findMain(this.divide(node, wait))?.reason?.kind === main.reason!.kind;
+      });
+    if (others.length === 0) return undefined;
+    const rounds = [longest, ...others];
+    return {
+      first: Math.min(...rounds.map(({ fromUs }) => fromUs)) / SECOND_US,
+      count: rounds.length,
+      seconds: measureSpansUs(rounds) / SECOND_US,
+    };
+  }
+
+  private findWorkloads(names: readonly string[]): readonly Workload[] {
+    return this.workloads.filter(({ name }) => names.includes(name));
+  }
+}
+
+/** The longest piece that has a reason. */
+function findMain(pieces: readonly ExplainedPiece[]): ExplainedPiece | undefined {
+  return pieces
+    .filter(({ reason }) => reason !== null)
+    .toSorted((a, b) => measureSpansUs([b]) - measureSpansUs([a]))[0];
+}
+
+function toSpan({ from, until }: LanePeriod): { readonly fromUs: number; readonly untilUs: number } {
+  return { fromUs: Math.round(from * SECOND_US), untilUs: Math.round(until * SECOND_US) };
+}
+
+function measureOverlap(a: LanePeriod, b: LanePeriod): number {
+  return Math.min(a.until, b.until) - Math.max(a.from, b.from);
+}

@@ -1,0 +1,112 @@
+/** Turns the pieces of a wait into the parts that people read. */
+import { SECOND_US } from '../../../../model/time.ts';
+import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
+import type { LaneWait } from '../../result/lanes.ts';
+import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
+import { createEnding, type WaitEnding } from '../clauses/wait-endings.ts';
+import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
+import type { ExplainedPiece } from '../stalls/obstacles/obstacles.ts';
+
+/** A part is at least this share of its wait, unless it is the last. */
+export const PART_SHARE_MIN = 0.1;
+/** A shorter rest at the end, such as a reconnect, belongs to the part before it. */
+const REST_US = 1.5 * SECOND_US;
+
+/** A piece that says what ended it, if only that no record does. */
+type EndedPiece = ExplainedPiece & { readonly ending: WaitEnding };
+
+export function joinPieces(
+  pieces: readonly ExplainedPiece[],
+  end: LaneWait['end'],
+  locate: LocateSetting,
+  /** The clients that waited, which the texts need not name. */
+  clients: ReadonlySet<string>,
+): Pick<DividedWait, 'parts' | 'recorded_seconds'> {
+  const ended = joinAlike(endPieces(pieces, end));
+  const recordedUs = measureSpansUs(ended.filter(({ ending }) => ending.kind !== 'unknown'));
+  const parts = mergeSmall(ended, PART_SHARE_MIN * measureSpansUs(pieces)).map(
+    ({ fromUs, untilUs, ending, step }): WaitPart => ({
+      from: fromUs / SECOND_US,
+      until: untilUs / SECOND_US,
+      kind: ending.kind,
+      text: ending.own && clients.has(ending.own.client) ? ending.own.text : ending.text,
+      settings: ending.settings
+        .slice(0, 1)
+        .map(locate)
+        .filter(({ value }) => value !== ''),
+      ...(step && ending.kind !== 'unknown' && { fault: { line: step.line, time: step.timeUs / SECOND_US } }),
+    }),
+  );
+  return { parts, recorded_seconds: recordedUs / SECOND_US };
+}
+
+/** A piece whose obstacle goes on into the next has the ending of that one. */
+function endPieces(pieces: readonly ExplainedPiece[], end: LaneWait['end']): readonly EndedPiece[] {
+  const ended: EndedPiece[] = [];
+  for (const piece of pieces.toReversed()) {
+    const next = ended.at(-1);
+    const goesOn =
+      piece.reason !== null && piece.ending === undefined && next !== undefined && next.reason !== null;
+    if (goesOn || (next !== undefined && piece.reason === null && follows(piece.untilUs, piece.fromUs)))
+      ended[ended.length - 1] = { ...next, fromUs: piece.fromUs };
+    else ended.push({ ...piece, ending: findEnding(piece, next === undefined ? end : 'recovered') });
+  }
+  return ended.toReversed();
+}
+
+function findEnding({ reason, ending }: ExplainedPiece, end: LaneWait['end']): WaitEnding {
+  if (reason === null) return createEnding('unknown', []);
+  if (end === 'recovered') return ending ?? createEnding('unknown', []);
+  if (end === 'cut_short') return createEnding('traffic_ended', []);
+  const disabled =
+    reason.kind === 'wait_silence' ? reason.record!.settings.filter(({ value }) => value === '0s') : [];
+  return disabled.length > 0 ? createEnding('no_heartbeat', [], disabled) : createEnding('run_ended', []);
+}
+
+/** Neighbours that end alike are rounds of one thing, such as attempts to connect. */
+function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
+  const joined: EndedPiece[] = [];
+  for (const piece of pieces) {
+    const last = joined.at(-1);
+    if (last?.ending.text === piece.ending.text)
+      joined[joined.length - 1] = { ...piece, fromUs: last.fromUs };
+    else joined.push(piece);
+  }
+  return joined;
+}
+
+/** Small pieces join the next one, so that each part still ends when its text says. */
+function mergeSmall(pieces: readonly EndedPiece[], leastUs: number): readonly EndedPiece[] {
+  const parts: EndedPiece[] = [];
+  let small: EndedPiece[] = [];
+  for (const piece of pieces) {
+    if (measureSpansUs([piece]) < leastUs) {
+      small.push(piece);
+      continue;
+    }
+    if (measureSpansUs(small) >= leastUs) parts.push(joinSmall(small.splice(0)));
+    parts.push({ ...piece, fromUs: small[0]?.fromUs ?? piece.fromUs });
+    small = [];
+  }
+  if (small.length === 0) return parts;
+  const rest = joinSmall(small);
+  const last = parts.at(-1);
+  return last !== undefined && measureSpansUs([rest]) < REST_US
+    ? [...parts.slice(0, -1), { ...last, untilUs: rest.untilUs }]
+    : [...parts, rest];
+}
+
+/** The last ending stands for all, but its timer only if that accounts for most of them. */
+function joinSmall(pieces: readonly EndedPiece[]): EndedPiece {
+  const isMost = (some: readonly EndedPiece[]): boolean => 2 * measureSpansUs(some) > measureSpansUs(pieces);
+  const endUs = pieces.at(-1)!.untilUs;
+  const known = pieces.filter(
+    ({ ending, fromUs }, nth) => ending.kind !== 'unknown' && (nth === 0 || endUs - fromUs >= REST_US),
+  );
+  const last = isMost(known)
+    ? known.at(-1)!
+    : (pieces.findLast(({ ending }) => ending.kind === 'unknown') ?? pieces.at(-1)!);
+  const isDecisive = isMost(pieces.filter(({ ending }) => ending.kind === last.ending.kind));
+  const ending = isDecisive ? last.ending : { ...last.ending, settings: [] };
+  return { ...last, fromUs: pieces[0]!.fromUs, untilUs: endUs, ending };
+}

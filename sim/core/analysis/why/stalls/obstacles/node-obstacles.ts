@@ -1,0 +1,100 @@
+/** What kept a node from working: its outages with their phases, and its disk. */
+import type { OutageFact } from '../../../facts/cluster/fact.ts';
+import type { History } from '../../../facts/cluster/history.ts';
+import type { NodeStateSpan } from '../../../facts/cluster/node-history.ts';
+import type { Span } from '../../../facts/cluster/spans.ts';
+import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
+import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
+import { createReason } from '../../clauses/create-reason.ts';
+import type { Reason } from '../../clauses/explanation.ts';
+import { reasonTexts } from '../../clauses/reason-texts.ts';
+import { createEnding, type WaitEnding } from '../../clauses/wait-endings.ts';
+import { during, follows, type WaitObstacle } from './obstacle.ts';
+
+/** The states through which a node goes until it runs again. They only divide a wait, and explain nothing. */
+export function listOutagePhases(history: History, node: string, period: Span): readonly WaitObstacle[] {
+  return history
+    .node(node)
+    .states.between(period.fromUs, period.untilUs)
+    .filter(({ state }) => state !== 'running')
+    .map((span) => ({
+      ...during([span], () => describeStateEnd(node, span)),
+      listBehind: () => (span.state === 'down' ? listPodPhases(history, node, false) : []),
+    }));
+}
+
+function describeStateEnd(node: string, { state }: NodeStateSpan): WaitEnding {
+  if (state === 'booting') return createEnding('node_booted', [node]);
+  if (state === 'frozen') return createEnding('node_thawed', [node]);
+  return createEnding(state === 'paused' ? 'node_resumed' : 'node_started', [node]);
+}
+
+/** Only clients of a Service wait for a pod to be ready. Its peers and its queues need no more than its node. */
+export function listPodPhases(
+  history: History,
+  pod: string,
+  needsReadiness: boolean,
+): readonly WaitObstacle[] {
+  return history.pods.listPeriods(pod).flatMap((span) => {
+    const { state } = span;
+    if (state === 'ready' || (state === 'unready') !== needsReadiness) return [];
+    return {
+      ...during([span], () => createEnding('pod_state', [pod, state])),
+      listBehind: (period: Span) => (needsReadiness ? listOutagePhases(history, pod, period) : []),
+    };
+  });
+}
+
+/** The fault behind a record, for as long as it lasted: the outage of a node, or else the step itself. */
+export function listFaultPhases(history: History, record: number, period: Span): readonly WaitObstacle[] {
+  const outage = history.behind(record, 'outage');
+  if (outage !== null) return listOutagePhases(history, outage.node, period);
+  const step = history.behind(record, 'step');
+  return step === null ? [] : [during([step], () => createEnding('fault_ended', []))];
+}
+
+/** How the partition handling strategy took a node away; undefined for other outages. */
+export function describeStrategyStop(history: History, outage: OutageFact | null): WaitEnding | undefined {
+  if (outage?.how === 'autoheal') return createEnding('autoheal_restart', [outage.node]);
+  if (outage?.how !== 'paused') return undefined;
+  const lost = history.behind(outage.number, 'lost_peer', ({ reason }) => reason === 'net_tick_timeout');
+  const cited = history.records.get(lost?.number ?? 0)?.settings ?? [];
+  return createEnding('node_paused', [outage.node], cited);
+}
+
+/** The end of a wait that an alarm caused. Another alarm may have kept it up after the first. */
+export function describeAlarmEnd(history: History, { untilUs }: RecordedWait): WaitEnding | undefined {
+  const alarm = history.alarms.all.findLast((each) => follows(untilUs, each.untilUs));
+  return alarm && createEnding('alarm_cleared', [alarm.node, alarm.resource]);
+}
+
+/** The slow fsyncs of the nodes that work waited for. The reason names each node whose fsync lasted as long. */
+export function listSlowSyncs(
+  history: History,
+  nodes: readonly string[],
+  queue: string,
+  period: Span,
+): readonly WaitObstacle[] {
+  const syncs = nodes.flatMap((node) =>
+    history.measuredWaits.listSlowSyncs(node, period).map((sync) => ({ ...sync, node })),
+  );
+  return syncs.map((sync) => {
+    const listAlike = (held: Span): typeof syncs =>
+      syncs.filter(
+        ({ node, fromUs, untilUs }) =>
+          node !== sync.node && fromUs <= held.fromUs + SHORT_WAIT_US && follows(untilUs, sync.untilUs),
+      );
+    const explain = (held: Span): Reason => {
+      const others = listAlike(held);
+      const names = [...new Set([sync, ...others].map(({ node }) => node))].toSorted();
+      const causes = others.map(({ because }) => because);
+      return {
+        ...createReason(history, reasonTexts.slowDisk(names, queue), sync, causes),
+        ...(sync.because === 0 && {
+          written: [{ scope: 'node', subject: sync.node, key: 'disk', value: '' }],
+        }),
+      };
+    };
+    return { ...during([sync], () => createEnding('fsync_done', [sync.node])), explain };
+  });
+}

@@ -1,0 +1,150 @@
+/** Promise: a long wait is shown in consecutive parts, each with what ended it, from records alone. */
+import { describe, expect, test } from 'vitest';
+import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+import type { DividedWait } from '../../../../../sim/core/analysis/result/wait-parts.ts';
+import { chooseWaits, describeWait } from '../../../../../sim/core/analysis/words/wait-lines.ts';
+import { simulateResult } from '../../../../language/one-run.ts';
+
+const findWait = ({ answer }: RunResult, workload: string): DividedWait =>
+  answer.waits!.find(({ workloads }) => workloads.includes(workload))!;
+const listKinds = ({ parts }: DividedWait): readonly string[] => parts.map(({ kind }) => kind);
+const listSettings = ({ parts }: DividedWait): readonly string[] =>
+  parts.flatMap(({ settings }) => settings.map(({ key, value }) => `${key}: ${value}`));
+
+const MIRRORED = 'policies: [{ name: ha, pattern: orders, definition: { ha-mode: all } }]';
+
+/** The queue is on oak. The steps are on line 7. */
+function run(steps: string, { type = 'quorum', via = 'ash', publish = '', rest = '' } = {}): RunResult {
+  return simulateResult(`rabbitmq: "3.13"
+nodes: [oak, ash, elm]
+queues: [{ name: orders, type: ${type}, declare_on: oak }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: ${via}, rate: 2/s, stop: 100s, confirms: true, republish_unconfirmed: true, ${publish} } }
+  - { name: packer, consume: { queue: orders, via: ash, prefetch: 10 } }
+chaos: [${steps}]
+${rest}`);
+}
+
+describe('the parts of a wait', () => {
+  test.each([
+    ['an election', '{ at: 10s, power_off: oak }', {}, ['leader_suspected', 'election_timeout'], []],
+    [
+      'a silent mirror',
+      '{ at: 10s, power_off: elm }',
+      { type: 'classic', rest: `${MIRRORED}\nnet_ticktime: 20s` },
+      ['net_tick_timeout'],
+      ['net_ticktime: 20s'],
+    ],
+    [
+      'a short partition',
+      '{ at: 10s, partition: [oak], for: 15s }',
+      { type: 'classic' },
+      ['partition_ended', 'retransmission'],
+      [],
+    ],
+    [
+      'a silent server',
+      '{ at: 10s, freeze: elm, for: 80s }',
+      { via: '[elm, ash]', publish: 'heartbeat: 15s' },
+      ['heartbeat_timeout'],
+      ['heartbeat: 15s'],
+    ],
+    ['an alarm', '{ at: 10s, fill_memory: elm, for: 30s }', {}, ['alarm_cleared'], []],
+    [
+      'a lost quorum',
+      '{ at: 5s, rabbitmq-upgrade: drain, on: oak }, { at: 25s, rabbitmq-upgrade: drain, on: elm }, { at: 40s, rabbitmq-upgrade: revive, on: oak }',
+      {},
+      ['quorum_back'],
+      [],
+    ],
+  ])('%s', (_, steps, options, kinds, settings) => {
+    const wait = findWait(run(steps, options), 'till');
+    expect(listKinds(wait).slice(0, kinds.length)).toEqual(kinds);
+    expect(listSettings(wait).slice(0, 1)).toEqual(settings);
+    expect(wait.parts.map(({ from }) => from)).toEqual([
+      wait.from,
+      ...wait.parts.slice(0, -1).map(({ until }) => until),
+    ]);
+    expect(wait.parts.at(-1)!.until).toBe(wait.until);
+    expect(wait.recorded_seconds).toBeGreaterThan(0.9 * (wait.until - wait.from));
+  });
+
+  test('are shown in lengths that add up to the heading', () => {
+    const { answer } = run('{ at: 10s, partition: [oak], for: 15s }', { type: 'classic' });
+    const { heading, parts } = describeWait(chooseWaits(answer, 1)[0]!);
+    const total = parts.reduce((sum, { length }) => sum + Number.parseFloat(length), 0);
+    expect(parts).toHaveLength(2);
+    expect(heading).toContain(` ${total} s`);
+  });
+});
+
+test('a latency that holds up nothing is not the cause of a wait beside it', () => {
+  const result = run(
+    '{ at: 5s, delay: { between: [oak, ash], latency: 20ms } },\n  { at: 10s, power_off: elm }',
+    { type: 'classic', rest: MIRRORED },
+  );
+  expect(findWait(result, 'till').parts.map(({ fault }) => fault?.time)).toEqual([10]);
+  expect(result.answer.chain!.links.flatMap(({ fault }) => fault?.time ?? [])).toEqual([10]);
+});
+
+describe('two slow disks', () => {
+  const slow = (node: string): string => `{ at: 10s, slow_disk: { node: ${node}, fsync: 20s }, for: 30s }`;
+  const result = run(`${slow('oak')}, ${slow('elm')}`);
+
+  test('are both named', () => {
+    expect(result.answer.why).toContain('waited for an fsync on elm and oak');
+    expect(listKinds(findWait(result, 'till'))).toEqual(['fsync_done']);
+  });
+
+  test('make a wait that recurs with each fsync', () => {
+    expect(findWait(result, 'till').recurrence).toEqual({
+      first: expect.closeTo(10, -1),
+      count: 2,
+      seconds: expect.closeTo(40, -1),
+    });
+  });
+});
+
+describe('clients with different heartbeats on a node that loses power', () => {
+  const result = simulateResult(`rabbitmq: "4.2"
+nodes: [oak, ash, elm]
+exchanges: [{ name: sales, type: fanout }]
+queues: [{ name: orders, type: quorum }, { name: figures, type: quorum }]
+bindings: [{ source: sales, destination: orders }, { source: sales, destination: figures }]
+workloads:
+  - { name: till, publish: { exchange: sales, via: [ash, elm], rate: 3/s, stop: 3m, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: [oak, ash], heartbeat: 10s, prefetch: 10, concurrency: 4, processing_time: 900ms } }
+  - { name: clerk, consume: { queue: figures, via: [oak, ash], heartbeat: 50s, ack: auto } }
+chaos: [{ at: 30s, power_off: oak, for: 3m }]`);
+
+  test('each get their own setting', () => {
+    expect(listSettings(findWait(result, 'packer'))[0]).toBe('heartbeat: 10s');
+    expect(listSettings(findWait(result, 'clerk'))[0]).toBe('heartbeat: 50s');
+  });
+
+  test('run late by the deliveries that the silent node held', () => {
+    expect(result.answer.delays).toContainEqual(
+      expect.objectContaining({ outcome: 'late', clients: ['packer'], kind: 'found_heldDeliveries' }),
+    );
+  });
+});
+
+test('a service that publishes and acknowledges on one connection stops consuming during an alarm', () => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [oak]
+queues: [{ name: orders }, { name: parcels }]
+workloads:
+  - { name: till, publish: { routing_key: orders, rate: 5/s, stop: 60s } }
+  - { name: packer, service: { queue: orders, prefetch: 10, processing_time: 300ms, publish: { routing_key: parcels } } }
+chaos: [{ at: 20s, fill_memory: oak, for: 30s }]`);
+  expect(listKinds(findWait(result, 'packer'))).toEqual(['shared_connection']);
+});
+
+test('a consumer that is refused by its only node does not wait for the queue of its publisher', () => {
+  const result = run('{ at: 10s, partition: [ash], for: 120s }', {
+    type: 'classic',
+    via: 'elm',
+    rest: `${MIRRORED}\ncluster_partition_handling: pause_minority`,
+  });
+  expect(listKinds(findWait(result, 'packer'))).toContain('node_resumed');
+});
