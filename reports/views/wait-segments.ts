@@ -1,8 +1,8 @@
 /** The parts of a wait, as segments of its bar in the lane of a workload. */
 import type { LaneWait } from '../../sim/core/analysis/result/lanes.ts';
 import type { DividedWait } from '../../sim/core/analysis/result/wait-parts.ts';
+import { describeWait } from '../../sim/core/analysis/words/wait-lines.ts';
 import { colour } from '../page/palette.ts';
-import { describePart } from '../sections/wait-parts.ts';
 import { packBars } from './bars.ts';
 import { drawRects } from './draw.ts';
 import type { ChartScene } from './scene.ts';
@@ -24,16 +24,17 @@ export function listSegments(
   const isSame = ({ workloads, from, until }: DividedWait): boolean =>
     workloads.includes(workload) &&
     Math.abs(from - wait.from) + Math.abs(until - wait.until) <= (until - from) * MISMATCH_SHARE_MAX;
-  const { parts = [], service } = scene.lanes?.waits?.find(isSame) ?? {};
-  if (parts.every(({ kind }) => kind === 'unknown')) return [];
-  return parts.flatMap((part): readonly Spot[] => {
+  const divided = scene.lanes?.waits?.find(isSame);
+  if (divided === undefined || divided.parts.every(({ kind }) => kind === 'unknown')) return [];
+  const lines = describeWait([divided]).parts;
+  return divided.parts.flatMap((part, nth): readonly Spot[] => {
     const fromUs = Math.max(scene.fromUs, Math.max(part.from, wait.from) * 1_000_000);
     const toUs = Math.min(scene.endUs, Math.min(part.until, wait.until) * 1_000_000);
     if (toUs <= fromUs) return [];
     const [place] = packBars(scene, [{ fromUs, toUs, labels: [], tone: 'stalled' }]).places;
     const { leftPx, heightPx } = place!;
     const rightPx = leftPx + ((toUs - fromUs) / (scene.endUs - scene.fromUs)) * scene.plotPx;
-    const title = `"${service}" waited ${describePart(part)}.`;
+    const title = `"${divided.service}" waited ${lines[nth]!.length} ${lines[nth]!.text}.`;
     const subject = { fromUs, toUs, labels: [], sentence: title, cause: '', queues: [], clients: [workload] };
     return [{ leftPx, rightPx, topPx: topPx + 1, heightPx, title, subject, isPart: true }];
   });
