@@ -18,7 +18,7 @@ const { CLI_31, CLI_32 } = rulesByName;
 /** What has ended. `application`: it closed the channel itself, which it does after it has taken its deliveries. */
 export type ChannelEnd = 'application' | 'channel' | 'connection';
 
-interface ConsumerParts {
+interface OrphanCollaborators {
   readonly handling: MessageHandling;
   readonly metQuestions: Set<HandlingQuestion>;
   readonly intake: DeliveryIntake;
@@ -33,7 +33,7 @@ export class OrphanedWork {
   constructor(
     private readonly owner: ConsumerHost,
     private readonly spec: ConsumeOptions,
-    private readonly parts: ConsumerParts,
+    private readonly parts: OrphanCollaborators,
   ) {
     const isSerial = parts.attempting.concurrency === 1 && spec.batch === undefined;
     this.question = spec.ack === 'auto' ? 'autoAcked' : 'prefetched';
