@@ -1,11 +1,12 @@
 /**
- * Up to 2.8.0, libraries and frameworks had other defaults, and the fingerprints of its baselines include them. This file
+ * Up to 2.8.0, libraries, frameworks and proxies had other defaults, and the fingerprints of its baselines include them. This file
  * undoes those corrections. It describes released versions, so a later correction only adds what it takes to undo it.
  */
+import { SECOND_US } from '../../../model/time.ts';
 import { toScenarioData } from '../../fixes/edits/reread.ts';
 import { omitUnset } from '../../scenario/build/application.ts';
 import { configureFramework } from '../../scenario/frameworks/frameworks.ts';
-import type { FrameworkUse, Scenario, Workload } from '../../scenario/model.ts';
+import type { FrameworkUse, Proxy, Scenario, Workload } from '../../scenario/model.ts';
 import { type DataMap, readField, toList, toMap } from '../../scenario/text/document.ts';
 import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 
@@ -25,8 +26,12 @@ const LATER_CAVEATS = `
 /** These buffered while they were disconnected, and republished whatever was not confirmed. */
 const BUFFERING = ['masstransit', 'nestjs', 'golevelup'];
 
-/** The scenario with its clients as 2.8.0 built them. Undefined if it has a key that 2.8.0 refused. */
-export function restoreFormerClients(scenario: Scenario): Scenario | undefined {
+/** What a pasted proxy without `timeout connect` got. */
+const FORMER_CONNECT_US = 5 * SECOND_US;
+
+/** The scenario with its clients and proxies as 2.8.0 built them. Undefined if it has a key that 2.8.0 refused. */
+export function restoreFormerClients(current: Scenario): Scenario | undefined {
+  const scenario = restoreProxies(current);
   if (scenario.workloads.every(({ library, framework }) => (library ?? framework) === undefined))
     return scenario;
   const rows = new Map(
@@ -38,6 +43,17 @@ export function restoreFormerClients(scenario: Scenario): Scenario | undefined {
   return {
     ...scenario,
     workloads: scenario.workloads.map((each, nth) => restoreClient(each, written[nth]!)),
+  };
+}
+
+function restoreProxies(scenario: Scenario): Scenario {
+  const { proxies, source } = scenario;
+  const isUnlimited = ({ connectUs }: Proxy): boolean => connectUs === Infinity;
+  const texts = [source.text, ...(source.overrides ?? []).flat()];
+  if (!proxies.some(isUnlimited) || texts.some((text) => /timeout\s+connect\s+0/.test(text))) return scenario;
+  return {
+    ...scenario,
+    proxies: proxies.map((each) => (isUnlimited(each) ? { ...each, connectUs: FORMER_CONNECT_US } : each)),
   };
 }
 

@@ -61,7 +61,7 @@ const run = z.strictObject({
       former_fingerprint: z.string(),
       /** The fingerprint with the defaults of the model, which early 3.8 releases had up to 2.3.0. */
       fingerprint_on_model: z.string(),
-      /** The fingerprint with the clients as releases up to 2.8.0 built them. */
+      /** The fingerprint with the clients and proxies as releases up to 2.8.0 built them. */
       fingerprint_of_clients: z.string(),
     })
     .partial()

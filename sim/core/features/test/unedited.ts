@@ -1,28 +1,33 @@
 /** Decides whether a scenario is still the one that a baseline recorded, whatever Watership has made of it since. */
 import { hashText } from '../../../model/kernel/digest.ts';
-import { toScenarioData } from '../../fixes/edits/reread.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { isErlangCookie, isSecretPath, maskSetting } from '../../scenario/redaction/passwords.ts';
 import { WITHHELD } from '../../scenario/redaction/values.ts';
+import { readDocument, toData, toMap } from '../../scenario/text/document.ts';
 import type { BaselineEntry } from './baseline-file.ts';
 import { HASH_DIGITS } from './fingerprint.ts';
-import type { CaseReport } from './report.ts';
+import type { CaseReport, ChangedSetting } from './report.ts';
 import { isSetting, listChangedSettings } from './settings.ts';
 
 /** These choose runs and judge them. They change no run. */
 const OF_THE_CHECK = /^(?:expect|seeds?)(?:[.:]|$)/;
 
 /**
- * A hash of what the user wrote: the file with its overrides, its imports and its handlers. It has no default and no
+ * A hash of what the user wrote: the file with its overrides, its cell, its imports and its handlers. It has no default and no
  * translation of Watership's, and no password. Erlang cookies only count as equal or different.
  */
 export function hashSource(scenario: Scenario): string {
-  const sections = Object.entries(toScenarioData(scenario))
-    .filter(([key]) => isSetting(key) && !OF_THE_CHECK.test(key))
-    .map(([key, value]) => [key, maskSetting(key, value)]);
+  const { file, text, overrides = [] } = scenario.source;
+  const sections = [
+    ...Object.entries(toMap(toData(readDocument(file, text)))),
+    ...overrides.map(([path, yaml]) => [path, toData(readDocument(file, yaml))] as const),
+    ...Object.entries(scenario.matrix),
+  ]
+    .filter(([path]) => isSetting(path.split('.')[0]!) && !OF_THE_CHECK.test(path))
+    .map(([path, value]) => [path, maskSetting(path, value)]);
   const cookies = scenario.nodes.map(({ cookie }) => cookie);
-  const files = Object.values(scenario.source.files ?? {}).map((text) => text.replaceAll('\r', ''));
+  const files = Object.values(scenario.source.files ?? {}).map((each) => each.replaceAll('\r', ''));
   const parts = [sections, cookies.map((each) => cookies.indexOf(each)), files, listHandlerModules(scenario)];
   return hashText(JSON.stringify(parts)).slice(0, HASH_DIGITS);
 }
@@ -35,11 +40,18 @@ export function isUnedited(entry: BaselineEntry, report: CaseReport): boolean {
   const edits = listEdits(entry, report);
   // The same scenario is simulated. Its hash leaves this setting out, because releases before 2.6.0 ignored it.
   if (was.written === is.written) return !edits.some((path) => path.includes('default_version'));
-  if (hasSources || edits.length > 0) return false;
-  // Up to 2.8.0, the only hash included defaults that have been corrected since.
+  if (hasSources) return false;
+  // Up to 2.8.0, the only hash included defaults that have been corrected since, and lacked some settings of frameworks.
   const ofRun = report.runs[0]?.corrections ?? {};
   const before24 = (entry.revision ?? 0) < 3 ? [ofRun.former_fingerprint, ofRun.fingerprint_on_model] : [];
-  return [ofRun.fingerprint_of_clients, ...before24].includes(was.written) || hasSameSettings(entry, report);
+  if (![ofRun.fingerprint_of_clients, ...before24].includes(was.written))
+    return hasSameSettings(entry, report);
+  return !edits.some((path) => /default_version|\.settings\b/.test(path));
+}
+
+/** In an unedited scenario, any other setting only differs from its baseline by a corrected default. */
+export function isOfTheCheck({ path }: ChangedSetting): boolean {
+  return OF_THE_CHECK.test(path);
 }
 
 function listEdits({ settings: before }: BaselineEntry, { settings: after }: CaseReport): readonly string[] {

@@ -213,6 +213,7 @@ const ownPreventions = {
   separate_connections: {
     text: 'separate connections for publishing and consuming',
     settings: { own_connection: 'any' },
+    causes: ['found_shared_connection'],
   },
   durable_queue: { text: 'a durable queue', settings: { durable: 'any' } },
   lasting_queue: {

@@ -78,6 +78,7 @@ const EDITS = [
   ['a rate', 'services.yaml', 'rate: 2/s', 'rate: 3/s'],
   ['the code of a handler', 'sort.js', '1000', '900'],
   ['a setting that 2.8.0 ignored', 'settings.yaml', 'broker_pool_limit: 0', 'broker_pool_limit: 5'],
+  ['a default that is written out', 'pasted-proxy.yaml', 'mode tcp', 'timeout connect 0'],
   ['a name', 'settings.yaml', 'nest-own', 'nest-mine'],
   ['the order of the workloads', 'settings.yaml', /(.*boot-out.*\n)(.*\n)/, '$2$1'],
 ] as const;
