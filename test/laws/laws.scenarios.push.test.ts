@@ -8,7 +8,7 @@ import { answerLaws, applyLaws } from '../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
 
 test('a seeded sample of incidents meets every law, and breaks none', () => {
-  const laws = Object.keys(answerLaws).filter((law) => law !== 'parts');
+  const laws = Object.keys(answerLaws);
   const findings = [0, 1, 2, 3, 4, 5, 6, 7].map((index) =>
     applyLaws(new AnswerTrial(drawIncident(1, index).text, { isSampled: index > 1 }), laws),
   );

@@ -35,8 +35,11 @@ export function chooseWaits(
 }
 
 /** The lanes already show that a wait went on to the end, and "Why" says what keeps it up. */
-function saysMoreThanLanes({ parts, recurrence, end }: DividedWait): boolean {
-  return recurrence !== undefined || parts.length > 1 || end === 'recovered' || parts[0]!.settings.length > 0;
+function saysMoreThanLanes(wait: DividedWait): boolean {
+  const { parts, recurrence, end, recorded_seconds: recordedSeconds } = wait;
+  if (end === 'recovered') return true;
+  const isMostlyKnown = 2 * recordedSeconds > measureWait(wait);
+  return isMostlyKnown && (recurrence !== undefined || parts.length > 1 || parts[0]!.settings.length > 0);
 }
 
 function areAlike(a: DividedWait, b: DividedWait): boolean {

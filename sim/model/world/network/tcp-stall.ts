@@ -13,6 +13,8 @@ interface StallingStream {
   readonly roundTripUs: number;
   cancelArrivals(): void;
   sendAnew(): void;
+  /** The step of `chaos` that has cut one of its links; 0: none. */
+  readonly cutBy: number;
 }
 
 export class TcpStall {
@@ -58,7 +60,7 @@ export class TcpStall {
     const { source, dataLink, ackLink } = this.stream;
     this.isActive = true;
     this.sinceUs = this.stack.simulation.nowUs;
-    this.because = dataLink.because || ackLink.because;
+    this.because = this.stream.cutBy || dataLink.because || ackLink.because;
     source.recordSilence();
   }
 

@@ -102,7 +102,9 @@ export class TcpStream implements LinkListener {
 
   /** The step of `chaos` behind the present fault of this stream; 0: none. */
   get because(): number {
-    return (this.isStalled && this.stall.because) || this.dataLink.because || this.ackLink.because;
+    const { dataLink, ackLink } = this;
+    // A cut of either link matters more than a delay of the other.
+    return (this.isStalled && this.stall.because) || this.cutBy || dataLink.because || ackLink.because;
   }
 
   /** Time at which the target last heard from this direction, if its owner looked now. */

@@ -237,8 +237,10 @@ export class TcpEnd implements StreamEnd {
       const { outage } = peer.host.circumstances;
       // A cut hides a later outage of the other machine. Records are numbered in order.
       const first = Math.min(outage, outgoing.cutBy || outage);
-      const because =
-        closing.because || first || entry?.expiredBy || outgoing.because || peer.outgoing.because;
+      // A process that ends closes its connections over a slow link as it would over a sound one.
+      const needsLink = this.host.circumstances.outage === 0 || outgoing.isHeldUp || peer.outgoing.isHeldUp;
+      const ofLink = needsLink ? outgoing.because || peer.outgoing.because : 0;
+      const because = closing.because || first || entry?.expiredBy || ofLink;
       if (because !== 0) return because;
     }
     return (relayed ?? this).peer.host.circumstances.blockingHandler;

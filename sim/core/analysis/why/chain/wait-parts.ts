@@ -1,16 +1,21 @@
 /** Turns the pieces of a wait into the parts that people read. */
 import { SECOND_US } from '../../../../model/time.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
+import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { LaneWait } from '../../result/lanes.ts';
 import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
-import { createEnding, type WaitEnding } from '../clauses/wait-endings.ts';
+import { createEnding, repeatEnding, type WaitEnding } from '../clauses/wait-endings.ts';
 import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
 import type { ExplainedPiece } from '../stalls/obstacles/obstacles.ts';
 
 /** A part is at least this share of its wait, unless it is the last. */
 export const PART_SHARE_MIN = 0.1;
+/** A timer only decides a part if it ran for at least this share of it. */
+const TIMER_SHARE_MIN = 1 / 3;
 /** A shorter rest at the end, such as a reconnect, belongs to the part before it. */
 const REST_US = 1.5 * SECOND_US;
+/** Shorter pieces are obstacles that end together with the one before them. */
+const ROUND_MIN_US = SECOND_US / 10;
 
 /** A piece that says what ended it, if only that no record does. */
 type EndedPiece = ExplainedPiece & { readonly ending: WaitEnding };
@@ -24,18 +29,21 @@ export function joinPieces(
 ): Pick<DividedWait, 'parts' | 'recorded_seconds'> {
   const ended = joinAlike(endPieces(pieces, end));
   const recordedUs = measureSpansUs(ended.filter(({ ending }) => ending.kind !== 'unknown'));
-  const parts = mergeSmall(ended, PART_SHARE_MIN * measureSpansUs(pieces)).map(
-    ({ fromUs, untilUs, ending, step }): WaitPart => ({
-      from: fromUs / SECOND_US,
-      until: untilUs / SECOND_US,
-      kind: ending.kind,
-      text: ending.own && clients.has(ending.own.client) ? ending.own.text : ending.text,
-      settings: ending.settings
-        .slice(0, 1)
-        .map(locate)
-        .filter(({ value }) => value !== ''),
-      ...(step && ending.kind !== 'unknown' && { fault: { line: step.line, time: step.timeUs / SECOND_US } }),
-    }),
+  const parts = joinUnknown(mergeSmall(ended, PART_SHARE_MIN * measureSpansUs(pieces))).map(
+    (part): WaitPart => {
+      const { fromUs, untilUs, ending, step } = part;
+      return {
+        from: fromUs / SECOND_US,
+        until: untilUs / SECOND_US,
+        kind: ending.kind,
+        text: ending.own && clients.has(ending.own.client) ? ending.own.text : ending.text,
+        settings: listDecidingTimers(part)
+          .map(locate)
+          .filter(({ value }) => value !== ''),
+        ...(step &&
+          ending.kind !== 'unknown' && { fault: { line: step.line, time: step.timeUs / SECOND_US } }),
+      };
+    },
   );
   return { parts, recorded_seconds: recordedUs / SECOND_US };
 }
@@ -49,7 +57,10 @@ function endPieces(pieces: readonly ExplainedPiece[], end: LaneWait['end']): rea
       piece.reason !== null && piece.ending === undefined && next !== undefined && next.reason !== null;
     if (goesOn || (next !== undefined && piece.reason === null && follows(piece.untilUs, piece.fromUs)))
       ended[ended.length - 1] = { ...next, fromUs: piece.fromUs };
-    else ended.push({ ...piece, ending: findEnding(piece, next === undefined ? end : 'recovered') });
+    else {
+      const ending = findEnding(piece, next === undefined ? end : 'recovered');
+      ended.push({ ...piece, ending: ending.kind === 'no_heartbeat' ? ending : { timer: piece, ...ending } });
+    }
   }
   return ended.toReversed();
 }
@@ -65,14 +76,35 @@ function findEnding({ reason, ending }: ExplainedPiece, end: LaneWait['end']): W
 
 /** Neighbours that end alike are rounds of one thing, such as attempts to connect. */
 function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
-  const joined: EndedPiece[] = [];
+  const runs: EndedPiece[][] = [];
   for (const piece of pieces) {
-    const last = joined.at(-1);
-    if (last?.ending.text === piece.ending.text)
-      joined[joined.length - 1] = { ...piece, fromUs: last.fromUs };
-    else joined.push(piece);
+    const last = runs.at(-1);
+    if (last?.[0]!.ending.text === piece.ending.text) last.push(piece);
+    else runs.push([piece]);
+  }
+  return runs.map((run) => {
+    const rounds = run.filter((piece) => measureSpansUs([piece]) >= ROUND_MIN_US);
+    const last = rounds.at(-1) ?? run.at(-1)!;
+    const isRepeated = rounds.length > 1 && last.ending.kind !== 'unknown';
+    const ending = isRepeated ? repeatEnding(last.ending, rounds.length) : last.ending;
+    return { ...last, fromUs: run[0]!.fromUs, untilUs: run.at(-1)!.untilUs, ending };
+  });
+}
+
+function joinUnknown(parts: readonly EndedPiece[]): readonly EndedPiece[] {
+  const joined: EndedPiece[] = [];
+  for (const part of parts) {
+    const isAlike = part.ending.kind === 'unknown' && joined.at(-1)?.ending.kind === 'unknown';
+    joined.push(isAlike ? { ...part, fromUs: joined.pop()!.fromUs } : part);
   }
   return joined;
+}
+
+function listDecidingTimers(part: EndedPiece): WaitEnding['settings'] {
+  const { timer = part, settings } = part.ending;
+  return measureOverlapUs(timer, part) >= TIMER_SHARE_MIN * measureSpansUs([part])
+    ? settings.slice(0, 1)
+    : [];
 }
 
 /** Small pieces join the next one, so that each part still ends when its text says. */
@@ -91,12 +123,12 @@ function mergeSmall(pieces: readonly EndedPiece[], leastUs: number): readonly En
   if (small.length === 0) return parts;
   const rest = joinSmall(small);
   const last = parts.at(-1);
-  return last !== undefined && measureSpansUs([rest]) < REST_US
-    ? [...parts.slice(0, -1), { ...last, untilUs: rest.untilUs }]
-    : [...parts, rest];
+  if (last === undefined || measureSpansUs([rest]) >= REST_US) return [...parts, rest];
+  const { ending } = rest.ending.kind === 'run_ended' ? rest : last;
+  return [...parts.slice(0, -1), { ...last, untilUs: rest.untilUs, ending }];
 }
 
-/** The last ending stands for all, but its timer only if that accounts for most of them. */
+/** The last ending stands for all, unless the records explain too few of them. */
 function joinSmall(pieces: readonly EndedPiece[]): EndedPiece {
   const isMost = (some: readonly EndedPiece[]): boolean => 2 * measureSpansUs(some) > measureSpansUs(pieces);
   const endUs = pieces.at(-1)!.untilUs;
@@ -106,7 +138,5 @@ function joinSmall(pieces: readonly EndedPiece[]): EndedPiece {
   const last = isMost(known)
     ? known.at(-1)!
     : (pieces.findLast(({ ending }) => ending.kind === 'unknown') ?? pieces.at(-1)!);
-  const isDecisive = isMost(pieces.filter(({ ending }) => ending.kind === last.ending.kind));
-  const ending = isDecisive ? last.ending : { ...last.ending, settings: [] };
-  return { ...last, fromUs: pieces[0]!.fromUs, untilUs: endUs, ending };
+  return { ...last, fromUs: pieces[0]!.fromUs, untilUs: endUs };
 }

@@ -1,7 +1,9 @@
 /** What can end a part of a wait. Each text follows the length of its part: `69 s until rabbit3 declared rabbit1 down`. */
 import type { PodPeriod } from '../../facts/cluster/pod-history.ts';
 import type { SettingCitation } from '../../facts/cluster/record-log.ts';
+import type { Span } from '../../facts/cluster/spans.ts';
 import { nameLink } from '../../words/names.ts';
+import { formatTimes } from '../../words/phrases.ts';
 
 export interface WaitEnding {
   readonly kind: keyof typeof TEXTS | keyof typeof CLIENT_TEXTS;
@@ -10,6 +12,8 @@ export interface WaitEnding {
   readonly own?: { readonly client: string; readonly text: string };
   /** The timer that ran out, as the record of the wait has cited it. */
   readonly settings: readonly SettingCitation[];
+  /** When that timer ran, if not for the whole piece. */
+  readonly timer?: Span;
 }
 
 const POD_ENDINGS: Readonly<Record<Exclude<PodPeriod['state'], 'ready'>, (pod: string) => string>> = {
@@ -45,7 +49,7 @@ const TEXTS = {
   node_thawed: (node: string) => `until the freeze of ${node} ended`,
   node_resumed: (node: string) => `until ${node} saw enough of its peers to end its pause`,
   node_booted: (node: string) => `until ${node} had booted`,
-  node_paused: (node: string) => `until ${node} declared its peers down and paused`,
+  node_paused: (node: string) => `until ${node} had given up on its peers and paused`,
   autoheal_restart: (node: string) => `until autoheal restarted ${node}`,
   alarm_cleared: (node: string, resource: string) => `until ${node} cleared its ${resource} alarm`,
   fsync_done: (node: string) => `until the disk of ${node} completed an fsync`,
@@ -118,6 +122,17 @@ export function createClientEnding(
     text: describe(` of "${client}"`, other),
     own: { client, text: describe('', other) },
     settings,
+  };
+}
+
+/** The ending of the last of several rounds, such as attempts to connect. No timer decides how many there are. */
+export function repeatEnding({ kind, text, own }: WaitEnding, rounds: number): WaitEnding {
+  const suffix = ` (${formatTimes(rounds)})`;
+  return {
+    kind,
+    text: text + suffix,
+    ...(own && { own: { ...own, text: own.text + suffix } }),
+    settings: [],
   };
 }
 

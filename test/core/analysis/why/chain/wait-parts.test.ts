@@ -78,13 +78,23 @@ describe('the parts of a wait', () => {
   });
 });
 
-test('a latency that holds up nothing is not the cause of a wait beside it', () => {
+test.each([
+  'power_off: oak',
+  'kill: oak',
+  'cut: [oak, ash]',
+  'cut_one_way: [oak, ash]',
+  'cut_one_way: [ash, oak]',
+])('a latency that holds up nothing is not the cause of the wait after %s', (fault) => {
   const result = run(
-    '{ at: 5s, delay: { between: [oak, ash], latency: 20ms } },\n  { at: 10s, power_off: elm }',
-    { type: 'classic', rest: MIRRORED },
+    `{ at: 5s, delay: { between: [oak, ash], latency: 20ms } },\n  { at: 10s, ${fault}, for: 40s }`,
+    { type: 'classic', rest: 'net_ticktime: 10s' },
   );
-  expect(findWait(result, 'till').parts.map(({ fault }) => fault?.time)).toEqual([10]);
-  expect(result.answer.chain!.links.flatMap(({ fault }) => fault?.time ?? [])).toEqual([10]);
+  expect(new Set(findWait(result, 'packer').parts.map((part) => part.fault?.time))).toEqual(new Set([10]));
+});
+
+test('a client that retries to the end does not wait for its reconnect delay', () => {
+  const wait = findWait(run('{ at: 10s, rabbitmqctl: delete_queue orders }', { type: 'classic' }), 'packer');
+  expect([listKinds(wait), listSettings(wait)]).toEqual([['run_ended'], []]);
 });
 
 describe('two slow disks', () => {

@@ -90,7 +90,10 @@ export class LinkObstacles {
         return explainRecord(history, isPermanent || isDelayed ? wait.record : end);
       };
       return {
-        ...during(spans, () => createEnding('link_restarted', [link], wait?.record.settings)),
+        ...during(spans, () => ({
+          ...createEnding('link_restarted', [link], wait?.record.settings),
+          ...(wait && { timer: wait }),
+        })),
         explain,
         listBehind: (held: Span) => listFaultPhases(history, outage.end.number, held),
       };

@@ -59,7 +59,10 @@ export function describeStrategyStop(history: History, outage: OutageFact | null
   if (outage?.how !== 'paused') return undefined;
   const lost = history.behind(outage.number, 'lost_peer', ({ reason }) => reason === 'net_tick_timeout');
   const cited = history.records.get(lost?.number ?? 0)?.settings ?? [];
-  return createEnding('node_paused', [outage.node], cited);
+  return {
+    ...createEnding('node_paused', [outage.node], cited),
+    ...(lost && { timer: { fromUs: 0, untilUs: history.partitions.findNoticedUs(lost) } }),
+  };
 }
 
 /** The end of a wait that an alarm caused. Another alarm may have kept it up after the first. */

@@ -328,10 +328,11 @@ export class ReplicaObstacles {
       const { on, fromUs, record } = silence;
       const text = reasonTexts.heldDeliveries(this.queues.name(queue), nameHost(on), isClientHost(on));
       return {
-        spans: [{ fromUs, untilUs: timeUs }],
+        // A queue without a quorum requeues them later still, and has that reason of its own.
+        spans: [{ fromUs, untilUs: follows(timeUs, silence.untilUs) ? timeUs : silence.untilUs }],
         explain: () => createReason(history, text, { fromUs, because: record.causes[0]?.number }),
         findEnding: (endUs: number) =>
-          follows(endUs, timeUs) ? network.describeSilenceEnd(silence) : undefined,
+          follows(endUs, silence.untilUs) ? network.describeSilenceEnd(silence) : undefined,
       };
     });
   }
