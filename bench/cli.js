@@ -126,8 +126,8 @@ const TASKS = {
   },
   libraries: {
     entry: 'libraries/main.ts',
-    usage: '[--record] [--broker FOLDER] [FAULT...]',
-    purpose: 'Compare how five real client libraries and their models recover from faults.',
+    usage: '[--record] [--broker FOLDER] [--python PROGRAM] [--logs FOLDER] [NAME...]',
+    purpose: 'Compare how real client libraries and their models recover, and treat messages.',
   },
   resources: {
     entry: 'resources/main.ts',

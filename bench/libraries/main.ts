@@ -1,12 +1,15 @@
 /**
- * `npm run bench -- libraries [--record] [--broker FOLDER] [FAULT...]` compares five real client libraries with their
- * models: when a consumer notices a fault, where it connects next, and when it consumes again. Exits with 1 if a pair
- * of library and fault disagrees.
+ * `npm run bench -- libraries [NAME...]` compares real client libraries with their models. In a fault, it compares when
+ * a consumer notices it, where it connects next, and when it consumes again. In a situation, it compares how many
+ * messages are lost, refused, duplicated or left waiting. Exits with 1 if a library disagrees with its model.
  *
- * `--record` first runs the faults on a real cluster, which takes about 20 min, and replaces their recordings in
- * `test/recordings/libraries/`. It needs what `watership conform` needs with RabbitMQ 4.2, and Debian's packages
- * `default-jdk-headless`, `librabbitmq-client-java`, `python3-pika`, `ruby-bunny`, `golang-go` and
- * `golang-github-rabbitmq-amqp091-go-dev`. Exits with 2 for invalid arguments or a missing broker.
+ * `--record` first runs them on a real cluster, which takes about an hour for all, and replaces their recordings in
+ * `test/recordings/libraries/`. `--logs FOLDER` keeps the drivers' output. It needs what `watership conform` needs with
+ * RabbitMQ 4.2 (`--broker FOLDER`), and Debian's packages `default-jdk-headless`, `librabbitmq-client-java`,
+ * `python3-pika`, `ruby-bunny`, `golang-go` and `golang-github-rabbitmq-amqp091-go-dev`. Situations also need
+ * `php-symfony-amqp-messenger`, `php-symfony-event-dispatcher`, `php-symfony-dependency-injection`,
+ * `npm ci --prefix bench/libraries/drivers`, and a Python with pika, aio-pika and Celery 5.5 or later
+ * (`--python PROGRAM`), such as conda-forge's. Exits with 2 for invalid arguments or a missing broker.
  */
 import path from 'node:path';
 import process, { stderr, stdout } from 'node:process';
@@ -14,24 +17,37 @@ import { parseArgs } from 'node:util';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { compareLibraries, type LibraryRecovery } from './compare.ts';
 import { LIBRARY_FAULTS, type LibraryFault } from './faults.ts';
+import { writeSituationRecording } from './messages/counts.ts';
+import { printSituations } from './messages/print.ts';
+import { recordSituations } from './messages/record.ts';
+import { LIBRARY_SITUATIONS } from './messages/situations.ts';
 import { recordLibraries } from './record.ts';
 import { writeLibraryRecording } from './recording.ts';
 
-const OPTIONS = { record: { type: 'boolean', default: false }, broker: { type: 'string' } } as const;
+const OPTIONS = {
+  record: { type: 'boolean', default: false },
+  broker: { type: 'string' },
+  python: { type: 'string', default: 'python3' },
+  logs: { type: 'string' },
+} as const;
 
 try {
   const { values, positionals } = readArguments();
-  const faults = positionals.length === 0 ? LIBRARY_FAULTS : positionals.map(findFault);
-  if (values.record)
-    for await (const [{ name }, recording] of recordLibraries(
-      faults,
-      values.broker && path.resolve(values.broker),
-    ))
+  checkNames(positionals);
+  const isChosen = ({ name }: { readonly name: string }): boolean =>
+    positionals.length === 0 || positionals.includes(name);
+  const faults = LIBRARY_FAULTS.filter(isChosen);
+  const situations = LIBRARY_SITUATIONS.filter(isChosen);
+  const brokerFolder = values.broker && path.resolve(values.broker);
+  if (values.record && faults.length > 0)
+    for await (const [{ name }, recording] of recordLibraries(faults, brokerFolder))
       writeLibraryRecording(name, recording);
-  const verdicts = faults.flatMap(printComparison);
-  stdout.write(
-    `Pairs of library and fault that agree: ${verdicts.filter(Boolean).length} of ${verdicts.length}\n`,
-  );
+  if (values.record && situations.length > 0) {
+    const options = { brokerFolder, python: values.python, logFolder: values.logs };
+    for await (const [{ name }, recording] of recordSituations(situations, options))
+      writeSituationRecording(name, recording);
+  }
+  const verdicts = [...printFaults(faults), ...printSituations(situations)];
   process.exitCode = verdicts.every(Boolean) ? 0 : 1;
 } catch (error) {
   if (!(error instanceof LaboratoryError)) throw error;
@@ -47,11 +63,23 @@ function readArguments() {
   }
 }
 
-function findFault(name: string): LibraryFault {
-  const fault = LIBRARY_FAULTS.find((each) => each.name === name);
-  if (fault !== undefined) return fault;
-  const names = LIBRARY_FAULTS.map((each) => each.name);
-  throw new LaboratoryError(`there is no fault "${name}"`, `choose from ${names.join(', ')}`);
+function checkNames(given: readonly string[]): void {
+  const names = [...LIBRARY_FAULTS, ...LIBRARY_SITUATIONS].map(({ name }) => name);
+  const unknown = given.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new LaboratoryError(
+      `there is no fault or situation "${unknown}"`,
+      `choose from ${names.join(', ')}`,
+    );
+}
+
+function printFaults(faults: readonly LibraryFault[]): readonly boolean[] {
+  const verdicts = faults.flatMap(printComparison);
+  if (verdicts.length > 0)
+    stdout.write(
+      `Pairs of library and fault that agree: ${verdicts.filter(Boolean).length} of ${verdicts.length}\n`,
+    );
+  return verdicts;
 }
 
 /** Returns whether each library agrees. */

@@ -1,5 +1,5 @@
 /** Runs a consumer of each real library against one real cluster, and notes what each reports. */
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -17,16 +17,11 @@ import {
   type RealLibrary,
 } from './faults.ts';
 import { addEvent, type ConsumerEvent, type LibraryRecording } from './recording.ts';
+import { compileGo, compileJava, findDebianVersion, type LibraryProgram } from './toolchains.ts';
 
 const SOURCES = 'bench/libraries/consumers';
-const JAVA_CLASS_PATH = '/usr/share/java/amqp-client.jar:/usr/share/java/slf4j-api.jar';
 
-interface ConsumerProgram {
-  readonly command: readonly [string, ...string[]];
-  readonly version: string;
-}
-
-type ConsumerPrograms = Readonly<Record<RealLibrary, ConsumerProgram>>;
+type ConsumerPrograms = Readonly<Record<RealLibrary, LibraryProgram>>;
 
 /** Compiles the consumers, and records the faults one after the other. */
 export async function* recordLibraries(
@@ -44,24 +39,18 @@ export async function* recordLibraries(
 
 function buildPrograms(folder: string): ConsumerPrograms {
   const locate = (file: string): string => path.join(SOURCES, file);
-  const findVersion = (name: string): string =>
-    execFileSync('dpkg-query', ['-W', '-f=${source:Upstream-Version}', name], { encoding: 'utf8' });
   const amqplib = JSON.parse(readFileSync('node_modules/amqplib/package.json', 'utf8')) as {
     version: string;
   };
-  const goProgram = path.join(folder, 'consumer');
-  const env = { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode' };
-  execFileSync('go', ['build', '-o', goProgram, locate('consumer.go')], { env });
-  execFileSync('javac', ['-cp', JAVA_CLASS_PATH, '-d', folder, locate('Consumer.java')]);
   return {
     amqplib: { command: [process.execPath, locate('consumer.mjs')], version: amqplib.version },
-    java: {
-      command: ['java', '-cp', `${JAVA_CLASS_PATH}:${folder}`, 'Consumer'],
-      version: findVersion('librabbitmq-client-java'),
+    java: compileJava(locate('Consumer.java'), folder),
+    pika: {
+      command: ['/usr/bin/python3', locate('consumer.py')],
+      version: findDebianVersion('python3-pika'),
     },
-    pika: { command: ['/usr/bin/python3', locate('consumer.py')], version: findVersion('python3-pika') },
-    go: { command: [goProgram], version: findVersion('golang-github-rabbitmq-amqp091-go-dev') },
-    bunny: { command: ['ruby', locate('consumer.rb')], version: findVersion('ruby-bunny') },
+    go: compileGo(locate('consumer.go'), folder),
+    bunny: { command: ['ruby', locate('consumer.rb')], version: findDebianVersion('ruby-bunny') },
   };
 }
 

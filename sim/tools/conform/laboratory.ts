@@ -75,10 +75,21 @@ export async function recordOnRealCluster(
  * this machine cannot run it or the cluster did not start. After an interrupt the function cleans up and ends the
  * process.
  */
-export async function observeOnRealCluster(
+export function observeOnRealCluster(
   scenario: Scenario,
   options: LaboratoryOptions,
 ): Promise<{ readonly broker: string; readonly observed: readonly Observations[] }> {
+  return useRealCluster(scenario, options, (cluster, repeat) =>
+    observeOnce(scenario, cluster, options.metrics?.(repeat), options),
+  );
+}
+
+/** Like `observeOnRealCluster`, but hands the empty cluster of each repeat to `observe`. */
+export async function useRealCluster<Observed>(
+  scenario: Scenario,
+  options: LaboratoryOptions,
+  observe: (cluster: RealCluster, repeat: number) => Promise<Observed>,
+): Promise<{ readonly broker: string; readonly observed: readonly Observed[] }> {
   const { repeats, onProgress, brokerFolder, machine = thisComputer, metrics, priority = -19 } = options;
   refuseUndoable(scenario);
   const able = checkComputer(machine, chooseDialect(scenario), brokerFolder);
@@ -94,7 +105,7 @@ export async function observeOnRealCluster(
   try {
     await removeState();
     mkdirSync(stateFolder, { recursive: true, mode: 0o700 });
-    const observed: Observations[] = [];
+    const observed: Observed[] = [];
     for (let repeat = 1; repeat <= repeats; repeat += 1) {
       const notify = (phase: LaboratoryProgress['phase']): void =>
         onProgress?.({ repeat, of: repeats, phase });
@@ -110,7 +121,7 @@ export async function observeOnRealCluster(
         setPriority(priority);
         for (const name of cluster.addresses.keys()) cluster.host(name).inheritPriority();
         notify('runs');
-        observed.push(await observeOnce(scenario, cluster, metrics?.(repeat), options));
+        observed.push(await observe(cluster, repeat));
       } finally {
         options.inspect?.(cluster);
       }
