@@ -207,7 +207,8 @@ export const copyEnded = record(
  *
  * Never stored: `ignored`: the stream does not take dead letters.
  *
- * With a queue that nobody used: `auto_delete`, `expired` (`x-expires`), `exclusive_owner_down`.
+ * With a queue that nobody used: `auto_delete`, `expired` (`x-expires`), `exclusive_owner_down`. With the queue of a
+ * STOMP subscription: `subscription_failed`.
  */
 export type CopyLoss =
   | 'vm_died'
@@ -231,7 +232,8 @@ export type CopyLoss =
   | 'ignored'
   | 'auto_delete'
   | 'expired'
-  | 'exclusive_owner_down';
+  | 'exclusive_owner_down'
+  | 'subscription_failed';
 /**
  * A replica has lost its copy before the message was finished. Examples are the memory of a dead VM, a directory that
  * was erased at boot, and a purge before a synchronisation. `why` is the reason in one word, and `rule` is the rule's

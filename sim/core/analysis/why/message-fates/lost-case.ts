@@ -134,6 +134,9 @@ export function atLossOfRecipient({ decision, history }: LostCase): DecisionMome
   if (separation !== undefined) return { timeUs: separation.timeUs, because: separation.number };
   return history.recipients.findLoss(decision!) ?? decision!;
 }
+/** The deletion that destroyed a copy. It is recorded after its replicas have ended, except those that were down. */
+export const findDeletion = ({ queue, decision }: LostCase) =>
+  queue!.deletions.find(({ timeUs }) => timeUs >= decision!.timeUs) ?? queue!.deletions.at(-1);
 export const atLastDeletion = ({ queue }: LostCase): DecisionMoment => gone(queue!.deletions.at(-1)!)!;
 export const atEnd = ({ decision, endUs }: LostCase): DecisionMoment =>
   decision ?? { timeUs: endUs, because: 0 };

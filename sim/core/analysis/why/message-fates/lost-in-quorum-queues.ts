@@ -11,6 +11,7 @@ import {
   confirmed,
   destroyed,
   endedAs,
+  findDeletion,
   gone,
   isDeadLetter,
   isQuorum,
@@ -32,9 +33,6 @@ import { statements } from '../clauses/statements.ts';
 const foundNoLeader = cites('QQ-10');
 const neverCommitted = all(isQuorum, neverArrived, not(isDeadLetter));
 
-/** The deletion that destroyed a copy. It is recorded after its members have ended, except those that were down. */
-const findDeletion = ({ queue, decision }: LostCase) =>
-  queue!.deletions.find(({ timeUs }) => timeUs >= decision!.timeUs) ?? queue!.deletions.at(-1);
 /** A member that is deleted by force, or when its node is back, does not know that its queue has expired. */
 const hasExpired = all(
   isQuorum,

@@ -1,12 +1,17 @@
 /** Causes of losses that follow from STOMP or AMQP 1.0. Other losses of their clients are those of AMQP 0-9-1. */
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import type { ClientProtocol } from '../../facts/cluster/protocol-history.ts';
+import { capitalise } from '../../words/phrases.ts';
+import { statements } from '../clauses/statements.ts';
 import {
   all,
+  atEnd,
   atLossOfRecipient,
   cites,
   citedOr,
   endedAs,
+  findDeletion,
+  gone,
   type LossCauseRows,
   type Test,
 } from './lost-case.ts';
@@ -42,6 +47,16 @@ export const inStompAndAmqp10: LossCauseRows = [
     hazard: 'HAZ-23',
     rule: citedOr('A1-8'),
     text: ({ node }) => `${node} detached the sender's link, and dropped the messages that were still on it`,
+  },
+  {
+    kind: 'deleted_with_subscription',
+    identity: ['queue'],
+    when: all(endedAs('destroyed'), cites('SP-11')),
+    at: (message) => gone(findDeletion(message) ?? null) ?? atEnd(message),
+    hazard: '',
+    rule: 'SP-11',
+    text: ({ queue }) => `${capitalise(queue)} was deleted with its messages`,
+    restates: ({ queue }) => statements.deletion(queue),
   },
   {
     kind: 'settled_when_sent',

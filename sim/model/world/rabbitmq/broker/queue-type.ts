@@ -221,6 +221,8 @@ export type StatisticsResult = QueueStatistics | 'retry';
 export interface DeleteOptions {
   readonly ifUnused: boolean;
   readonly ifEmpty: boolean;
+  /** No user has asked for the deletion, so the messages count as lost, not as purged (SP-11). */
+  readonly isUnwanted?: true | undefined;
 }
 
 /** A queue type on one node. All operations run inside `caller`, which may be suspended until `done`. */

@@ -8,7 +8,11 @@ function run(rabbitmq: string, text: string) {
   return simulate(scenario, { seed: 1 }).result;
 }
 
-describe.each(['3.13', '4.2'])('a STOMP subscriber on %s returns to 49 messages (SP-11)', (version) => {
+describe.each([
+  ['3.13', ''],
+  ['4.2', ''],
+  ['4.2', 'default_queue_type: quorum'],
+])('a STOMP subscriber on %s with { %s } returns to 49 messages (SP-11)', (version, config) => {
   const permit = (configure: string, read: string) =>
     `rabbitmqctl: "set_permissions fan ${configure} .* ${read}"`;
   const permitTopic = (read: string) => `rabbitmqctl: "set_topic_permissions fan amq.topic .* ${read}"`;
@@ -32,6 +36,7 @@ describe.each(['3.13', '4.2'])('a STOMP subscriber on %s returns to 49 messages 
     const { messages } = run(
       version,
       `nodes: [mq1]
+config: { ${config} }
 exchanges: [{ name: news, type: topic }]
 users: [{ name: fan }]
 permissions: [{ user: fan, vhost: /, configure: ".*", write: ".*", read: ".*" }]
@@ -43,7 +48,12 @@ chaos:
   - { at: 9s, ${fault} }
   - { at: 18s, ${repair} }`,
     );
-    expect(messages).toMatchObject({ confirmed: 49, purged: deleted, delivered_unique: 49 - deleted });
+    expect(messages).toMatchObject({
+      confirmed: 49,
+      confirmed_lost: deleted,
+      purged: 0,
+      delivered_unique: 49 - deleted,
+    });
   });
 });
 

@@ -132,6 +132,7 @@ const LOSSES: Readonly<Record<records.CopyLoss, string>> = {
   auto_delete: 'the auto-delete queue was deleted',
   expired: 'the queue expired',
   exclusive_owner_down: "the exclusive queue's connection closed",
+  subscription_failed: 'the STOMP plugin deleted the queue of a failed subscription',
 };
 
 /** Why a publish was dropped, by the rule of its record. The step cites the rule in any case. */

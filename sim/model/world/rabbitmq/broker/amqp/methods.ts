@@ -129,6 +129,8 @@ export interface QueueDelete extends MethodBase<'queue.delete'> {
   readonly queue: string;
   readonly ifUnused: boolean;
   readonly ifEmpty: boolean;
+  /** Not on the wire: as in `DeleteOptions`. */
+  readonly isUnwanted?: true;
   /** Not on the wire: the record of why the client deletes the queue. */
   readonly because?: number;
 }

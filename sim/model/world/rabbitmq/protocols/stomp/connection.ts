@@ -142,7 +142,8 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
   private deleteQueue({ because }: StompError): void {
     const channel = CLEANUP_CHANNEL;
     this.vm.why.noteRequest(this.byNumber[channel]!, because);
-    this.request({ type: 'queue.delete', channel, queue: this.queue, ifUnused: false, ifEmpty: false });
+    const options = { ifUnused: false, ifEmpty: false, isUnwanted: true } as const;
+    this.request({ type: 'queue.delete', channel, queue: this.queue, ...options });
   }
 
   private fail(error: StompError): void {

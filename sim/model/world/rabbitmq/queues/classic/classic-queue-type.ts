@@ -290,11 +290,11 @@ class ClassicQueueType implements QueueType {
   private askToDelete(
     caller: ErlangProcess,
     record: QueueRecord,
-    { ifUnused, ifEmpty }: { ifUnused: boolean; ifEmpty: boolean },
+    { ifUnused, ifEmpty, isUnwanted }: DeleteOptions,
     done: (outcome: { messageCount: number } | ChannelError | 'retry') => void,
   ): void {
     // The request is built field by field: callers pass whole AMQP methods, which have a type of their own.
-    const request: QueueCall = { type: 'delete', ifUnused, ifEmpty };
+    const request: QueueCall = { type: 'delete', ifUnused, ifEmpty, isUnwanted };
     askLeader(caller, record, request, (answer) => {
       if (answer === 'in_use') done(queueInUse(record.name));
       else if (answer === 'not_empty') done(queueNotEmpty(record.name));

@@ -33,7 +33,7 @@ import { cite, type CitedSettings } from '../../../records/reasons.ts';
 import type { RecordNumber } from '../../../../kernel/record-values.ts';
 
 const { BRK_13, BRK_14, BRK_16, BRK_17, BRK_21, BRK_52, C4_14, CLU_23, K_4, MIR_22, MIR_33 } = rulesByName;
-const { MIR_50, MIR_55, MIR_61 } = rulesByName;
+const { MIR_50, MIR_55, MIR_61, SP_11 } = rulesByName;
 
 /**
  * `new`: a client declared the queue. `recover`: the node boots and reads the queue from disk. `restart`: the
@@ -239,7 +239,13 @@ export class LeaderLifecycle {
    * up, a queue that no user deleted does not wait for its records: the process ends, and `removeRecord` removes them.
    */
   delete(
-    why: 'deleted' | 'auto_delete' | 'expired' | 'exclusive_owner_down' | 'rival_leader',
+    cause:
+      | 'deleted'
+      | 'subscription_failed'
+      | 'auto_delete'
+      | 'expired'
+      | 'exclusive_owner_down'
+      | 'rival_leader',
     because: number,
     then: () => void,
     timedOut = then,
@@ -247,6 +253,8 @@ export class LeaderLifecycle {
     const { leader } = this;
     const { context, process, work, mirroring } = leader;
     if (this.phase !== 'running') return;
+    // To the broker, the STOMP plugin is a client like any other.
+    const why = cause === 'subscription_failed' ? 'deleted' : cause;
     this.phase = 'ending';
     context.vm.why.noteRequest(process, because);
     work.outbox.flush();
@@ -262,7 +270,8 @@ export class LeaderLifecycle {
       });
       for (const { message } of work.backingQueue.all()) {
         const byUser = why === 'exclusive_owner_down' ? BRK_16 : BRK_17;
-        if (why === 'deleted') work.records.ended(message, 'purged', BRK_52);
+        if (cause === 'subscription_failed') work.records.destroyed([message], cause, SP_11, ended);
+        else if (why === 'deleted') work.records.ended(message, 'purged', BRK_52);
         else if (why === 'rival_leader') work.records.destroyed([message], why, MIR_61, ended);
         else if (isGivenUp) work.records.ended(message, 'purged', byUser);
         else work.records.destroyed([message], why, byUser, ended);

@@ -4,6 +4,7 @@ import type { QueueRecord } from '../../broker/queue-record.ts';
 import type {
   ChannelPid,
   ConsumeRequest,
+  DeleteOptions,
   Delivery,
   LinkCredit,
   QueueDelivery,
@@ -86,7 +87,7 @@ export type QueueCall =
   | CallRequest<'info', QueueStatistics | { readonly isSynchronised: boolean }>
   /** The answer is the number of messages removed. */
   | CallRequest<'purge', number>
-  | (CallRequest<'delete', DeleteAnswer> & Readonly<{ ifUnused: boolean; ifEmpty: boolean }>);
+  | (CallRequest<'delete', DeleteAnswer> & DeleteOptions);
 
 /** Mirroring adds its messages and calls to these two interfaces, because this folder does not import it. */
 export interface MirroringMessages {}

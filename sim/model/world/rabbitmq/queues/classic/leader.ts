@@ -398,7 +398,8 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     } else this.mirroring?.handleLeaderMessage(this, down);
   }
 
-  private delete({ ifUnused, ifEmpty }: QueueCall & { type: 'delete' }, from: CallFrom<QueueRequest>): void {
+  private delete(request: QueueCall & { type: 'delete' }, from: CallFrom<QueueRequest>): void {
+    const { ifUnused, ifEmpty, isUnwanted } = request;
     const messageCount = this.backingQueue.length;
     const answer = (value: DeleteAnswer): void => this.process.reply(from, value);
     if (ifEmpty && messageCount > 0) return answer('not_empty');
@@ -406,7 +407,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     const { why } = this.context.vm;
     const caller = from.pid.process;
     this.life.delete(
-      'deleted',
+      isUnwanted ? 'subscription_failed' : 'deleted',
       why.acts(caller) || why.ended(caller),
       () => answer({ messageCount }),
       () => answer('timed_out'),

@@ -25,6 +25,8 @@ const STATUS: Message<'ra_status'> = { type: 'ra_status' };
 
 /** The deletion of an unused queue. Its state cannot tell, because a consumer may have subscribed meanwhile. */
 export const EXPIRE_QUEUE: LogCommand = { ...DELETE };
+/** A deletion that no user has asked for (SP-11). */
+export const DELETE_UNWANTED: LogCommand = { ...DELETE };
 
 /** Removes the bindings, in releases that begin with that (QQ-52). Returns false if the metadata store times out. */
 export function* unbindFirst(context: NodeContext, caller: ErlangProcess, queue: string): Task<boolean> {

@@ -37,14 +37,14 @@ import { FifoState } from './fifo-state.ts';
 import type { LogSpace } from './log-space.ts';
 import { MachineEffects } from './machine-effects.ts';
 import { MachineVersions } from './machine-versions.ts';
-import { deleteUnused, EXPIRE_QUEUE } from './deletion.ts';
+import { DELETE_UNWANTED, deleteUnused, EXPIRE_QUEUE } from './deletion.ts';
 import { toQueueName } from './queue-group.ts';
 import type { QuorumParts } from './quorum-parts.ts';
 import { QuorumRecords } from './quorum-records.ts';
 import { repairRecordedLeader, repairRecordedMembers, repairSettings } from './repairs.ts';
 import { WalSpace } from './wal-space.ts';
 
-const { BRK_17, BRK_52, QQ_2, QQ_23, QQ_29, QQ_37, QQ_46, QQ_53, QQ_61, U_35, U_36 } = rulesByName;
+const { BRK_17, BRK_52, QQ_2, QQ_23, QQ_29, QQ_37, QQ_46, QQ_53, QQ_61, U_35, U_36, SP_11 } = rulesByName;
 
 const EXPIRE: Message<'expire_messages'> = { type: 'expire_messages' };
 const BREAK: Message<'break'> = { type: 'break' };
@@ -186,13 +186,16 @@ export class QuorumMachine extends StateMachine {
   }
 
   /**
-   * Notifies all channels that the queue is deleted. A user who deletes a queue gives its messages up. If the queue has
-   * expired, its messages are lost.
+   * Notifies all channels that the queue is deleted. A user who deletes a queue gives its messages up. After any other
+   * deletion, they are lost.
    */
   override eol(command: LogCommand, isFirst: boolean, isReplay: boolean): void {
     this.records.begin(isReplay, isFirst);
-    if (command !== EXPIRE_QUEUE) this.records.purged();
-    else if (!isReplay) this.records.destroyed('expired', BRK_17);
+    if (command !== EXPIRE_QUEUE && command !== DELETE_UNWANTED) this.records.purged();
+    else if (!isReplay) {
+      if (command === EXPIRE_QUEUE) this.records.destroyed('expired', BRK_17);
+      else this.records.destroyed('subscription_failed', SP_11);
+    }
     if (this.member.state.isLeader) for (const pid of this.state.pids()) this.effects.tell(pid, 'eol');
   }
 

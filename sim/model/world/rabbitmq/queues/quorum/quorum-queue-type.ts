@@ -40,7 +40,7 @@ import {
 } from '../shared/queue-store.ts';
 import { checkReplicatedProperties } from '../shared/replicated-properties.ts';
 import type { AskCheckedOut, AskStatistics, FifoCommand, FifoReply, ReturnCommand } from './commands.ts';
-import { deleteMembers, unbindFirst } from './deletion.ts';
+import { DELETE_UNWANTED, deleteMembers, unbindFirst } from './deletion.ts';
 import { eraseLog } from './erase-log.ts';
 import { leadership, stopMembers } from './leadership.ts';
 import { createMembership, isCritical } from './membership.ts';
@@ -211,7 +211,7 @@ class QuorumQueueType implements QueueType {
     context: NodeContext,
     caller: ErlangProcess,
     record: QueueRecord,
-    { ifUnused, ifEmpty }: DeleteOptions,
+    { ifUnused, ifEmpty, isUnwanted }: DeleteOptions,
     done: (result: DeleteResult) => void,
   ): void {
     if (ifUnused || ifEmpty) {
@@ -221,15 +221,20 @@ class QuorumQueueType implements QueueType {
         `supported by quorum queues`;
       return done({ code: 540, text });
     }
-    perform(this.deletion(context, caller, record), done);
+    perform(this.deletion(context, caller, record, isUnwanted === true), done);
   }
 
-  private *deletion(context: NodeContext, caller: ErlangProcess, record: QueueRecord): Task<DeleteResult> {
+  private *deletion(
+    context: NodeContext,
+    caller: ErlangProcess,
+    record: QueueRecord,
+    isUnwanted: boolean,
+  ): Task<DeleteResult> {
     if (!(yield* unbindFirst(context, caller, record.name))) return CHANNEL_CRASHED;
     const statistics = yield* wait<StatisticsResult>((answered) =>
       this.statistics(context, caller, record, answered),
     );
-    yield* deleteMembers(context, caller, record);
+    yield* deleteMembers(context, caller, record, isUnwanted ? DELETE_UNWANTED : undefined);
     const isDeleted = yield* wait<boolean>((deleted) =>
       deleteRecords(context, caller, record.name, 'deleted', deleted),
     );
