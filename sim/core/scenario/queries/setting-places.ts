@@ -108,7 +108,8 @@ class SettingPlaces {
     const value = this.read(written);
     const text =
       typeof value === 'object' && value !== null ? readSourceText(document, written) : String(value);
-    return { ...unwritten, value: text.startsWith('- ') ? cited.value : text, file, line };
+    // A list in block style and a pasted text are too long to quote.
+    return { ...unwritten, value: /^(?:- |[|>])/.test(text) ? cited.value : text, file, line };
   }
 
   /** A queue cites its arguments, but a step may have set the value as a key of a policy. */

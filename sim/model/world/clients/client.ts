@@ -308,6 +308,12 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.cite(wait, this.detection);
   }
 
+  serverAwaited(server: string, because: RecordNumber): void {
+    if (!this.isLive) return;
+    this.awaitServer(server, because);
+    this.watchAttempt();
+  }
+
   /** Begins the delay of `reconnect`, or a wait without end if the client never tries again. */
   private awaitRetry(kind: 'reconnect' | 'reopen', because: RecordNumber, restartUs?: number): void {
     const { reconnectUs } = this.options;

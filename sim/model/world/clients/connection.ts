@@ -42,6 +42,8 @@ export interface ConnectionOwner {
   connected(): void;
   /** The server refuses the connection with this text. `connectFailed` is called afterwards. */
   connectionRefused?(text: string, because?: number): void;
+  /** The proxy that has accepted the connection gets no answer from `server`. Only for journal records. */
+  serverAwaited?(server: string, because: number): void;
   /** The attempt to connect has failed. No further call follows. */
   connectFailed(text: string, because?: number): void;
   /** A method has arrived on a channel. Methods come in the order in which the server wrote them. */

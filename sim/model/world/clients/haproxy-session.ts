@@ -2,8 +2,8 @@
  * One connection through HAProxy. The client's connection is accepted at once, and a second one is opened to a server.
  * Data from one side is written to the other. When one side ends, the other is closed, too: in order if the server's
  * side has ended, and with a reset if the client's side was reset. If the proxy itself ends the session, it resets the
- * server's side (CLI-17, CLI-18). The proxy passes bytes and heartbeats on and knows nothing of the protocol. While one
- * side takes no more data, it does not read the other (NET-31).
+ * server's side (CLI-17, CLI-18), even after an orderly close of the client. The proxy passes bytes and heartbeats on
+ * and knows nothing of the protocol. While one side takes no more data, it does not read the other (NET-31).
  *
  * Measured on HAProxy 2.6: after a refused connection, the proxy tries the same server again, `retries` times at
  * intervals of 1 s. With `option redispatch` it tries another server at once. After the last try the client's
@@ -44,6 +44,10 @@ export class ProxySession {
   private clientWroteUs: number;
   private serverWroteUs = 0;
   private isOver = false;
+  /** True if the client has closed in order while a fault held up its data on the way to the server. */
+  private isHalfClosed = false;
+  /** The latest server of which the client was told that it does not answer. */
+  private awaited: ProxyServer | null = null;
 
   constructor(
     private readonly proxy: ProxyProcess,
@@ -61,6 +65,11 @@ export class ProxySession {
     return this.front.remoteHost.name;
   }
 
+  /** True if the client has left, and the server has yet to receive some of its data. */
+  get isDelivering(): boolean {
+    return this.isHalfClosed && this.back!.bytesWaiting > 0;
+  }
+
   begin(): void {
     if (this.limits.idleUs < Infinity) this.watchIdleness(this.limits.idleUs);
     this.assign(null);
@@ -68,7 +77,7 @@ export class ProxySession {
 
   /** Ends the session by the proxy's own `decision`, a record. The reset discards what the server has not received. */
   shutDown(decision: number): void {
-    if (this.isOver) return;
+    if (this.isOver) return this.discardRest(decision);
     const { front, back } = this;
     // What was sent to a machine without power is lost with or without the reset.
     const discards = back !== undefined && back.bytesWaiting > 0 && back.remoteHost.powered;
@@ -76,6 +85,12 @@ export class ProxySession {
     front.close('fin', because);
     back?.close('reset', because);
     this.end('fin', 'reset');
+  }
+
+  private discardRest(decision: number): void {
+    if (!this.isDelivering) return;
+    this.isHalfClosed = false;
+    this.back!.resetAfterClose(this.proxy.discarded(this, decision));
   }
 
   /** Ends the session with the proxy's process. The kernel closes both sides, with a reset if bytes are unread. */
@@ -113,6 +128,15 @@ export class ProxySession {
       opened: (end) => this.connected(end),
       failed: (reason) => this.proxy.whenAwake(() => this.refused(server, reason)),
     });
+    this.reportSilentServer();
+  }
+
+  /** Tells a client that has begun its handshake why it gets no reply. */
+  private reportSilentServer(): void {
+    const { server } = this;
+    if (this.waiting.length === 0 || this.dialling?.isUnanswered !== true || server === this.awaited) return;
+    this.awaited = server;
+    this.front.farEnd.owner.serverAwaited?.(server!.name, this.proxy.awaited(server!));
   }
 
   private refused(server: ProxyServer, reason: DialFailure): void {
@@ -166,7 +190,10 @@ export class ProxySession {
   private toServer(payload: object): void {
     this.clientWroteUs = this.proxy.nowUs;
     this.idleLimit.noteData(this.proxy.nowUs);
-    if (this.back === undefined) return this.waiting.push(payload);
+    if (this.back === undefined) {
+      this.waiting.push(payload);
+      return this.reportSilentServer();
+    }
     this.back.send(payload, measurePayload(payload));
     if (this.back.awaitsRoom()) this.front.stopReading(true);
   }
@@ -181,18 +208,23 @@ export class ProxySession {
   // --- its end -------------------------------------------------------------------------------------------------
 
   private sideEnded(side: TcpEnd, reason: CloseReason): void {
-    if (side === this.front) this.end('fin', reason === 'fin' ? 'fin' : 'reset');
-    else this.end('fin', 'fin');
+    const { front, back } = this;
+    if (this.isOver) return;
+    const isHeldUp = back !== undefined && back.bytesWaiting > 0 && back.isHeldUp && back.remoteHost.powered;
+    this.isHalfClosed = side === front && reason === 'fin' && isHeldUp;
+    this.end('fin', side === front && reason !== 'fin' ? 'reset' : 'fin');
   }
 
   private end(front: 'fin' | 'reset', back: 'fin' | 'reset'): void {
     if (this.isOver) return;
     this.isOver = true;
-    this.watched.session = null;
     this.dialling?.cancel();
     this.front.close(front);
     this.back?.close(back);
+    const { server } = this;
     this.leaveServer();
+    if (this.isHalfClosed) this.server = server;
+    else this.watched.session = null;
     this.proxy.ended(this);
   }
 
@@ -203,6 +235,7 @@ export class ProxySession {
 
   /** Closes the connection when no byte has passed for the time of `timeout client` or `timeout server` (CLI-18). */
   private watchIdleness(limitUs: number): void {
+    if (this.isOver && !this.isDelivering) return;
     const leftUs = this.lastActiveUs(limitUs) + limitUs - this.proxy.nowUs;
     if (leftUs <= 0) return this.shutDown(this.proxy.cutForIdleness(this));
     const { watched } = this;

@@ -128,6 +128,8 @@ export class ProxyProcess {
   /** The index from which the search for the next server starts. */
   private turn = 0;
   private readonly sessions = new Set<ProxySession>();
+  /** Sessions that ended with their client, and may still have data for their server. */
+  private readonly halfClosed = new Set<ProxySession>();
   private alive = true;
   /** Actions that wait while the process is frozen. Undefined while the process runs. */
   private backlog: (() => void)[] | undefined;
@@ -225,7 +227,8 @@ export class ProxyProcess {
       reason,
       because: this.findObstacle(server),
     });
-    const established = [...this.sessions].filter((session) => session.server === server);
+    for (const session of this.halfClosed) if (!session.isDelivering) this.halfClosed.delete(session);
+    const established = [...this.sessions, ...this.halfClosed].filter((session) => session.server === server);
     if (established.length === 0) return;
     this.context.markRule(CLI_17);
     if (this.options.check.shutdownSessions) for (const session of established) session.shutDown(down);
@@ -281,6 +284,17 @@ export class ProxyProcess {
     });
   }
 
+  /** Records that a client waits for a server that does not answer, and returns the record. */
+  awaited(server: ProxyServer): number {
+    const { journal } = this.simulation;
+    const { name, limits } = this.options;
+    const fields = { proxy: this.nameId, server: server.name, because: this.findObstacle(server) };
+    const waiting = journal.record(records.proxyWaiting, fields);
+    if (limits.connectUs === Infinity)
+      cite(journal, waiting, 'proxy', name, { options: 'no timeout connect' });
+    return waiting;
+  }
+
   /** Records that a client gets no server, and returns the record. */
   turnedAway(session: ProxySession, reason: string): number {
     const { journal } = this.simulation;
@@ -320,8 +334,8 @@ export class ProxyProcess {
   }
 
   /** Records that a reset discards data which a client had sent, and returns the record. */
-  discarded({ server }: ProxySession, because: number): number {
-    const fields = { proxy: this.nameId, server: server!.name, because };
+  discarded({ server, client }: ProxySession, because: number): number {
+    const fields = { proxy: this.nameId, server: server!.name, client, because };
     return this.simulation.journal.record(records.proxyDiscarded, fields);
   }
 
@@ -331,6 +345,7 @@ export class ProxyProcess {
 
   ended(session: ProxySession): void {
     this.sessions.delete(session);
+    if (session.isDelivering) this.halfClosed.add(session);
   }
 }
 

@@ -115,6 +115,10 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
     else this.inbox.push(() => this.handle(payload as Received));
   }
 
+  serverAwaited(server: string, because: number): void {
+    if (this.state === 'handshake') this.owner.serverAwaited?.(server, because);
+  }
+
   silenced(wait: number): void {
     this.owner.silenced?.(wait);
   }

@@ -34,6 +34,8 @@ export interface DialRequest {
 
 /** A running attempt to connect. `cancel` ends it without a call of `opened` or `failed`. */
 export interface Dialling {
+  /** True while none of its packets has got through. */
+  readonly isUnanswered: boolean;
   cancel(): void;
 }
 
@@ -116,6 +118,10 @@ class DialAttempt implements Dialling, LinkListener {
     if (this.isOver || this.isUnderWay) return;
     const nextUs = retries + 1 < EVEN_RETRIES ? retryUs : 2 * retryUs;
     this.simulation.after(retryUs, Priority.network, () => this.repeat(retries + 1, nextUs));
+  }
+
+  get isUnanswered(): boolean {
+    return !this.isOver && !this.isUnderWay;
   }
 
   linkCut(): void {}

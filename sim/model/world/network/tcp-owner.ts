@@ -18,6 +18,8 @@ export interface TcpOwner {
   readonly hasReceiveWindow?: boolean;
   /** Called when a fault silences the connection, with the record of the wait. Only for citing settings. */
   silenced?(wait: number): void;
+  /** Called when a proxy at the other end gets no answer from `server`. Only for journal records. */
+  serverAwaited?(server: string, because: number): void;
   /** Time until the owner's next heartbeat. Undefined: any time within `chatterIntervalUs`. */
   untilChatterUs?(): number | undefined;
   /** Absent: `erlang`. */

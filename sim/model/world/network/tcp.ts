@@ -422,6 +422,13 @@ export class TcpEnd implements StreamEnd {
     this.leave('closed');
   }
 
+  /** Turns an orderly close into a reset, which drops the data that has not arrived yet. */
+  resetAfterClose(because: number): void {
+    this.closing.because = because;
+    this.outgoing.abort();
+    this.outgoing.send(ENDING, 40, 'reset');
+  }
+
   /** The end that the other party holds, behind any relays. */
   get farEnd(): TcpEnd {
     return this.peer.relayed?.farEnd ?? this.peer;

@@ -31,6 +31,32 @@ test.each([SHUTDOWN, IDLE])(
   },
 );
 
+test.each([
+  [SHUTDOWN, 7],
+  [IDLE, 7],
+  ['check: inter 1s', 0],
+])('with %s, a client that closes during the cut loses %i messages', (proxy, lost) => {
+  const { messages, answer } = run(proxy, `${CUT} }, { at: 6500ms, kill_client: app`);
+  expect(messages.unconfirmed_lost).toBe(lost);
+  expect(JSON.stringify(answer).includes('discarded them when it reset')).toBe(lost > 0);
+});
+
+test('a reset after the cut finds that everything was delivered', () => {
+  const fault =
+    'cut: [lb, mq1], for: 1500ms }, { at: 6500ms, kill_client: app }, { at: 12s, freeze: mq1, for: 1s';
+  expect(run(SHUTDOWN, `${fault} }, { at: 14s, ${CUT}`).messages.unconfirmed_lost).toBe(0);
+});
+
+test.each([
+  ['client: amqplib', 'timeout connect 0'],
+  ['client: default', 'timeout connect 5s'],
+])('with %s and "%s", "Why" names the silent server behind the proxy', (client, option) => {
+  const fault = 'power_off: mq1 }, { at: 5200ms, reset_client: app';
+  const { answer } = run(`check: none, options: [${option}]`, fault, `${client}, reconnect: 10ms`);
+  expect(JSON.stringify(answer)).toContain('Proxy lb sent clients to mq1, which did not answer');
+  expect(JSON.stringify(answer).includes('Without timeout connect')).toBe(option.endsWith(' 0'));
+});
+
 test('a session that stays delivers everything after the cut', () => {
   expect(run('check: inter 1s', CUT).messages.unconfirmed_lost).toBe(0);
 });

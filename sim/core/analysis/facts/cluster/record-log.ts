@@ -73,6 +73,7 @@ const SERIES_TYPES: readonly RecordType[] = [
   messages.deliveriesLeftOver,
   messages.nacked,
   messages.publishDropped,
+  proxies.proxyDiscarded,
   messages.publishHeldUp,
   messages.publishRefused,
   messages.publishRepeated,

@@ -494,6 +494,12 @@ const RECORD_CLAUSES = new Map([
     text: `Proxy ${proxy} marked ${server} down`,
     identity: server,
   })),
+  row(proxies.proxyWaiting, ({ proxy, server }, { cited }) => ({
+    actor: proxy,
+    text: `Proxy ${proxy} sent clients to ${server}, which did not answer${cited('options') === undefined ? '' : '. Without timeout connect, it waits until the kernel gives up'}`,
+    identity: server,
+    rule: 'CLI-14',
+  })),
   row(proxies.proxyRefused, ({ proxy, reason }, { cited }) => ({
     actor: proxy,
     text: `Proxy ${proxy} turned clients away (${reason})${cited('options') === undefined ? '' : '. Without option redispatch, it tries no other server'}`,

@@ -1,6 +1,7 @@
 /** What kept a client from noticing a failure, or from sending its messages again. */
 import { SECOND_US } from '../../../../model/time.ts';
 import { copyEnded } from '../../../../model/world/records/messages.ts';
+import { proxyDiscarded } from '../../../../model/world/records/proxies.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
@@ -111,6 +112,22 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     );
     const seconds = impact.time - (failure ?? impact).time;
     return describeSilence(facts, sender, seconds);
+  },
+  // A client that had left before the reset has no record that leads to it.
+  proxy_reset: (facts) => {
+    const { history, impact, senders } = facts;
+    if (impact.kind !== 'found_unread' || hasLink(facts, 'proxy_discarded')) return null;
+    const hosts = senders.flatMap(getWorkloadClients).map(({ name }) => CLIENT_HOST_PREFIX + name);
+    const reset = history.records
+      .listSeries(proxyDiscarded)
+      .filter(({ timeUs }) => timeUs >= impact.time * SECOND_US)
+      .map((each) => history.records.read(each, proxyDiscarded))
+      .find(({ client }) => hosts.includes(client));
+    if (reset === undefined) return null;
+    return {
+      text: `Proxy ${reset.proxy} could not deliver them to ${reset.server}, and discarded them when it reset that connection.`,
+      settings: [],
+    };
   },
   // Names a slow heartbeat. The chain only does so after a rerun, which a large run does not get.
   late_detection: (facts) => {

@@ -50,6 +50,23 @@ const CASES: readonly (readonly [kinds: string, parts: Partial<typeof DEFAULTS>]
     { till: 'via: [elm, oak], heartbeat: 3s, confirms: true', step: 'power_off: elm' },
   ],
   [
+    'no_republishing_of_nacked',
+    {
+      queue: 'arguments: { x-max-length: 3, x-overflow: reject-publish }',
+      till: 'confirms: true, republish_unconfirmed: true, republish_nacked: false',
+      clerk: 'start: 10s',
+    },
+  ],
+  ['left_over', { clerk: `client: java, prefetch: 10, ${SLOW}`, step: 'reset_client: clerk' }],
+  [
+    'no_confirms proxy_reset',
+    {
+      top: 'proxies: [{ name: lb, servers: [oak], check: inter 1s on-marked-down shutdown-sessions }]',
+      till: 'via: lb',
+      step: 'cut: [lb, oak], for: 10s }, { at: 10s, kill_client: till',
+    },
+  ],
+  [
     'not_returned',
     { step: 'amqp: { queue.unbind: { queue: jobs, exchange: amq.direct, routing_key: jobs } }' },
   ],
