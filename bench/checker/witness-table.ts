@@ -230,7 +230,7 @@ export const WITNESSES = {
   late_after_retained: 'test/recordings/protocols/retained-first.yaml',
   retained_again: 'test/recordings/protocols/side-effects.yaml',
   refused_with_connection: 'test/recordings/protocols/stomp-and-amqp10-losses.yaml',
-  sent_on_ended_link: 'test/recordings/protocols/stomp-and-amqp10-losses.yaml',
+  sent_on_ended_link: 'test/core/analysis/why/message-fates/witnesses/sent-on-ended-link.yaml',
   deleted_with_subscription: 'test/core/analysis/why/message-fates/witnesses/deleted-with-subscription.yaml',
   settled_when_sent: 'test/recordings/protocols/stomp-and-amqp10-losses.yaml',
   covered_by_later_ack: 'scenarios/hazards/P-HAZ-10-cumulative-ack.yaml',
