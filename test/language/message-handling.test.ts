@@ -61,14 +61,14 @@ describe('the deliveries in a buffer when the connection ends', () => {
     ]);
   });
 
-  test('CLI-32: the Java client goes on for 10 s, and finishes its block of 16', () => {
+  test('CLI-30: the Java client goes on for 10 s, and finishes its block of 16', () => {
     const { work: jobs, causes } = consume('client: java, ack: auto, processing_time: 1s');
     // The first delivery is a block by itself.
     expect(jobs).toMatchObject({ processed_once: 17, gone: 43 });
-    expect(causes).toMatchObject([{ rule: 'CLI-32', fault: { time: 2 } }]);
+    expect(causes).toMatchObject([{ rule: 'CLI-30', fault: { time: 2 } }]);
   });
 
-  test('CLI-32: pika loses what it reads together with the close, but not its earlier reads', () => {
+  test('CLI-30: pika loses what it reads together with the close, but not its earlier reads', () => {
     const { work: jobs } = consume('client: pika, ack: auto, processing_time: 10ms', { messages: 900 });
     expect(jobs.processed_once).toBeGreaterThanOrEqual(512);
     expect(jobs.gone).toBeGreaterThan(250);
@@ -190,7 +190,7 @@ test('a publish without a connection is only kept by MassTransit and golevelup',
 test.each([
   [false, 30],
   [true, 0],
-])('CLI-33: with confirms: %s, Symfony sends %i messages into a closed connection', (confirms, lost) => {
+])('CLI-31: with confirms: %s, Symfony sends %i messages into a closed connection', (confirms, lost) => {
   const shop = `{ name: shop, publish: { routing_key: jobs, client: symfony, confirms: ${confirms}, rate: 1/s, stop: 40s } }`;
   expect(simulateResult(describeRun(shop, CLOSE)).messages.unconfirmed_lost).toBe(lost);
 });
@@ -199,7 +199,7 @@ test.each([
   ['', true],
   ['buffer: outbox', false],
   ['max_in_flight: 100', false],
-])('CLI-34: during an alarm, rhea with "%s" refuses sends beyond its buffer: %s', (keys, isRefusing) => {
+])('CLI-32: during an alarm, rhea with "%s" refuses sends beyond its buffer: %s', (keys, isRefusing) => {
   const shop = `{ name: shop, publish: { protocol: amqp10, address: /queues/jobs, rate: 300/s, stop: 14s, ${keys} } }`;
   const { messages } = simulateResult(describeRun(shop, '{ at: 1s, fill_memory: mq1, for: 10s }'));
   expect(messages.skipped_while_disconnected > 500).toBe(isRefusing);

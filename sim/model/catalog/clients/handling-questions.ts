@@ -1,4 +1,4 @@
-/** The questions about messages that each client library and framework answers, and the possible answers (CLI-31). */
+/** The questions about messages that each client library and framework answers, and the possible answers (CLI-29). */
 
 /** What becomes of the deliveries that no handler has started on when their channel ends. */
 export type BufferedDeliveries =

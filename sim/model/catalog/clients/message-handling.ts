@@ -1,5 +1,5 @@
 /**
- * What each client library and framework does with messages when something goes wrong (CLI-31). Every row answers every
+ * What each client library and framework does with messages when something goes wrong (CLI-29). Every row answers every
  * question itself, with its evidence, so that a new client cannot inherit an answer that nobody has checked.
  */
 import { SECOND_US } from '../../time.ts';
@@ -226,7 +226,7 @@ export const MESSAGE_HANDLING: Readonly<Record<HandlingClient, MessageHandling>>
     nacked: assumed({ kind: 'fails' }),
     unconfirmed: assumed({ kind: 'fails' }),
     disconnected: assumed({ kind: 'fails' }),
-    fullBuffer: recorded({ kind: 'limited', messages: 2_048 }, 'CLI-34'),
+    fullBuffer: recorded({ kind: 'limited', messages: 2_048 }, 'CLI-32'),
     reading: assumed({ kind: 'always' }),
   },
 };

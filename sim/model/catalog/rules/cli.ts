@@ -32,7 +32,7 @@ CLI-10 Spring listener containers
   Spring AMQP SimpleMessageListenerContainer | documented
 CLI-11 Spring restarts consumers
   A simple listener container restarts a failed consumer within its receive timeout of 1 s, and waits 5 s only after a failed start. It asks for missing queues four times, 5 s apart. Then it goes on with those that exist and looks for the others every minute, or stops permanently if none exists.
-  Spring AMQP SimpleMessageListenerContainer and BlockingQueueConsumer | source
+  Spring AMQP SimpleMessageListenerContainer and BlockingQueueConsumer
 CLI-12 Spring's RabbitTemplate
   RabbitTemplate publishes persistent messages on cached channels, without confirms or retries.
   Spring AMQP CachingConnectionFactory | documented
@@ -81,19 +81,19 @@ CLI-26 amqplib skips a heartbeat after any write
 CLI-27 The .NET client repeats a failed recovery
   If restoring a queue or a consumer ends in a channel error, or gets no reply within 20 s, the client drops the new connection and starts over after 5 s. Versions 7.0.0 to 7.2.1 skip a request that timed out, and stay connected without that consumer.
   RabbitMQ .NET client 7.2.2 AutorecoveringConnection.TryPerformAutomaticRecoveryAsync, ShouldRetryRecoveryAfter
-CLI-31 Libraries differ in what they do with messages
+CLI-29 Libraries differ in what they do with messages
   When a channel ends, amqplib and the Java and .NET clients still run the handler for its prefetched deliveries, which the broker also redelivers. No library republishes a nacked message. Only Celery, MassTransit and MQTT.js republish an unconfirmed one.
   the manual's comparison of the libraries | observed
-CLI-32 A library can discard automatically acknowledged deliveries
+CLI-30 A library can discard automatically acknowledged deliveries
   When a channel ends, amqp091-go, Bunny, aio-pika and Spring's containers discard the deliveries in their buffer. pika discards those that it reads together with the end, and the Java client those that are left 10 s after its connection ended. With automatic acknowledgement, the broker has no copy.
   amqp091-go consumers.buffer, pika BlockingConnection._flush_output, Java client ChannelManager.scheduleShutdownProcessing | observed
-CLI-33 A publisher that does not read
+CLI-31 A publisher that does not read
   Without confirms, php-amqp only writes. It misses that the broker closes its channel or connection, so its publishes return normally while the broker discards them. The broker closes the socket after waiting 30 s for connection.close-ok.
   php-amqp 1.11 AMQPExchange::publish | observed
-CLI-34 The send buffer of rhea
+CLI-32 The send buffer of rhea
   A session of rhea holds 2,048 deliveries that are unsent or unsettled, and send() throws beyond that. An application that does not ask sendable() first can send nothing more on that session.
   rhea session.js CircularBuffer.push | observed
-CLI-35 The aio-pika client
+CLI-33 The aio-pika client
   A robust connection has one address, no time limit for connecting, and fails if its first attempt does. It reconnects at once and then every 5 s, and restores channels and consumers, but not a consumer that the broker has cancelled. Its own heartbeat timeout of 60 s overrides the broker's, and it closes after three of them.
   aio-pika 9.6 RobustConnection, aiormq Connection
 `;

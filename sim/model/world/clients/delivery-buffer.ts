@@ -1,5 +1,5 @@
 /**
- * The deliveries that a library holds for its application, and what it does with them when their channel ends (CLI-31).
+ * The deliveries that a library holds for its application, and what it does with them when their channel ends (CLI-29).
  * Reads and blocks only matter to a library that runs the handler itself, one message at a time. With more handlers the
  * application has already taken each delivery into a queue of its own.
  */

@@ -15,7 +15,7 @@ import type { CloseReason } from '../network/tcp.ts';
 import { SECOND_US } from '../../time.ts';
 import type { ShutdownPolicy } from './workload-options.ts';
 
-const { CLI_23, CLI_24, CLI_25, CLI_35 } = rulesByName;
+const { CLI_23, CLI_24, CLI_25, CLI_33 } = rulesByName;
 
 export type LibraryName =
   | 'default'
@@ -225,7 +225,7 @@ export const LIBRARIES: Readonly<Record<LibraryName, Library>> = {
   },
   'aio-pika': {
     name: 'aio-pika',
-    rule: CLI_35,
+    rule: CLI_33,
     connectTimeoutUs: Infinity,
     handshakeTimeoutUs: null,
     addresses: 'one',

@@ -1,6 +1,6 @@
 /**
  * Decides what becomes of a consumer's work when its channel ends: of the deliveries that wait, and of the handlers that
- * run. The answers are the library's (CLI-31), unless the application says otherwise.
+ * run. The answers are the library's (CLI-29), unless the application says otherwise.
  */
 import type { HandlingQuestion, MessageHandling } from '../../catalog/clients/handling-questions.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
@@ -13,7 +13,7 @@ import type { Job, Lane } from './lane.ts';
 import type { Settler } from './settler.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 
-const { CLI_31, CLI_32 } = rulesByName;
+const { CLI_29, CLI_30 } = rulesByName;
 
 /** What has ended. `application`: it closed the channel itself, which it does after it has taken its deliveries. */
 export type ChannelEnd = 'application' | 'channel' | 'connection';
@@ -79,7 +79,7 @@ export class OrphanedWork {
     const { waiting, lossRecord: because } = lane;
     this.parts.intake.takeScheduled(lane);
     for (const job of waiting) job.isLeftOver = true;
-    this.owner.markRule(CLI_31);
+    this.owner.markRule(CLI_29);
     simulation.journal.record(deliveriesLeftOver, { workload, messages: waiting.length, because });
   }
 
@@ -111,7 +111,7 @@ export class OrphanedWork {
   private discard(job: Job, because: number): void {
     this.parts.attempting.occupancy.stop(job);
     if (!job.isAcked) return;
-    this.owner.markRule(CLI_32);
-    this.parts.settler.forget(job, because, { client: this.owner.library.name }, CLI_32);
+    this.owner.markRule(CLI_30);
+    this.parts.settler.forget(job, because, { client: this.owner.library.name }, CLI_30);
   }
 }

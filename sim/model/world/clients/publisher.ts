@@ -35,7 +35,7 @@ import { recordNack } from './record-nack.ts';
 const BURST = 100;
 const BURST_INTERVAL_US = 1_000;
 
-const { CLI_12, CLI_19, CLI_28, CLI_33, CLI_34 } = rulesByName;
+const { CLI_12, CLI_19, CLI_28, CLI_31, CLI_32 } = rulesByName;
 
 /**
  * The pause after a refusal if the publisher never reconnects and therefore has no `reconnect` time. Without a pause,
@@ -199,7 +199,7 @@ export class Publisher extends Client {
     if (fullBuffer.kind !== 'limited' || this.waitsAtSource || !this.hasChannel) return;
     if ((this.inFlightLimit ?? Infinity) <= fullBuffer.messages) return;
     const room = Math.max(0, fullBuffer.messages - (this.connection!.messagesHeld ?? 0));
-    this.dropNewest(this.turns.owed - room, 'library_full', 0, CLI_34);
+    this.dropNewest(this.turns.owed - room, 'library_full', 0, CLI_32);
   }
 
   /** Drops the latest unsent messages from the buffer. */
@@ -643,7 +643,7 @@ export class Publisher extends Client {
     const awaitsReplies = confirms || (transaction ?? queueDeclaration) !== undefined || !this.begun;
     if (awaitsReplies || this.handling.reading.kind !== 'for_replies') return false;
     this.metQuestions.add('reading');
-    this.markRule(CLI_33);
+    this.markRule(CLI_31);
     const missed = this.journal.record(records.closeMissed, { client: this.nameId, because });
     this.cite(missed, { confirms: false });
     return true;

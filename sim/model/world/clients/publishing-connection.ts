@@ -16,7 +16,7 @@ import type { ClientContext } from './connection.ts';
 import { Outbox, type OutboxContext } from './outbox.ts';
 import type { OwnConnection } from './workload-options.ts';
 
-const { CLI_33 } = rulesByName;
+const { CLI_31 } = rulesByName;
 
 export class PublishingConnection extends Client {
   private readonly outboxes: Outbox[] = [];
@@ -152,7 +152,7 @@ export class PublishingConnection extends Client {
   missesClose(because: RecordNumber): boolean {
     if (this.readsReplies || this.ready.size === 0 || this.handling.reading.kind !== 'for_replies')
       return false;
-    this.markRule(CLI_33);
+    this.markRule(CLI_31);
     const missed = this.journal.record(closeMissed, { client: this.nameId, because });
     this.cite(missed, { confirms: false });
     return true;

@@ -49,9 +49,9 @@ export function describeIdlePublishers({ scenario }: GapFacts): readonly string[
   );
 }
 
-/** The model's application skips what does not fit, and goes on (CLI-34). */
+/** The model's application skips what does not fit, and goes on (CLI-32). */
 export function describeOverflowedSessions({ rules }: GapFacts): readonly string[] {
-  if (!rules.includes('CLI-34')) return [];
+  if (!rules.includes('CLI-32')) return [];
   return [
     'Not modelled: unless the application asks sendable() before each send, rhea sends nothing more on a session whose buffer has overflowed.',
   ];

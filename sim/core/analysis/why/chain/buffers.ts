@@ -19,7 +19,7 @@ const CLAUSES: Readonly<
   }),
   library_full: (publisher) => ({
     sentence: `The send buffer of the client library was full, so further sends of publisher "${publisher}" failed`,
-    rule: 'CLI-34',
+    rule: 'CLI-32',
   }),
   resend_interrupted: (publisher) => ({
     sentence: `MQTT.js failed the publishes of "${publisher}" that were waiting behind its resend when the connection closed`,

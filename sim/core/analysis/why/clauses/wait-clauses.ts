@@ -98,7 +98,7 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
   }),
   lost_confirm: (client) => ({
     text: `The client library of "${client}" kept waiting for a confirm on the lost connection, until its own timeout`,
-    rule: 'CLI-31',
+    rule: 'CLI-29',
   }),
   stopped: (client) => ({ text: `Client "${client}" never starts again`, isDetail: true }),
   frozen: (client) => ({

@@ -299,9 +299,9 @@ export const onTheWay: LossCauseRows = [
   {
     kind: 'discarded_by_library',
     identity: ['queue'],
-    when: all(endedAs('delivery_lost'), cites('CLI-32')),
+    when: all(endedAs('delivery_lost'), cites('CLI-30')),
     hazard: 'HAZ-20',
-    rule: 'CLI-32',
+    rule: 'CLI-30',
     text: ({ queue }) =>
       `When a consumer of ${queue} lost its channel, its client library discarded deliveries that were acknowledged but not yet processed`,
   },
@@ -350,7 +350,7 @@ export const onTheWay: LossCauseRows = [
     when: all(endedAs('publish_dropped'), (message) => findMissedClose(message) !== undefined),
     at: (message) => ({ timeUs: message.decision!.timeUs, because: findMissedClose(message)!.number }),
     hazard: 'HAZ-23',
-    rule: 'CLI-33',
+    rule: 'CLI-31',
     text: ({ node }) =>
       `A publisher did not read that ${node} had closed its channel, and went on sending. Each send returned normally, and ${node} discarded the message`,
   },

@@ -1,5 +1,5 @@
 name: close-missed
-description: Without confirms, php-amqp never reads that the broker closes its connection (CLI-33).
+description: Without confirms, php-amqp never reads that the broker closes its connection (CLI-31).
 rabbitmq: '4.2'
 nodes: [rabbit1]
 queues: [{ name: orders }]

@@ -1,5 +1,5 @@
 name: discarded-by-library
-description: The Go client drops the deliveries in its buffer when its connection is closed (CLI-32).
+description: The Go client drops the deliveries in its buffer when its connection is closed (CLI-30).
 rabbitmq: '4.2'
 nodes: [rabbit1]
 queues: [{ name: orders }]
