@@ -28,7 +28,6 @@ import {
 } from './message.ts';
 import type { Vm } from './vm.ts';
 import { allAtOnce } from '../../kernel/callbacks.ts';
-import { appendTo } from '../../kernel/append-to.ts';
 import { type MeasuredWaitEnd, type WaitParties, WaitWatch } from '../records/measured-waits.ts';
 
 /** Handlers for the end of a call. One of the two is called, in the caller, before the caller does anything else. */
@@ -74,7 +73,7 @@ export abstract class ErlangProcess<
   private deferredCalls: (() => void)[] | undefined;
   /** The work that `whenFree` has put off. */
   private interrupted: (() => void)[] | undefined;
-  private watches: WaitWatch[] | undefined;
+  private watches: Set<WaitWatch> | undefined;
   private callWatch: WaitWatch | undefined;
   private portWatch: WaitWatch | undefined;
   /** The node whose distribution buffer last suspended this process. */
@@ -113,8 +112,15 @@ export abstract class ErlangProcess<
   /** Returns a watch whose wait ends with this process at the latest. */
   watchWaits(describe: () => Omit<WaitParties, 'host' | 'client'>): WaitWatch {
     const watch = new WaitWatch(this.vm.simulation, () => this.locateWait(describe()));
-    this.watches = appendTo(this.watches, watch);
+    (this.watches ??= new Set()).add(watch);
     return watch;
+  }
+
+  /** Abandons the wait, and forgets its watch. A channel can outlive any number of queues. */
+  dropWatch(watch: WaitWatch | undefined): void {
+    if (watch === undefined) return;
+    watch.end('abandoned');
+    this.watches?.delete(watch);
   }
 
   locateWait(wait: Omit<WaitParties, 'host' | 'client'>): WaitParties {

@@ -1,6 +1,6 @@
 /**
- * Waits inside the broker and the network, of which nobody knows at their beginning that they will last. Whoever makes
- * the work wait announces it afterwards, with what it waited for. Announcements leave the trace hash as it is.
+ * Waits inside the broker and the network. Nobody knows in advance whether one will be long, so whoever makes the work
+ * wait announces it afterwards, with what it waited for. Announcements leave the trace hash as it is.
  */
 import type { Simulation } from '../../kernel/simulation.ts';
 import { SECOND_US } from '../../time.ts';
@@ -22,7 +22,7 @@ export const MEASURED_WAIT_MIN_US = SECOND_US;
  * - `election_timeout`: a follower waits before it stands for election.
  * - `votes`: a member asks these peers for their votes.
  * - `connect`: the attempt of a client or a node to connect gets no answer.
- * - `transit`: data are on their way over a link.
+ * - `transit`: data is on its way over a link.
  */
 export type MeasuredWaitKind =
   | 'answer'
@@ -41,7 +41,7 @@ export type MeasuredWaitKind =
 /** `abandoned`: whoever waited has ended. `open`: the run has. */
 export type MeasuredWaitEnd = 'done' | 'timed_out' | 'abandoned' | 'open';
 
-/** The Raft groups that are no queues. */
+/** The Raft groups that are not queues. */
 export type SystemGroup = 'metadata' | 'stream_coordinator';
 
 /** Who waits, and for what. */
@@ -119,8 +119,8 @@ export class WaitWatch {
   }
 
   /** Ends the wait, if there is one. `begin` starts the next if more work is pending. */
-  end(ending: MeasuredWaitEnd = 'done', describe = this.describe): void {
-    if (this.isLong) announceWait(this.simulation, this.sinceUs, ending, describe);
+  end(ending: MeasuredWaitEnd = 'done'): void {
+    if (this.isLong) announceWait(this.simulation, this.sinceUs, ending, this.describe);
     this.sinceUs = Infinity;
   }
 }

@@ -1,6 +1,7 @@
 // Processes communicate only by signals: calls with exactly one outcome, monitors, links and exits.
 import { describe, expect, test } from 'vitest';
 import { defineName, type Message } from '../../../../sim/model/world/erlang/message.ts';
+import { waitMeasured } from '../../../../sim/model/world/records/measured-waits.ts';
 import { TestActor, pair } from './actor.ts';
 import { SECOND, TICKTIME_US } from './world.ts';
 
@@ -272,4 +273,20 @@ describe('a remote call', () => {
     world.runUntil(2 + 1.25 * (TICKTIME_US / SECOND));
     expect(outcomes).toEqual(['a', 'b', 'nodedown']);
   });
+});
+
+test('a process announces its pending waits when it exits, and keeps no watch that it has dropped', () => {
+  const { world, caller } = pair();
+  const { journal } = world.simulation;
+  const announced: string[] = [];
+  journal.on(waitMeasured, ({ kind, ending }) =>
+    announced.push(`${journal.text(kind)} ${journal.text(ending)}`),
+  );
+  const kept = caller.watchWaits(() => ({ kind: 'answer', on: [] }));
+  const dropped = caller.watchWaits(() => ({ kind: 'credit', on: [] }));
+  caller.dropWatch(dropped);
+  for (const watch of [kept, dropped]) watch.begin();
+  world.runUntil(5);
+  caller.exit('normal');
+  expect(announced).toEqual(['answer abandoned']);
 });

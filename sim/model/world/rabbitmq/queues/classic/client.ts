@@ -73,6 +73,8 @@ class QueueState {
   leaderReplica: KnownReplica | undefined;
   mirrors: readonly KnownReplica[] = [];
   bits = 0;
+  /** The monitored replicas, with those that the record no longer lists. `usedBits` has their bits. */
+  known: readonly KnownReplica[] = [];
   usedBits = 0;
   /** The leader whose normal exit showed that the queue was deleted. The state outlives any other exit (BRK-74). */
   deletedLeader: QueuePid | undefined;
@@ -291,6 +293,7 @@ export class ClassicQueueClient implements QueueClient {
     while ((state.usedBits & (1 << number)) !== 0) number += 1;
     invariant(number < REPLICAS_MAX, 'a queue has at most 30 replicas');
     const replica = new KnownReplica(state, pid, 1 << number);
+    state.known = [...state.known, replica];
     state.usedBits |= replica.bit;
     this.replicas.set(pid, replica);
     this.port.process.monitor(pid);
@@ -314,9 +317,7 @@ export class ClassicQueueClient implements QueueClient {
     return process.watchWaits(() => ({
       kind: 'answer',
       queue: context.queueId(state.name),
-      on: [...this.replicas.values()]
-        .filter(({ queue, bit }) => queue === state && (state.unconfirmed.awaited & bit) !== 0)
-        .map(({ pid }) => pid.node),
+      on: state.known.filter(({ bit }) => (state.unconfirmed.awaited & bit) !== 0).map(({ pid }) => pid.node),
     }));
   }
 
@@ -355,8 +356,10 @@ export class ClassicQueueClient implements QueueClient {
       state.consumerTags.clear();
       port.consumersLost(state.name, reason, port.context.vm.why.gone(replica.pid));
     }
-    if (state.leader === state.deletedLeader && state.usedBits === 0 && state.unconfirmed.isEmpty)
+    if (state.leader === state.deletedLeader && state.usedBits === 0 && state.unconfirmed.isEmpty) {
       this.queues.delete(state.name);
+      port.process.dropWatch(state.confirms);
+    }
     return true;
   }
 
@@ -379,9 +382,11 @@ export class ClassicQueueClient implements QueueClient {
   private forget(replica: KnownReplica): void {
     const state = replica.queue;
     this.replicas.delete(replica.pid);
+    state.known = state.known.filter((each) => each !== replica);
     state.usedBits &= ~replica.bit;
     state.record = undefined;
     if (replica.account.isBlocked) this.unblocked(replica);
+    this.port.process.dropWatch(replica.creditWatch);
   }
 
   /** Counts deliveries that the writer has sent. It reports them in batches, and the queue delivers more (BRK-27). */

@@ -445,7 +445,7 @@ export class FifoClient {
   /** Drops all pending commands of a deleted queue. Returns the numbers of publishes that wait for a confirm. */
   abandon(): number[] {
     this.cancelTimer();
-    this.answers.end('abandoned');
+    this.port.process.dropWatch(this.answers);
     const open = [...this.pending].map(([, { confirmNumber }]) => confirmNumber);
     this.pending.clear();
     this.unsent.clear();

@@ -314,7 +314,7 @@ export class ChannelStream implements LogReaders {
   abandon(): number[] {
     const open = [...this.open.values()].map(({ confirmNumber }) => confirmNumber);
     this.open.clear();
-    this.confirms.end('abandoned');
+    this.port.process.dropWatch(this.confirms);
     return open;
   }
 }
