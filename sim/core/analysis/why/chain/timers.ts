@@ -54,7 +54,7 @@ export function citeTimers(answer: Answer, waits: readonly DividedWait[]): Answe
   };
 }
 
-/** That a node declared a peer down is no part of a wait that something else has ended. */
+/** Leaves a `nodedown` out of "Why" if something else ended the wait. */
 function omitIdleDetection(
   { links, wait_ended: ended }: Chain,
   parts: readonly WaitPart[],

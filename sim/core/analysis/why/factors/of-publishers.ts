@@ -129,7 +129,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       settings: [],
     };
   },
-  // Names a slow heartbeat. The chain only does so after a rerun, which a large run does not get.
+  // Names a slow heartbeat, for answers that do not show it in the parts of a wait.
   late_detection: (facts) => {
     const { history, scenario, links } = facts;
     const link = links.find(

@@ -1,4 +1,4 @@
-// Promise: "Why" explains what failed, says how much of it, and blames a timer only if a rerun does.
+// Promise: "Why" explains what failed, says how much of it, and blames a timer only if it ended a part of a wait.
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
@@ -77,13 +77,11 @@ describe('a timer', () => {
       false,
       { version: '3.13', queue: '', chaos: '{ at: 5s, freeze: c, for: 15s }', rest: MIRRORS },
     ],
-  ])('%s is blamed only after a rerun: %s', async (key, isBlamed, setup) => {
-    const untested = explain(setup);
-    expect(untested.chain!.links.flatMap(({ timers = [] }) => timers)).toContainEqual(
-      expect.objectContaining({ key }),
-    );
-    expect(listBlamed(untested)).not.toContain(key);
-    expect(listBlamed(await confirm(setup)).includes(key)).toBe(isBlamed);
+  ])('%s is blamed only if it ended a part of the wait: %s', (key, isBlamed, setup) => {
+    const answer = explain(setup);
+    const withheld = answer.chain!.links.flatMap(({ timers = [] }) => timers.map((timer) => timer.key));
+    expect([...withheld, ...listBlamed(answer)]).toContain(key);
+    expect(listBlamed(answer).includes(key)).toBe(isBlamed);
   });
 
   test('that made a publisher republish is the cause of its duplicates', () => {
