@@ -59,7 +59,14 @@ function checkTime(
   if (quantity.unit !== 'time') return [];
   const { text, value, rounding, before, after } = quantity;
   if (before.endsWith('lasted ') && sentence.masked.startsWith('the alarm'))
-    return checkAlarm(quantity, sentence, recording);
+    return checkLength(
+      quantity,
+      sentence,
+      'alarm',
+      listEndedAlarms(recording).map(({ lengthUs }) => exactly(lengthUs)),
+    );
+  if (after.startsWith(' in all') && sentence.masked.startsWith('the alarm was raised'))
+    return checkLength(quantity, sentence, 'alarms', listAlarmTotals(recording));
   if (/out of service for (?:up to )?$/.test(before))
     return checkLength(quantity, sentence, 'blackout', listBlackouts(recording));
   if (before.endsWith('messages waited up to '))
@@ -146,22 +153,26 @@ function measureLongestReconnect(recording: RunRecording): number {
 }
 
 /** An alarm lasts from its record until it is cleared, or its node changes state. */
-function checkAlarm(
-  quantity: StatedQuantity,
-  sentence: Sentence,
+function listEndedAlarms(
   recording: RunRecording,
-): readonly Violation[] {
+): readonly { readonly key: string; readonly lengthUs: number }[] {
   const ends = recording.events('alarm_cleared', 'node_state');
-  const ranges = recording.events('alarm_set').flatMap(({ timeUs, fields: { node, resource } }) => {
+  return recording.events('alarm_set').flatMap(({ timeUs, fields: { node, resource } }) => {
     const end = ends.find(
       (each) =>
         each.timeUs > timeUs &&
         each.fields['node'] === node &&
         (each.fields['resource'] ?? resource) === resource,
     );
-    return end === undefined ? [] : exactly(end.timeUs - timeUs);
+    return end === undefined ? [] : { key: JSON.stringify([node, resource]), lengthUs: end.timeUs - timeUs };
   });
-  return checkLength(quantity, sentence, 'alarm', ranges);
+}
+
+/** One for each node and resource. */
+function listAlarmTotals(recording: RunRecording): readonly AllowedRange[] {
+  return [...groupBy(listEndedAlarms(recording), ({ key }) => key).values()].map((alarms) =>
+    exactly(alarms.reduce((sum, { lengthUs }) => sum + lengthUs, 0)),
+  );
 }
 
 /** In `9 messages stayed in queue "a" for up to 3 s`, one has stayed that long, and nine no longer. */

@@ -70,7 +70,7 @@ queues: [{ name: mails }]
 workloads: [{ name: web, count: 2, publish: { routing_key: mails, rate: 1/s, stop: 20s, confirms: true } }]
 chaos: [{ at: 1s, fill_disk: oak }]
 `);
-  expect(applyLaws(trial, ['equivalent'])).toEqual({ applied: ['equivalent'], violations: [] });
+  expect(applyLaws(trial, ['equivalent'])).toEqual({ applied: ['equivalent'], violations: [], tallies: [] });
 });
 
 test('a queue is drawn with the majority that it regains when a dead member is forgotten', () => {

@@ -35,7 +35,7 @@ expect: ${JSON.stringify(WINDOWED_LIMITS)}`;
   const processed = rows.findIndex(({ outcome }) => outcome === 'processed once');
 
   test('nothing in a true answer', () => {
-    expect(applyLaws(trial, LAWS)).toEqual({ applied: LAWS, violations: [] });
+    expect(applyLaws(trial, LAWS)).toEqual({ applied: LAWS, violations: [], tallies: [] });
   });
 
   test('a count that the rows do not give', () => {

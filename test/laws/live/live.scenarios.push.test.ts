@@ -11,6 +11,7 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7])('variant %i of a bundled scenario has true l
   expect(applyLaws(new AnswerTrial(drawVariant(1, index).text), laws)).toEqual({
     applied: laws,
     violations: [],
+    tallies: [],
   });
 });
 

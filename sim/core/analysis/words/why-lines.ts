@@ -40,9 +40,11 @@ export function listWhyLines(
     timers.some((timer) => identifySetting(timer) === identifySetting(setting));
   const lines = listShownLinks(chain).map((link) => {
     const sharers = delays.filter((delay) => sharesWait(delay, link));
-    const settings = listShownSettings(link, links)
+    const owners = [listShownSettings(link, links), ...sharers.map((each) => each.settings)];
+    const settings = owners
+      .flat()
       .filter((setting) => link.timers === undefined || !isInParts(setting))
-      .filter((setting) => sharers.every((sharer) => sharesSetting(sharer, setting)))
+      .filter((setting) => owners.every((owner) => sharesSetting(owner, setting)))
       .filter((setting) => !named.has(identifySetting(setting)) && named.add(identifySetting(setting)));
     return {
       moment: isNote(link) ? '' : formatMoment(link.time),
@@ -62,7 +64,7 @@ export function listWhyLines(
 }
 
 /** A line about several clients cites only what all of them have. */
-function sharesSetting({ settings }: DelayCause, { key, value }: ChainSetting): boolean {
+function sharesSetting(settings: readonly ChainSetting[], { key, value }: ChainSetting): boolean {
   return settings.some((own) => own.key === key && own.value === value);
 }
 

@@ -66,7 +66,7 @@ function describeRecurrence({ node, resource }: Shortage, { resources }: Shortag
   if (alarms.length < 2) return '';
   const seconds = alarms.reduce((sum, { from, until }) => sum + (until ?? from) - from, 0);
   const total = `${alarms.at(-1)!.until === null ? 'more than ' : ''}${formatSeconds(seconds)}`;
-  return `It was raised ${formatTimes(alarms.length)} from ${formatMoment(alarms[0]!.from)} on, for ${total} in all.`;
+  return `The alarm was raised ${formatTimes(alarms.length)} from ${formatMoment(alarms[0]!.from)} on, for ${total} in all.`;
 }
 
 function describeOtherAlarms({ node, resource }: Shortage, { shortages }: ShortageFacts): string {

@@ -1,44 +1,14 @@
 /** Reasons for late messages that no client records as a wait. */
-import { handlerFailed } from '../../../../model/world/records/applications.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
-import { listClientNames } from '../../facts/messages/availability.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import { chooseVerb, formatNumber, formatSubject } from '../../words/phrases.ts';
 import type { Explanation } from '../clauses/explanation.ts';
 import { measureSpansUs, subtractSpans } from '../stalls/obstacles/obstacle.ts';
 import { listKeys } from './jobs.ts';
-
-/** Null unless a fault made the handlers of one of these workloads fail during the period, for `leastUs` or longer. */
-export function explainFailingHandlers(
-  { records }: History,
-  workloads: readonly Workload[],
-  { fromUs, untilUs }: Span,
-  leastUs = 0,
-): Explanation | null {
-  for (const record of records.listSeries(handlerFailed)) {
-    if (record.causes.length === 0 || record.timeUs > untilUs || record.untilUs < fromUs) continue;
-    if (record.untilUs - record.timeUs < leastUs) continue;
-    const client = records.read(record, handlerFailed).workload;
-    const workload = workloads
-      .filter(isSubscriber)
-      .find((each) => [each.name, ...listClientNames(each)].includes(client));
-    if (workload === undefined) continue;
-    return {
-      kind: 'failing_handlers',
-      sentence: `The handlers of "${workload.name}" kept failing${workload.retry ? ' and retrying' : ''}`,
-      timeUs: record.timeUs,
-      actor: workload.name,
-      rule: '',
-      record: null,
-      causes: record.causes,
-    };
-  }
-  return null;
-}
 
 /** Null unless the work on `repeats` takes these consumers at least half as long as the period. */
 export function explainRepeatedWork(

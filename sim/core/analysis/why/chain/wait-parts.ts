@@ -17,6 +17,21 @@ const REST_US = 1.5 * SECOND_US;
 /** Shorter pieces are obstacles that end together with the one before them. */
 const ROUND_MIN_US = SECOND_US / 10;
 
+/** These come in rounds. Other neighbours with one ending are stages of one thing, such as a boot. */
+const REPEATABLE: ReadonlySet<WaitEnding['kind']> = new Set([
+  'reconnect_delay',
+  'connect_timeout',
+  'connect_failed',
+  'retry_delay',
+  'batch_timeout',
+  'watchdog',
+  'heartbeat_timeout',
+  'call_timeout',
+  'net_setup_timeout',
+  'fsync_done',
+  'alarm_cleared',
+]);
+
 /** A piece that says what ended it, if only that no record does. */
 type EndedPiece = ExplainedPiece & { readonly ending: WaitEnding };
 
@@ -83,11 +98,12 @@ function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
     else runs.push([piece]);
   }
   return runs.map((run) => {
-    const rounds = run.filter((piece) => measureSpansUs([piece]) >= ROUND_MIN_US);
-    const last = rounds.at(-1) ?? run.at(-1)!;
-    const isRepeated = rounds.length > 1 && last.ending.kind !== 'unknown';
-    const ending = isRepeated ? repeatEnding(last.ending, rounds.length) : last.ending;
-    return { ...last, fromUs: run[0]!.fromUs, untilUs: run.at(-1)!.untilUs, ending };
+    const [first, last] = [run[0]!, run.at(-1)!];
+    // Several obstacles can end with one event.
+    const isRepeated = !follows(last.untilUs, first.untilUs) && REPEATABLE.has(last.ending.kind);
+    const rounds = run.filter((piece) => measureSpansUs([piece]) >= ROUND_MIN_US).length;
+    const own = isRepeated ? { ...last, ending: repeatEnding(last.ending, Math.max(2, rounds)) } : first;
+    return { ...own, fromUs: first.fromUs, untilUs: last.untilUs };
   });
 }
 

@@ -42,7 +42,7 @@ const TEXTS = {
 
   // Faults.
   partition_ended: () => 'until the network partition ended',
-  fault_ended: () => 'until the fault ended',
+  fault_ended: (moment: string) => `until the fault that began at ${moment} ended`,
 
   // Nodes.
   node_started: (node: string) => `until ${node} was started again`,
@@ -76,7 +76,7 @@ const TEXTS = {
   // Proxies, links and handovers.
   successor_started: (client: string) => `until "${client}" started`,
   proxy_shutdown: (proxy: string, server: string) =>
-    `until proxy ${proxy} marked ${server} down and closed the session`,
+    `until the health checks of proxy ${proxy} marked ${server} down, which closed the session`,
   proxy_idle_timeout: (proxy: string) => `until proxy ${proxy} closed the idle session`,
   proxy_server_up: (proxy: string, server: string) => `until proxy ${proxy} marked ${server} up`,
   link_restarted: (link: string) => `until ${nameLink(link)} ran again`,
@@ -101,6 +101,8 @@ const CLIENT_TEXTS = {
   connect_failed: (of: string, host: string) => `until an attempt${of} to connect to ${host} failed`,
   client_accepted: (of: string) => `until the broker stopped refusing the requests${of}`,
   client_started: (of: string) => `until the process${of} was started again`,
+  client_frozen: (of: string) => `until the freeze${of} began`,
+  client_gave_up: (of: string) => `until the client library${of} gave up`,
   client_thawed: (of: string) => `until the freeze${of} ended`,
   dependency_back: (of: string) => `until the handlers${of} stopped failing`,
   retry_delay: (of: string) => `until the retry delay${of} was over`,

@@ -203,7 +203,7 @@ workloads: [{ name: app, declare: { via: rabbit1, rate: 2/s, stop: 100s } }]
 chaos: [{ at: 10s, power_off: rabbit2 }]\n`);
   expect(kind).toBe('long_wait');
   expect(headline).toMatch(/^Client "app" got no reply to a declaration for \d+ s\./);
-  expect(causes[0]).toMatch(/^rabbit1 got no response from rabbit2 .*HAZ-46/);
+  expect(causes[0]).toMatch(/^rabbit1 got no response from rabbit2, .*HAZ-46/);
   // A lower net_ticktime would shorten this wait, and cause spurious partitions.
   expect(findFix().match(/\S+(?==)/g)).toEqual([
     'cluster_partition_handling',

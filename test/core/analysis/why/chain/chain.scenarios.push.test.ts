@@ -54,7 +54,7 @@ describe('a stall', () => {
         },
         {
           "moment": "0:54",
-          "text": "Client "worker" waited 40 s to reconnect.",
+          "text": "Client "worker" waited 40 s to reconnect (reconnect: 40s, line 7).",
         },
       ]
     `);
@@ -62,7 +62,7 @@ describe('a stall', () => {
 
   test('has the path but no line for a value from --set', () => {
     const path = 'workloads.worker.consume.reconnect';
-    expect(listTimers(findChain(slowReconnect, [path, '30s']))).toEqual([
+    expect(findChain(slowReconnect, [path, '30s']).links.flatMap(({ settings }) => settings)).toEqual([
       { key: 'reconnect', path, value: '30s', file: null, line: null },
     ]);
   });

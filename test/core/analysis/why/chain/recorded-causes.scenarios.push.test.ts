@@ -214,7 +214,7 @@ workloads:
   - { name: web, publish: { routing_key: jobs, via: mq2, rate: 2/s, stop: 30s } }
   - { name: worker, consume: { queue: jobs, via: mq1 } }
 chaos: [{ at: 5s, partition: [mq2], for: 20s }]`);
-    expect(answer.why).toContain('mq2, to which publisher "web" was connected');
+    expect(answer.why).toContain('mq2, to which "web" was connected');
   });
 
   test('the single active consumer that a queue keeps, and the consumer that waits for its place', () => {
@@ -231,7 +231,7 @@ chaos: [{ at: 5s, kill: mq3 }]`);
     expect(result.standstills.find(({ until }) => until !== null)?.clients).toEqual(['standby']);
     expect(findCause(result, 'outage')).toMatchObject({
       kind: 'consumer_kept',
-      timers: [{ key: 'consumer_disconnected_timeout' }],
+      settings: [{ key: 'consumer_disconnected_timeout' }],
     });
   });
 

@@ -92,6 +92,40 @@ test.each([
   expect(new Set(findWait(result, 'packer').parts.map((part) => part.fault?.time))).toEqual(new Set([10]));
 });
 
+test('a lost quorum lasts until the freeze that keeps the other member from booting has ended', () => {
+  const result = simulateResult(`rabbitmq: "4.2"
+nodes: [oak, ash, elm]
+queues: [{ name: orders, type: quorum, declare_on: oak }]
+workloads: [{ name: till, publish: { routing_key: orders, via: oak, rate: 1/s, stop: 70s, confirms: true } }]
+chaos: [{ at: 5s, kill: ash, for: 25s }, { at: 15s, freeze: elm, for: 40s }]`);
+  expect(listKinds(findWait(result, 'till'))).toEqual(['node_thawed']);
+});
+
+test.each([
+  ['is frozen', '', ', { at: 25s, freeze_client: packer, for: 45s }', ['client_frozen', 'client_thawed']],
+  ['gives up', 'client: spring-boot', '', ['client_gave_up', 'run_ended']],
+])('a consumer that %s no longer waits for its queue', (_, keys, step, kinds) => {
+  const result = simulateResult(`rabbitmq: "4.0"
+nodes: [oak, ash]
+queues: [{ name: orders, declare_on: oak }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: ash, rate: 1/s, stop: 80s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: ash, prefetch: 10, ${keys} } }
+chaos: [{ at: 10s, rabbitmqctl: stop_app, on: oak }, { at: 40s, rabbitmqctl: start_app, on: oak }${step}]`);
+  expect(listKinds(findWait(result, 'packer'))).toEqual(kinds);
+});
+
+test('a proxy that closes the session names its health check', () => {
+  const result = run('{ at: 10s, power_off: elm }', {
+    via: 'gate',
+    rest: 'proxies: [{ name: gate, servers: [elm, ash], balance: first, check: inter 5s fall 3 on-marked-down shutdown-sessions }]',
+  });
+  expect(findWait(result, 'till').parts[0]).toMatchObject({
+    kind: 'proxy_shutdown',
+    settings: [{ key: 'check' }],
+  });
+});
+
 test('a client that retries to the end does not wait for its reconnect delay', () => {
   const wait = findWait(run('{ at: 10s, rabbitmqctl: delete_queue orders }', { type: 'classic' }), 'packer');
   expect([listKinds(wait), listSettings(wait)]).toEqual([['run_ended'], []]);

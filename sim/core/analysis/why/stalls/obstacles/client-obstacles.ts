@@ -82,6 +82,7 @@ export class ClientObstacles {
         spans: alike,
         explain,
         listBehind: (held) => this.phases.listBehind(client, findLongest(alike, held), held),
+        beginning: this.phases.describeBeginning(client, kind),
         findEnding: (timeUs) => {
           const wait = alike.findLast(({ untilUs }) => follows(timeUs, untilUs));
           const ending = wait && this.phases.describeEnd(client, wait);

@@ -66,6 +66,12 @@ export class ClientPhases {
     }
   }
 
+  /** A client that is frozen, or has given up, no longer waits for the broker. */
+  describeBeginning(client: string, kind: RecordedWait['kind']): WaitEnding | undefined {
+    if (kind === 'frozen') return createClientEnding('client_frozen', client);
+    return kind === 'stopped' ? createClientEnding('client_gave_up', client) : undefined;
+  }
+
   /** Undefined unless the client lost a connection at about this time. */
   describeDisconnection(client: string, server: string, timeUs: number): WaitEnding | undefined {
     const { history, network } = this;

@@ -38,6 +38,8 @@ interface ObstacleSpan extends Span {
 
 /** Obstacles can wait for each other in a circle, as a queue and the channel that declares it do. */
 const DEPTH_MAX = 12;
+/** The effects of one fault begin within this time. */
+const SIMULTANEOUS_US = 100_000;
 
 /**
  * A farther tier only gets what the nearer ones leave. If the work `hasResumed` at the end, obstacles that went on
@@ -106,12 +108,15 @@ function cover(
       fromUs = nextUs;
       continue;
     }
-    const own = { fromUs, untilUs: Math.min(findHandoverUs(choices, chosen, fromUs), period.untilUs) };
+    const successor = findSuccessor(choices, chosen, { fromUs, untilUs: period.untilUs });
+    const own = { fromUs, untilUs: Math.min(successor?.fromUs ?? chosen.untilUs, period.untilUs) };
     const held = intersect(chosen, own);
     const longer = [...path, ...chosen.route.map((obstacle) => ({ obstacle, period: held }))];
     const { listBehind } = chosen.route.at(-1)!;
     const behind = listBehind && longer.length < DEPTH_MAX ? listSpans(listBehind(held), held, held, []) : [];
     pieces.push(...cover([() => behind], own, longer));
+    const ending = successor?.route.at(-1)!.beginning;
+    if (ending !== undefined) pieces.push({ ...pieces.pop()!, ending });
     fromUs = own.untilUs;
   }
   return absorbMoments(pieces, path.length);
@@ -127,23 +132,32 @@ function choose(choices: readonly (() => readonly ObstacleSpan[])[], period: Spa
     const longest = holding.filter(
       (span) => endUs - findEndUs(span) <= Math.min(SHORT_WAIT_US, (endUs - period.fromUs) / 2),
     );
-    return longest.find((span) => follows(findEndUs(span), span.ownEndUs)) ?? longest[0];
+    const ending = longest.filter((span) => follows(findEndUs(span), span.ownEndUs));
+    const rivals = ending.length > 0 ? ending : longest;
+    // An obstacle that came later found the work waiting already.
+    const firstUs = Math.max(period.fromUs, Math.min(...rivals.map(({ fromUs }) => fromUs)));
+    return rivals.find(({ fromUs }) => fromUs <= firstUs + SIMULTANEOUS_US);
   }
   return undefined;
 }
 
-/** An obstacle gives way to one of a nearer tier that begins meanwhile and outlasts it, since its own end freed nothing. */
-function findHandoverUs(
+/**
+ * An obstacle gives way to one that begins meanwhile and outlasts it, if that is of a nearer tier or stops the work
+ * altogether. Its own end then freed nothing.
+ */
+function findSuccessor(
   choices: readonly (() => readonly ObstacleSpan[])[],
   chosen: ObstacleSpan,
-  sinceUs: number,
-): number {
+  period: Span,
+): ObstacleSpan | undefined {
   const tier = choices.findIndex((list) => list().includes(chosen));
+  const endUs = Math.min(chosen.untilUs, period.untilUs);
   return choices
-    .slice(0, tier)
-    .flatMap((list) => list())
-    .filter(({ fromUs, untilUs }) => fromUs > sinceUs && untilUs > chosen.untilUs + LONG_WAIT_US)
-    .reduce((endUs, { fromUs }) => Math.min(endUs, fromUs), chosen.untilUs);
+    .slice(0, tier + 1)
+    .flatMap((list, nth) => list().filter(({ route }) => nth < tier || route.at(-1)!.beginning))
+    .filter(({ fromUs }) => fromUs > period.fromUs && fromUs < endUs)
+    .filter(({ untilUs }) => untilUs > chosen.untilUs + LONG_WAIT_US)
+    .toSorted((a, b) => a.fromUs - b.fromUs)[0];
 }
 
 function holdsFrom(span: Span, period: Span): boolean {

@@ -1,6 +1,9 @@
 /** The stages of a chain that pass nothing on, although none of their clients has recorded a wait. */
 import { handlerFailed } from '../../../../../model/world/records/applications.ts';
 import type { Workload } from '../../../../scenario/model.ts';
+import { isSubscriber } from '../../../../scenario/workload-roles.ts';
+import type { Span } from '../../../facts/cluster/spans.ts';
+import type { Explanation } from '../../clauses/explanation.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { listClientNames } from '../../../facts/messages/availability.ts';
 import { listHandovers } from '../../../facts/waits/handovers.ts';
@@ -26,6 +29,47 @@ export function listFailingServices(
       ),
       explain: () => explainRecord(history, record),
     }));
+}
+
+/** The same periods, for a service that waited itself. */
+export function listOwnFailures(history: History, workload: Workload): readonly WaitObstacle[] {
+  return listFailingServices(history, [workload]).map((obstacle) => ({
+    ...obstacle,
+    explain: (period) => {
+      const failure = obstacle.explain!(period);
+      const { hazard, key, ofAnyQueue } = failure;
+      const own = explainFailingHandlers(history, [workload], period);
+      return own === null ? failure : { ...own, hazard, key, ofAnyQueue };
+    },
+  }));
+}
+
+/** Null unless a fault made the handlers of one of these workloads fail during the period, for `leastUs` or longer. */
+export function explainFailingHandlers(
+  { records }: History,
+  workloads: readonly Workload[],
+  { fromUs, untilUs }: Span,
+  leastUs = 0,
+): Explanation | null {
+  for (const record of records.listSeries(handlerFailed)) {
+    if (record.causes.length === 0 || record.timeUs > untilUs || record.untilUs < fromUs) continue;
+    if (record.untilUs - record.timeUs < leastUs) continue;
+    const client = records.read(record, handlerFailed).workload;
+    const workload = workloads
+      .filter(isSubscriber)
+      .find((each) => [each.name, ...listClientNames(each)].includes(client));
+    if (workload === undefined) continue;
+    return {
+      kind: 'failing_handlers',
+      sentence: `The handlers of "${workload.name}" kept failing${workload.retry ? ' and retrying' : ''}`,
+      timeUs: record.timeUs,
+      actor: workload.name,
+      rule: '',
+      record: null,
+      causes: record.causes,
+    };
+  }
+  return null;
 }
 
 export function listHandoverGaps(

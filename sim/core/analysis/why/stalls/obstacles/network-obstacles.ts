@@ -175,7 +175,11 @@ export class NetworkObstacles {
       return createEnding('proxy_idle_timeout', [records.read(record, proxyTimedOut).proxy]);
     if (record?.type !== proxyServerDown) return undefined;
     const { proxy, server } = records.read(record, proxyServerDown);
-    return createEnding('proxy_shutdown', [proxy, server]);
+    return createEnding(
+      'proxy_shutdown',
+      [proxy, server],
+      [{ scope: 'proxy', subject: proxy, key: 'check', value: '' }],
+    );
   }
 
   /** The silences of nodes that followed from the same step as this record, and that a timer ended within the period. */

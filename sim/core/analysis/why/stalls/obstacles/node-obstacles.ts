@@ -1,10 +1,12 @@
 /** What kept a node from working: its outages with their phases, and its disk. */
+import { SECOND_US } from '../../../../../model/time.ts';
 import type { OutageFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { NodeStateSpan } from '../../../facts/cluster/node-history.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
+import { formatMoment } from '../../../words/phrases.ts';
 import { createReason } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { reasonTexts } from '../../clauses/reason-texts.ts';
@@ -50,7 +52,9 @@ export function listFaultPhases(history: History, record: number, period: Span):
   const outage = history.behind(record, 'outage');
   if (outage !== null) return listOutagePhases(history, outage.node, period);
   const step = history.behind(record, 'step');
-  return step === null ? [] : [during([step], () => createEnding('fault_ended', []))];
+  return step === null
+    ? []
+    : [during([step], () => createEnding('fault_ended', [formatMoment(step.timeUs / SECOND_US)]))];
 }
 
 /** How the partition handling strategy took a node away; undefined for other outages. */

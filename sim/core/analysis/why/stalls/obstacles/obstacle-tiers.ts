@@ -16,7 +16,7 @@ import { ClientObstacles } from './client-obstacles.ts';
 import { ClientPhases } from './client-phases.ts';
 import type { ObstacleTier } from './divide-wait.ts';
 import type { QueueUsers } from './identity.ts';
-import { listFailingServices, listHandoverGaps } from './idle-stages.ts';
+import { listFailingServices, listHandoverGaps, listOwnFailures } from './idle-stages.ts';
 import { LastingObstacles } from './lasting-obstacles.ts';
 import { LinkObstacles } from './link-obstacles.ts';
 import { MessagePaths } from './message-paths.ts';
@@ -96,7 +96,7 @@ export class ObstacleTiers {
         () => this.listUpstream(period),
         // The others may only have been idle because this one held the messages, or was the active consumer.
         () => this.clients.list(client.workload, client.name, period),
-        () => listFailingServices(this.history, [client.workload]),
+        () => listOwnFailures(this.history, client.workload),
       ];
     const own = this.listForSender(client, period);
     if (wants === 'reply') return [...own, () => this.listForServers(period)];

@@ -38,6 +38,8 @@ export interface WaitObstacle {
   readonly listBehind?: (period: Span) => readonly WaitObstacle[];
   /** What ended it at about this time; undefined if it went on. */
   readonly findEnding?: (timeUs: number) => WaitEnding | undefined;
+  /** Present if the work waits for nothing else once this obstacle has begun: the ending of the piece before it. */
+  readonly beginning?: WaitEnding | undefined;
   /** Adds to the reason that the obstacles behind it give. */
   readonly reword?: (reason: Reason) => Reason;
   /** Present if it held up a workload further upstream, for whose messages the client waited. */

@@ -3,6 +3,7 @@
  * that the queue waited for. `obstacle-tiers.ts` lists them, and `divide-wait.ts` gives each its piece of the wait.
  */
 import { getOrInsert, groupBy } from '../../../../../model/kernel/get-or-insert.ts';
+import { faultBegan } from '../../../../../model/world/records/cluster.ts';
 import { SECOND_US } from '../../../../../model/time.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import type { StepFact } from '../../../facts/cluster/fact.ts';
@@ -13,7 +14,7 @@ import { computeTurnUs } from '../../../facts/messages/availability.ts';
 import { formatMoment } from '../../../words/phrases.ts';
 import { extendSentence, type StallScenario } from '../../clauses/create-reason.ts';
 import { listRecords, type Reason } from '../../clauses/explanation.ts';
-import { findStep } from '../../clauses/trace.ts';
+import { findStep, listAncestors } from '../../clauses/trace.ts';
 import { divideWait, type ObstacleTier, type PathStep, type WaitPiece } from './divide-wait.ts';
 import type { QueueUsers } from './identity.ts';
 import { follows, type HeldPeriod, measureSpansUs } from './obstacle.ts';
@@ -62,13 +63,18 @@ export class Obstacles {
     return reason === null ? this.explainUnanswered(period) : this.addLostQuorum(reason, period);
   }
 
-  /** A client that waited for its own connection would have fared no better on another while its queue had no quorum. */
+  /** If the faults that took a client's connection also took the quorum, it would have fared no better on another node. */
   private addLostQuorum(reason: Reason, period: HeldPeriod): Reason {
     const { further = [] } = reason;
     if ([reason, ...further].some(({ kind }) => kind === 'lostQuorum')) return reason;
     const [losses] = groupPieces(this.divideBy([() => this.tiers.listLostQuorum(period)], period));
-    const isMost = losses !== undefined && 2 * measureSpansUs(losses) > measureSpansUs([period]);
-    return isMost ? { ...reason, further: [...further, findReason(losses)] } : reason;
+    if (losses === undefined || 2 * measureSpansUs(losses) <= measureSpansUs([period])) return reason;
+    const loss = findReason(losses);
+    const known = new Set(listAncestors([reason, ...further].flatMap(listRecords)));
+    const needsOtherFault = listAncestors(listRecords(loss)).some(
+      (each) => each.type === faultBegan && !known.has(each),
+    );
+    return needsOtherFault ? reason : { ...reason, further: [...further, loss] };
   }
 
   /** A shovel or federation link stops if its source delivers nothing, or if its destination confirms nothing. */

@@ -139,7 +139,6 @@ export class QueueObstacles {
           // The quorum is back with the first member that returns, so no later one decides the wait.
           lost.missing
             .filter((node) => history.node(node).outages.at(lost.span.untilUs + SHORT_WAIT_US).length === 0)
-            .slice(0, 1)
             .flatMap((node) => listOutagePhases(history, node, held));
         return {
           ...during([lost.span], () => createEnding('quorum_back', [this.name(queue.name)])),
