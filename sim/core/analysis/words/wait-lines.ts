@@ -64,9 +64,10 @@ export function describeWait(alike: readonly DividedWait[]): WaitLines {
   const names = alike.flatMap((wait) => wait.workloads);
   const subject = `${quoteFew(names, 'services')} waited ${alike.length > 1 ? 'up to ' : ''}${formatInSeconds(until - from)}`;
   const source = behind !== undefined && alike.length === 1 ? ` for "${behind}"` : '';
+  const least = recurrence?.is_lower_bound ? 'at least ' : '';
   const rounds =
     recurrence &&
-    `, the longest of ${formatNumber(recurrence.count)} such waits since ${formatMoment(recurrence.first)} (${formatInSeconds(recurrence.seconds)} in all)`;
+    `, the longest of ${least}${formatNumber(recurrence.count)} such waits since ${formatMoment(recurrence.first)} (${least}${formatInSeconds(recurrence.seconds)} in all)`;
   return {
     heading: `${subject}${source}${rounds ?? ''}`,
     parts: parts.map((part, nth) => ({

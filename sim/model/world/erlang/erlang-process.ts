@@ -451,7 +451,7 @@ export abstract class ErlangProcess<
   }
 
   private callFailed(ref: object, reason: ExitReason): void {
-    this.endCall(ref, reason === 'timeout' ? 'timed_out' : 'done')?.outcome.failed(reason);
+    this.endCall(ref, reason === 'timeout' ? 'timed_out' : 'failed')?.outcome.failed(reason);
   }
 
   private endCall(ref: object, ending: MeasuredWaitEnd = 'done'): PendingCall | undefined {

@@ -38,8 +38,8 @@ export type MeasuredWaitKind =
   | 'connect'
   | 'transit';
 
-/** `abandoned`: whoever waited has ended. `open`: the run has. */
-export type MeasuredWaitEnd = 'done' | 'timed_out' | 'abandoned' | 'open';
+/** `failed`: what it waited for is gone. `abandoned`: whoever waited has ended. `open`: the run has. */
+export type MeasuredWaitEnd = 'done' | 'timed_out' | 'failed' | 'abandoned' | 'open';
 
 /** The Raft groups that are not queues. */
 export type SystemGroup = 'metadata' | 'stream_coordinator';

@@ -350,7 +350,7 @@ export class Conditions {
     if (impact?.chain?.condition !== 'bottleneck') return [];
     const [longest] = this.history.saturations
       .filter(({ fromUs, untilUs }) => fromUs <= impact.timeUs && untilUs >= impact.timeUs)
-      .filter(({ to: node }) => this.identity?.admits({ queue, workloads: [] }, { node }))
+      .filter(({ to: node }) => this.identity?.admits(queue, { node }))
       .toSorted((a, b) => a.fromUs - b.fromUs);
     return longest === undefined ? [] : [explainSaturation(longest, this.history)];
   }

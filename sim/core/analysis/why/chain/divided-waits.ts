@@ -138,19 +138,21 @@ export class WaitDivider {
     const longest = toSpan(node.wait!);
     const leastUs = Math.min(LONG_WAIT_US, Math.max(SHORT_WAIT_US, measureSpansUs([longest]) / 10));
     // Waits that only touch are rounds of their own.
-    const others = mergeWindows(all, -SHORT_WAIT_US)
-      .filter((span) => measureSpansUs([span]) >= leastUs && measureOverlapUs(span, longest) < SHORT_WAIT_US)
-      .slice(0, ROUNDS_MAX)
-      .filter(({ fromUs, untilUs }) => {
-        const wait = { from: fromUs / SECOND_US, until: untilUs / SECOND_US, end: 'cut_short' } as const;
-        return findMain(this.divide(node, wait))?.reason?.kind === main.reason!.kind;
-      });
+    const candidates = mergeWindows(all, -SHORT_WAIT_US).filter(
+      (span) => measureSpansUs([span]) >= leastUs && measureOverlapUs(span, longest) < SHORT_WAIT_US,
+    );
+    const others = candidates.slice(0, ROUNDS_MAX).filter(({ fromUs, untilUs }) => {
+      const wait = { from: fromUs / SECOND_US, until: untilUs / SECOND_US, end: 'recovered' } as const;
+      return findMain(this.divide(node, wait))?.reason?.kind === main.reason!.kind;
+    });
     if (others.length === 0) return undefined;
     const rounds = [longest, ...others];
     return {
       first: Math.min(...rounds.map(({ fromUs }) => fromUs)) / SECOND_US,
       count: rounds.length,
       seconds: measureSpansUs(rounds) / SECOND_US,
+      // The measurements keep no more waits of a client either.
+      ...(all.length >= ROUNDS_MAX && { is_lower_bound: true }),
     };
   }
 

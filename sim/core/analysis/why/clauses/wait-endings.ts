@@ -36,7 +36,7 @@ const TEXTS = {
   no_heartbeat: () => 'until the run ended, with heartbeats disabled',
   tcp_timeout: () => 'until TCP gave up retransmitting',
   retransmission: () => 'until the next TCP retransmission got through',
-  connection_reset: (peer: string) => `until the next TCP retransmission drew a reset from ${peer}`,
+  connection_reset: (peer: string) => `until ${peer} answered the next TCP retransmission with a reset`,
   nodes_reconnected: (node: string, peer: string) => `until ${node} and ${peer} had reconnected`,
   data_arrived: (from: string, to: string) => `until the data from ${from} had reached ${to}`,
 
@@ -47,7 +47,7 @@ const TEXTS = {
   // Nodes.
   node_started: (node: string) => `until ${node} was started again`,
   node_thawed: (node: string) => `until the freeze of ${node} ended`,
-  node_resumed: (node: string) => `until ${node} saw enough of its peers to end its pause`,
+  node_resumed: (node: string) => `until ${node} saw enough of its peers again and resumed`,
   node_booted: (node: string) => `until ${node} had booted`,
   node_paused: (node: string) => `until ${node} had given up on its peers and paused`,
   autoheal_restart: (node: string) => `until autoheal restarted ${node}`,
@@ -71,6 +71,7 @@ const TEXTS = {
   snapshot_sent: (node: string) => `until the leader sent ${node} its snapshot again`,
   letters_released: (group: string) => `until ${group} could pass on its dead letters`,
   channel_answered: (node: string) => `until the channel on ${node} got its answer`,
+  channel_gave_up: (node: string) => `until the channel on ${node} learnt that no answer would come`,
   call_timeout: (node: string) => `until the call that blocked the channel on ${node} timed out`,
 
   // Proxies, links and handovers.

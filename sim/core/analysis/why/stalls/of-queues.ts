@@ -62,8 +62,7 @@ function isUnused(queue: string, { scenario, reasons, getCounts, hasRouted }: St
   // A namesake in another virtual host or cluster counts, too.
   const isMeant = (name: string): boolean => name === queue || `/${omitCluster(queue)}`.endsWith(`/${name}`);
   const isUser = (client: Workload): boolean =>
-    listNamedQueues(client).some(isMeant) ||
-    reasons.identity.admits({ queue, workloads: [] }, { workload: client.name });
+    listNamedQueues(client).some(isMeant) || reasons.identity.admits(queue, { workload: client.name });
   return !workloads.some(isUser) && !topology?.bindings.some(({ destination }) => isMeant(destination));
 }
 

@@ -115,6 +115,21 @@ chaos: [{ at: 10s, rabbitmqctl: stop_app, on: oak }, { at: 40s, rabbitmqctl: sta
   expect(listKinds(findWait(result, 'packer'))).toEqual(kinds);
 });
 
+test('a net tick timeout and the attempt to reconnect after it are parts of their own', () => {
+  const result = run('{ at: 10s, freeze: oak, for: 12s }', { type: 'classic', rest: 'net_ticktime: 4s' });
+  expect(listKinds(findWait(result, 'packer'))).toEqual(['net_tick_timeout', 'net_setup_timeout']);
+});
+
+test('a count of rounds that the records cut short is a lower bound', () => {
+  const result = simulateResult(`nodes: [oak]
+queues: [{ name: orders }]
+workloads: [{ name: till, publish: { routing_key: orders, rate: 1/s, stop: 30m, confirms: true, heartbeat: 0s } }]
+chaos: [{ at: 5s, freeze: oak, for: 12s, every: 15s, repeat: 110 }]`);
+  expect(describeWait([findWait(result, 'till')]).heading).toContain(
+    'the longest of at least 100 such waits',
+  );
+});
+
 test('a proxy that closes the session names its health check', () => {
   const result = run('{ at: 10s, power_off: elm }', {
     via: 'gate',

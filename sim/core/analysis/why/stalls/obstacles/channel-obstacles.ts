@@ -80,6 +80,7 @@ export class ChannelObstacles {
 
   private describeEnd({ kind, host, ending }: MeasuredWait): WaitEnding | undefined {
     if (ending === 'timed_out') return createEnding('call_timeout', [host]);
+    if (ending === 'failed') return createEnding('channel_gave_up', [host]);
     return ending === 'done' && kind !== 'confirm_guard'
       ? createEnding('channel_answered', [host])
       : undefined;
@@ -98,7 +99,7 @@ export class ChannelObstacles {
     const isClassic = history.queue(queue).type === 'classic';
     return [
       ...queues.listLostQuorum({ ...period, queue }),
-      ...replicas.listOutages(context),
+      ...replicas.listOutages(context, period),
       ...queues.listSynchronisations(queue),
       ...on.flatMap((peer) => replicas.listForReplica(host, peer, context, period)),
       // A follower passes commands on to its leader.

@@ -18,12 +18,6 @@ export interface QueueUsers {
   readonly listPublishers: () => Iterable<PublisherAccount>;
 }
 
-/** The work that did not go on. `queue` is empty if it is not known. */
-interface AffectedWork {
-  readonly queue: string;
-  readonly workloads: readonly Pick<Workload, 'name'>[];
-}
-
 /** Queues, and the workloads and links that pass messages between them. */
 type Flow = Participant[];
 
@@ -37,17 +31,14 @@ export class Identity {
   ) {}
 
   /**
-   * True if connections and queues lead from the suspect to the work, as from a publisher through a shovel to a
+   * True if connections and queues lead from the suspect to this queue, as from a publisher through a shovel to a
    * consumer. A node has to hold one of these connections, or a replica of one of these queues.
    */
-  admits({ queue, workloads }: AffectedWork, suspect: Participant | { readonly node: string }): boolean {
+  admits(queue: string, suspect: { readonly workload: string } | { readonly node: string }): boolean {
     const flows = (this.flows ??= this.findFlows());
-    const affected = [{ queue }, ...workloads.map(({ name }) => ({ workload: name }))];
-    return affected.some((each) => {
-      const flow = flows.get(toKey(each)) ?? [each];
-      if ('node' in suspect) return flow.some((part) => this.listNodes(part).includes(suspect.node));
-      return toKey(each) === toKey(suspect) || flows.get(toKey(suspect)) === flow;
-    });
+    const flow = flows.get(toKey({ queue })) ?? [{ queue }];
+    if ('node' in suspect) return flow.some((part) => this.listNodes(part).includes(suspect.node));
+    return flows.get(toKey(suspect)) === flow;
   }
 
   private listNodes(part: Participant): readonly string[] {

@@ -92,7 +92,12 @@ export class NetworkObstacles {
     };
     return {
       spans: [absence],
-      listBehind: (period) => (findTimeout(period.untilUs) ? [] : this.listCuts(absence, period)),
+      listBehind: (period) =>
+        findTimeout(period.untilUs)
+          ? silences
+              .filter(({ ending }) => ending?.how === 'timed_out')
+              .map((each) => this.toTimeoutPhase(each))
+          : this.listCuts(absence, period),
       findEnding: (timeUs) => {
         const silence = silences.find(
           ({ untilUs, ending }) => follows(timeUs, untilUs) && ending?.how !== 'timed_out',

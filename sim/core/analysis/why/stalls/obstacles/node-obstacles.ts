@@ -20,12 +20,19 @@ export function listOutagePhases(history: History, node: string, period: Span): 
     .states.between(period.fromUs, period.untilUs)
     .filter(({ state }) => state !== 'running')
     .map((span) => ({
-      ...during([span], () => describeStateEnd(node, span)),
+      ...during([span], () => describeStateEnd(history, node, span)),
       listBehind: () => (span.state === 'down' ? listPodPhases(history, node, false) : []),
     }));
 }
 
-function describeStateEnd(node: string, { state }: NodeStateSpan): WaitEnding {
+/** Undefined if a further fault has ended the state. */
+function describeStateEnd(
+  history: History,
+  node: string,
+  { state, untilUs }: NodeStateSpan,
+): WaitEnding | undefined {
+  const next = history.node(node).at(untilUs);
+  if (next === 'down' || next === 'frozen') return undefined;
   if (state === 'booting') return createEnding('node_booted', [node]);
   if (state === 'frozen') return createEnding('node_thawed', [node]);
   return createEnding(state === 'paused' ? 'node_resumed' : 'node_started', [node]);
@@ -71,7 +78,9 @@ export function describeStrategyStop(history: History, outage: OutageFact | null
 
 /** The end of a wait that an alarm caused. Another alarm may have kept it up after the first. */
 export function describeAlarmEnd(history: History, { untilUs }: RecordedWait): WaitEnding | undefined {
-  const alarm = history.alarms.all.findLast((each) => follows(untilUs, each.untilUs));
+  const [alarm] = history.alarms.all
+    .filter((each) => follows(untilUs, each.untilUs) && each.untilUs <= untilUs)
+    .toSorted((a, b) => b.untilUs - a.untilUs);
   return alarm && createEnding('alarm_cleared', [alarm.node, alarm.resource]);
 }
 

@@ -158,7 +158,7 @@ export class ObstacleTiers {
     return [
       ...queues.listStuck(period),
       ...queues.listLostQuorum(period),
-      ...replicas.listOutages(context),
+      ...replicas.listOutages(context, period),
       ...queues.listKeptConsumers(period),
       ...queues.listMemberWaits(period),
       ...queues.listSynchronisations(period.queue),
@@ -191,7 +191,7 @@ export class ObstacleTiers {
       ...queues.listLostQuorum(period).map(whileConnected),
       ...own.filter(({ kind }) => kind === 'silence'),
       ...queues.listDeclaredTargets(period),
-      ...replicas.listOutages(this.createContext(client, period)).map(whileConnected),
+      ...replicas.listOutages(this.createContext(client, period), period).map(whileConnected),
       ...queues.listKeptConsumers(period),
       ...queues.listMemberWaits(period),
       ...own.filter(({ kind }) => kind !== 'frozen' && kind !== 'silence'),
@@ -307,7 +307,7 @@ export class ObstacleTiers {
       const period = { ...whole, queue };
       return [
         ...queues.listLostQuorum(period),
-        ...replicas.listOutages(this.createContext(client, period)),
+        ...replicas.listOutages(this.createContext(client, period), period),
         ...queues.listRefusals(period),
         ...queues.listHeldPublishes(period),
         ...channels.whileConnected(client.name, period, ({ node }, held) =>

@@ -41,10 +41,11 @@ export class ReplicaObstacles {
   ) {}
 
   /** The periods without a leader. While the others have yet to notice a silent leader, its silence is the reason. */
-  listOutages(context: AbsenceContext): readonly WaitObstacle[] {
+  listOutages(context: AbsenceContext, within: Span): readonly WaitObstacle[] {
     const { history, network, queues } = this;
     const queue = history.queue(context.queue);
-    return queue.outages.map((outage) => {
+    const outages = queue.outages.filter((outage) => measureOverlapUs(outage, within) > 0);
+    return outages.map((outage) => {
       const promotion = queue.promotions.find(({ timeUs }) => follows(outage.untilUs, timeUs));
       const explain = (period: Span): Reason => {
         const [absence] = [context.server, promotion?.node ?? '']
@@ -113,7 +114,9 @@ export class ReplicaObstacles {
     if (kind === 'election_timeout' && ending === 'done')
       return during([wait], () => createEnding('election_timeout', [host]));
     return kind === 'votes'
-      ? during([wait], () => createEnding('election_ended', [this.nameGroup(wait)]))
+      ? during([wait], () =>
+          ending === 'done' ? createEnding('election_ended', [this.nameGroup(wait)]) : undefined,
+        )
       : undefined;
   }
 
@@ -323,7 +326,9 @@ export class ReplicaObstacles {
     return (this.requeues.get(queue) ?? []).flatMap((requeue) => {
       const { timeUs, causes } = requeue;
       if (timeUs < period.fromUs || causes.length === 0) return [];
-      const silence = network.listTimeouts(causes[0]!.number, { fromUs: 0, untilUs: timeUs }).at(-1);
+      const silence = network
+        .listTimeouts(causes[0]!.number, { fromUs: period.fromUs, untilUs: timeUs })
+        .at(-1);
       if (silence === undefined) return [];
       const { on, fromUs, record } = silence;
       const text = reasonTexts.heldDeliveries(this.queues.name(queue), nameHost(on), isClientHost(on));

@@ -338,7 +338,7 @@ export class ClassicQueueClient implements QueueClient {
     const { port } = this;
     const state = replica.queue;
     const isLeader = state.leader === replica.pid;
-    state.confirms?.end();
+    state.confirms?.end('failed');
     this.forget(replica);
     port.context.vm.markRule(MIR_32);
     if (isLeader && reason === 'normal') {
