@@ -41,6 +41,11 @@ test.each([
   expect(JSON.stringify(answer).includes('discarded them when it reset')).toBe(lost > 0);
 });
 
+test('the wait of a client ends with the decision of the proxy, also if that discards data', () => {
+  const result = run(SHUTDOWN, CUT, 'confirms: true, republish_unconfirmed: true');
+  expect(JSON.stringify(result)).toContain('proxy_shutdown');
+});
+
 test('a reset after the cut finds that everything was delivered', () => {
   const fault =
     'cut: [lb, mq1], for: 1500ms }, { at: 6500ms, kill_client: app }, { at: 12s, freeze: mq1, for: 1s';

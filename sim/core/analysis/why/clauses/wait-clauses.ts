@@ -81,7 +81,9 @@ export const WAIT_CLAUSES: Readonly<Record<string, WaitWording>> = {
         }
       : { text: `Client "${client}" waited to open a new ${channel}` };
   },
-  no_reopen: (client) => ({ text: `Client "${client}" does not open another channel` }),
+  no_reopen: (client, _, { history }) => ({
+    text: `Client "${client}" does not open another ${findClientWords(history, client).channel}`,
+  }),
   no_resubscribe: (client) => ({
     text: `Consumer "${client}" did not resubscribe`,
     hazard: 'HAZ-57',

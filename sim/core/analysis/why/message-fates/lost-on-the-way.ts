@@ -352,7 +352,7 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-23',
     rule: 'CLI-31',
     text: ({ node }) =>
-      `A publisher did not read that ${node} had closed its channel, and went on sending. Each send returned normally, and ${node} discarded the message`,
+      `A publisher did not read that ${node} had closed its channel or connection, and went on sending. Each send returned normally, and ${node} discarded the message`,
   },
   {
     kind: 'channel_closed',

@@ -1,6 +1,10 @@
 /** What kept one host from hearing another: a silence, a lost connection between nodes, or a link that is too slow. */
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
-import { proxyServerDown, proxyTimedOut } from '../../../../../model/world/records/proxies.ts';
+import {
+  proxyDiscarded,
+  proxyServerDown,
+  proxyTimedOut,
+} from '../../../../../model/world/records/proxies.ts';
 import type { LostPeer } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
@@ -176,6 +180,7 @@ export class NetworkObstacles {
   describeProxyClose(because: number): WaitEnding | undefined {
     const { records } = this.history;
     const record = records.get(because);
+    if (record?.type === proxyDiscarded) return this.describeProxyClose(record.causes[0]?.number ?? 0);
     if (record?.type === proxyTimedOut)
       return createEnding('proxy_idle_timeout', [records.read(record, proxyTimedOut).proxy]);
     if (record?.type !== proxyServerDown) return undefined;
