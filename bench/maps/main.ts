@@ -12,6 +12,7 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
 import { SeedSet } from '../../sim/core/features/run/seed-set.ts';
+import { findSetupRisks } from '../../sim/tools/review/rules/setup-risks.ts';
 import { buildSweepReport } from '../../sim/core/features/run/sweep-report.ts';
 import { WorstRuns } from '../../sim/core/features/run/worst-runs.ts';
 import { mapMatrix } from '../../sim/core/features/run/map/map-matrix.ts';
@@ -51,7 +52,7 @@ async function mapScenarios(scenarios: readonly Scenario[]): Promise<SweepReport
   );
   for (const set of sets) set.add(runOnce(set.plan.scenario, set.plan.firstSeed));
   const rounds = mapMatrix(
-    buildSweepReport(sets, new WorstRuns(0), () => ''),
+    buildSweepReport(sets, new WorstRuns(0), () => '', findSetupRisks),
     sets,
   );
   for (;;) {

@@ -2,7 +2,7 @@
 import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { formatFlowValue } from '../scenario/text/flow-text.ts';
 import type { FieldValue } from '../scenario/model.ts';
-import type { Override } from '../scenario/settings/overrides.ts';
+import { omitOverwritten, type Override } from '../scenario/settings/overrides.ts';
 import { toPrintable } from '../analysis/words/printable.ts';
 import { redactSetOptions } from '../scenario/redaction/scenario-text.ts';
 
@@ -23,7 +23,8 @@ export function formatReplayCommand(replayable: Replayable): string {
   const words = ['run', file.startsWith('-') && file !== '-' ? `./${file}` : file, '--seed', String(seed)];
   if (fault !== undefined) words.push('--fault', fault);
   // Axes of the matrix are left out here, also those given with `--set`. The next loop sets them.
-  for (const [path, value] of overrides) if (!isAxis(path, matrix)) words.push('--set', `${path}=${value}`);
+  for (const [path, value] of omitOverwritten(overrides))
+    if (!isAxis(path, matrix)) words.push('--set', `${path}=${value}`);
   // Each axis is narrowed to its value in this cell, so that only this cell runs. The file may lack the axis.
   for (const [path, value] of Object.entries(matrix)) {
     const isGiven = overrides.some(([given]) => given === `matrix.${path}`);

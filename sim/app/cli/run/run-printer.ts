@@ -24,6 +24,7 @@ import type { RunPlan } from '../../../core/features/run/plan.ts';
 import type { RunListener } from '../../../core/features/run/run-sets.ts';
 import { SeedSet } from '../../../core/features/run/seed-set.ts';
 import { listKeyedSetNames } from '../../../core/features/run/set-names.ts';
+import { rulesHook } from '../../shared/rules-hook.ts';
 import { WorstRuns } from '../../../core/features/run/worst-runs.ts';
 import { addWrittenFaultCaveat } from '../../../core/features/run/written-fault-caveat.ts';
 import { printScenarioError, type ScenarioError } from '../../../core/scenario/problem.ts';
@@ -155,7 +156,9 @@ export class RunPrinter {
     const { buildSweepReport } = await import('../../../core/features/run/sweep-report.ts');
     await this.printSummary(
       started,
-      this.hasOneAnswer ? buildSweepReport(started, new WorstRuns(0), rerun) : null,
+      this.hasOneAnswer
+        ? buildSweepReport(started, new WorstRuns(0), rerun, await rulesHook.loadRules!())
+        : null,
     );
   }
 

@@ -144,12 +144,15 @@ export { compareRuns, countLeads, type RankedRun, rankRun } from './sweep/ranked
 export { describeLead, listWrittenFaultCaveats } from './sweep/recommendation-words.ts';
 export { recommend } from './sweep/recommendation.ts';
 export { formatMean, formatSomeRuns } from './sweep/remarks.ts';
+export { compareByRisks } from './sweep/risk-order.ts';
 export { computeShare, computeStatistics } from './sweep/statistics.ts';
 export type {
   MeanRange,
   MetricSpread,
   OutcomeShare,
   Recommendation,
+  ConfigurationRisk,
+  ConfigurationTraits,
   SeedPoint,
   SweepCell,
   SweepOutcome,

@@ -20,10 +20,13 @@ import {
 } from './differences.ts';
 import { compareRuns } from './parting.ts';
 import type { ComparedRun, RunPair } from './sides.ts';
-import { readTraits } from '../../experiments/read-traits.ts';
 
 /** A pair in which at least one side has to be simulated. */
-export type RunnablePair = Which & { readonly a: ComparedRun; readonly b: ComparedRun };
+export type RunnablePair = Which & {
+  readonly a: ComparedRun;
+  readonly b: ComparedRun;
+  readonly traits: PairTraits | undefined;
+};
 
 export interface ComparedPair {
   readonly comparison: Comparison;
@@ -33,14 +36,13 @@ export interface ComparedPair {
 
 export const pairProbe = defineProbe<RunnablePair, ComparedPair>(
   'pair of runs',
-  async (_, { a, b, ...which }, { simulate }) => {
+  async (_, { a, b, traits, ...which }, { simulate }) => {
     const { seed } = which;
     if (a.kind === 'scenario' && b.kind === 'scenario') {
       const both = await compareRuns(
         (onTraceLine) => simulate(a.scenario, { seed, onTraceLine }),
         (onTraceLine) => simulate(b.scenario, { seed, onTraceLine }),
       );
-      const traits = { a: readTraits(a.scenario), b: readTraits(b.scenario) };
       const compared = compareResults(which, both.a.result, both.b.result, traits);
       const same = compared.same && both.parting === null;
       const comparison = {

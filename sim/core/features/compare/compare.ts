@@ -3,11 +3,12 @@ import { measureAll, type Rounds } from '../../experiments/rounds.ts';
 import { type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
 import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { checkCount } from '../../experiments/check-count.ts';
-import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { RiskFinder } from '../../experiments/setup-risks.ts';
+import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type ComparedPair, compareWithoutRun, pairProbe } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
 import { describeComparison } from './document.ts';
-import { identifyConfiguration, judgeSeeds, type SeedsVerdict } from './over-seeds.ts';
+import { identifyConfiguration, judgeSeeds, readSideTraits, type SeedsVerdict } from './over-seeds.ts';
 import { type RunPair, pairRuns, readSide, type ComparisonSide, checkOwnOverrides } from './sides.ts';
 
 export const SEEDS_MAX = 10_000;
@@ -53,13 +54,16 @@ export function compareAndJudge(
   options?: FeatureOptions,
   listener: CompareListener = {},
 ): Promise<CompareResult> {
-  return runFeature((session) => compareSides(request, session, listener), options);
+  return runFeature(async function* (session) {
+    return yield* compareSides(request, session, listener, await session.loadRules?.());
+  }, options);
 }
 
 function* compareSides(
   request: CompareRequest,
   session: Session,
   listener: CompareListener,
+  findRisks: RiskFinder | undefined,
 ): Rounds<CompareResult, unknown> {
   const { seed = null, seeds = null, onComparison } = request;
   checkCount('seeds', seeds, SEEDS_MAX);
@@ -71,11 +75,20 @@ function* compareSides(
   checkOwnOverrides('--set-b', request.setB, [sideB, sideA], seed);
   const pairs = pairRuns(sideA, sideB, seed, seeds);
   const known = pairs.map(compareWithoutRun);
+  const traitsOf = new Map<string, ReturnType<typeof readSideTraits>>();
+  const getTraits = (nth: number) =>
+    getOrInsert(traitsOf, identifyConfiguration(pairs[nth]!), () => readSideTraits(pairs[nth]!, findRisks));
   const cases = pairs.flatMap(({ a, b, ...which }, nth) => {
     if (a === null || b === null) return [];
     const entry = a.kind === 'scenario' ? a : b;
     if (entry.kind !== 'scenario') return [];
-    return [{ nth, scenario: { ...entry.scenario, seed: which.seed }, input: { a, b, ...which } }];
+    return [
+      {
+        nth,
+        scenario: { ...entry.scenario, seed: which.seed },
+        input: { a, b, traits: getTraits(nth), ...which },
+      },
+    ];
   });
   const comparisons: Comparison[] = [];
   const verdicts: SeedsVerdict[] = [];
@@ -87,7 +100,7 @@ function* compareSides(
     const compared = seedsOfPair.map((each): ComparedPair => known[each]!);
     const ranked = compared.filter(({ runs }) => runs !== null);
     if (ranked.length > 1) {
-      verdicts.push(judgeSeeds(pairs[nth]!, ranked));
+      verdicts.push(judgeSeeds(ranked, getTraits(nth)));
       listener.onVerdict?.(verdicts.at(-1)!);
     }
     for (const { comparison, runs } of compared)

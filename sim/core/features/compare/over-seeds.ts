@@ -3,6 +3,7 @@ import { buildSweepAnswer, labelBetter } from '../../analysis/answer/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import {
   computeStatistics,
+  type ConfigurationTraits,
   hasWinner,
   type RankedRun,
   recommend,
@@ -12,9 +13,10 @@ import type { HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import type { ComparedPair } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
-import type { ComparedRun, RunPair } from './sides.ts';
+import type { RunPair } from './sides.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { readTraits } from '../../experiments/read-traits.ts';
+import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { tallyHits } from '../../analysis/result/hit-services.ts';
 
 export interface SeedsVerdict {
@@ -31,16 +33,22 @@ export function identifyConfiguration({ name, cell }: Pick<RunPair, 'name' | 'ce
   return JSON.stringify([name, cell]);
 }
 
-/** `pair` is one of those behind `compared`, which must all have their runs. */
-export function judgeSeeds(pair: RunPair, compared: readonly ComparedPair[]): SeedsVerdict {
+type SideTraits = Readonly<Record<'a' | 'b', ConfigurationTraits>>;
+
+/** A saved result does not show its risks, so those of the other side would count against that side alone. */
+export function readSideTraits({ a, b }: RunPair, findRisks: RiskFinder | undefined): SideTraits | undefined {
+  if (a?.kind !== 'scenario' || b?.kind !== 'scenario') return undefined;
+  return { a: readTraits(a.scenario, findRisks), b: readTraits(b.scenario, findRisks) };
+}
+
+/** All of `compared` must have their runs. */
+export function judgeSeeds(compared: readonly ComparedPair[], traits: SideTraits | undefined): SeedsVerdict {
   const comparisons = compared.map(({ comparison }) => comparison);
-  // A saved result does not show its liabilities, so those of the other side would count against that side alone.
-  const knowsLiabilities = pair.a?.kind === 'scenario' && pair.b?.kind === 'scenario';
   const cells = (['a', 'b'] as const).map((side) =>
     buildSide(
       side.toUpperCase(),
       compared.map(({ runs }) => runs![side]),
-      knowsLiabilities ? pair[side] : null,
+      traits?.[side] ?? { series: 0, liabilities: [] },
     ),
   );
   const recommendations = recommend(cells);
@@ -75,14 +83,14 @@ export function judgeSeeds(pair: RunPair, compared: readonly ComparedPair[]): Se
   };
 }
 
-function buildSide(name: string, runs: readonly RankedRun[], entry: ComparedRun | null): SweepCell {
+function buildSide(name: string, runs: readonly RankedRun[], traits: ConfigurationTraits): SweepCell {
   return {
     ...computeStatistics(runs),
     name,
     firstSeed: runs[0]!.seed,
     file: '',
     values: {},
-    ...(entry?.kind === 'scenario' ? readTraits(entry.scenario) : { series: 0, liabilities: [] }),
+    ...traits,
     refused: 0,
     defects: 0,
     verdict: 'passed',

@@ -107,7 +107,12 @@ export function runScenarios(
     // The statistics are loaded on demand, because a single run does not need them.
     const compared =
       (plan.isSweep || plan.isComparison) && plan.sets.length > 0
-        ? (await import('./sweep-report.ts')).buildSweepReport(plan.sets, runner.worst, plan.rerun)
+        ? (await import('./sweep-report.ts')).buildSweepReport(
+            plan.sets,
+            runner.worst,
+            plan.rerun,
+            plan.sets.length > 1 ? await session.loadRules?.() : undefined,
+          )
         : null;
     const hasMoreSeeds = kind === 'run' && plan.sets.length === 1 && request.seeds !== undefined;
     const isRead = request.remedies && listener.showsComparison === true;

@@ -3,6 +3,7 @@ import {
   compareRuns,
   countLeads,
   computeQuantile,
+  type ConfigurationTraits,
   computeQuantileInterval,
   computeRange,
   computeShare,
@@ -30,19 +31,22 @@ import { setNames, listValues } from './set-names.ts';
 import type { KeptRun, WorstRuns } from './worst-runs.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { readTraits } from '../../experiments/read-traits.ts';
+import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { tallyHits } from '../../analysis/result/hit-services.ts';
 
 /** Most seeds in a chart. More points would be indistinguishable. */
 const pointsMax = 2_000;
 
+/** `findRisks` lets the findings of `check` rank the configurations. */
 export function buildSweepReport(
   sets: readonly SeedSet[],
   worst: WorstRuns,
   replay: RerunCommand,
+  findRisks: RiskFinder | undefined,
 ): SweepReport {
   const scenarios = sets.map(({ plan }) => plan.scenario);
   const [only] = sets;
-  const cells = buildSweepCells(sets, replay);
+  const cells = buildSweepCells(sets, replay, findRisks);
   const recommendations = recommend(cells);
   return {
     answer: answerSweep(sets, cells, recommendations),
@@ -123,11 +127,16 @@ function listExtraFailures(sets: readonly SeedSet[]): readonly string[] {
   ];
 }
 
-function buildSweepCells(sets: readonly SeedSet[], replay: RerunCommand): readonly SweepCell[] {
+function buildSweepCells(
+  sets: readonly SeedSet[],
+  replay: RerunCommand,
+  findRisks: RiskFinder | undefined,
+): readonly SweepCell[] {
   const names = setNames(sets);
   const clientSettings = listClientSettings(sets);
   return sets.map((set, nth) => ({
     ...buildCell(set, names[nth]!, listValues(set, sets), replay),
+    ...readTraits(set.plan.scenario, findRisks),
     ...(clientSettings.length > 0 && { clientSettings }),
   }));
 }
@@ -147,7 +156,12 @@ function listClientSettings(sets: readonly SeedSet[]): readonly string[] {
   );
 }
 
-function buildCell(set: SeedSet, name: string, values: SweepCell['values'], replay: RerunCommand): SweepCell {
+function buildCell(
+  set: SeedSet,
+  name: string,
+  values: SweepCell['values'],
+  replay: RerunCommand,
+): Omit<SweepCell, keyof ConfigurationTraits> {
   const { plan, defects, refused } = set;
   const statistics = computeStatistics(set.runs);
   const ofDeliveries = (['delivered_after_ack', 'out_of_order'] as const).map((metric) =>
@@ -159,7 +173,6 @@ function buildCell(set: SeedSet, name: string, values: SweepCell['values'], repl
     file: plan.file,
     name,
     values,
-    ...readTraits(plan.scenario),
     firstSeed: plan.firstSeed,
     refused,
     defects,

@@ -6,31 +6,43 @@ import type { Queue, Scenario } from '../model.ts';
 import { findPolicy } from './queue-policy.ts';
 import { DEFAULT_NET_TICKTIME_US } from '../schema/cluster.ts';
 import { findShortestTicktimeUs } from '../ticktimes.ts';
-import { isPublisher } from '../workload-roles.ts';
+import { policySettings } from '../settings/queue-keys.ts';
 import { applyFormerDefaults } from '../../../model/catalog/versions/old-releases/releases.ts';
 import { findRelease } from '../series.ts';
 
 export function listLiabilities(scenario: Scenario): readonly Liability[] {
-  const { topology, workloads, partitionHandling } = scenario;
+  const classic = listClassicQueues(scenario);
   return findLiabilities({
-    usesConfirms: workloads.every((each) => !isPublisher(each) || each.confirms),
-    classicQueues: topology.queues
-      .filter((queue) => readQueueType(queue.arguments) === 'classic')
-      .map((queue) => ({ isDurable: queue.durable, syncMode: readSyncMode(scenario, queue) })),
-    partitionHandling: partitionHandling.kind,
+    mirrorsQueues: classic.some((queue) => findMirroring(scenario, queue) !== undefined),
+    hasTransientQueues: classic.some(({ durable }) => !durable),
     lowersNetTicktime: findShortestTicktimeUs(scenario) < DEFAULT_NET_TICKTIME_US,
   });
 }
 
-function readSyncMode(scenario: Scenario, queue: Queue): 'automatic' | 'manual' | null {
-  if (!getVersion(scenario.rabbitmq).mirrorsQueues) return null;
-  const definition = findPolicy(scenario, queue)?.definition;
-  if (definition?.['ha-mode'] === undefined) return null;
-  return definition['ha-sync-mode'] === 'automatic' ? 'automatic' : 'manual';
+function listClassicQueues({ topology }: Scenario): readonly Queue[] {
+  return topology.queues.filter((queue) => readQueueType(queue.arguments) === 'classic');
 }
 
-/** The number of broker settings that differ from RabbitMQ's defaults on some node. */
-export function countChangedDefaults({
+/** The definition of the policy that mirrors a classic queue, if one does. */
+function findMirroring(scenario: Scenario, queue: Queue) {
+  const definition = findPolicy(scenario, queue)?.definition;
+  return getVersion(scenario.rabbitmq).mirrorsQueues && definition?.['ha-mode'] !== undefined
+    ? definition
+    : undefined;
+}
+
+/** The number of broker settings and policy keys that differ from RabbitMQ's defaults on some node or queue. */
+export function countChangedDefaults(scenario: Scenario): number {
+  const keys = scenario.topology.queues.flatMap((queue) =>
+    Object.entries(findPolicy(scenario, queue)?.definition ?? {}).flatMap(([key, value]) => {
+      const setting = policySettings[key];
+      return setting && 'default' in setting && setting.default !== value ? key : [];
+    }),
+  );
+  return new Set(keys).size + countChangedBrokerDefaults(scenario);
+}
+
+function countChangedBrokerDefaults({
   nodes,
   rabbitmq,
   statedRelease,

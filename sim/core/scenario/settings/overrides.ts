@@ -27,6 +27,18 @@ export function parseOverride(argument: string): Override {
 /** Step of a path that adds an element to a list: `policies.+`. */
 const ADDED = '+';
 
+/** The overrides with the same effect, without those whose path is set again later. */
+export function omitOverwritten(overrides: readonly Override[]): readonly Override[] {
+  return overrides.filter(([path, value], nth) => {
+    const again = overrides.findIndex(([other], at) => at > nth && other === path);
+    if (again === -1 || value === UNSET || path.split('.').includes(ADDED)) return true;
+    // An override in between may need this value, and a removal changes what the numbers in a path mean.
+    return overrides
+      .slice(nth + 1, again + 1)
+      .some(([other, text]) => other.startsWith(`${path}.`) || text === UNSET);
+  });
+}
+
 /**
  * Applies `--set path=text`. On an axis of the matrix, it selects the cells with that value. Throws a ScenarioError
  * whose position is inside the option.

@@ -4,6 +4,7 @@ import {
   type Finding,
   type FindingLocation,
   rankFindings,
+  SEVERITY_RANK,
 } from '../../../core/public/results.ts';
 import type { ProjectCluster } from '../readers/project/project.ts';
 import {
@@ -67,8 +68,13 @@ export function listPodFindings({ detail, since }: Risk): readonly PodFinding[] 
 }
 
 export function splitFurtherRisks(risks: readonly Risk[], isWarned: (risk: Risk) => boolean): FurtherRisks {
-  // The cells of a matrix repeat each other.
-  const distinct = new Map(risks.map((risk) => [JSON.stringify([risk.title, risk.location]), risk]));
+  // The cells of a matrix repeat each other. A risk counts with its highest severity in any of them.
+  const distinct = new Map<string, Risk>();
+  for (const risk of risks) {
+    const key = JSON.stringify([risk.title, risk.location]);
+    const { severity } = distinct.get(key) ?? risk;
+    if (SEVERITY_RANK[risk.severity] <= SEVERITY_RANK[severity]) distinct.set(key, risk);
+  }
   const select = (wanted: boolean) =>
     [...distinct.values()]
       .filter((risk) => listPodFindings(risk).length === 0 && isWarned(risk) === wanted)

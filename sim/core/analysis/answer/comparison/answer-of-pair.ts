@@ -17,6 +17,7 @@ import {
   describeEvasion,
   describeLead,
   listRemovalCaveats,
+  listRiskCaveats,
   listWrittenFaultCaveats,
 } from '../../verdict/sweep/recommendation-words.ts';
 import type { Rating, HeadlineKind, RunResult, StoredResult } from '../../result/result.ts';
@@ -93,6 +94,7 @@ export function buildPairAnswer(
     why: order === 0 || why === '' ? '' : `With ${second.name}: ${why}`,
     ...(order !== 0 && missesDetection(first) && { label: labelBetter(first) }),
     caveats: [
+      ...(order === 0 ? [] : listRiskCaveats(first, [second])),
       ...listWrittenFaultCaveats(sides, order === 0 ? undefined : first),
       ...listRemovalCaveats(first, [second]),
       ...listRemovalCaveats(second, [first]),

@@ -2,6 +2,7 @@
  * The answer of many runs. A comparison of configurations recommends one: "Use pause_minority." The runs of a single
  * configuration have the worst impact as their answer, and how often it occurred.
  */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { describeOutcomes } from '../../words/outcome-words.ts';
 import { summariseScorecards } from '../../verdict/scorecard/scorecard-words.ts';
 import { countRunsWith, countUnfinishedRuns, missesDetection } from '../../verdict/sweep/measures.ts';
@@ -14,8 +15,10 @@ import {
   listDifferences,
   listNames,
   listRemovalCaveats,
+  listRiskCaveats,
   listWrittenFaultCaveats,
 } from '../../verdict/sweep/recommendation-words.ts';
+import { listOwnCriticalFindings } from '../../verdict/sweep/risk-order.ts';
 import { hasWinner } from '../../verdict/sweep/map-rows.ts';
 import type { Recommendation, SweepCell } from '../../verdict/sweep/sweep.ts';
 import { getRating, getHeadlineLabel, findWorstKind } from '../../result/headlines.ts';
@@ -80,6 +83,7 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     table: buildComparisonTable(cells),
     trials: tabulateCells(cells, isTaken ? choice.cell : null),
     caveats: [
+      ...new Set(recommendations.flatMap((each) => listChosenRisks(each, cells))),
       ...(mapped
         ? [
             ...listPlacementCaveats(mapped.map),
@@ -141,7 +145,7 @@ function describeChoice(choice: Recommendation, facts: SweepFacts): SweepConclus
   const ofMap = mapped && needsMap ? describeMapChoice(mapped.map, choice) : null;
   return {
     verdict: 'Take',
-    label: labelWinner(choice.cell, facts),
+    label: labelWinner(choice, facts),
     what_happened: ofMap ?? `Use ${cell.name}.`,
     in_short: when + (ofMap ?? gain),
     why: '',
@@ -176,11 +180,27 @@ export function listChoiceLines(
   );
 }
 
-function labelWinner(nth: number, facts: SweepFacts): string {
-  const cell = facts.cells[nth]!;
-  return cell.damage.gone.max + cell.damage.unfinished.max > 0 || mayDoWorse(nth, facts)
+function labelWinner(choice: Recommendation, facts: SweepFacts): string {
+  const { gone, unfinished } = facts.cells[choice.cell]!.damage;
+  return gone.max + unfinished.max > 0 || mayDoWorse(choice.cell, facts) || bringsRisk(choice, facts.cells)
     ? 'Least bad'
     : 'Recommended';
+}
+
+/** True if `check` has a critical finding for the chosen configuration that some rival does without. */
+function bringsRisk({ cell, compared }: Recommendation, cells: readonly SweepCell[]): boolean {
+  const rivals = compared.map((nth) => cells[nth]!);
+  return listOwnCriticalFindings(cells[cell]!, rivals).length > 0;
+}
+
+/** If even the safest of equal configurations brings a critical risk, the reader needs those of the others too. */
+function listChosenRisks(choice: Recommendation, cells: readonly SweepCell[]): readonly string[] {
+  const rivals = choice.compared.map((nth) => cells[nth]!);
+  if (!bringsRisk(choice, cells)) return [];
+  const byRisks = groupBy([choice.cell, ...choice.equals], (nth) =>
+    JSON.stringify(listOwnCriticalFindings(cells[nth]!, rivals)),
+  );
+  return [...byRisks.values()].flatMap(([nth]) => listRiskCaveats(cells[nth!]!, rivals));
 }
 
 /** True if the configuration may do worse with another fault length or winner of a split-brain. */
@@ -216,7 +236,11 @@ function rateChoices({ recommendations, cells, mapped }: SweepFacts): Rating {
   const isInDoubt = cells.some(
     (cell) => cell.goneShare === null || countUnfinishedRuns(cell) + countRunsWith(cell, 'stalled') > 0,
   );
-  return ratings.has('unsure') || isInDoubt || chosen.some((nth) => mayDoWorse(nth, { cells, mapped }))
+  const isRisky = recommendations.some((choice) => bringsRisk(choice, cells));
+  return ratings.has('unsure') ||
+    isInDoubt ||
+    isRisky ||
+    chosen.some((nth) => mayDoWorse(nth, { cells, mapped }))
     ? 'unsure'
     : 'good';
 }

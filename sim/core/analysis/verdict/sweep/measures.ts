@@ -1,5 +1,5 @@
 /** Compares configurations by their scorecards, and guards against leads that only look like one. */
-import { type Liability, SHORT_TICK } from '../../../../model/catalog/rules/liabilities.ts';
+import { SHORT_TICK } from '../../../../model/catalog/rules/liabilities.ts';
 import { countEvaded } from '../../result/damage.ts';
 import { LONG_DELAY_US } from '../../result/ordering.ts';
 import { compareMeans, compareScorecards, TIMING_SLACK_SECONDS } from '../scorecard/compare-scorecards.ts';
@@ -7,6 +7,7 @@ import { readMeasure } from '../scorecard/claims.ts';
 import { findDecisiveColumn, seriousColumns } from '../scorecard/impact-order.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import type { RankedRun } from './ranked-run.ts';
+import { listOwnLiabilities } from './risk-order.ts';
 import { computeStatistics } from './statistics.ts';
 import type { RunStatistics, SweepCell, SweepOutcome, Exposure } from './sweep.ts';
 import { hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
@@ -27,13 +28,6 @@ export function countRunsWith({ outcomes }: RunStatistics, wanted: SweepOutcome)
 /** The number of runs without a complete result: they broke, could not start, or reached a limit. */
 export function countUnfinishedRuns(cell: SweepCell): number {
   return cell.defects + cell.refused + countRunsWith(cell, 'unknown');
-}
-
-/** The liabilities of `own` that some of its `rivals` do without. */
-export function listOwnLiabilities(own: Contender, rivals: readonly Contender[]): readonly Liability[] {
-  return own.liabilities.filter(({ name }) =>
-    rivals.some((rival) => rival.liabilities.every((other) => other.name !== name)),
-  );
 }
 
 export function averageRuns({ scorecards }: Contender, read: (run: Scorecard) => number): number {

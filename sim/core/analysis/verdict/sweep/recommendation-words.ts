@@ -1,14 +1,14 @@
 /** Why one configuration is preferred to another, in the figures of their scorecards. */
-import type { Liability } from '../../../../model/catalog/rules/liabilities.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { compareRunsByImpact, impactOrder, seriousColumns } from '../scorecard/impact-order.ts';
 import { formatScorecardCell, hasImpact, mergeScorecards, nameColumn } from '../scorecard/scorecard-table.ts';
 import { formatColumn } from '../scorecard/scorecard-words.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { capitalise, formatNumber, formatSeconds, list, listFew } from '../../words/phrases.ts';
-import { averageRuns, type Contender, findLead, listOwnLiabilities, missesDetection } from './measures.ts';
+import { averageRuns, type Contender, findLead, missesDetection } from './measures.ts';
+import { listOwnCriticalFindings, listOwnLiabilities } from './risk-order.ts';
 import { formatMean } from './remarks.ts';
-import type { SweepCell } from './sweep.ts';
+import type { ConfigurationRisk, SweepCell } from './sweep.ts';
 
 type Measured = Exclude<ScorecardColumn, 'ends'> | 'latency';
 
@@ -166,11 +166,20 @@ export function listNames(cells: readonly Pick<Contender, 'name'>[]): string {
   );
 }
 
-function formatLiabilities(liabilities: readonly Liability[]): string {
-  const names = liabilities.map(({ name, removedIn }) =>
-    removedIn === null ? name : `${name} (removed in RabbitMQ ${removedIn})`,
+function formatLiabilities(liabilities: readonly ConfigurationRisk[]): string {
+  const labels = new Set(liabilities.flatMap(({ name, finding }) => (finding ? `"${name}"` : [])));
+  const others = liabilities
+    .filter(({ finding }) => finding === undefined)
+    .map(({ name, removedIn }) => (removedIn === null ? name : `${name} (removed in RabbitMQ ${removedIn})`));
+  const findings = labels.size === 0 ? '' : `the ${labels.size > 1 ? 'risks' : 'risk'} ${list([...labels])}`;
+  return list([findings, ...new Set(others)]);
+}
+
+/** What `check` calls critical in `own`, but not in some rival. The fault of a scenario may never show it. */
+export function listRiskCaveats(own: Contender, rivals: readonly Contender[]): readonly string[] {
+  return listOwnCriticalFindings(own, rivals).map(
+    ({ kind, message }) => `Critical risk with ${own.name} (${kind}): ${message}`,
   );
-  return list([...new Set(names)]);
 }
 
 /** Empty unless `own` needs a removed feature that some rival does without. */

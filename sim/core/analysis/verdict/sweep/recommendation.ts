@@ -1,14 +1,13 @@
 /**
- * Recommends a configuration of a matrix: one that no other beats by its scorecards. A tie goes to the safer
- * configuration, then to that without removed features, then to the newer version, then to RabbitMQ's defaults. The
- * order of the matrix never decides.
+ * Recommends a configuration of a matrix: one that no other beats by its scorecards. A tie goes to the one with
+ * the lesser risks. The order of the matrix never decides.
  */
-import { NO_REPLICAS } from '../../../../model/catalog/rules/liabilities.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Scalar } from '../../result/result.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
 import { mergeScorecards } from '../scorecard/scorecard-table.ts';
 import { compareCells, selectEligible, isEvading, weighStake } from './measures.ts';
+import { compareByRisks } from './risk-order.ts';
 import type { Recommendation, SweepCell } from './sweep.ts';
 
 /** Keys of a scenario that describe what happens to a cluster, and not how the cluster is set up. */
@@ -43,15 +42,6 @@ function pickGivenValues({ values, clientSettings = [] }: SweepCell): Readonly<R
   return Object.fromEntries(Object.entries(values).filter(([path]) => isGiven(path)));
 }
 
-function countRisks({ liabilities }: SweepCell): number {
-  return liabilities.filter(({ removedIn }) => removedIn === null).length;
-}
-
-/** Any replicas are safer than none, whatever risks they bring. */
-function lacksReplicas({ liabilities }: SweepCell): number {
-  return Number(liabilities.some(({ name }) => name === NO_REPLICAS));
-}
-
 /** An arbitrary order that is the same however the matrix is written. */
 function compareValues(a: SweepCell, b: SweepCell): number {
   const [ofA, ofB] = [a, b].map(({ values }) => JSON.stringify(values, Object.keys(values).toSorted()));
@@ -70,14 +60,7 @@ function recommendBest(group: readonly number[], cells: readonly SweepCell[]): R
   const finalists = candidates.filter((_, nth) => defeats[nth] === fewest);
   const evading = new Set(finalists.filter((cell) => finalists.some((rival) => isEvading(cell, rival))));
   const [first, ...others] = finalists.toSorted(
-    (a, b) =>
-      Number(evading.has(a)) - Number(evading.has(b)) ||
-      lacksReplicas(a) - lacksReplicas(b) ||
-      countRisks(a) - countRisks(b) ||
-      a.liabilities.length - b.liabilities.length ||
-      b.series - a.series ||
-      (a.changedDefaults ?? 0) - (b.changedDefaults ?? 0) ||
-      Math.abs(a.ticktimeOffsetUs ?? 0) - Math.abs(b.ticktimeOffsetUs ?? 0),
+    (a, b) => Number(evading.has(a)) - Number(evading.has(b)) || compareByRisks(a, b),
   );
   // A configuration that only another finalist beats has not lost to the recommended one.
   const isBeaten = (cell: SweepCell): boolean => !candidates.includes(cell) || compareCells(first!, cell) < 0;

@@ -6,6 +6,7 @@
 import type { Liability } from '../../../../model/catalog/rules/liabilities.ts';
 import type { AvailabilityMetric, MessageMetric } from '../../../scenario/results.ts';
 import type { Answer } from '../../result/answer.ts';
+import type { Severity } from '../../result/finding.ts';
 import type { JobOutcome, JobOutcomeCounts } from '../../result/job-outcomes.ts';
 import type { LongestOutage } from '../../words/key-metrics.ts';
 import type { Scorecard, TriedVariation } from '../../result/measured-run.ts';
@@ -101,8 +102,26 @@ export interface WrittenFault {
   readonly needsDetection: boolean;
 }
 
+export interface ConfigurationRisk extends Liability {
+  /** Present if `check` reports it. `kind` is the id of the rule, and `message` says what can happen. */
+  readonly finding?: { readonly kind: string; readonly severity: Severity; readonly message: string };
+}
+
+/** What a comparison knows about a configuration without running it. */
+export interface ConfigurationTraits {
+  /** The release series of its oldest node, as a number that grows with the version. */
+  readonly series: number;
+  readonly liabilities: readonly ConfigurationRisk[];
+  /** Absent if no fault of the scenario has a length. */
+  readonly fault?: WrittenFault | undefined;
+  /** The number of broker settings and policy keys that differ from RabbitMQ's defaults; absent if that is not known. */
+  readonly changedDefaults?: number;
+  /** How far `net_ticktime` is above its default; negative if it is below. */
+  readonly ticktimeOffsetUs?: number;
+}
+
 /** A configuration (a cell of a matrix, or a scenario without a matrix) with the results of its seeds. */
-export interface SweepCell extends RunStatistics {
+export interface SweepCell extends RunStatistics, ConfigurationTraits {
   /** The path of the scenario, as a person would type it. */
   readonly file: string;
   /** The difference from the other configurations: `autoheal`. The name of the file if there is no other difference. */
@@ -111,9 +130,6 @@ export interface SweepCell extends RunStatistics {
   readonly values: Readonly<Record<string, Scalar>>;
   /** The paths among `values` that are settings of clients, and so a choice. Absent if there are none. */
   readonly clientSettings?: readonly string[];
-  /** The release series of its oldest node, as a number that grows with the version. */
-  readonly series: number;
-  readonly liabilities: readonly Liability[];
   readonly firstSeed: number;
   /** Number of runs that could not begin. */
   readonly refused: number;
@@ -128,12 +144,6 @@ export interface SweepCell extends RunStatistics {
   readonly worstAnswer: Answer | null;
   /** The command that repeats the worst run. */
   readonly worstCommand: string;
-  /** Absent if no fault of the scenario has a length. */
-  readonly fault?: WrittenFault | undefined;
-  /** The number of broker settings that differ from RabbitMQ's defaults; absent if that is not known. */
-  readonly changedDefaults?: number;
-  /** How far `net_ticktime` is above its default; negative if it is below. */
-  readonly ticktimeOffsetUs?: number;
   /** For a contender on a map: one for each of `seriousColumns`. */
   readonly exposure?: readonly Exposure[];
   /** The command that repeats the first run of the configuration. */

@@ -4,6 +4,7 @@ import { omitRecovery } from '../../../document/advice-steps.ts';
 import { selectCompared } from '../../../../../reports/sweep/answer.ts';
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
 import {
+  compareByRisks,
   countRunsWith,
   countUnfinishedRuns,
   dependsOnLength,
@@ -225,8 +226,7 @@ function explainLoser(
   { cells, worst, recommendations: [choice] }: SweepReport,
   taken: number | null,
 ): Blocks {
-  const countRisks = (cell: number): number => cells[cell]!.liabilities.length;
-  const riskier = choice?.equals.find((cell) => countRisks(cell) > countRisks(choice.cell));
+  const riskier = choice?.equals.find((cell) => compareByRisks(cells[cell]!, cells[choice.cell]!) > 0);
   const loser = taken === null ? (riskier ?? worst[0]?.cell) : choice?.losers[0];
   if (loser === undefined) return null;
   const { name, worstAnswer, worstSeed } = cells[loser]!;

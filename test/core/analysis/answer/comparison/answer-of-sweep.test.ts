@@ -93,7 +93,8 @@ describe('ties', () => {
   });
 
   test('a tie between different risks has no preference, least of all for a queue without replicas', () => {
-    const alone = cell('alone', {}, { liabilities: [{ name: 'queues without replicas', removedIn: null }] });
+    const finding = { kind: 'unreplicated_queue', severity: 'warning', message: '' } as const;
+    const alone = cell('alone', {}, { liabilities: [{ name: 'not replicated', removedIn: null, finding }] });
     const risks = ['manual synchronisation', 'a split-brain'].map((name) => ({ name, removedIn: null }));
     const mirrored = cell('mirrored', {}, { liabilities: [...risks, MIRRORING] });
     expect(answerTo(alone, mirrored)).toMatchObject({

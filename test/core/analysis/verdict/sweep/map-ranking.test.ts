@@ -19,7 +19,7 @@ import { addWinnerAnswer } from '../../../../../sim/core/features/run/map/winner
 function expose(lost: Exposure, ticktimeS = 60): Partial<SweepCell> {
   const [scenario] = parse(`name: x\nnodes: [a, b, c]\nnet_ticktime: ${ticktimeS}s\n`);
   const exposure = seriousColumns.map((column) => (column === 'lost' ? lost : 'never'));
-  return { ...readTraits(scenario!), exposure, values: { net_ticktime: `${ticktimeS}s` } };
+  return { ...readTraits(scenario!, undefined), exposure, values: { net_ticktime: `${ticktimeS}s` } };
 }
 
 test.each([
