@@ -146,6 +146,18 @@ test('a client that retries to the end does not wait for its reconnect delay', (
   expect([listKinds(wait), listSettings(wait)]).toEqual([['run_ended'], []]);
 });
 
+test('a slow disk that only delays confirms is not why a publisher could not send', () => {
+  const result = simulateResult(`rabbitmq: "3.12"
+nodes: [oak, ash]
+queues: [{ name: orders, declare_on: oak }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: [ash, oak], rate: 1/s, stop: 40s, confirms: true, republish_unconfirmed: true } }
+  - { name: packer, consume: { queue: orders, via: oak } }
+chaos: [{ at: 9s, slow_disk: { node: oak, fsync: 2s }, for: 20s }, { at: 20s, rolling_restart: [ash] }]`);
+  const { cause } = result.answer.columns!.find(({ column }) => column === 'refused')!;
+  expect(cause!.faults).toMatchObject([{ time: 20 }]);
+});
+
 describe('two slow disks', () => {
   const slow = (node: string): string => `{ at: 10s, slow_disk: { node: ${node}, fsync: 20s }, for: 30s }`;
   const result = run(`${slow('oak')}, ${slow('elm')}`);

@@ -271,7 +271,13 @@ export class ObstacleTiers {
     return [
       () => this.listNearest(client, period, []),
       () => this.listChannelWaits(client, period, listTargets()),
-      () => this.listForTargets(client, period, listTargets()),
+      // A queue that refuses the messages does not keep them from another one.
+      () =>
+        this.listForTargets(
+          client,
+          period,
+          period.isUpstream ? (period.targets ?? [period.queue]) : listTargets(),
+        ),
     ];
   }
 
@@ -329,7 +335,7 @@ export class ObstacleTiers {
       const base = { ...period, workloads: [workload], isUpstream: true };
       const targets = this.paths.listTargets([workload]).filter((queue) => onPath.has(queue));
       const inputs = this.paths.listInputs(workload).map((queue) => ({ ...base, queue }));
-      const sending = { ...base, queue: targets[0] ?? period.queue, wants: 'confirm' } as const;
+      const sending = { ...base, queue: targets[0] ?? period.queue, targets, wants: 'confirm' } as const;
       const listTiers = (): readonly ObstacleTier[] => [
         ...inputs.flatMap((input) =>
           this.listRepresentatives(input).flatMap((client) => this.listForReceiver(client, input)),

@@ -59,7 +59,7 @@ export class Obstacles {
 
   /** The reason for a period; null if no record shows it. `endless` is the lasting wait that it explains. */
   explain(period: HeldPeriod, endless = period.isLasting ? period : null): Reason | null {
-    const reason = summarise(this.divide(period), period, endless);
+    const reason = summarise(this.divideOffline(period) ?? this.divide(period), period, endless);
     return reason === null ? this.explainUnanswered(period) : this.addLostQuorum(reason, period);
   }
 
@@ -109,6 +109,20 @@ export class Obstacles {
   /** Why a message that a queue had delivered came back so late; null unless a silent consumer or node held it. */
   explainHeldDelivery(period: HeldPeriod): Reason | null {
     return summarise(this.divideBy([() => this.tiers.listHeldDeliveries(period)], period), period, null);
+  }
+
+  /** A publisher that waits for confirms goes on sending. Null unless its time offline accounts for what it could not send. */
+  private divideOffline(period: HeldPeriod): readonly ExplainedPiece[] | null {
+    const { wants, unsent = 0, workloads } = period;
+    if (wants !== 'episode' || unsent === 0) return null;
+    const offline = workloads
+      .flatMap((workload) => listQueueClients(workload, period).map((name) => ({ workload, name })))
+      .flatMap(({ workload, name }) => this.tiers.clients.list(workload, name, period))
+      .filter(({ kind }) => kind === 'reconnect' || kind === 'server');
+    const pieces = this.divideBy([() => offline], period);
+    const dueUs = Math.min(measureSpansUs([period]), unsent * Math.max(0, ...workloads.map(computeTurnUs)));
+    const offlineUs = measureSpansUs(pieces.filter(({ reason }) => reason !== null));
+    return offlineUs > 0 && 2 * offlineUs >= dueUs ? pieces : null;
   }
 
   /** A confirm that never comes is that of a message which was held up when it was published. */
