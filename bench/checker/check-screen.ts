@@ -36,7 +36,7 @@ export function listScreenFaults(result: RunResult): readonly string[] {
   const compare = (what: string, shown: number, measured: number, tolerance = 0): void => {
     if (Math.abs(shown - measured) > tolerance) faults.push(`${what}: shows ${shown} instead of ${measured}`);
   };
-  const lines = drawLanes(lanes, 80, lanes, result.services);
+  const lines = drawLanes(lanes, 80, { services: result.services });
   // A tree of services has its own 14 rows.
   const rows = isSystem(result.services) ? buildServiceTree(result.services).rows : lines;
   if (rows.length > 14 || lines.some((line) => measureText(line) > 80))

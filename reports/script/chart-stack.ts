@@ -92,6 +92,11 @@ export class ChartStack {
     this.place(this.cursor, us);
   }
 
+  /** Draws the line of a pointer that is over another stack. */
+  showPointer(us: number | null): void {
+    this.place(this.pointer, us);
+  }
+
   /** Draws the range between two moments. The range is limited to the run. */
   showStretch(fromUs: number, toUs: number): void {
     const whole = this.wholeScene();

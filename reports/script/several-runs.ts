@@ -2,19 +2,21 @@
 import type { ComparisonPageData } from '../sketch/compared-data.ts';
 import { addPictureButton } from './copying.ts';
 import { drawRunPicture } from '../picture/run-picture.ts';
-import { fitTimelines } from './fit-timelines.ts';
+import { alignRuns } from '../views/align-runs.ts';
+import { buildScene } from '../views/scene.ts';
+import { fitStackedRuns } from './fit-timelines.ts';
 import { isModern, sayTooOld } from './start-play.ts';
-import { readJson } from './dom.ts';
+import { getById, readJson } from './dom.ts';
 import { startSuitePage } from './suite.ts';
 import { startSweepPage } from './sweep.ts';
 import { unpackRows } from '../data/rows.ts';
 
 function startComparisonPage(): void {
   const { runs, picture } = unpackRows(readJson('compared-runs')) as ComparisonPageData;
-  const stacks = fitTimelines(document.body, runs);
+  const stacks = fitStackedRuns(getById('stacked-runs'), runs);
   addPictureButton(() =>
     drawRunPicture(
-      stacks.map(({ scene }) => scene),
+      alignRuns(runs).map((run, nth) => buildScene(run, stacks[nth]!.scene.fromUs, stacks[nth]!.scene.endUs)),
       picture,
     ),
   );

@@ -5,12 +5,15 @@ import type { SweepPageData } from '../sweep/sweep-data.ts';
 import { RunPanel } from './run-panel.ts';
 import { addCopyButton, addPictureButton } from './copying.ts';
 import { startPlay } from './start-play.ts';
-import { fitTimelines } from './fit-timelines.ts';
+import { fitStackedRuns, fitTimelines } from './fit-timelines.ts';
 
 export function startSweepPage(): void {
   // An address with `#play=` holds one of the runs.
   if (location.hash.startsWith('#play=')) return startPlay();
-  const { runs, sources, selected, timeline, picture } = unpackRows(readJson('run-data')) as SweepPageData;
+  const { runs, sources, selected, timeline, stacked, picture } = unpackRows(
+    readJson('run-data'),
+  ) as SweepPageData;
+  if (stacked.length > 0) fitStackedRuns(getById('stacked-runs'), stacked);
   const box = getById('selected-run');
   const panel = new RunPanel(box);
   fitTimelines(box, [timeline]);

@@ -1,31 +1,36 @@
-/** The two runs of a comparison, on one time axis. */
+/** The two runs of a comparison, drawn like the configurations of a matrix. */
 import type { Drawings } from '../page/render-page.ts';
-import { RUN_CARD_STYLE, type RunCard, renderRunCard } from '../sections/run-card.ts';
+import type { KeyFigure } from '../page/key-metrics.ts';
 import type { SheetWords } from '../picture/sheet.ts';
-import { alignRuns } from '../views/align-runs.ts';
 import { loadPageScript, renderJsonBlock } from '../page/script.ts';
 import { packRows } from '../data/rows.ts';
-import { renderSummaryLegend } from '../sections/timelines.ts';
 import type { ComparisonPageData } from './compared-data.ts';
+import { renderStackedRuns, type StackedRun, STACKED_RUNS_STYLE } from './stacked-runs.ts';
 
-export interface ComparedCard extends RunCard {
-  readonly note: string;
+export interface ComparedCard extends StackedRun {
+  /** For the picture that a reader can copy. */
+  readonly figures: readonly KeyFigure[];
 }
 
-/** The figure is called `timelines`. */
-export function drawComparedRuns(cards: readonly ComparedCard[], words: SheetWords): Drawings {
+/** The figure is called `timelines`. It opens with the `Why` of the card at `selected`. */
+export function drawComparedRuns(
+  cards: readonly ComparedCard[],
+  selected: number,
+  words: SheetWords,
+): Drawings {
   const drawn = cards.filter(({ data }) => data !== null);
+  const figures = { timelines: renderStackedRuns(cards, selected) };
+  const [first, second] = drawn.map((card) => ({
+    title: card.title,
+    figures: card.figures,
+    remarks: [card.note],
+  }));
+  if (first === undefined) return { figures, style: STACKED_RUNS_STYLE };
   const runs = drawn.map(({ data }) => data!);
-  const aligned = runs.length === 0 ? [] : alignRuns(runs);
-  const timelines = cards.map((card) =>
-    renderRunCard({ ...card, data: aligned[drawn.indexOf(card)] ?? null }),
-  );
-  const [first, second] = drawn.map(({ title, figures, note }) => ({ title, figures, remarks: [note] }));
-  if (first === undefined) return { figures: { timelines }, style: RUN_CARD_STYLE };
   const data: ComparisonPageData = { runs, picture: { ...words, ...first, ...(second && { second }) } };
   return {
-    figures: { timelines: [timelines, renderSummaryLegend(aligned)] },
-    style: `${RUN_CARD_STYLE}#copy-image{float:right}`,
+    figures,
+    style: `${STACKED_RUNS_STYLE}#copy-image{float:right}`,
     scripts: { script: loadPageScript('several-runs') },
     data: renderJsonBlock('compared-runs', packRows(data)),
   };

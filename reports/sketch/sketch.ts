@@ -1,5 +1,6 @@
 /** A run in brief, for pages about several runs: the cluster at its worst moment, and the timelines. Plain data. */
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/index.ts';
 import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
 import { shortenNames } from '../data/short-names.ts';
@@ -19,6 +20,7 @@ export interface RunSketch {
   readonly timeline: ChartData;
   readonly figures: readonly KeyFigure[];
   readonly scorecard?: Scorecard;
+  readonly answer?: Answer;
   readonly rabbitmq?: string;
 }
 
@@ -32,6 +34,7 @@ export function drawSketch(run: RunReport): RunSketch {
     atUs: replay.worstUs,
     rabbitmq: formatVersions(report) ?? report.result.release ?? report.result.rabbitmq ?? DEFAULT_VERSION,
     scorecard: measureScorecard(report.result),
+    answer: report.result.answer,
     timeline: {
       ...keepSummary(data),
       lanes: data.lanes && limitLanes(data.lanes, SUMMARY_LANES_MAX),

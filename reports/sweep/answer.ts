@@ -8,6 +8,7 @@ import {
   selectEligible,
   type SweepReport,
 } from '../../sim/core/analysis/verdict/index.ts';
+import type { DrawnConfiguration } from '../../sim/core/document/stacked-runs.ts';
 import { ROWS_MAX } from './label.ts';
 import type { LengthMap } from '../../sim/core/analysis/result/length-map.ts';
 
@@ -28,6 +29,32 @@ export function selectCompared(report: SweepReport): Compared {
   );
   const order = taken === null ? [...cells.keys()] : [taken, ...ranking.filter((cell) => cell !== taken)];
   return { order, taken };
+}
+
+/** Up to so many configurations are all drawn. Of more, fewer are, because their table needs room too. */
+const ALL_DRAWN_MAX = 4;
+const BEST_DRAWN = 3;
+
+/** The configurations that get a timeline, in the order of the matrix. No map has a say in this. */
+export function selectDrawn({
+  cells,
+  ...report
+}: SweepReport): readonly (DrawnConfiguration & { readonly cell: number })[] {
+  // Different files have nothing in common that one clock would show.
+  if (new Set(cells.map(({ file }) => file)).size > 1) return [];
+  const [choice] = (report.written ?? report).recommendations;
+  const nearest = choice
+    ? [choice.cell, ...choice.evaders, ...choice.equals, ...choice.losers.toReversed()]
+    : [];
+  const ranked = [...new Set([...nearest, ...report.worst.map(({ cell }) => cell), ...cells.keys()])];
+  const drawable = ranked.filter((nth) => cells[nth]!.drawn !== undefined);
+  return drawable
+    .slice(0, cells.length > ALL_DRAWN_MAX ? BEST_DRAWN : ALL_DRAWN_MAX)
+    .toSorted((a, b) => a - b)
+    .map((cell) => {
+      const { name, drawn, scorecards } = cells[cell]!;
+      return { cell, name, drawn: drawn!, scorecards };
+    });
 }
 
 export interface ShownMap {

@@ -1,7 +1,9 @@
 /** Draws the figures on the page of a matrix or of many seeds. */
 import {
   countRunsWith,
+  describeSeedEndings,
   formatSomeRuns,
+  summariseDrawnRun,
   type SweepCell,
   type SweepOutcome,
   type SweepReport,
@@ -15,6 +17,9 @@ import { loadPackedPlayPage, loadPageScript, renderJsonBlock } from '../page/scr
 import { renderOtherRuns, OTHER_RUNS_STYLE } from '../risk/other-runs.ts';
 import { renderSketchPicture } from '../sketch/draw-sketch.ts';
 import { selectCompared, selectShownMap } from './answer.ts';
+import { renderStackedRuns, STACKED_RUNS_STYLE } from '../sketch/stacked-runs.ts';
+import type { DrawnExamples } from './examples.ts';
+import { nameFaultKind } from '../../sim/core/analysis/words/fault-nouns.ts';
 import { chartDowntime } from './downtime.ts';
 import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Figure, renderFigure } from './figure.ts';
@@ -25,13 +30,13 @@ import type { SweepPageData } from './sweep-data.ts';
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { MAP_STYLE, renderMap, renderRunPanel } from './map-section.ts';
 import type { RunView } from '../sketch/run-view.ts';
-import { type Blocks, flatten } from '../../sim/core/document/blocks.ts';
+import { type Blocks, command, flatten } from '../../sim/core/document/blocks.ts';
 import { renderHtml } from '../page/render-html.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 
 /** The style sheet of a sweep's page, beside the common one. */
 const SWEEP_STYLE = `
-${MAP_STYLE}${OTHER_RUNS_STYLE}${EACH_RUN_STYLE}
+${STACKED_RUNS_STYLE}${MAP_STYLE}${OTHER_RUNS_STYLE}${EACH_RUN_STYLE}
 .sweep-chart{margin:0 0 1.6rem}
 .sweep-chart .lead{margin:0 0 .5rem;font-size:.86rem}
 .sweep-chart h3{font-size:1rem;margin:0 0 .15rem}
@@ -47,6 +52,8 @@ ${MAP_STYLE}${OTHER_RUNS_STYLE}${EACH_RUN_STYLE}
 /** The runs behind the cells of `selectShownMap`. */
 export interface MapRuns extends Pick<SweepPageData, 'runs' | 'sources' | 'selected'> {
   readonly view: RunView;
+  /** The runs of `selectDrawn`. */
+  readonly examples?: DrawnExamples;
   /** Null if the page is to have no script. */
   readonly picture: string | null;
 }
@@ -62,14 +69,10 @@ export async function drawSweep(
   const seeds = chartSeedCloud(report);
   const isScripted = typeof shown?.picture === 'string';
   const panel = shown && renderRunPanel(shown.runs[shown.selected]!, shown.view);
+  const examples = shown?.examples ?? [];
   const figures = {
-    map:
-      cells.length > 1 &&
-      html`<div class="map-and-run">
-        ${await renderMap(selectShownMap(report), isScripted)}
-        <div class="say">${renderHtml(flatten(advice), { isNested: true })}</div>
-        ${panel}
-      </div>`,
+    timelines: examples.length > 0 && renderConfigurations(report, examples),
+    map: cells.length > 1 && (await renderMapSection(report, advice, panel, examples.length, isScripted)),
     examples: panel,
     'worst run': shown && renderSketchPicture(shown.view.sketch, `Worst run (seed ${cells[0]!.worstSeed})`),
     'each run': renderEachRun(cells, selectCompared(report).order),
@@ -97,6 +100,52 @@ export async function drawSweep(
   return { figures, style: SWEEP_STYLE, ...(isScripted && addScript(shown)) };
 }
 
+/** It opens with the `Why` of the configuration to take. */
+function renderConfigurations(report: SweepReport, examples: DrawnExamples): Html {
+  const runs = examples.map(({ cell, sketch }) => {
+    const { name, drawn, scorecards, drawnCommand = '' } = report.cells[cell]!;
+    return {
+      title: name,
+      result: summariseDrawnRun(drawn!),
+      note: describeSeedEndings(drawn!, scorecards),
+      data: sketch.timeline,
+      answer: sketch.answer,
+      more: command('Rerun', drawnCommand),
+    };
+  });
+  const { taken } = selectCompared(report);
+  return renderStackedRuns(
+    runs,
+    Math.max(
+      0,
+      examples.findIndex(({ cell }) => cell === taken),
+    ),
+  );
+}
+
+/** A map without lengths is folded if the timelines above it have all its configurations. */
+async function renderMapSection(
+  report: SweepReport,
+  advice: Blocks,
+  panel: Html | undefined,
+  drawn: number,
+  isScripted: boolean,
+): Promise<Html> {
+  const shown = selectShownMap(report);
+  const hasLengths = shown.map.columns.length > 1;
+  const map = await renderMap(shown, isScripted);
+  const say = html`<div class="say">${renderHtml(flatten(advice), { isNested: true })}</div>`;
+  if (!hasLengths && drawn === report.cells.length)
+    return html`${say}
+      <details class="block">
+        <summary><h2>The worst run of each configuration</h2></summary>
+        <div class="map-and-run">${map} ${panel}</div>
+      </details>`;
+  const title = hasLengths ? `Other lengths of the ${nameFaultKind(shown.map.fault)}` : 'All configurations';
+  return html`${drawn > 0 && html`<h2>${title}</h2>`}
+    <div class="map-and-run">${map} ${say} ${panel}</div>`;
+}
+
 /** The worst of each figure over the seeds. No loss is no all-clear, so its note names the next outcome. */
 function listWorstFigures(cell: SweepCell): readonly KeyFigure[] {
   const { messages, redelivered, outage, runs } = cell;
@@ -118,8 +167,9 @@ function listWorstFigures(cell: SweepCell): readonly KeyFigure[] {
   );
 }
 
-function addScript({ view, picture, ...rest }: MapRuns): Pick<Drawings, 'scripts' | 'data'> {
-  const data: SweepPageData = { ...rest, timeline: view.sketch.timeline, picture: picture! };
+function addScript({ view, picture, examples = [], ...rest }: MapRuns): Pick<Drawings, 'scripts' | 'data'> {
+  const stacked = examples.map(({ sketch }) => sketch.timeline);
+  const data: SweepPageData = { ...rest, stacked, timeline: view.sketch.timeline, picture: picture! };
   return {
     scripts: { script: loadPageScript('several-runs'), playPage: loadPackedPlayPage() },
     data: [

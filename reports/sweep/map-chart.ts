@@ -6,8 +6,6 @@ import {
   classifyMapCell,
   formatColumnHeading,
   formatMapCell,
-  formatRowOutage,
-  impactOrder,
   listMapOutcomes,
   MAP_OUTCOMES,
   type MapOutcome,
@@ -16,19 +14,11 @@ import {
 } from '../../sim/core/analysis/verdict/index.ts';
 import { MAP_TONES } from '../../sim/core/document/configurations.ts';
 import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
-import { formatOutage } from '../../sim/core/analysis/words/key-metrics.ts';
 import { nameFaultKind } from '../../sim/core/analysis/words/fault-nouns.ts';
 
-const COUNTED = impactOrder.filter((column) => column !== 'outage');
 const CHARACTER_EM = 0.62;
 const WHOLE_WORD_MAX = 7;
-/** Puts a count above its word. */
-const STACKED = {
-  fontSize: 10,
-  lineBreak: ' ',
-  lineHeight: 11,
-  dy: { expr: "indexof(datum.text, ' ') < 0 ? 0 : -5" },
-};
+const TIGHT_FONT_PX = 10;
 
 function chooseColours(outcome: MapOutcome): Record<'ground' | 'text', ColourName> {
   if (outcome === 'clean') return { ground: 'running', text: 'ink' };
@@ -41,13 +31,12 @@ function chooseColours(outcome: MapOutcome): Record<'ground' | 'text', ColourNam
 export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, room: Room): TopLevelSpec {
   const hasLengths = columns.length > 1;
   const names = rows.map(({ label }, nth) => (marks[nth] ? `${marks[nth]}: ${label}` : label));
-  const outagePx = room.isNarrow ? 48 : 64;
-  const { frame, y } = layOutBands(names, room, { top: hasLengths ? 42 : 34, right: outagePx, bottom: 4 });
+  const { frame, y } = layOutBands(names, room, { top: hasLengths ? 42 : 34, right: 4, bottom: 4 });
   const values = rows.flatMap(({ name, cells }, row) =>
     cells.map((cell, column) => {
       const outcome = classifyMapCell(cell);
       const { meaning } = MAP_OUTCOMES[outcome];
-      const figures = cell && summariseWorst(cell.scorecard, room.isNarrow ? 1 : 2, COUNTED);
+      const figures = outcome !== 'clean' && cell && summariseWorst(cell.scorecard, room.isNarrow ? 1 : 3);
       const inWords = outcome === 'at_stake' ? formatMapCell(cell, 'meaning') : figures || meaning;
       const text = hasLengths ? formatMapCell(cell) : inWords;
       return { row, column, configuration: name, seconds: columns[column]!.seconds, outcome, text };
@@ -65,7 +54,7 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
   const longest = Math.max(...values.map(({ text }) => text.length));
   const isTight = hasLengths && longest * fontSize * CHARACTER_EM > frame.width / columns.length;
   // A word that is wider than its cell would run into its neighbours.
-  const letters = Math.floor(frame.width / columns.length / (STACKED.fontSize * CHARACTER_EM));
+  const letters = Math.floor(frame.width / columns.length / (TIGHT_FONT_PX * CHARACTER_EM));
   const abbreviate = (word: string): string =>
     isTight && word.length > Math.max(letters, WHOLE_WORD_MAX)
       ? `${word.slice(0, WHOLE_WORD_MAX - 1)}.`
@@ -77,7 +66,6 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
   const stressed = JSON.stringify([...rows.keys()].filter((nth) => marks[nth] ?? rows[nth]!.isFix));
   const labelFontWeight = { expr: `indexof(${stressed}, datum.value) < 0 ? 400 : 700` };
   const named = { ...y, axis: { ...y.axis, labelFontWeight } };
-  const beside = { type: 'text', x: 'width', dx: outagePx - 2, align: 'right', fontSize } as const;
   return {
     ...frame,
     data: { values: values.map((each) => ({ ...each, text: each.text.replaceAll(/[a-z]+/g, abbreviate) })) },
@@ -88,22 +76,8 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
         encoding: { x, y: named, color: paint('ground') },
       },
       {
-        mark: { type: 'text', fontSize, ...(isTight && STACKED) },
+        mark: { type: 'text', fontSize: isTight ? TIGHT_FONT_PX : fontSize },
         encoding: { x, y: named, text: { field: 'text' }, color: paint('text') },
-      },
-      {
-        data: {
-          values: rows.map((each, row) => ({
-            row,
-            outage: each.outage.end === 'never' ? formatOutage(each.outage) : formatRowOutage(each),
-          })),
-        },
-        mark: beside,
-        encoding: { y: named, text: { field: 'outage' } },
-      },
-      {
-        data: { values: [{}] },
-        mark: { ...beside, y: -26, lineHeight: 14, text: ['longest', 'outage'], color: colour('muted') },
       },
     ],
     resolve: { scale: { color: 'independent' } },

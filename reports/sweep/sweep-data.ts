@@ -10,6 +10,8 @@ export interface SweepPageData {
   /** The run that the page opens with, as an index into `runs`, and its timelines. */
   readonly selected: number;
   readonly timeline: ChartData;
+  /** The timelines of the configurations as written. */
+  readonly stacked: readonly ChartData[];
   /** The SVG that "Copy picture" copies. */
   readonly picture: string;
 }

@@ -1,4 +1,4 @@
-/** The picture of a matrix or of many seeds: the worst run of each configuration, on one time axis. */
+/** The picture of a matrix or of many seeds: a run of each configuration, on one time axis. */
 import {
   formatColumn,
   listShownColumns,
@@ -46,7 +46,11 @@ export function drawSweepPicture(report: SweepReport, all: DrawnExamples): strin
       ? [`${examples.length} of ${formatCounted(cells.length, 'configuration')}`]
       : []),
     ...(seeds > 1
-      ? [`${cells.length > 1 ? 'each is ' : ''}the worst of ${formatCounted(seeds, 'seed')}`]
+      ? [
+          cells.length > 1
+            ? `${formatCounted(seeds, 'seed')} each`
+            : `the worst of ${formatCounted(seeds, 'seed')}`,
+        ]
       : []),
   ].join(', ');
   return drawSheet({ label, tone, headline, provenance }, listNodeEntries(scenes), (widthPx) => {

@@ -99,6 +99,8 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
   readonly timelinesBefore: MessageTimelines | null;
   /** The timelines of other runs on the same page, whose rows and scales this run shares. */
   readonly timelinesBeside?: readonly MessageTimelines[];
+  /** Among stacked runs: the rows that this part draws, and the lanes of all runs, whose scales it shares. */
+  readonly stacked?: { readonly rows: 'faults' | 'effects' | 'all'; readonly lanes: readonly PageLanes[] };
   /** True if the answer says that consumers fell behind. */
   readonly hasBacklog?: boolean;
   /** The queue whose depth the summary charts, and the top of its scale. */

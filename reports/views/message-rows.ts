@@ -47,7 +47,8 @@ const GONE: readonly TimelineKind[] = ['lost', 'dropped', 'gone'];
 
 /** Lost, duplicated and redelivered messages always have a row; the other kinds only in runs that have any. */
 export function buildMessageViews(scene: ChartScene): readonly ChartView[] {
-  const runs = [scene.timelines, ...(scene.timelinesBeside ?? [])];
+  // Stacked runs have no room for the empty rows of each other's kinds.
+  const runs = [scene.timelines, ...(scene.stacked ? [] : (scene.timelinesBeside ?? []))];
   const present = new Set(runs.flatMap(({ cells }) => cells.map(({ kind }) => kind)));
   const isMixed = scene.timelines.cells.some(({ kind }) => kind === 'gone');
   if (!scene.omitsEmptyLanes)

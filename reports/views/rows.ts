@@ -19,6 +19,12 @@ const CONTEXT_HEIGHT_MAX = 200;
 
 /** The rows of the first screen: what failed, and what that did to messages and clients. */
 export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
+  const views = buildAllSummaryViews(scene);
+  const { rows = 'all' } = scene.stacked ?? {};
+  return rows === 'all' ? views : views.filter(({ name }) => (name === 'faults') === (rows === 'faults'));
+}
+
+function buildAllSummaryViews(scene: ChartScene): readonly ChartView[] {
   const { lanes } = scene;
   // Without the lanes of workloads, only the stalls show who waited.
   if (lanes === undefined) return [...buildMainViews(scene), buildStallsView(scene)];

@@ -157,6 +157,7 @@ export function buildWorkloadsView(scene: ChartScene, lanes: PageLanes, drawsWai
         scene,
         levelBars(sumBins(lane.counts, binsPerBar)),
         barUs,
+        findFullBarBeside(scene, lane, barUs),
         drawsWaits && lane.wait?.queue === undefined ? lane.wait : null,
       ),
   }));
@@ -230,6 +231,22 @@ export function chooseFullBar(sums: readonly number[]): number {
   return 2 * (busy[busy.length >> 1] ?? 0);
 }
 
+/** Among stacked runs, a workload has the scale of the run in which its usual rate is highest. */
+function findFullBarBeside(
+  { stacked }: ChartScene,
+  { workload, measure }: TrafficLane,
+  barUs: number,
+): number {
+  const fullBars = (stacked?.lanes ?? []).flatMap(({ traffic, bin_seconds: binSeconds }) => {
+    const binUs = Math.round(binSeconds * 1_000_000);
+    const bins = Math.ceil(barUs / binUs);
+    return traffic
+      .filter((lane) => lane.workload === workload && lane.measure === measure)
+      .map(({ counts }) => (chooseFullBar(levelBars(sumBins(counts, bins))) * barUs) / (bins * binUs));
+  });
+  return Math.max(0, ...fullBars);
+}
+
 /** The steps of the bars' upper edge. `full` is the sum that fills the lane. */
 export function traceBars(
   scene: TimeScale,
@@ -249,9 +266,10 @@ function drawTraffic(
   scene: ChartScene,
   sums: readonly number[],
   barUs: number,
+  fullBeside: number,
   wait: LaneWait | null,
 ): string {
-  const steps = traceBars(scene, sums, barUs, chooseFullBar(sums));
+  const steps = traceBars(scene, sums, barUs, Math.max(fullBeside, chooseFullBar(sums)));
   const bars = drawArea(steps, BAR_BASE_Y, { fill: colour('mirrorLine'), 'fill-opacity': 0.65 }, true);
   return wait === null ? bars : bars + drawWait(scene, wait, steps);
 }

@@ -210,6 +210,14 @@ export interface LanesBlock {
   /** Lanes with the same end and bins, whose columns and scale of damage these share. */
   readonly beside?: RunLanes;
   readonly services?: ServiceGraph | undefined;
+  /** Further runs with the same end and bins. They share the axis and the scales of `lanes`. */
+  readonly below?: readonly TitledLanes[];
+}
+
+interface TitledLanes {
+  /** The lines above its lanes, each in the parts between which it may break. */
+  readonly heading: readonly (readonly TextSpan[])[];
+  readonly lanes: RunLanes;
 }
 
 /** Lines to copy, each into its own place. */

@@ -40,10 +40,7 @@ function renderBlock(block: ContentBlock, level: number): string | readonly stri
     case 'timeline':
       return renderList(block.events.map(({ time, text }) => `${escapeText(time)} ${renderInline(text)}`));
     case 'lanes':
-      return renderFence(
-        drawLanes(block.lanes, undefined, undefined, block.services).map(stripStyles),
-        'text',
-      );
+      return renderFence(drawLanes(block.lanes, undefined, block).map(stripStyles), 'text');
     case 'changes':
       return block.items.map(({ place, text }) => `${escapeText(place)}: <code>${escapeText(text)}</code>`);
     case 'code':

@@ -41,7 +41,7 @@ const damage = (count: number, outcome: OwnDamage['outcome'] = 'lost'): OwnDamag
 });
 const toGraph = (nodes: readonly ServiceNode[]): ServiceGraph => ({ bin_seconds: 1, nodes, queues: [] });
 const draw = (nodes: readonly ServiceNode[], columns = 80): readonly string[] =>
-  drawLanes(LANES, columns, LANES, toGraph(nodes)).map((line) => paintText(line, (_, text) => text));
+  drawLanes(LANES, columns, { services: toGraph(nodes) }).map((line) => paintText(line, (_, text) => text));
 
 test('each row states its own or inherited damage, its wait or its lateness', () => {
   const lines = draw([

@@ -1,5 +1,6 @@
 /** The command `watership compare`. */
 import { pointToFile } from '../../../core/document/blocks.ts';
+import type { DrawnConfiguration } from '../../../core/document/stacked-runs.ts';
 import { buildComparisonAnswer } from '../../../core/features/compare/compare-pair.ts';
 import { compareAndJudge, SEEDS_MAX } from '../../../core/features/compare/compare.ts';
 import type { Comparison } from '../../../core/features/compare/differences.ts';
@@ -42,10 +43,11 @@ export async function compareCommand(
     ),
     ...(request.allowUnmodelled ? ['--allow-unmodelled'] : []),
   ];
-  const buildViews = (comparison: Comparison): Views => ({
+  const buildViews = (comparison: Comparison, sides: readonly DrawnConfiguration[]): Views => ({
     data: { a, b, ...comparison },
     document: describeComparison(comparison, {
       files: [a, b],
+      sides,
       rerun: formatCommandLine(['compare', a, b, '--seed', String(comparison.seed), ...settings]),
     }),
     sheet: {
@@ -62,17 +64,16 @@ export async function compareCommand(
     );
     const result = await callFeature(
       (run, clearProgress) => {
-        const printPair = (comparison: Comparison): void => {
+        const printPair = (comparison: Comparison, sides: readonly DrawnConfiguration[]): void => {
           clearProgress();
-          print(buildViews(comparison), output, terminal);
+          print(buildViews(comparison, sides), output, terminal);
         };
         const onVerdict = (verdict: SeedsVerdict): void => {
           clearProgress();
           printOut(terminal, describeSeedsVerdict(verdict, [a, b]), output);
         };
-        if (!output.isText) return compareAndJudge({ ...request, onComparison: printPair }, run);
-        if (output.details)
-          return compareAndJudge({ ...request, onComparison: printPair }, run, { onVerdict });
+        if (!output.isText) return compareAndJudge(request, run, { onPair: printPair });
+        if (output.details) return compareAndJudge(request, run, { onPair: printPair, onVerdict });
         return compareAndJudge(request, run, { onSingle: printPair, onVerdict });
       },
       output,

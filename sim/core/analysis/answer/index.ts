@@ -9,8 +9,9 @@ export {
   labelBetter,
   type PairTraits,
 } from './comparison/answer-of-pair.ts';
-export { buildSweepAnswer, listChoiceLines } from './comparison/answer-of-sweep.ts';
-export { describeMapLead, type MappedFacts } from './comparison/map-headline.ts';
+export { buildSweepAnswer, describeCircumstances, listChoiceLines } from './comparison/answer-of-sweep.ts';
+export { describeMapLead, explainChangedChoice, type MappedFacts } from './comparison/map-headline.ts';
+export { stackLanes } from './timeline/stack-lanes.ts';
 export { buildAdviceLines } from './fix-text/advice-lines.ts';
 export {
   formatCoverage,

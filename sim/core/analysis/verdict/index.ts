@@ -110,7 +110,6 @@ export {
   findWorstColumn,
   formatColumnHeading,
   formatMapLegend,
-  formatRowOutage,
   isCleanRow,
   isWorseRow,
   listPlacedMaps,
@@ -144,7 +143,7 @@ export { compareRuns, countLeads, type RankedRun, rankRun } from './sweep/ranked
 export { describeLead, listWrittenFaultCaveats } from './sweep/recommendation-words.ts';
 export { recommend } from './sweep/recommendation.ts';
 export { formatMean, formatSomeRuns } from './sweep/remarks.ts';
-export { compareByRisks } from './sweep/risk-order.ts';
+export { describeSeedEndings, DrawableRuns, summariseDrawnRun, toDrawnRun } from './sweep/endings.ts';
 export { computeShare, computeStatistics } from './sweep/statistics.ts';
 export type {
   MeanRange,
@@ -153,6 +152,7 @@ export type {
   Recommendation,
   ConfigurationRisk,
   ConfigurationTraits,
+  DrawnRun,
   SeedPoint,
   SweepCell,
   SweepOutcome,

@@ -1,6 +1,6 @@
 /** Draws the timeline of a run in characters. It needs no colour. */
 import { toTimelineKind } from '../../analysis/answer/index.ts';
-import type { CountLane, FaultLane, RunLanes, LaneWait } from '../../analysis/result/lanes.ts';
+import type { CountLane, FaultLane, RunLanes, LaneWait, TrafficLane } from '../../analysis/result/lanes.ts';
 import {
   describeOmittedLanes,
   formatLaneWait,
@@ -11,14 +11,14 @@ import {
 import { chooseLengthFormat, formatNumber, type LengthFormat } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { tint } from '../blocks.ts';
-import type { Inline, TextSpan } from '../document.ts';
+import type { Inline, LanesBlock, TextSpan } from '../document.ts';
 import { chooseTimelineTone } from '../tone.ts';
 import { measureText, USUAL_COLUMNS, wrapText } from './lines.ts';
 import { buildServiceTree, isSystem, type ServiceTree } from '../../analysis/result/service-tree.ts';
 import type { ServiceGraph } from '../../analysis/result/services.ts';
 import { listTreeFootnotes } from '../../analysis/words/service-remarks.ts';
 import { listServiceLanes } from './draw-service-tree.ts';
-import { drawBars, type DrawnLane, drawTraffic } from './draw-traffic.ts';
+import { drawBars, type DrawnLane, drawTraffic, findUsualRate } from './draw-traffic.ts';
 import { ColumnScale } from './column-scale.ts';
 import { measureWidth } from './width.ts';
 import { drawStates } from './draw-states.ts';
@@ -37,31 +37,47 @@ const REMARK_SHARE_MAX = 0.36;
 export function drawLanes(
   lanes: RunLanes,
   available = USUAL_COLUMNS,
-  beside = lanes,
-  services?: ServiceGraph,
+  { beside = lanes, services, below = [] }: Pick<LanesBlock, 'beside' | 'services' | 'below'> = {},
 ): readonly Inline[] {
   const columns = Math.max(COLUMNS_MIN, Math.min(USUAL_COLUMNS, available));
   if (isSystem(services)) return drawSystem(lanes, services, columns);
-  const rows = listRows(lanes, beside);
-  const headColumns = measureHeads([...rows, ...listRows(beside, lanes)], columns * HEAD_SHARE_MAX);
+  const runs = [{ heading: [], lanes }, ...below];
+  const stacked = runs.map((run) => run.lanes);
+  const rows = stacked.map((own) => listRows(own, [...stacked, beside], stacked));
+  const allRows = rows.flat();
+  const headColumns = measureHeads([...allRows, ...listRows(beside)], columns * HEAD_SHARE_MAX);
   const room = columns - headColumns - 2;
   // A remark beside a lane takes columns from all of them.
   for (let plotColumns = room; ; plotColumns -= 1) {
     const scale = new ColumnScale(lanes.until, lanes.bin_seconds, plotColumns);
-    const plots = rows.map(({ draw }) => joinCells(draw(scale)));
-    if (plots.some((plot) => measureWidth(plot.map(({ text }) => text).join('')) > room)) continue;
-    const omitted = describeOmittedLanes(lanes.omitted);
+    const plots = new Map(allRows.map((row) => [row, joinCells(row.draw(scale))]));
+    if ([...plots.values()].some((plot) => measureWidth(plot.map(({ text }) => text).join('')) > room))
+      continue;
     return [
       [' '.repeat(headColumns + 2), tint('muted', scale.drawAxis(room))],
-      ...rows.map((row, nth) => [...drawHead(row, headColumns, rows), '  ', ...plots[nth]!]),
-      ...(omitted === '' ? [] : [[tint('muted', omitted)]]),
+      ...runs.flatMap(({ heading, lanes: own }, nth): readonly Inline[] => {
+        const omitted = describeOmittedLanes(own.omitted);
+        return [
+          ...(nth > 0 && rows[nth - 1]!.length > 0 ? [''] : []),
+          ...heading.flatMap((line) => wrapHeading(line, columns)),
+          ...rows[nth]!.map((row) => [...drawHead(row, headColumns, allRows), '  ', ...plots.get(row)!]),
+          ...(omitted === '' ? [] : [[tint('muted', omitted)]]),
+        ];
+      }),
     ];
   }
 }
 
+/** The spans of a heading share a line if they fit. */
+function wrapHeading(spans: readonly TextSpan[], columns: number): readonly Inline[] {
+  const printable = spans.map((span) => ({ ...span, text: toPrintable(span.text) }));
+  const joined = printable.flatMap((span, nth) => (nth === 0 ? [span] : [' ', span]));
+  return measureText(joined) <= columns ? [joined] : printable.flatMap((span) => wrapSpan(span, columns));
+}
+
 function drawSystem(lanes: RunLanes, services: ServiceGraph, columns: number): readonly Inline[] {
   const tree = buildServiceTree(services);
-  const others = listRows({ ...lanes, traffic: [] }, lanes);
+  const others = listRows({ ...lanes, traffic: [] });
   const damage = others.slice(others.length - lanes.damage.length);
   const above = [
     ...others.filter((row) => !damage.includes(row)),
@@ -131,10 +147,13 @@ function measureHeads(rows: readonly DrawnLane[], columnsMax: number): number {
   return Math.min(Math.floor(columnsMax), Math.max(...wanted));
 }
 
+/** The damage shares its scale with the runs `beside`, and the traffic of a workload with the runs `stacked`. */
 function listRows(
   { faults, nodes, leaders, traffic, damage }: RunLanes,
-  beside: RunLanes,
+  beside: readonly RunLanes[] = [],
+  stacked: readonly RunLanes[] = [],
 ): readonly DrawnLane[] {
+  const allDamage = [...damage, ...beside.flatMap((run) => run.damage)];
   const sharedWaits = new Map(
     traffic.flatMap(({ wait }) => (wait?.queue === undefined ? [] : [[wait.queue, wait]])),
   );
@@ -154,7 +173,7 @@ function listRows(
       name: lane.workload,
       detail: `: ${lane.measure}`,
       total: { text: formatNumber(lane.total) },
-      draw: (scale) => drawTraffic(lane, scale, formatLength),
+      draw: (scale) => drawTraffic(lane, scale, formatLength, findHighestRate(lane, stacked, scale)),
     })),
     ...[...sharedWaits].map(([name, wait]): DrawnLane => ({
       name,
@@ -166,8 +185,7 @@ function listRows(
       return {
         name: lane.name,
         total: { text: formatNumber(lane.total), tone: tone === 'lost' ? tone : undefined },
-        draw: (scale) =>
-          drawBars(scale.sum(lane.counts), findPeak([...damage, ...beside.damage], scale), tone),
+        draw: (scale) => drawBars(scale.sum(lane.counts), findPeak(allDamage, scale), tone),
       };
     }),
   ];
@@ -200,6 +218,18 @@ function drawSharedWait(wait: LaneWait, scale: ColumnScale, formatLength: Length
     { from: wait.from, until: wait.until, state: formatLaneWait(wait, formatLength), is_healthy: false },
   ];
   return drawStates(periods, scale);
+}
+
+/** The highest usual rate that a workload has in any of the runs. */
+function findHighestRate(
+  { workload, measure }: TrafficLane,
+  runs: readonly RunLanes[],
+  scale: ColumnScale,
+): number {
+  const same = runs
+    .flatMap(({ traffic }) => traffic)
+    .filter((lane) => lane.workload === workload && lane.measure === measure);
+  return Math.max(0, ...same.map(({ counts }) => findUsualRate(scale.sum(counts))));
 }
 
 /** The lanes of damage share one scale, so that six duplicates do not look like a thousand losses. */

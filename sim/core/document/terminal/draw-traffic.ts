@@ -27,8 +27,9 @@ export function drawTraffic(
   { counts, wait, busy = [] }: TrafficLane,
   scale: ColumnScale,
   formatLength: LengthFormat,
+  leastUsual = 0,
 ): readonly TextSpan[] {
-  const cells = drawRate(scale.sum(counts));
+  const cells = drawRate(scale.sum(counts), leastUsual);
   markBusy(cells, busy, scale);
   if (wait === null || wait.queue !== undefined || labelGap(cells, wait, scale, formatLength)) return cells;
   return [...cells, tint('stalled', ` ${describeLaneWait(wait, formatLength)}`)];
@@ -36,8 +37,13 @@ export function drawTraffic(
 
 /** The usual rate has half the height, so that both a dip and a burst show. */
 export function drawRate(sums: readonly number[], leastUsual = 0): TextSpan[] {
-  const usual = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
-  return drawBars(sums, 2 * Math.max(leastUsual, usual[usual.length >> 1] ?? 0));
+  return drawBars(sums, 2 * Math.max(leastUsual, findUsualRate(sums)));
+}
+
+/** The median of the columns that have any traffic. */
+export function findUsualRate(sums: readonly number[]): number {
+  const busy = sums.filter((sum) => sum > 0).toSorted((a, b) => a - b);
+  return busy[busy.length >> 1] ?? 0;
 }
 
 /** Writes a wait into the gap that it left between the bars. False if there is no room. */

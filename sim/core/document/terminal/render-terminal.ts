@@ -111,13 +111,7 @@ function renderBlock(block: ContentBlock, scope: TerminalScope): readonly Termin
     case 'timeline':
       return [...layOutTimeline(block.events.slice(0, limit), scope), ...countHidden(block.events)];
     case 'lanes':
-      return [
-        BREAK,
-        ...drawLanes(block.lanes, columns, block.beside, block.services).map((line) =>
-          paintText(line, paint),
-        ),
-        BREAK,
-      ];
+      return [BREAK, ...drawLanes(block.lanes, columns, block).map((line) => paintText(line, paint)), BREAK];
     case 'changes':
       return [
         ...block.items

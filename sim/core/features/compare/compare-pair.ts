@@ -9,7 +9,7 @@ import {
 } from '../../analysis/answer/index.ts';
 import { createAnswer } from '../../analysis/result/create-answer.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
-import { type RankedRun, rankRun } from '../../analysis/verdict/index.ts';
+import { type DrawnRun, type RankedRun, rankRun, toDrawnRun } from '../../analysis/verdict/index.ts';
 import type { StoredResult } from '../../analysis/result/result.ts';
 import {
   type Comparison,
@@ -32,6 +32,8 @@ export interface ComparedPair {
   readonly comparison: Comparison;
   /** For the verdict over several seeds; null if a side has no run, or one that an earlier version saved. */
   readonly runs: { readonly a: RankedRun; readonly b: RankedRun } | null;
+  /** What the timelines need of `runs`. */
+  readonly drawn?: { readonly a: DrawnRun; readonly b: DrawnRun };
 }
 
 export const pairProbe = defineProbe<RunnablePair, ComparedPair>(
@@ -53,7 +55,7 @@ export const pairProbe = defineProbe<RunnablePair, ComparedPair>(
         journals: true,
         parting: both.parting,
       };
-      return { comparison, runs: rankBoth(both.a.result, both.b.result) };
+      return { comparison, ...rankBoth(both.a.result, both.b.result) };
     }
     const loadResult = async (entry: ComparedRun): Promise<StoredResult> =>
       entry.kind === 'result' ? entry.result : (await simulate(entry.scenario, { seed })).result;
@@ -86,12 +88,14 @@ function compareStored(which: Which, ...results: readonly [StoredResult, StoredR
   const same = compared.same && compared.hashes.a === compared.hashes.b;
   return {
     comparison: { ...compared, answer: buildPairAnswer(...results, same), same },
-    runs: rankBoth(...results),
+    ...rankBoth(...results),
   };
 }
 
-function rankBoth(a: StoredResult, b: StoredResult): ComparedPair['runs'] {
-  return hasWork(a) && hasWork(b) ? { a: rankRun(a), b: rankRun(b) } : null;
+function rankBoth(a: StoredResult, b: StoredResult): Omit<ComparedPair, 'comparison'> {
+  if (!hasWork(a) || !hasWork(b)) return { runs: null };
+  const runs = { a: rankRun(a), b: rankRun(b) };
+  return { runs, drawn: { a: toDrawnRun(a, runs.a), b: toDrawnRun(b, runs.b) } };
 }
 
 type Which = Pick<RunPair, 'seed' | 'name' | 'cell'>;

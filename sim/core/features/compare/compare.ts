@@ -3,12 +3,20 @@ import { measureAll, type Rounds } from '../../experiments/rounds.ts';
 import { type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
 import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { checkCount } from '../../experiments/check-count.ts';
+import { DrawableRuns } from '../../analysis/verdict/index.ts';
+import type { DrawnConfiguration } from '../../document/stacked-runs.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type ComparedPair, compareWithoutRun, pairProbe } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
 import { describeComparison } from './document.ts';
-import { identifyConfiguration, judgeSeeds, readSideTraits, type SeedsVerdict } from './over-seeds.ts';
+import {
+  identifyConfiguration,
+  judgeSeeds,
+  listDrawnSides,
+  readSideTraits,
+  type SeedsVerdict,
+} from './over-seeds.ts';
 import { type RunPair, pairRuns, readSide, type ComparisonSide, checkOwnOverrides } from './sides.ts';
 
 export const SEEDS_MAX = 10_000;
@@ -45,7 +53,9 @@ export function compare(request: CompareRequest, options?: FeatureOptions): Prom
 /** For the command line, which prints one verdict for all seeds of a configuration. */
 export interface CompareListener {
   /** A comparison that is not part of a verdict, as soon as that is known. */
-  onSingle?(comparison: Comparison): void;
+  onSingle?(comparison: Comparison, sides: readonly DrawnConfiguration[]): void;
+  /** Every comparison, like `onComparison`. */
+  onPair?(comparison: Comparison, sides: readonly DrawnConfiguration[]): void;
   onVerdict?(verdict: SeedsVerdict): void;
 }
 
@@ -94,25 +104,42 @@ function* compareSides(
   const verdicts: SeedsVerdict[] = [];
   const configurations = groupBy([...pairs.keys()], (nth) => identifyConfiguration(pairs[nth]!));
   let different = 0;
+  const drawableOf = new Map<string, Record<'a' | 'b', DrawableRuns>>();
+  const getDrawable = (nth: number) =>
+    getOrInsert(drawableOf, identifyConfiguration(pairs[nth]!), () => ({
+      a: new DrawableRuns(),
+      b: new DrawableRuns(),
+    }));
   const conclude = (nth: number): void => {
     const seedsOfPair = configurations.get(identifyConfiguration(pairs[nth]!))!;
     if (nth !== seedsOfPair.at(-1)) return;
     const compared = seedsOfPair.map((each): ComparedPair => known[each]!);
     const ranked = compared.filter(({ runs }) => runs !== null);
     if (ranked.length > 1) {
-      verdicts.push(judgeSeeds(ranked, getTraits(nth)));
+      verdicts.push(judgeSeeds(ranked, getTraits(nth), getDrawable(nth)));
       listener.onVerdict?.(verdicts.at(-1)!);
     }
+    const { a, b } = getDrawable(nth);
     for (const { comparison, runs } of compared)
-      if (runs === null || ranked.length === 1) listener.onSingle?.(comparison);
+      if (runs === null || ranked.length === 1)
+        listener.onSingle?.(
+          comparison,
+          runs === null ? [] : listDrawnSides({ a: a.choose()!, b: b.choose()! }),
+        );
   };
   const passOn = (): void => {
     for (let next = known[comparisons.length]; next; next = known[comparisons.length]) {
-      const { comparison } = next;
+      const { comparison, runs, drawn } = next;
+      const nth = comparisons.length;
+      if (runs && drawn)
+        for (const side of ['a', 'b'] as const) getDrawable(nth)[side].add(runs[side], drawn[side]);
+      // The timelines of thousands of seeds would fill the memory.
+      known[nth] = { comparison, runs };
       comparisons.push(comparison);
       if (!comparison.same) different += 1;
       onComparison?.(comparison);
-      conclude(comparisons.length - 1);
+      listener.onPair?.(comparison, drawn ? listDrawnSides(drawn) : []);
+      conclude(nth);
     }
     session.announce({ status: `${different} different` });
   };

@@ -5,7 +5,6 @@ import { toExcerpt } from '../../analysis/words/printable.ts';
 import { describeChoice, describeTried } from '../../document/tried-changes.ts';
 import { describeAnswer, describeVerdict } from '../../document/answer.ts';
 import {
-  aside,
   type Blocks,
   code,
   column,
@@ -26,6 +25,11 @@ import {
 } from '../../document/blocks.ts';
 import { tabulateConfigurations } from '../../document/configurations.ts';
 import type { Document, Inline, VerdictBlock } from '../../document/document.ts';
+import {
+  describeStackedRuns,
+  type DrawnConfiguration,
+  explainStackedRuns,
+} from '../../document/stacked-runs.ts';
 import { markOutcome } from '../../document/tone.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
@@ -47,6 +51,8 @@ const RECORD_CHARACTERS_MAX = 160;
 export interface ComparisonDocumentOptions {
   readonly files: readonly [a: string, b: string];
   readonly rerun?: string;
+  /** The two runs, for the timelines in a text. */
+  readonly sides?: readonly DrawnConfiguration[];
   /** All pairs of runs, for a page that draws one of them. */
   readonly all?: readonly Comparison[];
   /** The verdict over all seeds, with which such a page opens. */
@@ -55,7 +61,7 @@ export interface ComparisonDocumentOptions {
 
 export function describeComparison(
   comparison: Comparison,
-  { files, rerun, all = [], verdict }: ComparisonDocumentOptions,
+  { files, rerun, sides = [], all = [], verdict }: ComparisonDocumentOptions,
 ): Document {
   const { same, only: side, scenario, figures: differences } = comparison;
   const answer = buildComparisonAnswer(comparison, files);
@@ -71,27 +77,32 @@ export function describeComparison(
     footer: `Watership ${readPackageVersion()}. One pair of runs shows what happened with that seed; --seeds compares many.`,
     blocks: flatten(
       firstScreen(
-        only(comparison.answer === null ? 'markdown' : [...TERMINAL, 'markdown'], describeAnswer(answer)),
+        only(
+          comparison.answer === null ? 'markdown' : [...TERMINAL, 'markdown'],
+          describeWithTimelines(answer, same ? [] : sides),
+        ),
         only(
           'page',
           verdict === undefined
             ? [
                 describePairVerdict(comparison, answer),
                 paragraph(answer.what_happened),
-                flatten(describeAnswer({ ...answer, caveats })).filter(({ kind }) => kind !== 'verdict'),
+                flatten(describeAnswer({ ...answer, caveats, why: '' })).filter(
+                  ({ kind }) => kind !== 'verdict',
+                ),
               ]
             : [
                 describeVerdict(verdict.answer, verdict.better === null ? undefined : NEUTRAL),
-                flatten(describeSeedsAnswer(verdict)).filter(({ kind }) => kind !== 'verdict'),
+                flatten(describeSeedsAnswer(verdict, [])).filter(({ kind }) => kind !== 'verdict'),
                 paragraph(scope),
               ],
         ),
-        aside(figure('worse run')),
         figure('timelines'),
         describeChoice(answer),
         describeTried(answer.trials ?? answer.table),
         only('markdown', field('Compared', name)),
       ),
+      only('page', details({ title: 'The cluster', summary: 'at the worst moment' }, figure('worse run'))),
       describeSides(comparison, files),
       side === null && [
         only(TERMINAL, group(tabulateDifferences('Changed settings', settings, ROWS_MAX))),
@@ -120,8 +131,16 @@ export function describeComparison(
   };
 }
 
-function describeSeedsAnswer({ answer }: SeedsVerdict): Blocks {
-  return [describeAnswer({ ...answer, do_this: null }), group(tabulateConfigurations(answer))];
+/** The timelines follow the verdict, as in a matrix, and explain both sides. */
+function describeWithTimelines(answer: Answer, sides: readonly DrawnConfiguration[]): Blocks {
+  const timelines = describeStackedRuns(sides);
+  if (!timelines) return describeAnswer(answer);
+  const [verdict, ...rest] = flatten(describeAnswer({ ...answer, why: '' }));
+  return [verdict, timelines, explainStackedRuns(sides), rest];
+}
+
+function describeSeedsAnswer({ answer }: SeedsVerdict, sides: readonly DrawnConfiguration[]): Blocks {
+  return [describeWithTimelines({ ...answer, do_this: null }, sides), group(tabulateConfigurations(answer))];
 }
 
 /** The verdict over all seeds of a configuration, for the terminal. */
@@ -132,12 +151,16 @@ export function describeSeedsVerdict(verdict: SeedsVerdict, files: readonly [a: 
     formatNumber(comparisons.filter(({ better }) => better === side).length);
   const seeds = formatCounted(comparisons.length, 'seed');
   const rows = files.map((file, nth) => ({ mark: { text: 'AB'[nth]! }, cells: [file] }));
+  const differs = comparisons.some(({ same }) => !same);
+  const sides = verdict.cells.flatMap(({ name, drawn, scorecards }) =>
+    differs && drawn ? { name, drawn, scorecards } : [],
+  );
   return [
-    firstScreen(describeSeedsAnswer(verdict)),
+    firstScreen(describeSeedsAnswer(verdict, sides)),
     section(
       `Compared: ${[first.name, seeds, first.cell].filter(Boolean).join(', ')}`,
       { kind: 'table', columns: [column('text')], rows },
-      comparisons.some(({ same }) => !same) &&
+      differs &&
         paragraph(
           `Seed by seed, A is better in ${wins('a')}, B in ${wins('b')}, and neither in ${wins(null)}.`,
         ),

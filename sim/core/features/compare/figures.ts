@@ -1,7 +1,8 @@
 /** The figures of a comparison: the worse run, and the timelines of both on one axis. */
 import type { Drawings } from '../../../../reports/page/render-page.ts';
 import { renderSketchPicture } from '../../../../reports/sketch/draw-sketch.ts';
-import { listResultLanes, listStuckGroups } from '../../analysis/answer/index.ts';
+import { rankRun, summariseDrawnRun } from '../../analysis/verdict/index.ts';
+import { hasWork, listResultLanes, listStuckGroups } from '../../analysis/answer/index.ts';
 import type { StoredResult } from '../../analysis/result/result.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns } from '../../experiments/sketch-runs.ts';
@@ -36,12 +37,21 @@ export async function drawComparison(
     ({ title, sketch }) => (sketch === undefined ? [] : [{ title, sketch }]),
   );
   const cards = sides.map(({ title, note, entry, sketch }): ComparedCard => {
-    if (sketch !== undefined) return { title, note, data: sketch.timeline, figures: sketch.figures };
-    if (entry?.kind === 'result') return { title, figures: [], ...chartSavedResult(note, entry.result) };
-    return { title, note: `${note} has no such run.`, data: null, figures: [] };
+    if (sketch !== undefined) {
+      const { timeline: data, figures, answer, scorecard } = sketch;
+      return { title, note, data, figures, answer, result: summariseDrawnRun({ scorecard: scorecard! }) };
+    }
+    const empty = { title, figures: [], result: '', answer: undefined };
+    if (entry?.kind !== 'result') return { ...empty, note: `${note} has no such run.`, data: null };
+    const { result } = entry;
+    return {
+      ...empty,
+      ...chartSavedResult(note, result),
+      ...(hasWork(result) && { result: summariseDrawnRun(rankRun(result)), answer: result.answer }),
+    };
   });
   const answer = buildComparisonAnswer(comparison, files);
-  const { figures, ...rest } = drawComparedRuns(cards, {
+  const { figures, ...rest } = drawComparedRuns(cards, comparison.better === 'a' ? 1 : 0, {
     ...describePairVerdict(comparison, answer),
     headline: answer.what_happened,
     provenance: `Simulated with Watership ${readPackageVersion()}: ${namePair(comparison)}`,

@@ -4,6 +4,8 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import {
   computeStatistics,
   type ConfigurationTraits,
+  type DrawableRuns,
+  type DrawnRun,
   hasWinner,
   type RankedRun,
   recommend,
@@ -17,6 +19,7 @@ import type { RunPair } from './sides.ts';
 import { collectAssumed } from '../../analysis/words/assumed.ts';
 import { readTraits } from '../../experiments/read-traits.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
+import type { DrawnConfiguration } from '../../document/stacked-runs.ts';
 import { tallyHits } from '../../analysis/result/hit-services.ts';
 
 export interface SeedsVerdict {
@@ -41,14 +44,23 @@ export function readSideTraits({ a, b }: RunPair, findRisks: RiskFinder | undefi
   return { a: readTraits(a.scenario, findRisks), b: readTraits(b.scenario, findRisks) };
 }
 
+/** The timelines of one pair of runs. */
+export function listDrawnSides({
+  a,
+  b,
+}: Readonly<Record<'a' | 'b', DrawnRun>>): readonly DrawnConfiguration[] {
+  return [a, b].map((run, nth) => ({ name: 'AB'[nth]!, drawn: run, scorecards: [run.scorecard] }));
+}
+
 /** All of `compared` must have their runs. */
-export function judgeSeeds(compared: readonly ComparedPair[], traits: SideTraits | undefined): SeedsVerdict {
+export function judgeSeeds(compared: readonly ComparedPair[], traits: SideTraits | undefined, drawable: Readonly<Record<'a' | 'b', DrawableRuns>>): SeedsVerdict {
   const comparisons = compared.map(({ comparison }) => comparison);
   const cells = (['a', 'b'] as const).map((side) =>
     buildSide(
       side.toUpperCase(),
       compared.map(({ runs }) => runs![side]),
       traits?.[side] ?? { series: 0, liabilities: [] },
+      drawable[side].choose(),
     ),
   );
   const recommendations = recommend(cells);
@@ -83,7 +95,12 @@ export function judgeSeeds(compared: readonly ComparedPair[], traits: SideTraits
   };
 }
 
-function buildSide(name: string, runs: readonly RankedRun[], traits: ConfigurationTraits): SweepCell {
+function buildSide(
+  name: string,
+  runs: readonly RankedRun[],
+  traits: ConfigurationTraits,
+  drawn: DrawnRun | undefined,
+): SweepCell {
   return {
     ...computeStatistics(runs),
     name,
@@ -97,6 +114,7 @@ function buildSide(name: string, runs: readonly RankedRun[], traits: Configurati
     setFailures: [],
     figures: [],
     worstAnswer: null,
+    drawn,
     worstCommand: '',
     replayCommand: '',
   };

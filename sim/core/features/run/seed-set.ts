@@ -3,6 +3,7 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import {
   compareRuns,
   countLeads,
+  DrawableRuns,
   type Judgement,
   judgeSeeds,
   keepForSeeds,
@@ -10,6 +11,7 @@ import {
   rankRun,
   type SeedsExpectation,
   type StrictRun,
+  toDrawnRun,
   toStrictRun,
 } from '../../analysis/verdict/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
@@ -57,6 +59,7 @@ export class SeedSet {
   worstAnswer: Answer | null = null;
   worstRun: RankedRun | null = null;
   worstTraceHash = '';
+  readonly drawable = new DrawableRuns();
   private readonly values = new Map<SetMetric, (number | null)[]>();
   private readonly judgements: Judgement[] = [];
   private firstRun: ScenarioRun | null = null;
@@ -83,6 +86,7 @@ export class SeedSet {
     const { result } = run;
     const ranked = rankRun(result);
     this.runs.push(ranked);
+    this.drawable.add(ranked, toDrawnRun(result, ranked));
     this.outcomes.set(ranked.kind, (this.outcomes.get(ranked.kind) ?? 0) + 1);
     if (this.worstRun === null || compareRuns(ranked, this.worstRun) < 0) {
       this.worstRun = ranked;

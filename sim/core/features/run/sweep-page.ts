@@ -2,7 +2,7 @@
 import { toExperiment } from '../../../../reports/page/experiment.ts';
 import { renderPage } from '../../../../reports/page/render-page.ts';
 import { drawSweepPicture } from '../../../../reports/sweep/sweep-picture.ts';
-import { pickExamples } from '../../../../reports/sweep/examples.ts';
+import { type DrawnExamples, pickExamples } from '../../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../../reports/write-report.ts';
 import type { LengthMap } from '../../analysis/result/length-map.ts';
 import {
@@ -18,7 +18,7 @@ import { sketchRuns, viewRun } from '../../experiments/sketch-runs.ts';
 import { describeSweep, describeBelowMap } from './documents/sweep.ts';
 import type { SeedSet } from './seed-set.ts';
 import { redactSource } from '../../scenario/redaction/scenario-text.ts';
-import { selectShownMap } from '../../../../reports/sweep/answer.ts';
+import { selectDrawn, selectShownMap } from '../../../../reports/sweep/answer.ts';
 import { findTellingCell } from './documents/length-map.ts';
 import { applyAdvice } from './apply-advice.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
@@ -30,18 +30,21 @@ export async function drawPictureOfSweep(
   sets: readonly SeedSet[],
   options?: FeatureOptions,
 ): Promise<string | null> {
-  if (selectShownMap(sweep).map.columns.length > 1)
-    return (await import('../../../../reports/sweep/map-picture.ts')).drawMapPicture(sweep);
+  const examples = await sketchExamples(sweep, sets, options);
+  return examples.length === 0 ? null : drawSweepPicture(sweep, examples);
+}
+
+async function sketchExamples(
+  sweep: SweepReport,
+  sets: readonly SeedSet[],
+  options?: FeatureOptions,
+): Promise<DrawnExamples> {
   const examples = pickExamples(sweep);
-  if (examples.length === 0) return null;
   const sketches = await sketchRuns(
     examples.map(({ cell, seed }) => ({ ...sets[cell]!.plan.scenario, seed })),
     options,
   );
-  return drawSweepPicture(
-    sweep,
-    examples.map((example, nth) => ({ ...example, sketch: sketches[nth]! })),
-  );
+  return examples.map((example, nth) => ({ ...example, sketch: sketches[nth]! }));
 }
 
 export async function renderSweepPage(
@@ -52,16 +55,17 @@ export async function renderSweepPage(
   // Vega takes half a second to load, and not every picture needs it.
   const { drawSweep } = await import('../../../../reports/sweep/draw-sweep.ts');
   const runs = await collectMapRuns(sweep, sets, options);
-  let picture: string | null = null;
-  if (runs && form === 'scripted')
-    picture =
+  let shown: MapRuns | undefined;
+  if (runs !== undefined) {
+    const isStacked = sets.length > 1 && selectDrawn(sweep).length > 0;
+    const examples =
       sets.length === 1
-        ? drawSweepPicture(sweep, [{ ...pickExamples(sweep)[0]!, sketch: runs.view.sketch }])
-        : await drawPictureOfSweep(sweep, sets, options);
-  return renderPage(
-    describeSweep(sweep),
-    await drawSweep(sweep, describeBelowMap(sweep), runs && { ...runs, picture }),
-  );
+        ? [{ ...pickExamples(sweep)[0]!, sketch: runs.view.sketch }]
+        : await sketchExamples(sweep, sets, options);
+    const picture = form === 'scripted' ? drawSweepPicture(sweep, examples) : null;
+    shown = { ...runs, picture, examples: isStacked ? examples : [] };
+  }
+  return renderPage(describeSweep(sweep), await drawSweep(sweep, describeBelowMap(sweep), shown));
 }
 
 /** The worst run of the configuration that the headline names. Null if it names none. */
@@ -75,7 +79,7 @@ function findNamedCell(
   return column === undefined ? null : { row, column };
 }
 
-/** Only the run that the page opens with is repeated here. Undefined if no run ended. */
+/** Only the run of the cell that is selected at first is repeated here. Undefined if no run ended. */
 async function collectMapRuns(
   sweep: SweepReport,
   sets: readonly SeedSet[],

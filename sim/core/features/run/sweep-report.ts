@@ -66,7 +66,8 @@ export function addMap(sweep: SweepReport, sets: readonly SeedSet[], mapped: Map
   const { map, ...ranked } = mapped;
   const recommendations = recommend(ranked.contenders);
   const answer = { ...answerSweep(sets, sweep.cells, recommendations, mapped), length_map: map };
-  return { ...sweep, answer, recommendations, ...ranked };
+  const written = { answer: sweep.answer, recommendations: sweep.recommendations };
+  return { ...sweep, written, answer, recommendations, ...ranked };
 }
 
 /** The answer of all runs together. The sets may have released their runs. */
@@ -164,6 +165,7 @@ function buildCell(
 ): Omit<SweepCell, keyof ConfigurationTraits> {
   const { plan, defects, refused } = set;
   const statistics = computeStatistics(set.runs);
+  const drawn = set.drawable.choose();
   const ofDeliveries = (['delivered_after_ack', 'out_of_order'] as const).map((metric) =>
     computeShare(metric, set.sorted(metric).filter((value) => value > 0).length, statistics.runs),
   );
@@ -178,6 +180,8 @@ function buildCell(
     defects,
     verdict: set.verdict(),
     worstAnswer: set.worstAnswer,
+    drawn,
+    drawnCommand: drawn && replay(set, drawn.seed),
     worstCommand: replay(set, statistics.worstSeed ?? plan.firstSeed),
     setFailures: set.setFailures(),
     outcomes: [...statistics.outcomes, ...ofDeliveries],

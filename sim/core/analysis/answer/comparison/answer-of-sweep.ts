@@ -7,7 +7,6 @@ import { describeOutcomes } from '../../words/outcome-words.ts';
 import { summariseScorecards } from '../../verdict/scorecard/scorecard-words.ts';
 import { countRunsWith, countUnfinishedRuns, missesDetection } from '../../verdict/sweep/measures.ts';
 import {
-  countAtStake,
   describeDraw,
   describeEvasion,
   describeLead,
@@ -203,15 +202,15 @@ function listChosenRisks(choice: Recommendation, cells: readonly SweepCell[]): r
   return [...byRisks.values()].flatMap(([nth]) => listRiskCaveats(cells[nth!]!, rivals));
 }
 
-/** True if the configuration may do worse with another fault length or winner of a split-brain. */
+/** True if the configuration does damage, or may with another fault length or winner of a split-brain. */
 function mayDoWorse(nth: number, { cells, mapped }: Pick<SweepFacts, 'cells' | 'mapped'>): boolean {
   const cell = cells[nth]!;
-  if (mapped === undefined) return countAtStake(cell) > 0 || missesDetection(cell);
+  const hasDamage = ({ scorecards }: SweepCell): boolean =>
+    scorecards.some((scorecard) => classifyMapCell({ scorecard }) !== 'clean');
+  if (mapped === undefined) return hasDamage(cell) || missesDetection(cell);
   // The runs as written count too, because the map's row may have had lighter traffic.
-  const others = [cell, mapped.contenders[nth]!].flatMap(({ scorecards }) => scorecards);
   return (
-    !isCleanRow(findWorstMap(mapped.map, nth).rows[nth]!) ||
-    others.some((scorecard) => classifyMapCell({ scorecard }) !== 'clean')
+    !isCleanRow(findWorstMap(mapped.map, nth).rows[nth]!) || [cell, mapped.contenders[nth]!].some(hasDamage)
   );
 }
 
@@ -268,7 +267,8 @@ function listUncomparedCaveats(cells: readonly SweepCell[]): readonly string[] {
     : [`Not compared, because no messages were published: ${listFew(names, 'configurations')}.`];
 }
 
-function describeCircumstances({ given }: Recommendation): string {
+/** `With chaos.0.for = 9s: `, or empty if the matrix varies only what an operator can choose. */
+export function describeCircumstances({ given }: Recommendation): string {
   const where = Object.entries(given).map(([path, value]) => `${path} = ${String(value)}`);
   return where.length === 0 ? '' : `With ${list(where)}: `;
 }

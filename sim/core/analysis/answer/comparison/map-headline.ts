@@ -1,6 +1,6 @@
 /** The sentences with which a map answers a matrix. Whatever they compare has met the same faults. */
 import type { LengthMap } from '../../result/length-map.ts';
-import type { SweepCell, Recommendation } from '../../verdict/sweep/sweep.ts';
+import type { SweepCell, SweepReport, Recommendation } from '../../verdict/sweep/sweep.ts';
 import {
   compareCells,
   findExposureGap,
@@ -23,7 +23,7 @@ import {
   findWorstMap,
 } from '../../verdict/sweep/map-outcomes.ts';
 import { describeFaultLengths } from '../../verdict/scorecard/scorecard-words.ts';
-import { nameOneFault } from '../../words/fault-nouns.ts';
+import { nameFaultKind, nameOneFault } from '../../words/fault-nouns.ts';
 import { list, listFew } from '../../words/phrases.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 
@@ -58,7 +58,27 @@ export function describeMapLead(
   return `In ${describeLongest(map, ranksByLightTraffic)}${where}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
 }
 
-/** The one sentence above a map. */
+/** Why the map leads to another recommendation than the runs as written. Empty if it does not. */
+export function explainChangedChoice(report: SweepReport): string {
+  const { written, cells, contenders = cells, answer, isOverruled } = report;
+  const { length_map: map } = answer;
+  if (written === undefined || map === undefined || isOverruled) return '';
+  const [before, after] = [written, report].map((each) => each.answer.do_this && each.recommendations[0]!);
+  if (before?.cell === after?.cell) return '';
+  const mapped = { ...report, map, contenders };
+  const intro = `The other ${nameFaultKind(map.fault)}s`;
+  if (after && (!before || after.losers.includes(before.cell))) {
+    const lead = describeMapLead(mapped, cells, after.cell, before?.cell ?? after.losers[0]!);
+    return `${intro} ${before ? 'change the choice' : 'decide'}: ${lead.replace(/^In /, 'in ')}`;
+  }
+  const worst = findWorstMap(map, before!.cell);
+  const row = worst.rows[before!.cell]!;
+  return isCleanRow(row)
+    ? `${intro} do not confirm the lead of ${row.name}.`
+    : `${intro} undo the lead of ${row.name}: ${describeMapRow(worst, row)}.`;
+}
+
+/** The one sentence that sums up a map. */
 export function describeMapChoice(map: LengthMap, choice: Recommendation): string {
   const worst = findWorstMap(map, choice.cell);
   const best = worst.rows[choice.cell]!;

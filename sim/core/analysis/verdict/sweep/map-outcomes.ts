@@ -3,7 +3,6 @@ import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../resul
 import type { Scorecard } from '../../result/measured-run.ts';
 import { formatLength, formatLengths, describeFaultLengths } from '../scorecard/scorecard-words.ts';
 import { list, formatCounted, formatNumber } from '../../words/phrases.ts';
-import { formatOutage } from '../../words/key-metrics.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
 import { weighStake } from './measures.ts';
 import { nameOneFault } from '../../words/fault-nouns.ts';
@@ -13,7 +12,7 @@ interface OutcomeEntry {
   readonly meaning: string;
   /** Follows "A partition of 60 s can". */
   readonly effect: string;
-  /** A number of messages, which the cell shows, or else whether it applies. */
+  /** A number of messages, or else whether it applies. */
   readonly read: (run: Scorecard) => number | boolean;
 }
 
@@ -93,14 +92,15 @@ export function rankMapOutcome(outcome: MapOutcome): number {
   return outcomes.indexOf(outcome === 'at_stake' ? 'lost' : outcome);
 }
 
-/** `59 lost`, `split`. In the form `narrow`, the longest word has no room for its count. */
-export function formatMapCell(cell: ScoredCell, form: 'word' | 'narrow' | 'meaning' = 'word'): string {
-  const outcome = classifyMapCell(cell);
-  const entry: OutcomeEntry = MAP_OUTCOMES[outcome];
-  if (form === 'narrow') return outcome === 'unconfirmed' ? entry.word : formatMapCell(cell);
-  const count = cell && entry.read(cell.scorecard);
+/**
+ * `lost`, `split`. The word has no count, which a reader would take for that of the written run. The meaning has one:
+ * `59 lost`.
+ */
+export function formatMapCell(cell: ScoredCell, form: 'word' | 'meaning' = 'word'): string {
+  const entry: OutcomeEntry = MAP_OUTCOMES[classifyMapCell(cell)];
+  const count = form === 'meaning' && cell && entry.read(cell.scorecard);
   return typeof count === 'number'
-    ? `${formatNumber(count)} ${entry[form].replace(/^messages /, '')}`
+    ? `${formatNumber(count)} ${entry.meaning.replace(/^messages /, '')}`
     : entry[form];
 }
 
@@ -238,15 +238,6 @@ export function formatColumnHeading({ seconds, isWritten }: LengthColumn): strin
   return seconds === null ? 'as written' : formatLength(seconds) + (isWritten ? '*' : '');
 }
 
-export function formatRowOutage({ outage, cells }: LengthRow): string {
-  if (cells.every((cell) => cell === null)) return MAP_OUTCOMES.unknown.word;
-  if (outage.end === 'never') return 'no end';
-  const text = formatOutage(outage);
-  // In the unit of the columns, where that is shorter.
-  const inSeconds = (outage.end === 'cut_short' ? '≥ ' : '') + formatLength(Math.round(outage.seconds));
-  return outage.seconds >= 60 ? inSeconds : text;
-}
-
 /** `split: stays partitioned.` A word that says it all is left out, and so are those that `explained` has. */
 export function formatMapLegend({ rows }: LengthMap, explained: readonly LengthRow[] = []): string {
   return listMapOutcomes(rows)
@@ -263,17 +254,12 @@ function describeTraffic({ columns, ratePerSecond: rate }: LengthMap): string {
 }
 
 export function describeMapMethod(map: LengthMap): string {
-  const { columns, rows } = map;
+  const { columns } = map;
   const counts = columns.map(({ seeds }) => seeds);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   const seeds = (least < most ? `${least} to ` : '') + formatCounted(most, 'run');
-  const omitsOutage = rows.some(
-    ({ outage, cells }) =>
-      outage.end !== 'never' && cells.some((cell) => cell?.scorecard.outage.end === 'never'),
-  );
   return [
     `Worst of ${seeds} ${describeTraffic(map)}.`,
-    ...(omitsOutage ? ['An outage is the longest that ended.'] : []),
     ...(columns.length > 1 && map.where === undefined ? ['*Your length.'] : []),
   ].join(' ');
 }

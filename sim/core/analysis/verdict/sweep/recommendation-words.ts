@@ -40,7 +40,7 @@ function describeNoLoss(sides: readonly Contender[]): string {
     : 'nothing lost';
 }
 
-export function countAtStake({ scorecards }: Contender): number {
+function countAtStake({ scorecards }: Contender): number {
   return scorecards.reduce((most, { atStake = 0 }) => Math.max(most, atStake), 0);
 }
 

@@ -8,6 +8,7 @@ import type { AvailabilityMetric, MessageMetric } from '../../../scenario/result
 import type { Answer } from '../../result/answer.ts';
 import type { Severity } from '../../result/finding.ts';
 import type { JobOutcome, JobOutcomeCounts } from '../../result/job-outcomes.ts';
+import type { RunLanes } from '../../result/lanes.ts';
 import type { LongestOutage } from '../../words/key-metrics.ts';
 import type { Scorecard, TriedVariation } from '../../result/measured-run.ts';
 import type { Interval } from './intervals.ts';
@@ -93,6 +94,16 @@ export interface RunStatistics extends StoredVocabulary {
   readonly eachRun: readonly RunInSweep[];
 }
 
+/** What the timeline of a configuration needs of the run that it draws. */
+export interface DrawnRun {
+  readonly seed: number;
+  readonly durationSeconds: number;
+  /** Undefined for a result that an earlier release saved. */
+  readonly lanes: RunLanes | undefined;
+  readonly scorecard: Scorecard;
+  readonly answer: Answer;
+}
+
 /** `always`: in every run of the longest fault. `sometimes`: only with some lengths or seeds. */
 export type Exposure = 'never' | 'sometimes' | 'always';
 
@@ -142,6 +153,10 @@ export interface SweepCell extends RunStatistics, ConfigurationTraits {
   readonly figures: readonly MetricSpread[];
   /** What happened in the worst run, and why; null if no run ended. */
   readonly worstAnswer: Answer | null;
+  /** A run with the worst ending that is not rare. Absent if no run ended. */
+  readonly drawn?: DrawnRun | undefined;
+  /** The command that repeats that run. */
+  readonly drawnCommand?: string | undefined;
   /** The command that repeats the worst run. */
   readonly worstCommand: string;
   /** For a contender on a map: one for each of `seriousColumns`. */
@@ -198,6 +213,8 @@ export interface SweepReport {
   readonly cells: readonly SweepCell[];
   /** The recommended configurations; empty if there is nothing to choose. */
   readonly recommendations: readonly Recommendation[];
+  /** The answer and the choices before a map changed them. Absent without a map. */
+  readonly written?: Pick<SweepReport, 'answer' | 'recommendations'>;
   /** `cells` with the figures by which a map has ranked them. Absent without a map. */
   readonly contenders?: readonly SweepCell[];
   readonly ranksByLightTraffic?: boolean;

@@ -10,7 +10,6 @@ import {
   formatLengths,
   formatMapCell,
   formatMapLegend,
-  formatRowOutage,
   isCleanRow,
   mergeScorecards,
   nameMapRun,
@@ -26,9 +25,8 @@ import {
   countRest,
   tint,
   only,
-  TERMINAL,
 } from '../../../document/blocks.ts';
-import { tabulateConfigurations, CONFIGURATIONS_MAX, MAP_TONES } from '../../../document/configurations.ts';
+import { CONFIGURATIONS_MAX, MAP_TONES } from '../../../document/configurations.ts';
 import { capitalise } from '../../../analysis/words/phrases.ts';
 import { describeTable } from '../../../document/tried-changes.ts';
 import { nameFaultKind } from '../../../analysis/words/fault-nouns.ts';
@@ -37,16 +35,12 @@ const LINE_COLUMNS = 80;
 /** More need a second table. */
 const HEADINGS_MAX = 9;
 
-/** No row is marked, because the written fault does not rank. */
+/** For a page. No row is marked, because the written fault does not rank. */
 export function tabulateWritten({ answer }: SweepReport): Blocks {
   if (answer.trials === undefined) return null;
   const title = `As written, ${answer.trials.title.toLowerCase()}`;
   const rows = answer.trials.rows.map((row) => ({ ...row, role: 'other' as const }));
-  const trials = { ...answer.trials, title, rows };
-  return [
-    only('page', describeTable(trials)),
-    only([...TERMINAL, 'markdown'], tabulateConfigurations({ ...answer, trials })),
-  ];
+  return describeTable({ ...answer.trials, title, rows });
 }
 
 /** `taken` is the recommended row. */
@@ -70,10 +64,9 @@ export function describePlacements(map: LengthMap, taken: number | null): Blocks
 function tabulateWithLegend(map: LengthMap, taken: number | null, explained?: readonly LengthRow[]): Blocks {
   const spans = map.columns.map((_, nth) => [nth]);
   const joined = joinToFit(map, joinToFit(map, spans, false), true);
-  const form = measureWidth(map, joined) > LINE_COLUMNS ? 'narrow' : 'word';
   return [
-    only('brief', tabulateMap(map, joined, taken, form)),
-    only(BEYOND_BRIEF, tabulateMap(map, spans, taken, 'word')),
+    only('brief', tabulateMap(map, joined, taken)),
+    only(BEYOND_BRIEF, tabulateMap(map, spans, taken)),
     field('', [tint('muted', `${describeMapMethod(map)} ${formatMapLegend(map, explained)}`.trimEnd())]),
   ];
 }
@@ -100,7 +93,6 @@ function measureWidth(map: LengthMap, spans: readonly LengthSpan[]): number {
       formatSpan(map, span),
       ...rows.map((row) => formatMapCell(mergeCells(row, span))),
     ]),
-    ['outage', ...rows.map(formatRowOutage)],
   ].reduce((sum, texts) => sum + 2 + Math.max(...texts.map(({ length }) => length)), 0);
 }
 
@@ -125,17 +117,12 @@ function formatCorner({ fault }: LengthMap): string {
   return `${capitalise(nameFaultKind(fault))} of`;
 }
 
-function tabulateMap(
-  map: LengthMap,
-  spans: readonly LengthSpan[],
-  taken: number | null,
-  form: 'word' | 'narrow',
-): Blocks {
+function tabulateMap(map: LengthMap, spans: readonly LengthSpan[], taken: number | null): Blocks {
   const { rows } = map;
   const shown = [...rows.entries()].filter(
     ([nth, { isFix }]) => nth < CONFIGURATIONS_MAX || nth === taken || isFix,
   );
-  const headings = [...spans.map((span) => formatSpan(map, span)), 'outage'];
+  const headings = spans.map((span) => formatSpan(map, span));
   return [
     {
       kind: 'table',
@@ -148,8 +135,7 @@ function tabulateMap(
           row.label,
           ...spans
             .map((span) => mergeCells(row, span))
-            .map((cell) => [tint(MAP_TONES[classifyMapCell(cell)], formatMapCell(cell, form))]),
-          formatRowOutage(row),
+            .map((cell) => [tint(MAP_TONES[classifyMapCell(cell)], formatMapCell(cell))]),
         ],
         ...(nth === taken && headings.length <= HEADINGS_MAX && { role: 'recommended' as const }),
       })),

@@ -1,10 +1,9 @@
 /** Many runs: the expectations that failed, the answer of all runs, and the configurations side by side. */
 import { omitRecovery } from '../../../document/advice-steps.ts';
 
-import { selectCompared } from '../../../../../reports/sweep/answer.ts';
+import { selectCompared, selectDrawn } from '../../../../../reports/sweep/answer.ts';
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
 import {
-  compareByRisks,
   countRunsWith,
   countUnfinishedRuns,
   dependsOnLength,
@@ -62,7 +61,13 @@ import {
 } from './sweep-tables.ts';
 import { listAssumedLines } from '../../../analysis/words/assumed.ts';
 import { describeMap, describePlacements, explainMap, tabulateWritten } from './length-map.ts';
-import { describeMapLead, listChoiceLines } from '../../../analysis/answer/index.ts';
+import {
+  describeCircumstances,
+  describeMapLead,
+  explainChangedChoice,
+  listChoiceLines,
+} from '../../../analysis/answer/index.ts';
+import { describeStackedRuns, explainStackedRuns } from '../../../document/stacked-runs.ts';
 import { listMapRemains, listRemains } from '../../../document/comparison.ts';
 
 const FAILURES_MAX = 6;
@@ -124,32 +129,74 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
   };
 }
 
-/** One sentence, and at once the map or the table that shows it. */
+/** The answer for the scenario as written, then the map of other lengths, and then what follows from both. */
 function describeComparison(sweep: SweepReport): Blocks {
-  const { answer } = sweep;
-  const { length_map: map } = answer;
+  const { length_map: map } = sweep.answer;
   const { taken } = selectCompared(sweep);
-  // The runs as written do not explain a choice that another placement has decided.
-  const explainWritten =
-    !sweep.ranksByPlacement &&
-    (isInconclusive(sweep)
-      ? explainWinner(sweep, sweep.recommendations[0]!.cell)
-      : [explainWinner(sweep, taken), explainLoser(sweep, taken)]);
-  const table = group(map ? tabulateWritten(sweep) : tabulateConfigurations(answer));
   return [
-    describeVerdict(answer),
+    only(
+      'page',
+      describeVerdict(sweep.answer),
+      sweep.recommendations.length > 0 && paragraph(describeWrittenLead(sweep)),
+    ),
+    figure('timelines'),
     figure('map'),
     only(
       AS_TEXT,
-      map && dependsOnLength(map)
-        ? [describeMap(map, taken), only(BEYOND_BRIEF, table, explainMap(map, sweep))]
-        : [table, map && describeMap(map, taken), explainWritten],
-      map && describePlacements(map, taken),
+      describeWritten(sweep),
+      map && [
+        describeMap(map, taken),
+        dependsOnLength(map) && only(BEYOND_BRIEF, explainMap(map, sweep)),
+        describePlacements(map, taken),
+      ],
+      isOpenToOtherFaults(sweep) && describeConclusion(sweep),
       describeNotes(sweep),
       describeFix(sweep),
       only('markdown', describeSettings(sweep)),
     ),
   ];
+}
+
+/** For a page, whose headline is the conclusion: what the timelines show, and why the conclusion may differ. */
+function describeWrittenLead(sweep: SweepReport): string {
+  const { in_short: lead } = (sweep.written ?? sweep).answer;
+  const isHeadline = lead === sweep.answer.what_happened;
+  return [isHeadline ? '' : `As written: ${lead}`, explainChangedChoice(sweep)].join(' ').trim();
+}
+
+/** True if there is a choice, and another length of the fault might change it. */
+function isOpenToOtherFaults({ cells, recommendations }: SweepReport): boolean {
+  return recommendations.length > 0 && cells.some(({ fault }) => fault !== undefined);
+}
+
+/** It is the same whether or not a map follows, so it leaves the label to the conclusion. */
+function describeWritten(sweep: SweepReport): Blocks {
+  const { answer } = sweep.written ?? sweep;
+  const drawn = selectDrawn(sweep);
+  const timelines = describeStackedRuns(drawn);
+  const table = group(tabulateConfigurations(answer));
+  const verdict = describeVerdict(answer);
+  return [
+    isOpenToOtherFaults(sweep) ? { ...verdict, label: 'As written', tone: 'fault' } : verdict,
+    timelines,
+    timelines && drawn.length === sweep.cells.length ? only(BEYOND_BRIEF, table) : table,
+    timelines ? explainStackedRuns(drawn) : explainWorstRun(sweep),
+  ];
+}
+
+function describeConclusion(sweep: SweepReport): Blocks {
+  const {
+    answer,
+    written,
+    recommendations: [choice],
+  } = sweep;
+  const change = explainChangedChoice(sweep);
+  const isExplained = written === undefined || written.answer.in_short === answer.in_short;
+  const inBrief = answer.do_this === null ? 'No configuration is recommended.' : answer.what_happened;
+  // The first line or the change has the reason already.
+  const isBrief = isExplained || (change !== '' && answer.do_this !== null);
+  const text = isBrief ? describeCircumstances(choice!) + inBrief : answer.in_short;
+  return group({ ...describeVerdict(answer), text }, field('', change));
 }
 
 function describeNotes({ answer }: SweepReport): Blocks {
@@ -214,24 +261,10 @@ function describeFix({
   ];
 }
 
-/** What happens with the recommended configuration, in its worst run. */
-function explainWinner({ cells }: SweepReport, taken: number | null): Blocks {
-  const { name, worstAnswer, worstSeed } = cells[taken ?? -1] ?? {};
-  if (!worstAnswer?.why) return null;
-  return field('Why', `With ${name}, seed ${worstSeed}: ${worstAnswer.why}`);
-}
-
-/** The worst run of the configuration that the winner beat, or that ties with more risks, or else the worst of all. */
-function explainLoser(
-  { cells, worst, recommendations: [choice] }: SweepReport,
-  taken: number | null,
-): Blocks {
-  const riskier = choice?.equals.find((cell) => compareByRisks(cells[cell]!, cells[choice.cell]!) > 0);
-  const loser = taken === null ? (riskier ?? worst[0]?.cell) : choice?.losers[0];
-  if (loser === undefined) return null;
-  const { name, worstAnswer, worstSeed } = cells[loser]!;
-  if (!worstAnswer?.why) return null;
-  return field('Why', `With ${name}, seed ${worstSeed}: ${worstAnswer.why}`);
+/** For configurations that get no timelines. */
+function explainWorstRun({ cells, worst: [first] }: SweepReport): Blocks {
+  const { name, worstAnswer, worstSeed } = cells[first?.cell ?? -1] ?? {};
+  return worstAnswer?.why ? field('Why', `With ${name}, seed ${worstSeed}: ${worstAnswer.why}`) : null;
 }
 
 /** The seeds of a single configuration. `rerun` is the command that follows anyway, for a failed expectation. */

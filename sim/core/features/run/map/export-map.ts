@@ -17,6 +17,6 @@ export async function exportMap(
   const listener = { showsComparison: true, omitsDetails: true, onBroken };
   const { errors, internal } = await runScenarios('run', { ...request, files: [file] }, options, listener);
   if (errors.length + brokenRuns.length > 0) throw errors[0] ?? brokenRuns[0]!.error;
-  const { formatMapSpecification } = await import('../../../../../reports/sweep/map-picture.ts');
+  const { formatMapSpecification } = await import('../../../../../reports/sweep/map-specification.ts');
   return formatMapSpecification(internal.sweep!);
 }

@@ -1,0 +1,29 @@
+/** The map of a matrix as a file for Vega-Lite. */
+import {
+  describeMapMethod,
+  formatMapLegend,
+  mapWrittenRuns,
+  markRows,
+  type SweepReport,
+} from '../../sim/core/analysis/verdict/index.ts';
+import { chartMap } from './map-chart.ts';
+import { resolveColours } from '../picture/colours.ts';
+
+const ROOM = { widthPx: 860, isNarrow: false };
+
+/** Unlike a page, the file has all rows and lengths. */
+export function formatMapSpecification(report: SweepReport): string {
+  const { answer, cells, names, version } = report;
+  const map = answer.length_map ?? mapWrittenRuns(cells);
+  const specification = {
+    $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
+    description: `Simulated with Watership ${version}. ${[answer.in_short, ...answer.caveats].join(' ')}`,
+    title: { text: names.join(', '), subtitle: [formatMapLegend(map), describeMapMethod(map)] },
+    ...chartMap(map, markRows(report), ROOM),
+    // A browser can measure the texts.
+    autosize: 'pad',
+    padding: 8,
+    background: 'white',
+  };
+  return `${resolveColours(JSON.stringify(specification, null, 1))}\n`;
+}

@@ -1,0 +1,71 @@
+/** The timelines of several configurations on one clock, and why each went as it did. For `run` and `compare`. */
+import { stackLanes } from '../analysis/answer/index.ts';
+import {
+  describeSeedEndings,
+  type DrawnRun,
+  type Scorecard,
+  summariseDrawnRun,
+} from '../analysis/verdict/index.ts';
+import { list } from '../analysis/words/phrases.ts';
+import { listWhyLines } from '../analysis/words/why-lines.ts';
+import { type Blocks, field, strong, tint } from './blocks.ts';
+
+export interface DrawnConfiguration {
+  readonly name: string;
+  readonly drawn: DrawnRun;
+  /** Of all its seeds. */
+  readonly scorecards: readonly Scorecard[];
+}
+
+/** Null if a run has no lanes. */
+export function describeStackedRuns(all: readonly DrawnConfiguration[]): Blocks {
+  const runs = all.flatMap(({ drawn: { lanes, durationSeconds } }) =>
+    lanes ? { lanes, durationSeconds } : [],
+  );
+  if (runs.length === 0 || runs.length < all.length) return null;
+  const stacked = stackLanes(runs);
+  const below = all.map(({ name, drawn, scorecards }, nth) => {
+    const result = [strong(`${name}:`), { text: summariseDrawnRun(drawn) }];
+    const seeds = describeSeedEndings(drawn, scorecards);
+    return {
+      heading:
+        scorecards.length > 1 ? [result, [tint('muted', seeds)]] : [[...result, tint('muted', `(${seeds})`)]],
+      lanes: stacked.runs[nth]!,
+    };
+  });
+  return { kind: 'lanes', lanes: stacked.shared, below };
+}
+
+/** What all explanations begin with is stated once, and configurations with the same explanation share it. */
+export function explainStackedRuns(all: readonly DrawnConfiguration[]): Blocks {
+  const explained = all
+    .map(({ name, drawn }) => ({ name, lines: listReasons(drawn) }))
+    .filter(({ lines }) => lines.length > 0);
+  const alike = [...new Set(explained.map(({ lines }) => lines.join(' ')))].map((text) =>
+    explained.filter(({ lines }) => lines.join(' ') === text),
+  );
+  const first = alike[0]?.[0]!.lines ?? [];
+  const isCommon = (line: string, nth: number): boolean =>
+    alike.length > 1 && alike.every(([own]) => own!.lines[nth] === line && nth < own!.lines.length - 1);
+  const common = first.slice(
+    0,
+    first.findIndex((line, nth) => !isCommon(line, nth)),
+  );
+  const texts = alike.map((same) => {
+    const subject =
+      same.length === all.length
+        ? 'each'
+        : list(same.map(({ name }) => (name.includes(',') ? `"${name}"` : name)));
+    return `With ${subject}: ${same[0]!.lines.slice(common.length).join(' ')}`;
+  });
+  return [common.join(' '), ...texts].filter(Boolean).map((text, nth) => field(nth === 0 ? 'Why' : '', text));
+}
+
+function listReasons({
+  answer: { chain, delays, why, is_uneventful: isUneventful },
+}: DrawnRun): readonly string[] {
+  if (isUneventful || why === '') return [];
+  return chain === undefined
+    ? [why]
+    : listWhyLines({ ...chain, factors: [] }, delays).map(({ text }) => text);
+}
