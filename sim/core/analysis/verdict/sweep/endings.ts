@@ -1,7 +1,7 @@
 /** How the seeds of a configuration ended, and which of them its timeline draws. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { RunResult } from '../../result/result.ts';
-import { formatNumber } from '../../words/phrases.ts';
+import { formatNumber, list } from '../../words/phrases.ts';
 import { summariseWorst } from '../scorecard/scorecard-words.ts';
 import { isGrave, type Scorecard } from '../scorecard/scorecard.ts';
 import { classifyMapCell, formatMapCell, MAP_OUTCOMES, rankMapOutcome } from './map-outcomes.ts';
@@ -19,7 +19,7 @@ function nameEnding(scorecard: Scorecard): string {
   const outcome = classifyMapCell({ scorecard });
   const isOfCluster = outcome === 'partitioned' || outcome === 'down';
   const ends = scorecard.ends.map((ending) => endingNames[ending]);
-  return [...(isOfCluster ? [] : [MAP_OUTCOMES[outcome].meaning]), ...ends].join(' and ');
+  return list([isOfCluster ? '' : MAP_OUTCOMES[outcome].meaning, ...ends]);
 }
 
 /** The runs of each ending, by its name. The worst ending comes first, however large the amounts of another are. */
@@ -72,7 +72,7 @@ export function summariseDrawnRun({ scorecard }: Pick<DrawnRun, 'scorecard'>): s
     .join(', ');
 }
 
-/** `seed 3, the worst of 5: messages lost in 2, partitioned in 3`. */
+/** `seed 3, the worst of 5: messages lost in 2; partitioned in 3`. */
 export function describeSeedEndings(
   drawn: Pick<DrawnRun, 'seed' | 'scorecard'>,
   all: readonly Scorecard[],
@@ -88,5 +88,5 @@ export function describeSeedEndings(
     return `${name} in ${endings.length === 1 ? 'all' : formatNumber(runs.length)}${size}`;
   });
   const which = `the worst of ${formatNumber(all.length)}${rare > 0 ? ' apart from rare endings' : ''}`;
-  return `seed ${drawn.seed}, ${which}: ${counts.join(', ')}`;
+  return `seed ${drawn.seed}, ${which}: ${counts.join('; ')}`;
 }
