@@ -10,7 +10,7 @@ import { stackRuns } from '../views/stack-runs.ts';
 
 /** Selecting needs no script. Without one, the drawings have fixed widths, so `Why` goes below its run. */
 export const STACKED_RUNS_STYLE = `
-.stacked-runs{display:grid;grid-template-columns:minmax(0,1fr) 340px;column-gap:20px;align-items:start;margin:8px 0 20px}
+.stacked-runs{display:grid;grid-template:repeat(6,auto) 1fr/minmax(0,1fr) 340px;column-gap:20px;align-items:start;margin:8px 0 20px}
 .stacked-runs>*{grid-column:1;min-width:0}.stacked-runs .stack{border:0;border-radius:0;background:none;margin:0}
 .shared-faults{position:sticky;top:0;z-index:5;padding:0 1px;background:var(--page)}
 .stacked-run{margin-top:6px;border:1px solid var(--hairline);border-radius:8px;background:var(--surface);overflow:hidden;break-inside:avoid}
@@ -18,7 +18,7 @@ export const STACKED_RUNS_STYLE = `
 .stacked-run label{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 8px;padding:4px 10px;cursor:pointer;font-size:15px;line-height:1.35;overflow-wrap:anywhere}
 .stacked-run input{margin:0;accent-color:var(--accent)}.stacked-run label b{font-size:17px}.stacked-run label small{font-size:13px;color:var(--muted)}
 .shared-faults~.stacked-run .cursor span{display:none}
-.stacked-runs>.run-why{display:none;grid-area:1/2/span 12;position:sticky;top:8px;overflow-wrap:anywhere}.stacked-run:has(:checked)+.run-why{display:block}
+.stacked-runs>.run-why{display:none;grid-area:1/2/-1;position:sticky;top:8px;overflow-wrap:anywhere}.stacked-run:has(:checked)+.run-why{display:block}
 .run-why h2{margin:0 0 4px;font-size:17px}.run-why .prose{margin:0 0 8px;font-size:15px}.run-why .fields{display:block}.run-why .fields>dd{margin:0 0 8px;font-size:15px}.run-why .command{font-size:12px}
 .stacked-runs:has(.when-phone){display:block}.stacked-runs:has(.when-phone)>.run-why{position:static;margin:10px 0}
 @media (max-width:1100px){.stacked-runs{display:block}.stacked-runs>.run-why{position:static;margin:10px 0}}

@@ -26,11 +26,10 @@ describe('the life of a message', () => {
   });
 });
 
-test('the rows about strategies in README.md are those of the guide', () => {
-  const guide = readFileSync(path.join(root, 'docs/guides/survive-a-partition.md'), 'utf8');
-  const rows = readme.split('\n').filter((line) => line.startsWith('| The leader'));
-  expect(rows).not.toEqual([]);
-  expect(rows.filter((row) => !guide.includes(row))).toEqual([]);
+test('README.md draws the three strategies, and stays short', () => {
+  for (const strategy of ['ignore', 'pause_minority', 'autoheal'])
+    expect(readme).toMatch(new RegExp(`^${strategy}: .*\\nseed \\d`, 'm'));
+  expect(readme.length).toBeLessThan(12_000);
 });
 
 test('the scenario in README.md is the tour', () => {

@@ -18,7 +18,12 @@ test.skipIf(opener === null)('a comparison has the lanes, zoom and picture of a 
   );
   expect(await page.locator('.row-workloads').count()).toBe(2);
   await page.locator('.stack').first().press('+');
-  expect(await page.getByRole('button', { name: 'Reset zoom' }).count()).toBe(2);
+  expect(await page.getByRole('button', { name: 'Reset zoom' }).count()).toBe(1);
+  const traces = () =>
+    page.locator('.stacked-run .row-workloads .plot').evaluateAll((all) => all.map((each) => each.innerHTML));
+  const zoomed = await traces();
+  await page.getByRole('button', { name: 'Reset zoom' }).click();
+  expect((await traces()).map((trace, nth) => trace === zoomed[nth])).toEqual([false, false]);
   expect(await copyPicture(page)).toMatch(/>Run A<.*>Run B</s);
   expect(complaints).toEqual([]);
 });

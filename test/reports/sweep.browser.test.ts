@@ -67,7 +67,7 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     expect(await result.report({ jobs: 1, form: 'static' })).not.toContain('<script');
     const { page, complaints } = await opener!.open((await result.report({ jobs: 1 }))!);
     expect(await barriers(page)).toEqual([]);
-    expect(await copyPicture(page)).toContain('Length of the partition');
+    expect(await copyPicture(page)).toMatch(/>ignore<.*>autoheal</s);
     expect((await page.locator('.map-and-run .to-copy').allInnerTexts()).join()).toContain(
       'x-queue-type: quorum',
     );
@@ -86,6 +86,31 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     }
     await page.getByRole('button', { name: 'Change it in the playground' }).click();
     await page.locator('.choices [aria-pressed=true]', { hasText: 'autoheal' }).waitFor();
+    expect(complaints).toEqual([]);
+    await page.context().close();
+  });
+
+  test('the page of a matrix opens on its timelines, with one cursor and the Why of the selected one', async () => {
+    const request = { files: [fileWith('strategies.yaml', STRATEGIES)], seeds: 1, remedies: false };
+    const result = await runScenarios('run', request, { jobs: 1 }, { showsComparison: true });
+    const { page, complaints } = await opener!.open((await result.report({ jobs: 1 }))!);
+    const runs = page.locator('.stacked-run');
+    expect(await page.locator('#stacked-runs .row-faults').count()).toBe(1);
+    const last = (await runs.last().boundingBox())!;
+    expect(last.y + last.height).toBeLessThan(800);
+    for (const [nth, { name, drawn }] of result.internal.sweep!.cells.entries()) {
+      await runs.nth(nth).locator('.row-workloads .plot').click();
+      expect(await page.locator('.run-why:visible').innerText()).toMatch(
+        new RegExp(`^${name}[^]*Why[^]*--seed 1`, 'i'),
+      );
+      const lost = await runs.nth(nth).locator('.row-lost .gutter').innerText();
+      expect(/\d+/.exec(lost)![0]).toBe(String(drawn!.scorecard.lost));
+    }
+    const cursors = await page.locator('#stacked-runs .cursor.hover:visible').all();
+    const places = await Promise.all(cursors.map(async (each) => Math.round((await each.boundingBox())!.x)));
+    expect(places).toEqual([places[0], places[0], places[0]]);
+    await page.setViewportSize({ width: 390, height: 800 });
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390);
     expect(complaints).toEqual([]);
     await page.context().close();
   });

@@ -53,7 +53,11 @@ export function listDrawnSides({
 }
 
 /** All of `compared` must have their runs. */
-export function judgeSeeds(compared: readonly ComparedPair[], traits: SideTraits | undefined, drawable: Readonly<Record<'a' | 'b', DrawableRuns>>): SeedsVerdict {
+export function judgeSeeds(
+  compared: readonly ComparedPair[],
+  traits: SideTraits | undefined,
+  drawable: Readonly<Record<'a' | 'b', DrawableRuns>>,
+): SeedsVerdict {
   const comparisons = compared.map(({ comparison }) => comparison);
   const cells = (['a', 'b'] as const).map((side) =>
     buildSide(

@@ -98,7 +98,7 @@ test('export writes the map as a specification that Vega can draw', async () => 
   expect(text).not.toContain('var(--');
   expect(isResult(Buffer.from(text))).toBe(true);
   const svg = await drawSvg(JSON.parse(text) as Parameters<typeof drawSvg>[0]);
-  for (const words of [' drop<', '>best: x-max-length 900<', '>8 s*<']) expect(svg).toContain(words);
+  for (const words of ['>drop<', '>best: x-max-length 900<', '>8 s*<']) expect(svg).toContain(words);
 });
 
 test('the fix of the best configuration also cures a loss that only another length has', async () => {

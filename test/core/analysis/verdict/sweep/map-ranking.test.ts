@@ -111,8 +111,8 @@ test('messages that only the winner of a split-brain had weigh as lost', () => {
     createCell('unlucky', { lost: 2 }),
   ];
   expect(recommend(cells)).toMatchObject([{ cell: 1, losers: [0] }]);
-  expect(mapWrittenRuns(cells).rows.map((row) => formatMapCell(row.cells[0]!))).toEqual([
-    '48 risk',
+  expect(mapWrittenRuns(cells).rows.map((row) => formatMapCell(row.cells[0]!, 'meaning'))).toEqual([
+    '48 lost if the other side of a split-brain wins',
     '2 lost',
   ]);
 });
@@ -140,10 +140,10 @@ test.each([
   ]);
 });
 
-test('a map that is too wide joins lengths with the same outcome, and keeps their worst count', () => {
-  const map = mapLosses('pause_minority, 60s', [0, 900, 100, 0, 300, 400, 0]);
+test('a map that is too wide joins lengths with the same outcome', () => {
+  const map = mapLosses('pause_minority, 60s', [0, 900, 100, 0, 300, 0, 400, 0, 7, 0]);
   expect(renderTerminal(flatten(describeMap(map, 0)), { proseColumns: 80 })).toMatch(
-    /20-30 s.*\n> pause_minority, 60s +· +900 lost +· +300 lost +400 lost/,
+    /20-30 s.*\n> pause_minority, 60s +· +lost +· +lost +· +lost +· +lost +·$/m,
   );
 });
 

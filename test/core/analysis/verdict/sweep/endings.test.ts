@@ -1,0 +1,62 @@
+// The timeline of a configuration draws a seed with the worst ending that is not rare, and counts all endings.
+import { expect, test } from 'vitest';
+import type { Scorecard } from '../../../../../sim/core/analysis/result/measured-run.ts';
+import {
+  describeSeedEndings,
+  DrawableRuns,
+  summariseDrawnRun,
+} from '../../../../../sim/core/analysis/verdict/sweep/endings.ts';
+import type { RankedRun } from '../../../../../sim/core/analysis/verdict/sweep/ranked-run.ts';
+import type { DrawnRun } from '../../../../../sim/core/analysis/verdict/sweep/sweep.ts';
+import { createRuns } from '../scorecard/create-runs.ts';
+
+const PARTITIONED = { ends: ['partitioned'] } as const;
+
+/** The seeds count from 1, and those after `given` are clean. */
+function describeSeeds(seeds: number, ...given: readonly Partial<Scorecard>[]): string {
+  const all = createRuns(...Array.from({ length: seeds }, (_, nth) => given[nth] ?? {}));
+  const drawable = new DrawableRuns();
+  for (const [nth, scorecard] of all.entries()) {
+    const ranked = {
+      scorecard,
+      kind: 'nothing_lost',
+      damage: { delayUs: 0 },
+      failedExpectations: 0,
+      isGreen: true,
+    };
+    drawable.add(ranked as RankedRun, { seed: nth + 1, scorecard } as DrawnRun);
+  }
+  return describeSeedEndings(drawable.choose()!, all);
+}
+
+test('of the seeds with the worst ending, the worst is drawn', () => {
+  expect(describeSeeds(5, PARTITIONED, { lost: 3 }, { lost: 8 })).toBe(
+    'seed 3, the worst of 5: messages lost in 2; partitioned in 1; nothing lost or stuck in 2',
+  );
+});
+
+test('one seed in ten is not rare', () => {
+  expect(describeSeeds(10, {}, { lost: 3 })).toMatch(/^seed 2, the worst of 10:/);
+});
+
+test('a rare ending is not drawn, but stated with its size', () => {
+  expect(describeSeeds(20, { lost: 1_200 }, PARTITIONED, PARTITIONED)).toBe(
+    'seed 2, the worst of 20 apart from rare endings: messages lost in 1 (up to 1,200); partitioned in 2; nothing lost or stuck in 17',
+  );
+});
+
+test('a rare state of the cluster does not stand for a common loss', () => {
+  expect(describeSeeds(20, { lost: 9, ...PARTITIONED }, { lost: 4 }, { lost: 5 })).toMatch(
+    /^seed 3, .*: messages lost and partitioned in 1 \(up to 9\); messages lost in 2;/,
+  );
+});
+
+test.each<[Partial<Scorecard>, string]>([
+  [{}, 'nothing lost'],
+  [{ unconfirmed: 7 }, 'nothing lost, 7 unconfirmed'],
+  [PARTITIONED, 'ends partitioned'],
+  [{ atStake: 48 }, '48 lost if the other side of a split-brain wins'],
+  [{ isIncomplete: true }, 'stopped by a limit'],
+])('the result of %j is "%s"', (given, text) => {
+  expect(summariseDrawnRun({ scorecard: createRuns(given)[0]! })).toBe(text);
+});
