@@ -65,8 +65,8 @@ chaos: [{ at: 2s, kill_client: depot }, { at: 4s, freeze_client: depot, for: 2s 
 matrix: { workloads.depot.consume.ack: [auto, manual] }
 `;
   const { out } = await perform(['run', fileWith('acks.yaml', text), '--report', 'none']);
-  expect(out).toMatch(/^RECOMMENDED +ack manual \(nothing lost/m);
-  expect(out).toMatch(/^Why +With ack auto, seed /m);
+  expect(out).toMatch(/^AS WRITTEN +ack manual \(nothing lost[^]*^RECOMMENDED +.*ack manual/m);
+  expect(out).toMatch(/^(?:Why)? +With ack auto: /m);
   expect(out).toMatch(/^Checked +Each configuration has the same /m);
 });
 
@@ -258,7 +258,7 @@ test('a matrix without a winner prefers the safer configuration, and explains th
   ).replace('net_ticktime: 8s', 'matrix: { net_ticktime: [10s, 60s] }');
   const { out } = await perform(['run', fileWith('ticks.yaml', text), '--no-remedies']);
   expect(out).toMatch(/^(?:Note)? +Prefer net_ticktime 60s/m);
-  expect(out).toMatch(/^Why +With net_ticktime 10s, seed /m);
+  expect(out).toMatch(/^(?:Why)? +With net_ticktime 10s: /m);
 });
 
 test('a strategy that pauses a majority is replaced', () => {

@@ -192,7 +192,7 @@ function describeConclusion(sweep: SweepReport): Blocks {
   } = sweep;
   const change = explainChangedChoice(sweep);
   const isExplained = written === undefined || written.answer.in_short === answer.in_short;
-  const inBrief = answer.do_this === null ? 'No configuration is recommended.' : answer.what_happened;
+  const inBrief = answer.do_this === null ? 'These runs show no winner.' : answer.what_happened;
   // The first line or the change has the reason already.
   const isBrief = isExplained || (change !== '' && answer.do_this !== null);
   const text = isBrief ? describeCircumstances(choice!) + inBrief : answer.in_short;
