@@ -144,7 +144,7 @@ function wrapSpan(span: TextSpan, columns: number): readonly (readonly TextSpan[
 
 function measureHeads(rows: readonly DrawnLane[], columnsMax: number): number {
   const wanted = rows.map((row) => measureWidth(toPrintable(row.name)) + measureFixedPart(row));
-  return Math.min(Math.floor(columnsMax), Math.max(...wanted));
+  return Math.min(Math.floor(columnsMax), Math.max(0, ...wanted));
 }
 
 /** The damage shares its scale with the runs `beside`, and the traffic of a workload with the runs `stacked`. */

@@ -1,6 +1,7 @@
 // Promise: a matrix first answers what was written, and each figure that it draws is that of a single run.
-import { describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
+import { SetRunner } from '../../../../sim/core/features/run/run-sets.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 
 const FERRY = `name: ferry
@@ -16,6 +17,15 @@ workloads:
 const PARTITION = 'chaos: [{ at: 5s, partition: [dock], for: 25s }]\n';
 const STRATEGIES = ['ignore', 'pause_minority', 'autoheal'];
 const MATRIX = `matrix: { cluster_partition_handling: [${STRATEGIES.join(', ')}] }\n`;
+
+// The search for a fix would take most of the time.
+beforeAll(() => {
+  vi.spyOn(SetRunner.prototype, 'adviseOnWorstRun').mockImplementation(async function* () {
+    yield* [];
+    return null;
+  });
+});
+afterAll(() => void vi.restoreAllMocks());
 
 async function print(file: string, ...words: readonly string[]): Promise<string> {
   return (await perform(['run', file, ...words])).out;
