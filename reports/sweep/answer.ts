@@ -43,9 +43,11 @@ export function selectDrawn({
   // Different files have nothing in common that one clock would show.
   if (new Set(cells.map(({ file }) => file)).size > 1) return [];
   const [choice] = (report.written ?? report).recommendations;
-  const nearest = choice
-    ? [choice.cell, ...choice.evaders, ...choice.equals, ...choice.losers.toReversed()]
-    : [];
+  // A configuration that stays partitioned or did not finish is no near rival, however little it lost.
+  const eligible = selectEligible(cells);
+  const isOut = (nth: number): number => Number(!eligible.includes(cells[nth]!));
+  const losers = choice?.losers.toReversed().toSorted((a, b) => isOut(a) - isOut(b)) ?? [];
+  const nearest = choice ? [choice.cell, ...choice.evaders, ...choice.equals, ...losers] : [];
   const ranked = [...new Set([...nearest, ...report.worst.map(({ cell }) => cell), ...cells.keys()])];
   const drawable = ranked.filter((nth) => cells[nth]!.drawn !== undefined);
   return drawable
