@@ -99,7 +99,9 @@ describe.skipIf(browser === null)(`the page of a sweep in a browser${skipped}`, 
     const last = (await runs.last().boundingBox())!;
     expect(last.y + last.height).toBeLessThan(800);
     for (const [nth, { name, drawn }] of result.internal.sweep!.cells.entries()) {
-      await runs.nth(nth).locator('.row-workloads .plot').click();
+      // The start of the axis has no wait or burst, which would open a dialog.
+      const position = { x: 3, y: 3 };
+      await runs.nth(nth).locator('.row-lost .plot').click({ position });
       expect(await page.locator('.run-why:visible').innerText()).toMatch(
         new RegExp(`^${name}[^]*Why[^]*--seed 1`, 'i'),
       );
