@@ -140,6 +140,7 @@ const RUN_BY_PAGES = [
   'sim/core/analysis/verdict/sweep/map-outcomes.ts',
   'sim/core/analysis/verdict/sweep/map-rows.ts',
   'sim/core/analysis/verdict/sweep/endings.ts',
+  'sim/core/analysis/verdict/sweep/other-seeds.ts',
   'sim/core/analysis/result/',
   'sim/core/analysis/words/',
   'sim/core/analysis/verdict/scorecard/',

@@ -1,6 +1,7 @@
 /** Draws the figures on the page of a matrix or of many seeds. */
 import {
   countRunsWith,
+  describeOtherSeeds,
   describeSeedEndings,
   formatSomeRuns,
   summariseDrawnRun,
@@ -104,10 +105,11 @@ export async function drawSweep(
 function renderConfigurations(report: SweepReport, examples: DrawnExamples): Html {
   const runs = examples.map(({ cell, sketch }) => {
     const { name, drawn, scorecards, drawnCommand = '' } = report.cells[cell]!;
+    const worse = describeOtherSeeds(drawn!.scorecard, scorecards, 'ends');
     return {
       title: name,
       result: summariseDrawnRun(drawn!),
-      note: describeSeedEndings(drawn!, scorecards),
+      note: [describeSeedEndings(drawn!, scorecards), worse].filter(Boolean).join('. '),
       data: sketch.timeline,
       answer: sketch.answer,
       more: command('Rerun', drawnCommand),

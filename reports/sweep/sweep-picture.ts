@@ -1,5 +1,6 @@
 /** The picture of a matrix or of many seeds: a run of each configuration, on one time axis. */
 import {
+  describeOtherSeeds,
   formatColumn,
   listShownColumns,
   type Scorecard,
@@ -13,7 +14,6 @@ import { colour } from '../page/palette.ts';
 import { drawRect } from '../replay/svg.ts';
 import { selectCompared } from './answer.ts';
 import type { DrawnExamples } from './examples.ts';
-import { describeOtherSeeds } from './other-seeds.ts';
 import {
   countCharacters,
   drawLanes,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { formatTime } from '../../reports/page/format.ts';
 import { drawPictureFile } from '../../reports/picture/picture-of-report.ts';
-import { describeOtherSeeds } from '../../reports/sweep/other-seeds.ts';
+import { describeOtherSeeds } from '../../sim/core/analysis/verdict/sweep/other-seeds.ts';
 import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
 import { drawSweepPicture } from '../../reports/sweep/sweep-picture.ts';
 import { drawSketch } from '../../reports/sketch/sketch.ts';

@@ -1,6 +1,7 @@
 /** The timelines of several configurations on one clock, and why each went as it did. For `run` and `compare`. */
 import { stackLanes } from '../analysis/answer/index.ts';
 import {
+  describeOtherSeeds,
   describeSeedEndings,
   type DrawnRun,
   type Scorecard,
@@ -27,9 +28,12 @@ export function describeStackedRuns(all: readonly DrawnConfiguration[]): Blocks 
   const below = all.map(({ name, drawn, scorecards }, nth) => {
     const result = [strong(`${name}:`), { text: summariseDrawnRun(drawn) }];
     const seeds = describeSeedEndings(drawn, scorecards);
+    const others = [seeds, describeOtherSeeds(drawn.scorecard, scorecards, 'ends')].filter(Boolean);
     return {
       heading:
-        scorecards.length > 1 ? [result, [tint('muted', seeds)]] : [[...result, tint('muted', `(${seeds})`)]],
+        scorecards.length > 1
+          ? [result, ...others.map((text) => [tint('muted', text)])]
+          : [[...result, tint('muted', `(${seeds})`)]],
       lanes: stacked.runs[nth]!,
     };
   });

@@ -144,6 +144,7 @@ export { describeLead, listWrittenFaultCaveats } from './sweep/recommendation-wo
 export { recommend } from './sweep/recommendation.ts';
 export { formatMean, formatSomeRuns } from './sweep/remarks.ts';
 export { describeSeedEndings, DrawableRuns, summariseDrawnRun, toDrawnRun } from './sweep/endings.ts';
+export { describeOtherSeeds } from './sweep/other-seeds.ts';
 export { computeShare, computeStatistics } from './sweep/statistics.ts';
 export type {
   MeanRange,

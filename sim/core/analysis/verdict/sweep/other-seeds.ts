@@ -1,19 +1,19 @@
 /** Lanes draw one run, but tables give the worst of each column, which may come from different seeds. */
-import {
-  formatColumn,
-  formatScorecardCell,
-  hasImpact,
-  mergeScorecards,
-  type Scorecard,
-  scorecardColumns,
-} from '../../sim/core/analysis/verdict/index.ts';
+import { formatScorecardCell, hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
+import { formatColumn } from '../scorecard/scorecard-words.ts';
+import { type Scorecard, type ScorecardColumn, scorecardColumns } from '../scorecard/scorecard.ts';
 
 /** `Worse in other seeds: 19 duplicates, ends partitioned`. Empty if the drawn run is the worst in every column. */
-export function describeOtherSeeds(drawn: Scorecard | undefined, all: readonly Scorecard[]): string {
+export function describeOtherSeeds(
+  drawn: Scorecard | undefined,
+  all: readonly Scorecard[],
+  omitted?: ScorecardColumn,
+): string {
   if (drawn === undefined || all.length < 2) return '';
   const worst = mergeScorecards(all);
   const columns = scorecardColumns.filter(
     (column) =>
+      column !== omitted &&
       hasImpact(worst, column) &&
       formatScorecardCell([worst], column).text !== formatScorecardCell([drawn], column).text,
   );
