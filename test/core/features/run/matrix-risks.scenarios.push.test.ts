@@ -28,6 +28,15 @@ test('on two nodes, a matrix and check both call pause_minority critical', async
   expect(await print('check', file)).toContain('critical: The cluster has only two nodes');
 });
 
+test('the winners of several cases share one note on their risk', async () => {
+  const file = fileWith(
+    'cases.yaml',
+    STRATEGIES.replace('autoheal] }', 'autoheal], chaos.0.for: [2m, 130s] }'),
+  );
+  const out = await print('run', file, '--no-remedies', '--seeds', '1');
+  expect(out.match(/Critical risk with .*? \(two_nodes\)/g)).toEqual([expect.stringMatching(/2m.*130s/)]);
+});
+
 test('compare states that risk too', async () => {
   const file = fileWith('single.yaml', STRATEGIES.replace(/^matrix.*/m, ''));
   const out = await print('compare', file, file, '--set-b', 'cluster_partition_handling=pause_minority');

@@ -94,7 +94,7 @@ export function buildPairAnswer(
     why: order === 0 || why === '' ? '' : `With ${second.name}: ${why}`,
     ...(order !== 0 && missesDetection(first) && { label: labelBetter(first) }),
     caveats: [
-      ...(order === 0 ? [] : listRiskCaveats(first, [second])),
+      ...(order === 0 ? [] : listRiskCaveats([{ own: first, rivals: [second] }])),
       ...listWrittenFaultCaveats(sides, order === 0 ? undefined : first),
       ...listRemovalCaveats(first, [second]),
       ...listRemovalCaveats(second, [first]),

@@ -82,7 +82,7 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
     table: buildComparisonTable(cells),
     trials: tabulateCells(cells, isTaken ? choice.cell : null),
     caveats: [
-      ...new Set(recommendations.flatMap((each) => listChosenRisks(each, cells))),
+      ...listRiskCaveats(recommendations.flatMap((each) => listRiskyChoices(each, cells))),
       ...(mapped
         ? [
             ...listPlacementCaveats(mapped.map),
@@ -193,13 +193,13 @@ function bringsRisk({ cell, compared }: Recommendation, cells: readonly SweepCel
 }
 
 /** If even the safest of equal configurations brings a critical risk, the reader needs those of the others too. */
-function listChosenRisks(choice: Recommendation, cells: readonly SweepCell[]): readonly string[] {
+function listRiskyChoices(choice: Recommendation, cells: readonly SweepCell[]) {
   const rivals = choice.compared.map((nth) => cells[nth]!);
   if (!bringsRisk(choice, cells)) return [];
   const byRisks = groupBy([choice.cell, ...choice.equals], (nth) =>
     JSON.stringify(listOwnCriticalFindings(cells[nth]!, rivals)),
   );
-  return [...byRisks.values()].flatMap(([nth]) => listRiskCaveats(cells[nth!]!, rivals));
+  return [...byRisks.values()].map(([nth]) => ({ own: cells[nth!]!, rivals }));
 }
 
 /** True if the configuration does damage, or may with another fault length or winner of a split-brain. */

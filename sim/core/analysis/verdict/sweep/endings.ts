@@ -19,7 +19,8 @@ function nameEnding(scorecard: Scorecard): string {
   const outcome = classifyMapCell({ scorecard });
   const isOfCluster = outcome === 'partitioned' || outcome === 'down';
   const ends = scorecard.ends.map((ending) => endingNames[ending]);
-  return list([isOfCluster ? '' : MAP_OUTCOMES[outcome].meaning, ...ends]);
+  const ofMessages = outcome === 'at_stake' ? 'messages at risk' : MAP_OUTCOMES[outcome].meaning;
+  return list([isOfCluster ? '' : ofMessages, ...ends]);
 }
 
 /** The runs of each ending, by its name. The worst ending comes first, however large the amounts of another are. */

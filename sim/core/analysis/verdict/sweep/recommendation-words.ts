@@ -1,4 +1,5 @@
 /** Why one configuration is preferred to another, in the figures of their scorecards. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { compareRunsByImpact, impactOrder, seriousColumns } from '../scorecard/impact-order.ts';
 import { formatScorecardCell, hasImpact, mergeScorecards, nameColumn } from '../scorecard/scorecard-table.ts';
@@ -175,10 +176,18 @@ function formatLiabilities(liabilities: readonly ConfigurationRisk[]): string {
   return list([findings, ...new Set(others)]);
 }
 
-/** What `check` calls critical in `own`, but not in some rival. The fault of a scenario may never show it. */
-export function listRiskCaveats(own: Contender, rivals: readonly Contender[]): readonly string[] {
-  return listOwnCriticalFindings(own, rivals).map(
-    ({ kind, message }) => `Critical risk with ${own.name} (${kind}): ${message}`,
+/**
+ * What `check` calls critical in a chosen configuration, but not in some rival. The fault of a scenario may never show
+ * it. Configurations with the same finding share a caveat.
+ */
+export function listRiskCaveats(
+  chosen: readonly { readonly own: Contender; readonly rivals: readonly Contender[] }[],
+): readonly string[] {
+  const risks = chosen.flatMap(({ own, rivals }) =>
+    listOwnCriticalFindings(own, rivals).map(({ kind, message }) => ({ own, text: `(${kind}): ${message}` })),
+  );
+  return [...groupBy(risks, ({ text }) => text)].map(
+    ([text, same]) => `Critical risk with ${listNames(same.map(({ own }) => own))} ${text}`,
   );
 }
 

@@ -51,6 +51,12 @@ test('a rare state of the cluster does not stand for a common loss', () => {
   );
 });
 
+test('messages that a split-brain spared by luck are at risk', () => {
+  expect(describeSeeds(2, { atStake: 48, ...PARTITIONED })).toContain(
+    'messages at risk and partitioned in 1;',
+  );
+});
+
 test.each<[Partial<Scorecard>, string]>([
   [{}, 'nothing lost'],
   [{ unconfirmed: 7 }, 'nothing lost, 7 unconfirmed'],
