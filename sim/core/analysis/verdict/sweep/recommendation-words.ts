@@ -186,9 +186,10 @@ export function listRiskCaveats(
   const risks = chosen.flatMap(({ own, rivals }) =>
     listOwnCriticalFindings(own, rivals).map(({ kind, message }) => ({ own, text: `(${kind}): ${message}` })),
   );
-  return [...groupBy(risks, ({ text }) => text)].map(
-    ([text, same]) => `Critical risk with ${listNames(same.map(({ own }) => own))} ${text}`,
-  );
+  return [...groupBy(risks, ({ text }) => text)].map(([text, same]) => {
+    const names = same.length === 1 ? same[0]!.own.name : listNames(same.map(({ own }) => own));
+    return `Critical risk with ${names} ${text}`;
+  });
 }
 
 /** Empty unless `own` needs a removed feature that some rival does without. */
