@@ -37,7 +37,9 @@ test('a matrix says where its winner loses, on a map that fits a terminal', asyn
   const words = ['run', file, '--set', 'matrix.cluster_partition_handling=[pause_minority, ignore]'];
   const { out } = await perform(words);
   const { out: details } = await perform([...words, '--details']);
-  const { messages } = await repeat(/^Why +With pause_minority, a partition[^]*?(npx .*)/m.exec(details)![1]!);
+  const { messages } = await repeat(
+    /^Why +With pause_minority, a partition[^]*?(npx .*)/m.exec(details)![1]!,
+  );
   expect(messages.confirmed_lost).toBeGreaterThan(0);
   expect(out).toMatch(/^> pause_minority +·.* lost[^]*^LEAST BAD /m);
   expect(/^ {2}with the fix.*/m.exec(out)![0]).not.toContain('lost');

@@ -17,6 +17,6 @@ export function describeOtherSeeds(
       hasImpact(worst, column) &&
       formatScorecardCell([worst], column).text !== formatScorecardCell([drawn], column).text,
   );
-  const figures = columns.map((column) => formatColumn([worst], column));
-  return figures.length === 0 ? '' : `Worse in other seeds: ${figures.join(', ')}`;
+  const metrics = columns.map((column) => formatColumn([worst], column));
+  return metrics.length === 0 ? '' : `Worse in other seeds: ${metrics.join(', ')}`;
 }
