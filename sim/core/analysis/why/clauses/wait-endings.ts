@@ -84,7 +84,7 @@ const TEXTS = {
 
   // The wait was not over.
   run_ended: () => 'until the run ended',
-  traffic_ended: () => 'until the workload stopped',
+  traffic_ended: () => 'until no more messages were due',
   unknown: () => 'for which no record shows a reason',
 } as const;
 
