@@ -349,13 +349,10 @@ function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
       ((group.state === 'refused' && hasClient(group.publishers)) ||
         (group.state === 'waiting' && hasClient(group.consumers))),
   );
-  return {
-    cause,
-    chain:
-      groups.length === 0
-        ? chain
-        : withholdTimers(traceJobs(facts, findLargestPart(facts, groups)).chain ?? chain),
-  };
+  const ofJobs = groups.length === 0 ? undefined : traceJobs(facts, findLargestPart(facts, groups)).chain;
+  // A link that had held up the data for a second would have a record of its own in this wait.
+  const isOnlySlow = ofJobs?.links.some(({ kind }) => kind === 'wait_slow_link');
+  return { cause, chain: ofJobs === undefined || isOnlySlow ? chain : withholdTimers(ofJobs) };
 }
 
 /** The nodes of an unavailable queue that a hazard of their own keeps from returning. */

@@ -158,6 +158,28 @@ chaos: [{ at: 9s, slow_disk: { node: oak, fsync: 2s }, for: 20s }, { at: 20s, ro
   expect(cause!.faults).toMatchObject([{ time: 20 }]);
 });
 
+test('a latency is not why a consumer waits for a batch that never fills', () => {
+  const { answer } = simulateResult(`rabbitmq: "4.2"
+nodes: [oak, ash, elm]
+queues: [{ name: orders, type: quorum, declare_on: oak }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: elm, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: ash, prefetch: 20, processing_time: 2s, concurrency: 20, batch: { size: 3 } } }
+chaos: [{ at: 28s, delay: { between: [oak, ash], latency: 20ms } }]
+drain: false`);
+  const outage = answer.columns!.find(({ column }) => column === 'outage')!;
+  expect(outage.cause?.faults ?? []).toEqual([]);
+});
+
+test('an alarm is why a publisher could not send while its watchdog reconnected', () => {
+  const result = simulateResult(`nodes: [oak]
+queues: [{ name: orders }]
+workloads: [{ name: till, publish: { routing_key: orders, rate: 2/s, stop: 50s, confirms: true, watchdog: 10s } }]
+chaos: [{ at: 5s, fill_memory: oak, for: 30s }]`);
+  const { cause } = result.answer.columns!.find(({ column }) => column === 'refused')!;
+  expect(cause!.faults).toMatchObject([{ time: 5 }]);
+});
+
 describe('two slow disks', () => {
   const slow = (node: string): string => `{ at: 10s, slow_disk: { node: ${node}, fsync: 20s }, for: 30s }`;
   const result = run(`${slow('oak')}, ${slow('elm')}`);

@@ -8,6 +8,7 @@ import { DEAD_LETTER_PROBE, isForwarder } from '../../../../scenario/workload-ro
 import type { History } from '../../../facts/cluster/history.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
+import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { mergeWindows } from '../../../facts/messages/gap-meter.ts';
 import { extendSentence, type StallScenario } from '../../clauses/create-reason.ts';
 import { type AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
@@ -87,7 +88,9 @@ export class ObstacleTiers {
 
   list(client: WaitingClient, period: HeldPeriod): readonly ObstacleTier[] {
     const { wants } = period;
-    const slowLinks = (): readonly WaitObstacle[] => this.listSlowLinks(client, period);
+    // A slow link lowers the throughput over a period. It is not why nothing moves at one moment.
+    const slowLinks = (): readonly WaitObstacle[] =>
+      period.untilUs - period.fromUs < SHORT_WAIT_US ? [] : this.listSlowLinks(client, period);
     if (wants === 'relief') return [...this.listForReceiver(client, period), slowLinks];
     if (wants === 'delivery')
       return [

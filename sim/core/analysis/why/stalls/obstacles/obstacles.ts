@@ -9,6 +9,7 @@ import type { Workload } from '../../../../scenario/model.ts';
 import type { StepFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
+import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { computeTurnUs } from '../../../facts/messages/availability.ts';
 import { formatMoment } from '../../../words/phrases.ts';
@@ -35,6 +36,9 @@ type AlikePieces = readonly (ExplainedPiece & { readonly reason: Reason })[];
 /** In these periods, work was only held up at times. */
 const INTERMITTENT: ReadonlySet<HeldPeriod['wants']> = new Set(['relief', 'episode', 'reply']);
 
+/** A blocked client that reconnects is only blocked again, so an alarm comes first. */
+const SEND_STOPPERS: readonly (readonly RecordedWait['kind'][])[] = [['blocked'], ['reconnect', 'server']];
+
 export class Obstacles {
   private readonly tiers: ObstacleTiers;
 
@@ -59,7 +63,7 @@ export class Obstacles {
 
   /** The reason for a period; null if no record shows it. `endless` is the lasting wait that it explains. */
   explain(period: HeldPeriod, endless = period.isLasting ? period : null): Reason | null {
-    const reason = summarise(this.divideOffline(period) ?? this.divide(period), period, endless);
+    const reason = summarise(this.divideUnsent(period) ?? this.divide(period), period, endless);
     return reason === null ? this.explainUnanswered(period) : this.addLostQuorum(reason, period);
   }
 
@@ -111,18 +115,20 @@ export class Obstacles {
     return summarise(this.divideBy([() => this.tiers.listHeldDeliveries(period)], period), period, null);
   }
 
-  /** A publisher that waits for confirms goes on sending. Null unless its time offline accounts for what it could not send. */
-  private divideOffline(period: HeldPeriod): readonly ExplainedPiece[] | null {
+  /** A publisher that waits for confirms goes on sending. Null unless its own waits account for what it could not send. */
+  private divideUnsent(period: HeldPeriod): readonly ExplainedPiece[] | null {
     const { wants, unsent = 0, workloads } = period;
     if (wants !== 'episode' || unsent === 0) return null;
-    const offline = workloads
+    const own = workloads
       .flatMap((workload) => listQueueClients(workload, period).map((name) => ({ workload, name })))
-      .flatMap(({ workload, name }) => this.tiers.clients.list(workload, name, period))
-      .filter(({ kind }) => kind === 'reconnect' || kind === 'server');
-    const pieces = this.divideBy([() => offline], period);
+      .flatMap(({ workload, name }) => this.tiers.clients.list(workload, name, period));
     const dueUs = Math.min(measureSpansUs([period]), unsent * Math.max(0, ...workloads.map(computeTurnUs)));
-    const offlineUs = measureSpansUs(pieces.filter(({ reason }) => reason !== null));
-    return offlineUs > 0 && 2 * offlineUs >= dueUs ? pieces : null;
+    for (const kinds of SEND_STOPPERS) {
+      const pieces = this.divideBy([() => own.filter(({ kind }) => kinds.includes(kind))], period);
+      const heldUs = measureSpansUs(pieces.filter(({ reason }) => reason !== null));
+      if (heldUs > 0 && 2 * heldUs >= dueUs) return pieces;
+    }
+    return null;
   }
 
   /** A confirm that never comes is that of a message which was held up when it was published. */
