@@ -158,15 +158,23 @@ chaos: [{ at: 9s, slow_disk: { node: oak, fsync: 2s }, for: 20s }, { at: 20s, ro
   expect(cause!.faults).toMatchObject([{ time: 20 }]);
 });
 
+test('a fault between the refusals of a client is not why it waits', () => {
+  const { answer } = run('{ at: 5s, rabbitmqctl: delete_queue orders }, { at: 15s, kill_client: packer }', {
+    type: 'classic',
+  });
+  const { cause } = answer.columns!.find(({ column }) => column === 'outage')!;
+  expect(cause!.faults).toMatchObject([{ time: 5 }]);
+});
+
 test('a latency is not why a consumer waits for a batch that never fills', () => {
   const { answer } = simulateResult(`rabbitmq: "4.2"
+seed: 46
 nodes: [oak, ash, elm]
 queues: [{ name: orders, type: quorum, declare_on: oak }]
 workloads:
-  - { name: till, publish: { routing_key: orders, via: elm, rate: 1/s, stop: 30s, confirms: true } }
-  - { name: packer, consume: { queue: orders, via: ash, prefetch: 20, processing_time: 2s, concurrency: 20, batch: { size: 3 } } }
-chaos: [{ at: 28s, delay: { between: [oak, ash], latency: 20ms } }]
-drain: false`);
+  - { name: till, publish: { routing_key: orders, via: ash, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: elm, prefetch: 20, processing_time: 2s, concurrency: 20, poison: 30%, batch: { size: 3 } } }
+chaos: [{ at: 28s, delay: { between: [oak, elm], latency: 20ms }, for: 22s }]`);
   const outage = answer.columns!.find(({ column }) => column === 'outage')!;
   expect(outage.cause?.faults ?? []).toEqual([]);
 });

@@ -9,6 +9,7 @@ import { findPodCause, listUnreadyPods } from '../../message-fates/causes-of-pod
 import { explainRecord, extendSentence, type StallScenario } from '../../clauses/create-reason.ts';
 import type { Reason } from '../../clauses/explanation.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
+import type { RecordTexts } from '../../../facts/cluster/record-log.ts';
 import { isRefusal } from '../../clauses/wait-clauses.ts';
 import { createClientEnding } from '../../clauses/wait-endings.ts';
 import type { ClientPhases } from './client-phases.ts';
@@ -65,16 +66,21 @@ export class ClientObstacles {
     const findEpisode = ({ record }: RecordedWait): number | undefined =>
       (period.wants === 'episode' ? history.behind(record.number, 'outage') : null)?.number ??
       findStep([record], history)?.number;
-    return [...groupBy(waits, (wait) => `${wait.kind} ${findEpisode(wait)}`).values()].map((alike) => {
+    return [
+      ...groupBy(waits, (wait) => `${wait.kind} ${this.identifyRefusal(wait) ?? findEpisode(wait)}`).values(),
+    ].map((alike) => {
       const { kind, fromUs, record } = alike[0]!;
       const explain = (held: Span): Reason => this.explain(workload, findLongest(alike, held), period);
-      if (this.isRefusedAgain(alike))
+      // A client that the broker refuses again and again gets nothing done between the refusals either.
+      if (alike.length > 1 && this.identifyRefusal(alike[0]!) !== undefined)
         return {
-          ...during([{ fromUs, untilUs: alike.at(-1)!.untilUs }], () =>
-            createClientEnding('client_accepted', client),
+          ...during([{ fromUs, untilUs: alike.at(-1)!.untilUs }], ({ untilUs }) =>
+            waits.some((next) => next.fromUs >= untilUs && follows(next.fromUs, untilUs))
+              ? undefined
+              : createClientEnding('client_accepted', client),
           ),
           kind,
-          explain,
+          explain: () => this.explain(workload, alike[0]!, period),
           listBehind: (held) => this.phases.listBehindRefusals(record, held),
         };
       return {
@@ -113,9 +119,13 @@ export class ClientObstacles {
     });
   }
 
-  /** A client that the broker refuses again and again gets nothing done between the refusals either. */
-  private isRefusedAgain(waits: readonly RecordedWait[]): boolean {
-    return waits.length > 1 && waits.every(({ record }) => isRefusal(record.causes[0], this.history));
+  /** Refusals with one reason belong together, even if a fault makes the client reconnect in between. */
+  private identifyRefusal({ record }: RecordedWait): string | undefined {
+    const { history } = this;
+    const [cause] = record.causes;
+    if (!isRefusal(cause, history)) return undefined;
+    const fields: RecordTexts = history.records.read(cause!);
+    return `refusal ${fields['code']} ${history.behind(cause!.number, 'queue_gone')?.number}`;
   }
 
   private explain(workload: Workload, wait: RecordedWait, period: Span): Reason {

@@ -133,10 +133,10 @@ function choose(choices: readonly (() => readonly ObstacleSpan[])[], period: Spa
       (span) => endUs - findEndUs(span) <= Math.min(SHORT_WAIT_US, (endUs - period.fromUs) / 2),
     );
     const ending = longest.filter((span) => follows(findEndUs(span), span.ownEndUs));
-    const rivals = ending.length > 0 ? ending : longest;
+    if (ending.length === 0) return longest[0];
     // An obstacle that came later found the work waiting already.
-    const firstUs = Math.max(period.fromUs, Math.min(...rivals.map(({ fromUs }) => fromUs)));
-    return rivals.find(({ fromUs }) => fromUs <= firstUs + SIMULTANEOUS_US);
+    const firstUs = Math.max(period.fromUs, Math.min(...ending.map(({ fromUs }) => fromUs)));
+    return ending.find(({ fromUs }) => fromUs <= firstUs + SIMULTANEOUS_US);
   }
   return undefined;
 }
@@ -156,7 +156,11 @@ function findSuccessor(
     .slice(0, tier + 1)
     .flatMap((list, nth) => list().filter(({ route }) => nth < tier || route.at(-1)!.beginning))
     .filter(({ fromUs }) => fromUs > period.fromUs && fromUs < endUs)
-    .filter(({ untilUs }) => untilUs > chosen.untilUs + LONG_WAIT_US)
+    .filter(({ route, fromUs, untilUs }) =>
+      route.at(-1)!.beginning
+        ? untilUs + 2 * SHORT_WAIT_US >= chosen.untilUs && untilUs - fromUs >= LONG_WAIT_US
+        : untilUs > chosen.untilUs + LONG_WAIT_US,
+    )
     .toSorted((a, b) => a.fromUs - b.fromUs)[0];
 }
 
