@@ -1,5 +1,5 @@
 // What the drivers for Node.js share. `../messages/driver-process.ts` describes their settings and their output.
-const { once } = require('node:events');
+const events = require('node:events');
 const { setTimeout: sleep } = require('node:timers/promises');
 
 const { env } = process;
@@ -21,7 +21,7 @@ function report(line) {
 /** Returns the time of the start. */
 async function waitForStart() {
   report('ready');
-  const [line] = await once(process.stdin, 'data');
+  const [line] = await events.once(process.stdin, 'data');
   const startMs = Number(line);
   await sleep(Math.max(0, startMs - Date.now()));
   return startMs;

@@ -4,7 +4,7 @@ import type { LocateSetting } from '../../../scenario/queries/setting-places.ts'
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { LaneWait } from '../../result/lanes.ts';
 import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
-import { createEnding, repeatEnding, type WaitEnding } from '../clauses/wait-endings.ts';
+import { createEnding, extendEnding, repeatEnding, type WaitEnding } from '../clauses/wait-endings.ts';
 import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
 import type { ExplainedPiece } from '../stalls/obstacles/obstacles.ts';
 
@@ -82,6 +82,9 @@ function endPieces(pieces: readonly ExplainedPiece[], end: LaneWait['end']): rea
 
 function findEnding({ reason, ending }: ExplainedPiece, end: LaneWait['end']): WaitEnding {
   if (reason === null) return createEnding('unknown', []);
+  // The beginning of another fault does not say what the work had waited for.
+  if (ending?.kind === 'client_frozen')
+    return extendEnding(ending, `. Before that: ${reason.clauses?.[1] ?? reason.sentence}`);
   if (end === 'recovered') return ending ?? createEnding('unknown', []);
   if (end === 'cut_short') return createEnding('traffic_ended', []);
   const disabled =

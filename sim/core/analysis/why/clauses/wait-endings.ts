@@ -128,15 +128,19 @@ export function createClientEnding(
   };
 }
 
-/** The ending of the last of several rounds, such as attempts to connect. No timer decides how many there are. */
-export function repeatEnding({ kind, text, own }: WaitEnding, rounds: number): WaitEnding {
-  const suffix = ` (${formatTimes(rounds)})`;
+/** The same ending with further words, and without a timer. */
+export function extendEnding({ kind, text, own }: WaitEnding, suffix: string): WaitEnding {
   return {
     kind,
     text: text + suffix,
     ...(own && { own: { ...own, text: own.text + suffix } }),
     settings: [],
   };
+}
+
+/** The ending of the last of several rounds, such as attempts to connect. No timer decides how many there are. */
+export function repeatEnding(ending: WaitEnding, rounds: number): WaitEnding {
+  return extendEnding(ending, ` (${formatTimes(rounds)})`);
 }
 
 export function createEnding<Kind extends keyof typeof TEXTS>(

@@ -6,6 +6,7 @@ import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import { formatSeconds } from '../../words/phrases.ts';
+import { NetworkObstacles } from '../stalls/obstacles/network-obstacles.ts';
 import { citeHeartbeat, citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
 
 /** The causes of losses that come before a broker would confirm. */
@@ -39,8 +40,20 @@ function describeSilence(facts: FactorCase, client: Workload, seconds: number): 
   if (seconds < SILENCE_MIN_SECONDS) return null;
   return {
     text: `Client "${client.name}" took ${formatSeconds(seconds)} to notice that its connection was dead.`,
-    settings: citeHeartbeat(facts, client),
+    settings: wasClosedByProxy(facts, client) ? [] : citeHeartbeat(facts, client),
   };
+}
+
+/** The proxy's own timers then decided how long the silence lasted. */
+function wasClosedByProxy({ history }: FactorCase, client: Workload): boolean {
+  const network = new NetworkObstacles(history);
+  const endings = getWorkloadClients(client)
+    .flatMap(({ name }) => history.waits.list('host', CLIENT_HOST_PREFIX + name))
+    .flatMap(({ ending }) => ending ?? []);
+  return (
+    endings.length > 0 &&
+    endings.every(({ how, because }) => how === 'closed' && network.describeProxyClose(because) !== undefined)
+  );
 }
 
 /** A service sends its output again for as long as its input comes back. `kind` is the cause of the output's loss. */

@@ -141,6 +141,20 @@ test('a proxy that closes the session names its health check', () => {
   });
 });
 
+test('the heartbeat is not cited for a silence that a proxy ended', () => {
+  const { answer } = simulateResult(`rabbitmq: "3.13"
+nodes: [oak, ash, elm]
+proxies: [{ name: gate, servers: [elm, ash], balance: first, check: inter 5s fall 3 on-marked-down shutdown-sessions }]
+queues: [{ name: orders, type: quorum, declare_on: oak }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: gate, rate: 2/s, stop: 60s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: oak } }
+chaos: [{ at: 10s, power_off: elm }]`);
+  expect(answer.chain!.factors).toContainEqual(
+    expect.objectContaining({ kind: 'dead_connection', settings: [] }),
+  );
+});
+
 test('a client that retries to the end does not wait for its reconnect delay', () => {
   const wait = findWait(run('{ at: 10s, rabbitmqctl: delete_queue orders }', { type: 'classic' }), 'packer');
   expect([listKinds(wait), listSettings(wait)]).toEqual([['run_ended'], []]);
