@@ -109,7 +109,12 @@ workloads:
   - { name: shop, publish: { routing_key: orders, via: r1, rate: 2/s, stop: 130s, confirms: true } }
   - { name: worker, consume: { queue: orders, via: r2, prefetch: 5 } }
 chaos: [{ at: 20s, cut: [r1, r2], for: 100s }, { at: 50s, kill: r3, for: 30s }]`).report;
-  expect(result.answer.why).toContain('r1, which lost contact with r2 and r3');
+  expect(result.answer.why).toContain('The link between r1 and r2 was down for 100 s. r3 was killed.');
+  expect(result.answer.why).not.toMatch(/partition|isolated/);
+  // r3 tells r2 that r1 is up when it boots, but the two stay apart until their link is back.
+  expect(result.answer.waits![0]!.parts).toMatchObject([
+    { kind: 'partition_ended', until: expect.closeTo(120, -1) },
+  ]);
 });
 
 test('redeliveries after a graceful stop are not put down to unwritten acknowledgements', () => {

@@ -570,7 +570,7 @@ channel.basic_consume("jobs", work)
     inPods({
       container: {
         readinessProbe: AMQP_PORT,
-        livenessProbe: { ...execute('rabbitmq-diagnostics check_local_alarms'), failureThreshold: 1 },
+        livenessProbe: { ...execute('rabbitmq-diagnostics check_alarms'), failureThreshold: 1 },
       },
       own: { publishNotReadyAddresses: false },
     }),

@@ -68,7 +68,27 @@ export class NetworkObstacles {
       last.silences.push(...silences);
       last.losses.push(...losses);
     }
-    return joined;
+    return joined.map((absence, nth) => this.includeAttempts(absence, joined[nth + 1]?.fromUs ?? Infinity));
+  }
+
+  /** A node can hear from a third that its peer is up. If its next attempt to connect times out, they are still apart. */
+  private includeAttempts(absence: PeerAbsence, nextUs: number): PeerAbsence {
+    const attempts = this.history.measuredWaits
+      .list({ host: absence.node }, { fromUs: absence.untilUs, untilUs: nextUs })
+      .filter(({ kind, on, untilUs }) => kind === 'connect' && on[0] === absence.peer && untilUs <= nextUs);
+    let untilUs = absence.untilUs;
+    let isApart = false;
+    for (const attempt of attempts) {
+      if (attempt.fromUs > untilUs + SHORT_WAIT_US) break;
+      isApart ||= attempt.fromUs > absence.untilUs && attempt.ending === 'timed_out';
+      untilUs = Math.max(untilUs, attempt.untilUs);
+    }
+    if (!isApart) return absence;
+    // The last attempt leaves no record if the peer connects first.
+    const cut = this.listPartitions(absence.node, absence.peer).spans.find(
+      (span) => span.fromUs < untilUs && span.untilUs > untilUs,
+    );
+    return { ...absence, untilUs: Math.min(cut?.untilUs ?? untilUs, nextUs) };
   }
 
   listSilences(host: string, peer: string): readonly RecordedWait[] {
@@ -106,7 +126,7 @@ export class NetworkObstacles {
         const silence = silences.find(
           ({ untilUs, ending }) => follows(timeUs, untilUs) && ending?.how !== 'timed_out',
         );
-        const hasReconnected = losses.some(({ untilUs }) => follows(timeUs, untilUs));
+        const hasReconnected = losses.length > 0 && follows(timeUs, absence.untilUs);
         return (
           findTimeout(timeUs) ??
           (silence && this.describeSilenceEnd(silence)) ??
