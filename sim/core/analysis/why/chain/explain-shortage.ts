@@ -62,7 +62,10 @@ function describeAlarm(shortage: Shortage, facts: ShortageFacts): string {
 }
 
 function describeRecurrence({ node, resource }: Shortage, { resources }: ShortageFacts): string {
-  const alarms = resources[node]!.alarms.filter((alarm) => alarm.resource === resource);
+  const { alarms: listed, alarm_count: count } = resources[node]!;
+  // A list that lacks some alarms gives neither their beginning nor their total.
+  if (count > listed.length) return `${node} raised an alarm ${formatTimes(count)}.`;
+  const alarms = listed.filter((alarm) => alarm.resource === resource);
   if (alarms.length < 2) return '';
   const seconds = alarms.reduce((sum, { from, until }) => sum + (until ?? from) - from, 0);
   const total = `${alarms.at(-1)!.until === null ? 'more than ' : ''}${formatSeconds(seconds)}`;
