@@ -18,7 +18,9 @@ export type DrawnExamples = readonly DrawnExample[];
 /** More rows would make the type too small to read. */
 const EXAMPLES_MAX = 4;
 
-/** The runs of a matrix's timelines. Otherwise the worst run of each set, and of too many the best sets and the worst. */
+/**
+ * The runs of a matrix's timelines. Otherwise the worst run of each set, and of too many the best sets and the worst.
+ */
 export function pickExamples(report: SweepReport): readonly SweepExample[] {
   const { cells, worst } = report;
   const drawn = cells.length > 1 ? selectDrawn(report) : [];

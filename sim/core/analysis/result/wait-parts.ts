@@ -1,4 +1,6 @@
-/** The longest wait of each service, divided into its parts, as `answer.waits` has it. Times are seconds. Types only. */
+/**
+ * The longest wait of each service, divided into its parts, as `answer.waits` has it. Times are seconds. Types only.
+ */
 import type { ChainSetting } from './chain.ts';
 import type { LanePeriod, LaneWait } from './lanes.ts';
 
@@ -23,7 +25,9 @@ export interface DividedWait extends Pick<LaneWait, 'from' | 'until' | 'end'> {
   readonly recorded_seconds: number;
   /** Present if the service only waited for this workload, which is further upstream. */
   readonly behind?: string;
-  /** Present if the service waited several times for the same reason: since when, how often, and for how long in all. */
+  /**
+   * Present if the service waited several times for the same reason: since when, how often, and for how long in all.
+   */
   readonly recurrence?: {
     readonly first: number;
     readonly count: number;

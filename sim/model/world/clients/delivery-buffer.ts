@@ -64,7 +64,9 @@ export class DeliveryBuffer {
     return count;
   }
 
-  /** Discards the waiting deliveries from this place on, except those that came on a channel of `generation` or later. */
+  /**
+   * Discards the waiting deliveries from this place on, except those that came on a channel of `generation` or later.
+   */
   private discardFrom(lane: Lane, first: number, generation: number, because: number): void {
     const jobs = [...lane.waiting];
     lane.waiting.clear();

@@ -1,4 +1,6 @@
-/** A consumer that publishes on a connection of its own. Whatever happens to its process happens to both connections. */
+/**
+ * A consumer that publishes on a connection of its own. Whatever happens to its process happens to both connections.
+ */
 import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { ClientOptions } from './client-process.ts';
 import type { ClientContext } from './connection.ts';

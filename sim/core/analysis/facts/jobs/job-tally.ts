@@ -36,7 +36,9 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   readonly hadRoute: boolean;
   /** The run ended before the retries or the delay of these jobs did. */
   isCutOff: boolean;
-  /** The jobs were redelivered repeatedly, but only while they waited for their turn at consumers that make progress. */
+  /**
+   * The jobs were redelivered repeatedly, but only while they waited for their turn at consumers that make progress.
+   */
   isOnlySlow?: true;
   /** Shared by the groups that wait for the same consumers. */
   backlog?: UnsettledBacklog;

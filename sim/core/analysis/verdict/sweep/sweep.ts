@@ -125,7 +125,9 @@ export interface ConfigurationTraits {
   readonly liabilities: readonly ConfigurationRisk[];
   /** Absent if no fault of the scenario has a length. */
   readonly fault?: WrittenFault | undefined;
-  /** The number of broker settings and policy keys that differ from RabbitMQ's defaults; absent if that is not known. */
+  /**
+   * The number of broker settings and policy keys that differ from RabbitMQ's defaults; absent if that is not known.
+   */
   readonly changedDefaults?: number;
   /** How far `net_ticktime` is above its default; negative if it is below. */
   readonly ticktimeOffsetUs?: number;

@@ -1,4 +1,6 @@
-/** What can end a part of a wait. Each text follows the length of its part: `69 s until rabbit3 declared rabbit1 down`. */
+/**
+ * What can end a part of a wait. Each text follows the length of its part: `69 s until rabbit3 declared rabbit1 down`.
+ */
 import type { PodPeriod } from '../../facts/cluster/pod-history.ts';
 import type { SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { Span } from '../../facts/cluster/spans.ts';

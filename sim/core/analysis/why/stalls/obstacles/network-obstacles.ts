@@ -71,7 +71,9 @@ export class NetworkObstacles {
     return joined.map((absence, nth) => this.includeAttempts(absence, joined[nth + 1]?.fromUs ?? Infinity));
   }
 
-  /** A node can hear from a third that its peer is up. If its next attempt to connect times out, they are still apart. */
+  /**
+   * A node can hear from a third that its peer is up. If its next attempt to connect times out, they are still apart.
+   */
   private includeAttempts(absence: PeerAbsence, nextUs: number): PeerAbsence {
     const attempts = this.history.measuredWaits
       .list({ host: absence.node }, { fromUs: absence.untilUs, untilUs: nextUs })
@@ -212,7 +214,9 @@ export class NetworkObstacles {
     );
   }
 
-  /** The silences of nodes that followed from the same step as this record, and that a timer ended within the period. */
+  /**
+   * The silences of nodes that followed from the same step as this record, and that a timer ended within the period.
+   */
   listTimeouts(record: number, period: Span): readonly RecordedWait[] {
     const { history } = this;
     const step = history.behind(record, 'step');

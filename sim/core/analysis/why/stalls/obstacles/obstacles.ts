@@ -67,7 +67,9 @@ export class Obstacles {
     return reason === null ? this.explainUnanswered(period) : this.addLostQuorum(reason, period);
   }
 
-  /** If the faults that took a client's connection also took the quorum, it would have fared no better on another node. */
+  /**
+   * If the faults that took a client's connection also took the quorum, it would have fared no better on another node.
+   */
   private addLostQuorum(reason: Reason, period: HeldPeriod): Reason {
     const { further = [] } = reason;
     if ([reason, ...further].some(({ kind }) => kind === 'lostQuorum')) return reason;
@@ -115,7 +117,9 @@ export class Obstacles {
     return summarise(this.divideBy([() => this.tiers.listHeldDeliveries(period)], period), period, null);
   }
 
-  /** A publisher that waits for confirms goes on sending. Null unless its own waits account for what it could not send. */
+  /**
+   * A publisher that waits for confirms goes on sending. Null unless its own waits account for what it could not send.
+   */
   private divideUnsent(period: HeldPeriod): readonly ExplainedPiece[] | null {
     const { wants, unsent = 0, workloads } = period;
     if (wants !== 'episode' || unsent === 0) return null;
