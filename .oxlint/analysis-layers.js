@@ -77,20 +77,6 @@ const WORDS_REASONS = [
   'reasons-of-nodes.ts',
 ].map((file) => `core/analysis/why/stalls/${file}`);
 
-/** The files that write released JSON, or read the results that earlier releases stored. */
-const USES_RELEASED = [
-  'core/analysis/answer/index.ts',
-  'core/analysis/answer/answer-run.ts',
-  'core/analysis/answer/comparison/answer-of-pair.ts',
-  'core/analysis/answer/single-run/answer-of-run.ts',
-  'core/analysis/answer/comparison/answer-of-sweep.ts',
-  'core/analysis/answer/fix-text/coverage.ts',
-  'core/analysis/answer/single-run/run-result.ts',
-  'core/analysis/answer/fix-text/tried.ts',
-  'core/features/compare/compare-pair.ts',
-  'core/features/test/wording.ts',
-];
-
 /** The module of exports through which the file `from` has to reach the file `to`; undefined if it needs none. */
 export function findStageIndex(from, to) {
   if (from.startsWith('sim/core/analysis/')) return undefined;
@@ -104,13 +90,6 @@ export function findOrigin(index, name) {
   const [, specifier = 'index.ts'] =
     new RegExp(`\\{[^}]*\\b${name}\\b[^}]*\\} from '(.+)'`).exec(source) ?? [];
   return posix.join(index, '..', specifier);
-}
-
-/** Why `user` may not import `used`, which are paths below sim/; undefined if it may. */
-export function releasedFolderError(user, used) {
-  const isReleased = (path) => path.startsWith('core/analysis/answer/released-json/');
-  if (!isReleased(used) || isReleased(user) || USES_RELEASED.includes(user)) return undefined;
-  return `'${used}' only serves released JSON: decide by the impacts or the scorecard of a run`;
 }
 
 /** Why one file of the analysis may not import another, which are paths below sim/; undefined if it may. */

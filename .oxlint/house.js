@@ -11,7 +11,6 @@ import { determinism } from './determinism.js';
 import { runsAreForgotten } from './memory.js';
 import { importError, isPublicModule, locateModule, unknownFolder } from './layers.js';
 import { functionsAreVerbs, typeNamesAreUnique } from './names.js';
-import { noRetiredWords } from './retired-words.js';
 import { featuresNotNames } from './versions.js';
 
 const importsFollowLayers = {
@@ -106,7 +105,6 @@ export default {
     'functions-are-verbs': functionsAreVerbs(),
     'type-names-are-unique': typeNamesAreUnique(relativePath),
     'leaders-come-from-states': leadersComeFromStates(relativePath),
-    'no-retired-words': noRetiredWords(relativePath),
     'one-name-for-why': oneNameForWhy(relativePath),
     'runs-are-forgotten': runsAreForgotten(relativePath),
   },

@@ -1,6 +1,6 @@
 // The modules of sim/ (docs/internals/architecture.md) and the imports that are allowed between them.
 
-import { analysisLayerError, releasedFolderError } from './analysis-layers.js';
+import { analysisLayerError } from './analysis-layers.js';
 
 /**
  * From the bottom up. A module may import itself and those before it. A file belongs to the longest match.
@@ -91,11 +91,11 @@ const RESERVED = {
 /** The files that register the tools. The rest of the app knows them only in its `tools/` folders. */
 const REGISTERS_TOOLS = [
   'app/api/commands.ts',
-  'app/api/find-fix.ts',
   'app/api/index.ts',
   'app/cli/commands.ts',
   'app/cli/program.ts',
   'app/packaging/write-grammars.ts',
+  'app/shared/find-fix.ts',
   'app/shared/rules-hook.ts',
 ];
 
@@ -180,7 +180,7 @@ export function importError(from, to, typeOnly) {
   const used = locateModule(to);
   if (used === undefined) return `'${to}' is not shipped, so shipped code may not import it`;
   if (used.module === undefined) return unknownFolder(to);
-  const crossing = boundaryError(user, used) ?? releasedFolderError(user.path, used.path);
+  const crossing = boundaryError(user, used);
   if (crossing !== undefined) return crossing;
   if (EVERYWHERE.includes(used.module)) return undefined;
   if (user.module === 'core/analysis' && isIn(used.path, 'core/analysis'))

@@ -1,6 +1,6 @@
 /** Asks for the advice on an incident, as a plain `run` does. */
 import { cpuUsage } from 'node:process';
-import { findFix } from '../../sim/app/api/find-fix.ts';
+import { findFix } from '../../sim/app/shared/find-fix.ts';
 import type { Advice } from '../../sim/core/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { describeChange } from '../../sim/core/document/advice.ts';

@@ -1,5 +1,6 @@
 /** Reads "Why" of a drawn fan-out as an operator would: which queues does it name? */
-import { parse, simulate } from '../../sim/app/api/index.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { parse } from '../../sim/core/inputs/load.ts';
 import { arrangeWhy } from '../../sim/core/analysis/words/why-blocks.ts';
 import { drawFanOut } from './draw-fan-out.ts';
 

@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import type { Advice } from '../../sim/core/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
-import { findFix } from '../../sim/app/api/find-fix.ts';
+import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { type Change, tryIfValid } from '../../sim/core/fixes/edits/change.ts';
 import { setKeys } from '../../sim/core/fixes/edits/draft.ts';

@@ -16,7 +16,7 @@ import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import { formatChange } from '../../sim/core/fixes/edits/change.ts';
-import { findFix } from '../../sim/app/api/find-fix.ts';
+import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { StoredScores } from '../shared/stored-scores.ts';

@@ -1,5 +1,5 @@
 /** Tries advice on real clusters. `NAME.advised.yaml` is `NAME.yaml` with the change that `run` advises for it. */
-import { findFix } from '../../sim/app/api/find-fix.ts';
+import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import { compareScorecards } from '../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { cpuUsage, stdout } from 'node:process';
 import { parse, stringify } from 'yaml';
-import { findFix } from '../../sim/app/api/find-fix.ts';
+import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { measureScorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';

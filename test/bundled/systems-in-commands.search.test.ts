@@ -2,7 +2,12 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { commands, loadScenario, parseScenario, simulate } from '../../sim/app/api/index.ts';
+import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { compare } from '../../sim/core/features/compare/compare.ts';
+import { loadScenario, parseScenario } from '../../sim/core/inputs/load.ts';
+import { exportRun } from '../../sim/tools/conform/export/export-run.ts';
+import { capacity } from '../../sim/tools/review/capacity/capacity.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { wasHit } from '../../sim/core/analysis/result/service-tree.ts';
 import {
@@ -19,7 +24,7 @@ import { runAll } from '../core/features/find/find-in.ts';
 import { rehearse } from '../tools/review/upgrade/every-kind.ts';
 
 const FOLDER = path.join(import.meta.dirname, '../../scenarios/systems');
-const IN_PROCESS = { jobs: 1 };
+const IN_PROCESS = { ...rulesHook, jobs: 1 };
 
 /** Its only publisher feeds a stream, so no queue backs up. */
 const WITHOUT_BACKLOG = 'rolling-restart-rides.yaml';
@@ -86,7 +91,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
   });
 
   test('`capacity` reaches every subscriber of a service, or says that it checked none', async () => {
-    const { internal, data } = await commands.capacity({ cluster: file, consumersAway: '1m' }, IN_PROCESS);
+    const { internal, data } = await capacity({ cluster: file, consumersAway: '1m' }, IN_PROCESS);
     const { measured = [], estimated = [], untimed = [] } = internal.outage?.pools ?? {};
     const followed = [...measured, ...estimated].flatMap(({ inflows }) => inflows.map(({ queue }) => queue));
     const { nodes } = result.services!;
@@ -104,7 +109,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
   });
 
   test('`compare` prefers the system without its faults', async () => {
-    const { comparisons } = await commands.compare({ a: file, b: file, setB: { chaos: [] } }, IN_PROCESS);
+    const { comparisons } = await compare({ a: file, b: file, setB: { chaos: [] } }, IN_PROCESS);
     const { better, answer } = comparisons[0]!;
     // The sound pipeline waits for about 1 s, which is within the noise of timing.
     const isSound = name === 'sound-order-pipeline.yaml';
@@ -113,7 +118,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
   });
 
   test('`export` has the work that each subscriber processed, and repeated', async () => {
-    const { files } = await commands.export({ scenario, format: 'messages' }, IN_PROCESS);
+    const { files } = await exportRun({ scenario, format: 'messages' }, IN_PROCESS);
     const [header, ...lines] = files[0]!.text
       .trimEnd()
       .split('\n')

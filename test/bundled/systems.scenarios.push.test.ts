@@ -1,7 +1,8 @@
 // Promise: the answer to a bundled system fits a screen, and shows everybody who was affected.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { loadScenario, simulate } from '../../sim/app/api/index.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { loadScenario } from '../../sim/core/inputs/load.ts';
 import { isAffected } from '../../sim/core/analysis/result/service-tree.ts';
 import { perform } from '../app/cli/captured.ts';
 

@@ -2,7 +2,11 @@
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { renderPage } from '../../reports/page/render-page.ts';
 import { drawSketch } from '../../reports/sketch/sketch.ts';
-import { compare, drill, find, parse } from '../../sim/app/api/index.ts';
+import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
+import { compare } from '../../sim/core/features/compare/compare.ts';
+import { find } from '../../sim/core/features/find/find.ts';
+import { parse } from '../../sim/core/inputs/load.ts';
+import { drill } from '../../sim/tools/live/drill/library.ts';
 import { describeAlerts } from '../../sim/tools/review/alerts/document.ts';
 import { drawAlerts } from '../../sim/tools/review/alerts/figures.ts';
 import { describeCapacity } from '../../sim/tools/review/capacity/document.ts';
@@ -122,7 +126,9 @@ const pages: Readonly<Record<string, () => string | Promise<string>>> = {
     }),
   comparison: async () => {
     const file = fileWith('shop.yaml', lost);
-    return (await compare({ a: file, b: file, setB: { 'queues.orders.type': 'quorum' }, seeds: 2 })).report();
+    return (
+      await compare({ a: file, b: file, setB: { 'queues.orders.type': 'quorum' }, seeds: 2 }, rulesHook)
+    ).report();
   },
   drill: async () => {
     const result = await drill(ignoresCancel, { only: ['connection-closed', 'consumer-cancelled'] });

@@ -8,7 +8,8 @@ import { layOutBands, NARROW } from '../../reports/sweep/chart-style.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { buildMessageViews } from '../../reports/views/message-rows.ts';
 import { frameWholeRun } from '../../reports/views/scene.ts';
-import { parse, simulate } from '../../sim/app/api/index.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { parse } from '../../sim/core/inputs/load.ts';
 import { flatten } from '../../sim/core/document/blocks.ts';
 import { TWO_FAULTS } from './services.ts';
 

@@ -1,6 +1,7 @@
 /** Promise: filters, lists and their limits keep to the table of outcomes. `counts.browser.test.ts` clicks through them. */
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../sim/app/api/index.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { parse } from '../../sim/core/inputs/load.ts';
 import { RowListings } from '../../sim/core/analysis/answer/report-data/format/row-listings.ts';
 import { FAN_OUT } from './services.ts';
 import { LISTED_RANGES_MAX, type ListedRange, readListing } from '../../sim/core/analysis/answer/index.ts';

@@ -16,7 +16,8 @@ import {
 import { describeInBrief } from '../../reports/sections/in-brief.ts';
 import { html } from '../../reports/page/markup.ts';
 import { buildPageLanes, matchLanes } from '../../reports/views/page-lanes.ts';
-import { parse, simulate } from '../../sim/app/api/index.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { parse } from '../../sim/core/inputs/load.ts';
 import { buildServiceTree } from '../../sim/core/analysis/result/service-tree.ts';
 import { listSubscribers, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
 import { ORDER_CHAIN } from './services.ts';

@@ -63,11 +63,6 @@ const imports: readonly Fixture[] = [
   importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/clauses`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/why/message-fates`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),
-  importing(
-    `${ANALYSIS}/answer/report-data`,
-    `${ANALYSIS}/answer/released-json`,
-    'only serves released JSON',
-  ),
   ...['facts/cluster', 'why/chain', 'verdict/impacts', 'answer/caveats'].map((folder) =>
     importing('sim/core/fixes', `${ANALYSIS}/${folder}`, 'internal to its stage'),
   ),
@@ -337,24 +332,6 @@ const names: readonly Fixture[] = [
   allowed('test/model/kernel/own-row.ts', "type Row = string;\nexport const a: Row = '';"),
 ];
 
-const words: readonly Fixture[] = [
-  refused('sim/model/kernel/old-variable.ts', 'export const gravity = 0;', "say 'rating'"),
-  refused('sim/model/kernel/old-function.ts', 'export function buildTwin() {\n  return 0;\n}', "'buildTwin'"),
-  refused('sim/model/kernel/old-field.ts', 'export const a = { storyLines: 0 };', "'storyLines'"),
-  refused(
-    'sim/model/kernel/old-local.ts',
-    'export const a = ({ story }: { story: 0 }) => [story];',
-    "'story'",
-  ),
-  refused('sim/model/kernel/old-figures.ts', 'export const a = 0;', "'old-figures'"),
-  allowed(
-    'sim/model/kernel/released-field.ts',
-    'export const a = ({ gravity: rating }: { gravity: 0 }) => rating;',
-  ),
-  allowed('sim/model/kernel/similar-words.ts', 'export const history = { configure: 0, listWindows: 0 };'),
-  allowed('reports/drawn.ts', 'export const figures = [];'),
-];
-
 const findings = new Map<string, string[]>();
 let folder = '';
 
@@ -369,7 +346,6 @@ beforeAll(() => {
     ...causes,
     ...claimants,
     ...names,
-    ...words,
   ]) {
     const target = path.join(folder, file);
     mkdirSync(path.dirname(target), { recursive: true });
@@ -429,10 +405,6 @@ describe('leaders come from states.ts', () => {
 
 describe('functions are verbs, and type names are unique', () => {
   test.each(names)('oxlint judges the declarations in $file correctly', expectFinding);
-});
-
-describe('retired words stay out of names', () => {
-  test.each(words)('oxlint judges the words in $file correctly', expectFinding);
 });
 
 function expectFinding({ file, message }: Fixture): void {

@@ -1,10 +1,18 @@
 /** The commands of the command line as functions. They print nothing and write no files. */
 import { compare } from '../../core/features/compare/compare.ts';
-import { find } from '../../core/features/find/find.ts';
+import { find, type FindResult } from '../../core/features/find/find.ts';
+import type { SearchRequest } from '../../core/features/find/search-plan.ts';
 import { gallery } from '../../core/features/gallery/gallery.ts';
-import { matrix, run, seeds } from '../../core/features/run/run.ts';
+import type { RunRequest, SweepRequest } from '../../core/features/run/plan.ts';
+import { matrix, run, type RunsResult, seeds } from '../../core/features/run/run.ts';
 import { test } from '../../core/features/test/test.ts';
-import { allowFields, requireFields, SEARCH_FIELDS, SET_FIELDS } from './require-fields.ts';
+import {
+  allowFields,
+  type LibraryCommand,
+  requireFields,
+  SEARCH_FIELDS,
+  SET_FIELDS,
+} from './require-fields.ts';
 import { toolCommands } from './tools/commands.ts';
 
 const SWEEP_FIELDS = {
@@ -19,15 +27,25 @@ const simulatorCommands = {
     ...SET_FIELDS,
     ...allowFields('setA', 'setB', 'seed', 'seeds', 'onComparison'),
   }),
-  find: requireFields('find', find, { cluster: 'value', ...SET_FIELDS, ...SEARCH_FIELDS }),
+  find: requireFields<LibraryCommand<SearchRequest, FindResult>>('find', find, {
+    cluster: 'value',
+    ...SET_FIELDS,
+    ...SEARCH_FIELDS,
+  }),
   gallery: requireFields('gallery', gallery, { ...allowFields('hazards', 'seeds') }),
-  matrix: requireFields('matrix', matrix, { files: 'list', ...SWEEP_FIELDS }),
-  run: requireFields('run', run, {
+  matrix: requireFields<LibraryCommand<SweepRequest, RunsResult>>('matrix', matrix, {
+    files: 'list',
+    ...SWEEP_FIELDS,
+  }),
+  run: requireFields<LibraryCommand<RunRequest, RunsResult>>('run', run, {
     files: 'list',
     ...SWEEP_FIELDS,
     ...allowFields('runbook', 'fault', 'onTraceLine', 'forReport'),
   }),
-  sweep: requireFields('sweep', seeds, { files: 'list', ...SWEEP_FIELDS }),
+  sweep: requireFields<LibraryCommand<SweepRequest, RunsResult>>('sweep', seeds, {
+    files: 'list',
+    ...SWEEP_FIELDS,
+  }),
   test: requireFields('test', test, {
     ...SET_FIELDS,
     ...allowFields(

@@ -21,11 +21,13 @@ export const SEARCH_FIELDS = allowFields(
   'hooks',
 );
 
+export type LibraryCommand<Request, Result> = (request: Request, options?: FeatureOptions) => Promise<Result>;
+
 /**
  * Returns a function that rejects a request without its required fields, instead of failing somewhere inside. It warns
- * of unknown ones.
+ * of unknown ones. Its result has no `internal`; name a `Call` without that field to keep it out of the types, too.
  */
-export function requireFields<Call extends (request: never, options?: FeatureOptions) => Promise<unknown>>(
+export function requireFields<Call extends LibraryCommand<never, object>>(
   name: string,
   call: Call,
   fields: { readonly [field in keyof NonNullable<Parameters<Call>[0]>]-?: 'list' | 'value' | 'optional' },
@@ -53,7 +55,8 @@ export function requireFields<Call extends (request: never, options?: FeatureOpt
       jobs: true,
       host: true,
     });
-    return call(request as never, { ...options, ...rulesHook });
+    const result = await call(request as never, { ...options, ...rulesHook });
+    return Object.fromEntries(Object.entries(result).filter(([field]) => field !== 'internal'));
   };
   return checked as unknown as Call;
 }

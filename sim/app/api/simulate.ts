@@ -1,7 +1,8 @@
-import type { RunWithHistory, SimulateOptions } from '../../core/engine/scenario-run.ts';
+import type { SimulateOptions } from '../../core/engine/scenario-run.ts';
 import { simulate as simulateRun } from '../../core/engine/simulate.ts';
-import { warnOfUnknownOptions } from '../../core/inputs/check-arguments.ts';
+import { pickKnownOptions } from '../../core/inputs/check-arguments.ts';
 import type { Scenario } from '../../core/scenario/model.ts';
+import { type LibraryRun, toLibraryRun } from './library-run.ts';
 
 /**
  * Runs a scenario with one seed to its verdict, synchronously. The same scenario and seed yield the same run on every
@@ -9,14 +10,13 @@ import type { Scenario } from '../../core/scenario/model.ts';
  * the cluster of the scenario cannot form or cannot fit the heap, and InvariantError (or any other error) only for bugs
  * in Watership.
  */
-export function simulate(scenario: Scenario, options: SimulateOptions = {}): RunWithHistory {
-  warnOfUnknownOptions('simulate', options, {
+export function simulate(scenario: Scenario, options: SimulateOptions = {}): LibraryRun {
+  const known = pickKnownOptions('simulate', options, {
     seed: true,
     fastForward: true,
     forReport: true,
     onTraceLine: true,
-    onJournal: true,
     onProgress: true,
   });
-  return simulateRun(scenario, options);
+  return toLibraryRun(simulateRun(scenario, known));
 }

@@ -6,9 +6,9 @@ import type { RehearsalOutcome } from '../scenario/rehearsal.ts';
 import type { Journal } from '../../model/kernel/journal.ts';
 import type { ResourceSeries } from '../../model/world/records/resource-metrics.ts';
 import type { Impact, Judgement } from '../analysis/verdict/index.ts';
-import type { ClientOutage, MessageFigures, RunResult } from '../analysis/result/result.ts';
+import type { ClientOutage, MessageMetrics, RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause, SubscriberWait } from '../analysis/why/index.ts';
-import type { FixedRunReport, RunReport, StoryStep } from '../analysis/answer/index.ts';
+import type { FixedRunReport, RunReport, TimelineStep } from '../analysis/answer/index.ts';
 import type { OutcomeRow } from '../analysis/result/outcome-rows.ts';
 import type { OutcomeSeries } from '../analysis/result/job-outcomes.ts';
 
@@ -21,13 +21,6 @@ export interface SimulateOptions {
   readonly forReport?: boolean;
   /** Receives the journal as NDJSON, one line per call, line feed included. */
   readonly onTraceLine?: (line: string) => void;
-  /**
-   * For Watership's own exports: called with the journal and the history before the first record is written. Listeners
-   * must not intern words.
-   *
-   * @deprecated The journal and the history are internal. Use `onTraceLine` to receive the records.
-   */
-  readonly onJournal?: (journal: Journal, history: History) => void;
   /** Called now and then during the run, with its virtual time. */
   readonly onProgress?: (timeUs: number) => void;
 }
@@ -36,6 +29,8 @@ export type RunPhase = 'forming' | 'draining';
 
 /** Further options, for Watership's own code only. */
 export interface RunOptions extends SimulateOptions {
+  /** Called with the journal and the history before the first record is written. Listeners must not intern words. */
+  readonly onJournal?: (journal: Journal, history: History) => void;
   /**
    * The report is for a user who changes the experiment and watches the effect. It has only the beginning of each
    * message's life.
@@ -51,7 +46,7 @@ export interface RunOptions extends SimulateOptions {
   /** Called when a stage of a rehearsal begins. */
   readonly onStage?: (timeUs: number) => void;
   /** For a run in slices: called once when it is interrupted, before the analysis, which can take seconds. */
-  readonly onInterrupted?: (timeUs: number, messages: MessageFigures) => void;
+  readonly onInterrupted?: (timeUs: number, messages: MessageMetrics) => void;
   /** For a run in slices: does synchronous work that Ctrl-C abandons by throwing. */
   readonly interruptibly?: <Result>(work: () => Result) => Result;
   /** Does each step of a run in slices, from forming the cluster to the analysis. It may abandon one and throw. */
@@ -85,7 +80,7 @@ export interface ScenarioRun {
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;
   /** The key events of the run in at most fifteen lines. Each line names the line that caused it. */
-  readonly story: readonly StoryStep[];
+  readonly story: readonly TimelineStep[];
   readonly judgement: Judgement;
   /**
    * Makes the report; null if the run was made without `forReport`. `replayCommand` is the command that repeats this
@@ -108,11 +103,7 @@ export interface RunOutcomes extends Iterable<OutcomeRow> {
 /** Run of this process. Its history and its outcomes stay here: they cannot be sent to another process. */
 export interface RunWithHistory extends ScenarioRun {
   readonly outcomes: RunOutcomes;
-  /**
-   * The nodes, queues, faults and clients of the cluster over time, for Watership's own exports.
-   *
-   * @deprecated The history is internal. Use `result.timeline`.
-   */
+  /** The nodes, queues, faults and clients of the cluster over time. */
   readonly history: History;
   /** Memory and disk of each node over time. Only collected with `forReport` or `keepsResourceSeries`. */
   readonly resourceSeries?: ResourceSeries;

@@ -2,12 +2,12 @@
 import { isScenario } from '../scenario/is-scenario.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { readPackageVersion } from './package.ts';
-import type { RunWithHistory, SimulateOptions } from './scenario-run.ts';
+import type { RunWithHistory, RunOptions } from './scenario-run.ts';
 import { runToVerdict, simulateInSlices as inSlicesAs } from './run-to-verdict.ts';
 import { requireHeap } from './heap-check.ts';
 
 /** Runs a scenario with one seed to its verdict. `app/api/simulate.ts` lists what it throws. */
-export function simulate(scenario: Scenario, options: SimulateOptions = {}): RunWithHistory {
+export function simulate(scenario: Scenario, options: RunOptions = {}): RunWithHistory {
   // TypeScript prevents this mistake, but callers in JavaScript can make it.
   if (!isScenario(scenario))
     throw new TypeError('simulate takes one scenario, from loadScenario(FILE) or defineScenario({ ... })');
@@ -21,7 +21,7 @@ export function simulate(scenario: Scenario, options: SimulateOptions = {}): Run
  */
 export async function simulateInSlices(
   scenario: Scenario,
-  options: SimulateOptions,
+  options: RunOptions,
   isInterrupted: () => Promise<boolean>,
 ): Promise<RunWithHistory> {
   requireHeap(scenario);

@@ -16,10 +16,7 @@ type SimulateWithHistory = (
 /** What a probe can do in the process that runs it. */
 export interface ProbeContext {
   /** Runs a scenario, with its own seed by default. Rejects if the feature is cancelled. */
-  readonly simulate: (
-    scenario: Scenario,
-    options?: Omit<SimulateOptions, 'onJournal'>,
-  ) => Promise<ScenarioRun>;
+  readonly simulate: (scenario: Scenario, options?: SimulateOptions) => Promise<ScenarioRun>;
   /** The same runs, with access to their journal and history. */
   readonly [ENGINE]: { readonly simulate: SimulateWithHistory };
   /** Call this between the steps of other long work. Rejects if the feature is cancelled. */

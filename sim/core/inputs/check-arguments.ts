@@ -48,6 +48,18 @@ export function warnOfUnknownOptions<Options>(
     if (!names.includes(name)) console.warn(`watership: ${describeUnknownOption(caller, name, names)}`);
 }
 
+/** Warns like `warnOfUnknownOptions`, and leaves those options out, so that none reaches an internal one of its name. */
+export function pickKnownOptions<Options extends object>(
+  caller: string,
+  options: Options,
+  known: NoInfer<Record<keyof Options, unknown>>,
+): Options {
+  warnOfUnknownOptions(caller, options, known);
+  return Object.fromEntries(
+    Object.entries(options).filter(([name]) => Object.hasOwn(known, name)),
+  ) as Options;
+}
+
 function describeUnknownOption(caller: string, name: string, names: readonly string[]): string {
   return `${caller} has no option "${name}": ${didYouMean(name, names) ?? `use ${names.join(', ')}`}`;
 }

@@ -12,7 +12,7 @@ export type {
 } from '../../model/world/records/observation.ts';
 export type { TimelineLine } from '../analysis/answer/index.ts';
 export type {
-  Gravity,
+  Rating,
   Headline,
   HeadlineKind,
   QueueAtEnd,

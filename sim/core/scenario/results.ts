@@ -231,7 +231,7 @@ export const queueStates = ['running', 'syncing', 'down', 'stopped', 'crashed'] 
 export const clientStates = ['connected', 'disconnected', 'blocked', 'cancelled'] as const;
 
 /** What `fast_forward` did. Times and durations are in seconds. */
-export interface FastForwardFigures {
+export interface FastForwardSummary {
   /** The periods whose traffic was computed in bulk, with the number of messages published in each. */
   readonly periods: readonly { readonly from: number; readonly until: number; readonly published: number }[];
   /** Why traffic was simulated message by message for 10 s or more in all, the longest first. */
@@ -239,9 +239,6 @@ export interface FastForwardFigures {
   /** The messages that publishers never sent, because an alarm blocked them for more than 30 s. Absent if none. */
   readonly skipped_while_blocked?: number;
 }
-
-// The library released this type under the name on the left. The rest of the code uses the one on the right.
-export type { FastForwardFigures as FastForwardSummary };
 
 /** The keys of a workload's expectations that the service graph answers. */
 export const serviceMeasures = ['unprocessed', 'duplicates', 'outage'] as const;

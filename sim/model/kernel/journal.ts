@@ -158,19 +158,6 @@ export class Journal {
     }
   }
 
-  /** @deprecated Nothing checks these values. It remains for users of `onJournal`; use `record`. */
-  write(type: RecordType, f0 = 0, f1 = 0, f2 = 0, f3 = 0, f4 = 0, f5 = 0, f6 = 0, f7 = 0): number {
-    return this.writeSlots(type, f0, f1, f2, f3, f4, f5, f6, f7);
-  }
-
-  /** @deprecated Like `write`, with texts where their numbers belong. Use `record`. */
-  note(type: RecordType, ...fields: readonly (string | number | undefined)[]): number {
-    return this.writeSlots(
-      type,
-      ...fields.map((field = 0) => (typeof field === 'string' ? this.intern(field) : field)),
-    );
-  }
-
   /** Writes the slots of a record. Only `world/records/message-path.ts` calls this from outside, for speed. */
   private writeSlots<Slots extends readonly number[]>(
     type: RecordType<Heard, never, Slots>,

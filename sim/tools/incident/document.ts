@@ -43,7 +43,7 @@ import {
 } from '../../core/public/documents.ts';
 import { formatCommandLine, formatCounted, toExcerpt } from '../../core/public/wording.ts';
 import type { ExplainedIncident } from './replay/explanations.ts';
-import type { IncidentResult } from './incident.ts';
+import type { InternalIncidentResult } from './incident.ts';
 
 /** How much of each list a terminal shows without `--details`. */
 const BRIEF = { explained: 2, listed: 5, evidence: 3, unrecognized: 5, events: 40, others: 10 };
@@ -305,7 +305,7 @@ function compareEvents({ events }: ReplayReport): Blocks {
 
 /** What a terminal gets once the simulations have ended. `file` was to get the scenario; null if none was named. */
 export function describeSimulation(
-  { explained, report }: IncidentResult['internal'],
+  { explained, report }: InternalIncidentResult['internal'],
   file: string | null,
 ): Blocks {
   const seed = explained === null ? '' : ` --seed ${explained.replay.best.seed}`;

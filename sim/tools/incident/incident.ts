@@ -48,16 +48,25 @@ export interface IncidentResult {
   readonly data: ReturnType<typeof buildData>;
   /** The text of a scenario that reproduces the incident; null if the logs show no fault to replay. */
   readonly scenario: string | null;
-  /** For Watership's own text and pages. It may change in any version. */
+}
+
+/** Adds what the command's own text and pages need. */
+export interface InternalIncidentResult extends IncidentResult {
   readonly internal: { readonly report: IncidentReport; readonly explained: ExplainedIncident | null };
 }
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
-export function incident(request: IncidentRequest, options?: FeatureOptions): Promise<IncidentResult> {
+export function incident(
+  request: IncidentRequest,
+  options?: FeatureOptions,
+): Promise<InternalIncidentResult> {
   return runFeature((session) => explainIncident(request, session), options);
 }
 
-async function* explainIncident(request: IncidentRequest, session: Session): AsyncFeature<IncidentResult> {
+async function* explainIncident(
+  request: IncidentRequest,
+  session: Session,
+): AsyncFeature<InternalIncidentResult> {
   const given = readInputs(request);
   const files = given.conf.map((file) => readSettingsFile(file, readText(file)));
   const written = joinSettings(files);
@@ -104,7 +113,7 @@ function buildResult(
   fromLogs: LogReport,
   replayed: Replayed | null,
   release: string | undefined,
-): IncidentResult {
+): InternalIncidentResult {
   const report = fitToRelease(buildIncidentReport(examination, fromLogs, replayed), release);
   const { headline, leading, alsoHappened, diagnoses, unrecognized, replay, caveats, remarks } = report;
   const explained = replayed?.explained ?? null;

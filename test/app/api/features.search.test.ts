@@ -1,19 +1,7 @@
 // The features of the library return what their commands print, with and without workers.
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import {
-  alerts,
-  check,
-  compare,
-  exportRun,
-  find,
-  incident,
-  init,
-  parse,
-  test as testScenarios,
-  upgrade,
-  UsageError,
-} from '../../../sim/app/api/index.ts';
+import { commands, parseScenario, UsageError } from '../../../sim/app/api/index.ts';
 import { hostWithWorkers } from '../../core/experiments/in-process-workers.ts';
 import { fileWith, perform } from '../cli/captured.ts';
 
@@ -34,7 +22,7 @@ const asLine = (data: object): string => `${JSON.stringify(data)}\n`;
 
 test('upgrade on workers returns what the command prints without them', async () => {
   const { host, counts } = hostWithWorkers(2);
-  const { data } = await upgrade({ cluster: shop, to: '4.3' }, { host, jobs: 2 });
+  const { data } = await commands.upgrade({ cluster: shop, to: '4.3' }, { host, jobs: 2 });
   expect([counts.started, data.rehearsals.length > 1]).toEqual([2, true]);
   expect(asLine(data)).toBe(await printed('upgrade', shop, '--to', '4.3'));
 });
@@ -42,7 +30,7 @@ test('upgrade on workers returns what the command prints without them', async ()
 test('compare on workers passes on its pairs in the order of their seeds', async () => {
   const { host, counts } = hostWithWorkers(2);
   let lines = '';
-  const { same } = await compare(
+  const { same } = await commands.compare(
     {
       a: shop,
       b: shop,
@@ -59,7 +47,7 @@ test('compare on workers passes on its pairs in the order of their seeds', async
 test('alerts without promtool does not pass, and hands over a test for each run', async () => {
   const rules = fileWith('rules.yml', 'groups: [{ name: g, rules: [{ alert: NodeDown, expr: up == 0 }] }]');
   const tests: string[] = [];
-  const result = await alerts(
+  const result = await commands.alerts(
     {
       rules: [rules],
       scenarios: [shop],
@@ -74,8 +62,8 @@ test('alerts without promtool does not pass, and hands over a test for each run'
 });
 
 test('find takes a loaded scenario, and tries its faults too', async () => {
-  const cluster = parse(text, { set: { rabbitmq: '"3.10"', 'workloads.web.publish.rate': '2/s' } })[0]!;
-  const { passed, data, findings } = await find({
+  const cluster = parseScenario(text, { set: { rabbitmq: '"3.10"', 'workloads.web.publish.rate': '2/s' } });
+  const { passed, data, findings } = await commands.find({
     cluster,
     budget: { experiments: 6 },
   });
@@ -86,9 +74,9 @@ test('find takes a loaded scenario, and tries its faults too', async () => {
 });
 
 test('incident returns a scenario and an answer, which --answer prints', async () => {
-  const { data, answer, scenario } = await incident({ logs: [log], simulate: false });
+  const { data, answer, scenario } = await commands.incident({ logs: [log], simulate: false });
   expect(asLine(data)).toBe(await printed('incident', log, '--no-runs'));
-  expect(parse(scenario!)[0]!.chaos).not.toEqual([]);
+  expect(parseScenario(scenario!).chaos).not.toEqual([]);
   const { out } = await perform(['incident', log, '--no-runs', '--answer', 'json']);
   expect(JSON.parse(out)).toMatchObject({ answer });
 });
@@ -96,7 +84,7 @@ test('incident returns a scenario and an answer, which --answer prints', async (
 test('`test` reports a failed expectation and a wrong file, and skips the rest with bail', async () => {
   const failing = fileWith('failing.yaml', `${text}expect: { messages: { published: 0 } }\n`);
   const wrong = fileWith('wrong.yaml', 'name: wrong\nnodes: []\n');
-  const { passed, files } = await testScenarios({ files: [wrong, failing, shop], bail: 2 });
+  const { passed, files } = await commands.test({ files: [wrong, failing, shop], bail: 2 });
   expect(passed).toBe(false);
   expect(files).toMatchObject([
     { problems: [{ line: 2 }], cases: [] },
@@ -110,29 +98,32 @@ test('init makes a scenario that check accepts, and check does not pass a missin
     'definitions.json',
     '{ "queues": [{ "name": "orders", "vhost": "/", "durable": true }] }',
   );
-  const { scenario, caveats } = await init({ definitions, nodes: 'a,b,c' });
+  const { scenario, caveats } = await commands.init({ definitions, nodes: 'a,b,c' });
   expect(caveats).toContainEqual(expect.stringContaining('is assumed'));
   const made = fileWith('made.yaml', scenario);
-  expect(await check({ files: [made] })).toMatchObject({ passed: true });
-  expect(await check({ files: [made, `${made}.missing`] })).toMatchObject({ passed: false });
+  expect(await commands.check({ files: [made] })).toMatchObject({ passed: true });
+  expect(await commands.check({ files: [made, `${made}.missing`] })).toMatchObject({ passed: false });
 });
 
-test('exportRun returns the text that the command prints, and a log for each node', async () => {
-  const { files } = await exportRun({ scenario: shop, format: 'jepsen' });
+test('export returns the text that the command prints, and a log for each node', async () => {
+  const { files } = await commands.export({ scenario: shop, format: 'jepsen' });
   expect(files.map((file) => file.text)).toEqual([
     (await perform(['export', shop, '--format', 'jepsen'])).out,
   ]);
-  const logs = await exportRun({ scenario: parse(text)[0]!, format: 'logs' });
+  const logs = await commands.export({ scenario: parseScenario(text), format: 'logs' });
   expect(logs.files.map(({ name }) => name)).toEqual(['rabbit@rabbit1.log', 'rabbit@rabbit2.log']);
 });
 
 test.each([
-  ['an unknown version', () => upgrade({ cluster: shop, to: '9.9' })],
-  ['set for a loaded scenario', () => upgrade({ cluster: parse(text)[0]!, to: '4.3', set: { seed: 2 } })],
-  ['an empty budget', () => find({ cluster: shop, budget: { experiments: 0 } })],
-  ['no seeds', () => compare({ a: shop, b: shop, seeds: 0 })],
-  ['no rules', () => alerts({ rules: [] })],
-  ['a missing log', () => incident({ logs: [`${log}.missing`] })],
+  ['an unknown version', () => commands.upgrade({ cluster: shop, to: '9.9' })],
+  [
+    'set for a loaded scenario',
+    () => commands.upgrade({ cluster: parseScenario(text), to: '4.3', set: { seed: 2 } }),
+  ],
+  ['an empty budget', () => commands.find({ cluster: shop, budget: { experiments: 0 } })],
+  ['no seeds', () => commands.compare({ a: shop, b: shop, seeds: 0 })],
+  ['no rules', () => commands.alerts({ rules: [] })],
+  ['a missing log', () => commands.incident({ logs: [`${log}.missing`] })],
 ])('a request with %s is rejected with UsageError', async (_, call) => {
   await expect(call()).rejects.toThrow(UsageError);
 });

@@ -1,12 +1,11 @@
 // The library (`import … from 'watership'`): it loads scenarios from files and texts, has the same runs as the
 // command line, and its errors name their place.
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   commands,
-  htmlReport,
-  judgeSeeds,
-  load,
-  parse,
+  loadScenario,
+  parseScenario,
+  renderReport,
   type Scenario,
   ScenarioError,
   simulate,
@@ -34,29 +33,29 @@ describe('a run', () => {
       '--json',
       '--no-remedies',
     ]);
-    const [scenario] = load(file, { set: { net_ticktime: '8s' } });
-    expect(simulate(scenario!, { seed: 9 }).result).toEqual(JSON.parse(out));
+    const scenario = loadScenario(file, { set: { net_ticktime: '8s' } });
+    expect(simulate(scenario, { seed: 9 }).result).toEqual(JSON.parse(out));
   });
 
   test('simulate uses the seed of the scenario by default, and refuses a fraction as a seed', () => {
-    const [scenario] = parse(text);
-    expect(simulate(scenario!).result.seed).toBe(4);
-    expect(() => simulate(scenario!, { seed: 1.5 })).toThrow(RangeError);
-    expect(() => simulate(scenario!, { seed: Number.NaN })).toThrow('a seed is a whole number, not NaN');
+    const scenario = parseScenario(text);
+    expect(simulate(scenario).result.seed).toBe(4);
+    expect(() => simulate(scenario, { seed: 1.5 })).toThrow(RangeError);
+    expect(() => simulate(scenario, { seed: Number.NaN })).toThrow('a seed is a whole number, not NaN');
   });
 
   test('simulate refuses anything but one loaded scenario', () => {
-    const list: unknown = parse(text);
+    const list: unknown = [parseScenario(text)];
     expect(() => simulate(list as Scenario)).toThrow('loadScenario(FILE)');
     expect(() => simulate({ name: 'plain', nodes: ['a'] } as unknown as Scenario)).toThrow(TypeError);
     expect(() => simulate(undefined as unknown as Scenario)).toThrow(TypeError);
   });
 
   test('simulate passes on journal lines and progress', () => {
-    const [scenario] = parse(text);
+    const scenario = parseScenario(text);
     const lines: string[] = [];
     const times: number[] = [];
-    simulate(scenario!, {
+    simulate(scenario, {
       onTraceLine: (line) => lines.push(line),
       onProgress: (timeUs) => times.push(timeUs),
     });
@@ -65,30 +64,35 @@ describe('a run', () => {
     expect(times.length).toBeGreaterThan(0);
   });
 
-  test('htmlReport needs a run with forReport', async () => {
-    const [scenario] = parse(text);
-    const html = await htmlReport(simulate(scenario!, { forReport: true }), 'npx watership run <here>');
+  test('renderReport needs a run with forReport', async () => {
+    const scenario = parseScenario(text);
+    const html = await renderReport(simulate(scenario, { forReport: true }), 'npx watership run <here>');
     expect(html).toContain('npx watership run &lt;here&gt;');
-    await expect(htmlReport(simulate(scenario!), '')).rejects.toThrow(RangeError);
+    await expect(renderReport(simulate(scenario), '')).rejects.toThrow(RangeError);
   });
 
-  test('judgeSeeds judges an expectation over several seeds', () => {
-    const [scenario] = parse(`${text}expect: { sometimes: { messages: { published: { min: 1000 } } } }\n`);
-    const judgements = [1, 2].map((seed) => simulate(scenario!, { seed }).judgement);
-    expect(judgeSeeds(scenario!.expect, judgements)).toMatchObject([
-      { held: false, observed: '0 of 2 seeds' },
-    ]);
+  test('simulate keeps the journal and the history to itself', () => {
+    const onJournal = vi.fn<() => void>();
+    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const run = simulate(parseScenario(text), { onJournal } as never);
+    expect(onJournal).not.toHaveBeenCalled();
+    expect(run).not.toHaveProperty('history');
   });
 });
 
-test('the library has its documented names, and every released one', async () => {
-  const released =
-    'InvariantError ScenarioError UsageError alerts audit capacity check compare drill exportRun find gallery ' +
-    'htmlReport incident init judgeSeeds load matrix parse rankFindings rehearse run seeds simulate test upgrade ' +
-    'withRemedies';
-  const added = 'commands defineScenario findFix loadScenario parseScenario renderReport verify';
+test('the library has its documented names', async () => {
+  const names =
+    'InvariantError ScenarioError UsageError commands defineScenario drill findFix loadScenario parseScenario ' +
+    'rehearse renderReport simulate verify';
   const library = await import('../../../sim/app/api/index.ts');
-  expect(Object.keys(library).toSorted()).toEqual(`${released} ${added}`.split(' ').toSorted());
+  expect(Object.keys(library).toSorted()).toEqual(names.split(' '));
+});
+
+test('a command leaves out what only the command line needs', async () => {
+  const result = await commands.run({ files: [file], remedies: false }, { jobs: 1 });
+  expect(result.passed).toBe(true);
+  expect(result).not.toHaveProperty('internal');
 });
 
 test.each([
@@ -100,27 +104,30 @@ test.each([
 });
 
 describe('a scenario', () => {
-  test('load returns one scenario for each cell of a matrix', () => {
-    const cells = load(file, { set: { 'matrix.net_ticktime': ['8s', '60s'] } });
-    expect(cells.map(({ netTicktimeUs }) => netTicktimeUs)).toEqual([8_000_000, 60_000_000]);
+  test('loadScenario takes one cell of a matrix', () => {
+    const loadCells = (cells: readonly string[]) =>
+      loadScenario(file, { set: { 'matrix.net_ticktime': cells } });
+    expect(loadCells(['8s']).netTicktimeUs).toBe(8_000_000);
+    expect(() => loadCells(['8s', '60s'])).toThrow('pick one');
   });
 
   test('`set` takes values, YAML texts, or a list of changes in their order', () => {
-    expect(parse(text, { set: { seed: 12 } })[0]?.seed).toBe(12);
-    expect(parse(text, { set: { nodes: '[rabbit1, rabbit2, c]' } })[0]?.nodes).toHaveLength(3);
+    expect(parseScenario(text, { set: { seed: 12 } }).seed).toBe(12);
+    expect(parseScenario(text, { set: { nodes: '[rabbit1, rabbit2, c]' } }).nodes).toHaveLength(3);
     const twice = [
       ['seed', '1'],
       ['seed', '2'],
     ] as const;
-    expect(parse(text, { set: twice })[0]?.seed).toBe(2);
+    expect(parseScenario(text, { set: twice }).seed).toBe(2);
   });
 
-  test('parse reads a scenario in JSON', () => {
-    expect(parse(JSON.stringify({ name: 'json', nodes: ['a'] }))[0]?.name).toBe('json');
+  test('parseScenario reads a scenario in JSON', () => {
+    expect(parseScenario(JSON.stringify({ name: 'json', nodes: ['a'] })).name).toBe('json');
   });
 
-  test('parse throws one error with the places of all mistakes', () => {
-    const wrong = (): unknown => parse('name: x\nnodes: [a]\nchoas: []\nsettle: 8\n', { name: 'x.yaml' });
+  test('parseScenario throws one error with the places of all mistakes', () => {
+    const wrong = (): unknown =>
+      parseScenario('name: x\nnodes: [a]\nchoas: []\nsettle: 8\n', { name: 'x.yaml' });
     expect(wrong).toThrow(ScenarioError);
     expect(wrong).toThrow('did you mean');
     try {
@@ -133,13 +140,13 @@ describe('a scenario', () => {
     }
   });
 
-  test('load throws a ScenarioError for a missing file', () => {
-    expect(() => load('nowhere.yaml')).toThrow(ScenarioError);
+  test('loadScenario throws a ScenarioError for a missing file', () => {
+    expect(() => loadScenario('nowhere.yaml')).toThrow(ScenarioError);
   });
 
-  test('parse accepts unmodelled settings with allowUnmodelled', () => {
+  test('parseScenario accepts unmodelled settings with allowUnmodelled', () => {
     const set = { config: { vm_memory_calculation_strategy: 'rss' } };
-    expect(() => parse(text, { set })).toThrow(ScenarioError);
-    expect(parse(text, { set, allowUnmodelled: true })).toHaveLength(1);
+    expect(() => parseScenario(text, { set })).toThrow(ScenarioError);
+    expect(parseScenario(text, { set, allowUnmodelled: true }).name).toBe('small');
   });
 });

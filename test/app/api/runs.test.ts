@@ -1,13 +1,6 @@
-// `run`, `seeds`, `matrix` and `gallery` as functions, and baselines through `test`.
+// `run`, `sweep`, `matrix` and `gallery` as functions, and baselines through `test`.
 import { expect, test } from 'vitest';
-import {
-  gallery,
-  matrix,
-  run,
-  seeds,
-  test as testScenarios,
-  UsageError,
-} from '../../../sim/app/api/index.ts';
+import { commands, UsageError } from '../../../sim/app/api/index.ts';
 import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
 import { getDefaultHost } from '../../../sim/core/experiments/host.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from '../cli/captured.ts';
@@ -25,13 +18,16 @@ test('`run` on workers streams the results that the command prints', async () =>
   const { host, counts } = hostWithWorkers(2);
   let lines = '';
   const onResult = (result: object): void => void (lines += `${JSON.stringify(result)}\n`);
-  const { passed, result } = await run({ files: [idle], seeds: 4, onResult }, { host, jobs: 2 });
+  const { passed, result } = await commands.run({ files: [idle], seeds: 4, onResult }, { host, jobs: 2 });
   expect([passed, result?.seed, counts.started]).toEqual([true, 1, 2]);
   expect(lines).toBe((await perform(['run', idle, '--seeds', '4', '--json'])).out);
 });
 
 test('`matrix` returns the answer of the command, each configuration, and the page', async () => {
-  const result = await matrix({ files: [idle], set: { 'matrix.net_ticktime': '[8s, 60s]' } }, using(lossy));
+  const result = await commands.matrix(
+    { files: [idle], set: { 'matrix.net_ticktime': '[8s, 60s]' } },
+    using(lossy),
+  );
   const args = [
     'matrix',
     idle,
@@ -51,21 +47,21 @@ test('`matrix` returns the answer of the command, each configuration, and the pa
 });
 
 test('an invalid file or an internal error is never reported as passed', async () => {
-  const invalid = await run({ files: [fileWith('invalid.yaml', 'name: x\n'), idle] }, using(lossy));
+  const invalid = await commands.run({ files: [fileWith('invalid.yaml', 'name: x\n'), idle] }, using(lossy));
   expect([invalid.passed, invalid.errors.length, invalid.result?.verdict]).toEqual([false, 1, 'passed']);
   const breaks = engine(() => {
     throw new TypeError('a bug');
   });
-  const broken = await run({ files: [idle], seed: 7 }, using(breaks));
+  const broken = await commands.run({ files: [idle], seed: 7 }, using(breaks));
   expect(broken).toMatchObject({ passed: false, answer: null, configurations: [{ verdict: 'unknown' }] });
   expect(broken.brokenRuns.map(({ rerun }) => rerun?.())).toEqual([`npx watership run ${idle} --seed 7`]);
   expect(await broken.report()).toBeNull();
 });
 
-test('`seeds` reports its progress, and stops when it is aborted', async () => {
+test('`sweep` reports its progress, and stops when it is aborted', async () => {
   const controller = new AbortController();
   const progress: string[] = [];
-  const running = seeds(
+  const running = commands.sweep(
     { files: [idle] },
     {
       ...using(lossy),
@@ -80,28 +76,28 @@ test('`seeds` reports its progress, and stops when it is aborted', async () => {
 });
 
 test('`gallery` does not pass a hazard that never occurs', async () => {
-  const { passed, data } = await gallery({ hazards: ['haz3'], seeds: 1 }, using(lossy));
+  const { passed, data } = await commands.gallery({ hazards: ['haz3'], seeds: 1 }, using(lossy));
   expect([passed, data.demos]).toMatchObject([false, [{ hazard: { id: 'HAZ-3' }, shown: false }]]);
 });
 
 test('`test` returns the text of an updated baseline, and compares with it', async () => {
   const request = { files: [idle], baseline: { file: inFolder('baseline.json') } };
-  const updated = await testScenarios(
+  const updated = await commands.test(
     { ...request, baseline: { ...request.baseline, update: true } },
     using(lossy),
   );
   fileWith('baseline.json', updated.baseline!);
-  expect((await testScenarios(request, using(lossy))).passed).toBe(true);
-  expect((await testScenarios({ ...request, set: { net_ticktime: '8s' } }, using(lossy))).passed).toBe(false);
+  expect((await commands.test(request, using(lossy))).passed).toBe(true);
+  expect((await commands.test({ ...request, set: { net_ticktime: '8s' } }, using(lossy))).passed).toBe(false);
 });
 
 test.each([
-  ['no files', () => run({ files: [] })],
-  ['no seeds', () => seeds({ files: [idle], seeds: 0 })],
-  ['a fractional seed', () => run({ files: [idle], seed: 1.5 })],
-  ['no matrix', () => matrix({ files: [idle] })],
-  ['an unknown hazard', () => gallery({ hazards: ['HAZ-300'] })],
-  ['a shard beyond the last', () => testScenarios({ files: [idle], shard: { index: 3, of: 2 } })],
+  ['no files', () => commands.run({ files: [] })],
+  ['no seeds', () => commands.sweep({ files: [idle], seeds: 0 })],
+  ['a fractional seed', () => commands.run({ files: [idle], seed: 1.5 })],
+  ['no matrix', () => commands.matrix({ files: [idle] })],
+  ['an unknown hazard', () => commands.gallery({ hazards: ['HAZ-300'] })],
+  ['a shard beyond the last', () => commands.test({ files: [idle], shard: { index: 3, of: 2 } })],
 ])('a request with %s is rejected with UsageError', async (_, call) => {
   await expect(call()).rejects.toThrow(UsageError);
 });

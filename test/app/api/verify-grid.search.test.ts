@@ -1,9 +1,9 @@
 // Promise: a fix for "survives" says which of the failed cells it cures.
 import { expect, test } from 'vitest';
-import { parse, verify } from '../../../sim/app/api/index.ts';
+import { parseScenario, verify } from '../../../sim/app/api/index.ts';
 
 test('the message of verify says how the failed cells fare with the fix', async () => {
-  const [scenario] = parse(`name: kiln
+  const scenario = parseScenario(`name: kiln
 rabbitmq: "4.2"
 nodes: [n1, n2, n3]
 queues: [{ name: tiles, type: quorum }]
@@ -12,6 +12,6 @@ workloads:
     publish: { routing_key: tiles, via: [n1, n2, n3], rate: 1/s, stop: 10s, confirms: true, republish_unconfirmed: true }
   - { name: oven, consume: { queue: tiles, via: [n1, n2, n3], prefetch: 10, reconnect: never } }
 expect: { survives: any_node }`);
-  const { message } = await verify(scenario!, { fix: true, seeds: 1, jobs: 1 });
+  const { message } = await verify(scenario, { fix: true, seeds: 1, jobs: 1 });
   expect(message).toMatch(/^Caveats\n[^]*^ {2}This fixes/m);
 });

@@ -5,7 +5,9 @@ import process from 'node:process';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
-import { findFix, parse, simulate } from '../../../sim/app/api/index.ts';
+import { findFix } from '../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 import { applyAdvice } from '../../../sim/core/features/run/apply-advice.ts';
 import { findSetupRisks } from '../../../sim/tools/review/rules/setup-risks.ts';
 

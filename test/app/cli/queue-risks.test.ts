@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { importEstate } from '../../../bench/estate/definitions.ts';
 import { renderQueueTable } from '../../../reports/sections/queue-table.ts';
-import { run } from '../../../sim/app/api/index.ts';
+import { rulesHook } from '../../../sim/app/shared/rules-hook.ts';
+import { run } from '../../../sim/core/features/run/run.ts';
 import type { QueueSurvey } from '../../../sim/core/analysis/result/queue-risks.ts';
 import { describeExposedQueues, describeQueueClasses } from '../../../sim/core/document/queue-risks.ts';
 import type { Blocks } from '../../../sim/core/document/blocks.ts';
@@ -38,20 +39,24 @@ test('a run without advice lists the queues that lost messages, those at risk an
   expect(out).toMatch(/\(2\): "eu\/many", "few"\n.*\(3\): .*"urgent".*\n.*\(1\): "idle"\n/);
 });
 
-test('the library has the same data, also on the page of a repeated run, and sweeps have none', async () => {
+test('the feature returns the same data, also on the page of a repeated run, and sweeps have none', async () => {
   const request = { files: [fileWith('mixed.yaml', SCENARIO)], remedies: false };
-  const single = await run(request, { jobs: 1 });
+  const single = await run(request, { ...rulesHook, jobs: 1 });
   const risks = single.result!.queue_risks!;
   expect(groupByKind(risks.as_written)).toEqual({ unreplicated_queue: ['eu/many', 'few', 'urgent'] });
   expect(risks.untested).toEqual(['idle']);
   expect(risks.with_advice).toBeUndefined();
   expect(await single.report({ form: 'static' })).toContain('id="queue-table"');
-  expect((await run({ ...request, seeds: 2 }, { jobs: 1 })).result).not.toHaveProperty('queue_risks');
+  expect((await run({ ...request, seeds: 2 }, { ...rulesHook, jobs: 1 })).result).not.toHaveProperty(
+    'queue_risks',
+  );
 });
 
 test('two queues are not surveyed', async () => {
   const files = [fileWith('two.yaml', SCENARIO.replaceAll(/.*(?:urgent|idle).*\n/g, ''))];
-  expect((await run({ files, remedies: false }, { jobs: 1 })).result).not.toHaveProperty('queue_risks');
+  expect((await run({ files, remedies: false }, { ...rulesHook, jobs: 1 })).result).not.toHaveProperty(
+    'queue_risks',
+  );
 });
 
 test.each(['', 'matrix: { queues.few.type: [classic] }'])(

@@ -116,17 +116,17 @@ describe('the packed package', () => {
   });
 
   test('a stack trace of the installed library names its functions', () => {
-    const program = `import { load } from 'watership';
-      try { load('missing.yaml'); } catch (error) { console.log(error.stack); }`;
+    const program = `import { loadScenario } from 'watership';
+      try { loadScenario('missing.yaml'); } catch (error) { console.log(error.stack); }`;
     expect(node('--input-type=module', '--eval', program).stdout).toMatch(/at \w{4,} \(.*program\.cjs:\d+/);
   });
 
   test('the package can be imported to simulate and to write reports', () => {
     writeFileSync(
       path.join(project, 'uses.js'),
-      `import { htmlReport, load, simulate } from 'watership';
-       const run = simulate(load('orders.yaml')[0], { seed: 3, forReport: true });
-       const page = await htmlReport(run, 'again');
+      `import { loadScenario, renderReport, simulate } from 'watership';
+       const run = simulate(loadScenario('orders.yaml'), { seed: 3, forReport: true });
+       const page = await renderReport(run, 'again');
        console.log(run.result.verdict, run.result.seed, run.result.messages.published, page.slice(0, 15));`,
     );
     const { stdout, stderr } = node('uses.js');
@@ -135,10 +135,10 @@ describe('the packed package', () => {
   });
 
   test('a feature of the installed library runs on workers, also if Node was started with --eval', () => {
-    const program = `import { compare } from 'watership';
+    const program = `import { commands } from 'watership';
       let here = 0;
       const onProgress = ({ running }) => (here += running === null ? 0 : 1);
-      const { same, comparisons } = await compare({ a: 'orders.yaml', b: 'orders.yaml', seeds: 2 }, { jobs: 2, onProgress });
+      const { same, comparisons } = await commands.compare({ a: 'orders.yaml', b: 'orders.yaml', seeds: 2 }, { jobs: 2, onProgress });
       console.log(same, comparisons.length, 'runs here: ' + here);`;
     const { stdout, stderr } = node('--input-type=module', '--eval', program);
     expect([stdout, stderr]).toEqual(['true 2 runs here: 0\n', '']);
@@ -147,11 +147,11 @@ describe('the packed package', () => {
   test('the types of the package are valid without skipLibCheck, and find mistakes', () => {
     writeFileSync(
       path.join(project, 'wrong.ts'),
-      `import { defineScenario, load, simulate, type RunResult } from 'watership';
-       export const result: RunResult = simulate(load('orders.yaml')[0]!).result;
+      `import { defineScenario, loadScenario, simulate, type RunResult } from 'watership';
+       export const result: RunResult = simulate(loadScenario('orders.yaml')).result;
        export const lost: number = result.messages.confirmed_lost;
        result.messages.confirmed_loss;
-       simulate(load('orders.yaml')[0]!, { sede: 3 });
+       simulate(loadScenario('orders.yaml'), { sede: 3 });
        defineScenario({ name: 'x', nodes: ['a'], chaos: [{ at: '1s', kil: 'a' }] });`,
     );
     const tsc = (file: string): string =>

@@ -8,7 +8,8 @@ import { argv, stdout, versions } from 'node:process';
 import { renderReport } from '../../../reports/write-report.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
 import { loadFile } from '../../../sim/core/scenario/load.ts';
-import { parse, rehearse } from '../../../sim/app/api/index.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
+import { rehearse } from '../../../sim/tools/live/serve/rehearse.ts';
 import { type ServiceLog, services } from '../../tools/live/serve/services.ts';
 
 /** The output of the program. */

@@ -4,7 +4,7 @@ import { toErrorReply, type WorkerReply } from '../../../sim/core/experiments/jo
 import { runProbe } from '../../../sim/core/experiments/probe.ts';
 import type { StartWorker } from '../../../sim/core/experiments/worker.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
-import { simulate } from '../../../sim/app/api/index.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
 
 const context = {
   nowMs: () => 0,

@@ -7,7 +7,7 @@ import type { FeatureProgress } from '../../../sim/core/experiments/progress.ts'
 import { measureAll, type Rounds, runUntil } from '../../../sim/core/experiments/rounds.ts';
 import { runFeature } from '../../../sim/core/experiments/runner.ts';
 import type { StartWorker } from '../../../sim/core/experiments/worker.ts';
-import { parse } from '../../../sim/app/api/index.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 import { hostWithWorkers } from './in-process-workers.ts';
 
 const scenario = parse('name: idle\nnodes: [rabbit1]\n')[0]!;

@@ -1,7 +1,9 @@
 // Everyday mistakes of applications get their real cause, and the fix that their users would make.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { load, parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
+import { findFix } from '../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { load, parse } from '../../../sim/core/inputs/load.ts';
 import { describeChange } from '../../../sim/core/document/advice.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 
@@ -21,7 +23,7 @@ test('counting by x-death ends on 3.12, and on 4.0 gets the advice to use a head
   const [old] = parse(readFileSync(file, 'utf8').replace('"4.0"', '"3.12"'));
   expect(simulate(old!).result.work.parked).toBe(5);
   const [scenario] = load(file);
-  const advice = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this;
+  const advice = findFix(scenario!, simulate(scenario!)).result.answer.do_this;
   expect(advice?.sentence).toContain('count attempts in a custom header');
 });
 
@@ -35,7 +37,7 @@ workloads:
   - { name: worker, consume: { client: celery, queue: jobs, start: 2s } }
 chaos: [{ at: 1s, dependency_down: worker, for: 3s }]
 `);
-  const advice = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this;
+  const advice = findFix(scenario!, simulate(scenario!)).result.answer.do_this;
   const printed = renderTerminal(describeChange({ do_this: advice }))
     .split('\n')
     .map((line) => line.trim());

@@ -1,12 +1,14 @@
 // Advice removes the cause that "Why" cites, even where another change would give the same figures.
 import { expect, test } from 'vitest';
-import { parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
+import { findFix } from '../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 import { listCosts } from '../../../sim/core/fixes/advice/step-reasons.ts';
 import { offerSettings } from './offered-edits.ts';
 
 function findAdvice(text: string) {
   const [scenario] = parse(`name: causes\n${text}`);
-  return withRemedies(scenario!, simulate(scenario!)).result.answer.do_this;
+  return findFix(scenario!, simulate(scenario!)).result.answer.do_this;
 }
 
 function advise(text: string): string {

@@ -4,7 +4,9 @@ import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { applyAdvice } from '../../../sim/core/features/run/apply-advice.ts';
 import { measureDamage } from '../../../sim/core/analysis/result/ordering.ts';
 import { compareDamage } from '../../../bench/planted/damage-order.ts';
-import { parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
+import { findFix } from '../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 import { readHazardDemoFiles } from '../../../sim/core/features/gallery/hazard-demos.ts';
 import { getOrInsert } from '../../../sim/model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
@@ -65,7 +67,7 @@ const results = new Map<string, RunResult>();
 const demos = readHazardDemoFiles([...Object.keys(preventable), ...notBySetting]);
 
 function advise(scenario: Scenario): RunResult {
-  return withRemedies(scenario, simulate(scenario)).result;
+  return findFix(scenario, simulate(scenario)).result;
 }
 
 function findDemo(hazard: string): Scenario {

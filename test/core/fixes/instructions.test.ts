@@ -1,6 +1,6 @@
 // Which edits a setting or recipe offers, and how they read.
 import { expect, test } from 'vitest';
-import { parse } from '../../../sim/app/api/index.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 import { formatInstruction, listChanges } from '../../../sim/core/fixes/edits/edit.ts';
 import { offerRecipe, offerSettings } from './offered-edits.ts';
 

@@ -1,6 +1,7 @@
 // Promise: the search for fixes after a large run reduces the scenario, and says what it left out.
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../sim/app/api/index.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 import { addRemedies } from '../../../sim/core/fixes/with-remedies.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 

@@ -1,6 +1,8 @@
 // Promise: unroutable messages count as lost if their subscriber's queue should have been there.
 import { expect, test } from 'vitest';
-import { parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
+import { findFix } from '../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 
 const load = (consumer: string) =>
   parse(`name: news
@@ -14,7 +16,7 @@ workloads:
 
 test('a durable queue that its consumer declares late loses jobs, unless it is predeclared', () => {
   const scenario = load('start: 5s, declare: { durable: true }');
-  const { damage, set } = withRemedies(scenario, simulate(scenario)).result.answer.do_this!;
+  const { damage, set } = findFix(scenario, simulate(scenario)).result.answer.do_this!;
   expect([damage?.before.gone, damage?.after.gone]).toEqual([4, 0]);
   expect(set?.map((change) => change.split('=')[0])).toEqual(['queues.+', 'bindings.+']);
 });

@@ -1,10 +1,12 @@
 // A workload can run into a limit without any fault. The answer then cites that limit, and shows the run without it.
 import { expect, test } from 'vitest';
-import { parse, simulate, withRemedies } from '../../../sim/app/api/index.ts';
+import { findFix } from '../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 
 function advise(text: string) {
   const [scenario] = parse(`name: limits\nrabbitmq: "4.1"\nnodes: [mq1]\n${text}`);
-  const { answer, availability } = withRemedies(scenario!, simulate(scenario!)).result;
+  const { answer, availability } = findFix(scenario!, simulate(scenario!)).result;
   const cited = answer.chain!.links.flatMap(({ settings }) => settings.map(({ path }) => path));
   return {
     cited,

@@ -1,7 +1,7 @@
 // Each row of the table of broker settings works from the scenario to the file of a real broker.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, expectTypeOf, test } from 'vitest';
-import { parse } from '../../../sim/app/api/index.ts';
+import { parse } from '../../../sim/core/inputs/load.ts';
 import { notModelledYet } from '../../../sim/core/scenario/checks/not-modelled.ts';
 import type { SettingFields } from '../../../sim/model/catalog/versions/settings/row.ts';
 import { type RowField, settingRows } from '../../../sim/model/catalog/versions/settings/rows.ts';

@@ -186,22 +186,6 @@ describe('records', () => {
     expect(heard).toEqual([[1, 1, true, 1000]]);
   });
 
-  test('the deprecated ways to write give the same records', () => {
-    const [named, noted, written] = [0, 1, 2].map(() => new Journal({ nowUs: 7 })) as [
-      Journal,
-      Journal,
-      Journal,
-    ];
-    named.record(confirmed, {
-      node: 'rabbit1',
-      message: { publisher: 3, sequence: 17 },
-      latencyUs: 40,
-    } as never);
-    noted.note(confirmed, 'rabbit1', 3, 17, 40);
-    written.write(confirmed, written.intern('rabbit1'), 3, 17, 40);
-    expect([noted.hash(), written.hash()]).toEqual([named.hash(), named.hash()]);
-  });
-
   test('the journal refuses slots that are not safe integers', () => {
     const journal = new Journal({ nowUs: 0 });
     for (const value of [0.5, NaN, Infinity, 2 ** 53]) {

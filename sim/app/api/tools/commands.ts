@@ -1,14 +1,21 @@
 /** The commands of the tools as functions. */
-import { alerts } from '../../../tools/review/alerts/alerts.ts';
+import { alerts, type AlertsRequest, type AlertsResult } from '../../../tools/review/alerts/alerts.ts';
 import { audit } from '../../../tools/review/audit/audit.ts';
-import { capacity } from '../../../tools/review/capacity/capacity.ts';
+import { capacity, type CapacityResult } from '../../../tools/review/capacity/capacity.ts';
+import type { CapacityRequest } from '../../../tools/review/capacity/request.ts';
 import { check } from '../../../tools/review/check/check.ts';
 import { exportRun } from '../../../tools/conform/export/export-run.ts';
 import { find, type FindResult } from '../../../core/features/find/find.ts';
-import { incident } from '../../../tools/incident/incident.ts';
+import { incident, type IncidentRequest, type IncidentResult } from '../../../tools/incident/incident.ts';
 import { init } from '../../../tools/review/init/init.ts';
-import { upgrade } from '../../../tools/review/upgrade/upgrade.ts';
-import { allowFields, requireFields, SEARCH_FIELDS, SET_FIELDS } from '../require-fields.ts';
+import { upgrade, type UpgradeRequest, type UpgradeResult } from '../../../tools/review/upgrade/upgrade.ts';
+import {
+  allowFields,
+  type LibraryCommand,
+  requireFields,
+  SEARCH_FIELDS,
+  SET_FIELDS,
+} from '../require-fields.ts';
 import type { FeatureOptions } from '../../../core/experiments/runner.ts';
 import {
   createClusterReader,
@@ -43,7 +50,7 @@ const initChecked: typeof init = (cluster, options) => {
 };
 
 export const toolCommands = {
-  alerts: requireFields('alerts', alerts, {
+  alerts: requireFields<LibraryCommand<AlertsRequest, AlertsResult>>('alerts', alerts, {
     rules: 'list',
     ...SET_FIELDS,
     ...allowFields(
@@ -77,7 +84,7 @@ export const toolCommands = {
       'onAborted',
     ),
   }),
-  capacity: requireFields('capacity', capacity, {
+  capacity: requireFields<LibraryCommand<CapacityRequest, CapacityResult>>('capacity', capacity, {
     cluster: 'value',
     ...SET_FIELDS,
     ...allowFields(
@@ -104,7 +111,7 @@ export const toolCommands = {
     ...allowFields('seed', 'fault', 'message', 'intervalMs', 'startMs', 'open'),
   }),
   find: requireFields('find', findInCluster, { cluster: 'value', ...SET_FIELDS, ...SEARCH_FIELDS }),
-  incident: requireFields('incident', incident, {
+  incident: requireFields<LibraryCommand<IncidentRequest, IncidentResult>>('incident', incident, {
     logs: 'list',
     ...allowFields(
       'onLogsRead',
@@ -122,7 +129,7 @@ export const toolCommands = {
     ),
   }),
   init: initChecked,
-  upgrade: requireFields('upgrade', upgrade, {
+  upgrade: requireFields<LibraryCommand<UpgradeRequest, UpgradeResult>>('upgrade', upgrade, {
     cluster: 'value',
     to: 'value',
     ...allowFields('set', 'onNote', 'from', 'rehearse'),

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { BrokenRun, FeatureOptions } from '../../../core/experiments/runner.ts';
 import { describeInterruptedSearch, describeSearch } from '../../../core/features/find/document.ts';
-import { find, findInShard, type FindResult, runSearch } from '../../../core/features/find/find.ts';
+import { find, findInShard, type InternalFindResult, runSearch } from '../../../core/features/find/find.ts';
 import type { FindingFile } from '../../../core/features/find/search.ts';
 import type { Weakness } from '../../../core/features/find/weaknesses.ts';
 import type { SearchHooks, SearchRequest } from '../../../core/features/find/search-plan.ts';
@@ -129,7 +129,7 @@ function writeFiles(listFiles: () => readonly FindingFile[], { out, inputs }: Fi
 }
 
 async function presentFindings(
-  result: FindResult & Drafts,
+  result: InternalFindResult & Drafts,
   output: FindOutput,
   terminal: Terminal,
 ): Promise<ExitCode> {

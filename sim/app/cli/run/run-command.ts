@@ -4,7 +4,7 @@ import { formatCounted, formatNumber, formatSeconds } from '../../../core/analys
 import { pointToNext, type WrittenFiles } from '../../../core/document/first-screen.ts';
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import type { RunListener } from '../../../core/features/run/run-sets.ts';
-import { runScenarios, type RunsResult } from '../../../core/features/run/run.ts';
+import { runScenarios, type InternalRunsResult } from '../../../core/features/run/run.ts';
 import { hasMoreToTry } from '../../../core/fixes/measures/needs-fix.ts';
 import { listInputFiles } from '../../../core/inputs/scenario-files.ts';
 import { UsageError } from '../../../core/inputs/usage-error.ts';
@@ -132,14 +132,14 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
   });
 }
 
-function chooseExitCode({ passed, errors, brokenRuns }: RunsResult): ExitCode {
+function chooseExitCode({ passed, errors, brokenRuns }: InternalRunsResult): ExitCode {
   if (brokenRuns.length > 0) return ExitCode.defect;
   if (errors.length > 0) return ExitCode.wrongUse;
   return passed ? ExitCode.held : ExitCode.failed;
 }
 
 async function writeFiles(
-  result: RunsResult,
+  result: InternalRunsResult,
   { report, trace, picture, patch }: OutputFiles,
   { json, quiet, form, details, reportForm, open, kind }: RunCommandOptions,
   context: CommandContext,

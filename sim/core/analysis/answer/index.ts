@@ -59,8 +59,6 @@ export {
   type RowListing,
   type RunReport,
   type StopSpan,
-  type StoryLine,
-  type StoryStep,
   TIMELINE_EVENTS_MAX,
   type TimelineCell,
   type TimelineKind,

@@ -11,7 +11,7 @@ import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
 import type { Damage } from './damage.ts';
 import type { DividedWait } from './wait-parts.ts';
-import type { Gravity, HeadlineKind } from './headline-kind.ts';
+import type { Rating, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { StepTable } from './advice-steps.ts';
@@ -26,7 +26,7 @@ export interface Answer {
   readonly verdict: string;
   /** What people see instead of `verdict`, such as `Stalled` or `Blocked`. Its wording may change. */
   readonly label?: string;
-  readonly gravity: Gravity;
+  readonly gravity: Rating;
   /** The impact, as a sentence: `260 of 2,715 confirmed messages were lost.` */
   readonly what_happened: string;
   /** The text that follows the label in the terminal. It avoids repeating the label. */

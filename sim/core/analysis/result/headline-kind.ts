@@ -55,4 +55,4 @@ export type HeadlineKind = OutcomeKind | StallKind | 'parked' | 'refused';
  * `unsure`: messages are gone, were delivered twice or are in danger, or clients had to wait. `good`: nothing of the
  * kind.
  */
-export type Gravity = 'bad' | 'unsure' | 'good';
+export type Rating = 'bad' | 'unsure' | 'good';

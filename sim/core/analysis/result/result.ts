@@ -14,7 +14,7 @@ import type { NodeResources } from '../../../model/world/records/resource-metric
 import type { BrokerVersion } from '../../../model/catalog/versions/versions.ts';
 import type { Answer } from './answer.ts';
 import type {
-  FastForwardFigures,
+  FastForwardSummary,
   AvailabilityMetric,
   LimitName,
   MessageMetric,
@@ -29,7 +29,7 @@ import type { QueueRisks } from './queue-risks.ts';
 import type { ServiceGraph } from './services.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
-import type { Gravity, HeadlineKind, OutcomeKind, StallKind } from './headline-kind.ts';
+import type { Rating, HeadlineKind, OutcomeKind, StallKind } from './headline-kind.ts';
 import type { RunSeries } from './series.ts';
 
 /** The verdict on the expectations. `unknown` means that the run reached a limit before the answer was known. */
@@ -75,11 +75,11 @@ export interface RunOutcome {
   readonly foreseen: Foreseen | null;
   readonly sentence: string;
   /** The parts of `messages.unconfirmed_lost`. Absent if that is 0, and from results of earlier releases. */
-  readonly unconfirmed?: UnconfirmedFigures;
+  readonly unconfirmed?: UnconfirmedCounts;
 }
 
 /** Messages that got no confirm and reached no consumer. */
-export interface UnconfirmedFigures {
+export interface UnconfirmedCounts {
   /** They are gone, and the broker did not say so. */
   readonly lost: number;
   readonly nacked: number;
@@ -131,7 +131,7 @@ export interface Stall {
 /** The first thing to read about a run: the worst that happened to its jobs (`work`), or its worst stall. */
 export interface Headline {
   readonly kind: HeadlineKind;
-  readonly gravity: Gravity;
+  readonly gravity: Rating;
   /** Its place in the ordering of runs. Absent from results of earlier releases. */
   readonly level?: DamageLevel;
   /** The fate of the messages and the stalls in words, the worst first. */
@@ -178,18 +178,18 @@ export interface WorstClients {
  * Numbers of messages with each fate, as in docs/reference/scenario-expectations.md. Releases without streams have
  * no `missed`.
  */
-export type MessageFigures = { readonly [metric in MessageMetric]: number };
+export type MessageMetrics = { readonly [metric in MessageMetric]: number };
 
 /**
  * Availability in seconds, over the time in which the workloads wanted to work. Null if nothing could be measured (no
  * confirms, no consumer).
  */
-export type AvailabilityFigures = { readonly [metric in AvailabilityMetric]: number | null };
+export type AvailabilityMetrics = { readonly [metric in AvailabilityMetric]: number | null };
 
 export type { MessageOutcome } from '../../scenario/results.ts';
 
 /** Messages that met the same fate for the same reason. */
-export interface CauseFigures {
+export interface CauseSummary {
   readonly hazard: CitedHazard;
   readonly rule: string;
   readonly outcome: MessageOutcome;
@@ -206,7 +206,7 @@ export interface CauseFigures {
 }
 
 /** Messages that no queue was meant to take: nobody had subscribed to them, or the client that wanted them had left. */
-export interface UnroutableFigures {
+export interface UnroutableSummary {
   /**
    * The exchange; empty for answers to a caller, and for messages that were on their way to the queue of such a client.
    */
@@ -219,7 +219,7 @@ export interface UnroutableFigures {
 }
 
 /** A note: an answer to a question of an operator that metrics and causes do not answer. */
-export interface NoteFigures {
+export interface NoteSummary {
   /** The kind of the note, such as `policy_matches_nothing`. Later releases may add kinds. */
   readonly kind: string;
   /** The line of the scenario that the note is about, if there is one. */
@@ -235,12 +235,9 @@ export interface NoteFigures {
 }
 
 export type {
-  ObservedClassicQueue as ClassicQueueAtEnd,
-  ObservedNode as NodeAtEnd,
   ObservedNodeState as NodeState,
   ObservedQueue as QueueAtEnd,
   ObservedQueueState as QueueState,
-  ObservedQuorumQueue as QuorumQueueAtEnd,
 } from '../../../model/world/records/observation.ts';
 
 /** The view that one node has of a queue, if nodes disagree. */
@@ -269,8 +266,8 @@ export interface Remedy {
   readonly command: string;
   /** The result in words, such as `0 lost, 21.0 s without confirms`. */
   readonly answer: string;
-  readonly messages: MessageFigures;
-  readonly availability: AvailabilityFigures;
+  readonly messages: MessageMetrics;
+  readonly availability: AvailabilityMetrics;
   readonly worst_clients: WorstClients;
 }
 
@@ -326,17 +323,17 @@ export interface RunResult {
   readonly work: Work;
   /** The service graph. Absent from results of real clusters and of earlier releases. */
   readonly services?: ServiceGraph;
-  readonly messages: MessageFigures;
+  readonly messages: MessageMetrics;
   readonly series: RunSeries;
   /** The timeline of the first screen. Absent from results of real clusters and of earlier releases. */
   readonly lanes?: RunLanes;
   /** Absent unless the run was made with `fast_forward`. */
-  readonly fast_forward?: FastForwardFigures;
+  readonly fast_forward?: FastForwardSummary;
   /** Absent unless a split-brain ended in favour of a side that alone had some messages. */
   readonly at_stake?: readonly MessagesAtStake[];
   /** Memory and disk, by node. Absent from results of real clusters and of earlier releases. */
   readonly resources?: Readonly<Record<string, NodeResources>>;
-  readonly availability: AvailabilityFigures;
+  readonly availability: AvailabilityMetrics;
   readonly worst_clients: WorstClients;
   /** The waits for new messages of a second or more, the longest first. Absent from results of earlier releases. */
   readonly queue_waits?: readonly QueueWait[];
@@ -352,8 +349,8 @@ export interface RunResult {
   readonly by_queue: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** What the rules of `audit` find. Only `run` adds it, to a single run of three or more queues. */
   readonly queue_risks?: QueueRisks;
-  readonly causes: readonly CauseFigures[];
-  readonly unroutable: readonly UnroutableFigures[];
+  readonly causes: readonly CauseSummary[];
+  readonly unroutable: readonly UnroutableSummary[];
   /** Stalls, the worst first. */
   readonly standstills: readonly Stall[];
   /**
@@ -362,7 +359,7 @@ export interface RunResult {
    */
   readonly remedies?: readonly CauseRemedies[];
   /** Notes. Those that explain an impact come first. */
-  readonly notes: readonly NoteFigures[];
+  readonly notes: readonly NoteSummary[];
   /** The members of the cluster, as the metadata of each node lists them. */
   readonly members: Readonly<Record<string, readonly string[]>>;
   /** The nodes that each node considers running. */
@@ -404,12 +401,7 @@ type AddedLater =
   | 'standstills'
   | 'notes';
 
-/** @deprecated Use {@link Stall}. */
-export type Standstill = Stall;
-/** @deprecated Use {@link StallKind}. */
-export type StandstillKind = StallKind;
-
-export type { FastForwardFigures, Gravity, HeadlineKind, OutcomeKind, RunSeries, StallKind };
+export type { FastForwardSummary, Rating, HeadlineKind, OutcomeKind, RunSeries, StallKind };
 export type { SeriesKind, SeriesPoint } from './series.ts';
 export type {
   NodeResources,
@@ -419,15 +411,3 @@ export type {
 import type { ProtocolName } from '../../../model/world/records/protocols.ts';
 import type { OutboxWait, QueueWait } from './outage.ts';
 import type { StepOutcome } from './step-outcome.ts';
-
-// The library released these types under the names on the left. The rest of the code uses the ones on the right.
-export type {
-  MessageFigures as MessageMetrics,
-  AvailabilityFigures as AvailabilityMetrics,
-  CauseFigures as CauseSummary,
-  UnroutableFigures as UnroutableSummary,
-  UnconfirmedFigures as UnconfirmedCounts,
-  NoteFigures as NoteSummary,
-  FastForwardFigures as FastForwardSummary,
-  Gravity as Rating,
-};

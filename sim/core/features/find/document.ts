@@ -38,7 +38,7 @@ import type { Block, Document } from '../../document/document.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
 import type { BestRemedy } from './cluster-remedies.ts';
-import type { FindResult } from './find.ts';
+import type { InternalFindResult } from './find.ts';
 import type { ReproducedWeakness } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
 import type { Weakness } from './weaknesses.ts';
@@ -65,7 +65,7 @@ export interface FindDocumentOptions {
 }
 
 export function describeSearch(
-  result: FindResult,
+  result: InternalFindResult,
   { files = [], report = null }: FindDocumentOptions = {},
 ): Document {
   const { answer, complete, internal } = result;

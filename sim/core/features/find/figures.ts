@@ -9,7 +9,7 @@ import type { RunReport } from '../../analysis/answer/index.ts';
 import { simulate } from '../../engine/simulate.ts';
 import { type HandlerModules, listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { loadText } from '../../scenario/load.ts';
-import type { FindResult } from './find.ts';
+import type { InternalFindResult } from './find.ts';
 import type { ReproducedWeakness } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
 import { nameCoverage } from './wording.ts';
@@ -20,7 +20,7 @@ const STYLE = `
 .covered .meter{display:block;height:8px;margin-top:3px;background:var(--hairline);border-radius:4px;overflow:hidden}
 .covered .meter span{display:block;height:100%;background:var(--leader)}`;
 
-export function drawSearch({ internal: { plan, found } }: FindResult): Drawings {
+export function drawSearch({ internal: { plan, found } }: InternalFindResult): Drawings {
   const run = plan.scenario ? reproduce(found.findings[0], listHandlerModules(plan.scenario)) : null;
   if (run === null) return { figures: { picture: drawCoverage(found.covered) }, style: STYLE };
   const timelines = html`<p class="caption">

@@ -68,7 +68,10 @@ export interface FindResult {
   /** The weaknesses, and the parts of the search that were skipped. */
   readonly findings: readonly Finding[];
   readonly brokenRuns: readonly BrokenRun[];
-  /** For Watership's own text and pages. It may change in any version. */
+}
+
+/** Adds what the command's own text and pages need. */
+export interface InternalFindResult extends FindResult {
   readonly internal: {
     /** Only the name is known if the budget ran out while the cluster was read. */
     readonly plan: Pick<SearchPlan, 'name' | 'commandWords'> & Partial<SearchPlan>;
@@ -79,7 +82,7 @@ export interface FindResult {
 }
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
-export async function find(request: SearchRequest, options?: FeatureOptions): Promise<FindResult> {
+export async function find(request: SearchRequest, options?: FeatureOptions): Promise<InternalFindResult> {
   const nowMs = getClock(options ?? {});
   const beganMs = nowMs();
   const { budget } = request;
@@ -99,7 +102,7 @@ function deductTime(budget: Budget, spentMs: number): Budget {
   return 'ms' in budget ? { ms: Math.max(1, budget.ms - spentMs) } : budget;
 }
 
-function buildUnreadResult({ cluster, seed = DEFAULT_SEED }: SearchRequest): FindResult {
+function buildUnreadResult({ cluster, seed = DEFAULT_SEED }: SearchRequest): InternalFindResult {
   const name = typeof cluster === 'string' ? cluster : 'cluster';
   const answer = buildUnreadAnswer();
   const found = { findings: [], covered: [], harmless: 0, remedies: [], best: null, unfinished: [] };
@@ -130,7 +133,7 @@ export function runSearch(
   hooks: SearchHooks,
   options?: FeatureOptions,
   budget = plan.budget,
-): Promise<FindResult> {
+): Promise<InternalFindResult> {
   return runFeature(
     (session) => searchAndAdvise(plan, hooks, session, startSearchDeadline(plan, session, options)),
     options,
@@ -171,7 +174,7 @@ async function* searchAndAdvise(
   hooks: SearchHooks,
   session: Session,
   deadline: Deadline | undefined,
-): AsyncFeature<FindResult> {
+): AsyncFeature<InternalFindResult> {
   const { scenario, name, commandWords, groups } = plan;
   const options = await buildSearchOptions(plan, hooks, session, deadline);
   const explored = yield* guardRuns(explore(getSearchedCluster(plan), options), deadline);

@@ -56,7 +56,10 @@ export interface RunsResult {
   readonly runbook: readonly RunbookStep[] | null;
   /** Renders the page that `--report` writes; null if there is no run to show. It may repeat a run. */
   report(options?: FeatureOptions & { readonly form?: ReportForm }): Promise<string | null>;
-  /** For Watership's own command line. */
+}
+
+/** Adds what the command's own text and pages need. */
+export interface InternalRunsResult extends RunsResult {
   readonly internal: {
     readonly sweep: SweepReport | null;
     /** The SVG that `--picture` writes; null if there is no run to show. It may repeat runs. */
@@ -71,17 +74,17 @@ export interface RunsResult {
 }
 
 /** Runs each scenario with the seeds that it asks for. Rejects with UsageError if the request is invalid. */
-export function run(request: RunRequest, options?: FeatureOptions): Promise<RunsResult> {
+export function run(request: RunRequest, options?: FeatureOptions): Promise<InternalRunsResult> {
   return runScenarios('run', request, options);
 }
 
 /** Like `run`, with at least 100 seeds by default. */
-export function seeds(request: SweepRequest, options?: FeatureOptions): Promise<RunsResult> {
+export function seeds(request: SweepRequest, options?: FeatureOptions): Promise<InternalRunsResult> {
   return runScenarios('seeds', request, options);
 }
 
 /** Like `run`, with at least 20 seeds of each matrix cell by default. The answer recommends a configuration. */
-export function matrix(request: SweepRequest, options?: FeatureOptions): Promise<RunsResult> {
+export function matrix(request: SweepRequest, options?: FeatureOptions): Promise<InternalRunsResult> {
   return runScenarios('matrix', request, options);
 }
 
@@ -90,9 +93,9 @@ export function runScenarios(
   given: RunRequest,
   options?: FeatureOptions,
   listener: RunListener = {},
-): Promise<RunsResult> {
+): Promise<InternalRunsResult> {
   const request = { ...given, remedies: kind !== 'matrix' && given.remedies !== false };
-  return runFeature(async function* (session): AsyncFeature<RunsResult> {
+  return runFeature(async function* (session): AsyncFeature<InternalRunsResult> {
     const plan = await buildRunPlan(kind, request, session, listener.showsComparison);
     if (listener.needsVerdict === true) refuseBeyondTimeLimit(plan.sets.map((set) => set.plan.scenario));
     if (listener.needsVerdict === true && plan.total === 1)
@@ -216,7 +219,7 @@ function summariseRuns(
   runner: SetRunner,
   sweep: SweepReport | null,
   broken: readonly BrokenRun[],
-): Omit<RunsResult, 'report' | 'internal'> {
+): Omit<RunsResult, 'report'> {
   const result = runner.shown?.shownRun?.result ?? null;
   const configurations = sets.map(toConfigurationResult);
   const errors = [
@@ -257,7 +260,7 @@ function getShownRun(
   remedies: boolean,
   { loadRules }: Session,
   answers: KnownAnswers,
-): RunsResult['internal']['shown'] {
+): InternalRunsResult['internal']['shown'] {
   if (shown === null) return null;
   const first = shown.shownRun!;
   // The terminal leads with the worst run, so a page must not open with a better one.

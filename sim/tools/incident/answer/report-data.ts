@@ -1,6 +1,6 @@
 /** What `incident` found, as the terminal and the page show it. Times in texts are on the clock of the logs. */
 import type { RecoveryPlan } from '../../../core/public/fixes.ts';
-import type { Gravity, Severity } from '../../../core/public/results.ts';
+import type { Rating, Severity } from '../../../core/public/results.ts';
 
 /** Everything that the logs show by themselves, before any simulation. */
 export interface LogReport {
@@ -24,7 +24,7 @@ export interface IncidentHeadline {
   /** The value that scripts compare, such as `Died`. */
   readonly verdict: string;
   readonly label: string;
-  readonly gravity: Gravity;
+  readonly gravity: Rating;
   readonly sentence: string;
   /** Names the nodes whose return the logs do not show. */
   readonly status?: string;

@@ -25,7 +25,7 @@ export interface RehearseOptions {
   readonly speed?: number;
   /** On real time: the port of the first node; the others follow. If absent, free ports are used. */
   readonly port?: number;
-  /** True to collect the data of a report, for `htmlReport`. */
+  /** True to collect the data of a report, for `renderReport`. */
   readonly forReport?: boolean;
 }
 
@@ -88,7 +88,7 @@ function createRehearsalCluster(stage: ClockedCluster): RehearsalCluster {
 
 /**
  * Runs a cluster while `application` runs, and returns the fate of the application's messages. `scenario` is a file, or
- * a scenario from `load`. Throws ScenarioError, and errors of `application`.
+ * a scenario from `loadScenario`. Throws ScenarioError, and errors of `application`.
  */
 export async function rehearse(
   scenario: string | Scenario,

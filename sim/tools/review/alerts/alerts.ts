@@ -62,16 +62,19 @@ export interface AlertsResult {
   /** One finding for each failure, and one for each rule that is ineffective or was not checked. */
   readonly findings: readonly Finding[];
   readonly brokenRuns: readonly BrokenRun[];
-  /** For Watership's own text and pages. It may change in any version. */
+}
+
+/** Adds what the command's own text and pages need. */
+export interface InternalAlertsResult extends AlertsResult {
   readonly internal: AlertsAnswer;
 }
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
-export function alerts(request: AlertsRequest, options?: FeatureOptions): Promise<AlertsResult> {
+export function alerts(request: AlertsRequest, options?: FeatureOptions): Promise<InternalAlertsResult> {
   return runFeature((session) => tryRules(request, session), options);
 }
 
-async function* tryRules(request: AlertsRequest, session: Session): AsyncFeature<AlertsResult> {
+async function* tryRules(request: AlertsRequest, session: Session): AsyncFeature<InternalAlertsResult> {
   const { rules, scenarios: files = [], environment = {} } = request;
   if (rules.length === 0) throw new UsageError('no Prometheus rule file was given');
   const own = rules.flatMap((file) => readRuleGroups(file, readText(file, RULE_BYTES_MAX)));

@@ -19,12 +19,18 @@ export interface CapacityResult {
   /** What `watership capacity --json` prints. */
   readonly data: ReturnType<typeof buildData>;
   readonly findings: readonly Finding[];
-  /** For Watership's own text and page. It may change in any version. */
+}
+
+/** Adds what the command's own text and pages need. */
+export interface InternalCapacityResult extends CapacityResult {
   readonly internal: Assessment & CapacityAnswer;
 }
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
-export async function capacity(request: CapacityRequest, options?: FeatureOptions): Promise<CapacityResult> {
+export async function capacity(
+  request: CapacityRequest,
+  options?: FeatureOptions,
+): Promise<InternalCapacityResult> {
   const question = readQuestion(request);
   const setup = buildSetup(
     await loadCluster({ ...request, settled: ['clients'] }, options?.signal),
@@ -33,7 +39,7 @@ export async function capacity(request: CapacityRequest, options?: FeatureOption
   return runFeature(() => planCapacity(setup, question), options);
 }
 
-function* planCapacity(setup: Setup, question: CapacityQuestion): Rounds<CapacityResult, unknown> {
+function* planCapacity(setup: Setup, question: CapacityQuestion): Rounds<InternalCapacityResult, unknown> {
   const assessment = yield* assess(setup, question);
   const release = findRelease(setup.scenario);
   const built = buildAnswer(assessment);

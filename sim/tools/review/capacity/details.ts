@@ -1,7 +1,7 @@
 /** The numbers behind a capacity answer, which `--details` and the page share. */
 import { formatBytes, formatCounted, formatNumber } from '../../../core/public/wording.ts';
 import type { Assessment, ConsumerOutage } from './assess.ts';
-import type { CapacityResult } from './capacity.ts';
+import type { InternalCapacityResult } from './capacity.ts';
 import { DISK_ERROR, PEAK_MEMORY_ERROR } from './forecast.ts';
 import { endsGrowth } from './queue-limits.ts';
 import { HOUR_S } from './request.ts';
@@ -25,7 +25,7 @@ export function buildQueueRows({ inflows, outage }: Assessment): readonly (reado
   });
 }
 
-export function findAdvisedChange({ answer, outage, setup }: CapacityResult['internal']) {
+export function findAdvisedChange({ answer, outage, setup }: InternalCapacityResult['internal']) {
   const fitLines = (lines: unknown) => fitToRelease({ lines }, findRelease(setup.scenario)).lines;
   return outage?.changes.find(
     ({ clauses, lines }) =>

@@ -23,14 +23,14 @@ import {
 } from '../../../core/public/documents.ts';
 import { findRelease, fitToRelease } from '../../../core/public/versions.ts';
 import { formatCounted } from '../../../core/public/wording.ts';
-import type { CapacityResult } from './capacity.ts';
+import type { InternalCapacityResult } from './capacity.ts';
 import { findAdvisedChange, describeMethod, QUEUE_COLUMNS, buildQueueRows } from './details.ts';
 
 const QUEUES_SHOWN_MAX = 20;
 
 /** `report` is the file of the page. */
 export function describeCapacity(
-  internal: CapacityResult['internal'],
+  internal: InternalCapacityResult['internal'],
   { rerun, report = null }: { readonly rerun?: string; readonly report?: string | null } = {},
 ): Document {
   const { answer, verdict, setup, outage, also, needs, drain, next } = internal;
@@ -61,7 +61,7 @@ export function describeCapacity(
   };
 }
 
-function describeDetails(internal: CapacityResult['internal']): Blocks {
+function describeDetails(internal: InternalCapacityResult['internal']): Blocks {
   const { answer, outage } = internal;
   if (outage === null) return null;
   const lines = outage.changes.flatMap(

@@ -1,11 +1,11 @@
 /** The figures of a capacity plan: memory and disk during the outage, without and with the advised change. */
 import { type Drawings, type Html, renderUsageFigure } from '../../../core/public/figures.ts';
-import type { CapacityResult } from './capacity.ts';
+import type { InternalCapacityResult } from './capacity.ts';
 import { findAdvisedChange } from './details.ts';
 import { isCertain, type OutageTrial } from './fixes.ts';
 import { SECOND_US } from '../../../core/public/utilities.ts';
 
-export function drawCapacity(internal: CapacityResult['internal']): Drawings {
+export function drawCapacity(internal: InternalCapacityResult['internal']): Drawings {
   const { outage } = internal;
   const advised = findAdvisedChange(internal);
   return {

@@ -47,12 +47,18 @@ export interface UpgradeResult {
   readonly data: ReturnType<typeof buildData>;
   /** The obstacles, the outcome of the rehearsal, and what was not checked. */
   readonly findings: readonly Finding[];
-  /** For Watership's own text and pages. It may change in any version. */
+}
+
+/** Adds what the command's own text and pages need. */
+export interface InternalUpgradeResult extends UpgradeResult {
   readonly internal: UpgradeAnswer;
 }
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
-export async function upgrade(request: UpgradeRequest, options?: FeatureOptions): Promise<UpgradeResult> {
+export async function upgrade(
+  request: UpgradeRequest,
+  options?: FeatureOptions,
+): Promise<InternalUpgradeResult> {
   const settled = [
     ...(request.from === undefined ? [] : (['version', 'boot'] as const)),
     ...(request.rehearse === false ? (['clients'] as const) : []),
@@ -65,7 +71,10 @@ export async function upgrade(request: UpgradeRequest, options?: FeatureOptions)
   return runFeature(() => rehearseUpgrade(request, cluster), options);
 }
 
-function* rehearseUpgrade(request: UpgradeRequest, cluster: ModelledCluster): Rounds<UpgradeResult, unknown> {
+function* rehearseUpgrade(
+  request: UpgradeRequest,
+  cluster: ModelledCluster,
+): Rounds<InternalUpgradeResult, unknown> {
   const from = parseSeries('from', request.from ?? findCurrentSeries(cluster));
   const to = parseSeries('to', request.to);
   const plan = planUpgrade(cluster, from, to);

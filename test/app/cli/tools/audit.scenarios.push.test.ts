@@ -2,7 +2,8 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { audit, type AuditData } from '../../../../sim/app/api/index.ts';
+import { audit } from '../../../../sim/tools/review/audit/audit.ts';
+import type { AuditData } from '../../../../sim/tools/review/audit/audit-data.ts';
 import { getDefaultHost } from '../../../../sim/core/experiments/host.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 

@@ -1,6 +1,7 @@
 // "Why" has a block for each cause, which begins with the problems that it explains.
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { isSystem } from '../../../../sim/core/analysis/result/service-tree.ts';
 import { arrangeWhy } from '../../../../sim/core/analysis/words/why-blocks.ts';
 

@@ -1,7 +1,8 @@
 // Promise: scrapes give each node's samples at regular times, and change nothing about the run.
 import { expect, test } from 'vitest';
 import { collectMetrics, type Scrape } from '../../../../sim/core/engine/metrics/collect.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { readPackageVersion } from '../../../../sim/core/engine/package.ts';
 import { OpenRun } from '../../../../sim/core/engine/run-to-verdict.ts';
 

@@ -1,7 +1,7 @@
 // Promise: during a failure, metrics do what those of real nodes were seen to do, at the next scrape.
 import { expect, test } from 'vitest';
 import { collectMetrics, type Scrape } from '../../../../sim/core/engine/metrics/collect.ts';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { OpenRun } from '../../../../sim/core/engine/run-to-verdict.ts';
 
 const S = 1_000_000;

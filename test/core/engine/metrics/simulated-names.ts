@@ -1,7 +1,7 @@
 /** The samples that simulated nodes show at the end of some traffic on a classic and a quorum queue. */
 import { collectMetrics } from '../../../../sim/core/engine/metrics/collect.ts';
 import type { Endpoint, Sample } from '../../../../sim/core/engine/metrics/sample.ts';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { OpenRun } from '../../../../sim/core/engine/run-to-verdict.ts';
 
 export function simulatedSamples(rabbitmq: string, endpoint: Endpoint): readonly Sample[] {

@@ -5,7 +5,8 @@ import { selectSearchFaults } from '../../../../sim/core/faults/selections/searc
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';
 import { planAfterRestarts } from '../../../../sim/core/features/find/space.ts';
 import { computeSettledUs, Stage } from '../../../../sim/core/features/find/stage.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith } from './find-in.ts';
 
 test('the search finds that unsynchronised mirrors cannot replace a lost leader after a rolling restart', () => {

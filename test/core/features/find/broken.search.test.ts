@@ -4,7 +4,8 @@ import type { Simulate } from '../../../../sim/core/experiments/engine-types.ts'
 import { getDefaultHost } from '../../../../sim/core/experiments/host.ts';
 import { findInShard } from '../../../../sim/core/features/find/find.ts';
 import type { Weakness } from '../../../../sim/core/features/find/weaknesses.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith } from './find-in.ts';
 import { fileWith, inFolder, perform } from '../../../app/cli/captured.ts';
 

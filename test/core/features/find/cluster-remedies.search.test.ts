@@ -5,7 +5,8 @@ import { selectSearchFaults } from '../../../../sim/core/faults/selections/searc
 import { Weaknesses } from '../../../../sim/core/features/find/weaknesses.ts';
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';
 import { Stage } from '../../../../sim/core/features/find/stage.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { runAll } from './find-in.ts';
 
 /**

@@ -1,6 +1,7 @@
 /** A restart of the only node loses a message, and also fails two expectations, of which no fix can meet the first. */
 import { beforeAll, expect, test } from 'vitest';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import {
   examine,
   explore,

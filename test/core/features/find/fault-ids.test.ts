@@ -1,6 +1,6 @@
 // Promise: kept searches and shards of earlier releases still merge, because the ids of faults never change.
 import { expect, test } from 'vitest';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { selectSearchFaults } from '../../../../sim/core/faults/selections/search.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
 

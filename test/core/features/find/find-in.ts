@@ -1,7 +1,8 @@
 /** Runs a search in this process, and makes clusters to search. */
 import type { Rounds } from '../../../../sim/core/experiments/rounds.ts';
 import { explore, type Exploration, type SearchOptions } from '../../../../sim/core/features/find/search.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 
 /** Searches a cluster for weaknesses with at most this many experiments. */
 export function findIn(text: string, experiments: number, options: Partial<SearchOptions> = {}): Exploration {

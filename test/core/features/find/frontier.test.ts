@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { selectSearchFaults } from '../../../../sim/core/faults/selections/search.ts';
 import { Frontier } from '../../../../sim/core/features/find/frontier.ts';
 import type { FaultPlan } from '../../../../sim/core/features/find/space.ts';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
 
 const [scenario] = parse(clusterWith({ queues: quorumQueue }));

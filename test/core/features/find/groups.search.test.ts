@@ -1,7 +1,8 @@
 // Promise: a search on one queue of each kind reports what a search on all of them would, or does not group.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { groupQueues } from '../../../../sim/core/fixes/large-clusters/groups.ts';
 import { expandChanges, expandQueues } from '../../../../sim/core/fixes/edits/representatives.ts';
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';

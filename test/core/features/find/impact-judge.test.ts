@@ -4,7 +4,8 @@ import { selectSearchFaults } from '../../../../sim/core/faults/selections/searc
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';
 import { Stage } from '../../../../sim/core/features/find/stage.ts';
 import type { Stall } from '../../../../sim/core/analysis/result/result.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
 
 test('nodes that stay down count as a weakness after one fault, but not after two overlapping faults', () => {

@@ -4,7 +4,8 @@ import { selectSearchFaults } from '../../../../sim/core/faults/selections/searc
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';
 import type { Racks } from '../../../../sim/core/faults/racks.ts';
 import { computeSettledUs, Stage } from '../../../../sim/core/features/find/stage.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
 
 const plain = clusterWith({ queues: quorumQueue });

@@ -1,5 +1,5 @@
 /** What job-impacts.test.ts shares with affected-jobs.test.ts. */
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 
 export function run(queueArguments: string, consumer: string, more = '') {

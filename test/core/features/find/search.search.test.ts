@@ -1,7 +1,7 @@
 // Promise: `watership find` names the weaknesses of a cluster, and none if there are none.
 import { expect, test } from 'vitest';
 import { separateOwnFaults } from '../../../../sim/core/features/find/own-faults.ts';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith, findIn, quorumQueue } from './find-in.ts';
 
 /** The number of experiments that try every fault once. */

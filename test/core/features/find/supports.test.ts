@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { selectSearchFaults } from '../../../../sim/core/faults/selections/search.ts';
 import { computeSettledUs, Stage } from '../../../../sim/core/features/find/stage.ts';
 import { Supports } from '../../../../sim/core/features/find/supports.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith } from './find-in.ts';
 
 test('a message that rabbit1 takes in and rabbit2 keeps relies on both and on the link between them', () => {

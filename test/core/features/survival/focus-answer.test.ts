@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { arrangeWhy } from '../../../../sim/core/analysis/words/why-blocks.ts';
 import { focusAnswer } from '../../../../sim/core/features/survival/focus-answer.ts';
 import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { drawServiceSetup } from '../../../../bench/edits/service-setups.ts';
 import { SetupDice } from '../../../../bench/planted/dice.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { pickLongerOutage } from '../../../../sim/core/analysis/words/key-metrics.ts';
 import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
 import { measureWorkloadOutage } from '../../../../sim/core/analysis/result/workload-outage.ts';

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { findFix, parse, simulate } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { listChanges } from '../../../../sim/core/fixes/edits/edit.ts';
 import { reread } from '../../../../sim/core/fixes/edits/reread.ts';
 import { offerSettings } from '../offered-edits.ts';

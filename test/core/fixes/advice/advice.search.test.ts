@@ -4,13 +4,15 @@ import { describe, expect, test } from 'vitest';
 import type { Advice, Answer } from '../../../../sim/core/analysis/result/answer.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { parseOverride } from '../../../../sim/core/scenario/settings/overrides.ts';
-import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { writePodLines } from '../../../../sim/core/fixes/candidates/pod-lines.ts';
 import { restart } from './advised-runs.ts';
 
 function simulateAnswer(text: string): Answer {
   const [scenario] = parse(`name: advice\n${text}`);
-  return withRemedies(scenario!, simulate(scenario!), { goal: 'damage' }).result.answer;
+  return findFix(scenario!, simulate(scenario!), { goal: 'damage' }).result.answer;
 }
 
 function findAdvice(text: string): Advice {
@@ -196,7 +198,7 @@ test('a green run with a redelivery keeps its causes in `remedies`, and costs no
   const [scenario] = parse(
     `name: advice\n${restart('reconnect: 1s, processing_time: 1500ms').replace('60s', '9s')}`,
   );
-  const { headline, remedies } = withRemedies(scenario!, simulate(scenario!)).result;
+  const { headline, remedies } = findFix(scenario!, simulate(scenario!)).result;
   expect(headline.gravity).toBe('good');
   expect(remedies).toMatchObject([{ place: 0, tried: 0, remedies: [] }]);
 });
@@ -255,7 +257,7 @@ chaos: [{ at: 5s, power_off: rabbit1 }]
 settle: 90s
 matrix: { queues.orders.type: [classic, quorum] }
 `);
-  expect(withRemedies(classic!, simulate(classic!)).result.answer.do_this?.set).toContain(
+  expect(findFix(classic!, simulate(classic!)).result.answer.do_this?.set).toContain(
     'queues.orders.type=quorum',
   );
 });

@@ -1,6 +1,8 @@
 // The advice names the default client's connection timeout where its figures depend on it, and nowhere else.
 import { expect, test } from 'vitest';
-import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { listAssumedLines } from '../../../../sim/core/fixes/advice/assumed-settings.ts';
 
 function load(fault: string, keys: string) {
@@ -30,7 +32,7 @@ test.each([
   ['kill', 0],
 ])('the advice to use every address after a %s has %i lines for the timeout', (fault, count) => {
   const scenario = load(fault, 'via: a, start: 3s');
-  const { set, lines } = withRemedies(scenario, simulate(scenario)).result.answer.do_this!;
+  const { set, lines } = findFix(scenario, simulate(scenario)).result.answer.do_this!;
   const { result } = simulate(load('freeze', 'via: [a, b], start: 3s'));
   const [timeout] = listAssumedLines([result]);
   expect(set).toContainEqual(expect.stringContaining('publish.via='));

@@ -1,6 +1,7 @@
 // A deciding setting that no tested change removes gets the catalog's instruction.
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { describeOpenFactor } from '../../../../sim/core/fixes/advice/untested-advice.ts';
 import { factorInstructions } from '../../../../sim/model/catalog/rules/instructions.ts';
 

@@ -1,6 +1,6 @@
 // Each action of "Do this" states one change once, for all the clients or queues that need it.
 import { expect, test } from 'vitest';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { describeChange } from '../../../../sim/core/document/advice.ts';
 import { renderTerminal } from '../../../../sim/core/document/terminal/render-terminal.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from '../../../../sim/core/fixes/advice/step-parts.ts';

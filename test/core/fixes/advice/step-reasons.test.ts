@@ -1,7 +1,7 @@
 // Every change that a fix can make has a reason in the catalog.
 import { expect, test } from 'vitest';
 import type { z } from 'zod';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { findReason, listCosts } from '../../../../sim/core/fixes/advice/step-reasons.ts';
 import { growCluster } from '../../../../sim/core/fixes/candidates/cluster-size.ts';
 import { switchStrategy } from '../../../../sim/core/fixes/candidates/recipes.ts';

@@ -1,14 +1,16 @@
 // What a setting expresses is tested. Anything else is one instruction that applies, or nothing.
 import { expect, test } from 'vitest';
-import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { describeInstruction } from '../../../../sim/core/fixes/advice/untested-advice.ts';
 import { loadFile } from '../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
 import { practices, standardPractices } from '../../../../sim/model/catalog/rules/practices.ts';
 
 const read = (text: string): Scenario => parse(`name: advice\n${text}`)[0]!;
-const findFix = (scenario: Scenario) =>
-  withRemedies(scenario, simulate(scenario)).result.answer.do_this?.set?.join(' ');
+const findSettings = (scenario: Scenario) =>
+  findFix(scenario, simulate(scenario)).result.answer.do_this?.set?.join(' ');
 
 test('every named prevention can be simulated', () => {
   // The edits of the standard setup are made together, in standard-setup.ts.
@@ -23,7 +25,7 @@ test.each([
   ['HAZ-91-federation-link-deletes-its-queue', /resource-cleanup-mode=never/],
   ['HAZ-92-shovel-uses-up-the-delivery-limit', /delivery-limit: -1/],
 ])('%s has a tested fix', (name, change) => {
-  expect(findFix(loadFile(`scenarios/hazards/${name}.yaml`)[0]!)).toMatch(change);
+  expect(findSettings(loadFile(`scenarios/hazards/${name}.yaml`)[0]!)).toMatch(change);
 });
 
 test('a STOMP subscriber that restarts gets a durable subscription', () => {
@@ -34,7 +36,7 @@ workloads:
   - { name: lock, consume: { protocol: stomp, destination: /topic/doors } }
 chaos: [{ at: 4500ms, restart_client: lock, downtime: 5s }]
 `);
-  expect(findFix(scenario)).toContain('lock.consume.durable=true');
+  expect(findSettings(scenario)).toContain('lock.consume.durable=true');
 });
 
 test('a simulated bug is fixed by its patch release', () => {
@@ -48,7 +50,7 @@ workloads:
   - { name: reader, consume: { queue: tiles, via: n1 } }
 chaos: [{ at: 4s, partition: [n3], for: 20s }]
 `);
-  expect(findFix(scenario)).toMatch(/rabbitmq="?4\.1\.5/);
+  expect(findSettings(scenario)).toMatch(/rabbitmq="?4\.1\.5/);
 });
 
 test.each([
@@ -124,7 +126,7 @@ chaos: [{ at: 6s, kill: n1, for: 5s }]`,
   ],
 ])('without a change that wins, %s get an instruction', (_, instruction, text) => {
   const scenario = read(`rabbitmq: "4.2"\n${text}`);
-  const advice = withRemedies(scenario, simulate(scenario), { onlyPrevention: true }).result.answer.do_this!;
+  const advice = findFix(scenario, simulate(scenario), { onlyPrevention: true }).result.answer.do_this!;
   expect(advice.sentence).toMatch(instruction);
   expect(advice.kind).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 // More nodes come with their replicas and zones.
 import { expect, test } from 'vitest';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { listGrownQueues, listMigrations } from '../../../../sim/core/fixes/advice/migrations.ts';
 import { growCluster, growQueue, splitsEvenly } from '../../../../sim/core/fixes/candidates/cluster-size.ts';
 import { type Edits, listChanges, listLines } from '../../../../sim/core/fixes/edits/edit.ts';

@@ -1,6 +1,8 @@
 // Advice follows from the recorded cause. It leaves intent alone, gives a leak no room, and never reassures on luck.
 import { expect, test } from 'vitest';
-import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import type { Answer } from '../../../../sim/core/analysis/result/answer.ts';
 import { countEvaded } from '../../../../sim/core/fixes/measures/run-metrics.ts';
 import { addRemedies } from '../../../../sim/core/fixes/with-remedies.ts';
@@ -8,7 +10,7 @@ import { fileWith, perform } from '../../../app/cli/captured.ts';
 
 function advise(text: string): Answer {
   const [scenario] = parse(`name: causes\n${text}`);
-  return withRemedies(scenario!, simulate(scenario!)).result.answer;
+  return findFix(scenario!, simulate(scenario!)).result.answer;
 }
 
 test('a delay that a downtime outlasts is left alone', () => {

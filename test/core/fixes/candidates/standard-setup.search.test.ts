@@ -1,7 +1,8 @@
 // Advice for a failover is what the scenario lacks of the standard setup, measured over many runs and shown as a table.
 import { expect, test } from 'vitest';
-import { findFix } from '../../../../sim/app/api/find-fix.ts';
-import { parse, simulate, withRemedies } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import type { Answer } from '../../../../sim/core/analysis/result/answer.ts';
 import { formatScorecardCell } from '../../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
 import {
@@ -15,7 +16,7 @@ import { fileWith, perform } from '../../../app/cli/captured.ts';
 
 function advise(text: string): Answer {
   const [scenario] = parse(text);
-  return withRemedies(scenario!, simulate(scenario!), {
+  return findFix(scenario!, simulate(scenario!), {
     command: ({ overrides }) => JSON.stringify(overrides),
   }).result.answer;
 }

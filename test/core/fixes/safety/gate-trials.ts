@@ -1,5 +1,6 @@
 /** What safety-gate.test.ts shares with critical-findings.search.push.test.ts. */
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import type { Change } from '../../../../sim/core/fixes/edits/change.ts';
 import { createEdit } from '../../../../sim/core/fixes/edits/edit.ts';
 import { SafetyGate } from '../../../../sim/core/fixes/safety/safety-gate.ts';

@@ -1,6 +1,6 @@
 // A change is not advised if it takes replicas away or switches off a policy.
 import { expect, test } from 'vitest';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import type { Change } from '../../../../sim/core/fixes/edits/change.ts';
 import { findPolicy } from '../../../../sim/core/scenario/queries/queue-policy.ts';
 import { findObjection } from './gate-trials.ts';

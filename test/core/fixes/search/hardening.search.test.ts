@@ -1,7 +1,8 @@
 // Against the failure of a node or a link, the advice has the parts of the standard setup that some run needs.
 import { expect, test } from 'vitest';
-import { findFix } from '../../../../sim/app/api/find-fix.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import type { Advice } from '../../../../sim/core/analysis/result/answer.ts';
 
 function advise(text: string): Advice {

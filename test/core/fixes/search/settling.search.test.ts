@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../../bench/textbook/draw.ts';
 import { AdviceAsker, applyAdvice, scoreSettling } from '../../../../bench/textbook/score-settling.ts';
-import { parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { countEvaded } from '../../../../sim/core/fixes/measures/run-metrics.ts';
 
 const advise = (text: string) => new AdviceAsker().ask(`name: settling\n${text}`).result.answer.do_this!;

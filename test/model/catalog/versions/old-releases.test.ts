@@ -1,6 +1,6 @@
 // Each row of the table of old releases takes effect at its release.
 import { expect, test } from 'vitest';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { OLD_SERIES } from '../../../../sim/model/catalog/versions/names.ts';
 import { ADDITIONS } from '../../../../sim/model/catalog/versions/old-releases/additions.ts';
 import { fitToRelease } from '../../../../sim/model/catalog/versions/old-releases/fit-advice.ts';

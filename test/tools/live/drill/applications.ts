@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AMQPClient } from '@cloudamqp/amqp-client';
 import { type Channel, type ChannelModel, connect } from 'amqplib';
 import { Connection } from 'rabbitmq-client';
-import type { DrillBroker } from '../../../../sim/app/api/index.ts';
+import type { DrillBroker } from '../../../../sim/tools/live/drill/library.ts';
 
 /**
  * Connects again whatever has ended. `onCancel` is called when the broker cancels the consumer. `workMs` is the time

@@ -1,6 +1,7 @@
 /** Promise: a drill reports the failovers from which an application does not recover, and passes a correct one. */
 import { expect, test } from 'vitest';
-import { drill, type DrillResult } from '../../../../sim/app/api/index.ts';
+import type { DrillResult } from '../../../../sim/tools/live/drill/drill.ts';
+import { drill } from '../../../../sim/tools/live/drill/library.ts';
 import { fileWith } from '../../../app/cli/captured.ts';
 import {
   correct,

@@ -1,7 +1,7 @@
 /** Promise: a drill judges each MQTT client by its own answers, and blames none for a session that is down. */
 import mqtt, { type IClientOptions, type MqttClient } from 'mqtt';
 import { expect, test } from 'vitest';
-import { drill, type DrillBroker } from '../../../../sim/app/api/index.ts';
+import { drill, type DrillBroker } from '../../../../sim/tools/live/drill/library.ts';
 import { fileWith } from '../../../app/cli/captured.ts';
 
 function connect({ mqttUrls }: DrillBroker, clientId: string, options: IClientOptions = {}): MqttClient {

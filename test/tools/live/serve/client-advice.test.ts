@@ -1,7 +1,8 @@
 // The answer of a served cluster names the habit of a client that costs messages, in the words of its library.
 import { type Channel, connect } from 'amqplib';
 import { expect, test } from 'vitest';
-import { parse, rehearse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
+import { rehearse } from '../../../../sim/tools/live/serve/rehearse.ts';
 import type { ScenarioRun } from '../../../../sim/core/engine/scenario-run.ts';
 
 const FAILURE = `

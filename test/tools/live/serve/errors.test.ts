@@ -7,7 +7,7 @@ import { rmSync } from 'node:fs';
 import { connect as dial, type Socket } from 'node:net';
 import { connect } from 'amqplib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import type { WireMethod } from '../../../../sim/tools/live/serve/protocol/methods.ts';
 import { readMethod } from '../../../../sim/tools/live/serve/protocol/methods.ts';
 import {

@@ -2,7 +2,8 @@
 import { once } from 'node:events';
 import { type ChannelModel, connect, type ConsumeMessage } from 'amqplib';
 import { expect, test } from 'vitest';
-import { parse, rehearse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
+import { rehearse } from '../../../../sim/tools/live/serve/rehearse.ts';
 import { serve } from './live-cluster.ts';
 
 test('a client can read a stream from its beginning and from an offset', async () => {

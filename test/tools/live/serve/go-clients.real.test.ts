@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
-import { parse, rehearse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
+import { rehearse } from '../../../../sim/tools/live/serve/rehearse.ts';
 import { WatchedProcess } from '../../../../bench/shared/processes.ts';
 
 const sources = '/usr/share/gocode';

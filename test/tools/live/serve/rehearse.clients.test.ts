@@ -5,7 +5,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, type ConfirmChannel } from 'amqplib';
 import { expect, test } from 'vitest';
-import { parse, type RehearsalCluster, rehearse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
+import { type RehearsalCluster, rehearse } from '../../../../sim/tools/live/serve/rehearse.ts';
 
 /** A scenario in which a mirrored queue is lost with its leader, because its mirrors are not synchronised. */
 const [scenario] = parse(

@@ -15,12 +15,12 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { connect } from 'amqplib';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import {
-  parse,
   rehearse,
   type RehearsalCluster,
   type RehearseOptions,
-} from '../../../../sim/app/api/index.ts';
+} from '../../../../sim/tools/live/serve/rehearse.ts';
 import { replayRecording } from '../../../../sim/tools/live/serve/replay.ts';
 import { VirtualCluster } from '../../../../sim/tools/live/serve/virtual-time/virtual-cluster.ts';
 import { type ServiceLog, services } from './services.ts';

@@ -1,7 +1,8 @@
 /** Promise: the jobs of a real client add up as it saw them, with an acknowledgement as a success. */
 import { connect, type ConsumeMessage } from 'amqplib';
 import { expect, test } from 'vitest';
-import { parse, rehearse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
+import { rehearse } from '../../../../sim/tools/live/serve/rehearse.ts';
 
 const MESSAGES = 20;
 

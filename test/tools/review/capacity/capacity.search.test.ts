@@ -1,7 +1,10 @@
 // Promise: a capacity forecast agrees with a plain run of the same outage, its advice survives that run, and guesses
 // never give a confident answer.
 import { describe, expect, test } from 'vitest';
-import { capacity, type CapacityRequest, parse, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
+import { capacity } from '../../../../sim/tools/review/capacity/capacity.ts';
+import type { CapacityRequest } from '../../../../sim/tools/review/capacity/request.ts';
 import { runFeature } from '../../../../sim/core/experiments/runner.ts';
 import { listCapacityFindings } from '../../../../sim/tools/review/capacity/findings.ts';
 import { loadCluster } from '../../../../sim/tools/review/rules/cluster/load-cluster.ts';

@@ -1,6 +1,6 @@
 // Promise: merging similar queues does not change what each node stores during an outage.
 import { expect, test } from 'vitest';
-import { parse } from '../../../../sim/app/api/index.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { runFeature } from '../../../../sim/core/experiments/runner.ts';
 import { runTrials } from '../../../../sim/tools/review/capacity/fixes.ts';
 import { findQueueLimits } from '../../../../sim/tools/review/capacity/queue-limits.ts';

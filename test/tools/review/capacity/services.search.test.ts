@@ -1,6 +1,8 @@
 // Promise: a backlog is followed through the services that pass it on.
 import { expect, test } from 'vitest';
-import { capacity, parseScenario, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parseScenario } from '../../../../sim/core/inputs/load.ts';
+import { capacity } from '../../../../sim/tools/review/capacity/capacity.ts';
 
 /** As written, the consumers are away for the first minute. */
 const buildChain = ({

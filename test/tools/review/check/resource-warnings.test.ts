@@ -1,7 +1,7 @@
 // Promise: `check` warns about memory and disk sizes that cannot work, at the line to change, and about no others.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { check } from '../../../../sim/app/api/index.ts';
+import { check } from '../../../../sim/tools/review/check/check.ts';
 import { fileWith, inFolder } from '../../../app/cli/captured.ts';
 
 async function warningsFor(text: string): Promise<readonly string[]> {

@@ -2,7 +2,8 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { parseScenario, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parseScenario } from '../../../../sim/core/inputs/load.ts';
 import { check } from '../../../../sim/tools/review/check/check.ts';
 import { init } from '../../../../sim/tools/review/init/init.ts';
 import { upgrade } from '../../../../sim/tools/review/upgrade/upgrade.ts';

@@ -1,6 +1,8 @@
 // The rules of audit as a part of the gate for fixes.
 import { expect, test } from 'vitest';
-import { findFix, parse, simulate } from '../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../sim/core/inputs/load.ts';
 import { describeScenario } from '../../../../sim/tools/review/rules/index.ts';
 import { listChanges } from '../../../../sim/core/fixes/edits/edit.ts';
 import { listUpgrades } from '../../../../sim/core/fixes/candidates/upgrade-edits.ts';

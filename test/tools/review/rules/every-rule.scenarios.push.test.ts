@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { commands } from '../../../../sim/app/api/index.ts';
+import { audit } from '../../../../sim/tools/review/audit/audit.ts';
+import { check as checkFiles } from '../../../../sim/tools/review/check/check.ts';
 import { rulesHook } from '../../../../sim/app/shared/rules-hook.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import {
@@ -34,15 +35,12 @@ const writeScenario = ({ scenario }: RuleInputs): string =>
 const { flows: _flows, ...evidence } = toSetupEvidence(simulate(loadFile(writeScenario(SOUND))[0]!));
 
 async function review(source: string): Promise<ByCommand> {
-  const audited = await commands.audit(
-    { sources: source, budget: { experiments: 0 }, diffs: false },
-    { jobs: 1 },
-  );
+  const audited = await audit({ sources: source, budget: { experiments: 0 }, diffs: false }, { jobs: 1 });
   return { audit: audited.findings, check: await check(source) };
 }
 
 async function check(source: string) {
-  const { findings } = await commands.check({ files: [source] });
+  const { findings } = await checkFiles({ files: [source] });
   return findings.filter(({ status }) => status === 'failed');
 }
 

@@ -1,6 +1,7 @@
 // Promise: the risks of a client follow from the settings that its run uses.
 import { describe, expect, test } from 'vitest';
-import { parseScenario, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parseScenario } from '../../../../sim/core/inputs/load.ts';
 import { type FrameworkName, frameworkNames } from '../../../../sim/core/scenario/frameworks/frameworks.ts';
 import { acked, confirmed } from '../../../../sim/model/world/records/messages.ts';
 import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';

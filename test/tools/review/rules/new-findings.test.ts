@@ -1,7 +1,8 @@
 // Promise: a finding that is new to a command fails it only with --all-risks, and never fails an older baseline.
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { commands } from '../../../../sim/app/api/index.ts';
+import { audit as auditSources } from '../../../../sim/tools/review/audit/audit.ts';
+import { check } from '../../../../sim/tools/review/check/check.ts';
 import { failOnAllRisks } from '../../../../sim/core/experiments/setup-risks.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';
@@ -12,7 +13,7 @@ const HASTY = `${HEAD}queues: [{ name: jobs }]\nconfig: { consumer_timeout: 6000
 const write = (content: string | object): string =>
   path.join(repository({ 'mill.yaml': content }), 'mill.yaml');
 const audit = (sources: string, options = {}) =>
-  commands.audit({ sources, budget: { experiments: 0 }, ...options }, { jobs: 1 });
+  auditSources({ sources, budget: { experiments: 0 }, ...options }, { jobs: 1 });
 
 test.each([false, true])('a new kind of risk fails each command if all risks do: %s', async (allRisks) => {
   const file = write(HASTY);
@@ -24,7 +25,7 @@ test.each([false, true])('a new kind of risk fails each command if all risks do:
   });
   for (const source of [file, folder]) {
     expect((await audit(source, { allRisks })).passed).toBe(!allRisks);
-    expect((await commands.check({ files: [source], allRisks })).passed).toBe(!allRisks);
+    expect((await check({ files: [source], allRisks })).passed).toBe(!allRisks);
   }
   const { risks } = (allRisks ? failOnAllRisks(findSetupRisks) : findSetupRisks)(loadText(file, HASTY)[0]!);
   expect(risks.some(({ failsSurvives }) => failsSurvives)).toBe(allRisks);
@@ -33,8 +34,8 @@ test.each([false, true])('a new kind of risk fails each command if all risks do:
 test('a mistake in code fails check only if all risks do', async () => {
   const code = 'import pika\npika.BlockingConnection().channel().queue_declare("jobs")\n';
   const files = [repository({ 'compose.yaml': compose(), 'desk.py': code })];
-  expect((await commands.check({ files })).passed).toBe(true);
-  expect((await commands.check({ files, allRisks: true })).passed).toBe(false);
+  expect((await check({ files })).passed).toBe(true);
+  expect((await check({ files, allRisks: true })).passed).toBe(false);
 });
 
 test('a known kind in a new input fails audit, unless its baseline could not record it', async () => {

@@ -2,7 +2,8 @@
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { commands } from '../../../../sim/app/api/index.ts';
+import { audit } from '../../../../sim/tools/review/audit/audit.ts';
+import { check } from '../../../../sim/tools/review/check/check.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { judge } from '../../../../sim/tools/review/audit/gate/gate.ts';
 import { RISK_IMPACTS } from '../../../../sim/tools/review/rules/catalog/define.ts';
@@ -108,12 +109,9 @@ test.each([
       'install.sh': 'helm install mq bitnami/rabbitmq -f values.yaml\n',
       'values.yaml': `replicaCount: ${count}\nimage: { repository: bitnami/rabbitmq, tag: 4.1.3 }\npersistence: { enabled: false }\n`,
     });
-    const audited = await commands.audit(
-      { sources: root, budget: { experiments: 0 }, diffs: false },
-      { jobs: 1 },
-    );
-    const folder = await commands.check({ files: [root] });
-    const file = await commands.check({ files: [path.join(root, 'values.yaml')] });
+    const audited = await audit({ sources: root, budget: { experiments: 0 }, diffs: false }, { jobs: 1 });
+    const folder = await check({ files: [root] });
+    const file = await check({ files: [path.join(root, 'values.yaml')] });
     for (const { findings } of [audited, folder, file]) {
       expect(findings[0]).toMatchObject({ kind: 'volumes', severity });
       expect(findings.find(({ kind }) => kind === 'readiness_probe')).toMatchObject({ severity });
@@ -134,7 +132,7 @@ test.each([
     extraConfiguration: 'cluster_formation.node_cleanup.only_log_warning = false',
     customLivenessProbe: { exec: { command: ['rabbitmq-queues', 'check_if_node_is_quorum_critical'] } },
   };
-  const { findings } = await commands.check({
+  const { findings } = await check({
     files: [path.join(repository({ 'values.yaml': stringify(values) }), 'values.yaml')],
   });
   expect(listKinds(findings).filter((kind) => ['clean_up', 'probe_depends_on_peers'].includes(kind))).toEqual(

@@ -1,7 +1,8 @@
 // Promise: all commands judge one description of a cluster by one table of rules, and report each mistake once.
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { commands } from '../../../../sim/app/api/index.ts';
+import { audit } from '../../../../sim/tools/review/audit/audit.ts';
+import { check } from '../../../../sim/tools/review/check/check.ts';
 import { Deadline } from '../../../../sim/core/experiments/deadline.ts';
 import type { Session } from '../../../../sim/core/experiments/runner.ts';
 import { Allowance, OUT_OF_TIME } from '../../../../sim/tools/review/audit/allowance.ts';
@@ -65,7 +66,7 @@ describe('a mistake that also blocks the upgrade', () => {
         policies: [{ name: 'ha', vhost: '/', pattern: '.', definition: { 'ha-mode': 'all' } }],
       },
     });
-    const { findings } = await commands.audit({ sources: root, budget: { experiments: 0 } }, { jobs: 1 });
+    const { findings } = await audit({ sources: root, budget: { experiments: 0 } }, { jobs: 1 });
     expect(findings.filter(({ hazard }) => hazard === 'U-HAZ-15').map(({ kind }) => kind)).toEqual([
       'upgrade_mirroring',
     ]);
@@ -84,7 +85,7 @@ test.each([
     }),
     'definitions.json': { rabbit_version: '3.12.1', queues: [queue('jobs')] },
   });
-  const { findings } = await commands.audit({ sources: root, budget: { experiments: 0 } }, { jobs: 1 });
+  const { findings } = await audit({ sources: root, budget: { experiments: 0 } }, { jobs: 1 });
   expect(findings.some(({ kind }) => kind === 'upgrade_faulty_patch')).toBe(isReported);
 });
 
@@ -132,7 +133,7 @@ test('the next upgrade is skipped visibly once its share of the budget is spent'
 test('check gives every line of a mistake', async () => {
   const policy = (name: string) => ({ name, vhost: '/', pattern: name, definition: { 'ha-mode': 'all' } });
   const root = repository({ 'definitions.json': { policies: [policy('jobs'), policy('mails')] } });
-  const { findings } = await commands.check({ files: [root] });
+  const { findings } = await check({ files: [root] });
   expect(findings.filter(({ kind }) => kind === 'mirroring_policy')).toMatchObject([
     { locations: [{ line: 4 }, { line: 12 }] },
   ]);
@@ -144,7 +145,7 @@ test('two pods are the same finding in a manifest and in its folder', async () =
       'apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: { name: shop }\nspec:\n  replicas: 2\n  image: rabbitmq:4.2.6\n',
   });
   const findAboutSize = async (file: string) =>
-    (await commands.check({ files: [file] })).findings
+    (await check({ files: [file] })).findings
       .filter(({ kind }) => kind === 'replicas')
       .map(({ message, location, fix }) => [message, location?.line, fix?.lines]);
   const inFolder = await findAboutSize(root);

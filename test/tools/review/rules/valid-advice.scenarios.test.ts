@@ -2,7 +2,8 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { commands, parseScenario } from '../../../../sim/app/api/index.ts';
+import { parseScenario } from '../../../../sim/core/inputs/load.ts';
+import { audit } from '../../../../sim/tools/review/audit/audit.ts';
 import type { AdviceLine } from '../../../../sim/core/analysis/result/answer.ts';
 import { survey } from '../../../../sim/tools/review/audit/survey.ts';
 import { deriveScenario } from '../../../../sim/tools/review/readers/management/derive-scenario.ts';
@@ -33,10 +34,7 @@ async function listAdvice({ files, scenario, running }: RuleInputs): Promise<rea
   const written = scenario && path.join(repository({ 'mill.yaml': JSON.stringify(scenario) }), 'mill.yaml');
   const lines: AdviceLine[] = [];
   for (const sources of [files && repository(files), written].filter((each) => each !== undefined)) {
-    const { findings } = await commands.audit(
-      { sources, budget: { experiments: 0 }, diffs: false },
-      { jobs: 1 },
-    );
+    const { findings } = await audit({ sources, budget: { experiments: 0 }, diffs: false }, { jobs: 1 });
     lines.push(...findings.flatMap(({ fix }) => fix?.lines ?? []));
   }
   if (running === undefined) return lines;

@@ -1,6 +1,7 @@
 // Promise: `upgrade` names all the damage of its rehearsal, and its plan keeps the policies of migrated queues.
 import { expect, test } from 'vitest';
-import { parseScenario, simulate } from '../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { parseScenario } from '../../../../sim/core/inputs/load.ts';
 import { upgraded } from './every-kind.ts';
 
 const describeShop = (definition: string, more = ''): string => `

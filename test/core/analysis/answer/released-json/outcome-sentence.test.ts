@@ -4,7 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { RunOutcome } from '../../../../../sim/core/analysis/result/result.ts';
-import { load, parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { load, parse } from '../../../../../sim/core/inputs/load.ts';
 import { Ledger, type LedgerMetrics } from '../../../../../sim/core/analysis/why/ledger.ts';
 import { countEnds, findWorstEnd } from '../../../../../sim/core/analysis/answer/released-json/outcome.ts';
 import { checkForesight } from '../../../../../sim/core/analysis/verdict/expectations/foresight.ts';

@@ -1,6 +1,7 @@
 /** Promise: the timeline also shows outages of consumers, but not of a queue that only has little traffic. */
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 
 function silences(rate: string, cut: string): string[] {
   return listKeyEvents(rate, cut).filter((sentence) => sentence.startsWith('No new messages arrive'));

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { describeOpenPartitions } from '../../../../../sim/core/analysis/answer/report-data/key-events/timeline-builder.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
-import { parse } from '../../../../../sim/app/api/index.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 
 const sentences = (partitions: Record<string, string[]>): string[] =>
   describeOpenPartitions(0, partitions).map(({ sentence }) => sentence);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { needsAttention } from '../../../../../sim/core/analysis/result/problems.ts';
 
 /** "shop" feeds "billing", which feeds "mailer". "audit" has a publisher and a queue of its own. */

@@ -1,6 +1,8 @@
 /** Promise: troubles that operators of real clusters report get their true cause, and a remedy that prevents them. */
 import { expect, test } from 'vitest';
-import { parse, simulate, withRemedies } from '../../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 
 interface DescribedRun {
   readonly kind: string;
@@ -27,10 +29,10 @@ function describedRun(text: string): DescribedRun {
       [...settings, ...timers].map(({ path }) => path),
     ),
     findFix: () => {
-      const { set, choice, sentence, coverage } = withRemedies(scenario!, run).result.answer.do_this!;
+      const { set, choice, sentence, coverage } = findFix(scenario!, run).result.answer.do_this!;
       return (choice?.set ?? set)?.join(' ') ?? `${sentence} ${coverage}`;
     },
-    findDamageLeft: () => withRemedies(scenario!, run).result.answer.do_this!.damage?.after,
+    findDamageLeft: () => findFix(scenario!, run).result.answer.do_this!.damage?.after,
     notes: result.notes.map(({ sentence }) => sentence),
   };
 }
@@ -249,7 +251,7 @@ workloads:
 
 test('retries in the consumer avoid the default delivery limit, and slow ones are not called stuck', () => {
   const [scenario] = parse(`name: x\n${requeues(30)}`);
-  const { set, remains } = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this!;
+  const { set, remains } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
   expect(set).toEqual([expect.stringContaining('endpoint.consume.retry=')]);
   expect(remains).toEqual([expect.stringContaining('could be made to its end')]);
 });

@@ -1,6 +1,7 @@
 /** The outage includes the time in which consumers got nothing new although messages were due. */
 import { describe, expect, test } from 'vitest';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { drawPairCases } from '../../../../../bench/pairs/cases.ts';
 

@@ -1,7 +1,8 @@
 /** Each reader of a stream waits alone. Competing consumers share the wait of their queue. */
 import { describe, expect, test } from 'vitest';
 import { listScreenFaults } from '../../../../../bench/checker/check-screen.ts';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 

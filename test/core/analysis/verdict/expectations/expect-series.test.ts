@@ -1,7 +1,7 @@
 // `expect.series` bounds loss, duplicates and redeliveries within a time window.
 import { describe, expect, test } from 'vitest';
 import { checkSeries } from '../../../../../sim/core/analysis/verdict/expectations/expect-series.ts';
-import { parse } from '../../../../../sim/app/api/index.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 
 /** The consumer is killed at 5 s and at 15 s, each time with 3 unacknowledged messages. */

@@ -1,7 +1,11 @@
 // If a limit passes only because its metric leaves some damage out, the answer names another limit, which does fail.
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { commands, defineScenario, simulate, verify } from '../../../../../sim/app/api/index.ts';
+import { rulesHook } from '../../../../../sim/app/shared/rules-hook.ts';
+import { verify } from '../../../../../sim/app/api/verify.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { test as testScenarios } from '../../../../../sim/core/features/test/test.ts';
+import { defineScenario } from '../../../../../sim/core/inputs/define-scenario.ts';
 import type { ScenarioDefinition } from '../../../../../sim/core/scenario/scenario-definition.ts';
 import { fileWith } from '../../../../app/cli/captured.ts';
 
@@ -86,9 +90,9 @@ test.each([
 test('a suite and `verify` have the note', async () => {
   const file = fileWith('twice.yaml', `${queuedTwice}expect: { guarantee: exactly_once }`);
   const note = expect.stringContaining('messages: { waiting_twice: 0 }') as string;
-  expect((await commands.test({ files: [file] }, { jobs: 1 })).files[0]!.cases[0]!.notes).toContainEqual(
-    note,
-  );
+  expect(
+    (await testScenarios({ files: [file] }, { ...rulesHook, jobs: 1 })).files[0]!.cases[0]!.notes,
+  ).toContainEqual(note);
   expect((await verify(file, { seeds: 1 })).warnings).toContainEqual(note);
 });
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { rankFindings, createSkippedFinding } from '../../../../../sim/core/analysis/result/finding.ts';
 import { countDropped } from '../../../../../sim/core/analysis/result/counts.ts';
-import { simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { listCausesToRemedy } from '../../../../../sim/core/fixes/candidates/causes-to-remedy.ts';
 import { parseScenario } from './sample-runs.ts';
 

@@ -19,7 +19,8 @@ import { compareRuns, rankRun } from '../../../../../sim/core/analysis/verdict/s
 import { computeStatistics } from '../../../../../sim/core/analysis/verdict/sweep/statistics.ts';
 import { compareWithBaseline } from '../../../../../sim/core/features/test/baseline-verdict.ts';
 import { storeScorecard } from '../../../../../sim/core/features/test/stored-scorecard.ts';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { ImpactJudge, rankWeakness } from '../../../../../sim/core/features/find/impact-judge.ts';
 import { compareDamages } from '../../../../../sim/core/fixes/search/compare.ts';
 import { measureSizes } from '../../../../../sim/core/fixes/search/sizes.ts';

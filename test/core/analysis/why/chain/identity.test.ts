@@ -1,6 +1,7 @@
 // "Why" blames only what shares a connection, queue or replica with the impact, and says only what its records hold.
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { shortenChain } from '../../../../../sim/core/analysis/why/chain/shorten.ts';
 import type { ChainLink } from '../../../../../sim/core/analysis/result/chain.ts';
 import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';

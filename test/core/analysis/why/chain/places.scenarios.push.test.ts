@@ -1,7 +1,8 @@
 // "Why" with several queues, services or instances: each line is about the right one.
 import { describe, expect, test } from 'vitest';
 import { checkPlaces, checkShare } from '../../../../../bench/checker/check-chain.ts';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import type { ProblemCause, RunProblem } from '../../../../../sim/core/analysis/result/problems.ts';
 import { isLongWait, isSystem } from '../../../../../sim/core/analysis/result/service-tree.ts';
 import { arrangeWhy, type WhyAnswer } from '../../../../../sim/core/analysis/words/why-blocks.ts';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 
 test.each([
   ['', { value: '580', line: 3 }],

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 
 test('in a split-brain, a redelivery has the cause for which its own leader requeued it', () => {
   const [scenario] = parse(`name: rivals

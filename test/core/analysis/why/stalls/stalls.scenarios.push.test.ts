@@ -3,7 +3,10 @@
  * lost.
  */
 import { describe, expect, test } from 'vitest';
-import { parse, type ScenarioRun, simulate, withRemedies } from '../../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../../sim/app/shared/find-fix.ts';
+import type { ScenarioRun } from '../../../../../sim/core/engine/scenario-run.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 
 const three = 'nodes: [rabbit1, rabbit2, rabbit3]\n';
 const orders = 'queues: [{ name: orders, type: quorum }]\n';
@@ -73,7 +76,7 @@ settle: 60s\n`);
   - name: worker
     consume: { queue: pidbox, declare: { ${durable}, arguments: { x-queue-master-locator: random } } }
 settle: 60s\n`);
-      const { set } = withRemedies(scenario!, simulate(scenario!)).result.answer.do_this!;
+      const { set } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
       expect(set?.toSorted()).toEqual(
         features.map((feature) => `config.deprecated_features.permit.${feature}=true`).toSorted(),
       );

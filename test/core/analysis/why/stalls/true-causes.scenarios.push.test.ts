@@ -1,7 +1,9 @@
 /** Promise: a stall is explained by what kept the client or the queue from working, and by nothing else. */
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import { parse, simulate, withRemedies } from '../../../../../sim/app/api/index.ts';
+import { findFix } from '../../../../../sim/app/shared/find-fix.ts';
+import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 
 interface Case {
@@ -158,7 +160,7 @@ test('several disks that are lost in one step are reported once', () => {
 
 test('a single node that lost its disk gets the advice to have more nodes', () => {
   const [scenario] = parse(`name: single\n${lostDisks('rabbit1')}`);
-  const { result } = withRemedies(scenario!, simulate(scenario!));
+  const { result } = findFix(scenario!, simulate(scenario!));
   expect(result.answer.do_this?.set).toContain('nodes=[rabbit1, rabbit2, rabbit3]');
 });
 

@@ -356,7 +356,7 @@ export interface MessageLife {
 }
 
 /** One of the key events of a run. */
-export interface StoryLine {
+export interface TimelineLine {
   readonly timeUs: number;
   readonly sentence: string;
 }
@@ -439,7 +439,7 @@ export interface CountedMessages extends Partial<ReportSpan> {
 }
 
 /** A line of the timeline, with the line from which it follows. */
-export interface StoryStep extends StoryLine {
+export interface TimelineStep extends TimelineLine {
   /** The index of the step that this one's records name as their cause; null if none, or if another may be. */
   readonly follows: number | null;
   /** The cause of the fate that the sentence reports, and the id of the first message. */
@@ -559,7 +559,7 @@ export interface RunReport {
   /** Number of all lives, including those beyond `MESSAGE_LIVES_MAX`. */
   readonly messageLivesTotal: number;
   /** The key events: at most fifteen lines, the same as in the terminal. The full timeline is `result.timeline`. */
-  readonly story: readonly StoryStep[];
+  readonly story: readonly TimelineStep[];
   readonly configuration: readonly ConfigurationRow[];
   /** Moments in order of time. Each differs from the previous one. */
   readonly clusterMoments: readonly ClusterMoment[];
@@ -574,6 +574,3 @@ export interface RunReport {
 
 /** The report of the same seed with the advised change, or the reason why that run was not made. */
 export type FixedRunReport = RunReport | 'too_large' | 'invalid';
-
-// The library released these types under the names on the left. The rest of the code uses the ones on the right.
-export type { StoryLine as TimelineLine, StoryStep as TimelineStep };

@@ -1,6 +1,8 @@
 // Promise: a node stops, and clients declare their transient queues again at once. Such a queue can vanish (BRK-57).
 import { expect, test } from 'vitest';
-import { parse, simulate, type RunResult } from '../../../../../../sim/app/api/index.ts';
+import type { RunResult } from '../../../../../../sim/core/analysis/result/result.ts';
+import { simulate } from '../../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../../sim/core/inputs/load.ts';
 
 /**
  * A run with services that have a queue each on the first node. The node stops, and long after each queue gets a

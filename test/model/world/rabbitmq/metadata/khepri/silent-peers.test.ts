@@ -1,7 +1,8 @@
 // Promise: a node of 4.3 neither starts nor stops while another node is silent (K-38). A killed node delays no other
 // node.
 import { expect, test } from 'vitest';
-import { parse, simulate } from '../../../../../../sim/app/api/index.ts';
+import { simulate } from '../../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../../sim/core/inputs/load.ts';
 
 /** The time of rabbit2's first event with this name. */
 function first(event: string, chaos: string): number {

@@ -1,7 +1,9 @@
 // Promise: if the name servers of two nodes are out of step, a starting application hangs until their connection is
 // lost (CLU-29). No other application hangs.
 import { expect, test } from 'vitest';
-import { parse, simulate, type RunResult } from '../../../../../../sim/app/api/index.ts';
+import type { RunResult } from '../../../../../../sim/core/analysis/result/result.ts';
+import { simulate } from '../../../../../../sim/core/engine/simulate.ts';
+import { parse } from '../../../../../../sim/core/inputs/load.ts';
 
 const SECOND_CUT_S = 50;
 
