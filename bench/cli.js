@@ -165,6 +165,12 @@ const TASKS = {
     usage: 'record FOLDER [--sample N] [--seed N] [--only TEXT] | compare FOLDER FOLDER',
     purpose: 'Record all output before and after a refactoring, and compare the records.',
   },
+  net: {
+    entry: 'net/main.ts',
+    usage:
+      'record FILE [--only TEXT]... [--sample N] [--no-advice] [--seed N] [--jobs N] | compare FILE FILE [--ignore KIND]...',
+    purpose: 'Record what the analysis finds in the bundled scenarios, without wording, and compare records.',
+  },
   pairs: {
     entry: 'pairs/main.ts',
     usage: '[SEED COUNT] [--results FILE] [--from N | --only N,N] [--keep FOLDER]',
