@@ -1,11 +1,12 @@
 /** The commands of the command line as functions. They print nothing and write no files. */
-import { compare } from '../../core/features/compare/compare.ts';
+import type { CommandOptions } from '../../core/experiments/runner.ts';
+import { compare, type CompareRequest, type CompareResult } from '../../core/features/compare/compare.ts';
 import { find, type FindResult } from '../../core/features/find/find.ts';
 import type { SearchRequest } from '../../core/features/find/search-plan.ts';
-import { gallery } from '../../core/features/gallery/gallery.ts';
+import { gallery, type GalleryRequest, type GalleryResult } from '../../core/features/gallery/gallery.ts';
 import type { RunRequest, SweepRequest } from '../../core/features/run/plan.ts';
 import { matrix, run, type RunsResult, seeds } from '../../core/features/run/run.ts';
-import { test } from '../../core/features/test/test.ts';
+import { test, type TestRequest, type TestResult } from '../../core/features/test/test.ts';
 import {
   allowFields,
   type LibraryCommand,
@@ -21,7 +22,7 @@ const SWEEP_FIELDS = {
 };
 
 const simulatorCommands = {
-  compare: requireFields('compare', compare, {
+  compare: requireFields<LibraryCommand<CompareRequest, CompareResult>>('compare', compare, {
     a: 'value',
     b: 'value',
     ...SET_FIELDS,
@@ -32,7 +33,11 @@ const simulatorCommands = {
     ...SET_FIELDS,
     ...SEARCH_FIELDS,
   }),
-  gallery: requireFields('gallery', gallery, { ...allowFields('hazards', 'seeds') }),
+  gallery: requireFields<(request?: GalleryRequest, options?: CommandOptions) => Promise<GalleryResult>>(
+    'gallery',
+    gallery,
+    { ...allowFields('hazards', 'seeds') },
+  ),
   matrix: requireFields<LibraryCommand<SweepRequest, RunsResult>>('matrix', matrix, {
     files: 'list',
     ...SWEEP_FIELDS,
@@ -46,22 +51,26 @@ const simulatorCommands = {
     files: 'list',
     ...SWEEP_FIELDS,
   }),
-  test: requireFields('test', test, {
-    ...SET_FIELDS,
-    ...allowFields(
-      'files',
-      'grep',
-      'seeds',
-      'varyFaults',
-      'strict',
-      'allRisks',
-      'survives',
-      'remedies',
-      'bail',
-      'shard',
-      'baseline',
-    ),
-  }),
+  test: requireFields<(request?: TestRequest, options?: CommandOptions) => Promise<TestResult>>(
+    'test',
+    test,
+    {
+      ...SET_FIELDS,
+      ...allowFields(
+        'files',
+        'grep',
+        'seeds',
+        'varyFaults',
+        'strict',
+        'allRisks',
+        'survives',
+        'remedies',
+        'bail',
+        'shard',
+        'baseline',
+      ),
+    },
+  ),
 } as const;
 
 export const commands = {

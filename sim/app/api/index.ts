@@ -31,7 +31,7 @@ export type { LibraryRun } from './library-run.ts';
 export type { FindFixOptions } from './find-fix.ts';
 export type { RunResult } from '../../core/analysis/result/result.ts';
 
-export type { FeatureOptions } from '../../core/experiments/runner.ts';
+export type { CommandOptions } from '../../core/experiments/runner.ts';
 export type { Finding } from '../../core/analysis/result/finding.ts';
 export type { RunRequest, SweepRequest } from '../../core/features/run/plan.ts';
 export type { RunsResult } from '../../core/features/run/run.ts';

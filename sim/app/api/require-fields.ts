@@ -1,5 +1,5 @@
 /** Makes a feature a function of the library: checks its request, and adds the gate for fixes. */
-import type { FeatureOptions } from '../../core/experiments/runner.ts';
+import type { CommandOptions, FeatureOptions } from '../../core/experiments/runner.ts';
 import { describeArgument, isObject, warnOfUnknownOptions } from '../../core/inputs/check-arguments.ts';
 import { UsageError } from '../../core/inputs/usage-error.ts';
 import { findMeantWord } from '../../core/scenario/text/suggest.ts';
@@ -21,7 +21,7 @@ export const SEARCH_FIELDS = allowFields(
   'hooks',
 );
 
-export type LibraryCommand<Request, Result> = (request: Request, options?: FeatureOptions) => Promise<Result>;
+export type LibraryCommand<Request, Result> = (request: Request, options?: CommandOptions) => Promise<Result>;
 
 /**
  * Returns a function that rejects a request without its required fields, instead of failing somewhere inside. It warns

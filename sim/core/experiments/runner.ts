@@ -17,8 +17,8 @@ import {
 import type { Feature, Rerun, Round } from './rounds.ts';
 import type { RiskFinder } from './setup-risks.ts';
 
-/** How a feature is run. */
-export interface FeatureOptions {
+/** How a command of the library is run. */
+export interface CommandOptions {
   /** Cancels the feature. Its promise is then rejected with the reason of the signal. */
   readonly signal?: AbortSignal | undefined;
   /** Called when a round begins, after each experiment, and now and then during a run in this process. */
@@ -28,6 +28,10 @@ export interface FeatureOptions {
    * and none for a few short runs.
    */
   readonly jobs?: number | undefined;
+}
+
+/** How a feature is run. */
+export interface FeatureOptions extends CommandOptions {
   /** For Watership's own command line and tests. */
   readonly host?: FeatureHost | undefined;
   /** For Watership's own command line and library. Without the rules, no static risk is reported. */

@@ -12,6 +12,7 @@ export { estimateRemainingMs, type FeatureProgress } from '../experiments/progre
 export {
   type BrokenRun,
   type Budget,
+  type CommandOptions,
   type FeatureOptions,
   getClock,
   runFeature,

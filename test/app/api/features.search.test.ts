@@ -22,13 +22,15 @@ const asLine = (data: object): string => `${JSON.stringify(data)}\n`;
 
 test('upgrade on workers returns what the command prints without them', async () => {
   const { host, counts } = hostWithWorkers(2);
-  const { data } = await commands.upgrade({ cluster: shop, to: '4.3' }, { host, jobs: 2 });
+  const onWorkers = { host, jobs: 2 };
+  const { data } = await commands.upgrade({ cluster: shop, to: '4.3' }, onWorkers);
   expect([counts.started, data.rehearsals.length > 1]).toEqual([2, true]);
   expect(asLine(data)).toBe(await printed('upgrade', shop, '--to', '4.3'));
 });
 
 test('compare on workers passes on its pairs in the order of their seeds', async () => {
   const { host, counts } = hostWithWorkers(2);
+  const onWorkers = { host, jobs: 2 };
   let lines = '';
   const { same } = await commands.compare(
     {
@@ -38,7 +40,7 @@ test('compare on workers passes on its pairs in the order of their seeds', async
       seeds: 3,
       onComparison: (each) => (lines += asLine({ a: shop, b: shop, ...each })),
     },
-    { host, jobs: 2 },
+    onWorkers,
   );
   expect([same, counts.started]).toEqual([false, 2]);
   expect(lines).toBe(await printed('compare', shop, shop, '--set-b', 'chaos.0.at=9s', '--seeds', '3'));
@@ -55,7 +57,7 @@ test('alerts without promtool does not pass, and hands over a test for each run'
       environment: { PATH: '/nowhere' },
       keepTests: () => ({ reserve: () => (each) => void tests.push(each) }),
     },
-    hostWithWorkers(2),
+    { ...hostWithWorkers(2), jobs: undefined },
   );
   expect(result).toMatchObject({ passed: false, outcome: 'unchecked', hasPromtool: false });
   expect(tests.map((each) => each.includes('input_series'))).toEqual([true, true]);

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { commands, UsageError } from '../../../sim/app/api/index.ts';
 import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
 import { getDefaultHost } from '../../../sim/core/experiments/host.ts';
+import type { FeatureOptions } from '../../../sim/core/experiments/runner.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from '../cli/captured.ts';
 import { hostWithWorkers } from '../../core/experiments/in-process-workers.ts';
 
@@ -10,15 +11,16 @@ const idle = fileWith('idle.yaml', scenarioText);
 const lossy = engine(({ netTicktimeUs }, { seed }) => ({
   messages: { published: 100, confirmed: 100, confirmed_lost: netTicktimeUs === 8_000_000 ? seed : 0 },
 }));
-const using = (runner: Simulate) => ({
+const using = (runner: Simulate): FeatureOptions => ({
   host: { ...getDefaultHost(), loadEngine: () => Promise.resolve(runner) },
 });
 
 test('`run` on workers streams the results that the command prints', async () => {
   const { host, counts } = hostWithWorkers(2);
+  const onWorkers = { host, jobs: 2 };
   let lines = '';
   const onResult = (result: object): void => void (lines += `${JSON.stringify(result)}\n`);
-  const { passed, result } = await commands.run({ files: [idle], seeds: 4, onResult }, { host, jobs: 2 });
+  const { passed, result } = await commands.run({ files: [idle], seeds: 4, onResult }, onWorkers);
   expect([passed, result?.seed, counts.started]).toEqual([true, 1, 2]);
   expect(lines).toBe((await perform(['run', idle, '--seeds', '4', '--json'])).out);
 });

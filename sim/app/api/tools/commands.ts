@@ -1,10 +1,14 @@
 /** The commands of the tools as functions. */
 import { alerts, type AlertsRequest, type AlertsResult } from '../../../tools/review/alerts/alerts.ts';
-import { audit } from '../../../tools/review/audit/audit.ts';
+import { audit, type AuditRequest, type AuditResult } from '../../../tools/review/audit/audit.ts';
 import { capacity, type CapacityResult } from '../../../tools/review/capacity/capacity.ts';
 import type { CapacityRequest } from '../../../tools/review/capacity/request.ts';
-import { check } from '../../../tools/review/check/check.ts';
-import { exportRun } from '../../../tools/conform/export/export-run.ts';
+import { check, type CheckRequest, type CheckResult } from '../../../tools/review/check/check.ts';
+import {
+  type ExportRequest,
+  type ExportResult,
+  exportRun,
+} from '../../../tools/conform/export/export-run.ts';
 import { find, type FindResult } from '../../../core/features/find/find.ts';
 import { incident, type IncidentRequest, type IncidentResult } from '../../../tools/incident/incident.ts';
 import { init } from '../../../tools/review/init/init.ts';
@@ -64,7 +68,7 @@ export const toolCommands = {
       'keepTests',
     ),
   }),
-  audit: requireFields('audit', audit, {
+  audit: requireFields<LibraryCommand<AuditRequest, AuditResult>>('audit', audit, {
     sources: 'value',
     ...SOURCE_FIELDS,
     ...allowFields(
@@ -99,18 +103,22 @@ export const toolCommands = {
       'processingTime',
     ),
   }),
-  check: requireFields('check', check, {
+  check: requireFields<LibraryCommand<CheckRequest, CheckResult>>('check', check, {
     files: 'list',
     ...SET_FIELDS,
     ...allowFields('deployment', 'allRisks'),
   }),
-  export: requireFields('export', exportRun, {
+  export: requireFields<LibraryCommand<ExportRequest, ExportResult>>('export', exportRun, {
     scenario: 'value',
     format: 'value',
     ...SET_FIELDS,
     ...allowFields('seed', 'fault', 'message', 'intervalMs', 'startMs', 'open'),
   }),
-  find: requireFields('find', findInCluster, { cluster: 'value', ...SET_FIELDS, ...SEARCH_FIELDS }),
+  find: requireFields<LibraryCommand<FindRequest, FindResult>>('find', findInCluster, {
+    cluster: 'value',
+    ...SET_FIELDS,
+    ...SEARCH_FIELDS,
+  }),
   incident: requireFields<LibraryCommand<IncidentRequest, IncidentResult>>('incident', incident, {
     logs: 'list',
     ...allowFields(

@@ -1,6 +1,11 @@
 /** Compares two scenarios or saved results, seed by seed. */
 import { measureAll, type Rounds } from '../../experiments/rounds.ts';
-import { type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
+import {
+  type CommandOptions,
+  type FeatureOptions,
+  runFeature,
+  type Session,
+} from '../../experiments/runner.ts';
 import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { checkCount } from '../../experiments/check-count.ts';
 import { DrawableRuns } from '../../analysis/verdict/index.ts';
@@ -42,7 +47,7 @@ export interface CompareResult {
   /** One for each pair of runs, as in the lines of `watership compare --json`. */
   readonly comparisons: readonly Comparison[];
   /** Renders the page that `--report` writes. It repeats the pair of runs that it draws. */
-  report(options?: FeatureOptions): Promise<string>;
+  report(options?: CommandOptions): Promise<string>;
 }
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */

@@ -8,7 +8,13 @@ import { checkCount } from '../../experiments/check-count.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { RunJob } from '../../experiments/job.ts';
 import { type Rounds, runEach } from '../../experiments/rounds.ts';
-import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
+import {
+  type BrokenRun,
+  type CommandOptions,
+  type FeatureOptions,
+  runFeature,
+  type Session,
+} from '../../experiments/runner.ts';
 import { sketchRuns } from '../../experiments/sketch-runs.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
@@ -33,7 +39,7 @@ export interface GalleryResult {
   /** The first internal error of each hazard that has one. These hazards are missing from `demos`. */
   readonly brokenRuns: readonly BrokenRun[];
   /** Renders the page that `--report` writes. It repeats one run of each hazard. */
-  report(options?: FeatureOptions): Promise<string>;
+  report(options?: CommandOptions): Promise<string>;
 }
 
 /** Rejects with UsageError for an unknown hazard. */

@@ -6,7 +6,13 @@ import type { Failure, RunResult, Scalar, Verdict } from '../../analysis/result/
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { formatCellValues } from '../../experiments/plan.ts';
 import type { AsyncFeature } from '../../experiments/rounds.ts';
-import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
+import {
+  type BrokenRun,
+  type CommandOptions,
+  type FeatureOptions,
+  runFeature,
+  type Session,
+} from '../../experiments/runner.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
 import { KnownAnswers } from './known-answers.ts';
@@ -55,7 +61,7 @@ export interface RunsResult {
   /** What became of each command of the runbook; null without one. */
   readonly runbook: readonly RunbookStep[] | null;
   /** Renders the page that `--report` writes; null if there is no run to show. It may repeat a run. */
-  report(options?: FeatureOptions & { readonly form?: ReportForm }): Promise<string | null>;
+  report(options?: CommandOptions & { readonly form?: ReportForm }): Promise<string | null>;
 }
 
 /** Adds what the command's own text and pages need. */

@@ -1,5 +1,5 @@
 /** Makes a first scenario from the files of a real cluster, or from a running one. */
-import { type FeatureOptions, surveyQueues } from '../../../core/public/experiments.ts';
+import { type CommandOptions, surveyQueues } from '../../../core/public/experiments.ts';
 import { UsageError, type Warning } from '../../../core/public/parsing.ts';
 import { type QueueRisk, SURVEYED_QUEUES_MIN } from '../../../core/public/results.ts';
 import { type ClusterFiles, importClusterFiles } from '../readers/cluster-scenario.ts';
@@ -19,7 +19,7 @@ import { writeFirstCheck } from './first-check.ts';
 import { listAssumed, summariseImport } from './imported.ts';
 import { type FactQuestion, listQuestions } from '../questions.ts';
 
-export interface InitOptions extends FeatureOptions {
+export interface InitOptions extends CommandOptions {
   /** Where the caller will save the scenario. It then loads a definitions file in that folder or below it. */
   readonly out?: string | undefined;
 }
