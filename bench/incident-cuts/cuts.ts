@@ -84,7 +84,7 @@ const entryLinesMax = 150;
 /** Returns the check of one random cut: a range of lines from some of the files. */
 export function prepareCuts({ files }: LogSet): (random: RandomStream) => CutResult {
   const whole = analyze(files);
-  const isHealthy = chooseHeadline(whole.examination).verdict === 'Nothing';
+  const isHealthy = chooseHeadline(whole.examination).kind === 'nothing';
   return (random) => {
     const all = [...files].filter(([, lines]) => lines.length > 0);
     const certain = random.integer(all.length);

@@ -89,17 +89,17 @@ describe.concurrent.each(examples)('$name', ({ name, command, file, only }) => {
       const source = readFileSync(path.join('docs/examples/drill', name), 'utf8');
       const fixed = source.replace(/^( *).*(?:\/\/|#) fix: (.*)$/m, '$1$2');
       expect(fixed).not.toBe(source);
-      const [deaf, back] = await Promise.all(
+      const [failing, recovering] = await Promise.all(
         [source, fixed].map((text) => {
           const folder = folderWith({ [name]: text });
           return drilled([...command, path.join(folder, name)], only);
         }),
       );
-      expect(deaf).toMatchObject({
-        verdict: 'deaf',
+      expect(failing).toMatchObject({
+        verdict: 'not_recovered',
         time: command[0] === process.execPath ? 'virtual' : 'real',
       });
-      expect(back!.verdict).toBe('back');
+      expect(recovering!.verdict).toBe('recovered');
     },
   );
 });
@@ -108,7 +108,7 @@ test.concurrent('a Node.js program that ends with each error is restarted on vir
   const folder = folderWith(fragile);
   const result = await drilled([process.execPath, path.join(folder, 'service.mjs')]);
   // The second start declares `orders-1` again, because it has loaded its modules anew.
-  expect(result).toMatchObject({ verdict: 'back', time: 'virtual', consumes: ['orders-1'] });
+  expect(result).toMatchObject({ verdict: 'recovered', time: 'virtual', consumes: ['orders-1'] });
   expect(result.failovers.map(({ restarts }) => restarts.length > 0)).toEqual([true, true, true]);
 });
 

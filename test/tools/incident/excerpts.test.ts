@@ -111,7 +111,7 @@ test('a partial partition is called one, and a Mnesia line names its writer', as
     ),
   ]);
   expect(data).toMatchObject({
-    kind: 'still_split',
+    kind: 'split_brain',
     observations: [
       { kind: 'timed_out', node: 'rabbit@fir2', peer: 'rabbit@fir3', line: 1 },
       { kind: 'partial_partition', peer: 'rabbit@fir3' },
@@ -149,7 +149,7 @@ test.each<[string, (line: string) => string]>([
 ])('a log is read %s', async (_, pasted) => {
   const { data } = await diagnosed(reports.map(pasted));
   expect(data).toMatchObject({
-    kind: 'still_split',
+    kind: 'split_brain',
     headline: expect.stringMatching(/^fir2 timed out waiting for fir3/) as string,
   });
 });
@@ -165,7 +165,7 @@ test('the cut-off ends of an excerpt are not listed beside a diagnosis, but rule
   );
   expect(withProblem.data.unrecognized).toEqual([]);
   const alone = await diagnosed(ends);
-  expect(alone.answer.verdict).toBe('Unexplained');
+  expect(alone.answer.kind).toBe('unexplained');
   expect(alone.data.unrecognized).toMatchObject([{ shape: 'Incomplete entry', count: 3 }]);
 });
 

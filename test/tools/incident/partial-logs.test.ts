@@ -43,17 +43,17 @@ test('a vhost that stops is the headline of an excerpt, but routine in a longer 
   const stop = "Stopping message store for directory '/data/msg_stores/vhosts/AB/msg_store_transient'";
   expect((await diagnosed(info(stop))).answer.label).toBe('Stopping');
   const long = [started('15:00:00'), ...info(stop, ...Array.from({ length: 9 }, () => accepted))];
-  expect((await diagnosed(long)).answer.verdict).toBe('Nothing');
+  expect((await diagnosed(long)).answer.kind).toBe('nothing');
 });
 
 test('an all-clear needs every entry to be known as harmless', async () => {
   const odd = 'Henhouse plugin: emptied every nest';
-  expect((await diagnosed(info(accepted, odd, odd))).answer.verdict).toBe('Unexplained');
+  expect((await diagnosed(info(accepted, odd, odd))).answer.kind).toBe('unexplained');
   const promoted = "Mirrored queue 'eggs' in vhost '/': Promoting mirror <rabbit@coop1.1.2.0> to leader";
   expect((await diagnosed(info(accepted, accepted, promoted))).answer.label).toBe('Failover');
-  expect((await diagnosed(info(accepted, accepted))).answer.verdict).toBe('Nothing');
+  expect((await diagnosed(info(accepted, accepted))).answer.kind).toBe('nothing');
   const { answer } = await diagnosed(info(accepted, accepted, accepted, odd));
-  expect(answer.verdict).toBe('Unexplained');
+  expect(answer.kind).toBe('unexplained');
   expect(JSON.stringify(answer)).toMatch(/1 of 4 entries is not known.*\.log:4/);
 });
 

@@ -102,6 +102,8 @@ export interface Answer {
   readonly limits?: readonly ModelLimit[];
   /** What a clean result does not prove. Absent from other answers. */
   readonly not_covered?: string;
+  /** For `audit`, `upgrade`, `capacity`, `alerts` and `incident`: the verdict for scripts, such as `at_risk`. */
+  readonly kind?: string;
 }
 
 export interface FinalCondition {

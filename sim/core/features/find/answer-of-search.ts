@@ -31,11 +31,10 @@ export function buildSearchAnswer(
   const [worst, ...others] = findings;
   if (worst === undefined) return buildAnswerWithoutFindings(found, gaps);
   const { impact } = worst;
-  const { verdict, label, severity } = impactWords[impact.kind];
+  const { label, severity } = impactWords[impact.kind];
   const more = others.length === 0 ? '' : ` This is the worst of ${findings.length} weaknesses.`;
   return {
-    verdict,
-    ...(label !== verdict && { label }),
+    verdict: label,
     gravity: severity === 'critical' ? 'bad' : 'unsure',
     what_happened: `${formatWeakness(worst)}.`,
     in_short: `${formatWeakness(worst)}.${more}`,
@@ -57,8 +56,7 @@ export function buildSearchAnswer(
 export function buildUnreadAnswer(): Answer {
   const sentence = 'No fault was tested: the budget ran out while the cluster was being read.';
   return createAnswer({
-    verdict: 'Nothing found',
-    label: 'Incomplete',
+    verdict: 'Incomplete',
     gravity: 'unsure',
     what_happened: sentence,
     in_short: sentence,
@@ -67,12 +65,11 @@ export function buildUnreadAnswer(): Answer {
 }
 
 function buildAnswerWithoutFindings({ covered }: SearchResult, gaps: readonly string[]): Answer {
-  const verdict = 'Nothing found';
   const count = covered.reduce((sum, { tried }) => sum + tried, 0);
   const experiments = formatCounted(count, 'experiment');
   if (gaps.length === 0) {
     const sentence = `No weakness was found in ${experiments}.`;
-    return createAnswer({ verdict, what_happened: sentence, in_short: sentence });
+    return createAnswer({ verdict: 'Nothing found', what_happened: sentence, in_short: sentence });
   }
   const errors = countErrors(covered);
   if (errors > 0) return buildAnswerWithErrors(count, errors, gaps);
@@ -83,8 +80,7 @@ function buildAnswerWithoutFindings({ covered }: SearchResult, gaps: readonly st
   const advice = `Search with a larger --budget${count === 0 ? ', or with lower publishing rates' : ''}.`;
   const isCutShort = covered.some(({ what, tried, of }) => what !== OWN_FAULTS && tried < of);
   return createAnswer({
-    verdict,
-    label: 'Incomplete',
+    verdict: 'Incomplete',
     gravity: 'unsure',
     what_happened: sentence,
     in_short: sentence,
@@ -104,8 +100,7 @@ function buildAnswerWithErrors(tried: number, errors: number, gaps: readonly str
       ? `No fault was tested: ${failed}.`
       : `${failed}, and ${formatCounted(tried, 'other')} found no weakness.`;
   return createAnswer({
-    verdict: 'Nothing found',
-    label: 'Incomplete',
+    verdict: 'Incomplete',
     gravity: 'unsure',
     what_happened: sentence,
     in_short: sentence,

@@ -12,7 +12,6 @@ import { loadText } from '../../scenario/load.ts';
 import type { InternalFindResult } from './find.ts';
 import type { ReproducedWeakness } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
-import { nameCoverage } from './wording.ts';
 import { formatNumber } from '../../analysis/words/phrases.ts';
 
 const STYLE = `
@@ -38,8 +37,7 @@ function drawCoverage(covered: readonly SearchCoverage[]): Html {
       .map(
         (part) =>
           html`<li>
-            Tested ${formatNumber(part.tried)} of ${formatNumber(part.of)} ${nameCoverage(part)}<span
-              class="meter"
+            Tested ${formatNumber(part.tried)} of ${formatNumber(part.of)} ${part.what}<span class="meter"
               ><span style="width:${((100 * part.tried) / part.of).toFixed(1)}%"></span
             ></span>
           </li>`,

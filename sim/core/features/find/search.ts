@@ -175,7 +175,7 @@ function prepare(scenario: Scenario, faults: readonly Fault[], options: SearchOp
   const pairs = planPairs(faults, steadyUs, supports);
   const parts: readonly SearchPart[] = [
     {
-      what: 'sudden faults at moments of their own',
+      what: 'sudden faults at critical moments',
       experiments: planSuddenFaults(faults, instants.choose(untilUs)),
     },
     { what: 'failures after a restart', experiments: planAfterRestarts(scenario, faults, steadyUs) },

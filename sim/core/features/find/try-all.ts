@@ -54,7 +54,7 @@ export interface SearchPart {
 
 /** Number of experiments in a round: enough for many processes, and few enough to end in time. */
 const ROUND = 64;
-const PAIRS = 'pairs of faults that overlap';
+const PAIRS = 'pairs of overlapping faults';
 
 interface NumberedPlan {
   readonly nth: number;
@@ -138,7 +138,7 @@ export function* tryAll(
   return [
     ...covered,
     countCoverage(PAIRS, ofPairs, pairs.length),
-    countCoverage('variations of what reached something new', ofVaried, varied.size),
+    countCoverage('follow-up variations', ofVaried, varied.size),
   ];
 }
 

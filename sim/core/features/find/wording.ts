@@ -18,8 +18,6 @@ import { type SearchCoverage, countLeftOut } from './try-all.ts';
 
 export const impactWords: {
   readonly [kind in WeaknessKind]: {
-    /** The released value of `answer.verdict`. */
-    readonly verdict: string;
     readonly label: string;
     /** What happens, as a clause that "when ..." can follow. */
     readonly clause: string;
@@ -27,85 +25,71 @@ export const impactWords: {
   };
 } = {
   confirmed_lost: {
-    verdict: 'Lost',
     label: 'Lost',
     clause: 'Confirmed messages are lost',
     severity: 'critical',
   },
   lost_unnoticed: {
-    verdict: 'Lost unnoticed',
     label: 'Silently lost',
     clause: 'Fire-and-forget messages are lost',
     severity: 'critical',
   },
   dead_letter_lost: {
-    verdict: 'Dead letters lost',
     label: 'Dead letters lost',
     clause: 'Dead letters are lost',
     severity: 'critical',
   },
   lost_unprocessed: {
-    verdict: 'Lost unprocessed',
     label: 'Lost',
     clause: 'Messages are lost before they are processed',
     severity: 'critical',
   },
   dropped: {
-    verdict: 'Dropped',
     label: 'Dropped',
     clause: 'Messages are dropped unprocessed',
     severity: 'critical',
   },
   unfinished: {
-    verdict: 'Stuck',
     label: 'Stuck',
     clause: 'Messages are never processed',
     severity: 'critical',
   },
   parked: {
-    verdict: 'Parked',
     label: 'Parked',
     clause: 'Healthy messages are parked unprocessed',
     severity: 'warning',
   },
   queue_down: {
-    verdict: 'Queue down',
     label: 'Queue down',
     clause: 'A queue stays unavailable',
     severity: 'critical',
   },
   cluster_split: {
-    verdict: 'Cluster split',
     label: 'Not recovered',
     clause: 'The cluster does not recover',
     severity: 'critical',
   },
   consumer_starved: {
-    verdict: 'Consumers starve',
     label: 'Consumers stalled',
     clause: 'Consumers stop receiving messages',
     severity: 'critical',
   },
   publisher_stuck: {
-    verdict: 'Publishers stuck',
     label: 'Publishers stalled',
     clause: 'Publishers stop receiving confirms',
     severity: 'critical',
   },
   outage: {
-    verdict: 'Outage',
     label: 'Outage',
     clause: 'Clients wait longer than allowed',
     severity: 'warning',
   },
   expectation: {
-    verdict: 'Expectation',
     label: 'Expectation failed',
     clause: 'An expectation fails',
     severity: 'warning',
   },
   duplicated: {
-    verdict: 'Delivered twice',
     label: 'Duplicates',
     clause: 'Messages are processed more than once',
     severity: 'warning',
@@ -141,22 +125,11 @@ export function describeTimedFaults(placed: readonly TimedFault[]): string {
     .join('; ');
 }
 
-/** JSON keeps the released spelling of `Coverage.what`. */
-const COVERAGE_WORDS: Readonly<Record<string, string>> = {
-  'sudden faults at moments of their own': 'sudden faults at critical moments',
-  'pairs of faults that overlap': 'pairs of overlapping faults',
-  'variations of what reached something new': 'follow-up variations',
-};
-
-export function nameCoverage({ what }: SearchCoverage): string {
-  return COVERAGE_WORDS[what] ?? what;
-}
-
 /** `all 58 single faults`, or `930 of 8,400 pairs of overlapping faults`. */
 export function describeCoverage(part: SearchCoverage): string {
   const { tried, of } = part;
   if (part.what === OWN_FAULTS) return tried === of ? OWN_FAULTS : `none of ${OWN_FAULTS}`;
-  return `${tried === of ? 'all' : `${formatNumber(tried)} of`} ${formatNumber(of)} ${nameCoverage(part)}`;
+  return `${tried === of ? 'all' : `${formatNumber(tried)} of`} ${formatNumber(of)} ${part.what}`;
 }
 
 /** What a search did not test, such as `46 of the single faults`. Empty if it is complete. */
@@ -165,9 +138,7 @@ export function listGaps(covered: readonly SearchCoverage[], brokenRuns: number)
     ...covered
       .filter((part) => countLeftOut(part) > 0)
       .map((part) =>
-        part.what === OWN_FAULTS
-          ? OWN_FAULTS
-          : `${formatNumber(countLeftOut(part))} of the ${nameCoverage(part)}`,
+        part.what === OWN_FAULTS ? OWN_FAULTS : `${formatNumber(countLeftOut(part))} of the ${part.what}`,
       ),
     ...(brokenRuns === 0 ? [] : [`${formatCounted(brokenRuns, 'experiment')} that ended with an error`]),
   ];

@@ -1,11 +1,10 @@
 /** The first lines of the answer, and the limits of the logs that qualify them. */
 import type { IncidentHeadline } from './report-data.ts';
-import { capitalise, formatCounted, formatSeconds } from '../../../core/public/wording.ts';
+import { formatCounted, formatSeconds } from '../../../core/public/wording.ts';
 import { suggestFollowUp } from './advice.ts';
 import type { Reconstruction } from '../reconstruction.ts';
 import type { LogExamination } from '../examination.ts';
 import { formatCause } from '../diagnoses/diagnosis.ts';
-import { toVerdictWord } from '../faults/summary.ts';
 
 export function buildIncidentHeadline({
   observed,
@@ -16,7 +15,7 @@ export function buildIncidentHeadline({
 }: Reconstruction): IncidentHeadline {
   const { label, sentence, status } = observed;
   return {
-    verdict: capitalise(toVerdictWord(summary)),
+    kind: summary.kind,
     label,
     gravity: 'bad',
     sentence,
@@ -33,8 +32,7 @@ export function chooseHeadline(examination: LogExamination): IncidentHeadline {
       ? buildQuietHeadline(examination)
       : buildIncidentHeadline(reconstruction);
   return {
-    // Scripts keep getting the verdict of a reconstructed incident, whatever leads the text.
-    verdict: reconstruction.incident === null ? 'Diagnosed' : buildIncidentHeadline(reconstruction).verdict,
+    kind: reconstruction.incident === null ? 'diagnosed' : reconstruction.summary.kind,
     label: leading.label,
     gravity: examination.diagnoses.some(({ severity }) => severity === 'critical') ? 'bad' : 'unsure',
     sentence: leading.summary,
@@ -48,7 +46,7 @@ function buildQuietHeadline({ unrecognized, coverage }: LogExamination): Inciden
     unrecognized.reduce((sum, group) => sum + (group.level === level ? group.count : 0), 0);
   const logs = coverage.nodes === 1 && !coverage.mayHaveMoreNodes ? 'this log' : 'these logs';
   const where = coverage.isWhole ? `in ${logs}` : 'at this time';
-  const unexplained = { verdict: 'Unexplained', label: 'Unexplained', gravity: 'unsure', why: '' } as const;
+  const unexplained = { kind: 'unexplained', label: 'Unexplained', gravity: 'unsure', why: '' } as const;
   const errors = countEntries('error');
   const warnings = countEntries('warning');
   const unknown = [
@@ -75,7 +73,7 @@ function buildQuietHeadline({ unrecognized, coverage }: LogExamination): Inciden
       doThis: `Read the log at ${coverage.firstUnknown}, which is the first such entry.`,
     };
   return {
-    verdict: 'Nothing',
+    kind: 'nothing',
     label: 'No findings',
     gravity: 'good',
     sentence: `No failure and no known problem stands out ${where}.`,

@@ -10,10 +10,11 @@ export function describeImpacts({ diagnoses }: LogReport): readonly string[] {
 }
 
 export function buildIncidentAnswer({ headline, caveats, replay }: IncidentReport): Answer {
-  const { verdict, label, gravity: rating, sentence, status = '', why, doThis } = headline;
+  const { kind, label, gravity: rating, sentence, status = '', why, doThis } = headline;
 
   return createAnswer({
-    verdict,
+    kind,
+    verdict: label,
     label,
     gravity: rating,
     what_happened: sentence,

@@ -1,6 +1,7 @@
 /** What `incident` found, as the terminal and the page show it. Times in texts are on the clock of the logs. */
 import type { RecoveryPlan } from '../../../core/public/fixes.ts';
 import type { Rating, Severity } from '../../../core/public/results.ts';
+import type { IncidentKind } from '../faults/summary.ts';
 
 /** Everything that the logs show by themselves, before any simulation. */
 export interface LogReport {
@@ -21,8 +22,8 @@ export interface LogReport {
 }
 
 export interface IncidentHeadline {
-  /** The value that scripts compare, such as `Died`. */
-  readonly verdict: string;
+  /** The failure that the logs show, even if a diagnosis leads the text. */
+  readonly kind: IncidentKind | 'diagnosed' | 'unexplained';
   readonly label: string;
   readonly gravity: Rating;
   readonly sentence: string;

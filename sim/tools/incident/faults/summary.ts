@@ -20,23 +20,18 @@ export interface IncidentSummary {
 
 export type IncidentKind =
   | 'nothing'
-  | 'cut_off'
+  | 'partitioned'
   | 'died'
-  | 'stood_still'
+  | 'frozen'
   | 'crashed'
   | 'blocked'
-  | 'broke_off'
+  | 'connection_reset'
   | 'restarted'
   | 'stopped'
   | 'forgotten'
-  | 'still_split'
-  | 'split'
+  | 'split_brain'
+  | 'autohealed'
   | 'paused';
-
-/** The released `answer.verdict` of an incident: `still split`. */
-export function toVerdictWord({ kind }: IncidentSummary): string {
-  return kind.replaceAll('_', ' ');
-}
 
 /** Faults from the worst down. The first one that happened gives the first sentence. */
 const WORST_FIRST: readonly FaultKind[] = [
@@ -111,14 +106,14 @@ function summariseFaults(incident: Incident, logs: Logs, outages: readonly Logge
       ? 'which autoheal has not ended yet'
       : 'which lasts until one side restarts';
     const rest = `At the end of the logs, the cluster is still in split-brain (${sides.join(' | ')}), ${outlook}.`;
-    return { kind: 'still_split', sentence: `${sentence} ${rest}${died}` };
+    return { kind: 'split_brain', sentence: `${sentence} ${rest}${died}` };
   }
   const restarted = names('node_restarting');
   if (restarted.length > 0) {
     const times = during.filter(({ event }) => event === 'node_restarting').length / restarted.length;
     const often = times >= 3 ? ' repeatedly' : '';
     const rest = `Autoheal then restarted ${list(restarted)}${often}, discarding whatever only ${chooseVerb(restarted, 'that node', 'those nodes')} held.`;
-    return { kind: 'split', sentence: `${sentence} ${rest}${died}` };
+    return { kind: 'autohealed', sentence: `${sentence} ${rest}${died}` };
   }
   if (names('node_paused').length > 0) return { kind: 'paused', sentence: `${sentence}${died}` };
   const isDown = first.kind.startsWith('stop') && [...ends.values()].some((end) => end !== 'back');
@@ -179,16 +174,16 @@ function describeDeaths({ faults }: Incident, logs: Logs, ends: ReadonlyMap<stri
 }
 
 const kinds: Readonly<Record<FaultKind, IncidentKind>> = {
-  partition: 'cut_off',
-  cut: 'cut_off',
-  cut_one_way: 'cut_off',
+  partition: 'partitioned',
+  cut: 'partitioned',
+  cut_one_way: 'partitioned',
   power_off: 'died',
   kill: 'died',
-  freeze: 'stood_still',
+  freeze: 'frozen',
   crash_queue: 'crashed',
   fill_disk: 'blocked',
   fill_memory: 'blocked',
-  reset: 'broke_off',
+  reset: 'connection_reset',
   stop: 'restarted',
   stop_app: 'restarted',
   forget: 'forgotten',

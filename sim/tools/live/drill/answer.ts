@@ -45,9 +45,9 @@ function chooseHeadline({
   const tested = failovers.length - selectByOutcome(failovers, 'skipped').length;
   const share = (outcome: FailoverResult['outcome']): string =>
     `${selectByOutcome(failovers, outcome).length} of ${formatCounted(tested, 'failover')}`;
-  if (verdict === 'deaf')
+  if (verdict === 'not_recovered')
     return ['Not recovered', 'bad', `Your application did not recover from ${share('not_recovered')}.`];
-  if (verdict === 'back') {
+  if (verdict === 'recovered') {
     const which = tested === 1 ? 'the failover' : `all ${tested} failovers`;
     return ['Recovered', 'good', `Your application recovered from ${which}.`];
   }

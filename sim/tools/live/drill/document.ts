@@ -90,7 +90,7 @@ export function describeDrill(
     blocks: flatten(
       firstScreen(
         describeAnswer(answer, {
-          tone: verdict === 'deaf' ? 'stalled' : undefined,
+          tone: verdict === 'not_recovered' ? 'stalled' : undefined,
           more: only(TERMINAL, group(describeFailovers(failovers)), remark('Tested', notes.join(' '))),
         }),
         aside(figure('worst failover')),

@@ -74,7 +74,7 @@ export interface FailoverRound {
 
 export interface DrillResult {
   /** `unknown`: no failover shows a fault of the application, but one was inconclusive or all were skipped. */
-  readonly verdict: 'back' | 'deaf' | 'unknown';
+  readonly verdict: 'recovered' | 'not_recovered' | 'unknown';
   /** What was assumed or not tested, in a sentence each. */
   readonly caveats: readonly string[];
   readonly library: { readonly name: string; readonly version: string };
@@ -200,8 +200,8 @@ async function runFailovers(
 
 function decideVerdict(failovers: readonly FailoverResult[]): DrillResult['verdict'] {
   const outcomes = new Set(failovers.map(({ outcome }) => outcome));
-  if (outcomes.has('not_recovered')) return 'deaf';
-  return outcomes.has('recovered') && !outcomes.has('inconclusive') ? 'back' : 'unknown';
+  if (outcomes.has('not_recovered')) return 'not_recovered';
+  return outcomes.has('recovered') && !outcomes.has('inconclusive') ? 'recovered' : 'unknown';
 }
 
 /** The work of the application without a failover. */

@@ -27,6 +27,7 @@ import { type FiredAlert, findPendingAlerts } from './detection.ts';
 import type { PrometheusRule } from './rule-file.ts';
 import type { ThresholdCopy } from './thresholds.ts';
 import type { FailedRule, TriedIncident, TriedRules } from './tried-rules.ts';
+import { nameVerdict } from '../verdict-kind.ts';
 
 /** A failure, with the user's `alerts` that detect it and the `others` among the built-in rules that would. */
 export interface ImpactRow {
@@ -109,7 +110,7 @@ export function buildAlertsAnswer(
   const head = isEvaluated
     ? chooseHeadline(tried.incidents, impacts, open, unchecked.size < ownCount)
     : NOT_TRIED;
-  const outcome = head.verdict === 'Heard' || head.verdict === 'No harm' ? 'passed' : 'unproven';
+  const outcome = PASSING.has(head.kind) ? 'passed' : 'unproven';
   return {
     answer: {
       ...head,
@@ -149,34 +150,16 @@ export const PRINT_BUILT_IN_RULES: AdviceLine = {
 /** The advice names up to this many rules. */
 const NAMED_MAX = 3;
 
-type AlertsHeadline = Pick<Answer, 'verdict' | 'label' | 'gravity' | 'what_happened' | 'in_short' | 'why'>;
+type AlertsVerdict = 'detected' | 'no_impact' | 'not_tested' | 'undetected' | 'inconclusive' | 'not_checked';
+type AlertsHeadline = ReturnType<typeof buildHeadline>;
 
-/** The released verdicts, and the words that people see instead. */
-const LABELS = {
-  'Not tried': 'Not checked',
-  Silent: 'Undetected',
-  'Cannot judge': 'Inconclusive',
-  'No harm': 'No impact',
-  Heard: 'Detected',
-} as const;
+const PASSING: ReadonlySet<AlertsVerdict> = new Set(['detected', 'no_impact', 'not_tested']);
 
-function buildHeadline(
-  verdict: keyof typeof LABELS,
-  rating: Answer['gravity'],
-  sentence: string,
-  why = '',
-): AlertsHeadline {
-  return {
-    verdict,
-    label: LABELS[verdict],
-    gravity: rating,
-    what_happened: sentence,
-    in_short: sentence,
-    why,
-  };
+function buildHeadline(kind: AlertsVerdict, gravity: Answer['gravity'], sentence: string, why = '') {
+  return { ...nameVerdict(kind), gravity, what_happened: sentence, in_short: sentence, why };
 }
 
-const NOT_TRIED = buildHeadline('Not tried', 'unsure', 'The rules were not evaluated.');
+const NOT_TRIED = buildHeadline('not_checked', 'unsure', 'The rules were not evaluated.');
 
 /** `open` has the failures without an alert, the certain ones first. */
 function chooseHeadline(
@@ -194,9 +177,9 @@ function chooseHeadline(
         : `No alert fires for ${undetected} of ${impacts.length} failures.`;
     const more =
       open.length > undetected ? ` Another ${open.length - undetected} could not be fully checked.` : '';
-    return buildHeadline('Silent', 'bad', sentence + more, why);
+    return buildHeadline('undetected', 'bad', sentence + more, why);
   }
-  const unsure = (sentence: string): AlertsHeadline => buildHeadline('Cannot judge', 'unsure', sentence, why);
+  const unsure = (sentence: string): AlertsHeadline => buildHeadline('inconclusive', 'unsure', sentence, why);
   if (!isAnyChecked && open.length === impacts.length) return unsure('None of your alerts could be checked.');
   if (open.length > 0) {
     const which = impacts.length === 1 ? 'this failure' : `${open.length} of ${impacts.length} failures`;
@@ -207,7 +190,7 @@ function chooseHeadline(
   if (impacts.length === 0) return describeUntested(runs);
   const lastS = Math.max(...impacts.map(({ alerts }) => alerts[0]!.afterS));
   const all = impacts.length === 1 ? 'this failure' : `each of the ${impacts.length} failures`;
-  return buildHeadline('Heard', 'good', `An alert fires for ${all} within ${formatSeconds(lastS)}.`);
+  return buildHeadline('detected', 'good', `An alert fires for ${all} within ${formatSeconds(lastS)}.`);
 }
 
 /** For runs in which nothing needs an alert. That tests no rule, but does not mean that nothing happened. */
@@ -219,7 +202,7 @@ function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
     .toSorted((a, b) => measureWaitS(b) - measureWaitS(a));
   if (worst === undefined)
     return buildHeadline(
-      'No harm',
+      'no_impact',
       'good',
       'These runs lose no message and stall no client, so no alert needs to fire.',
     );
@@ -229,7 +212,7 @@ function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
       ? `Clients waited up to ${formatSeconds(waitS)}, which is too short to test a rule. Make the fault last longer than ${formatSeconds(ALERTABLE_STALL_S)}, and than the "for" of your alerts.`
       : 'These runs affect messages or clients, but not in a way that needs an alert, so they test no rule.';
   const why = `Scenario "${worst.name}": ${worst.result.answer.what_happened}`;
-  return { ...buildHeadline('No harm', 'unsure', sentence, why), label: 'Not tested' };
+  return buildHeadline('not_tested', 'unsure', sentence, why);
 }
 
 function describeUndetected({ incident, impact, status }: ImpactRow): string {

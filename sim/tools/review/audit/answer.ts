@@ -15,6 +15,20 @@ import {
 import { DECISIVE_PARTS } from '../readers/project/unread-parts.ts';
 import { failsByDefault } from '../rules/index.ts';
 import { type FactQuestion, nameTopic } from '../questions.ts';
+import { nameVerdict } from '../verdict-kind.ts';
+
+interface AuditVerdict {
+  readonly kind:
+    | 'at_risk'
+    | 'needs_attention'
+    | 'undecided'
+    | 'no_risk_found'
+    | 'no_new_risk'
+    | 'incomplete'
+    | 'not_checked';
+  readonly gravity: Answer['gravity'];
+  readonly headline: string;
+}
 
 export function isIncomplete({ cut_short: cutShort, skipped }: AuditExamination): boolean {
   return cutShort || skipped.some(({ essential }) => essential === true);
@@ -69,8 +83,6 @@ export function buildAuditAnswer(
   const risks = inSection('risks');
   const certain = questions.length === 0 ? risks : risks.filter(isCertainRisk);
   const hasKnown = inSection('known').length > 0;
-  // The released `verdict` counts the risks that rest on a guess. People get one that does not.
-  const { headline: _headline, ...released } = decideVerdict(examination, risks, hasKnown);
   const shown = isUndecided(examination, findings, questions)
     ? describeUndecided(certain, questions)
     : decideVerdict(examination, certain, hasKnown);
@@ -86,8 +98,8 @@ export function buildAuditAnswer(
   const [worst] = certain;
   const essential = examination.skipped.filter((remark) => remark.essential === true);
   return createAnswer({
-    ...released,
-    ...(shown.verdict !== released.verdict && { label: shown.verdict }),
+    ...nameVerdict(shown.kind),
+    gravity: shown.gravity,
     what_happened: text,
     in_short: text,
     caveats: [
@@ -101,13 +113,14 @@ export function buildAuditAnswer(
 function describeUndecided(
   certain: readonly JudgedFinding[],
   questions: readonly FactQuestion[],
-): { readonly verdict: string; readonly headline: string } {
+): AuditVerdict {
   const found =
     certain.length === 0
       ? ''
       : ` Whatever the answers, ${were(certain, 'risk')} found${countCritical(certain)}.`;
   return {
-    verdict: 'Undecided',
+    kind: 'undecided',
+    gravity: 'unsure',
     headline: `The verdict depends on ${list(questions.map(({ fact }) => nameTopic(fact)))}.${found}`,
   };
 }
@@ -122,7 +135,7 @@ function decideVerdict(
   examination: AuditExamination,
   risks: readonly JudgedFinding[],
   hasKnown: boolean,
-): Pick<Answer, 'verdict' | 'gravity'> & { readonly headline: string } {
+): AuditVerdict {
   const risk = hasKnown ? 'new risk' : 'risk';
   if (risks.length > 0) {
     const proven = risks.filter((each) => each.proven).length;
@@ -132,22 +145,22 @@ function decideVerdict(
         ? ''
         : ` Simulations proved ${risks.length === 1 ? 'it' : `${formatNumber(proven)} of them`}.`;
     return {
-      verdict: proven > 0 ? 'At risk' : 'Needs attention',
+      kind: proven > 0 ? 'at_risk' : 'needs_attention',
       gravity: isBad ? 'bad' : 'unsure',
       headline: `${were(risks, risk)} found${countCritical(risks)}.${proofs}`,
     };
   }
   if (examination.clusters.length === 0)
-    return { verdict: 'Not checked', gravity: 'unsure', headline: 'No cluster could be read.' };
+    return { kind: 'not_checked', gravity: 'unsure', headline: 'No cluster could be read.' };
   if (isIncomplete(examination) || listUnreadPlaces(examination).length > 0)
     return {
-      verdict: 'Incomplete',
+      kind: 'incomplete',
       gravity: 'unsure',
       headline: `No ${risk} was found in the part that was checked.`,
     };
   if (examination.runs === 0 && !hasKnown)
     return {
-      verdict: 'Incomplete',
+      kind: 'incomplete',
       gravity: 'unsure',
       headline: 'No risk was found, but no failure could be simulated.',
     };
@@ -155,33 +168,33 @@ function decideVerdict(
   const hasOnlyNotes = examination.findings.every(({ severity }) => severity === 'info');
   if (harmful !== undefined && hasOnlyNotes)
     return {
-      verdict: 'Needs attention',
+      kind: 'needs_attention',
       gravity: 'unsure',
       headline: `No mistake was found, but the setup is at risk when ${harmful.failure}${harmful.assumed_queue === undefined ? '' : `, if it has ${harmful.assumed_queue} queues`}.`,
     };
   if (!hasKnown && examination.assumed.some(({ kind }) => kind === 'queues'))
     return {
-      verdict: 'Incomplete',
+      kind: 'incomplete',
       gravity: 'unsure',
       headline: 'No risk was found, but failures were simulated with an assumed queue.',
     };
   const damaged = examination.clusters.flatMap(listDamaged)[0];
   if (damaged !== undefined && hasOnlyNotes)
     return {
-      verdict: 'Needs attention',
+      kind: 'needs_attention',
       gravity: 'unsure',
       headline: `No mistake was found, but the test "${damaged.failure}" showed damage: ${describeOutcome(damaged, [])}.`,
     };
   if (!hasKnown && examination.skipped.some(({ kind }) => kind === 'failed_run'))
     return {
-      verdict: 'Incomplete',
+      kind: 'incomplete',
       gravity: 'unsure',
       headline: 'No risk was found, but some of the failure tests proved nothing.',
     };
   const headline = `No ${risk} was found${describeScope(examination)}.`;
   return hasKnown
-    ? { verdict: 'No new risk', gravity: 'unsure', headline }
-    : { verdict: 'No risk found', gravity: 'good', headline };
+    ? { kind: 'no_new_risk', gravity: 'unsure', headline }
+    : { kind: 'no_risk_found', gravity: 'good', headline };
 }
 
 /** The note on a single node already says that it has no failover. */

@@ -19,19 +19,20 @@ import { isCertain } from './fixes.ts';
 import type { ReachedLimit } from './forecast.ts';
 import { endsGrowth, type QueueLimit } from './queue-limits.ts';
 import * as words from './words.ts';
+import { nameVerdict } from '../verdict-kind.ts';
 
 export type CapacityVerdict =
-  | 'Survives'
-  | 'Headroom'
-  | 'Blocked'
-  | 'Out of memory'
-  | 'Disk full'
-  | 'Dropped'
-  | 'Rejected'
-  | 'Behind'
-  | 'Possible'
-  | 'Estimate'
-  | 'Not checked';
+  | 'survives'
+  | 'headroom'
+  | 'blocked'
+  | 'out_of_memory'
+  | 'disk_full'
+  | 'dropped'
+  | 'rejected'
+  | 'behind'
+  | 'possible'
+  | 'estimate'
+  | 'not_checked';
 
 /** The answer with the parts that the terminal and the page label separately. */
 export interface CapacityAnswer {
@@ -55,24 +56,24 @@ interface CapacityHeadline {
 }
 
 const RATINGS: Readonly<Record<CapacityVerdict, Answer['gravity']>> = {
-  Survives: 'good',
-  Headroom: 'unsure',
-  Blocked: 'bad',
-  'Out of memory': 'bad',
-  'Disk full': 'bad',
-  Dropped: 'bad',
-  Rejected: 'bad',
-  Behind: 'bad',
-  Possible: 'unsure',
-  Estimate: 'unsure',
-  'Not checked': 'unsure',
+  survives: 'good',
+  headroom: 'unsure',
+  blocked: 'bad',
+  out_of_memory: 'bad',
+  disk_full: 'bad',
+  dropped: 'bad',
+  rejected: 'bad',
+  behind: 'bad',
+  possible: 'unsure',
+  estimate: 'unsure',
+  not_checked: 'unsure',
 };
 
 const VERDICTS: Readonly<Record<ReachedLimit['kind'], CapacityVerdict>> = {
-  alarm: 'Blocked',
-  short_alarm: 'Blocked',
-  oom: 'Out of memory',
-  disk_full: 'Disk full',
+  alarm: 'blocked',
+  short_alarm: 'blocked',
+  oom: 'out_of_memory',
+  disk_full: 'disk_full',
 };
 
 const LIMITS_NAMED_MAX = 2;
@@ -84,14 +85,14 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
   const headline =
     awayS === null ? describeHeadroom(assessment, outage) : describeSurvival(assessment, outage, awayS);
   const isGuessed = setup.guesses.length > 0;
-  const verdict = isGuessed ? 'Estimate' : headline.verdict;
+  const verdict = isGuessed ? 'estimate' : headline.verdict;
   const { sentence } = headline;
   const also = listOtherEffects(outage, awayS, headline.reached ?? headline.limit);
   const needs = outage.sized === null ? '' : needsSentence(outage.sized, outage.asItIs.plan.awayS);
   const isDownAlready = awayS === null && headline.reached?.after_seconds === 0;
   const drain = isDownAlready ? [] : drainSentences(assessment, outage);
   const answer = createAnswer({
-    verdict,
+    ...nameVerdict(verdict),
     gravity: RATINGS[verdict],
     what_happened: sentence,
     in_short: sentence,
@@ -147,13 +148,13 @@ function buildNoAnswer(assessment: Assessment): CapacityAnswer {
     why = 'None of the published messages reaches a queue.';
     advice = 'Run the scenario to see why.';
   }
-  const verdict = 'Not checked';
+  const verdict = 'not_checked';
   const sentence =
     setup.outputs.size > 0 && inflows.length > 0
       ? 'The publishers build no backlog, and what services pass on was not forecast.'
       : 'No backlog builds up, so there is nothing to forecast.';
   const answer = createAnswer({
-    verdict,
+    ...nameVerdict(verdict),
     gravity: RATINGS[verdict],
     what_happened: sentence,
     in_short: sentence,
@@ -184,7 +185,7 @@ function buildHeadline(
 
 function buildLossHeadline(limit: QueueLimit, sentence: string): CapacityHeadline {
   return {
-    verdict: limit.effect === 'reject' ? 'Rejected' : 'Dropped',
+    verdict: limit.effect === 'reject' ? 'rejected' : 'dropped',
     sentence,
     why: words.explainQueueLimit(limit),
     limit,
@@ -212,13 +213,13 @@ function describeShortAlarms(outage: ConsumerOutage): CapacityHeadline | null {
     ? `Short ${first.resource} alarms recur from about ${when} on, and each blocks publishers.`
     : `A short ${first.resource} alarm blocks publishers after about ${when}.`;
   const sentence = `${what} A real node may stay just below the limit.`;
-  return { ...buildHeadline(reached, 'Possible', outage), sentence };
+  return { ...buildHeadline(reached, 'possible', outage), sentence };
 }
 
 /** How long can consumers be away? */
 function describeHeadroom({ setup }: Assessment, outage: ConsumerOutage): CapacityHeadline {
   const { asItIs, firstLoss } = outage;
-  const verdict = 'Headroom';
+  const verdict = 'headroom';
   const { forecast, run } = asItIs;
   if (firstLoss !== null) {
     const isUnattended = outage.pools.unattended.includes(firstLoss.inflow.queue);
@@ -262,7 +263,7 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
   if (run.obstacle !== null) {
     if (short !== null) return short;
     const sentence = `No alarm is raised in the first ${words.formatForecast(run.reachedS, Math.floor)}, and none is projected within ${length}.`;
-    return { verdict: 'Not checked', sentence, why };
+    return { verdict: 'not_checked', sentence, why };
   }
   const alarm = assessment.setup.guesses.includes('disk') ? 'memory alarm' : 'alarm';
   const survives = `A downtime of ${length} raises no ${short === null ? '' : 'lasting '}${alarm}`;
@@ -273,25 +274,25 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
         ? 'never catch up'
         : `do not catch up within ${words.formatLength(late.target_seconds)}`;
     return {
-      verdict: 'Behind',
+      verdict: 'behind',
       sentence: `${survives}, but the consumers of ${quoteFew(late.queues, 'queues')} ${how}.`,
       why,
     };
   }
   if (short !== null) return short;
-  if (reachedLimits[0] !== undefined) return buildHeadline(reachedLimits[0], 'Possible', outage);
+  if (reachedLimits[0] !== undefined) return buildHeadline(reachedLimits[0], 'possible', outage);
   const overflow = describeOverflow(assessment, outage);
-  if (overflow !== null) return { verdict: 'Possible', sentence: `${survives}, but ${overflow}.`, why };
+  if (overflow !== null) return { verdict: 'possible', sentence: `${survives}, but ${overflow}.`, why };
   const greedy = findGreedyConsumers(assessment, outage);
   if (greedy.length > 0)
     return {
-      verdict: 'Possible',
+      verdict: 'possible',
       sentence: `${survives}, but a memory alarm is possible when ${formatNounWithNames('consumer', greedy)} ${chooseVerb(greedy, 'returns', 'return')}.`,
       why,
     };
-  if (outage.unfollowed.length === 0) return { verdict: 'Survives', sentence: `${survives}.`, why };
+  if (outage.unfollowed.length === 0) return { verdict: 'survives', sentence: `${survives}.`, why };
   return {
-    verdict: 'Not checked',
+    verdict: 'not_checked',
     sentence: `${survives}, but the backlog that services pass on to ${formatNounWithNames('queue', outage.unfollowed)} was not forecast.`,
     why,
   };

@@ -47,7 +47,7 @@ function* planCapacity(setup: Setup, question: CapacityQuestion): Rounds<Interna
   const { answer, verdict } = worded;
   const findings = fitToRelease(listFindings(assessment, worded), release);
   const passed =
-    (verdict === 'Survives' || verdict === 'Headroom') && findings.every(({ status }) => status === 'passed');
+    (verdict === 'survives' || verdict === 'headroom') && findings.every(({ status }) => status === 'passed');
   const data = buildData(assessment, answer, findings);
   return { answer, passed, data, findings, internal: { ...assessment, ...worded } };
 }

@@ -44,7 +44,7 @@ export function describeCapacity(
     blocks: flatten(
       firstScreen(
         describeAnswer(answer, {
-          tone: verdict === 'Blocked' ? 'stalled' : undefined,
+          tone: verdict === 'blocked' ? 'stalled' : undefined,
           more: aside(
             remark('Also', ...also),
             isSizeNews ? remark('Size', needs) : only(['full', 'markdown', 'page'], remark('Size', needs)),

@@ -17,7 +17,7 @@ import { buildSetup } from './setup.ts';
 import { describeCatchUp, formatForecast, formatLength } from './words.ts';
 
 const OUTAGE = 'consumer_outage';
-const CRITICAL: ReadonlySet<CapacityVerdict> = new Set(['Dropped', 'Out of memory', 'Disk full']);
+const CRITICAL: ReadonlySet<CapacityVerdict> = new Set(['dropped', 'out_of_memory', 'disk_full']);
 
 /** Tests an outage of the consumers, one hour by default. Nothing is run if the answer would rest on guesses. */
 export function* listCapacityFindings(
@@ -51,10 +51,10 @@ function buildOutageFinding(
   { answer, verdict, also, needs }: CapacityAnswer,
 ): Finding {
   const { what_happened: headline, why, do_this: advice } = answer;
-  if (verdict === 'Estimate') return skipOutage(`${guessSentence(setup.guesses)} ${headline} ${why}`);
-  if (verdict === 'Not checked' || outage === null) return skipOutage(`${headline} ${why}`);
+  if (verdict === 'estimate') return skipOutage(`${guessSentence(setup.guesses)} ${headline} ${why}`);
+  if (verdict === 'not_checked' || outage === null) return skipOutage(`${headline} ${why}`);
   const hasImpact = outage.firstLoss !== null || outage.asItIs.troubles.length > 0;
-  const hasFailed = verdict !== 'Headroom' && (hasImpact || verdict === 'Possible');
+  const hasFailed = verdict !== 'headroom' && (hasImpact || verdict === 'possible');
   const premise =
     hasFailed && question.awayS !== null
       ? `Consumers cannot safely be away for ${formatLength(question.awayS)}. `

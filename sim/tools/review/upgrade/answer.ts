@@ -45,7 +45,7 @@ export interface UpgradeAnswer {
  * works. If none works, the one that fails least badly.
  */
 export function chooseRecommended(trials: readonly Rehearsal[]): Rehearsal | null {
-  const strategies = trials.filter(({ kind, forbidden }) => kind !== 'slip' && !forbidden);
+  const strategies = trials.filter(({ kind, forbidden }) => kind !== 'mistake' && !forbidden);
   const working = strategies.filter(({ works }) => works);
   const fewest = Math.min(...working.map(({ without_replica: queues }) => queues.length));
   const safest = working.filter(({ without_replica: queues }) => queues.length === fewest);
@@ -63,7 +63,7 @@ export function buildAnswer(
   trials: readonly Rehearsal[],
   { gaps = NO_GAPS, fix = null }: AnswerOptions = {},
 ): UpgradeAnswer {
-  const strategies = trials.filter(({ kind }) => kind !== 'slip');
+  const strategies = trials.filter(({ kind }) => kind !== 'mistake');
   const trial = chooseRecommended(trials);
   const strategy =
     plan.strategies.find(({ name }) => name === trial?.name) ??
@@ -198,7 +198,7 @@ export function buildTable(
         ],
         role: chooseRole(trial, chosen),
         remark: [
-          trial.kind === 'slip' ? '' : capitalise(describeReplicaLoss(trial)),
+          trial.kind === 'mistake' ? '' : capitalise(describeReplicaLoss(trial)),
           describeImpact(trial) || (trial.kind === 'other' ? trial.lost_because : ''),
         ]
           .filter((text) => text !== '')
@@ -217,7 +217,7 @@ function chooseRole(trial: Rehearsal, chosen: Rehearsal | null): AnswerRow['role
 /** The mistakes, each with only the damage that it adds to the default strategy, which it varies. */
 export function listMistakeCosts(trials: readonly Rehearsal[]): readonly Rehearsal[] {
   const usual = trials.find(({ kind }) => kind === 'plan');
-  const mistakes = trials.filter(({ kind }) => kind === 'slip');
+  const mistakes = trials.filter(({ kind }) => kind === 'mistake');
   if (usual === undefined) return mistakes;
   return mistakes.map((mistake) => {
     const [lost = 0, duplicated = 0, parked = 0] = (['lost', 'duplicated', 'parked'] as const).map((key) =>

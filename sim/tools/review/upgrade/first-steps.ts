@@ -4,6 +4,7 @@ import { isUncompared, lacks, ROLLING_UPGRADES, toLastRelease } from '../../../c
 import type { Hop } from '../rules/index.ts';
 import { anyNode, installComment, type PlannedStep } from './steps.ts';
 import { isBlueGreen, type UpgradeStrategy } from './strategies.ts';
+import { nameVerdict } from '../verdict-kind.ts';
 
 export type EarlyHop = Pick<Hop, 'from' | 'to'>;
 
@@ -86,14 +87,13 @@ export function qualifyAnswer(answer: Answer, hops: readonly EarlyHop[], target:
       : `${hop.from} to ${hop.to} goes node by node only from ${ROLLING_UPGRADES.since} on.`,
   );
   const opening = `${ways.join(' ')} That part was not rehearsed.`;
-  const isOpen = ['Works', 'Not tried'].includes(answer.verdict);
+  const isOpen = answer.kind === 'works' || answer.kind === 'not_rehearsed';
   const prefix = (rest: string): string =>
     isOpen && hops.at(-1)!.to === target ? opening : `${opening} After it: ${rest}`;
   return {
     ...answer,
     ...(isOpen && {
-      verdict: 'Not tried',
-      label: hops.some(needsFullStop) ? 'Full stop' : 'Not rehearsed',
+      ...nameVerdict(hops.some(needsFullStop) ? 'full_stop' : 'not_rehearsed'),
       gravity: 'unsure',
       why: '',
     }),

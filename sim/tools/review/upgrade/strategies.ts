@@ -13,10 +13,8 @@ import type { PlannedStep } from './steps.ts';
 import { isTooWide } from './wider-cluster.ts';
 
 export interface UpgradeStrategy {
-  /**
-   * Released in JSON. `plan`: the default strategy. `slip`: that strategy with one mistake. `other`: an alternative.
-   */
-  readonly kind: 'plan' | 'slip' | 'other';
+  /** `plan`: the default strategy. `mistake`: that strategy with one mistake. `other`: an alternative. */
+  readonly kind: 'plan' | 'mistake' | 'other';
   /** Name in the output of `--json` and of the files of `--out`, such as `feature flags right after the last node`. */
   readonly name: string;
   /** The strategy as it reads after "upgrade", such as `node by node`. */
@@ -150,7 +148,7 @@ function listMistakes(baseline: Scenario, subject: UpgradeSubject): readonly Out
     instead: string,
     changes: Partial<RollingOptions>,
   ): Outline => ({
-    kind: 'slip',
+    kind: 'mistake',
     name,
     how,
     steps: planRollingSteps(subject, { ...recommended, ...changes }),

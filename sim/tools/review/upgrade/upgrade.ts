@@ -23,7 +23,7 @@ import {
 } from '../../../core/public/versions.ts';
 import type { ClusterRequest } from '../readers/read-cluster.ts';
 import { buildAnswer, isSafe, chooseRecommended, type UpgradeAnswer } from './answer.ts';
-import { formatWholeRemedy, loadCluster, type ModelledCluster } from '../rules/index.ts';
+import { loadCluster, type ModelledCluster } from '../rules/index.ts';
 import { planUpgrade } from './plan.ts';
 import { findInputGaps } from './caveats.ts';
 import { type Rehearsal, rehearsalProbe } from './rehearsal.ts';
@@ -101,7 +101,6 @@ function* rehearseUpgrade(
   return { answer: found.answer, passed: isSafe(found), data, findings: data.findings, internal: found };
 }
 
-/** Each obstacle also has its fix under the released name `mend`. */
 function buildData(found: UpgradeAnswer) {
   const { answer, plan, steps, trials } = found;
   return {
@@ -113,10 +112,7 @@ function buildData(found: UpgradeAnswer) {
     order: plan.order,
     clients: plan.clients,
     before: plan.obstacles.map(
-      ({ changes: _changes, queues: _queues, places: _places, client: _client, ...each }) => ({
-        ...each,
-        mend: formatWholeRemedy(each),
-      }),
+      ({ changes: _changes, queues: _queues, places: _places, client: _client, ...each }) => each,
     ),
     way: steps,
     rehearsals: trials,

@@ -13,10 +13,11 @@ import { formatObstacle, isBlocker } from '../rules/index.ts';
 import { hasPublisher, type UpgradePlan } from './plan.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { isBlueGreen, type UpgradeStrategy } from './strategies.ts';
+import { nameVerdict } from '../verdict-kind.ts';
 
 type UpgradeConclusion = Pick<
   Answer,
-  'verdict' | 'label' | 'gravity' | 'what_happened' | 'in_short' | 'lost' | 'twice' | 'why'
+  'verdict' | 'label' | 'kind' | 'gravity' | 'what_happened' | 'in_short' | 'lost' | 'twice' | 'why'
 >;
 
 const noMetrics = { lost: 0, twice: 0 };
@@ -61,7 +62,7 @@ function describeFeasible(
   };
   if (obstacle !== undefined && needs > 0)
     return {
-      verdict: 'Change first',
+      ...nameVerdict('change_first'),
       gravity: 'unsure',
       ...withChanges,
       ...noMetrics,
@@ -70,8 +71,7 @@ function describeFeasible(
   if (trial === null) {
     const sentence = `Static checks found no blocker for ${describeUpgradePath(plan, strategy)}, but that does not prove that the upgrade is safe.`;
     return {
-      verdict: 'Not tried',
-      label: 'Not rehearsed',
+      ...nameVerdict('not_rehearsed'),
       gravity: 'unsure',
       what_happened: sentence,
       in_short: sentence,
@@ -81,7 +81,7 @@ function describeFeasible(
   }
   const isFree = needs === 0 && cost === '' && trial.lost === 0 && strategy.withoutReplica.length === 0;
   return {
-    verdict: obstacle === undefined ? 'Works' : 'Change first',
+    ...nameVerdict(obstacle === undefined ? 'works' : 'change_first'),
     gravity: isFree && obstacle === undefined ? 'good' : 'unsure',
     ...(needs > 0
       ? withChanges
@@ -110,7 +110,7 @@ function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeCon
   const { failed_step: step, lost, parked, why } = trial;
   if (step === null && lost === 0)
     return {
-      verdict: 'Parks messages',
+      ...nameVerdict('parks_messages'),
       gravity: 'bad',
       what_happened: `The upgrade to ${to} parks ${formatCounted(parked, 'message')} unprocessed.`,
       in_short: `${route}: ${formatCounted(parked, 'message')} parked unprocessed. No other strategy does better.`,
@@ -119,7 +119,7 @@ function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeCon
     };
   if (step === null)
     return {
-      verdict: 'Loses messages',
+      ...nameVerdict('loses_messages'),
       gravity: 'bad',
       what_happened: `The upgrade to ${to} loses ${formatCounted(lost, 'message')}.`,
       in_short: `${route}: ${formatCounted(lost, 'message')} lost. No other strategy does better.`,
@@ -129,7 +129,7 @@ function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeCon
     };
   const failure = describeFailure(trial);
   return {
-    verdict: 'Fails',
+    ...nameVerdict('fails'),
     gravity: 'bad',
     what_happened: `The upgrade to ${to} fails at step ${step}: ${failure}`,
     in_short: `${route}, at step ${step}: ${failure} No other strategy works.`,

@@ -29,7 +29,7 @@ const groupWith = (rules: readonly string[], settings = ''): string =>
 const plain = fileWith('plain.yml', groupWith([NODE_DOWN]));
 
 interface Judged {
-  readonly answer: { readonly verdict: string; readonly caveats: readonly string[] };
+  readonly answer: { readonly kind: string; readonly caveats: readonly string[] };
   readonly incidents: readonly {
     readonly status: string;
     readonly alerts: readonly { readonly name: string }[];
@@ -55,7 +55,7 @@ describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
     const { answer, never, findings, code } = await judged(
       groupWith([alertOn('rabbitmq_running == 0'), NODE_DOWN]),
     );
-    expect([answer.verdict, never, code]).toEqual(['Cannot judge', [], 1]);
+    expect([answer.kind, never, code]).toEqual(['inconclusive', [], 1]);
     expect(findings.map(({ status }) => status)).toEqual(['skipped', 'skipped', 'skipped']);
     expect(findings.at(-1)).toMatchObject({ kind: 'not_modelled', location: { line: 1 } });
     expect(answer.caveats[0]).toMatch(/^2 of 2 alerts could not be checked\..*kbudde's exporter/);
@@ -84,7 +84,7 @@ describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
     );
     expect(result.not_modelled.map(({ name }) => name)).toEqual(Object.keys(unchecked));
     expect(result).toMatchObject({
-      answer: { verdict: 'Cannot judge' },
+      answer: { kind: 'inconclusive' },
       incidents: [{ status: 'unknown' }],
       always: [],
       never: [],
@@ -113,7 +113,7 @@ describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
       '--set',
       'chaos=[{ at: 310s, kill: rabbit1 }]',
     );
-    expect(answer.verdict).toBe('Cannot judge');
+    expect(answer.kind).toBe('inconclusive');
     expect(answer.caveats).toEqual([expect.stringContaining('"Patient" still pending')]);
   });
 
@@ -131,23 +131,23 @@ describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
     expect(answer.caveats).toEqual([
       expect.stringMatching(/^promtool could not evaluate 2 rules\. "NodeDown"/),
     ]);
-    expect([answer.verdict, always, code]).toEqual(['Heard', [], 0]);
+    expect([answer.kind, always, code]).toEqual(['detected', [], 0]);
   });
 });
 
 test.skipIf(!hasPromtool).each([
-  ['interval: 5m,', NODE_DOWN, 'Silent'],
-  ['limit: 1,', alertOn('up >= 0 and on () min(up) == 0'), 'Silent'],
-  ['limit: 2,', alertOn('up >= 0 and on () min(up) == 0'), 'Heard'],
+  ['interval: 5m,', NODE_DOWN, 'undetected'],
+  ['limit: 1,', alertOn('up >= 0 and on () min(up) == 0'), 'undetected'],
+  ['limit: 2,', alertOn('up >= 0 and on () min(up) == 0'), 'detected'],
 ])('the group setting `%s` applies', async (settings, rule, verdict) => {
-  expect((await judged(groupWith([rule], settings))).answer.verdict).toBe(verdict);
+  expect((await judged(groupWith([rule], settings))).answer.kind).toBe(verdict);
 });
 
 test.skipIf(process.platform === 'win32')('a promtool that crashes is no silence', async () => {
   const crashing = fileWith('promtool.sh', '#!/bin/sh\necho "promtool: out of memory"\nexit 2\n');
   chmodSync(crashing, 0o755);
   const { answer, code } = await judged(groupWith([NODE_DOWN]), '--promtool', crashing);
-  expect(answer).toMatchObject({ verdict: 'Not tried', caveats: [expect.stringContaining('out of memory')] });
+  expect(answer).toMatchObject({ kind: 'not_checked', caveats: [expect.stringContaining('out of memory')] });
   expect(code).toBe(2);
 });
 
@@ -223,6 +223,6 @@ test.skipIf(!hasPromtool)('an outage that is too short to test a rule is reporte
   const { code, out } = await perform(['alerts', plain, short, '--json']);
   const { answer } = JSON.parse(out);
   expect(code).toBe(0);
-  expect(answer).toMatchObject({ verdict: 'No harm', label: 'Not tested', assumed: ['the shop'] });
+  expect(answer).toMatchObject({ kind: 'not_tested', assumed: ['the shop'] });
   expect(answer.in_short).toContain('too short to test a rule');
 });

@@ -97,7 +97,7 @@ test('a budget that runs out while reading checks nothing, and says so', async (
     clusters: [],
     cut_short: true,
     passed: false,
-    answer: { verdict: 'Not checked' },
+    answer: { kind: 'not_checked' },
     skipped: [{ kind: 'reading', essential: true }],
   });
 });
@@ -129,7 +129,7 @@ test('an aborted audit hands over its findings so far', async () => {
     { jobs: 1, signal: controller.signal },
   );
   await expect(aborted).rejects.toThrow('enough');
-  expect(partial).toMatchObject([{ cut_short: true, answer: { verdict: 'At risk' } }]);
+  expect(partial).toMatchObject([{ cut_short: true, answer: { kind: 'at_risk' } }]);
 });
 
 describe('exit code 2', () => {

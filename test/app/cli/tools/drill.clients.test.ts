@@ -15,7 +15,7 @@ test.concurrent('`drill` ends with 1 for an application that ignores a cancelled
   const options = ['--only', 'connection-closed,consumer-cancelled', '--wait', '6s', '--balanced'];
   const { code, out } = await perform(['drill', '--json', '--junit', junit, ...options, '--', ...warehouse]);
   const { verdict, failovers } = JSON.parse(out) as DrillResult;
-  expect([code, verdict]).toEqual([1, 'deaf']);
+  expect([code, verdict]).toEqual([1, 'not_recovered']);
   expect(JSON.parse(out)).toMatchObject({ time: 'real', time_because: '--balanced needs real connections' });
   expect(failovers).toMatchObject([
     { name: 'connection-closed', back_s: expect.any(Number) as number, reason: null },
@@ -23,7 +23,9 @@ test.concurrent('`drill` ends with 1 for an application that ignores a cancelled
   ]);
   const written = readFileSync(junit, 'utf8');
   expect(written).toContain('<testsuite name="drill" tests="2" failures="1" errors="0" skipped="0">');
-  expect(written).toContain('<failure message="did not resubscribe after basic.cancel" type="deaf">');
+  expect(written).toContain(
+    '<failure message="did not resubscribe after basic.cancel" type="not_recovered">',
+  );
 });
 
 test.concurrent('`drill --failover` runs a scenario of the user, and prints the result', async () => {

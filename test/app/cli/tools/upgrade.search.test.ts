@@ -155,7 +155,7 @@ workloads:
   const folder = inFolder('failing');
   const upgrade = await answerTo(['upgrade', file, '--to', '4.3', '--out', folder]);
   const run = await answerTo(['run', `${folder}/node-by-node-as-above.yaml`, '--report', 'none']);
-  expect(upgrade.verdict).toBe('Loses messages');
+  expect(upgrade.kind).toBe('loses_messages');
   expect(upgrade.do_this?.sentence).toMatch(/persistent|quorum queue/);
   expect(upgrade.do_this?.sentence).toBe(run.do_this?.sentence);
 });

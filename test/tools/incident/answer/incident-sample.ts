@@ -31,7 +31,7 @@ export const sampleIncident: IncidentReport = {
   version: '1.0.0',
   day: '2026-12-22',
   headline: {
-    verdict: 'Split',
+    kind: 'autohealed',
     label: 'Split-brain',
     gravity: 'bad',
     sentence: 'mq1 was partitioned for 35 s. Autoheal restarted it.',

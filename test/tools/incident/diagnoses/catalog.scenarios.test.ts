@@ -29,7 +29,7 @@ test.each(recordings.filter(({ kind }) => kind !== 'none'))(
   async ({ kind, log }) => {
     const { data, answer } = await diagnosed(log);
     expect(data.diagnoses[0]?.kind).toBe(kind);
-    expect(answer.verdict).not.toBe('Nothing');
+    expect(answer.kind).not.toBe('nothing');
     expect(JSON.stringify([data, answer])).not.toMatch(/SECRET|4111|hunter2|undefined|NaN/);
   },
 );
@@ -38,7 +38,7 @@ test.each(recordings.filter(({ kind }) => kind === 'none'))(
   'RabbitMQ $version, $failure: stays quiet',
   async ({ log }) => {
     const { data, answer } = await diagnosed(log);
-    expect(answer).toMatchObject({ verdict: 'Nothing', gravity: 'good' });
+    expect(answer).toMatchObject({ kind: 'nothing', gravity: 'good' });
     expect(data.diagnoses.filter(({ severity }) => severity !== 'info')).toEqual([]);
     expect(data.unrecognized).toEqual([]);
   },

@@ -23,7 +23,7 @@ const portInUse = (time: string): string =>
 
 test('a diagnosis has its evidence, its subjects and its advice', async () => {
   const { data, answer } = await diagnosed([...healthy, heartbeat('15:03:00'), heartbeat('15:09:00')]);
-  expect(answer).toMatchObject({ verdict: 'Diagnosed', label: 'Missed heartbeats', gravity: 'unsure' });
+  expect(answer).toMatchObject({ kind: 'diagnosed', label: 'Missed heartbeats', gravity: 'unsure' });
   expect(data.diagnoses).toMatchObject([
     {
       kind: 'missed_heartbeats',
@@ -42,7 +42,7 @@ test('a root cause comes before its effect, but does not explain what preceded i
     { kind: 'file_descriptors', caused_by: null },
     { kind: 'queue_crashed', caused_by: 'file_descriptors' },
   ]);
-  expect(after.answer).toMatchObject({ verdict: 'Crashed', label: 'File descriptors' });
+  expect(after.answer).toMatchObject({ kind: 'crashed', label: 'File descriptors' });
   const before = await diagnosed([...healthy, queueCrash('15:05:00'), noDescriptors('15:10:00')]);
   expect(before.data.diagnoses.map(({ caused_by: cause }) => cause)).toEqual([null, null]);
 });
@@ -121,7 +121,7 @@ test('health checks are no incident, however many there are', async () => {
       'closing AMQP connection <0.9.0> (10.0.0.2:4100 -> 10.0.0.1:5672):\nclient unexpectedly closed TCP connection',
     ),
   );
-  expect((await diagnosed([...healthy, ...probes])).answer.verdict).toBe('Nothing');
+  expect((await diagnosed([...healthy, ...probes])).answer.kind).toBe('nothing');
 });
 
 test('unknown errors are grouped by shape, and rule out an all-clear', async () => {
@@ -129,7 +129,7 @@ test('unknown errors are grouped by shape, and rule out an all-clear', async () 
     entry(time, 'error', `Widget '${name}' could not be polished after ${time.slice(-2)} attempts`);
   const { data, answer } = await diagnosed([...healthy, unknown('15:10:01', 'a'), unknown('15:20:02', 'b')]);
   expect(answer).toMatchObject({
-    verdict: 'Unexplained',
+    kind: 'unexplained',
     what_happened: '2 errors in this log match no known problem.',
   });
   expect(data.unrecognized).toMatchObject([
@@ -216,6 +216,6 @@ test('a vhost that stays down leads the restart that it followed, and one that r
       ...during,
       started('15:10:05'),
     ]);
-  expect((await restart(down)).answer).toMatchObject({ verdict: 'Restarted', label: 'Vhost down' });
-  expect((await restart(down, up)).answer).toMatchObject({ verdict: 'Restarted', label: 'Restarted' });
+  expect((await restart(down)).answer).toMatchObject({ kind: 'restarted', label: 'Vhost down' });
+  expect((await restart(down, up)).answer).toMatchObject({ kind: 'restarted', label: 'Restarted' });
 });

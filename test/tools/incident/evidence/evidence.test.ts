@@ -30,7 +30,7 @@ test('an unclean end is dated by its bounds, and needs a line that shows the nod
     ]),
   );
   const election = entry('15:39:58', 'notice', 'RabbitMQ metadata store: candidate -> leader in term: 1');
-  expect((await diagnosed([election, ...again])).answer.verdict).toBe('Nothing');
+  expect((await diagnosed([election, ...again])).answer.kind).toBe('nothing');
 });
 
 test('a node that pauses itself is not to be restarted', async () => {
@@ -109,13 +109,13 @@ test('an unknown warning keeps its words, and rules out an all-clear', async () 
     ...firstRun,
     entry('15:10:00', 'warning', "Widget care: dropping shard 'acme' for good"),
   ]);
-  expect(answer.verdict).toBe('Unexplained');
+  expect(answer.kind).toBe('unexplained');
   expect(data.unrecognized).toMatchObject([{ shape: 'Widget care: dropping shard … for good' }]);
 });
 
 test('a second node in the same file is not a restart of the first', async () => {
   const second = [booting('15:05:00'), nodeLine('15:05:01').replace('acme1', 'acme2'), started('15:05:05')];
-  expect((await diagnosed([...firstRun, ...second])).answer.verdict).toBe('Nothing');
+  expect((await diagnosed([...firstRun, ...second])).answer.kind).toBe('nothing');
 });
 
 test('times without a zone stay as written beside times with one, and a conversion is mentioned', async () => {

@@ -24,7 +24,7 @@ test.each(Object.entries(correct))(
   async (library, start) => {
     const result = await drill(start);
     expect(failures(result)).toEqual({});
-    expect(result).toMatchObject({ verdict: 'back', consumes: ['orders'], publishes: false });
+    expect(result).toMatchObject({ verdict: 'recovered', consumes: ['orders'], publishes: false });
     expect(result.failovers).toHaveLength(9);
     expect(result.library.name).toContain(library.replace('@cloudamqp/', ''));
   },
@@ -75,13 +75,16 @@ test.each([{}, { delayMs: 2_000 }, { reportsStatus: true }])(
       'connection-closed': 'consumes again, but no longer publishes its output',
     });
     for (const reopens of ['at once', 'after an error'] as const)
-      expect(await drillRelay({ ...options, reopens })).toMatchObject({ verdict: 'back', publishes: true });
+      expect(await drillRelay({ ...options, reopens })).toMatchObject({
+        verdict: 'recovered',
+        publishes: true,
+      });
   },
 );
 
 test('a worker that ignores a repeated message is not blamed for it', async () => {
   const { verdict, caveats } = await drillRelay({ reopens: 'at once', isIdempotent: true });
-  expect([verdict, caveats[0]]).toEqual(['back', expect.stringContaining('Publishing was not checked')]);
+  expect([verdict, caveats[0]]).toEqual(['recovered', expect.stringContaining('Publishing was not checked')]);
 });
 
 test.each([
@@ -158,7 +161,7 @@ test('skipped failovers are named, and are no recovery', async () => {
   const none = await drill(keepsItsChannel, { only: ['queue-away'] });
   expect(none).toMatchObject({ verdict: 'unknown', failovers: [{ outcome: 'skipped' }] });
   const some = await drill(keepsItsChannel, { only: ['queue-away', 'blocked'] });
-  expect(some.verdict).toBe('back');
+  expect(some.verdict).toBe('recovered');
   expect(some.caveats[0]).toMatch(/^Skipped.*"queue-away"\.$/);
 });
 

@@ -25,47 +25,47 @@ const hidden: Remark = {
 
 describe('the verdict', () => {
   test.each<[Partial<AuditExamination>, string, string, string]>([
-    [{}, 'At risk', 'bad', '2 risks were found, 1 of them critical. Simulations proved 1 of them.'],
-    [{ findings: [observed()] }, 'Needs attention', 'unsure', '1 risk was found.'],
+    [{}, 'at_risk', 'bad', '2 risks were found, 1 of them critical. Simulations proved 1 of them.'],
+    [{ findings: [observed()] }, 'needs_attention', 'unsure', '1 risk was found.'],
     [
       { findings: [observed({ severity: 'info' })] },
-      'Needs attention',
+      'needs_attention',
       'unsure',
       'No mistake was found, but the setup is at risk when a client crashes.',
     ],
     [
       { findings: [observed({ severity: 'info' })], clusters: [{ ...bakery, tried: [] }] },
-      'No risk found',
+      'no_risk_found',
       'good',
       'No risk was found in 12 simulations.',
     ],
     [
       { findings: [], skipped: [hidden] },
-      'Incomplete',
+      'incomplete',
       'unsure',
       'No risk was found in the part that was checked.',
     ],
     [
       { findings: [], cut_short: true },
-      'Incomplete',
+      'incomplete',
       'unsure',
       'No risk was found in the part that was checked.',
     ],
     [
       { findings: [], clusters: [{ ...bakery, clients: 0, tried: [] }] },
-      'No risk found',
+      'no_risk_found',
       'good',
       'No risk was found in 12 simulations, but there were no clients to check.',
     ],
     [
       { findings: [], runs: 0 },
-      'Incomplete',
+      'incomplete',
       'unsure',
       'No risk was found, but no failure could be simulated.',
     ],
-    [{ findings: [], clusters: [] }, 'Not checked', 'unsure', 'No cluster could be read.'],
-  ])('case %#', (fields, verdict, rating, sentence) => {
-    expect(sampleAudit(fields).answer).toMatchObject({ verdict, gravity: rating, in_short: sentence });
+    [{ findings: [], clusters: [] }, 'not_checked', 'unsure', 'No cluster could be read.'],
+  ])('case %#', (fields, kind, rating, sentence) => {
+    expect(sampleAudit(fields).answer).toMatchObject({ kind, gravity: rating, in_short: sentence });
   });
 
   test.each(scorecardColumns)('is not green if a failure did damage in the column %s', (column) => {
@@ -83,13 +83,13 @@ describe('the verdict', () => {
       { cluster: 'bakery', kind: 'failed_run', message: 'No message was sent.', location: null },
     ];
     const { answer } = sampleAudit({ findings: [], clusters: [{ ...bakery, tried: [] }], skipped });
-    expect(answer.verdict).toBe('Incomplete');
+    expect(answer.kind).toBe('incomplete');
   });
 
   test('is not green while the baseline holds a finding', () => {
     const baseline = [{ ...proven(), queues: ['loaves'], clients: ['baker'], nodes: [] }];
     expect(sampleAudit({ findings: [proven()] }, { baseline }).answer).toMatchObject({
-      verdict: 'No new risk',
+      kind: 'no_new_risk',
       gravity: 'unsure',
     });
   });

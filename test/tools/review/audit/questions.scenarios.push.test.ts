@@ -79,11 +79,11 @@ test.each<[string, Files, readonly string[]]>([
   );
 });
 
-test('a risk on a guess keeps its exit code and its verdict in JSON, but does not make the headline', async () => {
+test('a risk on a guess keeps its exit code, but does not decide the verdict', async () => {
   expect(await examine({ ...deploy(), ...UNREAD })).toMatchObject({
     passed: false,
     undecided: true,
-    answer: { verdict: 'Needs attention', label: 'Undecided', do_this: null },
+    answer: { kind: 'undecided', gravity: 'unsure', do_this: null },
     findings: [{ kind: 'unreplicated_queue', depends_on: ['queues'] }],
   });
   const certain = await examine({ ...deploy(), [FACTS_FILE]: 'queues: classic' });

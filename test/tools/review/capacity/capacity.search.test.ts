@@ -47,7 +47,7 @@ describe('a disk that fills', async () => {
   test('the sped-up forecast has the time of a plain run, inside a range', () => {
     const [alarm] = plainOutage('80m', {}).alarms;
     const [reached] = data.troubles;
-    expect([answer.verdict, passed, data.speed_up > 1]).toEqual(['Blocked', false, true]);
+    expect([answer.kind, passed, data.speed_up > 1]).toEqual(['blocked', false, true]);
     expect(reached).toMatchObject({
       kind: 'alarm',
       resource: 'disk',
@@ -85,14 +85,14 @@ describe('a disk that fills', async () => {
 
   test('without a length, the answer is that same time', async () => {
     const open = await ask({});
-    expect([open.answer.verdict, open.passed]).toEqual(['Headroom', true]);
+    expect([open.answer.kind, open.passed]).toEqual(['headroom', true]);
     expect(open.data.troubles[0]!.after_seconds / data.troubles[0]!.after_seconds).toBeCloseTo(1, 1);
   });
 });
 
 test('a short outage passes', async () => {
   const { answer, passed, findings } = await ask({}, { consumersAway: '10m' });
-  expect([answer.verdict, passed, answer.do_this, answer.caveats]).toEqual(['Survives', true, null, []]);
+  expect([answer.kind, passed, answer.do_this, answer.caveats]).toEqual(['survives', true, null, []]);
   expect(findings).toMatchObject([{ kind: 'consumer_outage', status: 'passed' }]);
 });
 
@@ -104,7 +104,7 @@ test('a WAL close below the watermark makes an alarm possible, and a smaller WAL
     workloads: `[${SHOP}]`,
   };
   const { answer, passed } = await ask(keys, { consumersAway: '2h' });
-  expect([answer.verdict, passed]).toEqual(['Possible', false]);
+  expect([answer.kind, passed]).toEqual(['possible', false]);
   expect(answer.do_this).toMatchObject({
     price: '',
     lines: [{ text: expect.stringMatching(/^raft\.wal_max_size_bytes/) }],
@@ -117,7 +117,7 @@ describe('a pod that is unaware of its memory limit', () => {
 
   test('never survives on a host of unknown size, and is told its limit', async () => {
     const { answer, passed, data } = await ask({ nodes, memory: '' }, { consumersAway: '10m' });
-    expect([answer.verdict, passed, data.guessed]).toEqual(['Estimate', false, ['host']]);
+    expect([answer.kind, passed, data.guessed]).toEqual(['estimate', false, ['host']]);
     expect(answer.caveats[0]).toContain("its watermark follows the host's memory (64 GiB assumed)");
     expect(answer.do_this).toMatchObject({ lines: [override], gain: expect.stringMatching(/no alarm/) });
   });
@@ -125,20 +125,20 @@ describe('a pod that is unaware of its memory limit', () => {
   test('is told its limit before any other change', async () => {
     const keys = { nodes, rabbitmq: '"3.10"', memory: '64GiB', disk: '9GB' };
     const { answer } = await ask(keys, { consumersAway: '2h' });
-    expect(answer.verdict).toBe('Out of memory');
+    expect(answer.kind).toBe('out_of_memory');
     expect(answer.do_this!.lines).toMatchObject([override, { text: '"queue-mode": "lazy"' }]);
   });
 });
 
 test('classic queues that page out make an alarm possible, and lazy queues are tested', async () => {
   const { answer } = await ask({ rabbitmq: '"3.10"', disk: '9GB' }, { consumersAway: '2h' });
-  expect([answer.verdict, answer.why]).toEqual(['Possible', expect.stringContaining('page them out')]);
+  expect([answer.kind, answer.why]).toEqual(['possible', expect.stringContaining('page them out')]);
   expect(answer.do_this).toMatchObject({ sentence: 'Make queue "orders" lazy.', price: '' });
 });
 
 test.each([
-  ['3.13', 'Blocked', true],
-  ['4.2', 'Headroom', false],
+  ['3.13', 'blocked', true],
+  ['4.2', 'headroom', false],
 ])(
   'on %s, a run shows whether an alarm from the WAL depends on the consumers',
   async (version, verdict, isRegardless) => {
@@ -149,7 +149,7 @@ test.each([
       disk: '20GB',
     };
     const { answer } = await ask(keys);
-    expect([answer.verdict, answer.in_short.includes('does not depend on the consumers')]).toEqual([
+    expect([answer.kind, answer.in_short.includes('does not depend on the consumers')]).toEqual([
       verdict,
       isRegardless,
     ]);
@@ -158,8 +158,8 @@ test.each([
 
 test('a cluster that is blocked from the start gets a fix instead of a further question', async () => {
   const { answer, internal } = await ask({ config: '{ disk_free_limit.absolute: 2GB }' });
-  expect([answer.verdict, internal.next, answer.do_this?.sentence]).toEqual([
-    'Blocked',
+  expect([answer.kind, internal.next, answer.do_this?.sentence]).toEqual([
+    'blocked',
     '',
     'Give each node more disk, or lower disk_free_limit.',
   ]);
@@ -168,8 +168,8 @@ test('a cluster that is blocked from the start gets a fix instead of a further q
 test('a limited queue without a consumer has no headroom', async () => {
   const queues = '[{ name: orders, arguments: { x-max-length: 100 } }]';
   const { answer, passed } = await ask({ queues, workloads: `[${SHOP}]` });
-  expect([answer.verdict, passed, answer.in_short]).toEqual([
-    'Dropped',
+  expect([answer.kind, passed, answer.in_short]).toEqual([
+    'dropped',
     false,
     expect.stringContaining('no consumer'),
   ]);
@@ -178,8 +178,8 @@ test('a limited queue without a consumer has no headroom', async () => {
 test('guesses get a caveat, never pass, and give way to flags', async () => {
   const keys = { memory: '', disk: '', workloads: `[${SHOP.replace(' body: 20kB,', '')}]` };
   const guessed = await ask(keys, { consumersAway: '10m' });
-  expect([guessed.answer.verdict, guessed.passed, guessed.findings[0]!.status]).toEqual([
-    'Estimate',
+  expect([guessed.answer.kind, guessed.passed, guessed.findings[0]!.status]).toEqual([
+    'estimate',
     false,
     'skipped',
   ]);
@@ -192,13 +192,13 @@ test('guesses get a caveat, never pass, and give way to flags', async () => {
     disk: '5GB',
     rate: '50/s',
   });
-  expect([given.answer.verdict, given.data.guessed]).toEqual(['Survives', []]);
+  expect([given.answer.kind, given.data.guessed]).toEqual(['survives', []]);
   expect(given.data.queues).toMatchObject([{ messages_per_second: 50, body_bytes_per_second: 50_000 }]);
 });
 
 test('consumers that are slower than the publishers never catch up', async () => {
   const { answer, passed, findings } = await ask({}, { consumersAway: '10m', processingTime: '400ms' });
-  expect([answer.verdict, passed]).toEqual(['Behind', false]);
+  expect([answer.kind, passed]).toEqual(['behind', false]);
   expect(findings[0]).toMatchObject({
     kind: 'catch_up',
     fix: { summary: 'Run 5 consumers on "orders".', tested: true },
@@ -208,7 +208,7 @@ test('consumers that are slower than the publishers never catch up', async () =>
 test('a consumer without a prefetch limit could pull a large backlog into memory', async () => {
   const workloads = `[${SHOP}, ${DESK.replace(' prefetch: 10,', '')}]`;
   const { answer, findings } = await ask({ workloads, disk: '9GB' }, { consumersAway: '3h' });
-  expect([answer.verdict, findings[0]!.status]).toEqual(['Possible', 'failed']);
+  expect([answer.kind, findings[0]!.status]).toEqual(['possible', 'failed']);
   expect(answer.do_this?.sentence).toBe('Set a prefetch limit on consumer "desk".');
 });
 
@@ -221,17 +221,17 @@ test('more consumers do not help a single active consumer', async () => {
 test.each([
   [
     'x-message-ttl: 600000',
-    'Dropped',
+    'dropped',
     'starts dropping its oldest messages after 10 min: about 100,000 messages',
   ],
-  ['x-max-length: 3000, x-overflow: reject-publish', 'Rejected', 'starts rejecting publishes after 5 min'],
-  ['x-message-ttl: 600000, x-dead-letter-exchange: amq.fanout', 'Blocked', 'Publishers are blocked'],
+  ['x-max-length: 3000, x-overflow: reject-publish', 'rejected', 'starts rejecting publishes after 5 min'],
+  ['x-message-ttl: 600000, x-dead-letter-exchange: amq.fanout', 'blocked', 'Publishers are blocked'],
 ])('a queue with %s', async (table, verdict, sentence) => {
   const { answer } = await ask(
     { queues: `[{ name: orders, arguments: { ${table} } }]` },
     { consumersAway: '3h' },
   );
-  expect(answer).toMatchObject({ verdict, in_short: expect.stringContaining(sentence) });
+  expect(answer).toMatchObject({ kind: verdict, in_short: expect.stringContaining(sentence) });
 });
 
 test('a limited queue of a fanout stops growing, and the other one fills the disk', async () => {
@@ -258,7 +258,7 @@ test('several routing keys and a very slow publisher do not rule out a whole run
     },
     { consumersAway: '2h' },
   );
-  expect([answer.verdict, Math.round(data.queues[0]!.messages_per_second)]).toEqual(['Survives', 100]);
+  expect([answer.kind, Math.round(data.queues[0]!.messages_per_second)]).toEqual(['survives', 100]);
   expect(answer.caveats).toEqual([expect.stringContaining('"shop #3"')]);
 });
 
@@ -268,7 +268,7 @@ test('faults are left out, and publishers that take turns are not added up', asy
     .replace('stop: 30s', 'stop: 1m');
   const keys = { workloads: `[${SHOP}, ${later}]`, chaos: '[{ at: 1s, fill_disk: mq1 }]' };
   const { answer, data } = await ask(keys, { consumersAway: '10m' });
-  expect([answer.verdict, data.queues[0]!.messages_per_second]).toEqual(['Survives', 10]);
+  expect([answer.kind, data.queues[0]!.messages_per_second]).toEqual(['survives', 10]);
   expect(answer.caveats).toEqual([
     expect.stringContaining('faults'),
     expect.stringContaining('"night" is left out'),
@@ -281,7 +281,7 @@ test.each([
   ['only a stream', { queues: '[{ name: orders, type: stream }]', workloads: `[${SHOP}]` }, 'A stream grows'],
 ])('%s is not an all-clear', async (_, keys, why) => {
   const { answer, passed } = await ask(keys, { consumersAway: '1h' });
-  expect([answer.verdict, passed, answer.why]).toEqual(['Not checked', false, expect.stringContaining(why)]);
+  expect([answer.kind, passed, answer.why]).toEqual(['not_checked', false, expect.stringContaining(why)]);
 });
 
 test('for an audit, guesses are skipped without a run', async () => {
@@ -312,6 +312,6 @@ test('the headline says that short alarms recur, although each is within the err
     { jobs: 1 },
   );
   expect(answer.in_short).toMatch(/^Short memory alarms recur/);
-  expect([answer.verdict, passed]).toEqual(['Possible', false]);
+  expect([answer.kind, passed]).toEqual(['possible', false]);
   expect(answer.assumed).toContain('an invented quorum queue');
 });

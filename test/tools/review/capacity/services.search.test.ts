@@ -46,7 +46,7 @@ test.each([
 
 test('a last consumer that is too slow never catches up', async () => {
   const { answer, data } = await ask({ van: 'processing_time: 400ms' });
-  expect(answer.verdict).toBe('Behind');
+  expect(answer.kind).toBe('behind');
   expect(data.catch_up).toMatchObject([{ queues: ['parcels'], seconds: null, needed: { consumers: 3 } }]);
 });
 
@@ -68,9 +68,7 @@ test.each([
 });
 
 test('outputs that are larger than the disk are no all-clear', async () => {
-  expect((await ask({ output: 'routing_key: parcels, body: 1MB' }, '2h', '1h')).answer.verdict).toBe(
-    'Possible',
-  );
+  expect((await ask({ output: 'routing_key: parcels, body: 1MB' }, '2h', '1h')).answer.kind).toBe('possible');
 });
 
 const delay = (limits: string, body = '1kB') => ({
@@ -79,22 +77,22 @@ const delay = (limits: string, body = '1kB') => ({
 });
 
 test.each([
-  ['x-message-ttl: 2000', '1s', 'Behind'],
-  ['x-message-ttl: 600000', '1s', 'Behind'],
-  ['x-message-ttl: 2000', '100ms', 'Survives'],
+  ['x-message-ttl: 2000', '1s', 'behind'],
+  ['x-message-ttl: 600000', '1s', 'behind'],
+  ['x-message-ttl: 2000', '100ms', 'survives'],
 ])('behind a delay queue with %s, a consumer that takes %s gets "%s"', async (limits, time, verdict) => {
   const { answer, data } = await ask({ ...delay(limits), van: `processing_time: ${time}` });
-  expect(answer.verdict).toBe(verdict);
+  expect(answer.kind).toBe(verdict);
   expect(data.catch_up).toMatchObject([{ queues: ['parcels'], published_per_second: 5, backlog: 300 }]);
 });
 
 test('a delay queue that may overflow, or fill the disk, is no all-clear', async () => {
-  expect((await ask(delay('x-message-ttl: 2000, x-max-length: 20'))).answer.verdict).toBe('Not checked');
-  expect((await ask(delay('x-message-ttl: 3600000', '1MB'))).answer.verdict).toBe('Possible');
+  expect((await ask(delay('x-message-ttl: 2000, x-max-length: 20'))).answer.kind).toBe('not_checked');
+  expect((await ask(delay('x-message-ttl: 3600000', '1MB'))).answer.kind).toBe('possible');
 });
 
 test.each(['spare', 'orders'])('outputs to "%s" cannot be followed, which is no all-clear', async (queue) => {
   const { answer, passed } = await ask({ output: `routing_key: ${queue}` });
-  expect([answer.verdict, passed]).toEqual(['Not checked', false]);
+  expect([answer.kind, passed]).toEqual(['not_checked', false]);
   expect(answer.caveats).toContainEqual(expect.stringContaining('What services publish to'));
 });

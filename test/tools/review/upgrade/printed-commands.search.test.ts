@@ -71,7 +71,7 @@ describe('with two virtual hosts and competing policies', () => {
     followPlan(strategy.cluster ?? plan.baseline, plan.baseline, strategy.steps.map(stripRehearsal));
 
   test('these are all the strategies', () => {
-    const strategies = plan.strategies.filter(({ kind }) => kind !== 'slip');
+    const strategies = plan.strategies.filter(({ kind }) => kind !== 'mistake');
     expect(strategies.map(({ how }) => how)).toEqual([...inPlace, ...blueGreen]);
   });
 

@@ -106,7 +106,7 @@ async function runDrill(given: ParsedArguments, { terminal, workers }: CommandCo
       junit: () => buildDrillJunit(result),
     };
     await present(views, output, terminal, page, junit);
-    return result.verdict === 'back' ? ExitCode.held : ExitCode.failed;
+    return result.verdict === 'recovered' ? ExitCode.held : ExitCode.failed;
   });
 }
 

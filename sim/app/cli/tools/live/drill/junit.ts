@@ -22,7 +22,7 @@ function toJunitCase({ name, outcome, back_s: seconds, reason, remedy }: Failove
     not_recovered: {
       kind: 'failure',
       message,
-      type: 'deaf',
+      type: 'not_recovered',
       lines: remedy === null ? [message] : [message, remedy],
     },
   };
