@@ -26,8 +26,9 @@ const LAYERS = [
   'why/message-fates', // why messages were lost, duplicated, reordered or stuck
   'why/stalls/obstacles', // what a client waited for
   'why/stalls', // what stopped working
+  'why/clauses', // the words for each record, each stall, each reason and each end of a wait
+  'why/wait-ledger.ts', // measures the waits of a run, and finds its stalls
   'why/ledger.ts', // collects the facts of a run, and gives each message and stall its cause
-  'why/clauses', // the words for each record, each reason of a stall, and each end of a wait
   'why/chain', // the chain behind "Why"
   'why/factors', // the settings that let those events do damage
   'why/explain-run.ts',
@@ -55,27 +56,9 @@ const LAYERS = [
   ...STAGES.map((stage) => `${stage}/index.ts`),
 ];
 
-/**
- * The files of `why/stalls` that still word their reasons as they find them, and so import `why/clauses` from below.
- * Add none: a new finder returns data, as `why/evidence/wait-ending.ts` shows.
- */
-const WORDS_REASONS = [
-  'obstacles/absence-reasons.ts',
-  'obstacles/client-obstacles.ts',
-  'obstacles/held-letters.ts',
-  'obstacles/idle-stages.ts',
-  'obstacles/lasting-obstacles.ts',
-  'obstacles/link-obstacles.ts',
-  'obstacles/network-obstacles.ts',
-  'obstacles/node-obstacles.ts',
-  'obstacles/obstacle-tiers.ts',
-  'obstacles/obstacles.ts',
-  'obstacles/queue-obstacles.ts',
-  'obstacles/replica-obstacles.ts',
-  'obstacles/stream-obstacles.ts',
-  'reasons-of-clients.ts',
-  'reasons-of-nodes.ts',
-].map((file) => `core/analysis/why/stalls/${file}`);
+/** These layers return data, which `why/clauses` or a later layer words. */
+const WORDLESS = /^(?:facts\/|why\/evidence|why\/stalls)/;
+const WORDING = new Set(['words', 'why/phrases', 'why/clauses']);
 
 /** The module of exports through which the file `from` has to reach the file `to`; undefined if it needs none. */
 export function findStageIndex(from, to) {
@@ -97,10 +80,11 @@ export function analysisLayerError(userPath, usedPath) {
   const [user, used] = [userPath, usedPath].map(findLayer);
   if (user === undefined || used === undefined)
     return 'each file of the analysis belongs in one of the folders that .oxlint/analysis-layers.js lists';
-  if (LAYERS.indexOf(used) <= LAYERS.indexOf(user)) return undefined;
-  if (used === 'why/clauses' && WORDS_REASONS.includes(userPath) && !usedPath.endsWith('/wait-endings.ts'))
-    return undefined;
-  return `'${user}' may not import '${used}', which is a higher layer of the analysis`;
+  if (LAYERS.indexOf(used) > LAYERS.indexOf(user))
+    return `'${user}' may not import '${used}', which is a higher layer of the analysis`;
+  if (WORDLESS.test(user) && WORDING.has(used))
+    return `'${user}' may not import '${used}': return data, and word it later`;
+  return undefined;
 }
 
 function findLayer(path) {

@@ -5,7 +5,7 @@ import path from 'node:path';
 
 const NOT_A_VERB = /Of$|^(?:of|with|without)[A-Z]/;
 
-/** Methods of JavaScript, and those that the library's released types declare. */
+/** Methods of JavaScript, and those of the analysis that are older than this rule. */
 const FIXED_METHODS = new Set([
   'indexOf',
   'valueOf',

@@ -61,6 +61,10 @@ const imports: readonly Fixture[] = [
   importing(`${ANALYSIS}/why/chain`, `${ANALYSIS}/why/clauses`),
   importing(`${ANALYSIS}/why/message-fates`, `${ANALYSIS}/why/clauses`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/clauses`, 'higher layer of the analysis'),
+  ...['facts/jobs', 'why/evidence', 'why/stalls'].map((folder) =>
+    importing(`${ANALYSIS}/${folder}`, `${ANALYSIS}/words`, 'word it later'),
+  ),
+  importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/phrases`, 'word it later'),
   importing(`${ANALYSIS}/why/message-fates`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),
   ...['facts/cluster', 'why/chain', 'verdict/impacts', 'answer/caveats'].map((folder) =>

@@ -1,5 +1,5 @@
 /** The state of the brokers that each kind of cause asserts, as a question to a running model. */
-import type { ReasonText } from '../../../sim/core/analysis/why/clauses/reason-texts.ts';
+import type { ReasonKind } from '../../../sim/core/analysis/why/evidence/reason-statement.ts';
 import type { CauseKind } from '../../checker/witness-table.ts';
 import type { StateSheet } from './read-model.ts';
 
@@ -58,7 +58,7 @@ const partitioned = onAnyNode((sheet, node) => sheet.has(`partitions listed by $
 const alarm = onAnyNode((sheet, node) => sheet.has(`alarms of ${node}`));
 
 /** Every reason of a stall. Null: it states an event or the state of a client, or the reader cannot see the state. */
-const OF_REASONS: Readonly<Record<ReasonText['kind'], StateTest | null>> = {
+const OF_REASONS: Readonly<Record<ReasonKind, StateTest | null>> = {
   lostQuorum: quorumOutOfReach,
   noLeader,
   homeDown: noLeader,

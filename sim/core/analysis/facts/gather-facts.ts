@@ -2,13 +2,13 @@
 import type { FlowWatch } from './jobs/flows.ts';
 import type { CauseSummary } from '../result/result.ts';
 import { getVersion, type BrokerVersion } from '../../../model/catalog/versions/versions.ts';
-import type { BrokenOff } from '../words/early-end.ts';
 import type { History } from './cluster/history.ts';
 import type { Observation } from '../../../model/world/records/observation.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { EndedRun } from './ended-run.ts';
 import type { RunFlows } from '../result/flows.ts';
 import { resolveRuleId, rules } from '../../../model/catalog/rules/registry.ts';
+import type { BrokenOff } from '../result/broken-off.ts';
 
 export interface RunFacts extends EndedRun {
   /** The scenario with the steps that happened, and the nodes that the run found for their roles. */

@@ -84,3 +84,8 @@ export interface SetupCoverage {
   readonly sparedNodes: readonly string[];
   readonly gaps: readonly CoverageGap[];
 }
+
+/** Identifies a flow, as the key of a map. */
+export function toFlowId({ vhost, exchange, key }: MessageFlowKey): string {
+  return JSON.stringify([vhost, exchange, key]);
+}

@@ -1,4 +1,5 @@
 /** Waits that results list. Times are in seconds. Types only. */
+import type { OutageKind } from '../../../model/world/records/cluster.ts';
 
 /** A period in which a message was pending for the consumers of a queue, and they started none. */
 export interface QueueWait {
@@ -23,4 +24,10 @@ export interface OutboxWait {
   readonly seconds: number;
   /** True if the outbox filled faster than it emptied, up to its last message. */
   readonly growing: boolean;
+}
+
+export interface NodeOutage {
+  readonly node: string;
+  /** `cut_off`: the node kept running on its side of a network partition. */
+  readonly how: OutageKind | 'cut_off';
 }

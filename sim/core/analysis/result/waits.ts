@@ -5,6 +5,9 @@ import type { QueueWait } from './outage.ts';
 import type { LongestOutage } from './measured-run.ts';
 import type { ClientOutage, RunResult, Stall, StallKind } from './result.ts';
 
+/** One length describes waits of which the shorter has this share of the longer. */
+export const ALIKE_SHARE = 0.8;
+
 export type WaitedResult = Pick<RunResult, 'worst_clients' | 'standstills' | 'queue_waits'>;
 
 export interface LongestWait extends ClientOutage {

@@ -13,5 +13,5 @@ export type { DescribedCause } from './chain/cause-list.ts';
 export { findImpactLink } from './chain/shorten.ts';
 export { explainRun } from './explain-run.ts';
 export { Ledger } from './ledger.ts';
-export { summariseStalls } from './stalls/stall-texts.ts';
+export { summariseStalls } from './clauses/stall-texts.ts';
 export { listSubscriberWaits, type SubscriberWait } from './stalls/subscriber-waits.ts';

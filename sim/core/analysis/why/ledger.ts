@@ -59,7 +59,7 @@ import type { BrokerVersion } from '../../../model/catalog/versions/versions.ts'
 import type { OutcomeSeries } from '../result/job-outcomes.ts';
 import { countOverTime } from '../facts/jobs/outcome-series.ts';
 import { ExplainedTable } from './message-fates/explained-table.ts';
-import { type LedgerScenario, WaitLedger, type SettledWaits } from './stalls/wait-ledger.ts';
+import { type LedgerScenario, WaitLedger, type SettledWaits } from './wait-ledger.ts';
 
 /** Metrics of a workload; null if a metric was not measured. */
 type WorkloadMetrics = MessageMetrics &

@@ -4,9 +4,6 @@ import type { ChainLink } from '../result/chain.ts';
 /** Any failover refuses or repeats a few messages. Up to this share, they need no explanation. */
 export const FEW_SHARE = 0.05;
 
-/** One length describes waits of which the shorter has this share of the longer. */
-export const ALIKE_SHARE = 0.8;
-
 /** True if the neighbouring links imply this one: a repeated error, a node's stop or a failed handler. */
 export function isImplied(link: ChainLink, nth: number, shown: readonly ChainLink[]): boolean {
   const [before, after] = [shown[nth - 1], shown[nth + 1]];

@@ -7,9 +7,10 @@ import {
   type ProblemChange,
   type ProblemSize,
 } from '../result/problems.ts';
-import { ALIKE_SHARE, FEW_SHARE } from './brief.ts';
+import { FEW_SHARE } from './brief.ts';
 import { describeProblemChange, identifyWording } from './problem-words.ts';
 import type { Vocabulary } from './vocabulary.ts';
+import { ALIKE_SHARE } from '../result/waits.ts';
 
 export interface ChangeLine {
   /** Null if the figures are no numbers, such as the alarms of a run. */

@@ -1,16 +1,9 @@
 /** A run that ended before its work was done: at a limit, or with messages still to publish. */
-import type { LimitName } from '../../scenario/results.ts';
 import type { Workload } from '../../scenario/workload-model.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import type { Failure, MessageMetrics } from '../result/result.ts';
 import { formatCounted, formatNumber } from './phrases.ts';
-
-/** The limit that ended a run early, its value as the scenario file writes it, and the time at which it was reached. */
-export interface BrokenOff {
-  readonly limit: LimitName;
-  readonly value: string;
-  readonly timeUs: number;
-}
+import type { BrokenOff } from '../result/broken-off.ts';
 
 /** The reached limit as a failure of the result. */
 export function toLimitFailure(brokenOff: BrokenOff, line: number): Failure {

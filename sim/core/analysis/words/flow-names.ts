@@ -1,10 +1,6 @@
-/** Names of flows: for people, and as keys of maps. */
+/** Names of flows. */
 import type { MessageFlowKey } from '../result/flows.ts';
 import { listFew, quote } from './phrases.ts';
-
-export function toFlowId({ vhost, exchange, key }: MessageFlowKey): string {
-  return JSON.stringify([vhost, exchange, key]);
-}
 
 /** `"order.paid" and "order.created"`. A flow without a routing key goes by its exchange. */
 export function formatFlows(flows: readonly MessageFlowKey[]): string {

@@ -1,21 +1,5 @@
 /** Outages of nodes in words. */
-import type { OutageKind } from '../../../model/world/records/cluster.ts';
-
-export interface NodeOutage {
-  readonly node: string;
-  /** `cut_off`: the node kept running on its side of a network partition. */
-  readonly how: OutageKind | 'cut_off';
-}
-
-/**
- * The parts of a cause that begins with outages of nodes. If the step of the scenario already describes these outages,
- * the answer continues with `rest`.
- */
-export interface AfterOutages {
-  readonly outages: readonly NodeOutage[];
-  /** The remainder of the cause, as a sentence of its own without a full stop. */
-  readonly rest: string;
-}
+import type { NodeOutage } from '../result/outage.ts';
 
 const outageWords: { readonly [how in NodeOutage['how']]: string } = {
   killed: 'was killed',

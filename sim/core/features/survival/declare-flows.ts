@@ -2,8 +2,7 @@
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import { createFlowMatcher } from '../../analysis/verdict/index.ts';
-import type { ConsumerFlows, RunFlows } from '../../analysis/result/flows.ts';
-import { toFlowId } from '../../analysis/words/flow-names.ts';
+import { type ConsumerFlows, type RunFlows, toFlowId } from '../../analysis/result/flows.ts';
 import { DEFAULT_EXCHANGE } from '../../scenario/build/expect-survival.ts';
 import type { FieldTable, FlowPattern, Scenario } from '../../scenario/model.ts';
 import { BindingGraph } from '../../scenario/queries/binding-graph.ts';

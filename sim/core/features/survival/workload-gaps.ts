@@ -1,9 +1,13 @@
 /** Mistakes in who consumes what. They lose no message, so no column shows them. */
 import { SECOND_US } from '../../../model/time.ts';
 import { createFlowMatcher } from '../../analysis/verdict/index.ts';
-import type { ConsumerFlows, CoverageGap, RunFlows } from '../../analysis/result/flows.ts';
+import {
+  type ConsumerFlows,
+  type CoverageGap,
+  type RunFlows,
+  toFlowId,
+} from '../../analysis/result/flows.ts';
 import { listPublishedFlows } from '../../analysis/facts/index.ts';
-import { toFlowId } from '../../analysis/words/flow-names.ts';
 import { capitalise, formatNounWithNames, formatNumber, quote } from '../../analysis/words/phrases.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { takesOverFrom } from '../../scenario/queries/retired-clients.ts';

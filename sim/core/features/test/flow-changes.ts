@@ -1,6 +1,12 @@
 /** Compares who gets what with a baseline. Renames, new subscribers and more instances change nothing here. */
-import type { ConsumerFlows, MessageFlowKey, ReceivedFlow, RunFlows } from '../../analysis/result/flows.ts';
-import { formatFlows, toFlowId } from '../../analysis/words/flow-names.ts';
+import {
+  type ConsumerFlows,
+  type MessageFlowKey,
+  type ReceivedFlow,
+  type RunFlows,
+  toFlowId,
+} from '../../analysis/result/flows.ts';
+import { formatFlows } from '../../analysis/words/flow-names.ts';
 import { quote } from '../../analysis/words/phrases.ts';
 import type { BaselineShortfall } from './report.ts';
 

@@ -3,13 +3,14 @@
  * sentence is made of enums and numbers. No code reads it back.
  */
 import { capitalise, formatCounted, formatNumber } from '../../words/phrases.ts';
-import { type BrokenOff, describeStop } from '../../words/early-end.ts';
+import { describeStop } from '../../words/early-end.ts';
 import { describeRejected } from '../../words/rejected.ts';
 import { readUnconfirmed, describeUnconfirmed } from '../../words/unconfirmed.ts';
 import type { UnconfirmedCounts } from '../../result/result.ts';
 import { type Ends, findWorstImpact, type WorstEnd } from './outcome.ts';
 import type { Foresight } from '../../verdict/expectations/foresight.ts';
 import type { Vocabulary } from '../../words/vocabulary.ts';
+import type { BrokenOff } from '../../result/broken-off.ts';
 
 export interface OutcomeFacts {
   readonly ends: Ends;

@@ -1,7 +1,7 @@
 /** The impact of a run in a few metrics, to compare runs of the same outage. */
 import { countEnds } from './outcome.ts';
 import type { RunResult, StoredResult, UnconfirmedCounts } from '../../result/result.ts';
-import { summariseStalls } from '../../why/stalls/stall-texts.ts';
+import { summariseStalls } from '../../why/clauses/stall-texts.ts';
 import { readUnconfirmed } from '../../words/unconfirmed.ts';
 import { countMessages } from '../../result/job-outcomes.ts';
 import { measureLongestWait, STOPS_CLIENTS } from '../../result/waits.ts';

@@ -56,7 +56,6 @@ import {
 import type { TracedCause } from '../../why/chain/cause-list.ts';
 import { listFastForwardCaveats } from '../../words/fast-forward.ts';
 import { summariseNote } from '../../verdict/setup-notes/note-texts.ts';
-import type { BrokenOff } from '../../words/early-end.ts';
 import { describeForesight, describeOutcome, describeUndecided } from '../released-json/outcome-sentence.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { measureLedger } from '../../verdict/expectations/evidence.ts';
@@ -71,6 +70,7 @@ import { findRelease, listSeries, listSeriesAssumptions } from '../../../scenari
 import { markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { weighLateness } from '../../why/stalls/service-waits.ts';
 import { findCheckedDamage } from '../../verdict/impacts/checked-damage.ts';
+import type { BrokenOff } from '../../result/broken-off.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<

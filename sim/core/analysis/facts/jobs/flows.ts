@@ -12,8 +12,13 @@ import { DEFAULT_VHOST, formatDisplayName } from '../../../../model/world/record
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { listClientSpecs } from '../../../scenario/workload-clients.ts';
 import { describeRole, isSubscriber } from '../../../scenario/workload-roles.ts';
-import type { ConsumerFlows, MessageFlowKey, ReceivedFlow, RunFlows } from '../../result/flows.ts';
-import { toFlowId } from '../../words/flow-names.ts';
+import {
+  type ConsumerFlows,
+  type MessageFlowKey,
+  type ReceivedFlow,
+  type RunFlows,
+  toFlowId,
+} from '../../result/flows.ts';
 import { Roles } from './roles.ts';
 
 interface FlowTally {

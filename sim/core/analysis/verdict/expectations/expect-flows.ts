@@ -3,8 +3,8 @@ import type { Expectations, FlowPattern } from '../../../scenario/expect-model.t
 import { createTopicMatcher } from '../../../scenario/predictions/binding-matcher.ts';
 import { didYouMean } from '../../../scenario/text/suggest.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
-import type { ConsumerFlows, MessageFlowKey } from '../../result/flows.ts';
-import { formatFlows, toFlowId } from '../../words/flow-names.ts';
+import { type ConsumerFlows, type MessageFlowKey, toFlowId } from '../../result/flows.ts';
+import { formatFlows } from '../../words/flow-names.ts';
 import { capitalise, formatNounWithNames, quote } from '../../words/phrases.ts';
 import { describeDoubt, listGraveDoubts } from './doubts.ts';
 import type { RunEvidence } from './expectations.ts';

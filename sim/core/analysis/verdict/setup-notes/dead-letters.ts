@@ -14,8 +14,7 @@ import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.
 import { listClientSpecs } from '../../../scenario/workload-clients.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { listPublishedFlows } from '../../facts/jobs/flows.ts';
-import type { RunFlows } from '../../result/flows.ts';
-import { toFlowId } from '../../words/flow-names.ts';
+import { type RunFlows, toFlowId } from '../../result/flows.ts';
 import type { NoteOf } from './note.ts';
 
 export interface LostDeadLetters extends NoteOf<'dead_letters_lead_nowhere'> {

@@ -15,15 +15,15 @@ import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import type { ImpactPeriod } from './partition-course.ts';
 import { listOutageConditions } from './past-outages.ts';
 import { QueueObstacles } from '../stalls/obstacles/queue-obstacles.ts';
-import { explainSaturation } from '../stalls/obstacles/saturation.ts';
+import { describeReason, explainSaturation } from '../clauses/describe-reason.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
-import type { ReasonText } from '../clauses/reason-texts.ts';
+import type { ReasonKind } from '../evidence/reason-statement.ts';
 import { findRecords, listAncestors } from '../evidence/trace.ts';
 import type { Identity } from '../stalls/obstacles/identity.ts';
 import { createCondition, listKeys } from './conclusions.ts';
 
 /** The reasons for which a confirm never comes, although the connection is healthy. */
-const NEVER_CONFIRMED: ReadonlySet<string> = new Set<ReasonText['kind']>([
+const NEVER_CONFIRMED: ReadonlySet<string> = new Set<ReasonKind>([
   'commandLost',
   'waitedForPeer',
   'mirrorNeverConfirms',
@@ -356,7 +356,10 @@ export class Conditions {
     const period = { ...moment, queue, workloads: [], wants: 'confirm', isLasting: false } as const;
     return new QueueObstacles(history)
       .listLostQuorum(period)
-      .map(({ explain }): Explanation => ({ ...explain!(moment), role: 'condition' }))
+      .map(({ explain }): Explanation => ({
+        ...describeReason(history, explain!(moment)),
+        role: 'condition',
+      }))
       .filter((loss) => !isOffline || combinesFaults(loss, known));
   }
 

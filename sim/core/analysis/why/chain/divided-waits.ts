@@ -13,7 +13,7 @@ import type { DividedWait } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type HeldPeriod, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import type { ExplainedPiece, Obstacles } from '../stalls/obstacles/obstacles.ts';
+import type { DescribedPiece, WaitExplainer } from '../clauses/wait-explainer.ts';
 import { joinPieces, PART_SHARE_MIN } from './wait-parts.ts';
 
 /** Shorter waits are not divided. The limit is low, because an election of a few seconds can fail an expectation. */
@@ -31,7 +31,7 @@ type WaitPeriod = Pick<LaneWait, 'from' | 'until' | 'end'>;
 
 export class WaitDivider {
   constructor(
-    private readonly obstacles: Obstacles,
+    private readonly obstacles: WaitExplainer,
     private readonly workloads: readonly Workload[],
     private readonly locate: LocateSetting,
     private readonly metrics: DividedMetrics,
@@ -76,8 +76,8 @@ export class WaitDivider {
    */
   private completeEndless(
     { wait, workloads }: ServiceNode,
-    pieces: readonly ExplainedPiece[],
-  ): readonly ExplainedPiece[] {
+    pieces: readonly DescribedPiece[],
+  ): readonly DescribedPiece[] {
     const last = pieces.at(-1)!;
     if (wait!.end !== 'never' || last.reason !== null) return pieces;
     const { reason = null } =
@@ -92,7 +92,7 @@ export class WaitDivider {
    * Divides a wait by what the service waited for: deliveries, confirms or declarations. A caller can wait for a
    * confirm or a reply, so the division that explains more time is used.
    */
-  private divide(node: ServiceNode, wait: WaitPeriod): readonly ExplainedPiece[] {
+  private divide(node: ServiceNode, wait: WaitPeriod): readonly DescribedPiece[] {
     const own = this.findWorkloads(node.workloads);
     const base = { ...toSpan(wait), isLasting: wait.end === 'never', isCutShort: wait.end === 'cut_short' };
     const [shared] = this.metrics.queueWaits
@@ -124,7 +124,7 @@ export class WaitDivider {
         queue: queue ?? '',
         wants: 'delivery',
       });
-    const measureExplainedUs = (pieces: readonly ExplainedPiece[]): number =>
+    const measureExplainedUs = (pieces: readonly DescribedPiece[]): number =>
       measureSpansUs(pieces.filter(({ reason }) => reason));
     return periods
       .map((period) => this.obstacles.divide(period))
@@ -132,7 +132,7 @@ export class WaitDivider {
   }
 
   /** Counts the service's waits that had the same kind of reason as its longest. Undefined if there is no other. */
-  private findRecurrence(node: ServiceNode, main: ExplainedPiece): DividedWait['recurrence'] {
+  private findRecurrence(node: ServiceNode, main: DescribedPiece): DividedWait['recurrence'] {
     const { confirmGaps, queueWaits } = this.metrics;
     const clients = new Set(this.findWorkloads(node.workloads).flatMap(listClientNames));
     const all =
@@ -168,7 +168,7 @@ export class WaitDivider {
 }
 
 /** The longest piece that has a reason. */
-function findMain(pieces: readonly ExplainedPiece[]): ExplainedPiece | undefined {
+function findMain(pieces: readonly DescribedPiece[]): DescribedPiece | undefined {
   return pieces
     .filter(({ reason }) => reason !== null)
     .toSorted((a, b) => measureSpansUs([b]) - measureSpansUs([a]))[0];

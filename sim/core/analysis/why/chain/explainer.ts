@@ -7,7 +7,7 @@ import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
 import type { Shortage, StepFact } from '../../facts/cluster/fact.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import { explainRecord } from '../clauses/create-reason.ts';
+import { explainFailingHandlers, explainRecord } from '../clauses/describe-reason.ts';
 import type { Reasons } from '../stalls/reasons.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import type { TracedCause } from './cause-list.ts';
@@ -33,11 +33,11 @@ import { findRefusedSubscription } from './refused-subscriber.ts';
 import { withholdTimers } from './timers.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
 import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
-import { explainFailingHandlers } from '../stalls/obstacles/idle-stages.ts';
 import { explainRepeatedWork, explainUnevenLoad } from './lateness.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import { measureSpansUs } from '../stalls/obstacles/obstacle.ts';
+import { WaitExplainer } from '../clauses/wait-explainer.ts';
 
 /** The chain of an impact about which the journal has nothing. */
 const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };
@@ -66,7 +66,11 @@ export class Explainer {
     findConfirmSeconds: ConfirmLatencyLookup,
   ) {
     this.backlogs = reasons?.backlogs;
-    this.holdUps = new HoldUpTracer(reasons?.obstacles ?? null, scenario.workloads, performed.durationUs);
+    this.holdUps = new HoldUpTracer(
+      reasons && new WaitExplainer(history, reasons.obstacles),
+      scenario.workloads,
+      performed.durationUs,
+    );
     this.jobs = new JobTracer(
       history,
       this.holdUps,
@@ -306,7 +310,12 @@ export class Explainer {
     const { reasons, scenario, context } = this;
     return reasons === null
       ? []
-      : new WaitDivider(reasons.obstacles, scenario.workloads, context.locate, metrics).list();
+      : new WaitDivider(
+          new WaitExplainer(this.history, reasons.obstacles),
+          scenario.workloads,
+          context.locate,
+          metrics,
+        ).list();
   }
 
   explainLag(queue: string): Chain {

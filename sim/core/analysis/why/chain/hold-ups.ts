@@ -10,7 +10,7 @@ import { findWorkloadName } from '../../words/names.ts';
 import { formatNounWithNames } from '../../words/phrases.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { HeldPeriod } from '../stalls/obstacles/obstacle.ts';
-import type { Obstacles } from '../stalls/obstacles/obstacles.ts';
+import type { WaitExplainer } from '../clauses/wait-explainer.ts';
 import type { Explanation, Reason } from '../evidence/explanation.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
@@ -29,7 +29,7 @@ export interface PublisherLeads {
 
 export class HoldUpTracer {
   constructor(
-    private readonly obstacles: Obstacles | null,
+    private readonly obstacles: WaitExplainer | null,
     private readonly workloads: readonly Workload[],
     private readonly endUs: number,
   ) {}

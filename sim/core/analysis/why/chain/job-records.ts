@@ -11,7 +11,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import { listOwnRecords } from '../evidence/own-records.ts';
-import { explainRecord } from '../clauses/create-reason.ts';
+import { explainRecord } from '../clauses/describe-reason.ts';
 import { findWorkloadName } from '../../words/names.ts';
 import { formatSubject } from '../../words/phrases.ts';
 import type { JobGroup } from '../../result/work.ts';

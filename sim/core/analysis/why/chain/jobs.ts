@@ -257,7 +257,7 @@ export class JobTracer {
     const end = {
       ...records.endWith(record)!,
       causes: listEntryRecords(holdUp),
-      ...(holdUp?.unavailable !== undefined && { condition: holdUp }),
+      ...(holdUp?.isUnavailable && { condition: holdUp }),
       written: listKeys(
         callers.filter((name) => matchWorkloads([name])(this.history.records.read(record))),
         ['timeout'],

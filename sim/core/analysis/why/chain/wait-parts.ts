@@ -7,7 +7,7 @@ import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
 import { describeWaitEnding } from '../clauses/wait-endings.ts';
 import { createEnding, extendEnding, type WaitEnding } from '../evidence/wait-ending.ts';
 import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import type { ExplainedPiece } from '../stalls/obstacles/obstacles.ts';
+import type { DescribedPiece } from '../clauses/wait-explainer.ts';
 
 /** Pieces that are shorter than this share of their wait are merged with their neighbours. */
 export const PART_SHARE_MIN = 0.1;
@@ -37,10 +37,10 @@ const REPEATABLE: ReadonlySet<WaitEnding['kind']> = new Set([
 ]);
 
 /** A piece with the event that ended it. The ending is `unknown` if no record shows it. */
-type EndedPiece = ExplainedPiece & { readonly ending: WaitEnding };
+type EndedPiece = DescribedPiece & { readonly ending: WaitEnding };
 
 export function joinPieces(
-  pieces: readonly ExplainedPiece[],
+  pieces: readonly DescribedPiece[],
   end: LaneWait['end'],
   locate: LocateSetting,
   /** The clients that waited, which the texts need not name. */
@@ -72,7 +72,7 @@ export function joinPieces(
  * Gives each piece its ending. A piece is merged into the next if its obstacle lasts, or if it is brief and
  * unexplained.
  */
-function endPieces(pieces: readonly ExplainedPiece[], end: LaneWait['end']): readonly EndedPiece[] {
+function endPieces(pieces: readonly DescribedPiece[], end: LaneWait['end']): readonly EndedPiece[] {
   const ended: EndedPiece[] = [];
   for (const piece of pieces.toReversed()) {
     const next = ended.at(-1);
@@ -88,7 +88,7 @@ function endPieces(pieces: readonly ExplainedPiece[], end: LaneWait['end']): rea
   return ended.toReversed();
 }
 
-function findEnding({ reason, ending }: ExplainedPiece, end: LaneWait['end']): WaitEnding {
+function findEnding({ reason, ending }: DescribedPiece, end: LaneWait['end']): WaitEnding {
   if (reason === null) return createEnding('unknown', []);
   // The earlier reason is added, because the freeze does not say what the work had waited for until then.
   if (ending?.kind === 'client_frozen')

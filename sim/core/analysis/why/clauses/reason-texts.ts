@@ -1,34 +1,41 @@
 /** Sentences that explain stalls, each with its hazard and rule. */
-import { missingRouteTexts } from '../phrases/missing-route.ts';
-import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
+import { formatMissingRoute, missingRouteTexts } from '../phrases/missing-route.ts';
 import { statements } from '../evidence/statements.ts';
+import type { AfterOutages } from '../evidence/explanation.ts';
+import type {
+  Citation,
+  MissingPlace,
+  QueueRoles,
+  ReasonKind,
+  ReasonStatement,
+  ReasonSubjects,
+} from '../evidence/reason-statement.ts';
+import type { RouteFailure } from '../evidence/missing-route.ts';
 import { nameLink, nameQueue } from '../../words/names.ts';
-import { type AfterOutages, type NodeOutage, describeOutage } from '../../words/outages.ts';
+import { describeOutage } from '../../words/outages.ts';
 import { capitalise, formatCounted, list, listFew, formatSubject, chooseVerb } from '../../words/phrases.ts';
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import { nameNeededPeers } from './strategy-clauses.ts';
+import { nameHost } from '../phrases/client-words.ts';
+import { chooseVocabulary } from '../../words/vocabulary.ts';
+import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 
 /** A text with the hazard and the rule of the registry; both are empty if there are none. */
-export interface CitedText {
+interface CitedText {
   readonly hazard: CitedHazard;
   readonly rule: string;
   readonly text: string;
   readonly afterOutages?: AfterOutages;
   /** One of `statements`, if the text includes what an earlier link of the chain says. */
   readonly restates?: string;
-  /** The queue as a noun phrase, if the reason is that it was unavailable. */
-  readonly unavailable?: string;
+  /** Replaces the subjects in the key, if the sentence does not tell all of them apart. */
+  readonly identity?: readonly string[];
 }
 
-/** A reason in words. */
-export interface ReasonText extends CitedText {
-  /** The name of the reason in the table below, such as `alarm`. */
-  readonly kind: keyof ReasonTable;
+interface ReasonText extends Omit<CitedText, 'identity'> {
   /** The kind, and everything that the sentence names. */
   readonly key: string;
 }
-
-export type Citation = readonly [hazard: CitedHazard, rule: string];
 
 function cited(hazard: CitedHazard, rule: string, text: string): CitedText {
   return { hazard, rule, text };
@@ -36,7 +43,7 @@ function cited(hazard: CitedHazard, rule: string, text: string): CitedText {
 
 /** A reason that made a queue unavailable. `predicate` follows the name of the queue. */
 function unavailable(queue: string, [hazard, rule]: Citation, predicate: string): CitedText {
-  return { hazard, rule, text: `${capitalise(queue)} ${predicate}`, unavailable: queue };
+  return { hazard, rule, text: `${capitalise(queue)} ${predicate}` };
 }
 
 /** Why a node does not fit its disk or its cluster, by the rule that keeps the node out. */
@@ -64,19 +71,6 @@ const NO_LEADER = {
   stream: { hazard: 'HAZ-62', rule: 'S4-18' },
 } as const;
 
-/** A queue at the beginning of a stall. */
-export interface QueueRoles {
-  readonly name: string;
-  readonly type: QueueTypeName;
-  readonly isReplicated: boolean;
-  readonly leader: string | undefined;
-  readonly replicas: readonly string[];
-  /** The waiting node hears from no majority of the replicas. */
-  readonly lacksQuorum?: boolean;
-  /** An upstream workload on the waiting node. The sentence names it, or the node would seem unrelated. */
-  readonly client?: string;
-}
-
 /** Why a node that hears nothing from a peer cannot serve a queue. */
 function describeDependency(node: string, peer: string, queue: QueueRoles | null): string {
   const silence = `${node} got no response from ${peer}`;
@@ -101,9 +95,6 @@ function describeNeededNodes(node: string, queue: QueueRoles | null): string {
   return `${queue.isReplicated ? 'the leader' : 'the only replica'} of ${name} on ${queue.leader}`;
 }
 
-/** Where replicas ran that clients could not reach. */
-type MissingPlace = { readonly zone: string } | 'other_side';
-
 function describeMissing(nodes: readonly string[], place: MissingPlace | null): string {
   if (place === null) return `${chooseVerb(nodes, 'was', 'were')} down`;
   const where = place === 'other_side' ? 'on the other side of the partition' : `in zone ${place.zone}`;
@@ -117,14 +108,19 @@ function describeBootWait(nodes: readonly string[], awaited: string, failure: st
     : `${list(nodes)} gave up waiting for ${awaited}, and failed to boot (${failure})`;
 }
 
-const reasons = {
-  hangsInGlobal: (node: string, peer: string) =>
+function describeHeldLetters(route: RouteFailure | null, text: string): CitedText {
+  const restates = route && { restates: statements.deletion(nameQueue(route.queue.name)) };
+  return { ...cited('HAZ-27', 'QQ-25', text), ...restates };
+}
+
+const TEXTS: { readonly [Kind in ReasonKind]: (...subjects: ReasonSubjects[Kind]) => CitedText } = {
+  hangsInGlobal: (node, peer) =>
     cited(
       'HAZ-73',
       'CLU-29',
       `${node} hangs during boot in global:sync. Its global name server has been out of step with ${peer} since their connection dropped and came back`,
     ),
-  paused: (nodes: readonly string[], isPartial: boolean, strategy: string) =>
+  paused: (nodes, isPartial, strategy) =>
     cited(
       isPartial || nodes.length === 1 ? 'HAZ-53' : 'HAZ-52',
       isPartial || nodes.length === 1 ? 'PAR-15' : 'PAR-8',
@@ -132,7 +128,7 @@ const reasons = {
         ? `${list(nodes)} detected a partial partition, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can reach every node`
         : `${list(nodes)} cannot see ${nameNeededPeers(strategy)}, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can`,
     ),
-  notStarted: (outages: readonly NodeOutage[]): CitedText => {
+  notStarted: (outages) => {
     // A paused or frozen node needs no restart.
     const down = outages.flatMap(({ node, how }) => (how === 'paused' || how === 'frozen' ? [] : node));
     const rest =
@@ -144,42 +140,41 @@ const reasons = {
       list(outages.map(describeOutage)) + (down.length === outages.length ? ofAll : `, and ${rest}`);
     return { hazard: '', rule: '', text, afterOutages: { outages, rest } };
   },
-  healing: (nodes: readonly string[]) =>
+  healing: (nodes) =>
     cited(
       '',
       'PAR-24',
       `Autoheal stopped ${list(nodes)} and can take up to a minute to restart ${chooseVerb(nodes, 'it', 'them')}. The run ended before then`,
     ),
-  tooFewStarted: (nodes: readonly string[], failure: string | undefined) =>
+  tooFewStarted: (nodes, failure) =>
     cited('HAZ4-16', 'K-16', describeBootWait(nodes, 'a majority of the cluster to start', failure)),
-  unfit: (nodes: readonly string[], reason: string, rule: string) => {
+  unfit: (nodes, reason, rule) => {
     const { hazard, text } = MISFITS[rule] ?? { hazard: '', text: 'its version is incompatible' };
     return cited(hazard, rule, `${list(nodes)} cannot start: ${text} (${reason})`);
   },
-  forgottenStarts: (node: string, failure: string | undefined, isOnKhepri: boolean) =>
+  forgottenStarts: (node, failure, isOnKhepri) =>
     cited(
       isOnKhepri ? 'HAZ4-23' : 'HAZ-76',
       isOnKhepri ? 'K-23' : 'CLU-4',
       `${node} was removed from the cluster while it was down, so it cannot boot${failure === undefined ? '' : ` (${failure})`}`,
     ),
-  peerWasReset: (node: string, peer: string, failure: string): CitedText => ({
+  peerWasReset: (node, peer, failure) => ({
     hazard: 'HAZ-76',
     rule: 'CLU-4',
     text: `${peer} was reset, but ${node} still lists it as a cluster member and cannot boot (${failure})`,
     restates: statements.outage({ node: peer, how: 'reset' }),
   }),
-  emptiedStarts: (node: string) =>
+  emptiedStarts: (node) =>
     cited(
       '',
       '',
       `${node} came back with an empty disk. The cluster still lists the old member with that name, which must be removed first (forget_cluster_node)`,
     ),
-  /** `later` are the peers that went down after these nodes, and are still down. */
-  waitsForTables: (nodes: readonly string[], failure: string | undefined, later: readonly string[]) => {
+  waitsForTables: (nodes, failure, later) => {
     const peers = later.length === 0 ? 'peers that are unavailable' : `${list(later)}, which stopped later`;
     return cited('HAZ-54', 'CLU-12', describeBootWait(nodes, `Mnesia tables from ${peers}`, failure));
   },
-  ignored: (isHarmful: boolean) =>
+  ignored: (isHarmful) =>
     cited(
       isHarmful ? 'HAZ-10' : 'HAZ-9',
       'PAR-5',
@@ -197,19 +192,19 @@ const reasons = {
       'PAR-16',
       'Not all nodes were connected when the partition was detected, and autoheal does not check again once they are',
     ),
-  healingIgnored: (node: string, leader: string) =>
+  healingIgnored: (node, leader) =>
     cited(
       'HAZ-60',
       'PAR-34',
       `${node} asked ${leader} to start autoheal, but ${leader} lists no partition itself, so it ignored the request`,
     ),
-  healingUnanswered: (node: string, leader: string) =>
+  healingUnanswered: (node, leader) =>
     cited(
       'HAZ-60',
       'PAR-16',
       `${node} asked ${leader} to start autoheal, but ${leader} never chose a winner`,
     ),
-  healingGivenUp: (wasAborted: boolean) =>
+  healingGivenUp: (wasAborted) =>
     cited(
       'HAZ-60',
       wasAborted ? 'PAR-25' : 'PAR-16',
@@ -221,168 +216,157 @@ const reasons = {
       'PAR-19',
       'Autoheal chose its losers before every node had reported the partition, so restarting them healed only part of it',
     ),
-  neverForgotten: (node: string) =>
+  neverForgotten: (node) =>
     cited(
       '',
       'PAR-2',
       `${node} clears its record of a partition only if all of the peers in it are down at the same time`,
     ),
-  healsForEver: (node: string) =>
+  healsForEver: (node) =>
     cited('HAZ-78', 'PAR-2', `${node} kept its record of the partition through the restarts by autoheal`),
-  refusesPublishes: (node: string, refuses: string) =>
-    cited(
-      'HAZ-62',
-      'QQ-10',
-      `${node} looks for a quorum queue's leader on the node where it last saw it, and ${refuses} publishes while that node is unavailable`,
-    ),
-  registersElsewhere: (publisher: string, channel: string, awaited: string, queue: string) =>
+  refusesPublishes: (node, protocols) => {
+    const { nacks } = chooseVocabulary(protocols);
+    const text = `${node} looks for a quorum queue's leader on the node where it last saw it, and ${nacks} publishes while that node is unavailable`;
+    return { ...cited('HAZ-62', 'QQ-10', text), identity: [node, nacks] };
+  },
+  registersElsewhere: (publisher, protocols, awaited, queue) =>
     cited(
       '',
       'QQ-55',
-      `The ${channel} of "${publisher}" was blocked until it could register with ${nameQueue(awaited, 'quorum')}, which also held up its messages for "${queue}"`,
+      `The ${chooseVocabulary(protocols).channel} of "${publisher}" was blocked until it could register with ${nameQueue(awaited, 'quorum')}, which also held up its messages for "${queue}"`,
     ),
-  lettersInCircle: (queue: string, before: string) =>
+  lettersInCircle: (queue, before) =>
     cited(
       'HAZ-74',
       'BRK-40',
       `Queue "${queue}" cannot dead-letter these messages because that would form a cycle: they have already been in "${before}", and no consumer has rejected them since`,
     ),
-  /** `missingRoute` is null if the dead letters have a route, and its queue does not take them. */
-  lettersUnwanted: (queue: string, missingRoute: string | null) =>
-    cited(
-      'HAZ-27',
-      'QQ-25',
-      `${missingRoute === null ? 'No' : `${missingRoute}, so no`} queue accepts some of the messages dead-lettered from "${queue}". At-least-once dead-lettering retries them forever, which holds up the ones behind them`,
+  lettersUnwanted: (queue, route) =>
+    describeHeldLetters(
+      route,
+      `${route === null ? 'No' : `${formatMissingRoute(route)}, so no`} queue accepts some of the messages dead-lettered from "${queue}". At-least-once dead-lettering retries them forever, which holds up the ones behind them`,
     ),
-  lettersHeldUp: (queue: string, missingRoute: string | null) =>
-    cited(
-      'HAZ-27',
-      'QQ-25',
-      `${missingRoute === null ? '' : `${missingRoute}. `}Queue "${queue}" uses at-least-once dead-lettering, so dead letters that no queue had accepted yet held up the ones behind them`,
+  lettersHeldUp: (queue, route) =>
+    describeHeldLetters(
+      route,
+      `${route === null ? '' : `${formatMissingRoute(route)}. `}Queue "${queue}" uses at-least-once dead-lettering, so dead letters that no queue had accepted yet held up the ones behind them`,
     ),
-  servesOn: (strategy: string, wasFrozen: boolean) =>
+  servesOn: (strategy, wasFrozen) =>
     cited(
       wasFrozen ? 'HAZ-64' : 'HAZ-61',
       'PAR-4',
       `The nodes reconnected before ${strategy} reacted to the split, so they kept running with separate state`,
     ),
-  foundedCluster: (node: string) =>
+  foundedCluster: (node) =>
     cited(
       'HAZ4-24',
       'K-20',
       `${node} booted with an empty disk, found no cluster to join, and formed one of its own`,
     ),
-  onOtherSide: (queue: string) =>
+  onOtherSide: (queue) =>
     cited(
       'HAZ-10',
       'PAR-33',
       `New messages went to the leader of queue "${queue}" on one side, while the consumers waited on the other`,
     ),
-  forgottenByStream: (queue: string, node: string) =>
+  forgottenByStream: (queue, node) =>
     cited(
       'HAZ4-Q-41',
       'S4-8',
       `Stream "${queue}" lost track of the consumers on ${node} when its coordinator lost contact with that node, without notifying them`,
     ),
-  commandLost: (queue: string, channel: string) =>
-    cited(
-      'HAZ-50',
-      'QQ-13',
-      `A publish was lost on its way to the leader of queue "${queue}". The ${channel} does not know that it must resend it`,
-    ),
-  waitsForOldLeader: (queue: string, client: string, channel: string) =>
+  commandLost: (queue, protocols) => {
+    const { channel } = chooseVocabulary(protocols);
+    const text = `A publish was lost on its way to the leader of queue "${queue}". The ${channel} does not know that it must resend it`;
+    return { ...cited('HAZ-50', 'QQ-13', text), identity: [queue, channel] };
+  },
+  waitsForOldLeader: (queue, client, protocols) =>
     cited(
       'HAZ-77',
       'QQ-30',
-      `Client "${client}" has a ${channel} that still waits for the old leader of queue "${queue}", and does not look for the new one`,
+      `Client "${client}" has a ${chooseVocabulary(protocols).channel} that still waits for the old leader of queue "${queue}", and does not look for the new one`,
     ),
-  recordWithoutProcess: (queue: string) =>
+  recordWithoutProcess: (queue) =>
     cited('HAZ4-11', 'C4-14', `Queue "${queue}" exists in the metadata but has no running process`),
-  lostSight: (nodes: readonly string[], home: string) =>
+  lostSight: (nodes, home) =>
     cited(
       'HAZ-48',
       'BRK-14',
       `${list(nodes)} lost contact with ${home} and still ${chooseVerb(nodes, 'considers', 'consider')} its queues down`,
     ),
-  notRejoined: (nodes: readonly string[], home: string) =>
+  notRejoined: (nodes, home) =>
     cited(
       'HAZ-48',
       'BRK-14',
       `${list(nodes)} ${chooseVerb(nodes, 'has', 'have')} not rejoined ${home}, and ${chooseVerb(nodes, 'considers', 'consider')} its queues down`,
     ),
-  deletedOnOneSide: (queue: string): CitedText => ({
+  deletedOnOneSide: (queue) => ({
     hazard: '',
     rule: 'PAR-5',
     text: `Queue "${queue}" was deleted on one side of a network partition, but the other side still lists it`,
     restates: statements.deletion(nameQueue(queue)),
   }),
-  targetUnavailable: (client: string, queue: string, closedBy: string | null) =>
+  targetUnavailable: (client, queue, closedBy) =>
     cited(
       'HAZ-79',
       'CLI-22',
       `Service "${client}" declares "${queue}" on the same channel that it consumes from. That queue was unavailable, so ${closedBy === null ? 'the declaration blocked the channel' : `${closedBy} closed the channel with 404`}`,
     ),
-  appliesNothing: (node: string, queue: string) =>
+  appliesNothing: (node, queue) =>
     cited(
       'U-HAZ-23',
       'U-36',
       `Queue "${queue}" runs a newer state machine version than ${node} supports, so consumers on ${node} receive nothing until that node is upgraded`,
     ),
-  cutOff: (node: string, client: string, type: QueueTypeName, queue: QueueRoles | null) =>
+  cutOff: (node, client, type, queue) =>
     cited(
       'HAZ-59',
       type === 'classic' ? 'PAR-33' : 'QQ-3',
       `Client "${client}" was connected to ${node}, which could not reach ${describeNeededNodes(node, queue)}`,
     ),
-  bindingRemoved: (queue: string, exchange: string) =>
+  bindingRemoved: (queue, exchange) =>
     cited('HAZ-1', 'BRK-10', missingRouteTexts.unbound(nameQueue(queue), exchange)),
-  confirmsWithheld: (node: string) =>
+  confirmsWithheld: (node) =>
     cited(
       '',
       'K-30',
       `${node} was in a minority, where pause_minority withholds all confirms, although with Khepri no node pauses`,
     ),
-  mirrorNeverConfirms: (node: string, queue: string) =>
+  mirrorNeverConfirms: (node, queue) =>
     cited(
       'HAZ-49',
       'MIR-38',
       `The cluster is still partitioned, and ${node} confirms a message only once every mirror of queue "${queue}" that it sent the message to has confirmed it`,
     ),
-  deliveriesLost: (queue: string, node: string, leader: string) =>
+  deliveriesLost: (queue, node, leader) =>
     cited(
       'HAZ-50',
       'QQ-17',
       `Deliveries or acknowledgements of queue "${queue}" were lost with the connection between ${leader} and ${node}. Nothing resends them, so the consumer's prefetch stays used up`,
     ),
-  leaderCutOff: (node: string, peers: readonly string[], queue: QueueRoles, wasSilent: boolean) =>
+  leaderCutOff: (node, peers, queue, wasSilent) =>
     cited(
       wasSilent ? 'HAZ-45' : '',
       wasSilent ? 'NET-8' : '',
       `${capitalise(nameQueue(queue.name, queue.type))} ${queue.isReplicated ? 'had its leader' : 'exists only'} on ${node}, which lost contact with ${listFew(peers, 'nodes')}`,
     ),
-  noLeader: (queue: string, type: QueueTypeName) =>
+  noLeader: (queue, type) =>
     unavailable(nameQueue(queue, type), [NO_LEADER[type].hazard, NO_LEADER[type].rule], 'had no leader'),
-  unbound: (exchange: string, queue: string) =>
+  unbound: (exchange, queue) =>
     cited(
       'HAZ-1',
       'BRK-10',
       `No binding of queue "${queue}" matched the messages published to exchange "${exchange}"`,
     ),
-  deletedUnderConsumer: (queue: string, node: string) =>
+  deletedUnderConsumer: (queue, node) =>
     cited('', '', `${node} deleted queue "${queue}", and its consumer was never cancelled`),
-  homeDown: (queue: string) =>
+  homeDown: (queue) =>
     unavailable(
       nameQueue(queue),
       ['HAZ-48', 'BRK-14'],
       'is an unreplicated classic queue, so it went down with its node',
     ),
-  lostQuorum: (
-    queue: string,
-    type: QueueTypeName,
-    members: number,
-    missing: readonly string[],
-    place: MissingPlace | null,
-  ) => {
+  lostQuorum: (queue, type, members, missing, place) => {
     const citation: Citation = ['HAZ-62', NO_LEADER[type].rule];
     if (members === 1)
       return unavailable(
@@ -401,89 +385,82 @@ const reasons = {
       `${loss}: ${share} ${describeMissing(missing, place)}`,
     );
   },
-  waitedForOtherCluster: (node: string, peer: string) =>
+  waitedForOtherCluster: (node, peer) =>
     cited(
       '',
       '',
       `${node} got no response from ${peer} in the other cluster, so no messages moved between them`,
     ),
-  full: (queue: string) =>
+  full: (queue) =>
     cited('HAZ-66', 'BRK-41', `Queue "${queue}" reached its length limit and rejected new messages`),
-  writerMoved: (queue: string) =>
+  writerMoved: (queue) =>
     cited(
       'HAZ4-Q-41',
       'S4-8',
       `A channel missed a leader change in stream "${queue}" and kept publishing to the old leader`,
     ),
-  deletedWriter: (queue: string) =>
+  deletedWriter: (queue) =>
     cited(
       'HAZ4-Q-60',
       'S4-38',
       `Stream "${queue}" was redeclared, but a channel kept publishing to the deleted leader`,
     ),
-  resendNeverConfirmed: (queue: string) =>
+  resendNeverConfirmed: (queue) =>
     cited(
       'HAZ4-Q-57',
       'S4-26',
       `A channel resent messages to the new leader of stream "${queue}" with the wrong sequence numbers, so they are never confirmed`,
     ),
-  outvoted: (queue: string, former: string) =>
+  outvoted: (queue, former) =>
     cited(
       'HAZ-59',
       'QQ-3',
       `${former} kept acting as the leader of queue "${queue}" without a quorum, and its clients kept waiting for it`,
     ),
-  moved: (clients: readonly string[]) =>
+  moved: (clients) =>
     cited(
       '',
       '',
       `${formatSubject('consumer', clients)} moved to another cluster, but the remaining messages were not migrated`,
     ),
-  linkBlocked: (link: string | null, node: string, destination: string) =>
+  linkBlocked: (link, node, destination) =>
     cited(
       'HAZ-55',
       'BRK-45',
       `${destination} stopped reading from ${link === null ? `a shovel or federation link on ${node}` : nameLink(link)}, so nothing that it forwarded arrived`,
     ),
-  waitedForPeer: (node: string, peer: string, queue: QueueRoles | null, [hazard, rule]: Citation) =>
+  waitedForPeer: (node, peer, queue, [hazard, rule]) =>
     cited(hazard, rule, describeDependency(node, peer, queue)),
-  waitedForMetadata: (node: string, peer: string, [hazard, rule]: Citation) =>
+  waitedForMetadata: (node, peer, [hazard, rule]) =>
     cited(hazard, rule, `${node} got no response from ${peer}, which held up its changes of metadata`),
-  /** `queue` is a noun phrase, or empty for a change of metadata. */
-  slowDisk: (nodes: readonly string[], queue: string) =>
+  slowDisk: (nodes, queue) =>
     cited(
       '',
       '',
-      `${queue === '' ? 'A change of metadata' : capitalise(queue)} waited for an fsync on ${listFew(nodes, 'nodes')}`,
+      `${queue === null ? 'A change of metadata' : capitalise(nameQueue(queue.name, queue.type))} waited for an fsync on ${listFew(nodes, 'nodes')}`,
     ),
-  heldDeliveries: (queue: string, holder: string, isClient: boolean) =>
+  heldDeliveries: ({ name, type }, host) =>
     cited(
       'HAZ-45',
       'NET-3',
-      isClient
-        ? `Consumer ${holder} fell silent, and ${queue} requeued its unacknowledged messages only when its connection timed out`
-        : `${capitalise(queue)} requeued the unacknowledged messages of consumers on ${holder} only when that node was declared down`,
+      host.startsWith(CLIENT_HOST_PREFIX)
+        ? `Consumer ${nameHost(host)} fell silent, and ${nameQueue(name, type)} requeued its unacknowledged messages only when its connection timed out`
+        : `${capitalise(nameQueue(name, type))} requeued the unacknowledged messages of consumers on ${host} only when that node was declared down`,
     ),
-  handoverGap: (queue: string, stopped: string, started: string) =>
+  handoverGap: (queue, stopped, started) =>
     cited(
       '',
       '',
       `Queue "${queue}" had no consumer between the stop of "${stopped}" and the start of "${started}"`,
     ),
-  apart: (node: string, peer: string, wasSilent: boolean) =>
+  apart: (node, peer, wasSilent) =>
     cited(wasSilent ? 'HAZ-45' : '', wasSilent ? 'NET-8' : '', `${node} had no connection to ${peer}`),
-} as const;
+};
 
-type ReasonTable = typeof reasons;
-
-/** The sentence for each kind of reason. */
-export const reasonTexts = Object.fromEntries(
-  Object.entries(reasons).map(([kind, text]: [string, (...names: never[]) => CitedText]) => [
-    kind,
-    (...names: never[]): ReasonText => ({
-      kind: kind as keyof ReasonTable,
-      key: `${kind} ${JSON.stringify(names)}`,
-      ...text(...names),
-    }),
-  ]),
-) as { readonly [kind in keyof ReasonTable]: (...names: Parameters<ReasonTable[kind]>) => ReasonText };
+export function describeStatement<Kind extends ReasonKind>({
+  kind,
+  subjects,
+}: ReasonStatement<Kind>): ReasonText {
+  const { identity = subjects, ...text } = TEXTS[kind](...subjects);
+  return { ...text, key: `${kind} ${JSON.stringify(identity)}` };
+}

@@ -16,12 +16,6 @@ function stripHostPrefix(host: string): string {
   return host.startsWith(CLIENT_HOST_PREFIX) ? host.slice(CLIENT_HOST_PREFIX.length) : host;
 }
 
-/** The kind of a record as a chain names it. */
-export function nameKind(record: LoggedRecord, history: History): string {
-  if (record.type !== waitBegan) return record.type?.name ?? '';
-  return `wait_${history.records.read(record, waitBegan).kind}`;
-}
-
 /**
  * The clause for a record; null if it only passes its causes on. A wait of an unknown kind, and an unknown record that
  * cites a setting, are described by their names.

@@ -1,22 +1,14 @@
 /** One clause for each kind of wait. */
 import { redeliveryIgnored } from '../../../../model/world/records/applications.ts';
-import type { History } from '../../facts/cluster/history.ts';
-import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
+import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { nameLink } from '../../words/names.ts';
 import { capitalise, formatSeconds } from '../../words/phrases.ts';
 import { findClientWords } from '../phrases/client-words.ts';
 import type { Clause, ClauseContext } from './clause.ts';
 import { PROTOCOL_WAIT_CLAUSES } from './protocol-clauses.ts';
-
-const REFUSAL_CODE_MIN = 400;
+import { isRefusal } from '../evidence/trace.ts';
 
 type WaitWording = (subject: string, on: string, context: ClauseContext) => Omit<Clause, 'actor'>;
-
-/** True for a record in which a broker closes a channel or a connection because of an error. */
-export function isRefusal(record: LoggedRecord | undefined, history: History): boolean {
-  const fields: RecordTexts = record === undefined ? {} : history.records.read(record);
-  return Number(fields['code']) >= REFUSAL_CODE_MIN;
-}
 
 /** True if the next wait of the client is of this kind, so that this one did not end the disruption. */
 function isFollowedByFailure({ history, record }: ClauseContext, client: string, kind: string): boolean {

@@ -1,12 +1,16 @@
 /** The words for the end of each part of a wait. They follow its length: `69 s until rabbit3 declared rabbit1 down`. */
-import { nameLink } from '../../words/names.ts';
-import { formatTimes } from '../../words/phrases.ts';
+import { nameLink, nameQueue } from '../../words/names.ts';
+import { formatMoment, formatTimes } from '../../words/phrases.ts';
 import type {
   ClientEndingKind,
   EndingSubjects,
+  QueueWithType,
   UnreadyPodState,
   WaitEnding,
 } from '../evidence/wait-ending.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import type { SystemGroup } from '../../../../model/world/records/measured-waits.ts';
+import { nameHost } from '../phrases/client-words.ts';
 
 const POD_ENDINGS: Readonly<Record<UnreadyPodState, (pod: string) => string>> = {
   terminating: (pod) => `until Kubernetes had removed the old pod ${pod}`,
@@ -18,24 +22,33 @@ const POD_ENDINGS: Readonly<Record<UnreadyPodState, (pod: string) => string>> = 
   unready: (pod) => `until pod ${pod} passed its readiness probe`,
 };
 
+const GROUP_NAMES: Readonly<Record<SystemGroup, string>> = {
+  metadata: 'the metadata store',
+  stream_coordinator: 'the stream coordinator',
+};
+
+function nameGroup(group: QueueWithType | SystemGroup): string {
+  return typeof group === 'string' ? GROUP_NAMES[group] : nameQueue(group.name, group.type);
+}
+
 const TEXTS: { readonly [Kind in keyof EndingSubjects]: (...subjects: EndingSubjects[Kind]) => string } = {
   // Silent peers.
   net_tick_timeout: (node, peer) => `until ${node} declared ${peer} down`,
   net_setup_timeout: (node, peer) => `until ${node} gave up trying to reconnect to ${peer}`,
-  broker_timeout: (node, client) => `until ${node} gave up the silent connection of ${client}`,
+  broker_timeout: (node, host) => `until ${node} gave up the silent connection of ${nameHost(host)}`,
   no_heartbeat: () => 'until the run ended, with heartbeats disabled',
   tcp_timeout: () => 'until TCP gave up retransmitting',
   retransmission: () => 'until the next TCP retransmission got through',
   connection_reset: (peer) => `until ${peer} answered the next TCP retransmission with a reset`,
   nodes_reconnected: (node, peer) => `until ${node} and ${peer} had reconnected`,
-  data_arrived: (from, to) => `until the data from ${from} had reached ${to}`,
+  data_arrived: (from, to) => `until the data from ${nameHost(from)} had reached ${nameHost(to)}`,
 
   // Faults.
   partition_ended: (node?: string, peer?: string) =>
     node === undefined
       ? 'until the network partition ended'
       : `until the link between ${node} and ${peer} was back`,
-  fault_ended: (moment) => `until the fault that began at ${moment} ended`,
+  fault_ended: (beganUs) => `until the fault that began at ${formatMoment(beganUs / SECOND_US)} ended`,
 
   // Nodes.
   node_started: (node) => `until ${node} was started again`,
@@ -52,17 +65,17 @@ const TEXTS: { readonly [Kind in keyof EndingSubjects]: (...subjects: EndingSubj
   // Queues.
   leader_suspected: (node, leader) => `until the failure detector on ${node} suspected ${leader}`,
   election_timeout: (node) => `until the election timeout on ${node} expired`,
-  leader_elected: (node, group) => `until ${node} became the leader of ${group}`,
-  election_ended: (group) => `until ${group} had elected a leader`,
-  quorum_back: (group) => `until ${group} had a quorum again`,
-  queue_back: (group) => `until ${group} was available again`,
+  leader_elected: (node, group) => `until ${node} became the leader of ${nameGroup(group)}`,
+  election_ended: (group) => `until ${nameGroup(group)} had elected a leader`,
+  quorum_back: (group) => `until ${nameGroup(group)} had a quorum again`,
+  queue_back: (group) => `until ${nameGroup(group)} was available again`,
   split_brain_ended: () => 'until the split-brain ended',
-  sync_ended: (group) => `until ${group} had stopped synchronising its mirrors`,
-  refusals_ended: (group) => `until ${group} accepted messages again`,
-  consumer_released: (group) => `until ${group} gave up its single active consumer`,
-  transfer_ended: (group) => `until the leadership transfer of ${group} ended`,
+  sync_ended: (group) => `until ${nameGroup(group)} had stopped synchronising its mirrors`,
+  refusals_ended: (group) => `until ${nameGroup(group)} accepted messages again`,
+  consumer_released: (group) => `until ${nameGroup(group)} gave up its single active consumer`,
+  transfer_ended: (group) => `until the leadership transfer of ${nameGroup(group)} ended`,
   snapshot_sent: (node) => `until the leader sent ${node} its snapshot again`,
-  letters_released: (group) => `until ${group} could pass on its dead letters`,
+  letters_released: (group) => `until ${nameGroup(group)} could pass on its dead letters`,
   channel_answered: (node) => `until the channel on ${node} got its answer`,
   channel_gave_up: (node) => `until the channel on ${node} learnt that no answer would come`,
   call_timeout: (node) => `until the call that blocked the channel on ${node} timed out`,
@@ -114,10 +127,10 @@ export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<strin
   const { kind, subjects, client, alarm, rounds, before } = ending;
   const text =
     client === undefined
-      ? (TEXTS[kind as keyof EndingSubjects] as (...all: readonly string[]) => string)(...subjects)
+      ? (TEXTS[kind as keyof EndingSubjects] as (...all: readonly unknown[]) => string)(...subjects)
       : CLIENT_TEXTS[kind as ClientEndingKind](
           named?.has(client) === true ? '' : ` of "${client}"`,
-          alarm ? describeWaitEnding(alarm) : subjects[0]!,
+          alarm ? describeWaitEnding(alarm) : (subjects[0] as string),
           ending,
         );
   if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;

@@ -4,7 +4,7 @@ import type { LinkRole } from '../../result/chain.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
-import type { AfterOutages } from '../../words/outages.ts';
+import type { NodeOutage } from '../../result/outage.ts';
 
 /** What a chain adds to the records of a cause. */
 export interface PlaceInChain {
@@ -18,6 +18,16 @@ export interface PlaceInChain {
   readonly mayFollowAlarm?: true;
   /** Present if it says so little that the chain prefers what lies behind it. */
   readonly onlySays?: 'run_ended' | 'alarm';
+}
+
+/**
+ * The parts of a cause that begins with outages of nodes. If the step of the scenario already describes these outages,
+ * the answer continues with `rest`.
+ */
+export interface AfterOutages {
+  readonly outages: readonly NodeOutage[];
+  /** The remainder of the cause, as a sentence of its own without a full stop. */
+  readonly rest: string;
 }
 
 /** Something that happened, and the records behind it. A chain can end with any explanation. */
@@ -78,8 +88,8 @@ export interface Reason extends Explanation {
   readonly shortage?: Shortage;
   /** For a stall: the queue for which the clients waited, if it is known. */
   readonly queue?: string;
-  /** For a stall: the queue as a noun phrase, if the reason is that it was unavailable. */
-  readonly unavailable?: string;
+  /** For a stall: present if the reason is that the queue was unavailable. */
+  readonly isUnavailable?: true;
   /** For a stall: what explains the parts that this reason does not cover. */
   readonly further?: readonly Reason[];
   /** For a stall: the sentences of this reason and the further ones, in the order in which they held. */
@@ -102,7 +112,9 @@ export function listRecords(explanation: Pick<Explanation, 'causes' | 'record'>)
 }
 
 /** The records by which another chain continues with this explanation. */
-export function listEntryRecords(explanation: Explanation | null | undefined): readonly LoggedRecord[] {
+export function listEntryRecords(
+  explanation: Pick<Explanation, 'causes' | 'record'> | null | undefined,
+): readonly LoggedRecord[] {
   if (!explanation) return [];
   return explanation.record === null ? getCauses(explanation) : [explanation.record];
 }

@@ -2,7 +2,7 @@
  * Facts that both the clause of a record and the sentence of a conclusion can state. Each function returns the identity
  * of one, by which "Why" leaves out the clause if a conclusion restates it. Queues are noun phrases.
  */
-import type { NodeOutage } from '../../words/outages.ts';
+import type { NodeOutage } from '../../result/outage.ts';
 
 export const statements = {
   /** To a reader, it is all the same whether the node or only its application was stopped. */

@@ -2,10 +2,13 @@
 import { faultBegan } from '../../../../model/world/records/cluster.ts';
 import type { StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
+import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
+import { waitBegan } from '../../../../model/world/records/reasons.ts';
 
 /** A chain has at most this many records. A crash loop can have thousands. */
 const RECORDS_MAX = 60;
+
+const REFUSAL_CODE_MIN = 400;
 
 /** These records and all their causes, each once: depth first, along the main causes first. */
 export function listAncestors(records: readonly LoggedRecord[]): readonly LoggedRecord[] {
@@ -45,4 +48,16 @@ export function findStep(records: readonly LoggedRecord[], history: History): St
 /** The entries for these record numbers, as far as they are kept. */
 export function findRecords(history: History, ...numbers: readonly (number | undefined)[]): LoggedRecord[] {
   return numbers.flatMap((number) => history.records.get(number ?? 0) ?? []);
+}
+
+/** The kind of a record as a chain names it. */
+export function nameKind(record: LoggedRecord, history: History): string {
+  if (record.type !== waitBegan) return record.type?.name ?? '';
+  return `wait_${history.records.read(record, waitBegan).kind}`;
+}
+
+/** True for a record in which a broker closes a channel or a connection because of an error. */
+export function isRefusal(record: LoggedRecord | undefined, history: History): boolean {
+  const fields: RecordTexts = record === undefined ? {} : history.records.read(record);
+  return Number(fields['code']) >= REFUSAL_CODE_MIN;
 }

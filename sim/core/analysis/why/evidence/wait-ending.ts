@@ -2,15 +2,23 @@
 import type { PodPeriod } from '../../facts/cluster/pod-history.ts';
 import type { SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
+import type { SystemGroup } from '../../../../model/world/records/measured-waits.ts';
+import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
 
 export type UnreadyPodState = Exclude<PodPeriod['state'], 'ready'>;
 
-/** What each kind of ending is about. A `group` is a noun phrase, such as `queue "orders"`. */
+export interface QueueWithType {
+  readonly name: string;
+  /** Absent if it is not known. */
+  readonly type?: QueueTypeName;
+}
+
+/** What each kind of ending is about. */
 export interface EndingSubjects {
   // Silent peers.
   net_tick_timeout: [node: string, peer: string];
   net_setup_timeout: [node: string, peer: string];
-  broker_timeout: [node: string, client: string];
+  broker_timeout: [node: string, host: string];
   no_heartbeat: [];
   tcp_timeout: [];
   retransmission: [];
@@ -21,7 +29,7 @@ export interface EndingSubjects {
   // Faults.
   /** Has the two nodes if the scenario cuts only their link. */
   partition_ended: [] | [node: string, peer: string];
-  fault_ended: [moment: string];
+  fault_ended: [beganUs: number];
 
   // Nodes.
   node_started: [node: string];
@@ -38,17 +46,17 @@ export interface EndingSubjects {
   // Queues.
   leader_suspected: [node: string, leader: string];
   election_timeout: [node: string];
-  leader_elected: [node: string, group: string];
-  election_ended: [group: string];
-  quorum_back: [group: string];
-  queue_back: [group: string];
-  split_brain_ended: [group: string];
-  sync_ended: [group: string];
-  refusals_ended: [group: string];
-  consumer_released: [group: string];
-  transfer_ended: [group: string];
+  leader_elected: [node: string, queue: QueueWithType];
+  election_ended: [group: QueueWithType | SystemGroup];
+  quorum_back: [queue: QueueWithType];
+  queue_back: [queue: QueueWithType];
+  split_brain_ended: [queue: QueueWithType];
+  sync_ended: [queue: QueueWithType];
+  refusals_ended: [queue: QueueWithType];
+  consumer_released: [queue: QueueWithType];
+  transfer_ended: [queue: QueueWithType];
   snapshot_sent: [node: string];
-  letters_released: [group: string];
+  letters_released: [queue: QueueWithType];
   channel_answered: [node: string];
   channel_gave_up: [node: string];
   call_timeout: [node: string];
@@ -91,7 +99,7 @@ export type ClientEndingKind =
 export interface WaitEnding {
   readonly kind: keyof EndingSubjects | ClientEndingKind;
   /** As `EndingSubjects` lists them. For the ending of a client: the node or proxy that had a part in it, if any. */
-  readonly subjects: readonly string[];
+  readonly subjects: EndingSubjects[keyof EndingSubjects];
   readonly client?: string;
   /** For `shared_connection`: how the alarm ended that had blocked the connection. */
   readonly alarm?: WaitEnding;

@@ -10,10 +10,11 @@ import { findRecords, findStep } from '../evidence/trace.ts';
 import type { PlaceInChain, Reason } from '../evidence/explanation.ts';
 import type { MessageOutcome } from '../../result/result.ts';
 import { nameLink, nameQueue } from '../../words/names.ts';
-import { type NodeOutage, describeOutage } from '../../words/outages.ts';
+import { describeOutage } from '../../words/outages.ts';
 import { AMQP_091_WORDS, type Vocabulary } from '../../words/vocabulary.ts';
 import { findConsumerWords } from '../phrases/client-words.ts';
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
+import type { NodeOutage } from '../../result/outage.ts';
 
 /** The hazard of messages whose fate no row explains. */
 export const UNEXPLAINED = 'unexplained';

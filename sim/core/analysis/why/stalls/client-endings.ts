@@ -12,7 +12,7 @@ import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import { listAncestors } from '../evidence/trace.ts';
 import type { ClientEnding } from '../../result/result.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
-import { stallTexts as texts } from './stall-texts.ts';
+import { stateStall } from './stall-statement.ts';
 
 /** After these, a client makes no further attempt. */
 const FINAL_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
@@ -131,7 +131,7 @@ export function findDetachedClients(facts: EndingFacts, found: readonly StallDra
     return [
       {
         kind: 'long_wait',
-        sentence: texts.detached(workload, sinceUs, hasConnected),
+        statement: stateStall('detached', workload, sinceUs, hasConnected),
         reason: reasons.obstacles.explainOwn(workload, { fromUs, untilUs: endUs }),
         fromUs,
         clients: [workload.name],

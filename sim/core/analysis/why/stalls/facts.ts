@@ -3,18 +3,24 @@ import type { Observation } from '../../../../model/world/records/observation.ts
 import type { Workload } from '../../../scenario/model.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';
 import type { MessageMetrics, Stall, UnroutableSummary } from '../../result/result.ts';
-import type { Reason } from '../evidence/explanation.ts';
 import type { StallScenario } from '../evidence/stall-scenario.ts';
+import type { WaitReason } from '../evidence/wait-reason.ts';
+import type { Reason } from '../evidence/explanation.ts';
 import type { Reasons } from './reasons.ts';
 import type { ClientWait, IdleLink, QueueLeftBehind, SpinningQueue, UnservedQueue } from './waits.ts';
 import type { MeasuredQueueWait } from '../../facts/waits/settle-waits.ts';
 import type { QueueWait } from '../../result/outage.ts';
+import type { StallStatement, UnsentMessages } from './stall-statement.ts';
+
+export type ReasonIdentity = Pick<Reason, 'key' | 'ofAnyQueue' | 'hazard'>;
 
 export interface StallFacts {
   readonly scenario: StallScenario;
   /** The state at the end; null if a limit ended the run early. */
   readonly observation: Observation | null;
   readonly reasons: Reasons;
+  /** What tells a reason from others. The row that words a record also has its identity and its hazard. */
+  readonly identify: (reason: WaitReason) => ReasonIdentity;
   readonly endUs: number;
   /**
    * The number of messages that no client received and that only one side of a split has, by the leader on that side.
@@ -37,19 +43,18 @@ export interface StallFacts {
   readonly isDeserted: (cluster: string) => boolean;
 }
 
-export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
-  /** What follows the one sentence of `sentence`. */
-  readonly detail?: string;
-  readonly reason: Reason | null;
+export type StallDraft = Pick<Stall, 'kind'> & {
+  readonly statement: StallStatement;
+  readonly reason: WaitReason | null;
   readonly fromUs: number;
   readonly untilUs?: number;
   readonly statesCrash?: boolean;
-  readonly withoutCount?: string;
   readonly isAfterStop?: boolean;
   readonly isLoop?: boolean;
   readonly withoutBroker?: readonly string[];
-  /** Such as `149 of 199 messages`, if publishers could not send some. */
-  readonly unsent?: string | undefined;
+  readonly unsent?: UnsentMessages | undefined;
+  /** The reason of each client's own wait, the longest wait last. It may differ from the one that they share. */
+  readonly ownReasons?: readonly (readonly [client: string, reason: WaitReason])[];
 } & Partial<
     Pick<
       Stall,
@@ -59,7 +64,6 @@ export type StallDraft = Pick<Stall, 'kind' | 'sentence'> & {
       | 'messages'
       | 'longest_wait'
       | 'client_waits'
-      | 'client_causes'
       | 'waited_until_stop'
       | 'unused'
     >

@@ -5,19 +5,20 @@ import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
-import { type HeldUp, listWorkloadNames, type StallText, stallTexts as texts } from './stall-texts.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
-import { listRecords, type Reason } from '../evidence/explanation.ts';
+import { listRecords } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
+import type { WaitReason } from '../evidence/wait-reason.ts';
 import { type ClientWait, isAfterStop } from './waits.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isDownFor } from './of-queues.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
+import { countUnsentMessages, type HeldUp, listWorkloadNames, stateStall } from './stall-statement.ts';
 
 const FULL_QUEUE = 'HAZ-66';
 
 export function findClientWaits(
-  { waits, reasons, scenario, endUs }: StallFacts,
+  { waits, reasons, identify, scenario, endUs }: StallFacts,
   atEnd: readonly StallDraft[],
 ): readonly StallDraft[] {
   const isUnsent = ({ unsent, isLasting, wants }: ClientWait): boolean =>
@@ -35,20 +36,17 @@ export function findClientWaits(
     consumers = [workload],
     queue = '',
     ...wait
-  }: ClientWait): Reason | null => reasons.obstacles.explain({ ...wait, workloads: consumers, queue });
-  const courses = new Map<ClientWait, string>();
-  const listOwnCauses = (
-    together: readonly ClientWait[],
-    reason: Reason | null,
-  ): Pick<StallDraft, 'client_causes'> => {
-    const own = together
+  }: ClientWait): WaitReason | null => reasons.obstacles.explain({ ...wait, workloads: consumers, queue });
+  const ownReasons = new Map<ClientWait, WaitReason | null>();
+  const listOwnReasons = (together: readonly ClientWait[]): NonNullable<StallDraft['ownReasons']> =>
+    together
       .toSorted((a, b) => compareByLength(b, a))
-      .filter((wait) => courses.has(wait) && courses.get(wait) !== reason?.sentence)
-      .map((wait) => [wait.workload.name, courses.get(wait)!] as const);
-    return own.length === 0 ? {} : { client_causes: Object.fromEntries(own) };
-  };
+      .flatMap((wait) => {
+        const own = ownReasons.get(wait);
+        return own ? [[wait.workload.name, own] as const] : [];
+      });
   // A client that still waits for a queue or cluster that is down waits for the same reason.
-  const findReason = (wait: ClientWait): Reason | null => {
+  const findReason = (wait: ClientWait): WaitReason | null => {
     const down = wait.isLasting
       ? atEnd.find(
           (draft) => draft.kind === 'cluster_down' || isDownFor(draft, wait.queue ?? '', wait.workload),
@@ -59,13 +57,13 @@ export function findClientWaits(
     // The publisher's unsent messages are ignored here, because consumers only share its delays.
     const shared = publisher && explainWait({ ...publisher, unsent: 0 });
     const own = explainWait(wait);
-    if (own?.course) courses.set(wait, own.course);
-    const findFault = (reason: Reason) => findStep(listRecords(reason), reasons.history);
+    ownReasons.set(wait, own);
+    const findFault = (reason: WaitReason) => findStep(listRecords(reason), reasons.history);
     const isShared = shared && own !== null && findFault(own) === findFault(shared);
     if (down?.reason && (own === null || down.reason.timeUs <= wait.untilUs)) return down.reason;
     return isShared ? shared : own;
   };
-  const heldUp = (together: readonly ClientWait[], reason: Reason | null): HeldUp => {
+  const heldUp = (together: readonly ClientWait[], reason: WaitReason | null): HeldUp => {
     if (reason?.kind === 'alarm_set') return 'blocked';
     const publishers = together.filter(({ wants }) => wants === 'confirm' || wants === 'publish');
     const isNacked = (wait: ClientWait): boolean => reasons.clients.wasNacked(wait.workload, wait);
@@ -74,9 +72,11 @@ export function findClientWaits(
   const isConsuming = (workload: Workload, queue: string): boolean =>
     getWorkloadQueues(workload).includes(queue) && reasons.history.client(workload.name).consumes;
   // A queue records that it is full only while somebody publishes.
-  const isStillFull = (wait: ClientWait): boolean =>
-    findReason(wait)?.hazard === FULL_QUEUE &&
-    !scenario.workloads.some((each) => isConsuming(each, wait.queue ?? ''));
+  const isStillFull = (wait: ClientWait): boolean => {
+    const reason = findReason(wait);
+    const isFull = reason !== null && identify(reason).hazard === FULL_QUEUE;
+    return isFull && !scenario.workloads.some((each) => isConsuming(each, wait.queue ?? ''));
+  };
   // Once the broker has refused its last message, a publisher has nothing left to wait for.
   const hasFinished = (wait: ClientWait): boolean => {
     const { workload } = wait;
@@ -104,29 +104,26 @@ export function findClientWaits(
     };
   };
   return [
-    ...groupByReason(unsent, findReason).map(({ reason, together }) => ({
+    ...groupByReason(unsent, findReason, identify).map(({ reason, together }) => ({
       kind: 'not_published' as const,
       ...(together.every(hasFinished) && heldUp(together, reason) === 'stalled'
-        ? { sentence: texts.neverConfirmed(together), isAfterStop: true }
-        : {
-            sentence: texts.notPublished(together, heldUp(together, reason)),
-            detail: texts.share(together),
-          }),
+        ? { statement: stateStall('neverConfirmed', together), isAfterStop: true }
+        : { statement: stateStall('notPublished', together, heldUp(together, reason)) }),
       reason,
       clients: listWorkloadNames(together),
       messages: together.reduce((sum, wait) => sum + wait.unsent, 0),
-      unsent: texts.unsent(together),
+      unsent: countUnsentMessages(together),
       ...mergeSpans(together),
-      ...listOwnCauses(together, reason),
+      ownReasons: listOwnReasons(together),
       ...markOutlived(together),
     })),
-    ...groupByReason(late, findReason).map(({ reason, together }) => ({
+    ...groupByReason(late, findReason, identify).map(({ reason, together }) => ({
       kind: 'long_wait' as const,
-      ...joinDetails(...texts.waited(together, heldUp(together, reason)), texts.share(together)),
+      statement: stateStall('waited', together, heldUp(together, reason)),
       reason,
       clients: listWorkloadNames(together),
       ...mergeSpans(together),
-      ...listOwnCauses(together, reason),
+      ownReasons: listOwnReasons(together),
     })),
   ];
 }
@@ -158,7 +155,7 @@ export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts):
     return [
       {
         kind: isLasting ? 'not_published' : 'long_wait',
-        sentence: texts.blocked(name, span.fromUs, isLasting ? null : span.untilUs),
+        statement: stateStall('blocked', name, span.fromUs, isLasting ? null : span.untilUs),
         reason: reasons.obstacles.explainOwn(workload, span),
         fromUs: span.fromUs,
         ...(!isLasting && { untilUs: span.untilUs }),
@@ -168,18 +165,16 @@ export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts):
   });
 }
 
-function joinDetails(...[sentence = '', ...details]: readonly string[]): StallText {
-  return { sentence, detail: details.join(' ').trim() };
-}
-
 function groupByReason(
   waits: readonly ClientWait[],
-  findReason: (wait: ClientWait) => Reason | null,
-): readonly { readonly reason: Reason | null; readonly together: readonly ClientWait[] }[] {
-  const groups = new Map<string, { readonly reason: Reason | null; readonly together: ClientWait[] }>();
+  findReason: (wait: ClientWait) => WaitReason | null,
+  identify: StallFacts['identify'],
+): readonly { readonly reason: WaitReason | null; readonly together: readonly ClientWait[] }[] {
+  const groups = new Map<string, { readonly reason: WaitReason | null; readonly together: ClientWait[] }>();
   for (const wait of waits) {
     const reason = findReason(wait);
-    getOrInsert(groups, reason?.key ?? '', () => ({ reason, together: [] })).together.push(wait);
+    const key = reason === null ? '' : identify(reason).key;
+    getOrInsert(groups, key, () => ({ reason, together: [] })).together.push(wait);
   }
   return [...groups.values()];
 }

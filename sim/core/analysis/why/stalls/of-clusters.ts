@@ -2,11 +2,12 @@
 import type { Observation, ObservedNodeState } from '../../../../model/world/records/observation.ts';
 import { listClusters } from '../../../scenario/clusters.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { stallTexts as texts } from './stall-texts.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 import type { PodHistory } from '../../facts/cluster/pod-history.ts';
 import { findPodCause, listUnreadyPods } from '../message-fates/causes-of-pods.ts';
 import { buildCrashCause } from '../message-fates/causes-of-shortages.ts';
+import { citeCause } from '../evidence/wait-reason.ts';
+import { stateStall } from './stall-statement.ts';
 
 export function findClusterStalls(facts: StallFacts, observation: Observation): readonly StallDraft[] {
   return listClusters(facts.scenario.nodes).flatMap(({ nodes, key }) => {
@@ -26,11 +27,12 @@ export function findClusterStalls(facts: StallFacts, observation: Observation): 
 /** Pods that have not been ready for long. A pod can be unready although its node runs. */
 function findAbsentPods({ reasons, endUs }: StallFacts, pods: readonly PodHistory[]): readonly StallDraft[] {
   const nodes = pods.map(({ name }) => name);
+  const cause = findPodCause(reasons.history, endUs);
   return [
     {
       kind: 'node_down',
-      sentence: texts.podsAway(nodes, pods[0]!.state),
-      reason: findPodCause(reasons.history, endUs) ?? reasons.nodes.explainLastOutage(nodes[0]!),
+      statement: stateStall('podsAway', nodes, pods[0]!.state),
+      reason: cause ? citeCause(cause) : reasons.nodes.explainLastOutage(nodes[0]!),
       fromUs: pods[0]!.troubledSinceUs!,
       nodes,
     },
@@ -46,7 +48,7 @@ function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: Stat
   const nodes = [...states.keys()];
   return {
     kind: 'cluster_down',
-    sentence: texts.clusterDown(states, name),
+    statement: stateStall('clusterDown', states, name),
     reason: reasons.nodes.explainNodes(states, endUs),
     fromUs: Math.max(...nodes.map((node) => reasons.history.node(node).outage?.timeUs ?? endUs)),
     nodes,
@@ -63,7 +65,7 @@ function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): 
   for (const [node, state] of away) getOrInsert(byState, state, () => []).push(node);
   return [...byState.values()].map((nodes) => ({
     kind: 'node_down',
-    sentence: texts.nodeDown(nodes, states.get(nodes[0]!)!),
+    statement: stateStall('nodeDown', nodes, states.get(nodes[0]!)!),
     reason: reasons.nodes.explainNodes(new Map(nodes.map((node) => [node, states.get(node)!])), endUs),
     fromUs: Math.min(...nodes.map((node) => reasons.history.node(node).outage?.timeUs ?? endUs)),
     nodes,
@@ -86,9 +88,9 @@ export function findCrashedNodes(
     const untilUs = Math.max(...nodes.map((node) => reasons.nodes.recoveredUs(node) ?? Infinity));
     return {
       kind: 'node_down',
-      sentence: texts.crashed(nodes, resource, untilUs !== Infinity),
+      statement: stateStall('crashed', nodes, resource, untilUs !== Infinity),
       statesCrash: true,
-      reason: buildCrashCause(reasons.history, own[0]!),
+      reason: citeCause(buildCrashCause(reasons.history, own[0]!)),
       fromUs: own[0]!.timeUs,
       ...(untilUs !== Infinity && { untilUs }),
       nodes,
@@ -109,7 +111,7 @@ function split(
   if (only !== undefined && others.length === 0) {
     const past = reasons.nodes.explainPastPartition(only, listPeers(only));
     if (past !== null) {
-      return [{ kind: 'partitioned', ...past, fromUs: past.reason?.timeUs ?? endUs, nodes: parted }];
+      return [{ kind: 'partitioned', ...past, fromUs: past.reason.timeUs, nodes: parted }];
     }
   }
   if (parted.length > 0) {
@@ -120,7 +122,7 @@ function split(
     return [
       {
         kind: onOneSide.size > 0 ? 'cluster_split' : 'partitioned',
-        ...texts.split(new Map(parted.map((name) => [name, listPeers(name)])), onOneSide),
+        statement: stateStall('split', new Map(parted.map((name) => [name, listPeers(name)])), onOneSide),
         reason,
         fromUs: reason?.timeUs ?? endUs,
         nodes: parted,
@@ -143,7 +145,7 @@ function split(
   );
   return alone.map((name) => ({
     kind: 'cluster_split',
-    sentence: texts.ownCluster(name),
+    statement: stateStall('ownCluster', name),
     reason: reasons.nodes.explainOwnCluster(name),
     fromUs: reasons.history.node(name).startedUs,
     nodes: [name],

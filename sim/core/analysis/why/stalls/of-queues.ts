@@ -6,20 +6,20 @@ import type { NodeSpec } from '../../../scenario/model-parts.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { stallTexts as texts } from './stall-texts.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
-import type { Reason } from '../evidence/explanation.ts';
 import { seesMajority } from '../../facts/cluster/states.ts';
+import { citeCause, type WaitReason } from '../evidence/wait-reason.ts';
+import { stateStall } from './stall-statement.ts';
 
 /** Queues that clients cannot use at the end although nodes run. Queues with the same reason are reported together. */
 export function findQueueStalls(
   facts: StallFacts,
   { queues, seenBy, running }: Observation,
 ): readonly StallDraft[] {
-  const { scenario, reasons, getCounts, endUs } = facts;
+  const { scenario, reasons, identify, getCounts, endUs } = facts;
   const byReason = new Map<
     string,
-    { readonly reason: Reason; readonly names: string[]; readonly nodes: readonly string[] }
+    { readonly reason: WaitReason; readonly names: string[]; readonly nodes: readonly string[] }
   >();
   const uses = scenario.workloads.flatMap((client) =>
     listNamedQueues(client).map((name) => ({ name, client })),
@@ -40,11 +40,11 @@ export function findQueueStalls(
     const reason = isUsed
       ? reasons.clients.explainLostSight(name, blind, running, endUs)
       : reasons.clients.explainQueue(name, endUs);
-    getOrInsert(byReason, reason.ofAnyQueue, () => ({ reason, names: [], nodes })).names.push(name);
+    getOrInsert(byReason, identify(reason).ofAnyQueue, () => ({ reason, names: [], nodes })).names.push(name);
   }
   return [...byReason.values()].map(({ reason, names, nodes }) => ({
     kind: 'queue_down',
-    sentence: texts.queueDown(names, nodes),
+    statement: stateStall('queueDown', names, nodes),
     reason,
     // The start is limited to the end of the run, because the reason's record may come during the drain.
     fromUs: Math.min(reason.timeUs, endUs),
@@ -91,7 +91,7 @@ export function findForgottenQueues(
   return [
     {
       kind: 'queue_down',
-      sentence: texts.queuesForgotten(names),
+      statement: stateStall('queuesForgotten', names),
       reason: disruption.reason,
       fromUs: disruption.reason?.timeUs ?? endUs,
       queues: names,
@@ -110,9 +110,9 @@ export function findKeptLetters(
     const kept = queue.type === 'quorum' ? (queue.messages_dlx ?? 0) : 0;
     if (kept === 0) return [];
     const reason = reasons.clients.explainKeptLetters(name, endUs);
-    const sentence = texts.keptLetters(name, kept);
+    const statement = stateStall('keptLetters', name, kept);
     return [
-      { kind: 'not_consumed', sentence, reason, fromUs: reason.timeUs, queues: [name], messages: kept },
+      { kind: 'not_consumed', statement, reason, fromUs: reason.timeUs, queues: [name], messages: kept },
     ];
   });
 }
@@ -138,10 +138,10 @@ export function isDownFor(
 }
 
 export function findUnservedQueues(
-  { unserved, reasons, endUs, getCounts }: StallFacts,
+  { unserved, reasons, identify, endUs, getCounts }: StallFacts,
   atEnd: readonly StallDraft[],
 ): readonly StallDraft[] {
-  const downFor = (queue: string, consumers: readonly Workload[]): Reason | null =>
+  const downFor = (queue: string, consumers: readonly Workload[]): WaitReason | null =>
     atEnd.find((draft) => consumers.every((consumer) => isDownFor(draft, queue, consumer)))?.reason ?? null;
   const explained = unserved
     .filter(({ queue }) => getCounts(queue).held_back === 0)
@@ -152,7 +152,8 @@ export function findUnservedQueues(
       return { ...each, reason };
     });
   // The readers of a stream that starve for one reason share a stall.
-  return [...groupBy(explained, ({ queue, reason }) => `${queue}\n${reason?.key}`).values()].map((alike) => {
+  const groups = groupBy(explained, ({ queue, reason }) => `${queue}\n${reason && identify(reason).key}`);
+  return [...groups.values()].map((alike) => {
     const { queue, returned, reason } = alike[0]!;
     const consumers = alike.flatMap((each) => each.consumers);
     const sinceUs = Math.min(...alike.map((each) => each.sinceUs));
@@ -166,12 +167,9 @@ export function findUnservedQueues(
     const isHeld = reason?.kind === 'wait_frozen' && consumers.reduce((sum, { count }) => sum + count, 0) > 1;
     return {
       kind: 'not_consumed',
-      ...(isHeld
-        ? { sentence: texts.heldByFrozen(queue, messages) }
-        : {
-            ...texts.notConsumed(starved, queue, messages, servedUs),
-            withoutCount: texts.starved(starved, queue, servedUs),
-          }),
+      statement: isHeld
+        ? stateStall('heldByFrozen', queue, messages)
+        : stateStall('notConsumed', starved, queue, messages, servedUs),
       reason,
       fromUs: isHeld ? reason.timeUs : sinceUs,
       queues: [queue],
@@ -190,7 +188,7 @@ export function findQueuesLeftBehind({ leftBehind, scenario, reasons }: StallFac
     const messages = own.reduce((sum, each) => sum + each.messages, 0);
     return {
       kind: 'left_behind',
-      sentence: texts.leftBehind(cluster.name, messages),
+      statement: stateStall('leftBehind', cluster.name, messages),
       reason: reasons.clients.explainMove(clients, move),
       fromUs: move.timeUs,
       queues: own.map(({ queue }) => queue),
@@ -204,7 +202,7 @@ export function findQueuesLeftBehind({ leftBehind, scenario, reasons }: StallFac
 export function findIdleLinks({ idleLinks: links, reasons, endUs }: StallFacts): readonly StallDraft[] {
   return links.map(({ link, queue, messages, sinceUs }) => ({
     kind: 'not_consumed',
-    ...texts.idleLink(link, queue, messages, sinceUs),
+    statement: stateStall('idleLink', link, queue, messages, sinceUs),
     reason: reasons.obstacles.explainIdleLink(queue, { fromUs: sinceUs, untilUs: endUs }),
     fromUs: sinceUs,
     queues: [queue],
@@ -217,9 +215,9 @@ export function findSpinningQueues({ spinning }: StallFacts): readonly StallDraf
     const clients = consumers.map(({ name }) => name);
     return {
       kind: 'not_consumed',
-      ...texts.spinning(clients, queue, messages, behind),
+      statement: stateStall('spinning', clients, queue, messages, behind),
       isLoop: true,
-      reason: cause,
+      reason: citeCause(cause),
       fromUs: timeUs,
       queues: [queue],
       clients,

@@ -11,11 +11,11 @@ import type { DecisionMoment, OutageFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
-import { reasonTexts } from '../clauses/reason-texts.ts';
-import { getCauses, listEntryRecords, type Reason } from '../evidence/explanation.ts';
-import { createReason } from '../clauses/create-reason.ts';
+import { getCauses, listEntryRecords } from '../evidence/explanation.ts';
 import type { StallScenario } from '../evidence/stall-scenario.ts';
 import { findRecords } from '../evidence/trace.ts';
+import { citeCause, createReason, type WaitReason } from '../evidence/wait-reason.ts';
+import { state } from '../evidence/reason-statement.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import type { QueueUsers } from './obstacles/identity.ts';
 import { findQuorumLossUs, listLeadership } from '../../facts/cluster/states.ts';
@@ -38,15 +38,15 @@ export class ReasonsOfClients {
   }
 
   /** Without a record of its failure, a queue that has had a leader is only known to be down at `endUs`. */
-  explainQueue(name: string, endUs: number): Reason {
+  explainQueue(name: string, endUs: number): WaitReason {
     const queue = this.history.queue(name);
     const knownUs = queue.leaderships.size === 0 ? 0 : endUs;
     const parted = this.firstPartition();
     if (!queue.exists && parted !== null)
-      return createReason(this.history, reasonTexts.deletedOnOneSide(name), queue.lastGone ?? parted);
+      return createReason(this.history, state('deletedOnOneSide', name), queue.lastGone ?? parted);
     if (queue.type === 'classic' && (!queue.exists || queue.leader === null)) {
       const at = queue.lastGone ?? { timeUs: knownUs };
-      return createReason(this.history, reasonTexts.recordWithoutProcess(name), at);
+      return createReason(this.history, state('recordWithoutProcess', name), at);
     }
     // A leader without a majority still leads, so its queue has no record of an end.
     const memberLost = this.history.queues.lastMemberLost(queue);
@@ -57,10 +57,11 @@ export class ReasonsOfClients {
       findQuorumLossUs(this.history, queue) ?? leaderlessUs ?? (memberLost ?? outage)?.timeUs ?? knownUs;
     const cause = findWaitingCause(queue, null, this.history, sinceUs);
     // If no record explains the outage, it is not dated by a lost replica, which left a majority.
-    if (cause.chain?.onlySays === 'run_ended') return { ...cause, timeUs: leaderlessUs ?? knownUs };
+    if (cause.chain?.onlySays === 'run_ended')
+      return citeCause({ ...cause, timeUs: leaderlessUs ?? knownUs });
     return getCauses(cause).length > 0
-      ? cause
-      : { ...cause, causes: findRecords(this.history, outage?.number) };
+      ? citeCause(cause)
+      : { ...citeCause(cause), causes: findRecords(this.history, outage?.number) };
   }
 
   /** The last outage from which a replica has not returned: its node is still frozen or down, or was reset. */
@@ -77,7 +78,7 @@ export class ReasonsOfClients {
     nodes: readonly string[],
     running: Observation['running'],
     endUs: number,
-  ): Reason {
+  ): WaitReason {
     const { leader: home, lastGone } = this.history.queue(name);
     // If the queue's own node takes it for down, the other nodes are the ones that are wrong.
     if (home === null || nodes.includes(home)) return this.explainQueue(name, endUs);
@@ -85,12 +86,12 @@ export class ReasonsOfClients {
     const [node = ''] = nodes;
     const outage = this.history.node(node).outages.all.findLast(({ untilUs }) => untilUs !== Infinity);
     const lost = outage ? { timeUs: outage.untilUs, number: outage.number } : this.history.peers.lastOf(node);
-    const text = isApart ? reasonTexts.notRejoined(nodes, home) : reasonTexts.lostSight(nodes, home);
+    const statement = isApart ? state('notRejoined', nodes, home) : state('lostSight', nodes, home);
     // A restart alone keeps no node away. What separated it from the queue's node is the second cause.
     const separation = isApart ? this.history.peers.findLatest(node, home, outage?.fromUs ?? 0) : null;
     return createReason(
       this.history,
-      text,
+      statement,
       lastGone ?? lost ?? { timeUs: endUs },
       separation ? [separation.number] : [],
     );
@@ -102,24 +103,25 @@ export class ReasonsOfClients {
   }
 
   /** The reason why a quorum queue keeps dead letters. */
-  explainKeptLetters(name: string, endUs: number): Reason {
+  explainKeptLetters(name: string, endUs: number): WaitReason {
     const cycle = this.history.letterCircles.find(({ keptIn }) => keptIn === name);
     const [first] = this.history.records.selectSeries(deadLetterKept, { queue: name });
     return cycle === undefined
       ? explainHeldLetters(
           this.history,
+          'lettersUnwanted',
+          name,
           this.history.missingRoutes.listHeld(name),
           first?.timeUs ?? endUs,
-          (route) => reasonTexts.lettersUnwanted(name, route),
         )
-      : createReason(this.history, reasonTexts.lettersInCircle(name, cycle.queue), { timeUs: cycle.sinceUs });
+      : createReason(this.history, state('lettersInCircle', name, cycle.queue), { timeUs: cycle.sinceUs });
   }
 
   /** Since when and why this workload does not consume; null if it consumes or no reason is known. */
   findAbsence(
     workload: Workload,
     endUs: number,
-  ): { readonly fromUs: number; readonly reason: Reason } | null {
+  ): { readonly fromUs: number; readonly reason: WaitReason } | null {
     const fromUs = this.history.client(workload.name).idleSinceUs;
     if (fromUs === null) return null;
     const reason = this.obstacles.explainOwn(workload, { fromUs, untilUs: endUs });
@@ -127,14 +129,14 @@ export class ReasonsOfClients {
   }
 
   /** A queue that has given up on all of its consumers decides their stall, whatever `first` held them up. */
-  private findStarvation(workload: Workload, first: Reason): Reason | null {
+  private findStarvation(workload: Workload, first: WaitReason): WaitReason | null {
     const { history } = this;
     const queue = history.queues.all.find(
       ({ name, starvedBy }) =>
         starvedBy?.rule === 'Q4-31' && this.listConsumers(name, starvedBy.timeUs).includes(workload),
     );
     if (queue === undefined) return null;
-    const cause = findStarvingCause(queue, queue.starvedBy!, history);
+    const cause = citeCause(findStarvingCause(queue, queue.starvedBy!, history));
     // What came later, such as the wait after the cancellation, is no cause of the timeout.
     return first.kind === 'wait_prefetch'
       ? { ...cause, causes: [...getCauses(cause), ...listEntryRecords(first)] }
@@ -142,7 +144,7 @@ export class ReasonsOfClients {
   }
 
   /** The longest period in which the broker kept refusing this consumer before it could subscribe; else null. */
-  findLockout(workload: Workload): { readonly span: Span; readonly reason: Reason } | null {
+  findLockout(workload: Workload): { readonly span: Span; readonly reason: WaitReason } | null {
     const client = this.history.client(workload.name);
     const span = client.longestIdle;
     const disruptions = span === null ? [] : client.troublesIn(span.fromUs, span.untilUs);
@@ -184,21 +186,21 @@ export class ReasonsOfClients {
   }
 
   /** The reason why a queue with a consumer is gone; null if the queue exists. */
-  explainDeletion(name: string, endUs: number): Reason | null {
+  explainDeletion(name: string, endUs: number): WaitReason | null {
     const { exists, deletions, leaderships } = this.history.queue(name);
     // Closing the clients deletes exclusive queues, too, but only after the end of the run.
     const gone = deletions.findLast(({ timeUs }) => timeUs <= endUs);
     const isDeclaredAgain = [...leaderships.values()].some(({ number }) => number > (gone?.number ?? 0));
     return exists || gone === undefined || isDeclaredAgain
       ? null
-      : createReason(this.history, reasonTexts.deletedUnderConsumer(name, gone.node), gone);
+      : createReason(this.history, state('deletedUnderConsumer', name, gone.node), gone);
   }
 
-  explainUnroutable(exchange: string, queue: string, timeUs: number): Reason {
-    return createReason(this.history, reasonTexts.unbound(exchange, queue), { timeUs });
+  explainUnroutable(exchange: string, queue: string, timeUs: number): WaitReason {
+    return createReason(this.history, state('unbound', exchange, queue), { timeUs });
   }
 
-  explainMove(clients: readonly string[], move: DecisionMoment): Reason {
-    return createReason(this.history, reasonTexts.moved(clients), move);
+  explainMove(clients: readonly string[], move: DecisionMoment): WaitReason {
+    return createReason(this.history, state('moved', clients), move);
   }
 }

@@ -1,15 +1,20 @@
 /** Reasons why nodes do not serve, and why clusters are split. */
-import type { Reason } from '../evidence/explanation.ts';
-import { type ReasonMoment, createReason, explainRecord } from '../clauses/create-reason.ts';
 import type { StallScenario } from '../evidence/stall-scenario.ts';
+import {
+  citeCause,
+  citeRecord,
+  createReason,
+  type ReasonMoment,
+  type WaitReason,
+} from '../evidence/wait-reason.ts';
+import { type ReasonStatement, state } from '../evidence/reason-statement.ts';
 import type { OtherFact, OutageFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { ObservedNodeState } from '../../../../model/world/records/observation.ts';
 import { findPodCause } from '../message-fates/causes-of-pods.ts';
 import { findCrashCause } from '../message-fates/causes-of-shortages.ts';
-import { type ReasonText, reasonTexts } from '../clauses/reason-texts.ts';
-import { type StallText, stallTexts as texts } from './stall-texts.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import { type StallStatement, stateStall } from './stall-statement.ts';
 
 /** Outages of nodes that should serve. */
 const UNWANTED_OUTAGES = ['boot_failed', 'paused', 'autoheal'];
@@ -60,32 +65,32 @@ export class ReasonsOfNodes {
     return this.history.node(node).wasMovedByCommand || this.history.forgetting([node]) !== null;
   }
 
-  explainLastOutage(node: string): Reason | null {
+  explainLastOutage(node: string): WaitReason | null {
     const record = this.history.records.get(this.history.node(node).lastOutage?.number ?? 0);
-    return record && explainRecord(this.history, record);
+    return record && citeRecord(this.history, record);
   }
 
   /** The reason why these nodes of a cluster do not serve. */
-  explainNodes(states: ReadonlyMap<string, ObservedNodeState>, endUs: number): Reason | null {
+  explainNodes(states: ReadonlyMap<string, ObservedNodeState>, endUs: number): WaitReason | null {
     const nodes = [...states.keys()];
     const ofPods = findPodCause(this.history, endUs);
-    if (ofPods !== null) return ofPods;
+    if (ofPods !== null) return citeCause(ofPods);
     const crashed = findCrashCause(this.history, nodes);
-    if (crashed !== null) return crashed;
+    if (crashed !== null) return citeCause(crashed);
     const outages = nodes.flatMap((node) => this.history.node(node).outage ?? []);
     const latest = outages.toSorted((a, b) => b.timeUs - a.timeUs)[0];
     if (latest === undefined) return null;
     const histories = nodes.map((node) => this.history.node(node));
     const hanging = histories.find(({ hangsWith }) => hangsWith !== null);
     if (hanging !== undefined)
-      return this.reason(reasonTexts.hangsInGlobal(hanging.name, hanging.hangsWith!), latest);
+      return this.reason(state('hangsInGlobal', hanging.name, hanging.hangsWith!), latest);
     const paused = [...states].filter(([, state]) => state === 'paused').map(([node]) => node);
     if (paused.length === nodes.length) {
       const isPartial = histories.every(
         ({ partialPartitionUs, outage }) => partialPartitionUs >= (outage?.timeUs ?? 0),
       );
       return this.reason(
-        reasonTexts.paused(paused, isPartial, this.scenario.partitionHandling.kind),
+        state('paused', paused, isPartial, this.scenario.partitionHandling.kind),
         latest,
         outages,
       );
@@ -95,16 +100,16 @@ export class ReasonsOfNodes {
       const unfit = histories.filter((each) => each.misfit?.rule === misfit.rule).map(({ name }) => name);
       const reset = misfit.rule === 'CLU-4' ? this.findPeerReset(unfit) : null;
       if (reset !== null)
-        return this.reason(reasonTexts.peerWasReset(unfit[0]!, reset.node, misfit.reason), {
+        return this.reason(state('peerWasReset', unfit[0]!, reset.node, misfit.reason), {
           timeUs: latest.timeUs,
           because: reset.because,
         });
-      const text =
+      const statement =
         misfit.rule === 'CLU-4'
-          ? reasonTexts.forgottenStarts(unfit[0]!, misfit.reason, false)
-          : reasonTexts.unfit(unfit, misfit.reason, misfit.rule);
+          ? state('forgottenStarts', unfit[0]!, misfit.reason, false)
+          : state('unfit', unfit, misfit.reason, misfit.rule);
       return this.reason(
-        text,
+        statement,
         misfit.rule === 'CLU-4' ? this.behindFailedBoot(unfit, outages, latest) : latest,
       );
     }
@@ -112,18 +117,15 @@ export class ReasonsOfNodes {
       (node) => states.get(node) === 'booting' || this.history.node(node).bootFailure !== null,
     );
     if (tried.length > 0) {
-      const text = this.bootText(tried);
-      const isAlone = text.kind === 'waitsForTables' && tried.length === nodes.length;
+      const statement = this.stateFailedBoot(tried);
+      const isAlone = statement.kind === 'waitsForTables' && tried.length === nodes.length;
       const away = isAlone ? this.listLaterOutages(latest) : outages;
-      return this.reason(text, this.behindFailedBoot(tried, away, latest));
+      return this.reason(statement, this.behindFailedBoot(tried, away, latest));
     }
-    if (outages.every(({ how }) => how === 'autoheal'))
-      return this.reason(reasonTexts.healing(outages.map(({ node }) => node)), latest);
-    return this.reason(
-      reasonTexts.notStarted(outages.map(({ node, how }) => ({ node, how }))),
-      latest,
-      outages,
-    );
+    const stopped = outages.map(({ node }) => node);
+    if (outages.every(({ how }) => how === 'autoheal')) return this.reason(state('healing', stopped), latest);
+    const stops = outages.map(({ node, how }) => ({ node, how }));
+    return this.reason(state('notStarted', stops), latest, outages);
   }
 
   /**
@@ -175,21 +177,19 @@ export class ReasonsOfNodes {
   }
 
   /** The reason why these nodes fail to boot. */
-  private bootText(nodes: readonly string[]): ReasonText {
+  private stateFailedBoot(nodes: readonly string[]): ReasonStatement {
     const failed = nodes.filter((node) => this.history.node(node).bootFailure !== null);
     const [failure] = failed.flatMap((node) => this.history.node(node).bootFailure ?? []);
     const named = failed.length > 0 ? failed : nodes;
     const forgotten = nodes.find((node) => this.history.forgetting([node]) !== null);
     const isOnKhepri = this.scenario.nodes[0]!.config.ignoresPartitions === true;
     const emptied = nodes.find((node) => this.hasLostDisk(node));
-    if (!isOnKhepri) return reasonTexts.waitsForTables(named, failure, this.listLaterPeers(nodes));
-    if (forgotten !== undefined) return reasonTexts.forgottenStarts(forgotten, failure, true);
-    return emptied === undefined
-      ? reasonTexts.tooFewStarted(named, failure)
-      : reasonTexts.emptiedStarts(emptied);
+    if (!isOnKhepri) return state('waitsForTables', named, failure, this.listLaterPeers(nodes));
+    if (forgotten !== undefined) return state('forgottenStarts', forgotten, failure, true);
+    return emptied === undefined ? state('tooFewStarted', named, failure) : state('emptiedStarts', emptied);
   }
 
-  explainSplit(nodes: readonly string[], isHarmful: boolean): Reason | null {
+  explainSplit(nodes: readonly string[], isHarmful: boolean): WaitReason | null {
     // Sides that never merged detect each later partition again, but the first one split them.
     const lost = nodes
       .map((node) => this.history.node(node))
@@ -199,12 +199,13 @@ export class ReasonsOfNodes {
     const { kind } = this.scenario.partitionHandling;
     switch (kind) {
       case 'ignore':
-        return this.reason(reasonTexts.ignored(isHarmful), lost);
+        return this.reason(state('ignored', isHarmful), lost);
       case 'autoheal':
         return this.explainFailedAutoheal(lost);
       default:
         return this.reason(
-          reasonTexts.servesOn(
+          state(
+            'servesOn',
             kind,
             nodes.some((node) => this.history.node(node).silentOutage?.how === 'frozen'),
           ),
@@ -213,28 +214,28 @@ export class ReasonsOfNodes {
     }
   }
 
-  private explainFailedAutoheal(partition: OtherFact): Reason {
+  private explainFailedAutoheal(partition: OtherFact): WaitReason {
     const { history } = this;
     const { rounds, gaveUp } = history.partitions;
     const failure = history.records.get(gaveUp);
     const isAborted = rounds.some(({ abortRecordNumber }) => abortRecordNumber !== 0);
     if (failure === null && rounds.length === 0) return this.explainUnstartedAutoheal(partition);
     const timeUs = Math.max(failure?.timeUs ?? 0, rounds.at(-1)?.timeUs ?? 0);
-    const text = failure === null ? reasonTexts.healedInPart() : reasonTexts.healingGivenUp(isAborted);
-    return createReason(history, text, { timeUs, number: partition.number }, [gaveUp]);
+    const statement = failure === null ? state('healedInPart') : state('healingGivenUp', isAborted);
+    return createReason(history, statement, { timeUs, number: partition.number }, [gaveUp]);
   }
 
-  private explainUnstartedAutoheal(partition: OtherFact): Reason {
+  private explainUnstartedAutoheal(partition: OtherFact): WaitReason {
     const { partitions, peers } = this.history;
     const { request } = partitions;
     if (request !== null && request.timeUs >= partition.timeUs) {
       const { node, leader, timeUs } = request;
       const isUnaware = this.history.node(leader).lastingPartitions.size === 0;
-      const text = (isUnaware ? reasonTexts.healingIgnored : reasonTexts.healingUnanswered)(node, leader);
-      return this.reason(text, { timeUs, number: partition.number });
+      const statement = state(isUnaware ? 'healingIgnored' : 'healingUnanswered', node, leader);
+      return this.reason(statement, { timeUs, number: partition.number });
     }
     const isAnyoneMissing = peers.all.some(({ untilUs }) => untilUs === Infinity);
-    return this.reason(isAnyoneMissing ? reasonTexts.neverHealed() : reasonTexts.healingMissed(), partition);
+    return this.reason(isAnyoneMissing ? state('neverHealed') : state('healingMissed'), partition);
   }
 
   /**
@@ -244,14 +245,14 @@ export class ReasonsOfNodes {
   explainPastPartition(
     node: string,
     peers: readonly string[],
-  ): (StallText & { readonly reason: Reason | null }) | null {
+  ): { readonly statement: StallStatement; readonly reason: WaitReason } | null {
     const { partition } = this.history.node(node);
     if (partition === null || peers.some((peer) => this.history.node(peer).startedUs <= partition.timeUs))
       return null;
     if (this.scenario.partitionHandling.kind !== 'autoheal')
       return {
-        ...texts.stillListed(node, peers),
-        reason: this.reason(reasonTexts.neverForgotten(node), partition),
+        statement: stateStall('stillListed', node, peers),
+        reason: this.reason(state('neverForgotten', node), partition),
       };
     const { rounds } = this.history.partitions;
     const first = rounds.find(({ abortRecordNumber }) => abortRecordNumber !== 0) ?? rounds[0];
@@ -267,24 +268,28 @@ export class ReasonsOfNodes {
     const isLoop =
       restarts.length > 1 && restarts.at(-1)!.timeUs - restarts.at(-2)!.timeUs >= LOOP_GAP_MIN_US;
     return {
-      ...(isLoop ? texts.restartedForEver : texts.stillListed)(node, peers),
-      reason: createReason(this.history, reasonTexts.healsForEver(node), { ...partition, timeUs }, [
+      statement: stateStall(isLoop ? 'restartedForEver' : 'stillListed', node, peers),
+      reason: createReason(this.history, state('healsForEver', node), { ...partition, timeUs }, [
         first?.abortRecordNumber ?? 0,
       ]),
     };
   }
 
-  explainOwnCluster(node: string): Reason {
+  explainOwnCluster(node: string): WaitReason {
     const timeUs = this.history.node(node).startedUs;
     // Peer discovery leaves no record of what kept it from the others, so only a rerun can name such a step.
     const because = this.history.node(node).diskLoss?.because;
-    return this.reason(reasonTexts.foundedCluster(node), { timeUs, because });
+    return this.reason(state('foundedCluster', node), { timeUs, because });
   }
 
-  private reason(text: ReasonText, at: ReasonMoment, further: readonly OutageFact[] = []): Reason {
+  private reason(
+    statement: ReasonStatement,
+    at: ReasonMoment,
+    further: readonly OutageFact[] = [],
+  ): WaitReason {
     return createReason(
       this.history,
-      text,
+      statement,
       at,
       further.map(({ number }) => number),
     );

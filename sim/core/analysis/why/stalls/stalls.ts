@@ -2,10 +2,9 @@
  * Finds stalls of a run: clusters, queues, consumers or publishers that stalled, even if no message was lost.
  * Stalls are found in the state at the end and in the waits of clients. `reasons.ts` finds their reasons.
  */
-import { compareKinds } from '../../result/headlines.ts';
 import type { Stall } from '../../result/result.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
-import { type Reason, getCauses } from '../evidence/explanation.ts';
+import type { Reason } from '../evidence/explanation.ts';
 import {
   findAbsentConsumers,
   findLockedOutConsumers,
@@ -15,9 +14,6 @@ import {
 } from './starved-clients.ts';
 import { findDetachedClients } from './client-endings.ts';
 import { stateMissingBroker } from './no-broker.ts';
-import type { Reasons } from './reasons.ts';
-import { findStep } from '../evidence/trace.ts';
-import { SECOND_US } from '../../../../model/time.ts';
 import { findBlockedPublishers, findClientWaits } from './of-clients.ts';
 import { findClusterStalls, findCrashedNodes } from './of-clusters.ts';
 import {
@@ -31,7 +27,7 @@ import {
 } from './of-queues.ts';
 import { addQueueWaits } from './overdue.ts';
 
-/** A stall with its reason; null if no record shows the reason. */
+/** A stall in words, with its reason; null if no record shows the reason. */
 export interface FoundStall extends Stall {
   /** The parts of `sentence`: its first sentence, and the rest, which may be empty. */
   readonly lead: string;
@@ -49,7 +45,7 @@ export interface FoundStall extends Stall {
   readonly withoutBroker?: readonly string[];
 }
 
-export function findStalls(facts: StallFacts): readonly FoundStall[] {
+export function findStalls(facts: StallFacts): readonly StallDraft[] {
   const { observation } = facts;
   const clusters = observation === null ? [] : findClusterStalls(facts, observation);
   const queues =
@@ -85,9 +81,7 @@ export function findStalls(facts: StallFacts): readonly FoundStall[] {
   // Only the other stalls show which waits of queues are news.
   const waits = addQueueWaits(facts, stalls);
   const areSame = waits.every((wait, index) => wait === facts.waits[index]);
-  return (areSame ? stalls : addClientStalls({ ...facts, waits }, lasting, atEnd))
-    .map((draft) => finishStall(draft, facts.reasons))
-    .toSorted((a, b) => compareKinds(a.kind, b.kind) || b.messages - a.messages);
+  return areSame ? stalls : addClientStalls({ ...facts, waits }, lasting, atEnd);
 }
 
 function addClientStalls(
@@ -105,28 +99,4 @@ function addClientStalls(
   ];
   // A limit ends a run at any moment, so a client may only have been about to recover.
   return [...all, ...(facts.observation === null ? [] : findDetachedClients(facts, all))];
-}
-
-function finishStall(draft: StallDraft, { backlogs, history }: Reasons): FoundStall {
-  const { kind, sentence: lead, detail = '', reason, fromUs, untilUs, unsent: _unsent, ...concerned } = draft;
-  if (reason !== null) backlogs.extend(reason);
-  const step = reason && findStep(getCauses(reason), history);
-  return {
-    reason,
-    kind,
-    sentence: `${lead} ${detail}`.trimEnd(),
-    lead,
-    detail,
-    cause: reason?.sentence ?? '',
-    hazard: reason?.hazard ?? '',
-    rule: reason?.rule ?? '',
-    ...(step && { fault: { line: step.line, time: step.timeUs / SECOND_US } }),
-    nodes: [],
-    queues: [],
-    clients: [],
-    messages: 0,
-    ...concerned,
-    from: fromUs / SECOND_US,
-    until: untilUs === undefined ? null : untilUs / SECOND_US,
-  };
 }

@@ -7,12 +7,12 @@ import { getWorkloadQueues, listClientSpecs } from '../../../scenario/workload-c
 import { isCaller, isPoller, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { listDetachedClients } from './client-endings.ts';
-import { stallTexts as texts } from './stall-texts.ts';
 import type { ClientOutage } from '../../result/result.ts';
 import { clientExited } from '../../../../model/world/records/applications.ts';
 import { channelClosed } from '../../../../model/world/records/cluster.ts';
-import type { Reason } from '../evidence/explanation.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
+import type { WaitReason } from '../evidence/wait-reason.ts';
+import { stateStall } from './stall-statement.ts';
 
 /** Minimum time for a stall of a client that has never consumed anything. */
 const FIRST_WAIT_US = 3_000_000;
@@ -81,10 +81,10 @@ export function findAbsentConsumers(
     const leastUs = hasConsumed ? LONG_WAIT_US : FIRST_WAIT_US;
     if (absence === null || endUs - absence.fromUs < leastUs) return [];
     const queues = getWorkloadQueues(workload);
-    const sentence = texts.absentConsumer(name, queues, absence.fromUs, hasConsumed);
+    const statement = stateStall('absentConsumer', name, queues, absence.fromUs, hasConsumed);
     // While other consumers take the messages, only this client suffers.
     const kind = isCovered ? 'long_wait' : 'not_consumed';
-    return [{ kind, sentence, ...absence, clients: [name], queues }];
+    return [{ kind, statement, ...absence, clients: [name], queues }];
   });
 }
 
@@ -108,8 +108,8 @@ export function findOrphanedConsumers(
     const queues = listOwnQueues(workload).filter((queue) => !(queue in observation.queues));
     const reason = queues[0] === undefined ? null : clients.explainDeletion(queues[0], endUs);
     if (reason === null || endUs - reason.timeUs < FIRST_WAIT_US) return [];
-    const sentence = texts.orphaned(name, queues[0]!, reason.timeUs);
-    return [{ kind: 'not_consumed', sentence, reason, fromUs: reason.timeUs, clients: [name], queues }];
+    const statement = stateStall('orphaned', name, queues[0]!, reason.timeUs);
+    return [{ kind: 'not_consumed', statement, reason, fromUs: reason.timeUs, clients: [name], queues }];
   });
 }
 
@@ -129,8 +129,10 @@ export function findLockedOutConsumers(
     if (reported.has(workload.name) || (isShared && history.queue(queue).type !== 'stream')) return [];
     const { name } = workload;
     const queues = getWorkloadQueues(workload);
-    const sentence = hasExited(reason) ? texts.exited(name, span) : texts.lockedOut(name, queues, span);
-    return [{ kind: 'long_wait', sentence, reason, clients: [name], queues, ...span }];
+    const statement = hasExited(reason)
+      ? stateStall('exited', name, span)
+      : stateStall('lockedOut', name, queues, span);
+    return [{ kind: 'long_wait', statement, reason, clients: [name], queues, ...span }];
   });
 }
 
@@ -152,7 +154,7 @@ export function findUnboundConsumers(facts: StallFacts, found: readonly StallDra
     return [
       {
         kind: 'not_consumed',
-        sentence: texts.unbound(name, queue),
+        statement: stateStall('unbound', name, queue),
         reason: facts.reasons.clients.explainUnroutable(missed[0]!.exchange, queue, startUs),
         fromUs: startUs,
         clients: [name],
@@ -197,7 +199,7 @@ export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] 
     return [
       {
         kind: 'long_wait',
-        sentence: texts.unanswered(name, unanswered.timedOut, unanswered.calls),
+        statement: stateStall('unanswered', name, unanswered.timedOut, unanswered.calls),
         reason: reasons.obstacles.explain(period),
         clients: [name],
         ...span,
@@ -206,7 +208,7 @@ export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] 
   });
 }
 
-function hasExited({ record }: Reason): boolean {
+function hasExited({ record }: WaitReason): boolean {
   const [cause] = record?.causes ?? [];
   return cause?.type === clientExited && cause.causes[0]?.type === channelClosed;
 }

@@ -1,6 +1,6 @@
 /** Promise: each moment of a wait is attributed to the obstacle that had to end before the work could resume. */
 import { expect, test } from 'vitest';
-import type { Reason } from '../../../../../sim/core/analysis/why/evidence/explanation.ts';
+import type { WaitReason } from '../../../../../sim/core/analysis/why/evidence/wait-reason.ts';
 import { divideWait } from '../../../../../sim/core/analysis/why/stalls/obstacles/divide-wait.ts';
 import type { WaitObstacle } from '../../../../../sim/core/analysis/why/stalls/obstacles/obstacle.ts';
 import { SECOND_US } from '../../../../../sim/model/time.ts';
@@ -10,7 +10,7 @@ const toSpan = (from: number, until: number) => ({ fromUs: from * SECOND_US, unt
 function create(name: string, from: number, until: number, ...behind: WaitObstacle[]): WaitObstacle {
   return {
     spans: [toSpan(from, until)],
-    explain: () => ({ sentence: name }) as Reason,
+    explain: () => ({ kind: name }) as WaitReason,
     listBehind: () => behind,
   };
 }
@@ -20,7 +20,7 @@ function divide(tiers: readonly (readonly WaitObstacle[])[], hasResumed = false)
   const listed = tiers.map((tier) => () => tier);
   return divideWait(listed, toSpan(0, 100), hasResumed).map(({ path, untilUs }) => {
     const deepest = path.at(-1);
-    return `${deepest?.obstacle.explain!(deepest.period).sentence ?? 'unknown'} ${untilUs / SECOND_US}`;
+    return `${deepest?.obstacle.explain!(deepest.period).kind ?? 'unknown'} ${untilUs / SECOND_US}`;
   });
 }
 

@@ -11,7 +11,7 @@ import { TimelineBoard, type WeighedLine } from './timeline-board.ts';
 import { addLostPeers, watchNodes } from './node-events.ts';
 import { addQueuePeriods, watchQueues } from './queue-events.ts';
 import type { WaitSpan } from '../../../facts/messages/availability.ts';
-import { listPartitionedPairs } from '../../../why/stalls/stall-texts.ts';
+import { listPartitionedPairs } from '../../../why/clauses/stall-texts.ts';
 import {
   quoteFew,
   list,

@@ -1,4 +1,4 @@
-/** Words the reason for a wait that the records have traced to a silent or disconnected peer. */
+/** Finds the reason for a wait that the records have traced to a silent or disconnected peer. */
 import { getVersion } from '../../../../../model/catalog/versions/versions.ts';
 import type { LostPeer } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
@@ -6,10 +6,14 @@ import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { countMajority, hasMajorityWithout } from '../../../facts/cluster/states.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import { createReason, explainRecord } from '../../clauses/create-reason.ts';
 import type { StallScenario } from '../../evidence/stall-scenario.ts';
-import type { Reason } from '../../evidence/explanation.ts';
-import { type Citation, type QueueRoles, type ReasonText, reasonTexts } from '../../clauses/reason-texts.ts';
+import { citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
+import {
+  type Citation,
+  type QueueRoles,
+  type ReasonStatement,
+  state,
+} from '../../evidence/reason-statement.ts';
 import type { NetworkObstacles, PeerAbsence } from './network-obstacles.ts';
 import { findLongest, type HeldPeriod, measureSpansUs } from './obstacle.ts';
 
@@ -29,7 +33,7 @@ export class AbsenceReasons {
     private readonly network: NetworkObstacles,
   ) {}
 
-  explain(absence: PeerAbsence, context: AbsenceContext, period: Span): Reason {
+  explain(absence: PeerAbsence, context: AbsenceContext, period: Span): WaitReason {
     const overlaps = (span: Span): boolean => measureOverlapUs(span, period) > 0;
     const silences = absence.silences.filter(overlaps);
     const lost = absence.losses.find(overlaps) ?? absence.losses.at(-1);
@@ -43,11 +47,11 @@ export class AbsenceReasons {
     if (isApart && lost !== undefined) {
       const roles = context.isOfMetadata ? null : this.findRoles(context.queue, period.fromUs);
       const { node, peer, reason } = lost;
-      const text =
+      const statement =
         roles?.leader === peer
-          ? reasonTexts.leaderCutOff(peer, [node], roles, reason === 'net_tick_timeout')
-          : describeLoss(lost);
-      return createReason(this.history, text, lost);
+          ? state('leaderCutOff', peer, [node], roles, reason === 'net_tick_timeout')
+          : stateLoss(lost);
+      return createReason(this.history, statement, lost);
     }
     return this.explainSilence(
       findLongest(silences.length > 0 ? silences : absence.silences, period),
@@ -57,7 +61,7 @@ export class AbsenceReasons {
   }
 
   /** A node waited for a silent peer, until the peer answered again or one of them gave up the other. */
-  private explainSilence(wait: RecordedWait, context: AbsenceContext, period: Span): Reason {
+  private explainSilence(wait: RecordedWait, context: AbsenceContext, period: Span): WaitReason {
     const { history, network } = this;
     const { subject: node, on: peer, record } = wait;
     const step = history.behind(record.number, 'step');
@@ -80,14 +84,14 @@ export class AbsenceReasons {
       lacksQuorum: !hasMajorityWithout(history.queue(context.queue), wait.fromUs, isUnreachable),
       ...(context.isUpstream && node === context.server && { client: context.workload }),
     };
-    const text = context.isOfMetadata
-      ? reasonTexts.waitedForMetadata(node, peer, citation)
-      : (this.describeOutvoting(node, context.queue, period) ??
-        reasonTexts.waitedForPeer(node, peer, roles, citation));
+    const statement = context.isOfMetadata
+      ? state('waitedForMetadata', node, peer, citation)
+      : (this.stateOutvoting(node, context.queue, period) ??
+        state('waitedForPeer', node, peer, roles, citation));
     // net_ticktime is not cited if the wait ended before the silence did, because a quorum queue elects another leader
     // without it.
     const isBypassed = known?.type === 'quorum' && wait.untilUs > period.untilUs + SHORT_WAIT_US;
-    return { ...explainRecord(history, record, text), ...(isBypassed && { despite: 'net_ticktime' }) };
+    return { ...citeRecord(history, record, statement), ...(isBypassed && { despite: 'net_ticktime' }) };
   }
 
   /** Null if the queue is not known. */
@@ -119,7 +123,7 @@ export class AbsenceReasons {
   /**
    * Null unless one fault cut the client's node off from most members of the queue, but not from most of the cluster.
    */
-  private explainMembersElsewhere({ server, queue }: AbsenceContext, period: Span): Reason | null {
+  private explainMembersElsewhere({ server, queue }: AbsenceContext, period: Span): WaitReason | null {
     const roles = this.findRoles(queue, period.fromUs);
     if (roles === null || roles.type === 'classic' || roles.replicas.length < 2) return null;
     const { history } = this;
@@ -135,11 +139,11 @@ export class AbsenceReasons {
       missing.length >= countMajority(replicas.length) && silences.length < countMajority(nodes.length);
     if (!step || steps.size > 1 || !lacksMembers) return null;
     const members = missing.map(({ on }) => on);
-    const text = reasonTexts.lostQuorum(name, type, replicas.length, members, 'other_side');
+    const statement = state('lostQuorum', name, type, replicas.length, members, 'other_side');
     const written = ['members', 'x-quorum-initial-group-size', 'x-initial-cluster-size'].map(
       (key) => ({ scope: 'queue', subject: name, key, value: '' }) as const,
     );
-    return { ...createReason(history, text, step), written };
+    return { ...createReason(history, statement, step), written };
   }
 
   private listCluster(node: string): readonly string[] {
@@ -149,7 +153,7 @@ export class AbsenceReasons {
   }
 
   /** Null unless the node led a quorum queue without a majority of its members, until another node was elected. */
-  private describeOutvoting(node: string, name: string, { fromUs, untilUs }: Span): ReasonText | null {
+  private stateOutvoting(node: string, name: string, { fromUs, untilUs }: Span): ReasonStatement | null {
     const { type, promotions, replicas } = this.history.queue(name);
     if (type !== 'quorum' || !replicas.claimants.at(fromUs).some((leader) => leader.node === node))
       return null;
@@ -170,7 +174,7 @@ export class AbsenceReasons {
     ]);
     return hasMajorityWithout(this.history.queue(name), fromUs, (each) => unreachable.has(each))
       ? null
-      : reasonTexts.outvoted(name, node);
+      : state('outvoted', name, node);
   }
 
   private citeSilence({ isOfMetadata, queue }: AbsenceContext): Citation {
@@ -190,7 +194,7 @@ export class AbsenceReasons {
   }
 
   /** Null unless the work went on waiting after the node had lost half of its cluster. */
-  private explainMinority(node: string, context: AbsenceContext, period: Span): Reason | null {
+  private explainMinority(node: string, context: AbsenceContext, period: Span): WaitReason | null {
     const { history } = this;
     const { queue, wants, server, workload } = context;
     const losses = history.peers.between(node, period);
@@ -207,7 +211,7 @@ export class AbsenceReasons {
     const wasSilent = last.reason === 'net_tick_timeout';
     const peers = [...new Set(losses.map(({ peer }) => peer))].toSorted();
     const ofLeader =
-      roles?.leader === node ? reasonTexts.leaderCutOff(node, peers, roles, wasSilent) : describeLoss(last);
+      roles?.leader === node ? state('leaderCutOff', node, peers, roles, wasSilent) : stateLoss(last);
     // Only the strategy can hold these confirms back, because a classic queue on this node needs no other node.
     const isWithheld =
       wants === 'confirm' &&
@@ -215,15 +219,13 @@ export class AbsenceReasons {
       this.withholdsWithoutPause &&
       replicas.claimants.at(sinceUs).some((leader) => leader.node === node);
     const ofClient = isWithheld
-      ? reasonTexts.confirmsWithheld(node)
-      : reasonTexts.cutOff(node, workload, type, roles);
-    const text =
-      node === server && workload !== ''
-        ? ofClient
-        : (this.describeOutvoting(node, queue, period) ?? ofLeader);
+      ? state('confirmsWithheld', node)
+      : state('cutOff', node, workload, type, roles);
+    const statement =
+      node === server && workload !== '' ? ofClient : (this.stateOutvoting(node, queue, period) ?? ofLeader);
     return createReason(
       history,
-      text,
+      statement,
       { number: origin.number, timeUs: sinceUs },
       losses.map(({ number }) => number),
     );
@@ -231,6 +233,6 @@ export class AbsenceReasons {
 }
 
 /** Only a peer that fell silent makes a node wait for net_ticktime. */
-function describeLoss({ node, peer, reason }: LostPeer): ReasonText {
-  return reasonTexts.apart(node, peer, reason === 'net_tick_timeout');
+function stateLoss({ node, peer, reason }: LostPeer): ReasonStatement {
+  return state('apart', node, peer, reason === 'net_tick_timeout');
 }

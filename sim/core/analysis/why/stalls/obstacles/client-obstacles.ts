@@ -6,12 +6,9 @@ import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { findPodCause, listUnreadyPods } from '../../message-fates/causes-of-pods.ts';
-import { explainRecord, extendSentence } from '../../clauses/create-reason.ts';
 import type { StallScenario } from '../../evidence/stall-scenario.ts';
-import type { Reason } from '../../evidence/explanation.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { RecordTexts } from '../../../facts/cluster/record-log.ts';
-import { isRefusal } from '../../clauses/wait-clauses.ts';
 import { createClientEnding } from '../../evidence/wait-ending.ts';
 import type { ClientPhases } from './client-phases.ts';
 import {
@@ -23,10 +20,24 @@ import {
   subtractSpans,
   type WaitObstacle,
 } from './obstacle.ts';
-import { findStep } from '../../evidence/trace.ts';
-import { SECOND_US } from '../../../../../model/time.ts';
-import { formatSeconds } from '../../../words/phrases.ts';
-import { PROTOCOL_WAIT_CLAUSES } from '../../clauses/protocol-clauses.ts';
+import { findStep, isRefusal } from '../../evidence/trace.ts';
+import {
+  addRemark,
+  citeCause,
+  citeRecord,
+  type ReasonRemark,
+  type WaitReason,
+} from '../../evidence/wait-reason.ts';
+import type { RecordedWaitKind } from '../../../../../model/world/records/reasons.ts';
+
+/** The waits in which a node holds a client of MQTT, STOMP or AMQP 1.0, and records why. */
+const PROTOCOL_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
+  'session',
+  'metadata',
+  'connect_unread',
+  'credit',
+  'puback',
+]);
 
 interface ClientObstacle extends WaitObstacle {
   /** The kind of its waits. */
@@ -71,7 +82,7 @@ export class ClientObstacles {
       ...groupBy(waits, (wait) => `${wait.kind} ${this.identifyRefusal(wait) ?? findEpisode(wait)}`).values(),
     ].map((alike) => {
       const { kind, fromUs, record } = alike[0]!;
-      const explain = (held: Span): Reason => this.explain(workload, findLongest(alike, held), period);
+      const explain = (held: Span): WaitReason => this.explain(workload, findLongest(alike, held), period);
       // A client that the broker refuses again and again gets nothing done between the refusals either.
       if (alike.length > 1 && this.identifyRefusal(alike[0]!) !== undefined)
         return {
@@ -118,8 +129,7 @@ export class ClientObstacles {
       );
       // The wait is left alone if the node recorded why it held the attempt, because that record says more.
       const wasHeld = waits.some(
-        ({ kind, fromUs }) =>
-          kind in PROTOCOL_WAIT_CLAUSES && fromUs >= before.untilUs && fromUs < wait.fromUs,
+        ({ kind, fromUs }) => PROTOCOL_WAITS.has(kind) && fromUs >= before.untilUs && fromUs < wait.fromUs,
       );
       return wasConnected || wasHeld ? wait : { ...wait, fromUs: Math.min(wait.fromUs, before.untilUs) };
     });
@@ -134,13 +144,13 @@ export class ClientObstacles {
     return `refusal ${fields['code']} ${history.behind(cause!.number, 'queue_gone')?.number}`;
   }
 
-  private explain(workload: Workload, wait: RecordedWait, period: Span): Reason {
+  private explain(workload: Workload, wait: RecordedWait, period: Span): WaitReason {
     const { history } = this;
     const { kind, record, untilUs } = wait;
     // The alarm says more than the block.
-    if (kind === 'blocked') return explainRecord(history, record.causes[0] ?? record);
+    if (kind === 'blocked') return citeRecord(history, record.causes[0] ?? record);
     if (kind === 'prefetch' && this.isHungForGood(workload))
-      return { ...explainRecord(history, record), hazard: 'HAZ4-22' };
+      return { ...citeRecord(history, record), hazard: 'HAZ4-22' };
     // A Service without ready pods refuses connections, and does not know why they are not ready.
     const hasPods =
       kind === 'server' &&
@@ -149,17 +159,17 @@ export class ClientObstacles {
         listUnreadyPods(history, period.untilUs).length === history.pods.all.length) &&
       history.pods.all.length > 0;
     const ofPods = hasPods && untilUs >= period.untilUs ? findPodCause(history, period.untilUs) : null;
-    if (ofPods !== null) return ofPods;
-    const reason = explainRecord(history, record);
+    if (ofPods !== null) return citeCause(ofPods);
+    const reason = citeRecord(history, record);
     if (kind !== 'server') return reason;
-    const limit = this.describeHosts(workload, wait);
-    return limit === undefined ? this.addLength(reason, workload, wait) : extendSentence(reason, limit);
+    const remark = this.findOtherHosts(workload, wait);
+    return remark === undefined ? this.addLength(reason, workload, wait) : addRemark(reason, remark);
   }
 
-  /** The record of a wait names one host. This continues its clause if the client's other hosts were no use either. */
-  private describeHosts(workload: Workload, wait: RecordedWait): string | undefined {
+  /** The record of a wait names one host. This is the remark if the client's other hosts were no use either. */
+  private findOtherHosts(workload: Workload, wait: RecordedWait): ReasonRemark | undefined {
     const cluster = this.findOnlyCluster(workload, wait);
-    if (cluster !== undefined) return `. It knew no host outside cluster "${cluster}", which was down`;
+    if (cluster !== undefined) return { kind: 'only_cluster', cluster };
     const { via } = workload;
     const histories = via.map(({ name }) => this.history.node(name).outages);
     const together = histories
@@ -168,19 +178,16 @@ export class ClientObstacles {
       .filter((each) => each.every(({ length }) => length > 0));
     if (via.length < 2 || together.length === 0) return undefined;
     const havePaused = together.some((all) => all.every((own) => own.some(({ how }) => how === 'paused')));
-    return ` or its other nodes${havePaused ? ', because all of them had paused' : ''}`;
+    return { kind: 'all_hosts_away', havePaused };
   }
 
   /** A step such as a rolling restart does not say how long a client's only node was away. */
-  private addLength(reason: Reason, workload: Workload, { record, untilUs }: RecordedWait): Reason {
-    const { asLink } = reason;
-    if (!asLink || untilUs === Infinity || workload.reconnectUs === null || workload.via.length > 1)
-      return reason;
+  private addLength(reason: WaitReason, workload: Workload, { record, untilUs }: RecordedWait): WaitReason {
+    if (untilUs === Infinity || workload.reconnectUs === null || workload.via.length > 1) return reason;
     // A wait also ends when its client is stopped, and a length would then suggest a recovery.
     const { connections } = this.history.client(workload.name);
     if (!connections.all.some(({ fromUs }) => fromUs > record.timeUs)) return reason;
-    const sentence = `${asLink.sentence}, for ${formatSeconds((untilUs - record.timeUs) / SECOND_US)}`;
-    return { ...reason, asLink: { ...asLink, sentence } };
+    return addRemark(reason, { kind: 'length', lengthUs: untilUs - record.timeUs });
   }
 
   /** The cluster that has all of a client's several hosts, if it was down while another cluster ran. */

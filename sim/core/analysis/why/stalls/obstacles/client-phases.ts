@@ -6,7 +6,6 @@ import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { LoggedRecord, SettingCitation } from '../../../facts/cluster/record-log.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
-import { nameQueue } from '../../../words/names.ts';
 import { listStepActions, type StallScenario } from '../../evidence/stall-scenario.ts';
 import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import type { NetworkObstacles } from './network-obstacles.ts';
@@ -73,7 +72,7 @@ export class ClientPhases {
       case 'prefetch':
         return createClientEnding('prefetch_freed', client);
       case 'session':
-        return createEnding('queue_back', [nameQueue(on)]);
+        return createEnding('queue_back', [{ name: on }]);
       default:
         return this.describeDisconnection(client, '', untilUs);
     }

@@ -3,13 +3,12 @@ import { handlerFailed } from '../../../../../model/world/records/applications.t
 import type { Workload } from '../../../../scenario/model.ts';
 import { isSubscriber } from '../../../../scenario/workload-roles.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
-import type { Explanation } from '../../evidence/explanation.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { listClientNames } from '../../../facts/messages/availability.ts';
 import { listHandovers } from '../../../facts/waits/handovers.ts';
-import { createReason, explainRecord } from '../../clauses/create-reason.ts';
-import { reasonTexts } from '../../clauses/reason-texts.ts';
 import { createClientEnding, createEnding } from '../../evidence/wait-ending.ts';
+import { citeRecord, createReason, type FailingHandlers } from '../../evidence/wait-reason.ts';
+import { state } from '../../evidence/reason-statement.ts';
 import { during, type WaitObstacle } from './obstacle.ts';
 
 /** The periods in which a fault made the handlers of these services fail. */
@@ -27,30 +26,32 @@ export function listFailingServices(
       ...during([{ fromUs: record.timeUs, untilUs: record.untilUs }], () =>
         createClientEnding('dependency_back', records.read(record, handlerFailed).workload),
       ),
-      explain: () => explainRecord(history, record),
+      explain: () => citeRecord(history, record),
     }));
 }
 
-/** Like `listFailingServices`, but worded for the service whose own wait is being explained. */
+/** Like `listFailingServices`, but as the reason of the service whose own wait is being explained. */
 export function listOwnFailures(history: History, workload: Workload): readonly WaitObstacle[] {
   return listFailingServices(history, [workload]).map((obstacle) => ({
     ...obstacle,
     explain: (period) => {
       const failure = obstacle.explain!(period);
-      const { hazard, key, ofAnyQueue } = failure;
-      const own = explainFailingHandlers(history, [workload], period);
-      return own === null ? failure : { ...own, hazard, key, ofAnyQueue };
+      const first = findFailingHandlers(history, [workload], period);
+      if (first === null) return failure;
+      const { timeUs, causes } = first.record;
+      const source = { type: 'failing_handlers', first, obstacle: failure.record! } as const;
+      return { source, kind: 'failing_handlers', timeUs, record: null, causes };
     },
   }));
 }
 
 /** Null unless a fault made the handlers of one of these workloads fail during the period, for `leastUs` or longer. */
-export function explainFailingHandlers(
+export function findFailingHandlers(
   { records }: History,
   workloads: readonly Workload[],
   { fromUs, untilUs }: Span,
   leastUs = 0,
-): Explanation | null {
+): FailingHandlers | null {
   for (const record of records.listSeries(handlerFailed)) {
     if (record.causes.length === 0 || record.timeUs > untilUs || record.untilUs < fromUs) continue;
     if (record.untilUs - record.timeUs < leastUs) continue;
@@ -58,16 +59,7 @@ export function explainFailingHandlers(
     const workload = workloads
       .filter(isSubscriber)
       .find((each) => [each.name, ...listClientNames(each)].includes(client));
-    if (workload === undefined) continue;
-    return {
-      kind: 'failing_handlers',
-      sentence: `The handlers of "${workload.name}" kept failing${workload.retry ? ' and retrying' : ''}`,
-      timeUs: record.timeUs,
-      actor: workload.name,
-      rule: '',
-      record: null,
-      causes: record.causes,
-    };
+    if (workload !== undefined) return { workload: workload.name, retries: Boolean(workload.retry), record };
   }
   return null;
 }
@@ -80,10 +72,10 @@ export function listHandoverGaps(
   return listHandovers(consumers).map((gap) => {
     const before = consumers.find(({ stopUs }) => stopUs === gap.fromUs)!;
     const after = consumers.find(({ startUs }) => startUs === gap.untilUs)!;
-    const text = reasonTexts.handoverGap(queue, before.name, after.name);
+    const statement = state('handoverGap', queue, before.name, after.name);
     return {
       ...during([gap], () => createEnding('successor_started', [after.name])),
-      explain: () => createReason(history, text, gap),
+      explain: () => createReason(history, statement, gap),
     };
   });
 }

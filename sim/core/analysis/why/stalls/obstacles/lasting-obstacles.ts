@@ -3,11 +3,10 @@ import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { LostPeer } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
-import { createReason } from '../../clauses/create-reason.ts';
-import type { Reason } from '../../evidence/explanation.ts';
-import { reasonTexts } from '../../clauses/reason-texts.ts';
 import { type HeldPeriod, since, type WaitObstacle } from './obstacle.ts';
 import { listStreamObstacles } from './stream-obstacles.ts';
+import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
+import { state } from '../../evidence/reason-statement.ts';
 
 /** Nodes that are connected again need this long to resume their work. */
 const REJOINING_US = 2_000_000;
@@ -52,8 +51,8 @@ export class LastingObstacles {
       );
       const isPartitioned = history.partitions.listings.lasting().length > 0;
       if (partition === null || !isPartitioned || startedUs > partition.timeUs) return [];
-      const explain = (): Reason =>
-        createReason(history, reasonTexts.mirrorNeverConfirms(name, queue), partition);
+      const explain = (): WaitReason =>
+        createReason(history, state('mirrorNeverConfirms', name, queue), partition);
       return since(history.behind(partition.number, 'step') ?? partition, explain);
     });
   }
@@ -84,8 +83,8 @@ export class LastingObstacles {
     const [server, leader] = isBetween(lost.peer, lost.node)
       ? [lost.peer, lost.node]
       : [lost.node, lost.peer];
-    const text = reasonTexts.deliveriesLost(period.queue, server, leader);
-    return [since(history.behind(lost.number, 'step') ?? lost, () => createReason(history, text, lost))];
+    const statement = state('deliveriesLost', period.queue, server, leader);
+    return [since(history.behind(lost.number, 'step') ?? lost, () => createReason(history, statement, lost))];
   }
 
   /** A stream never confirms what a channel has resent under the wrong numbers (S4-26). */
@@ -96,7 +95,7 @@ export class LastingObstacles {
     const { history } = this;
     const resend = history.queue(queue).renumberings.find(({ node }) => servers.includes(node));
     if (wants !== 'confirm' || resend === undefined) return [];
-    const explain = (): Reason => createReason(history, reasonTexts.resendNeverConfirmed(queue), resend);
+    const explain = (): WaitReason => createReason(history, state('resendNeverConfirmed', queue), resend);
     return [since(history.behind(resend.number, 'step') ?? resend, explain)];
   }
 
@@ -109,6 +108,6 @@ export class LastingObstacles {
         ({ node, timeUs }) => servers.includes(node) && timeUs >= period.fromUs - REJOINING_US,
       );
     if (period.wants !== 'confirm' || use === undefined) return [];
-    return [since(use, () => createReason(history, reasonTexts.deletedWriter(period.queue), use))];
+    return [since(use, () => createReason(history, state('deletedWriter', period.queue), use))];
   }
 }

@@ -4,12 +4,11 @@ import { linkRefused } from '../../../../../model/world/records/links.ts';
 import { areClusterPeers } from '../../../../scenario/clusters.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
-import { createReason, explainRecord } from '../../clauses/create-reason.ts';
 import type { StallScenario } from '../../evidence/stall-scenario.ts';
-import type { Reason } from '../../evidence/explanation.ts';
-import { reasonTexts } from '../../clauses/reason-texts.ts';
 import { findRecords } from '../../evidence/trace.ts';
 import { createEnding } from '../../evidence/wait-ending.ts';
+import { citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
+import { state } from '../../evidence/reason-statement.ts';
 import type { NetworkObstacles } from './network-obstacles.ts';
 import { describeAlarmEnd, listFaultPhases } from './node-obstacles.ts';
 import { during, findLongest, subtractSpans, type WaitObstacle } from './obstacle.ts';
@@ -42,8 +41,7 @@ export class LinkObstacles {
         .flatMap(({ name: peer }) => [
           ...network.listSilences(node, peer).map((silence) => ({
             ...during([silence], () => network.describeSilenceEnd(silence)),
-            explain: () =>
-              explainRecord(history, silence.record, reasonTexts.waitedForOtherCluster(node, peer)),
+            explain: () => citeRecord(history, silence.record, state('waitedForOtherCluster', node, peer)),
             listBehind: (held: Span) => network.listBehindSilence(silence, held),
           })),
           ...network.listDelays(node, peer, period),
@@ -60,10 +58,10 @@ export class LinkObstacles {
         .list('host', node)
         .filter(({ kind }) => kind === 'blocked')
         .map((wait) => {
-          const text = reasonTexts.linkBlocked(own.length === 1 ? own[0]!.link : null, node, wait.on);
+          const statement = state('linkBlocked', own.length === 1 ? own[0]!.link : null, node, wait.on);
           return {
             ...during([wait], () => describeAlarmEnd(history, wait)),
-            explain: () => createReason(history, text, wait.record),
+            explain: () => createReason(history, statement, wait.record),
           };
         }),
     );
@@ -82,13 +80,13 @@ export class LinkObstacles {
         .list('link', link)
         .findLast(({ fromUs }) => fromUs >= outage.fromUs && fromUs < outage.untilUs);
       if (end === undefined) return [];
-      const explain = (): Reason => {
+      const explain = (): WaitReason => {
         const refusal = end.causes.find(({ type }) => type === linkRefused);
-        if (refusal !== undefined) return explainRecord(history, refusal);
+        if (refusal !== undefined) return citeRecord(history, refusal);
         const isPermanent = wait?.kind === 'no_restart';
         const isDelayed =
           wait !== undefined && findLongest([...subtractSpans([outage], [wait]), wait], period) === wait;
-        return explainRecord(history, isPermanent || isDelayed ? wait.record : end);
+        return citeRecord(history, isPermanent || isDelayed ? wait.record : end);
       };
       return {
         ...during(spans, () => ({

@@ -12,13 +12,12 @@ import { separates } from '../../../facts/cluster/separations.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import { explainRecord } from '../../clauses/create-reason.ts';
 import { listStepActions, type StallScenario } from '../../evidence/stall-scenario.ts';
 import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
+import { citeRecord } from '../../evidence/wait-reason.ts';
 import { listFaultPhases, listOutagePhases } from './node-obstacles.ts';
 import { during, findLongest, follows, intersect, subtractSpans, type WaitObstacle } from './obstacle.ts';
-import { explainSaturation } from './saturation.ts';
-import { nameHost } from '../../phrases/client-words.ts';
+import { citeSaturation } from './saturation.ts';
 
 /** A period in which a node heard nothing from a peer, whether or not it had declared the peer down. */
 export interface PeerAbsence extends Span {
@@ -202,7 +201,7 @@ export class NetworkObstacles {
     const { settings } = record;
     if (settings.some(({ key }) => key === 'net_ticktime'))
       return createEnding('net_tick_timeout', [host, peer], settings);
-    if (!host.startsWith(CLIENT_HOST_PREFIX)) return createEnding('broker_timeout', [host, nameHost(peer)]);
+    if (!host.startsWith(CLIENT_HOST_PREFIX)) return createEnding('broker_timeout', [host, peer]);
     const client = host.slice(CLIENT_HOST_PREFIX.length);
     const { proxy } = history.clients.states.get(client)?.at(fromUs)[0] ?? {};
     const isKept =
@@ -259,7 +258,7 @@ export class NetworkObstacles {
 
   private listOneWayDelays(from: string, to: string, period: Span): readonly WaitObstacle[] {
     const { history } = this;
-    const describeEnd = (): WaitEnding => createEnding('data_arrived', [nameHost(from), nameHost(to)]);
+    const describeEnd = (): WaitEnding => createEnding('data_arrived', [from, to]);
     const saturations = history.saturations.filter((each) => each.from === from && each.to === to);
     const slowdowns = this.listSlowdowns(from, to);
     const transits = slowdowns.length === 0 ? [] : history.measuredWaits.list({ host: from }, period);
@@ -274,11 +273,11 @@ export class NetworkObstacles {
           late.filter((span) => measureOverlapUs(span, slowdown) > 0),
           describeEnd,
         ),
-        explain: () => explainRecord(history, slowdown.record),
+        explain: () => citeRecord(history, slowdown.record),
       })),
       {
         ...during(saturations, describeEnd),
-        explain: (held) => explainSaturation(findLongest(saturations, held), history),
+        explain: (held) => citeSaturation(findLongest(saturations, held), history),
       },
     ];
   }
@@ -291,7 +290,7 @@ export class NetworkObstacles {
   listSlowLinks(host: string, peer: string, period: Span): readonly WaitObstacle[] {
     return [...this.listSlowdowns(host, peer), ...this.listSlowdowns(peer, host)].map((slowdown) => ({
       spans: [intersect(slowdown, period)],
-      explain: () => explainRecord(this.history, slowdown.record),
+      explain: () => citeRecord(this.history, slowdown.record),
     }));
   }
 }

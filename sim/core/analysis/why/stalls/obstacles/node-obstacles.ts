@@ -1,16 +1,13 @@
 /** What kept a node from working: its outages with their phases, and its disk. */
-import { SECOND_US } from '../../../../../model/time.ts';
 import type { OutageFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { NodeStateSpan } from '../../../facts/cluster/node-history.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import { formatMoment } from '../../../words/phrases.ts';
-import { createReason } from '../../clauses/create-reason.ts';
-import type { Reason } from '../../evidence/explanation.ts';
-import { reasonTexts } from '../../clauses/reason-texts.ts';
-import { createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
+import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
+import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
+import { state } from '../../evidence/reason-statement.ts';
 import { during, follows, type WaitObstacle } from './obstacle.ts';
 
 /** The states through which a node goes until it runs again. They divide a wait into parts, but give no reason. */
@@ -62,9 +59,7 @@ export function listFaultPhases(history: History, record: number, period: Span):
   const outage = history.behind(record, 'outage');
   if (outage !== null) return listOutagePhases(history, outage.node, period);
   const step = history.behind(record, 'step');
-  return step === null
-    ? []
-    : [during([step], () => createEnding('fault_ended', [formatMoment(step.timeUs / SECOND_US)]))];
+  return step === null ? [] : [during([step], () => createEnding('fault_ended', [step.timeUs]))];
 }
 
 /** How the partition handling strategy took a node away; undefined for other outages. */
@@ -97,7 +92,7 @@ export function describeAlarmEnd(history: History, { untilUs }: RecordedWait): W
 export function listSlowSyncs(
   history: History,
   nodes: readonly string[],
-  queue: string,
+  queue: QueueWithType | null,
   period: Span,
 ): readonly WaitObstacle[] {
   const syncs = nodes.flatMap((node) =>
@@ -109,12 +104,12 @@ export function listSlowSyncs(
         ({ node, fromUs, untilUs }) =>
           node !== sync.node && fromUs <= held.fromUs + SHORT_WAIT_US && follows(untilUs, sync.untilUs),
       );
-    const explain = (held: Span): Reason => {
+    const explain = (held: Span): WaitReason => {
       const others = listAlike(held);
       const names = [...new Set([sync, ...others].map(({ node }) => node))].toSorted();
       const causes = others.map(({ because }) => because);
       return {
-        ...createReason(history, reasonTexts.slowDisk(names, queue), sync, causes),
+        ...createReason(history, state('slowDisk', names, queue), sync, causes),
         ...(sync.because === 0 && {
           written: [{ scope: 'node', subject: sync.node, key: 'disk', value: '' }],
         }),

@@ -10,7 +10,6 @@ import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { mergeWindows } from '../../../facts/messages/gap-meter.ts';
-import { extendSentence } from '../../clauses/create-reason.ts';
 import type { StallScenario } from '../../evidence/stall-scenario.ts';
 import { type AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
 import { ChannelObstacles } from './channel-obstacles.ts';
@@ -239,7 +238,7 @@ export class ObstacleTiers {
       wants: 'confirm',
       workloads: [client.workload],
     } as const;
-    const remark = `. The outputs of "${client.workload.name}" were never confirmed`;
+    const remark = { kind: 'outputs_unconfirmed', service: client.workload.name } as const;
     const waits = [
       ...(period.isLasting
         ? this.lasting.list(
@@ -251,7 +250,7 @@ export class ObstacleTiers {
       ...this.listForTargets(client, sending, outputs),
     ];
     if (!period.isLasting) return waits;
-    return [{ ...limitTo([period], () => waits), reword: (reason) => extendSentence(reason, remark) }];
+    return [{ ...limitTo([period], () => waits), remark }];
   }
 
   /** The parts of the period in which one of several competing consumers could have taken a message. */

@@ -3,8 +3,8 @@ import type { Workload } from '../../../../scenario/model.ts';
 import type { DecisionMoment } from '../../../facts/cluster/fact.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import type { Reason } from '../../evidence/explanation.ts';
 import type { WaitEnding } from '../../evidence/wait-ending.ts';
+import type { ReasonRemark, WaitReason } from '../../evidence/wait-reason.ts';
 
 /** A period in which work did not go on. */
 export interface HeldPeriod extends Readonly<Span> {
@@ -33,7 +33,7 @@ export interface HeldPeriod extends Readonly<Span> {
 export interface WaitObstacle {
   readonly spans: readonly Readonly<Span>[];
   /** Why it held up the work in this period. Absent if only the obstacles behind it can say that. */
-  readonly explain?: (period: Span) => Reason;
+  readonly explain?: (period: Span) => WaitReason;
   /** What it waited for in turn. */
   readonly listBehind?: (period: Span) => readonly WaitObstacle[];
   /** What ended it at about this time; undefined if it went on. */
@@ -41,7 +41,7 @@ export interface WaitObstacle {
   /** Present if this obstacle stops the work altogether. It is the ending for the piece that it interrupts. */
   readonly beginning?: WaitEnding | undefined;
   /** Adds to the reason that the obstacles behind it give. */
-  readonly reword?: (reason: Reason) => Reason;
+  readonly remark?: ReasonRemark;
   /** Present if it held up a workload further upstream, for whose messages the client waited. */
   readonly upstream?: string;
 }
@@ -76,7 +76,7 @@ export function intersect(span: Readonly<Span>, period: Readonly<Span>): Span {
 }
 
 /** An obstacle that lasts from this moment to the end. */
-export function since({ timeUs }: Pick<DecisionMoment, 'timeUs'>, explain: () => Reason): WaitObstacle {
+export function since({ timeUs }: Pick<DecisionMoment, 'timeUs'>, explain: () => WaitReason): WaitObstacle {
   const span: Span = { fromUs: timeUs, untilUs: Infinity };
   return { spans: [span], explain };
 }

@@ -4,7 +4,6 @@
  */
 import { getOrInsert, groupBy } from '../../../../../model/kernel/get-or-insert.ts';
 import { faultBegan } from '../../../../../model/world/records/cluster.ts';
-import { SECOND_US } from '../../../../../model/time.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import type { StepFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
@@ -12,11 +11,10 @@ import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { computeTurnUs } from '../../../facts/messages/availability.ts';
-import { formatMoment } from '../../../words/phrases.ts';
-import { extendSentence } from '../../clauses/create-reason.ts';
 import type { StallScenario } from '../../evidence/stall-scenario.ts';
-import { listRecords, type Reason } from '../../evidence/explanation.ts';
+import { listRecords } from '../../evidence/explanation.ts';
 import { findStep, listAncestors } from '../../evidence/trace.ts';
+import { addRemark, type WaitReason } from '../../evidence/wait-reason.ts';
 import { divideWait, type ObstacleTier, type PathStep, type WaitPiece } from './divide-wait.ts';
 import type { QueueUsers } from './identity.ts';
 import { follows, type HeldPeriod, measureSpansUs } from './obstacle.ts';
@@ -25,14 +23,14 @@ import { listQueueClients } from './queue-clients.ts';
 
 export interface ExplainedPiece extends WaitPiece {
   /** The reason of the deepest obstacle that has one. Null if no record shows what held up the work. */
-  readonly reason: Reason | null;
+  readonly reason: WaitReason | null;
   readonly step: StepFact | null;
   /** The workload upstream that was held up, if it was not the client itself. */
   readonly upstream: string | undefined;
 }
 
 /** Pieces with the same kind of reason and the same fault. */
-type AlikePieces = readonly (ExplainedPiece & { readonly reason: Reason })[];
+type AlikePieces = readonly (ExplainedPiece & { readonly reason: WaitReason })[];
 
 /** The kinds of period in which work was only held up at times, so that their end is not where it resumed. */
 const INTERMITTENT: ReadonlySet<HeldPeriod['wants']> = new Set(['relief', 'episode', 'reply']);
@@ -63,7 +61,7 @@ export class Obstacles {
   }
 
   /** The reason for a period; null if no record shows it. `endless` is the lasting wait that it explains. */
-  explain(period: HeldPeriod, endless = period.isLasting ? period : null): Reason | null {
+  explain(period: HeldPeriod, endless = period.isLasting ? period : null): WaitReason | null {
     const reason = summarise(this.divideUnsent(period) ?? this.divide(period), period, endless);
     return reason === null ? this.explainUnanswered(period) : this.addLostQuorum(reason, period);
   }
@@ -71,7 +69,7 @@ export class Obstacles {
   /**
    * If the faults that took a client's connection also took the quorum, it would have fared no better on another node.
    */
-  private addLostQuorum(reason: Reason, period: HeldPeriod): Reason {
+  private addLostQuorum(reason: WaitReason, period: HeldPeriod): WaitReason {
     const { further = [] } = reason;
     if ([reason, ...further].some(({ kind }) => kind === 'lostQuorum')) return reason;
     const [losses] = groupPieces(this.divideBy([() => this.tiers.queues.listLostQuorum(period)], period));
@@ -85,7 +83,7 @@ export class Obstacles {
   }
 
   /** A shovel or federation link stops if its source delivers nothing, or if its destination confirms nothing. */
-  explainIdleLink(queue: string, span: Span): Reason | null {
+  explainIdleLink(queue: string, span: Span): WaitReason | null {
     const { history } = this;
     const period = { ...span, workloads: [], queue, wants: 'delivery', isLasting: true } as const;
     const destination = history.queues.all.find(({ linkSources }) => linkSources.has(history.queue(queue)));
@@ -105,7 +103,7 @@ export class Obstacles {
   }
 
   /** The reason that follows from the waits of this workload alone. */
-  explainOwn(workload: Workload, span: Span): Reason | null {
+  explainOwn(workload: Workload, span: Span): WaitReason | null {
     const period = { ...span, workloads: [workload], queue: '', wants: 'relief', isLasting: false } as const;
     const own: ObstacleTier = () =>
       listQueueClients(workload, period).flatMap((name) => this.tiers.clients.list(workload, name, period));
@@ -114,7 +112,7 @@ export class Obstacles {
   }
 
   /** Why a message that a queue had delivered came back so late; null unless a silent consumer or node held it. */
-  explainHeldDelivery(period: HeldPeriod): Reason | null {
+  explainHeldDelivery(period: HeldPeriod): WaitReason | null {
     const held: ObstacleTier = () => this.tiers.replicas.listHeldDeliveries(period.queue, period);
     return summarise(this.divideBy([held], period), period, null);
   }
@@ -139,7 +137,7 @@ export class Obstacles {
   }
 
   /** Explains a confirm that never came by what held up the publisher when it sent the unanswered messages. */
-  private explainUnanswered(period: HeldPeriod): Reason | null {
+  private explainUnanswered(period: HeldPeriod): WaitReason | null {
     if (period.wants !== 'confirm' || !period.isLasting) return null;
     const [sent] = this.tiers.paths
       .listAccounts(period.workloads)
@@ -168,12 +166,14 @@ export class Obstacles {
   private divideBy(tiers: readonly ObstacleTier[], period: HeldPeriod): readonly ExplainedPiece[] {
     const { wants, isLasting, isCutShort, fromUs, untilUs } = period;
     const hasResumed = !INTERMITTENT.has(wants) && !isLasting && isCutShort !== true;
-    const reasons = new Map<PathStep, Reason>();
+    const reasons = new Map<PathStep, WaitReason>();
     return divideWait(tiers, { fromUs, untilUs }, hasResumed).map((piece) => {
       const { path } = piece;
       const deepest = path.findLast(({ obstacle }) => obstacle.explain !== undefined);
       const own = deepest && getOrInsert(reasons, deepest, () => deepest.obstacle.explain!(deepest.period));
-      const reason = own ? path.reduce((all, { obstacle }) => obstacle.reword?.(all) ?? all, own) : null;
+      const reason = own
+        ? path.flatMap(({ obstacle }) => obstacle.remark ?? []).reduce(addRemark, own)
+        : null;
       const step = reason && findStep(listRecords(reason), this.history);
       return {
         ...piece,
@@ -197,7 +197,7 @@ function groupPieces(pieces: readonly ExplainedPiece[]): readonly AlikePieces[] 
   );
 }
 
-function findReason(alike: AlikePieces): Reason {
+function findReason(alike: AlikePieces): WaitReason {
   return alike.reduce((best, piece) => (measureSpansUs([piece]) > measureSpansUs([best]) ? piece : best))
     .reason;
 }
@@ -207,7 +207,7 @@ function summarise(
   pieces: readonly ExplainedPiece[],
   period: HeldPeriod,
   endless: Span | null,
-): Reason | null {
+): WaitReason | null {
   const groups = groupPieces(pieces);
   if (groups.length === 0 || !accountsFor(pieces, period)) return null;
   const lasting = period.isLasting ? groups.find((alike) => alike.at(-1) === pieces.at(-1)) : undefined;
@@ -217,25 +217,25 @@ function summarise(
   const reason = endless ? markIfEnded(own, main, endless) : limitToPieces(own, main, pieces, period);
   const course = [main, ...further]
     .toSorted((a, b) => a[0]!.fromUs - b[0]!.fromUs)
-    .map((alike) => (alike === main ? reason : findReason(alike)).sentence);
+    .map((alike) => (alike === main ? reason : findReason(alike)));
   return {
     ...reason,
     further: further.map(findReason),
-    course: [...new Set(course)].join('. '),
+    course,
     queue: period.queue,
     ...(main[0]!.upstream !== undefined && { isIndirect: true }),
   };
 }
 
 /** Adds when the obstacle ended if the wait outlasted it, because it then only explains how the wait began. */
-function markIfEnded(reason: Reason, alike: AlikePieces, period: Span): Reason {
+function markIfEnded(reason: WaitReason, alike: AlikePieces, period: Span): WaitReason {
   const { path, untilUs } = alike.at(-1)!;
   const { spans } = path.findLast(({ obstacle }) => obstacle.explain)!.obstacle;
   const endedUs = Math.max(...spans.flatMap((span) => (span.fromUs < period.untilUs ? span.untilUs : [])));
   if (endedUs >= period.untilUs || untilUs >= period.untilUs) return reason;
-  const { unavailable: _, ...past } = reason;
-  const rest = follows(period.untilUs, endedUs) ? '' : ', and no record shows why the wait went on';
-  return { ...extendSentence(past, `. That ended at ${formatMoment(endedUs / SECOND_US)}${rest}`), endedUs };
+  const { isUnavailable: _, ...past } = reason;
+  const hasWaitGoneOn = !follows(period.untilUs, endedUs);
+  return { ...addRemark(past, { kind: 'ended', endedUs, hasWaitGoneOn }), endedUs };
 }
 
 /**
@@ -243,19 +243,19 @@ function markIfEnded(reason: Reason, alike: AlikePieces, period: Span): Reason {
  * throughout. If it explains no more than what stays unexplained, it says that it is only a part.
  */
 function limitToPieces(
-  own: Reason,
+  own: WaitReason,
   main: AlikePieces,
   pieces: readonly ExplainedPiece[],
   { wants }: HeldPeriod,
-): Reason {
+): WaitReason {
   const others = pieces.filter(
-    (piece) => !main.some((each) => each === piece) && piece.reason?.unavailable === undefined,
+    (piece) => !main.some((each) => each === piece) && !piece.reason?.isUnavailable,
   );
   if ((wants !== 'confirm' && wants !== 'delivery') || measureSpansUs(others) < LONG_WAIT_US) return own;
-  const { unavailable: _, ...reason } = own;
+  const { isUnavailable: _, ...reason } = own;
   const unknownUs = measureSpansUs(pieces.filter((piece) => piece.reason === null));
   const isPartial = unknownUs >= Math.max(LONG_WAIT_US, measureSpansUs(main));
-  return isPartial ? extendSentence(reason, '. That explains only part of the wait') : reason;
+  return isPartial ? addRemark(reason, { kind: 'partial' }) : reason;
 }
 
 /** True if the work was held up from its first turn in the period, and by more than a moment. */

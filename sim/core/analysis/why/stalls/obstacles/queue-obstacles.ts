@@ -23,15 +23,12 @@ import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { explainHeldLetters } from './held-letters.ts';
 import { listLostQuorums, type LostQuorum } from '../../../facts/cluster/lost-quorum.ts';
-import { explainRecord, createReason } from '../../clauses/create-reason.ts';
-import type { Reason } from '../../evidence/explanation.ts';
-import { type ReasonText, reasonTexts } from '../../clauses/reason-texts.ts';
-import { createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
-import { nameQueue } from '../../../words/names.ts';
+import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { listOutagePhases } from './node-obstacles.ts';
 import { during, type HeldPeriod, type WaitObstacle, since, subtractSpans } from './obstacle.ts';
 import { findRecords } from '../../evidence/trace.ts';
-import { findVocabulary } from '../../../words/vocabulary.ts';
+import { citeCause, citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
+import { listProtocols, type ReasonStatement, state } from '../../evidence/reason-statement.ts';
 import { listQuorumLosses } from '../../../facts/cluster/states.ts';
 import { findSpanAt, measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { getOrInsert } from '../../../../../model/kernel/get-or-insert.ts';
@@ -63,14 +60,14 @@ export class QueueObstacles {
     const obstacles: WaitObstacle[] = [];
     const isConsumed = wants === 'delivery' || wants === 'relief';
     if (isConsumed && starvedBy !== null)
-      obstacles.push(since(starvedBy, () => findStarvingCause(queue, starvedBy, history)));
+      obstacles.push(since(starvedBy, () => citeCause(findStarvingCause(queue, starvedBy, history))));
     const cut = asked && history.behind(asked.because, 'step');
     const [workload] = workloads;
     if (asked && cut && workload && isLasting && queue.downSinceUs === null && cut.untilUs < untilUs)
       obstacles.push(
         since(cut, () => {
-          const text = reasonTexts.waitsForOldLeader(name, workload.name, findVocabulary([workload]).channel);
-          const reason = createReason(history, text, asked);
+          const statement = state('waitsForOldLeader', name, workload.name, listProtocols([workload]));
+          const reason = createReason(history, statement, asked);
           const written: readonly SettingCitation[] = [
             { scope: 'workload', subject: workload.name, key: 'via', value: '' },
           ];
@@ -81,7 +78,7 @@ export class QueueObstacles {
       const timeUs = outdated.get(node);
       if (timeUs === undefined) continue;
       const at = { timeUs, because: history.node(node).lastOutage?.number ?? 0 };
-      obstacles.push(since(at, () => createReason(history, reasonTexts.appliesNothing(node, name), at)));
+      obstacles.push(since(at, () => createReason(history, state('appliesNothing', node, name), at)));
     }
     return obstacles;
   }
@@ -101,7 +98,7 @@ export class QueueObstacles {
           .some(({ node }) => node === on),
       );
     const describeEnd = ({ kind, on }: RecordedWait): WaitEnding | undefined => {
-      if (kind === 'transfer') return createEnding('transfer_ended', [this.name(queue)]);
+      if (kind === 'transfer') return createEnding('transfer_ended', [this.identify(queue)]);
       return kind === 'snapshot' ? createEnding('snapshot_sent', [on]) : undefined;
     };
     return history.waits
@@ -111,13 +108,13 @@ export class QueueObstacles {
       )
       .map((wait) => ({
         ...during([wait], describeEnd),
-        explain: () => explainRecord(history, wait.record),
+        explain: () => citeRecord(history, wait.record),
         listBehind: (held) => (wait.kind === 'deletion' ? listOutagePhases(history, wait.on, held) : []),
       }));
   }
 
-  name(queue: string): string {
-    return nameQueue(queue, this.history.queue(queue).type);
+  identify(name: string): QueueWithType {
+    return { name, type: this.history.queue(name).type };
   }
 
   listLostQuorum(period: Span & Pick<HeldPeriod, 'queue'>): readonly WaitObstacle[] {
@@ -128,9 +125,16 @@ export class QueueObstacles {
       .filter(({ span }) => measureOverlapUs(span, period) > 0)
       .map((lost) => {
         const place = lost.zone === null ? null : { zone: lost.zone };
-        const text = reasonTexts.lostQuorum(queue.name, queue.type, lost.members.length, lost.missing, place);
-        const explain = (): Reason => {
-          const reason = createReason(history, text, lost.at, lost.causes);
+        const statement = state(
+          'lostQuorum',
+          queue.name,
+          queue.type,
+          lost.members.length,
+          lost.missing,
+          place,
+        );
+        const explain = (): WaitReason => {
+          const reason = createReason(history, statement, lost.at, lost.causes);
           // A queue that one failure takes down has too few replicas.
           const written = lost.missing.length === 1 ? listSizeSettings(queue.name, lost.members) : [];
           return { ...reason, written };
@@ -141,7 +145,7 @@ export class QueueObstacles {
             .filter((node) => history.node(node).outages.at(lost.span.untilUs + SHORT_WAIT_US).length === 0)
             .flatMap((node) => listOutagePhases(history, node, held));
         return {
-          ...during([lost.span], () => createEnding('quorum_back', [this.name(queue.name)])),
+          ...during([lost.span], () => createEnding('quorum_back', [this.identify(queue.name)])),
           explain,
           listBehind,
         };
@@ -162,12 +166,12 @@ export class QueueObstacles {
               .filter(({ record }) => history.behind(record.number, 'queue_gone') === outage.gone);
             const node =
               refusals.length === 0 ? null : history.client(service.name).nodeAt(refusals[0]!.fromUs);
-            const text = reasonTexts.targetUnavailable(service.name, target, node);
+            const statement = state('targetUnavailable', service.name, target, node);
             // While its own queue is unavailable too, the service would get nothing without the declaration either.
             const spans = subtractSpans([outage, ...refusals], history.queue(own).outages);
             return {
-              ...during(spans, () => createEnding('queue_back', [this.name(target)])),
-              explain: () => createReason(history, text, outage.gone),
+              ...during(spans, () => createEnding('queue_back', [this.identify(target)])),
+              explain: () => createReason(history, statement, outage.gone),
               listBehind: (held: Span) => listOutagePhases(history, outage.gone.node, held),
             };
           });
@@ -193,21 +197,21 @@ export class QueueObstacles {
           ),
       );
     // Pauses between refusals that began before the wait are left out, because a confirm came at the start of the wait.
-    const refusing = (record: LoggedRecord, text: ReasonText): WaitObstacle => {
-      const obstacle = this.whileRefusing(queue, record, text);
+    const refusing = (record: LoggedRecord, statement: ReasonStatement): WaitObstacle => {
+      const obstacle = this.whileRefusing(queue, record, statement);
       const over = record.pauses.filter((pause) => wants === 'confirm' && pause.fromUs < fromUs);
       return { ...obstacle, spans: subtractSpans(obstacle.spans, over) };
     };
     const full = records
       .selectSeries(publishRefused, { queue })
-      .map((record) => refusing(record, reasonTexts.full(queue)));
+      .map((record) => refusing(record, state('full', queue)));
     const dropped = records.listSeries(publishDropped).flatMap((record) => {
       const { node, rule } = records.read(record, publishDropped);
       if (workloads.length > 0 && !hasServed(node, record)) return [];
       if (Number(rule) === QQ_10.index)
-        return refusing(record, reasonTexts.refusesPublishes(node, findVocabulary(workloads).nacks));
+        return refusing(record, state('refusesPublishes', node, listProtocols(workloads)));
       const isFull = Number(rule) === QQ_15.index && workloads.length > 0;
-      return isFull ? refusing(record, reasonTexts.full(queue)) : [];
+      return isFull ? refusing(record, state('full', queue)) : [];
     });
     return [...dropped, ...full];
   }
@@ -228,11 +232,7 @@ export class QueueObstacles {
         ),
       );
       if (refused.length === 0) return [];
-      return this.whileRefusing(
-        queue,
-        record,
-        reasonTexts.refusesPublishes(node, findVocabulary(refused).nacks),
-      );
+      return this.whileRefusing(queue, record, state('refusesPublishes', node, listProtocols(refused)));
     });
   }
 
@@ -243,15 +243,15 @@ export class QueueObstacles {
     targets: readonly string[],
   ): readonly WaitObstacle[] {
     const { history } = this;
-    const { channel } = findVocabulary([publisher]);
+    const protocols = listProtocols([publisher]);
     if (!targets.includes(queue)) return [];
     return [...new Set(targets)]
       .filter((target) => target !== queue && this.listRegistrations(publisher, target).length > 0)
       .flatMap((target) => {
-        const text = reasonTexts.registersElsewhere(publisher.name, channel, target, queue);
+        const statement = state('registersElsewhere', publisher.name, protocols, target, queue);
         return this.listRegistrations(publisher, target).map(({ fromUs, untilUs, record }) => ({
-          ...during([{ fromUs, untilUs }], () => createEnding('queue_back', [this.name(target)])),
-          explain: () => createReason(history, text, { fromUs, because: record.causes[0]?.number }),
+          ...during([{ fromUs, untilUs }], () => createEnding('queue_back', [this.identify(target)])),
+          explain: () => createReason(history, statement, { fromUs, because: record.causes[0]?.number }),
         }));
       });
   }
@@ -278,13 +278,13 @@ export class QueueObstacles {
 
   /** A publish that was lost on its way to the leader holds up the later ones of its channel (QQ-13). */
   listHeldPublishes({ queue, workloads, untilUs, fromUs }: HeldPeriod): readonly WaitObstacle[] {
-    const { channel } = findVocabulary(workloads);
+    const protocols = listProtocols(workloads);
     const { history } = this;
     return history.records
       .selectSeries(publishHeldUp, { queue })
       .filter((record) => record.untilUs >= fromUs - SHORT_WAIT_US && record.timeUs <= untilUs)
       .map((record) =>
-        since(record, () => explainRecord(history, record, reasonTexts.commandLost(queue, channel))),
+        since(record, () => citeRecord(history, record, state('commandLost', queue, protocols))),
       );
   }
 
@@ -297,7 +297,7 @@ export class QueueObstacles {
           wants === 'delivery' && each.queue === queue && each.record.timeUs >= fromUs - SHORT_WAIT_US,
       )
       .map(({ record, exchange }) =>
-        since(record, () => explainRecord(history, record, reasonTexts.bindingRemoved(queue, exchange))),
+        since(record, () => citeRecord(history, record, state('bindingRemoved', queue, exchange))),
       );
   }
 
@@ -305,8 +305,10 @@ export class QueueObstacles {
     const { history } = this;
     const kept = wants === 'delivery' || wants === 'relief' ? history.vacancies.listKeptConsumers(queue) : [];
     return kept.map((span) => ({
-      ...during([span], () => createEnding('consumer_released', [this.name(queue)], span.record.settings)),
-      explain: () => explainRecord(history, span.record),
+      ...during([span], () =>
+        createEnding('consumer_released', [this.identify(queue)], span.record.settings),
+      ),
+      explain: () => citeRecord(history, span.record),
     }));
   }
 
@@ -315,14 +317,12 @@ export class QueueObstacles {
     if (wants !== 'delivery') return [];
     return [...history.queue(queue).heldLetters].flatMap(([source, spans]) =>
       spans.map((span) => ({
-        ...during([span], () => createEnding('letters_released', [this.name(source)])),
+        ...during([span], () => createEnding('letters_released', [this.identify(source)])),
         explain: () => {
           const held = history.records
             .selectSeries(deadLetterHeld, { from: source })
             .filter(({ timeUs }) => timeUs <= span.untilUs);
-          return explainHeldLetters(history, held, span.fromUs, (route) =>
-            reasonTexts.lettersHeldUp(source, route),
-          );
+          return explainHeldLetters(history, 'lettersHeldUp', source, held, span.fromUs);
         },
       })),
     );
@@ -332,35 +332,37 @@ export class QueueObstacles {
     const { history } = this;
     return history.queue(queue).synchronisations.all.flatMap((sync) =>
       findRecords(history, sync.obstacle || sync.record).map((record) => ({
-        ...during([sync], () => createEnding('sync_ended', [this.name(queue)])),
-        explain: () => explainRecord(history, record),
+        ...during([sync], () => createEnding('sync_ended', [this.identify(queue)])),
+        explain: () => citeRecord(history, record),
       })),
     );
   }
 
-  private whileRefusing(queue: string, record: LoggedRecord, text: ReasonText): WaitObstacle {
+  private whileRefusing(queue: string, record: LoggedRecord, statement: ReasonStatement): WaitObstacle {
     const span = { fromUs: record.timeUs, untilUs: record.untilUs };
     return {
-      ...during([span], () => createEnding('refusals_ended', [this.name(queue)])),
-      explain: () => explainRecord(this.history, record, text),
+      ...during([span], () => createEnding('refusals_ended', [this.identify(queue)])),
+      explain: () => citeRecord(this.history, record, statement),
     };
   }
 
-  explainOutage(queue: QueueHistory, { gone }: QueueOutage): Reason {
+  explainOutage(queue: QueueHistory, { gone }: QueueOutage): WaitReason {
     const { history } = this;
     const { name, type, mirrored } = queue;
     const isWithNode = history.behind(gone.because, 'outage') !== null;
     // A queue that is being deleted loses its leader first.
     const [deletion] = isWithNode ? [] : findRecords(history, queue.findDeletionAt(gone.timeUs)?.number);
-    if (deletion !== undefined) return explainRecord(history, deletion);
+    if (deletion !== undefined) return citeRecord(history, deletion);
     const pending = history.waits
       .list('queue', name)
       .find(({ kind, fromUs }) => kind === 'deletion' && Math.abs(fromUs - gone.timeUs) <= SHORT_WAIT_US);
-    if (pending !== undefined) return explainRecord(history, pending.record);
+    if (pending !== undefined) return citeRecord(history, pending.record);
     const isHomeDown = type === 'classic' && !mirrored && isWithNode;
-    const text = isHomeDown ? reasonTexts.homeDown(name) : reasonTexts.noLeader(name, type);
+    const statement = isHomeDown ? state('homeDown', name) : state('noLeader', name, type);
     const [record] = findRecords(history, gone.number);
-    return record === undefined ? createReason(history, text, gone) : explainRecord(history, record, text);
+    return record === undefined
+      ? createReason(history, statement, gone)
+      : citeRecord(history, record, statement);
   }
 
   /** Another replica takes over at once, unless the node of the leader fell silent. */

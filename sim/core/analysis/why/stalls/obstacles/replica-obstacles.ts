@@ -10,21 +10,14 @@ import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { LoggedRecord } from '../../../facts/cluster/record-log.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { listLeadership } from '../../../facts/cluster/states.ts';
-import { createReason } from '../../clauses/create-reason.ts';
-import type { Reason } from '../../evidence/explanation.ts';
-import { reasonTexts } from '../../clauses/reason-texts.ts';
-import { createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
+import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
+import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
+import { state } from '../../evidence/reason-statement.ts';
 import type { AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
 import type { NetworkObstacles, PeerAbsence } from './network-obstacles.ts';
 import { describeStrategyStop, listOutagePhases, listSlowSyncs } from './node-obstacles.ts';
 import { during, follows, limitTo, subtractSpans, type WaitObstacle } from './obstacle.ts';
 import type { QueueObstacles } from './queue-obstacles.ts';
-import { nameHost } from '../../phrases/client-words.ts';
-
-const GROUP_NAMES: Readonly<Record<SystemGroup, string>> = {
-  metadata: 'the metadata store',
-  stream_coordinator: 'the stream coordinator',
-};
 
 export class ReplicaObstacles {
   private requeues: ReadonlyMap<string, readonly LoggedRecord[]> | undefined;
@@ -47,7 +40,7 @@ export class ReplicaObstacles {
     const outages = queue.outages.filter((outage) => measureOverlapUs(outage, within) > 0);
     return outages.map((outage) => {
       const promotion = queue.promotions.find(({ timeUs }) => follows(outage.untilUs, timeUs));
-      const explain = (period: Span): Reason => {
+      const explain = (period: Span): WaitReason => {
         const [absence] = [context.server, promotion?.node ?? '']
           .flatMap((node) => network.listAbsences(node, outage.gone.node))
           .filter((each) => measureOverlapUs(each, period) > 0);
@@ -64,10 +57,10 @@ export class ReplicaObstacles {
   }
 
   private describeReturn(queue: string, promotion: Leadership | undefined): WaitEnding {
-    const name = this.queues.name(queue);
+    const typed = this.queues.identify(queue);
     return promotion
-      ? createEnding('leader_elected', [promotion.node, name])
-      : createEnding('queue_back', [name]);
+      ? createEnding('leader_elected', [promotion.node, typed])
+      : createEnding('queue_back', [typed]);
   }
 
   private listBehindOutage(
@@ -116,13 +109,13 @@ export class ReplicaObstacles {
       return during([wait], () => createEnding('election_timeout', [host]));
     return kind === 'votes'
       ? during([wait], () =>
-          ending === 'done' ? createEnding('election_ended', [this.nameGroup(wait)]) : undefined,
+          ending === 'done' ? createEnding('election_ended', [this.getGroup(wait)]) : undefined,
         )
       : undefined;
   }
 
-  private nameGroup({ queue, group }: Pick<MeasuredWait, 'queue' | 'group'>): string {
-    return group === '' ? this.queues.name(queue) : GROUP_NAMES[group];
+  private getGroup({ queue, group }: Pick<MeasuredWait, 'queue' | 'group'>): QueueWithType | SystemGroup {
+    return group === '' ? this.queues.identify(queue) : group;
   }
 
   /** What lies between the node of a channel and the queue's leader, and what that leader waited for. */
@@ -240,7 +233,7 @@ export class ReplicaObstacles {
     { queue, isOfMetadata }: AbsenceContext,
     period: Span,
   ): readonly WaitObstacle[] {
-    return listSlowSyncs(this.history, nodes, isOfMetadata ? '' : this.queues.name(queue), period);
+    return listSlowSyncs(this.history, nodes, isOfMetadata ? null : this.queues.identify(queue), period);
   }
 
   /** A blocked process waits for its callee, or for a change of metadata that it or the callee has begun. */
@@ -306,12 +299,12 @@ export class ReplicaObstacles {
         .at(-1)!
         .leaders.map((leader) => history.node(leader).outages.at(untilUs)[0] ?? null);
       const [ofStrategy] = stops.flatMap((outage) => describeStrategyStop(history, outage) ?? []);
-      return ofStrategy ?? createEnding('split_brain_ended', [this.queues.name(name)]);
+      return ofStrategy ?? createEnding('split_brain_ended', [this.queues.identify(name)]);
     };
     return [
       {
         ...during([{ fromUs: timeUs, untilUs }], describeEnd),
-        explain: () => createReason(history, reasonTexts.onOtherSide(name), promotion),
+        explain: () => createReason(history, state('onOtherSide', name), promotion),
         listBehind: () => (isLasting ? [] : [this.network.listPartitions(node, former)]),
       },
     ];
@@ -333,11 +326,11 @@ export class ReplicaObstacles {
         .at(-1);
       if (silence === undefined) return [];
       const { on, fromUs, record } = silence;
-      const text = reasonTexts.heldDeliveries(this.queues.name(queue), nameHost(on), isClientHost(on));
+      const statement = state('heldDeliveries', this.queues.identify(queue), on);
       return {
         // If the requeue came much later, the span ends with the silence: a lost quorum explains the rest.
         spans: [{ fromUs, untilUs: follows(timeUs, silence.untilUs) ? timeUs : silence.untilUs }],
-        explain: () => createReason(history, text, { fromUs, because: record.causes[0]?.number }),
+        explain: () => createReason(history, statement, { fromUs, because: record.causes[0]?.number }),
         findEnding: (endUs: number) =>
           follows(endUs, silence.untilUs) ? network.describeSilenceEnd(silence) : undefined,
       };

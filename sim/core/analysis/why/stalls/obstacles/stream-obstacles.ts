@@ -4,11 +4,10 @@ import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../../../scenario/workload-roles.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../../facts/cluster/record-log.ts';
-import { createReason } from '../../clauses/create-reason.ts';
-import type { Reason } from '../../evidence/explanation.ts';
-import { reasonTexts } from '../../clauses/reason-texts.ts';
 import { findResumptionCause } from '../../message-fates/causes-stuck.ts';
 import { type HeldPeriod, since, type WaitObstacle } from './obstacle.ts';
+import { citeCause, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
+import { state } from '../../evidence/reason-statement.ts';
 
 export function listStreamObstacles(history: History, period: HeldPeriod): readonly WaitObstacle[] {
   if (history.queue(period.queue).type !== 'stream') return [];
@@ -35,8 +34,8 @@ function findSkippedBacklog(
     .flatMap(({ name }) => history.waits.list('client', name))
     .filter((wait) => wait.untilUs >= fromUs && wait.fromUs <= timeUs);
   const [loss] = (waits.find(({ kind }) => kind === 'reconnect') ?? waits[0])?.record.causes ?? [];
-  const explain = (): Reason =>
-    findResumptionCause(reader.name, queue, { timeUs, because: loss?.number ?? 0 }, history);
+  const explain = (): WaitReason =>
+    citeCause(findResumptionCause(reader.name, queue, { timeUs, because: loss?.number ?? 0 }, history));
   return since({ timeUs }, explain);
 }
 
@@ -78,7 +77,7 @@ function createDropObstacle(
   node: string,
   drop: LoggedRecord,
 ): WaitObstacle {
-  const text =
-    wants === 'delivery' ? reasonTexts.forgottenByStream(queue, node) : reasonTexts.writerMoved(queue);
-  return since(history.behind(drop.number, 'step') ?? drop, () => createReason(history, text, drop));
+  const statement =
+    wants === 'delivery' ? state('forgottenByStream', queue, node) : state('writerMoved', queue);
+  return since(history.behind(drop.number, 'step') ?? drop, () => createReason(history, statement, drop));
 }

@@ -1,13 +1,11 @@
 /** Sentences that describe stalls. */
-import type { PodState } from '../../../../model/world/records/pods.ts';
-import type { ObservedNodeState } from '../../../../model/world/records/observation.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { describeRole, isPublisher } from '../../../scenario/workload-roles.ts';
 import type { Stall } from '../../result/result.ts';
 import { compareByLength, type GapSpan } from '../../facts/messages/gap-meter.ts';
-import type { ClientWait } from './waits.ts';
+import type { ClientWait } from '../stalls/waits.ts';
 import {
   capitalise,
   formatCounted,
@@ -21,40 +19,46 @@ import {
   formatSubject,
   chooseVerb,
 } from '../../words/phrases.ts';
-import { ALIKE_SHARE } from '../../words/brief.ts';
 import { nameLink } from '../../words/names.ts';
 import { AMQP_091_WORDS, findVocabulary, type Vocabulary } from '../../words/vocabulary.ts';
+import { ALIKE_SHARE } from '../../result/waits.ts';
+import {
+  type Blackout,
+  countUnsentMessages,
+  type HeldUp,
+  listWorkloadNames,
+  type StallStatement,
+  type StallSubjects,
+  type UnsentMessages,
+} from '../stalls/stall-statement.ts';
 
 const CRASH_HAZARDS: ReadonlySet<string> = new Set(['HAZ-83', 'HAZ-86', 'HAZ-87', 'KB-HAZ-23']);
 
 /** One sentence that can open a headline, and what follows it. */
-export interface StallText {
+interface StallText {
   readonly sentence: string;
   readonly detail?: string;
+  /** The sentence for a place where its messages have been counted already. */
+  readonly withoutCount?: string;
 }
 
-export const stallTexts = {
-  clusterDown: (states: ReadonlyMap<string, ObservedNodeState>, name: string | null) => {
+const TEXTS: {
+  readonly [Kind in keyof StallSubjects]: (...subjects: StallSubjects[Kind]) => string | StallText;
+} = {
+  clusterDown: (states, name) => {
     const parts = [...groupBy(states, ([, state]) => state)].map(([state, nodes]) => {
       const names = nodes.map(([node]) => node);
       return `${listFew(names, 'nodes')} ${chooseVerb(names, 'is', 'are')} ${state}`;
     });
     return `${name === null ? 'The cluster' : `Cluster ${name}`} is down: ${parts.join(', and ')}.`;
   },
-  nodeDown: (nodes: readonly string[], state: ObservedNodeState) =>
+  nodeDown: (nodes, state) =>
     `${listFew(nodes, 'nodes')} did not recover and ${chooseVerb(nodes, 'is', 'are')} still ${state}.`,
-  crashed: (nodes: readonly string[], resource: string, hasRecovered: boolean) =>
+  crashed: (nodes, resource, hasRecovered) =>
     `${listFew(nodes, 'nodes')} ran out of ${resource === 'disk' ? 'disk space' : 'memory'} and went down${hasRecovered ? ', then recovered' : ''}.`,
-  podsAway: (pods: readonly string[], state: PodState) =>
+  podsAway: (pods, state) =>
     `${listFew(pods, 'pods')} ${chooseVerb(pods, 'is', 'are')} ${pods.length === 1 && state === 'terminating' ? 'Terminating' : 'not ready'} and ${chooseVerb(pods, 'gets', 'get')} no new client connections.`,
-  /**
-   * `partitions` has the peers that each node reports as partitioned. `onOneSide` has the number of messages that only
-   * this leader has.
-   */
-  split: (
-    partitions: ReadonlyMap<string, readonly string[]>,
-    onOneSide: ReadonlyMap<string, number>,
-  ): StallText => {
+  split: (partitions, onOneSide) => {
     const pairs = listPartitionedPairs(partitions);
     const parts = pairs.map(([node, peers]) => `${node} from ${list(peers)}`);
     const partitioned = `The cluster is still partitioned (${parts.join('; ')})`;
@@ -68,32 +72,25 @@ export const stallTexts = {
       detail: `${list(atRisk)}, and restarting ${onOneSide.size === 1 ? 'that' : 'a'} side discards its messages.`,
     };
   },
-  restartedForEver: (node: string, peers: readonly string[]): StallText => ({
+  restartedForEver: (node, peers) => ({
     sentence: `Autoheal restarts ${list(peers)} every minute because ${node} still reports ${chooseVerb(peers, 'it', 'them')} as partitioned.`,
   }),
-  stillListed: (node: string, peers: readonly string[]): StallText => ({
+  stillListed: (node, peers) => ({
     sentence: `The network partition has healed, but ${node} still reports ${list(peers)} as partitioned.`,
   }),
-  ownCluster: (node: string) =>
-    `${node} has formed a cluster of its own, without the queues of the original one.`,
-  /** `nodes` are the nodes whose clients cannot use the queues; empty if no client can. */
-  queueDown: (queues: readonly string[], nodes: readonly string[]) =>
+  ownCluster: (node) => `${node} has formed a cluster of its own, without the queues of the original one.`,
+  queueDown: (queues, nodes) =>
     `${formatSubject('queue', queues)} ${chooseVerb(queues, 'is', 'are')} unavailable${nodes.length === 0 ? '' : ` to clients of ${listFew(nodes, 'nodes')}`}.`,
-  queuesForgotten: (queues: readonly string[]) =>
+  queuesForgotten: (queues) =>
     `The cluster lost its metadata, so ${formatNounWithNames('queue', queues)} no longer ${chooseVerb(queues, 'exists', 'exist')}.`,
-  starved: describeStarved,
-  notConsumed: (
-    consumers: readonly string[],
-    queue: string,
-    messages: number,
-    sinceUs: number,
-  ): StallText => ({
+  notConsumed: (consumers, queue, messages, sinceUs) => ({
     sentence: describeStarved(consumers, queue, sinceUs),
     detail: `${formatMessagesAre(messages)} waiting there.`,
+    withoutCount: describeStarved(consumers, queue, sinceUs),
   }),
-  heldByFrozen: (queue: string, messages: number) =>
+  heldByFrozen: (queue, messages) =>
     `${formatMessagesAre(messages)} stuck behind a frozen consumer of queue "${queue}".`,
-  spinning: (consumers: readonly string[], queue: string, messages: number, behind: number): StallText => {
+  spinning: (consumers, queue, messages, behind) => {
     const same = messages === 1 ? 'the same message' : `the same ${formatCounted(messages, 'message')}`;
     const them = messages === 1 ? 'it' : 'them';
     const others =
@@ -105,23 +102,22 @@ export const stallTexts = {
       detail: others,
     };
   },
-  leftBehind: (cluster: string, messages: number) =>
+  leftBehind: (cluster, messages) =>
     `${formatMessagesAre(messages)} still in cluster "${cluster}", where no consumer is left to read ${messages === 1 ? 'it' : 'them'}.`,
-  idleLink: (link: string, queue: string, messages: number, sinceUs: number): StallText => {
+  idleLink: (link, queue, messages, sinceUs) => {
     const place = link.startsWith('federation-link-') ? 'for it' : `in queue "${queue}"`;
     return {
       sentence: `${capitalise(nameLink(link, { withTarget: false }))} has forwarded nothing since ${formatMomentUs(sinceUs)}.`,
       detail: `${formatMessagesAre(messages)} waiting ${place}.`,
     };
   },
-  keptLetters: (queue: string, count: number) =>
+  keptLetters: (queue, count) =>
     `Queue "${queue}" is holding ${formatCounted(count, 'dead-lettered message')} that no target queue has accepted.`,
-  absentConsumer: (consumer: string, queues: readonly string[], sinceUs: number, hasConsumed: boolean) =>
+  absentConsumer: (consumer, queues, sinceUs, hasConsumed) =>
     hasConsumed
       ? `Consumer "${consumer}" has not consumed from ${formatNounWithNames('queue', queues)} since ${formatMomentUs(sinceUs)}.`
       : `Consumer "${consumer}" was never able to consume from ${formatNounWithNames('queue', queues)}.`,
-  /** `sinceUs` has the time at which each client that has not recovered stopped working. */
-  detached: (workload: Workload, sinceUs: readonly number[], hasConnected: boolean) => {
+  detached: (workload, sinceUs, hasConnected) => {
     const noun = chooseClientNoun(workload);
     const who =
       sinceUs.length === workload.count
@@ -133,68 +129,106 @@ export const stallTexts = {
       moments[0] === moments.at(-1) ? `at ${moments[0]}` : `between ${moments[0]} and ${moments.at(-1)}`;
     return `${who} stopped working ${when} and did not recover.`;
   },
-  exited: (consumer: string, span: GapSpan) =>
+  exited: (consumer, span) =>
     `Consumer "${consumer}" exited when the broker closed its channel, and was down for ${formatLength(span)}.`,
-  lockedOut: (consumer: string, queues: readonly string[], span: GapSpan) =>
+  lockedOut: (consumer, queues, span) =>
     `Consumer "${consumer}" could not subscribe to ${formatNounWithNames('queue', queues)} for ${formatLength(span)}.`,
-  unbound: (consumer: string, queue: string) =>
+  unbound: (consumer, queue) =>
     `Consumer "${consumer}" received nothing: no message was routed to queue "${queue}".`,
-  orphaned: (consumer: string, queue: string, sinceUs: number) =>
+  orphaned: (consumer, queue, sinceUs) =>
     `Consumer "${consumer}" has been subscribed to a deleted queue, "${queue}", since ${formatMomentUs(sinceUs)}.`,
-  unanswered: (caller: string, unanswered: number, calls: number) =>
+  unanswered: (caller, unanswered, calls) =>
     `RPC client "${caller}" timed out on ${formatNumber(unanswered)} of its ${formatCounted(calls, 'call')}.`,
-  unsent: formatUnsent,
-  notPublished: (waits: readonly ClientWait[], how: HeldUp) => {
-    const names = listWorkloadNames(waits);
-    const words = findWords(waits);
-    const unsent = formatUnsent(waits);
-    const longest = waits.toSorted(compareByLength)[0]!;
-    const part = findWaitingPart(waits);
-    const hasStopped = longest.untilUs === longest.workload.stopUs;
-    const lasting = hasStopped
-      ? `from ${formatMomentUs(longest.fromUs)} until ${(part?.clients ?? names.length) === 1 ? 'it' : 'they'} stopped publishing`
-      : formatUntilTheEnd(longest.fromUs);
-    const period = longest.isLasting
-      ? lasting
-      : `for ${names.length > 1 ? 'up to ' : ''}${formatLength(longest)}`;
-    if (how === 'stalled' && areCallers(waits))
-      return `${formatSubject('RPC client', names)} stalled ${period}${unsent === undefined ? '' : `, and could not send ${unsent}`}.`;
-    if (unsent === undefined)
-      return `${how === 'stalled' ? `${formatPublishers(names, part)} got no ${words.confirms}` : describeHeldUp(names, how, words, part)} ${period}.`;
-    return `${describeHeldUp(names, how, words, part)} ${period}, and could not send ${unsent}.`;
-  },
-  neverConfirmed: (waits: readonly ClientWait[]) => {
+  notPublished: (waits, how) => ({ sentence: describeUnpublished(waits, how), detail: describeShare(waits) }),
+  neverConfirmed: (waits) => {
     const names = listWorkloadNames(waits);
     return `${formatSubject('publisher', names)} ${chooseVerb(names, 'was', 'were')} still waiting for ${findWords(waits).confirms} when the run ended.`;
   },
-  blocked: (publisher: string, fromUs: number, untilUs: number | null) =>
+  blocked: (publisher, fromUs, untilUs) =>
     `${describeHeldUp([publisher], 'blocked')} ${untilUs === null ? formatUntilTheEnd(fromUs) : `for ${formatLength({ fromUs, untilUs })}`}.`,
-  /** A further sentence if only some instances of one of several publishers waited; else empty. */
-  share: (waits: readonly ClientWait[]) => {
-    const partial = waits.filter(({ clients = Infinity, workload }) => clients < workload.count);
-    if (partial.length !== 1 || findWaitingPart(waits) !== undefined) return '';
-    const { clients = 0, workload } = partial[0]!;
-    return `Only ${formatNumber(clients)} of the ${formatNumber(workload.count)} instances of "${workload.name}" waited that long.`;
+  waited: (waits, how) => {
+    const [sentence = '', ...details] = describeWaits(waits, how);
+    return { sentence, detail: [...details, describeShare(waits)].join(' ').trim() };
   },
-  /** Clients that waited for the same thing share a sentence. The first can be a headline. */
-  waited: (waits: readonly ClientWait[], how: HeldUp): readonly string[] => {
-    const groups = [...groupBy(waits.toSorted(compareByLength), ({ wants }) => wants).values()].map(
-      toWaitingGroup,
-    );
-    if (how === 'stalled' && groups.length > 1 && areAlike(waits)) {
-      const clients = groups.map(({ subject }) => subject);
-      return [
-        `${capitalise(list(clients))} waited up to ${formatLength(waits.toSorted(compareByLength)[0]!)}.`,
-      ];
-    }
-    const clauses = groups.map(({ noun, names, subject, symptom, length, words, part }) =>
-      noun === 'publisher' && how !== 'stalled'
-        ? `${describeHeldUp(names, how, words, part)} for ${length}`
-        : `${subject} ${symptom} for ${length}`,
-    );
-    return clauses.map((clause) => `${capitalise(clause)}.`);
+  neverConnected: (clients, sinceUs, unsent) =>
+    `${formatSubject('client', clients)} could not ${sinceUs === null ? 'connect' : `reconnect after ${formatMomentUs(sinceUs)}`}, so ${formatUnsent(unsent)} could not be sent.`,
+  blackout: (blackout, clients, unsent, symptom) => {
+    const sentence = describeBlackout(blackout);
+    if (unsent)
+      return {
+        sentence,
+        detail: `${formatSubject('publisher', clients)} could not send ${formatUnsent(unsent)}.`,
+      };
+    const own = describeStall(symptom);
+    return { sentence, detail: `${own.sentence} ${own.detail ?? ''}`.trimEnd() };
   },
-} as const;
+};
+
+export function describeStall<Kind extends keyof StallSubjects>({
+  kind,
+  subjects,
+}: StallStatement<Kind>): StallText {
+  const text = TEXTS[kind](...subjects);
+  return typeof text === 'string' ? { sentence: text } : text;
+}
+
+function describeUnpublished(waits: readonly ClientWait[], how: HeldUp): string {
+  const names = listWorkloadNames(waits);
+  const words = findWords(waits);
+  const counts = countUnsentMessages(waits);
+  const unsent = counts && formatUnsent(counts);
+  const longest = waits.toSorted(compareByLength)[0]!;
+  const part = findWaitingPart(waits);
+  const hasStopped = longest.untilUs === longest.workload.stopUs;
+  const lasting = hasStopped
+    ? `from ${formatMomentUs(longest.fromUs)} until ${(part?.clients ?? names.length) === 1 ? 'it' : 'they'} stopped publishing`
+    : formatUntilTheEnd(longest.fromUs);
+  const period = longest.isLasting
+    ? lasting
+    : `for ${names.length > 1 ? 'up to ' : ''}${formatLength(longest)}`;
+  if (how === 'stalled' && areCallers(waits))
+    return `${formatSubject('RPC client', names)} stalled ${period}${unsent === undefined ? '' : `, and could not send ${unsent}`}.`;
+  if (unsent === undefined)
+    return `${how === 'stalled' ? `${formatPublishers(names, part)} got no ${words.confirms}` : describeHeldUp(names, how, words, part)} ${period}.`;
+  return `${describeHeldUp(names, how, words, part)} ${period}, and could not send ${unsent}.`;
+}
+
+/** A further sentence if only some instances of one of several publishers waited; else empty. */
+function describeShare(waits: readonly ClientWait[]): string {
+  const partial = waits.filter(({ clients = Infinity, workload }) => clients < workload.count);
+  if (partial.length !== 1 || findWaitingPart(waits) !== undefined) return '';
+  const { clients = 0, workload } = partial[0]!;
+  return `Only ${formatNumber(clients)} of the ${formatNumber(workload.count)} instances of "${workload.name}" waited that long.`;
+}
+
+/** Clients that waited for the same thing share a sentence. The first can be a headline. */
+function describeWaits(waits: readonly ClientWait[], how: HeldUp): readonly string[] {
+  const groups = [...groupBy(waits.toSorted(compareByLength), ({ wants }) => wants).values()].map(
+    toWaitingGroup,
+  );
+  if (how === 'stalled' && groups.length > 1 && areAlike(waits)) {
+    const clients = groups.map(({ subject }) => subject);
+    return [
+      `${capitalise(list(clients))} waited up to ${formatLength(waits.toSorted(compareByLength)[0]!)}.`,
+    ];
+  }
+  const clauses = groups.map(({ noun, names, subject, symptom, length, words, part }) =>
+    noun === 'publisher' && how !== 'stalled'
+      ? `${describeHeldUp(names, how, words, part)} for ${length}`
+      : `${subject} ${symptom} for ${length}`,
+  );
+  return clauses.map((clause) => `${capitalise(clause)}.`);
+}
+
+function describeBlackout({ states, count, longestUs }: Blackout): string {
+  const outage = `was ${count > 1 ? 'repeatedly out of service for up to' : 'out of service for'} ${formatSeconds(longestUs / 1_000_000)}`;
+  if (states.size === 1) return `The broker ${outage}.`;
+  const parts = [...groupBy(states, ([, state]) => state)].map(([state, nodes]) => {
+    const names = nodes.map(([node]) => node);
+    return `${listFew(names, 'nodes')} ${state}`;
+  });
+  return `The whole cluster ${outage} (${parts.join(', ')}).`;
+}
 
 function areCallers(waits: readonly ClientWait[]): boolean {
   return waits.every(({ workload }) => workload.kind === 'rpc');
@@ -205,10 +239,8 @@ function chooseClientNoun(workload: Workload): string {
   return describeRole(workload).intake === null ? 'client' : 'consumer';
 }
 
-function formatUnsent(waits: readonly ClientWait[]): string | undefined {
-  const unsent = waits.reduce((sum, wait) => sum + wait.unsent, 0);
-  const planned = waits.reduce((sum, wait) => sum + wait.planned, 0);
-  return unsent === 0 ? undefined : `${formatNumber(unsent)} of ${formatCounted(planned, 'message')}`;
+function formatUnsent({ unsent, planned }: UnsentMessages): string {
+  return `${formatNumber(unsent)} of ${formatCounted(planned, 'message')}`;
 }
 
 /** True if one length describes all of these waits. */
@@ -220,9 +252,6 @@ function areAlike(waits: readonly ClientWait[]): boolean {
 function describeStarved(consumers: readonly string[], queue: string, sinceUs: number): string {
   return `${formatSubject('consumer', consumers)} ${chooseVerb(consumers, 'has', 'have')} received nothing from queue "${queue}" since ${formatMomentUs(sinceUs)}.`;
 }
-
-/** What kept publishers from making progress: an alarm, nacks, or anything else. */
-export type HeldUp = 'blocked' | 'nacked' | 'stalled';
 
 function findWords(waits: readonly ClientWait[]): Vocabulary {
   return findVocabulary(waits.map(({ workload }) => workload));
@@ -318,10 +347,6 @@ function nameWaiting(noun: string, waits: readonly ClientWait[]): string {
     ...(names.length > 0 ? [formatNounWithNames(noun, names)] : []),
     ...(queues.length > 0 ? [`the consumers of ${formatNounWithNames('queue', queues)}`] : []),
   ]);
-}
-
-export function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {
-  return [...new Set(waits.map(({ workload }) => workload.name))];
 }
 
 function formatMessagesAre(count: number): string {

@@ -1,41 +1,43 @@
 /** The part of the ledger that measures how long clients waited, and finds the stalls of a run with their reasons. */
-import type { Journal } from '../../../../model/kernel/journal.ts';
-import type { Scenario } from '../../../scenario/model.ts';
-import { type Accounts, LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
-import { type Applications } from '../../facts/messages/applications.ts';
+import type { Journal } from '../../../model/kernel/journal.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { type Accounts, LONG_WAIT_US, SHORT_WAIT_US } from '../facts/messages/accounts.ts';
+import { type Applications } from '../facts/messages/applications.ts';
 import {
   type Availability,
   listClientNames,
   type AvailabilitySummary,
-} from '../../facts/messages/availability.ts';
-import type { CauseGroup } from '../message-fates/cause-tally.ts';
-import { createZeroCounts } from '../../result/counts.ts';
-import { type History } from '../../facts/cluster/history.ts';
-import { BlockedPeriods } from '../../facts/messages/blocked-periods.ts';
-import { countBySide, type OneSidedMessages } from '../../facts/messages/at-a-moment.ts';
-import { type Stays } from '../../facts/messages/stays.ts';
-import type { StallScenario } from '../evidence/stall-scenario.ts';
-import { SECOND_US } from '../../../../model/time.ts';
-import { Reasons } from './reasons.ts';
-import type { StallFacts } from './facts.ts';
-import { findStalls, type FoundStall } from './stalls.ts';
-import { accountForClients, outlastsClients } from './client-endings.ts';
-import { listAbsences } from './starved-clients.ts';
-import { Consumers, listDeclarationWaits, listPublisherWaits } from './waits.ts';
-import { type JobLedger, type WorkMetrics } from '../../facts/jobs/job-ledger.ts';
-import type { AvailabilityMetrics, ClientOutage, RunResult } from '../../result/result.ts';
-import { getConfirmWaitSeconds, measureWait, toClientOutage } from '../../result/waits.ts';
-import { BusyPeriods, listInstances } from '../../facts/waits/busy-periods.ts';
-import { PublisherPace } from '../../facts/waits/publisher-pace.ts';
-import { type MeasuredSubscriber, settleWaits } from '../../facts/waits/settle-waits.ts';
-import { WaitMeter } from '../../facts/waits/wait-meter.ts';
-import { compareByLength } from '../../facts/messages/gap-meter.ts';
-import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { describeQueueWaits, findBacklogWait } from './overdue.ts';
-import type { OutboxWait, QueueWait } from '../../result/outage.ts';
-import { addServiceWaits } from './service-waits.ts';
-import { listWorkloadWaits } from './workload-waits.ts';
-import type { ServiceGraph } from '../../result/services.ts';
+} from '../facts/messages/availability.ts';
+import type { CauseGroup } from './message-fates/cause-tally.ts';
+import { createZeroCounts } from '../result/counts.ts';
+import { type History } from '../facts/cluster/history.ts';
+import { BlockedPeriods } from '../facts/messages/blocked-periods.ts';
+import { countBySide, type OneSidedMessages } from '../facts/messages/at-a-moment.ts';
+import { type Stays } from '../facts/messages/stays.ts';
+import type { StallScenario } from './evidence/stall-scenario.ts';
+import { SECOND_US } from '../../../model/time.ts';
+import { Reasons } from './stalls/reasons.ts';
+import type { StallFacts } from './stalls/facts.ts';
+import { findStalls, type FoundStall } from './stalls/stalls.ts';
+import { accountForClients, outlastsClients } from './stalls/client-endings.ts';
+import { listAbsences } from './stalls/starved-clients.ts';
+import { Consumers, listDeclarationWaits, listPublisherWaits } from './stalls/waits.ts';
+import { type JobLedger, type WorkMetrics } from '../facts/jobs/job-ledger.ts';
+import type { AvailabilityMetrics, ClientOutage, RunResult } from '../result/result.ts';
+import { getConfirmWaitSeconds, measureWait, toClientOutage } from '../result/waits.ts';
+import { BusyPeriods, listInstances } from '../facts/waits/busy-periods.ts';
+import { PublisherPace } from '../facts/waits/publisher-pace.ts';
+import { type MeasuredSubscriber, settleWaits } from '../facts/waits/settle-waits.ts';
+import { WaitMeter } from '../facts/waits/wait-meter.ts';
+import { compareByLength } from '../facts/messages/gap-meter.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { describeQueueWaits, findBacklogWait } from './stalls/overdue.ts';
+import type { OutboxWait, QueueWait } from '../result/outage.ts';
+import { addServiceWaits } from './stalls/service-waits.ts';
+import { listWorkloadWaits } from './stalls/workload-waits.ts';
+import type { ServiceGraph } from '../result/services.ts';
+import { describeReason } from './clauses/describe-reason.ts';
+import { describeStalls } from './clauses/describe-stalls.ts';
 
 /** The parts of a scenario that the ledger needs. Without `nodes`, stalls are not reported. */
 export type LedgerScenario = Pick<Scenario, 'workloads'> &
@@ -190,9 +192,10 @@ export class WaitLedger {
       publishers.map(({ name, copyAccounts }) => [name, copyAccounts[0]?.queue.name]),
     );
     const findFirstQueue = (client: string): string | undefined => firstQueues.get(client);
-    return findStalls({
+    const drafts = findStalls({
       scenario,
       reasons,
+      identify: (reason) => describeReason(history, reason),
       endUs,
       observation,
       unserved: consumers.addStarvedReaders(
@@ -220,6 +223,7 @@ export class WaitLedger {
         ),
       ],
     });
+    return describeStalls(drafts, reasons);
   }
 
   private accountForClients(

@@ -1,0 +1,8 @@
+import type { LimitName } from '../../scenario/results.ts';
+
+/** The limit that ended a run early, its value as the scenario file writes it, and the time at which it was reached. */
+export interface BrokenOff {
+  readonly limit: LimitName;
+  readonly value: string;
+  readonly timeUs: number;
+}

@@ -1,0 +1,68 @@
+/** Words the stalls of a run, which `stalls/` finds as data. */
+import { SECOND_US } from '../../../../model/time.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import { getCauses } from '../evidence/explanation.ts';
+import { findStep } from '../evidence/trace.ts';
+import type { StallDraft } from '../stalls/facts.ts';
+import type { Reasons } from '../stalls/reasons.ts';
+import type { FoundStall } from '../stalls/stalls.ts';
+import { describeReason } from './describe-reason.ts';
+import { describeStall } from './stall-texts.ts';
+import { compareKinds } from '../../result/headlines.ts';
+
+export function describeStalls(drafts: readonly StallDraft[], reasons: Reasons): readonly FoundStall[] {
+  // All reasons are worded before any cause is inferred, because a record's clause would otherwise cite that cause.
+  return drafts
+    .map((draft) => describeReasons(draft, reasons.history))
+    .map((draft) => finishStall(draft, reasons))
+    .toSorted((a, b) => compareKinds(a.kind, b.kind) || b.messages - a.messages);
+}
+
+type DescribedDraft = Omit<StallDraft, 'reason' | 'ownReasons'> &
+  Pick<FoundStall, 'reason' | 'client_causes'>;
+
+/** A client gets a sentence of its own unless that would repeat the stall's. */
+function describeReasons({ ownReasons = [], ...draft }: StallDraft, history: History): DescribedDraft {
+  const reason = draft.reason && describeReason(history, draft.reason);
+  const own = ownReasons.flatMap(([client, each]) => {
+    const { course } = describeReason(history, each);
+    return course && course !== reason?.sentence ? [[client, course] as const] : [];
+  });
+  return { ...draft, reason, ...(own.length > 0 && { client_causes: Object.fromEntries(own) }) };
+}
+
+function finishStall(draft: DescribedDraft, { backlogs, history }: Reasons): FoundStall {
+  const {
+    kind,
+    statement,
+    reason,
+    fromUs,
+    untilUs,
+    unsent: _,
+    waited_until_stop: waited,
+    ...concerned
+  } = draft;
+  const { sentence: lead, detail = '', withoutCount } = describeStall(statement);
+  if (reason !== null) backlogs.extend(reason);
+  const step = reason && findStep(getCauses(reason), history);
+  return {
+    reason,
+    kind,
+    sentence: `${lead} ${detail}`.trimEnd(),
+    lead,
+    detail,
+    cause: reason?.sentence ?? '',
+    hazard: reason?.hazard ?? '',
+    rule: reason?.rule ?? '',
+    ...(step && { fault: { line: step.line, time: step.timeUs / SECOND_US } }),
+    nodes: [],
+    queues: [],
+    clients: [],
+    messages: 0,
+    ...(withoutCount !== undefined && { withoutCount }),
+    ...concerned,
+    ...(waited !== undefined && { waited_until_stop: waited }),
+    from: fromUs / SECOND_US,
+    until: untilUs === undefined ? null : untilUs / SECOND_US,
+  };
+}
