@@ -97,7 +97,7 @@ export async function renderReport(
     events: !links.scripted && renderEventsSection(report, links),
   };
   return assemblePage(
-    `${answer.label ?? answer.verdict}: ${scenario}, seed ${seed}, Watership`,
+    `${answer.label}: ${scenario}, seed ${seed}, Watership`,
     REPORT_STYLE +
       OVERVIEW_STYLE +
       (links.scripted ? PROBLEM_STYLE : '') +

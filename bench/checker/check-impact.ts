@@ -85,7 +85,7 @@ function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
 }
 
 export function checkImpact(answer: Answer, recording: RunRecording): readonly Violation[] {
-  const { effects = [], gravity: rating, verdict, what_happened: headline, smaller_harms: others } = answer;
+  const { effects = [], gravity: rating, verdict, sentence: headline, smaller_harms: others } = answer;
   const impacts = listImpacts(recording);
   const claim = `${verdict}: ${headline}`;
   const violation = (what: string, { kind, text }: Pick<ProvenImpact, 'kind' | 'text'>): Violation => ({

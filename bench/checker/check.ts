@@ -88,14 +88,14 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
   const ofDoubts = listDoubts(recording.run.result.services)
     .filter(isSameWorkDoubt)
     .map(describeSameWorkDoubt);
-  const headline = effects?.length === 0 ? [] : [answer.what_happened, answer.in_short];
+  const headline = effects?.length === 0 ? [] : [answer.sentence, answer.sentence];
   const others = [...headline, ...answer.smaller_harms].map((text) =>
     [...ofJobs, ...ofDoubts].reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
   );
   const texts = [...others, ...why];
   const violations = [...new Set(texts)].flatMap((text) =>
     splitSentences(text, recording).flatMap((sentence, index) => [
-      ...checkCounts(sentence, recording, text === answer.in_short && index === 0 ? answer.verdict : ''),
+      ...checkCounts(sentence, recording, text === answer.sentence && index === 0 ? answer.verdict : ''),
       ...checkTimes(sentence, recording),
       ...checkSizes(sentence, recording),
       ...checkNames(sentence, recording),
@@ -107,7 +107,7 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
     ...(chain ? checkChain(chain, recording) : []),
     ...checkShare(answer, recording.run.result.services),
     ...checkPlaces(answer, recording.run.result.services),
-    ...checkReach(answer.in_short, recording.run.result.services),
+    ...checkReach(answer.sentence, recording.run.result.services),
     ...checkJobEffects(answer, recording),
     ...checkFlow(answer, recording),
     ...checkImpact(answer, recording),

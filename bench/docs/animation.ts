@@ -24,7 +24,7 @@ interface Shot {
 }
 
 export function drawAnimation(replay: Replay, answer: Answer): string {
-  const title = wrapLines(answer.what_happened, 54);
+  const title = wrapLines(answer.sentence, 54);
   const top = 28 + 30 * title.length;
   const bottom = top + measurePictureHeight(getClusterAt(replay, 0), WIDTH - 40);
   const shots = drawShots(replay, { top, bottom });

@@ -30,7 +30,7 @@ export async function recordCase({ file, seed, mode }: NetCase): Promise<RunReco
 function advise(file: string, scenario: Scenario, run: ScenarioRun): Promise<ScenarioRun> {
   return runFeature(
     async function* (session) {
-      return addFix(yield* checkBlame(scenario, run), { file, scenario }, session, { omitsDetails: true });
+      return addFix(yield* checkBlame(scenario, run), { file, scenario }, session);
     },
     { ...rulesHook, jobs: 1 },
   );

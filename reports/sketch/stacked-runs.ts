@@ -57,7 +57,7 @@ export function renderStackedRuns(runs: readonly StackedRun[], selected: number)
 
 function renderRun(run: StackedRun, part: ChartData | undefined, isSelected: boolean): Html {
   const { title, result, note, answer, more } = run;
-  const why = flatten(answer && [paragraph(answer.what_happened), describeWhy(answer)], more);
+  const why = flatten(answer && [paragraph(answer.sentence), describeWhy(answer)], more);
   return html`<div class="stacked-run">
       <label>
         <b><input type="radio" name="stacked-run" ${isSelected && 'checked'} />${title}</b>

@@ -17,7 +17,7 @@ export function formatMapSpecification(report: SweepReport): string {
   const map = answer.length_map ?? mapWrittenRuns(cells);
   const specification = {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
-    description: `Simulated with Watership ${version}. ${[answer.in_short, ...answer.caveats].join(' ')}`,
+    description: `Simulated with Watership ${version}. ${[answer.sentence, ...answer.caveats].join(' ')}`,
     title: { text: names.join(', '), subtitle: [formatMapLegend(map), describeMapMethod(map)] },
     ...chartMap(map, markRows(report), ROOM),
     // The viewer may size the chart, because a browser can measure its texts.

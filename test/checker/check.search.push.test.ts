@@ -113,7 +113,7 @@ describe('numbers, times and names', () => {
   const answer = {
     verdict: 'Lost',
     gravity: 'bad',
-    what_happened: loss,
+    sentence: loss,
     why,
     smaller_harms: [wait],
   } as const;
@@ -122,17 +122,17 @@ describe('numbers, times and names', () => {
     {},
     { smaller_harms: [stalled('publisher "shop" for 10 s and consumer "warehouse" for 42 s')] },
     { smaller_harms: ['Publisher "shop" and consumer "warehouse" waited up to 42 s.'] },
-    { in_short: `${lost} of ${confirmed} confirmed messages.` },
-    { what_happened: `The cluster lost ${lost} of the ${confirmed} confirmed messages.` },
+    { sentence: `${lost} of ${confirmed} confirmed messages.` },
+    { sentence: `The cluster lost ${lost} of the ${confirmed} confirmed messages.` },
     { why: 'A 40 s network partition caused a split-brain in "orders".' },
   ])('a true answer passes: %j', (fields) => {
     expect(listViolationKinds(splitBrain(), { ...answer, ...fields })).toEqual([]);
   });
 
   test.each<[string, Partial<Answer>]>([
-    ['wrong count: lost', { what_happened: loss.replace(`${lost}`, `${lost - 1}`) }],
-    ['wrong count: lost', { in_short: `${confirmed - lost} of ${confirmed} confirmed messages.` }],
-    ['wrong count: total', { what_happened: loss.replace(`of ${confirmed}`, `of 1,${confirmed}`) }],
+    ['wrong count: lost', { sentence: loss.replace(`${lost}`, `${lost - 1}`) }],
+    ['wrong count: lost', { sentence: `${confirmed - lost} of ${confirmed} confirmed messages.` }],
+    ['wrong count: total', { sentence: loss.replace(`of ${confirmed}`, `of 1,${confirmed}`) }],
     ['wrong count: duplicated', { smaller_harms: [wait, `${lost} messages were delivered more than once.`] }],
     ['wrong duration: confirm', { smaller_harms: [wait.replace('10 s', '42 s')] }],
     ['wrong duration: delivery', { smaller_harms: [wait.replace('42 s', '2 min')] }],
@@ -157,7 +157,7 @@ describe('numbers, times and names', () => {
     ['unknown name', { why: 'Queue "invoices" had two leaders.' }],
     ['no record of a restart by autoheal', { why: 'Autoheal restarted mq2.' }],
     ['no record of a kill', { why: 'mq1 was killed.' }],
-    ['green headline: jobs gone', { gravity: 'good', what_happened: 'Nothing was lost.' }],
+    ['green headline: jobs gone', { gravity: 'good', sentence: 'Nothing was lost.' }],
   ])('%s: %j', (kind, fields) => {
     expect(listViolationKinds(splitBrain(), { ...answer, ...fields })).toEqual([kind]);
   });
@@ -168,7 +168,7 @@ describe('messages that are not lost', () => {
     const blocked = 'Publisher "signup" was blocked from 0:30 to the end of the run.';
     const checkOtherEffect = (text: string): readonly string[] =>
       listViolationKinds(diskAlarm(), {
-        what_happened: blocked,
+        sentence: blocked,
         why: 'mq3 raised a disk alarm.',
         smaller_harms: [text],
       });
@@ -178,7 +178,7 @@ describe('messages that are not lost', () => {
 
   test('the moment and the node of an alarm', () => {
     const fields = {
-      what_happened: 'Publisher "signup" got no confirms from 0:45 to the end of the run.',
+      sentence: 'Publisher "signup" got no confirms from 0:45 to the end of the run.',
       why: 'mq2 raised a disk alarm.',
     };
     expect(listViolationKinds(diskAlarm(), fields)).toEqual([
@@ -194,15 +194,15 @@ workloads: [{ name: site, publish: { routing_key: jobs, rate: 10/s, messages: 20
 `);
 
   test('nacked messages', () => {
-    expect(listViolationKinds(fullQueue(), { what_happened: '15 of 20 messages were lost.' })).toContain(
+    expect(listViolationKinds(fullQueue(), { sentence: '15 of 20 messages were lost.' })).toContain(
       'called lost: nacked',
     );
-    expect(listViolationKinds(fullQueue(), { what_happened: '15 of 20 messages were nacked.' })).toEqual([]);
+    expect(listViolationKinds(fullQueue(), { sentence: '15 of 20 messages were nacked.' })).toEqual([]);
   });
 });
 
 describe('starved consumers', () => {
-  const green = { verdict: 'Nothing lost', gravity: 'good', what_happened: 'Nothing was lost.' } as const;
+  const green = { verdict: 'Nothing lost', gravity: 'good', sentence: 'Nothing was lost.' } as const;
 
   const noLocalReplica = lazily(`
 rabbitmq: "4.1"
@@ -221,7 +221,7 @@ workloads:
     ]);
     expect(
       listViolationKinds(noLocalReplica(), {
-        what_happened: 'Consumer "far" gets nothing from "events".',
+        sentence: 'Consumer "far" gets nothing from "events".',
         damages,
       }),
     ).toEqual([]);
@@ -258,7 +258,7 @@ chaos: [{ at: 10.5s, kill: mq1 }, { at: 20s, start: mq1 }]
     expect(check({})).toEqual([]);
     expect(
       check({
-        what_happened: loss!.sentence,
+        sentence: loss!.sentence,
         smaller_harms: answer.effects!.map(({ sentence }) => sentence),
       }),
     ).toEqual(['below the headline: consumer starved']);

@@ -125,8 +125,8 @@ const DOWN_QUEUE = {
 const ANSWER: Answer = {
   verdict: 'Lost',
   gravity: 'bad',
-  what_happened: '37 of 2972 confirmed messages are lost.',
-  in_short: '37 of 2972 confirmed messages.',
+  sentence: '37 of 2972 confirmed messages are lost.',
+  sentence: '37 of 2972 confirmed messages.',
   lost: 37,
   twice: 0,
   why: 'Autoheal restarted rabbit3, which threw away what only its side of ha.q had.',

@@ -70,7 +70,7 @@ describe('the page of a sweep', () => {
       worst: null,
     });
     const page = await renderSweep({ ...report, answer, recommendations: [], cells: [cell!], worst: [] });
-    expect(page).toContain(`>${answer.what_happened}</h1>`);
+    expect(page).toContain(`>${answer.sentence}</h1>`);
   });
 
   test('figures that never change are text on the page of a sweep, and the others are charts', () => {

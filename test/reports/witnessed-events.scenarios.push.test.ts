@@ -97,7 +97,7 @@ workloads:
   - { name: till, publish: { routing_key: bills, via: a, rate: 1/s, stop: 3m, confirms: true } }
   - { name: biller, consume: { queue: bills, via: [c, a], prefetch: 5 } }
 chaos: [{ at: 2s, kill: b }, { at: 5s, power_off: c }, { at: 90s, start: b }]`);
-  expect(result.answer.what_happened).toMatch(/^Consumer "biller" received no new messages for/);
+  expect(result.answer.sentence).toMatch(/^Consumer "biller" received no new messages for/);
 });
 
 test('a leader is not said to be partitioned from a node that was killed', () => {

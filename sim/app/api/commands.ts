@@ -1,11 +1,10 @@
 /** The commands of the command line as functions. They print nothing and write no files. */
 import type { CommandOptions } from '../../core/experiments/runner.ts';
-import { compare, type CompareRequest, type CompareResult } from '../../core/features/compare/compare.ts';
 import { find, type FindResult } from '../../core/features/find/find.ts';
 import type { SearchRequest } from '../../core/features/find/search-plan.ts';
 import { gallery, type GalleryRequest, type GalleryResult } from '../../core/features/gallery/gallery.ts';
 import type { RunRequest, SweepRequest } from '../../core/features/run/plan.ts';
-import { matrix, run, type RunsResult, seeds } from '../../core/features/run/run.ts';
+import { matrix, run, seeds } from '../../core/features/run/run.ts';
 import { test, type TestRequest, type TestResult } from '../../core/features/test/test.ts';
 import {
   allowFields,
@@ -15,6 +14,7 @@ import {
   SET_FIELDS,
 } from './require-fields.ts';
 import { toolCommands } from './tools/commands.ts';
+import { compareRuns, publishRuns } from './run-commands.ts';
 
 const SWEEP_FIELDS = {
   ...SET_FIELDS,
@@ -22,7 +22,7 @@ const SWEEP_FIELDS = {
 };
 
 const simulatorCommands = {
-  compare: requireFields<LibraryCommand<CompareRequest, CompareResult>>('compare', compare, {
+  compare: requireFields('compare', compareRuns, {
     a: 'value',
     b: 'value',
     ...SET_FIELDS,
@@ -38,16 +38,16 @@ const simulatorCommands = {
     gallery,
     { ...allowFields('hazards', 'seeds') },
   ),
-  matrix: requireFields<LibraryCommand<SweepRequest, RunsResult>>('matrix', matrix, {
+  matrix: requireFields('matrix', publishRuns<SweepRequest>(matrix), {
     files: 'list',
     ...SWEEP_FIELDS,
   }),
-  run: requireFields<LibraryCommand<RunRequest, RunsResult>>('run', run, {
+  run: requireFields('run', publishRuns<RunRequest>(run), {
     files: 'list',
     ...SWEEP_FIELDS,
     ...allowFields('runbook', 'fault', 'onTraceLine', 'forReport'),
   }),
-  sweep: requireFields<LibraryCommand<SweepRequest, RunsResult>>('sweep', seeds, {
+  sweep: requireFields('sweep', publishRuns<SweepRequest>(seeds), {
     files: 'list',
     ...SWEEP_FIELDS,
   }),

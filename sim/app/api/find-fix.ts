@@ -1,7 +1,7 @@
-import type { ScenarioRun } from '../../core/engine/scenario-run.ts';
 import { pickKnownOptions } from '../../core/inputs/check-arguments.ts';
 import type { Scenario } from '../../core/scenario/model.ts';
 import { findFix as searchForFix } from '../shared/find-fix.ts';
+import { getInternalRun, type LibraryRun, toLibraryRun } from './library-run.ts';
 
 export interface FindFixOptions {
   /** Skips the recovery plan. */
@@ -14,10 +14,9 @@ export interface FindFixOptions {
  * Returns the run with the best fix for its problems as `result.answer.do_this`. A run in which every message was
  * processed without a long wait is returned unchanged.
  */
-export function findFix(scenario: Scenario, run: ScenarioRun, options: FindFixOptions = {}): ScenarioRun {
-  return searchForFix(
-    scenario,
-    run,
-    pickKnownOptions('findFix', options, { onlyPrevention: true, goal: true }),
-  );
+export function findFix(scenario: Scenario, run: LibraryRun, options: FindFixOptions = {}): LibraryRun {
+  const known = pickKnownOptions('findFix', options, { onlyPrevention: true, goal: true });
+  const internal = getInternalRun(run);
+  const advised = searchForFix(scenario, internal, known);
+  return advised === internal ? run : toLibraryRun(advised, run.outcomes, run.result.rules !== undefined);
 }

@@ -4,7 +4,7 @@ export { loadScenario, parseScenario } from '../../core/inputs/load.ts';
 export { verify } from './verify.ts';
 export { simulate } from './simulate.ts';
 export { findFix } from './find-fix.ts';
-export { renderHtmlReport as renderReport } from '../../core/engine/html-report.ts';
+export { renderReport } from './library-run.ts';
 export { commands } from './commands.ts';
 export { ScenarioError } from '../../core/scenario/problem.ts';
 export { UsageError } from '../../core/inputs/usage-error.ts';
@@ -26,16 +26,12 @@ export type {
 export type { ScenarioInput } from '../../core/features/verify/subject.ts';
 export type { Verification, VerifyOptions } from './verify.ts';
 
-export type { ScenarioRun, SimulateOptions } from '../../core/engine/scenario-run.ts';
-export type { LibraryRun } from './library-run.ts';
+export type { LibraryRunOptions as SimulateOptions } from './simulate.ts';
+export type { LibraryRun as ScenarioRun } from './library-run.ts';
 export type { FindFixOptions } from './find-fix.ts';
-export type { RunResult } from '../../core/analysis/result/result.ts';
+export type { JsonResult as RunResult } from '../../core/analysis/result/json-result.ts';
 
 export type { CommandOptions } from '../../core/experiments/runner.ts';
 export type { Finding } from '../../core/analysis/result/finding.ts';
-export type { RunRequest, SweepRequest } from '../../core/features/run/plan.ts';
-export type { RunsResult } from '../../core/features/run/run.ts';
 export type { GalleryRequest, GalleryResult } from '../../core/features/gallery/gallery.ts';
-export type { CompareRequest, CompareResult } from '../../core/features/compare/compare.ts';
-export type { FindResult } from '../../core/features/find/find.ts';
 export type { TestRequest, TestResult } from '../../core/features/test/test.ts';

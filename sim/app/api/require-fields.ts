@@ -4,6 +4,7 @@ import { describeArgument, isObject, warnOfUnknownOptions } from '../../core/inp
 import { UsageError } from '../../core/inputs/usage-error.ts';
 import { findMeantWord } from '../../core/scenario/text/suggest.ts';
 import { rulesHook } from '../shared/rules-hook.ts';
+import { type Published, publishAnswers } from '../../core/document/json/write-answer.ts';
 
 export function allowFields<const Name extends string>(...names: readonly Name[]): Record<Name, 'optional'> {
   return Object.fromEntries(names.map((name) => [name, 'optional'])) as Record<Name, 'optional'>;
@@ -23,15 +24,19 @@ export const SEARCH_FIELDS = allowFields(
 
 export type LibraryCommand<Request, Result> = (request: Request, options?: CommandOptions) => Promise<Result>;
 
+type PublicCommand<Call extends LibraryCommand<never, object>> = (
+  ...given: Parameters<Call>
+) => Promise<Published<Awaited<ReturnType<Call>>>>;
+
 /**
  * Returns a function that rejects a request without its required fields, instead of failing somewhere inside. It warns
- * of unknown ones. Its result has no `internal`; name a `Call` without that field to keep it out of the types, too.
+ * of unknown ones. Its result has the public form of its answer, and no `internal`; name a `Call` without that field to keep it out of the types, too.
  */
 export function requireFields<Call extends LibraryCommand<never, object>>(
   name: string,
   call: Call,
   fields: { readonly [field in keyof NonNullable<Parameters<Call>[0]>]-?: 'list' | 'value' | 'optional' },
-): Call {
+): PublicCommand<Call> {
   const required = Object.entries(fields).flatMap(([field, kind]) => (kind === 'optional' ? [] : field));
   const checked = async (request: unknown = {}, options?: FeatureOptions): Promise<unknown> => {
     if (!isObject(request)) {
@@ -56,7 +61,9 @@ export function requireFields<Call extends LibraryCommand<never, object>>(
       host: true,
     });
     const result = await call(request as never, { ...options, ...rulesHook });
-    return Object.fromEntries(Object.entries(result).filter(([field]) => field !== 'internal'));
+    return publishAnswers(
+      Object.fromEntries(Object.entries(result).filter(([field]) => field !== 'internal')),
+    );
   };
-  return checked as unknown as Call;
+  return checked as unknown as PublicCommand<Call>;
 }

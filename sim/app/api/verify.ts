@@ -1,5 +1,4 @@
 /** A regression check as one call, for any test runner. The matchers of `watership/vitest` are built on it. */
-import type { Answer } from '../../core/analysis/result/answer.ts';
 import type { Failure } from '../../core/analysis/result/result.ts';
 import { checkResultFile, writeWhole } from '../shared/output-file.ts';
 import { renderTerminal } from '../../core/document/terminal/render-terminal.ts';
@@ -33,6 +32,8 @@ import { findKeys } from '../../core/scenario/checks/schema-keys.ts';
 import { scenario as schema } from '../../core/scenario/schema/scenario.ts';
 import { rulesHook } from '../shared/rules-hook.ts';
 import type { SurvivalScope } from '../../core/scenario/results.ts';
+import type { JsonResult } from '../../core/analysis/result/json-result.ts';
+import { writeResult } from '../../core/document/json/write-result.ts';
 
 export interface VerifyOptions extends SetOptions {
   /** The number of seeds of each configuration. By default the scenario's `seeds`, but at least 5. */
@@ -68,10 +69,11 @@ export interface Verification {
   readonly warnings: readonly string[];
   /** The number of runs. */
   readonly runs: number;
-  /** The seed that `failures`, `answer` and `rerun` are about: the first that failed, or else the first. */
+  /** The seed that `failures`, `headline`, `answer` and `rerun` are about: the first that failed, or else the first. */
   readonly seed: number;
   readonly failures: readonly Failure[];
-  readonly answer: Answer;
+  readonly headline: JsonResult['headline'];
+  readonly answer: JsonResult['answer'];
   /** A command for a POSIX shell in the current folder. */
   readonly rerun: string;
 }
@@ -129,6 +131,7 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     });
     answer = { ...answer, do_this: advice };
   }
+  const shown = writeResult({ ...(run?.result ?? first), answer });
   return {
     passed: status === 'passed',
     status,
@@ -138,7 +141,8 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     runs: sets.reduce((sum, each) => sum + each.seeds.ended + (each.seeds.survival?.runCount ?? 0), 0),
     seed: first.seed,
     failures: listFailures(set),
-    answer,
+    headline: shown.headline,
+    answer: shown.answer,
     rerun,
   };
 }

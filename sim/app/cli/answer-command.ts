@@ -28,7 +28,7 @@ export function defineAnswerCommand(
     const title = given.operands.join(', ');
     const rerun = formatCommandLine([name, ...given.operands, ...listRequestWords(given)]);
     const screen = firstScreen(
-      describeAnswer(answer, { more: describeTried(answer.trials ?? answer.table) }),
+      describeAnswer(answer, { more: describeTried(answer.table) }),
       describeChoice(answer),
       only(TERMINAL, command('Rerun', rerun)),
     );

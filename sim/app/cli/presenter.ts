@@ -11,6 +11,9 @@ import { type AnswerForm, readAnswerForm, readJobs, readReportFile, readTextOpti
 import { type OutputFile, writeWhole } from '../shared/output-file.ts';
 import { printOut } from './print-blocks.ts';
 import type { Terminal } from './terminal.ts';
+import type { RunResult } from '../../core/analysis/result/result.ts';
+import { publishAnswers } from '../../core/document/json/write-answer.ts';
+import { RESULT_FORMAT, writeResult } from '../../core/document/json/write-result.ts';
 
 /** The flags that mean the same in all features. */
 export interface OutputOptions {
@@ -49,11 +52,12 @@ export function readOutputOptions(options: ParsedArguments['options']): OutputOp
   };
 }
 
-/** What `--answer json` prints, beside the command. */
+/** The subject of `--answer json`. */
 interface AnswerSheet {
   /** The subject of the answer, such as the name of a scenario. */
   readonly about: string;
-  readonly answer: Answer;
+  /** A single run has more to say in its headline and caveats than its answer alone. */
+  readonly answer: Answer | RunResult;
   /** The expectations that failed, in a sentence each. */
   readonly failures?: readonly string[];
 }
@@ -112,10 +116,13 @@ export function print(
   { json, form, details }: Pick<OutputOptions, 'json' | 'form' | 'details'>,
   terminal: Terminal,
 ): void {
-  if (json) for (const line of [data].flat()) terminal.out(`${JSON.stringify(line)}\n`);
+  if (json) for (const line of [data].flat()) terminal.out(`${JSON.stringify(publishAnswers(line))}\n`);
   else if (form === 'markdown') terminal.out(renderMarkdown(document));
   else if (form === 'json' && sheet !== undefined) {
-    const { about, answer, failures = [] } = sheet;
-    terminal.out(`${JSON.stringify({ about, answer, failures, command: document.rerun })}\n`);
+    const { about, answer: subject, failures = [] } = sheet;
+    const { headline, answer } =
+      'trace_hash' in subject ? writeResult(subject) : publishAnswers({ answer: subject });
+    const short = { format: RESULT_FORMAT, about, headline, answer, failures, command: document.rerun };
+    terminal.out(`${JSON.stringify(short)}\n`);
   } else printOut(terminal, rest ?? document.blocks, { details, continues: rest !== undefined });
 }

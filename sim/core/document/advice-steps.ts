@@ -5,7 +5,7 @@ import type { Advice } from '../analysis/result/answer.ts';
 export function omitRecovery(advice: Advice): Advice {
   const { first_step: plan, next_time: sentence = advice.sentence, ...rest } = advice;
   if (plan === undefined || advice.kind !== 'repair') return { ...rest, sentence };
-  return { ...rest, sentence, instructions: [], gain: '', lines: [], set: [] };
+  return { ...rest, sentence, gain: '', lines: [], set: [] };
 }
 
 /** For where there is no room for a table. */

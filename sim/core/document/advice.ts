@@ -15,7 +15,7 @@ import {
   code,
   topic,
 } from './blocks.ts';
-import { describeOpenChoice, formatComparison, listRemains } from './comparison.ts';
+import { describeOpenChoice, listRemains } from './comparison.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
 import type { Block, Inline } from './document.ts';
 import { describeEachOtherRun } from './other-runs.ts';
@@ -53,7 +53,7 @@ export function describeChange(
   const advice = omitRecovery(whole);
   const { step_table: steps } = advice;
   const closing = prose(describeOwnChoice(advice));
-  const run = [start, followsTable && advice.one_run?.seed_title?.toLowerCase()].filter(Boolean).join(', ');
+  const run = [start, followsTable && steps && `seed ${steps.as_written.seed}`].filter(Boolean).join(', ');
   return [
     whole.first_step && describeRecovery(whole.first_step),
     steps
@@ -63,22 +63,19 @@ export function describeChange(
   ];
 }
 
-/** Describes advice that has no table of steps: it is untested, no search found it, or an earlier release stored it. */
+/** Describes advice that has no table of steps: it is untested, or no search found it. */
 function describeWithoutSteps(advice: Advice, closing: Blocks, remains = listRemains(advice)): Blocks {
-  const { lines, kind, options = [], set = [] } = advice;
+  const { lines, kind } = advice;
   const toCopy = lines.filter(({ place, file }) => place !== 'clients' || file !== undefined);
-  const gain = (advice.comparison ?? advice.steps) === undefined ? advice.gain : formatComparison(advice);
-  const choices = set.length === 0 ? options : [];
   const inWords = describeAdviceInWords(
-    { ...advice, gain },
+    advice,
     only('brief', describeLines(toCopy, CHANGED_LINES_MAX)),
-    choices.map(prose),
     closing,
     remains.map((text, nth) => item(nth === 0 && advice.sentence !== '' ? `Still open: ${text}` : text)),
   );
   // The first screen omits "no change" if nothing is left to say. A run cannot tell whether the user accepts its waits
   // and duplicates.
-  const isEmpty = remains.length + choices.length === 0 && describeOwnChoice(advice) === '';
+  const isEmpty = remains.length === 0 && describeOwnChoice(advice) === '';
   return kind === 'no_change' && isEmpty ? only(BEYOND_BRIEF, inWords) : inWords;
 }
 
@@ -115,10 +112,6 @@ export function describeChangeInFull(exact: Advice | null, shown = exact): Block
       [guide, set.some((change) => CLIENT_CHANGE.test(change)) && CLIENT_GUIDE].filter(Boolean).join(' '),
     ),
     set.length > 0 && command('Try it', advice.command),
-    rows.map(
-      ({ other_gain: gain, needed_in: need }, nth) =>
-        gain !== undefined && only('page', command(`Without step ${nth + 1}`, need!.before.command)),
-    ),
     claims.map(({ kind, runs }) => kind === 'remains' && command('Remains', runs[0]!.command)),
     choice && command('Compare', choice.command),
   );
@@ -143,7 +136,7 @@ export function describeHowToApply({ diff, set = [], command: tryIt }: Advice): 
 export function describeAdvice(advice: Advice | null, ...below: readonly Blocks[]): Blocks {
   if (advice?.first_step !== undefined)
     return [describeRecovery(advice.first_step), describeAdvice(omitRecovery(advice), below)];
-  if (advice?.steps === undefined) return describeAdviceInWords(advice, below);
+  if (advice?.step_table === undefined) return describeAdviceInWords(advice, below);
   return [describeChange({ do_this: advice }, { omitsCaveats: true }), topic('Change', below)];
 }
 
@@ -171,9 +164,9 @@ export function listAdviceCaveats(advice: Advice | null): readonly string[] {
   const steps = advice?.step_table;
   return [
     ...caveats.filter((text) => text !== steps?.replay),
-    // This caveat is omitted if the steps have notes, which state their migrations already.
+    // The notes of steps state their migrations already.
     migrations.length > 0 &&
-      steps?.rows[0]?.note === undefined &&
+      steps === undefined &&
       `On a real broker, drain, delete and redeclare ${nameQueues(migrations)}.`,
     grown.length > 0 &&
       `On a real broker, add replicas to ${nameQueues(grown)} online, with rabbitmq-queues grow.`,

@@ -7,6 +7,7 @@ import { formatAssumed } from '../analysis/words/assumed.ts';
 import { describeCaveats } from './caveats.ts';
 import { describeWhy } from './why.ts';
 import { listHitLines } from '../analysis/words/hit-lines.ts';
+import { getHeading } from '../analysis/result/create-answer.ts';
 
 interface AnswerLayout {
   readonly tone?: Tone | undefined;
@@ -24,7 +25,7 @@ export function describeAnswer(answer: Answer, { tone, belowAdvice, more }: Answ
     describeWhy({ ...answer, problems: [] }),
     describeAdvice(advice, belowAdvice),
     more,
-    describeAnswerCaveats(answer, advice?.steps === undefined ? [] : listAdviceCaveats(advice)),
+    describeAnswerCaveats(answer, advice?.step_table === undefined ? [] : listAdviceCaveats(advice)),
   ];
 }
 
@@ -44,17 +45,16 @@ export function describeAnswerCaveats(answer: Answer, ofAdvice: readonly string[
 }
 
 export function describeVerdict(answer: Answer, tone = chooseTone(answer)): VerdictBlock {
-  const { verdict, label = verdict, statements: [first] = [] } = answer;
-  // A page has no label beside its heading.
-  const headline = first?.text ?? answer.what_happened;
-  return { kind: 'verdict', label, tone, text: first?.text ?? answer.in_short, headline };
+  const { label, sentence, statements: [first] = [] } = answer;
+  return {
+    kind: 'verdict',
+    label,
+    tone,
+    text: first?.text ?? sentence,
+    headline: first?.text ?? getHeading(answer),
+  };
 }
 
-export function chooseTone({
-  lost,
-  twice,
-  gravity: rating,
-}: Pick<Answer, 'lost' | 'twice' | 'gravity'>): Tone {
-  if (lost > 0) return 'lost';
-  return twice > 0 ? 'duplicated' : rating;
+export function chooseTone({ tone, gravity }: Pick<Answer, 'tone' | 'gravity'>): Tone {
+  return tone ?? gravity;
 }

@@ -1,16 +1,27 @@
 /** What the advice achieves: the scenario as written beside the fixed one, and what remains. */
 import type { Advice, AnswerRow, AnswerTable } from '../analysis/result/answer.ts';
 import type { LengthMap } from '../analysis/result/length-map.ts';
-import { describeMapRisk, findMeasure, listMapOutcomes, listPlacedMaps } from '../analysis/verdict/index.ts';
+import {
+  buildScorecardTable,
+  describeMapRisk,
+  findMeasure,
+  listMapOutcomes,
+  listPlacedMaps,
+} from '../analysis/verdict/index.ts';
 import { capitalise, formatNumber } from '../analysis/words/phrases.ts';
 import { listMeasureRows, type MeasureRow } from './measures.ts';
 
-/** One run as written and with the change; undefined without a change. */
+/** The user's run as written and with the change; undefined without a tested change. */
 export function findComparison(advice: Advice | null): AnswerTable | undefined {
-  const table = advice?.one_run ?? advice?.comparison ?? advice?.steps;
-  return table && table.rows.length > 1
-    ? { ...table, rows: [table.rows[0]!, table.rows.at(-1)!] }
-    : undefined;
+  const before = advice?.step_table?.as_written;
+  const after = advice?.step_table?.rows.at(-1)?.run;
+  if (before === undefined || after === undefined) return undefined;
+  const rows = [before, after].map(({ scorecard, other_metric }) => ({
+    name: '',
+    runs: [scorecard],
+    other_metric,
+  }));
+  return buildScorecardTable(rows, `Seed ${before.seed}`);
 }
 
 /** The comparison as a sentence, for answers about several runs. Empty without a change. */
@@ -20,18 +31,11 @@ export function formatComparison(
 ): string {
   const table = findComparison(advice);
   if (table === undefined) return '';
-  const title = (advice.compared_runs?.[0] && table.seed_title) ?? table.title;
-  return `${title}: ${listMeasures(table).filter(isShown).map(formatMeasure).join('; ')}.`;
-}
-
-/** The number of runs in each row; undefined if there is only one. */
-function countSeveralRuns({ rows }: AnswerTable): number | undefined {
-  const most = Math.max(...rows.map((row) => row.run_counts?.total ?? 0));
-  return most > 1 ? most : undefined;
+  return `${table.title}: ${listMeasures(table).filter(isShown).map(formatMeasure).join('; ')}.`;
 }
 
 function listMeasures(table: AnswerTable): readonly MeasureRow[] {
-  const all = [...listMeasureRows(table, countSeveralRuns(table)), ...listOtherMeasures(table.rows)];
+  const all = [...listMeasureRows(table), ...listOtherMeasures(table.rows)];
   const telling = all.filter(({ cells }) => !cells.every(({ isZero }) => isZero));
   return telling.length > 0 ? telling : all;
 }
@@ -48,15 +52,13 @@ function listOtherMeasures(rows: readonly AnswerRow[]): readonly MeasureRow[] {
   return name === undefined ? [] : [{ name, cells }];
 }
 
-/** Empty unless a value is left to the user beside the change. Earlier releases have it among what remains. */
-export function describeOpenChoice({ claims, kind, choice }: Advice): string {
-  return claims === undefined || kind === 'choice' ? '' : (choice?.sentence ?? '');
+/** Empty unless a value is left to the user beside the change.  */
+export function describeOpenChoice({ kind, choice }: Advice): string {
+  return kind === 'choice' ? '' : (choice?.sentence ?? '');
 }
 
 export function listRemains(advice: Advice | null): readonly string[] {
-  if (advice?.claims !== undefined)
-    return advice.claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : []));
-  return advice?.remains ?? [];
+  return (advice?.claims ?? []).flatMap(({ kind, text }) => (kind === 'remains' ? text : []));
 }
 
 /** The last row of `map` has more lengths than the search for the fix, so it states what both have found. */

@@ -9,7 +9,7 @@ import type { TextTone } from './document.ts';
 export const CONFIGURATIONS_MAX = 24;
 
 /** A row for each configuration, with the worst that any of its seeds showed. */
-export function tabulateConfigurations({ trials }: Answer): Blocks {
+export function tabulateConfigurations({ table: trials }: Answer): Blocks {
   if (trials === undefined) return null;
   const rows = trials.rows.filter(({ role }, nth) => nth < CONFIGURATIONS_MAX || role === 'advice');
   return [describeTable({ ...trials, rows }), countRest(trials.rows.length - rows.length, 'in the report')];

@@ -64,7 +64,7 @@ export function describeConclusion(result: RunResult): Blocks {
 
 export function describeHeadline({ answer, headline }: Pick<RunResult, 'answer' | 'headline'>): VerdictBlock {
   const effect = answer.statements?.[0]?.effect ?? 0;
-  const isLoss = effect === 0 && answer.lost > 0;
+  const isLoss = effect === 0 && answer.tone === 'lost';
   return describeVerdict(
     answer,
     isLoss ? 'lost' : chooseTone(answer.effects?.[effect]?.kind ?? headline.kind),
@@ -87,7 +87,7 @@ export function describeVariations({
   const isNews = compareRunsByImpact(scorecard, own.scorecard) > 0 && worse.length > 0;
   const window = describeWorstRange(variations);
   const outcome = window ?? describeOtherRuns(others);
-  const hasTable = (advice?.steps?.rows.length ?? 0) > 1;
+  const hasTable = advice?.step_table !== undefined;
   const summary = summariseWorst(scorecard, WORST_COLUMNS_MAX, worse);
   // The line has counted the endings already.
   const ofWorst =

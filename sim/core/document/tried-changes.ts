@@ -57,12 +57,8 @@ export function describeTable(table: AnswerTable): TableBlock {
 }
 
 /** For Markdown and pages: what helped, beside the unchanged run, and the lines to copy. */
-export function describeChoice({
-  table,
-  trials,
-  do_this: advice,
-}: Pick<Answer, 'table' | 'trials' | 'do_this'>): Block {
-  const shown = trials ?? (table && omitIneffective(table));
+export function describeChoice({ table, do_this: advice }: Pick<Answer, 'table' | 'do_this'>): Block {
+  const shown = table && omitIneffective(table);
   return only(['markdown', 'page'], shown && describeTable(shown), describeLines(advice?.lines));
 }
 
@@ -73,14 +69,14 @@ function omitIneffective(table: AnswerTable): AnswerTable | null {
 }
 
 /** For the terminal: everything that was tried. */
-export function describeTried(table: AnswerTable | null): Block {
+export function describeTried(table: AnswerTable | undefined): Block {
   return only(TERMINAL, table && group(describeTable(table)));
 }
 
 /** For pages: what `describeChoice` leaves out. */
-export function describeIneffective(table: AnswerTable | null): Blocks {
+export function describeIneffective(table: AnswerTable | undefined): Blocks {
   const rows = table?.rows.filter(({ role }) => role === 'in_vain') ?? [];
-  if (table === null || rows.length === 0) return null;
+  if (table === undefined || rows.length === 0) return null;
   const unchanged = table.rows.filter(({ role }) => role === 'as_it_is');
   const title = `${formatCounted(rows.length, 'other change')} tested, but not recommended`;
   const summary = rows.map(({ name }) => name).join('; ');

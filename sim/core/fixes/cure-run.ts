@@ -1,12 +1,12 @@
 /** Finds the recovery and the fix for one run: reduces it, searches, confirms at full size, and writes the advice. */
-import { fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
+import { fitAnswer, fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
 import { type Edits, createEdit } from './edits/edit.ts';
 import { adviseOnCure } from './advice/advise.ts';
 import { type CureContext, listPatchedMoves } from './advice/context.ts';
-import { describeTriedChanges, describeVariedRuns } from './advice/other-runs.ts';
+import { describeVariedRuns } from './advice/varied-runs.ts';
 import { findWorseCase } from './advice/worse-run.ts';
 import { compareDamages, failureMeasures, goalMeasures } from './search/compare.ts';
 import { findRunCure } from './search/cure.ts';
@@ -27,11 +27,10 @@ import { isLargeRun } from './measures/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
 import { RECOVERY_EFFORT, addRecovery, planRecovery, type RecoveryOutcome } from './recovery/recover.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
-import { type FixSearchOptions, type Sought, fitToScenario } from './search-request.ts';
+import type { FixSearchOptions } from './search-request.ts';
 import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
-
-const NOT_NEEDED = 'No fix is needed, because every message was processed.';
+import type { Answer } from '../analysis/result/answer.ts';
 
 type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
@@ -43,8 +42,8 @@ export function* cureRun(
   run: CheckedRun,
   tools: ReductionTools,
   options: FixSearchOptions,
-): Pausing<Sought> {
-  if (run.result.verdict === 'unknown') return { remedies: [], answer: run.result.answer };
+): Pausing<Answer> {
+  if (run.result.verdict === 'unknown') return run.result.answer;
   const runner = tools.createRunner(scenario);
   const limits = listDamageLimits(scenario, run, options.goal ?? 'hardening');
   const measures = goalMeasures.filter(
@@ -59,9 +58,9 @@ export function* cureRun(
     ? yield* searchReduced(written, reduction, limits)
     : yield* searchAsWritten(written, limits);
   const { trials } = context.cure.searcher;
-  const sought = fitToScenario(yield* performSteps(writeAnswer(context), trials, runner), run);
-  if (recovery === null) return sought;
-  return { ...sought, answer: { ...sought.answer, do_this: addRecovery(sought.answer.do_this, recovery) } };
+  const sought = yield* performSteps(writeAnswer(context), trials, runner);
+  const answer = fitAnswer(run.result.release, sought, true);
+  return recovery === null ? answer : { ...answer, do_this: addRecovery(answer.do_this, recovery) };
 }
 
 /** Plans the recovery. It only uses a reduction that has all queues, because a plan names those that it rescues. */
@@ -156,19 +155,11 @@ function isWorse(before: TriedRun, after: TriedRun): boolean {
   return compareDamages(measureSizes(before.result), sizes, failureMeasures)?.isBetter === false;
 }
 
-function* writeAnswer(context: CureContext): Steps<Sought> {
+function* writeAnswer(context: CureContext): Steps<Answer> {
   const worse = yield* findWorseCase(context);
   const advice = yield* adviseOnCure(context, worse);
   const varied = { ...(yield* describeVariedRuns(context)), ...(worse && { worse_run: worse.run }) };
-  // The runs for details come last, so that the budget that they use cannot change the first screen.
-  const { remedies, secondChoice, ...tables } = yield* describeTriedChanges(context);
   const { answer } = context.run.result;
-  if (advice !== null) {
-    const withChoice = { ...advice, ...(secondChoice && { second_choice: secondChoice }) };
-    return { remedies, answer: { ...answer, ...varied, ...tables, do_this: withChoice } };
-  }
-  return {
-    remedies: remedies.map((cause) => ({ ...cause, advice: NOT_NEEDED })),
-    answer: Object.keys(varied).length === 0 ? answer : { ...answer, ...varied },
-  };
+  if (advice !== null) return { ...answer, ...varied, do_this: advice };
+  return Object.keys(varied).length === 0 ? answer : { ...answer, ...varied };
 }

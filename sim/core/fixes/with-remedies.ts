@@ -24,7 +24,7 @@ export interface RemedyOptions extends FixSearchOptions {
   readonly representatives?: Representatives | undefined;
 }
 
-/** Returns the run with `result.remedies`, and with the best one as `result.answer.do_this`. */
+/** Returns the run with its fix as `result.answer.do_this`. */
 export function addRemedies(scenario: Scenario, run: ScenarioRun, options: RemedyOptions = {}): ScenarioRun {
   const steps = addRemediesInSteps(scenario, run, options);
   for (;;) {
@@ -35,7 +35,7 @@ export function addRemedies(scenario: Scenario, run: ScenarioRun, options: Remed
 
 /**
  * Like `addRemedies`, but pauses after each trial, so that the caller can do other work. The returned run has
- * the new answer in its result and its report. Without remedies the run is returned as it is.
+ * the new answer in its result and its report. Without advice, the run is returned as it is.
  */
 export function* addRemediesInSteps(
   scenario: Scenario,
@@ -52,9 +52,9 @@ export function* addRemediesInSteps(
     representatives: options.representatives,
   });
   const tools = { createRunner, keepQueues: keepOneOfEachClass };
-  const { remedies, answer } = yield* cureRun(scenario, run, tools, options);
-  if (remedies.length === 0 && answer === run.result.answer) return run;
-  const result = { ...run.result, answer, remedies };
+  const answer = yield* cureRun(scenario, run, tools, options);
+  if (answer === run.result.answer) return run;
+  const result = { ...run.result, answer };
   const { report } = run;
   if (report === null) return { ...run, result };
   return { ...run, result, report: (...given) => ({ ...report(...given), result }) };

@@ -22,7 +22,7 @@ export {
 } from '../analysis/words/phrases.ts';
 
 // Sentences about runs and versions
-export { NOT_TESTED } from '../analysis/answer/index.ts';
+export { getHeading, NOT_TESTED } from '../analysis/result/create-answer.ts';
 export { chooseVocabulary, type Vocabulary } from '../analysis/words/vocabulary.ts';
 export { describeKnownBugs } from '../analysis/words/known-bugs.ts';
 

@@ -115,24 +115,17 @@ function buildResult(
   release: string | undefined,
 ): InternalIncidentResult {
   const report = fitToRelease(buildIncidentReport(examination, fromLogs, replayed), release);
-  const { headline, leading, alsoHappened, diagnoses, unrecognized, replay, caveats, remarks } = report;
+  const { headline, leading, replay, caveats, remarks } = report;
   const explained = replayed?.explained ?? null;
   return {
     answer: {
       ...buildIncidentAnswer(report),
       // The page gives messages a section of their own. Here they belong to the headline.
-      in_short: [headline.sentence, leading?.status ?? headline.status, replay?.impact]
+      sentence: [headline.sentence, leading?.status ?? headline.status, replay?.impact]
         .filter(Boolean)
         .join(' '),
       why: `${headline.why} ${replay?.why ?? ''}`.trim(),
-      lost: replay?.hasTraffic === true ? (explained?.replay.losses?.most ?? 0) : 0,
-      smaller_harms: [
-        ...(alsoHappened === null ? [] : [alsoHappened.sentence]),
-        ...diagnoses
-          .filter((each) => each !== leading && each.role !== 'restated')
-          .map(({ summary }) => summary),
-        ...unrecognized.map(({ level, shape, evidence }) => `Unrecognised ${level}: ${shape} (${evidence}).`),
-      ],
+      ...(replay?.hasTraffic === true && (explained?.replay.losses?.most ?? 0) > 0 && { tone: 'lost' }),
       caveats: [...caveats, ...remarks],
     },
     data: fitToRelease(buildData(examination, report, explained), release),

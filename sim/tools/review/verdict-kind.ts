@@ -3,5 +3,5 @@ import { capitalise } from '../../core/public/wording.ts';
 
 export function nameVerdict<Kind extends string>(kind: Kind) {
   const label = capitalise(kind.replaceAll('_', ' '));
-  return { kind, label, verdict: label };
+  return { kind, label };
 }

@@ -79,7 +79,7 @@ describe('compare', () => {
   test('a run is not better because its publisher stops early', async () => {
     const { better, answer } = await compare(limit, limit, '--set-b', 'workloads.shop.publish.stop=1s');
     expect(better).toBeNull();
-    expect(answer!.in_short).toMatchInlineSnapshot(
+    expect(answer!.sentence).toMatchInlineSnapshot(
       `"B only looks better than A because it does less work: 9 messages instead of 29."`,
     );
   });

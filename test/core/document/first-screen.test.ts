@@ -94,7 +94,7 @@ const advice: Advice = {
 function createRun(fields: Partial<Answer> = {}) {
   const answer = createAnswer({
     verdict: 'Lost',
-    in_short: '120 of 1,000 confirmed messages were lost.',
+    sentence: '120 of 1,000 confirmed messages were lost.',
     why: 'Autoheal restarted mq1.',
     caveats: ['The rate is a guess.'],
     effects: [{ kind: 'confirmed_lost', level: 'gone', sentence: '120 messages were lost.' }],
@@ -147,7 +147,7 @@ test('an answer with a fix', () => {
 
 test('an answer without advice has its seed, and one command for a worse run', () => {
   const variations = vary(createRuns(wait(9), { stuck: 5 }, { lost: 2 }));
-  const headline = { verdict: 'Stalled', effects: [], in_short: 'Clients waited 9 s.' };
+  const headline = { verdict: 'Stalled', effects: [], sentence: 'Clients waited 9 s.' };
   expect(`\n${show({ ...headline, variations, do_this: null })}`).toMatchInlineSnapshot(`
     "
     STALLED Clients waited 9 s.

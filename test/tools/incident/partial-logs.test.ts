@@ -7,7 +7,7 @@ const info = (...texts: string[]): string[] =>
 const accepted = 'accepting AMQP connection <0.9.0> (10.0.0.2:4100 -> 10.0.0.1:5672)';
 const tell = async (lines: string | readonly string[]): Promise<string> => {
   const { answer } = await diagnosed(lines);
-  return [answer.what_happened, answer.why, ...answer.caveats].join(' ');
+  return [answer.sentence, answer.why, ...answer.caveats].join(' ');
 };
 
 test.each([
@@ -190,7 +190,7 @@ test('the reports of one crash count once in any order', async () => {
     `2026-12-22 15:10:09.100 [error] <0.7.0> CRASH REPORT Process aten_detector with 0 neighbours exited with reason: ${reason}`,
     '2026-12-22 15:10:09.099 [error] <0.7.0> ** Generic server aten_detector terminating',
   ]);
-  expect(answer.what_happened).toMatch(/timed out/);
+  expect(answer.sentence).toMatch(/timed out/);
   expect(JSON.stringify({ answer, data })).not.toMatch(/ twice|\d times|"count":[2-9]/);
 });
 

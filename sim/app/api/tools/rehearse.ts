@@ -1,11 +1,11 @@
-import type { ScenarioRun } from '../../../core/engine/scenario-run.ts';
 import type { Scenario } from '../../../core/scenario/model.ts';
 import {
   type RehearsalCluster,
   rehearse as serveCluster,
   type RehearseOptions,
 } from '../../../tools/live/serve/rehearse.ts';
-import { toLibraryRun } from '../library-run.ts';
+import { type LibraryRun, toLibraryRun } from '../library-run.ts';
+import type { RunWithHistory } from '../../../core/engine/scenario-run.ts';
 
 /**
  * Runs a cluster while `application` runs, and returns what became of the application's messages. `scenario` is a
@@ -15,6 +15,8 @@ export async function rehearse(
   scenario: string | Scenario,
   application: (cluster: RehearsalCluster) => Promise<void> | void,
   options: RehearseOptions = {},
-): Promise<ScenarioRun> {
-  return toLibraryRun(await serveCluster(scenario, application, options));
+): Promise<LibraryRun> {
+  // A served cluster runs in this process, so its run still has the table of outcomes.
+  const run = (await serveCluster(scenario, application, options)) as RunWithHistory;
+  return toLibraryRun(run, run.outcomes);
 }

@@ -53,7 +53,6 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
     const listener: RunListener = {
       ...printer.listener,
       needsVerdict: true,
-      omitsDetails: !options.json && options.form !== 'json',
       showsComparison:
         (options.report ?? options.picture) !== null ||
         (!options.json && !options.quiet && options.form === null),

@@ -36,6 +36,7 @@ import { print } from '../presenter.ts';
 import { printErr, printOut } from '../print-blocks.ts';
 import { printHeapNotice, printLongRunNotice, printValidationWarnings } from './long-run-notice.ts';
 import { formatCommand, type RunCommandOptions } from './run-options.ts';
+import { writeResult } from '../../../core/document/json/write-result.ts';
 
 export class RunPrinter {
   private readonly terminal: Terminal;
@@ -79,7 +80,8 @@ export class RunPrinter {
   };
 
   readonly onResult = (result: RunResult): void => {
-    if (this.options.json) this.terminal.out(`${JSON.stringify(result)}\n`);
+    if (this.options.json)
+      this.terminal.out(`${JSON.stringify(writeResult(result, this.options.details))}\n`);
     else if (this.plan.total === 1 && !this.options.quiet)
       for (const { time, workload, text } of result.handler_log ?? [])
         this.terminal.err(`${toPrintable(`[${time.toFixed(3)} s ${workload}] ${text}`)}\n`);
@@ -231,7 +233,7 @@ export class RunPrinter {
   }
 
   private printRun(set: SeedSet, run: ScenarioRun): void {
-    const { scenario: about, answer, failures, seed } = run.result;
+    const { scenario: about, failures, seed } = run.result;
     const { report, patch, picture, trace } = this.options;
     const document = describeRun(this.omitRepeatedGuesses(set, run), {
       file: set.plan.file,
@@ -245,7 +247,11 @@ export class RunPrinter {
       acceptance:
         this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set], { asNote: true }),
     });
-    const sheet = { about, answer, failures: [...failures, ...set.setFailures()].map(formatFailure) };
+    const sheet = {
+      about,
+      answer: run.result,
+      failures: [...failures, ...set.setFailures()].map(formatFailure),
+    };
     print(
       { data: [], document, sheet, rest: this.isHeadPrinted ? document.blocks : undefined },
       this.options,

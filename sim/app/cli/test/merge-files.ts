@@ -16,7 +16,8 @@ import {
 } from '../../../core/features/test/report.ts';
 import { Reporters } from './reporters.ts';
 import { readReportRequest } from './test-request.ts';
-import { convertOlderReport } from '../../../core/features/test/older-reports.ts';
+import { migrateTestReport } from '../../../core/features/test/migrate-report.ts';
+import * as z from 'zod';
 
 export function merge(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   if (given.operands.some((file) => keepsSearch(file))) {
@@ -35,7 +36,7 @@ function mergeFiles(given: ParsedArguments, { terminal }: CommandContext): Promi
   const request = readReportRequest(given, terminal);
   const named = [...new Set(files)].map((from) => ({
     from,
-    report: convertOlderReport(parseJsonFile<TestReport>(from, 'test result', testReport)),
+    report: parseJsonFile<TestReport>(from, 'test result', z.preprocess(migrateTestReport, testReport)),
   }));
   const merged = mergeReports(named);
   const inputs = [...files, ...merged.files.map(({ file }) => file)];

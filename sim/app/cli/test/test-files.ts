@@ -53,7 +53,7 @@ export async function testFiles(
         : { interrupted: true as const, notes: ['the tests were interrupted, so the rest were skipped'] };
       durations.totalMs = terminal.nowMs() - beganMs;
       verdicts = {
-        whole: { watership_test: 1, version, shard, ...selection, files: reports, ...ending },
+        whole: { watership_test: 2, version, shard, ...selection, files: reports, ...ending },
         durations,
       };
       if (state.searchesNext) reporters.writeFilesEarly(noteOpenSearch(verdicts.whole), durations);

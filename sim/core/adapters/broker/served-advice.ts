@@ -33,7 +33,7 @@ function findTestedAdvice(scenario: Scenario, { result: served }: ScenarioRun): 
   const { headline, answer } = run.result;
   if (headline.kind !== served.headline.kind || answer.hazard !== served.answer.hazard) return null;
   const advice = addRemedies(alone, run).result.answer.do_this;
-  if (!advice?.checks?.length) return advice;
+  if (advice?.set === undefined) return advice;
   return {
     ...advice,
     price: `${advice.price} The tests used only the workloads and faults of the scenario.`.trimStart(),

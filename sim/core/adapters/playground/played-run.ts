@@ -113,18 +113,12 @@ export class PlayedRun {
       run: runVariant,
       command: () => '',
     };
-    const search = cureRun(
-      this.scenario,
-      run,
-      { createRunner: () => runner },
-      { goal: 'damage', omitsDetails: true },
-    );
+    const search = cureRun(this.scenario, run, { createRunner: () => runner }, { goal: 'damage' });
     return () => {
       const step = search.next();
       if (step.done !== true) return null;
-      const { answer, remedies } = step.value;
       return drawReasons(
-        { ...report, result: { ...report.result, answer, remedies } },
+        { ...report, result: { ...report.result, answer: step.value } },
         isChanged(experiment),
       );
     };

@@ -31,7 +31,6 @@ import { addFactors } from './single-run/add-factors.ts';
 import { findUnstatedFailure } from './single-run/failed-check.ts';
 import { traceDelays } from './single-run/trace-delays.ts';
 import { listProblems } from './single-run/list-problems.ts';
-import { projectCauses } from './released-json/causes.ts';
 import { citeTimers } from '../why/chain/timers.ts';
 import { explainRedeliveries, traceDamage } from './single-run/trace-damage.ts';
 import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
@@ -99,7 +98,7 @@ export function* answerRun(
   let texts: MessageTexts | undefined;
   return {
     result,
-    verdictSentence: result.headline.sentence,
+    verdictSentence: result.answer.sentence,
     causeSentences: causes.map(({ sentence }) => sentence),
     causes: [...described.values()],
     impacts: impacts.map(({ stall, ...impact }) => ({
@@ -177,20 +176,19 @@ function buildExplainedResult(
   const problems = listProblems(explained, {
     faults,
     lead: explains === null ? undefined : impacts[explains],
-    damages: damages.traced,
-    delays: delays.traced,
+    damages: damages,
+    delays: delays,
     waits,
     checked,
     declarers: scenario.workloads.flatMap(({ kind, name }) => (kind === 'declare' ? name : [])),
   });
-  const answer = { ...explained.answer, ...projectCauses(damages, delays) };
+  const answer = { ...explained.answer, problems };
   const drawn = {
     ...explained,
     answer: {
-      ...citeTimers(addFactors(answer, impacts, scenario, damageFacts), waits),
+      ...citeTimers(addFactors(answer, impacts, scenario, damageFacts, damages), waits),
       ...(waits.length > 0 && { waits }),
       ...(atEnd.length > 0 && { at_end: atEnd }),
-      problems,
       faults: faults.slice(0, FAULTS_MAX),
     },
     lanes: buildRunLanes(facts, metrics, { ...result, answer }, ledger.traffic),

@@ -5,8 +5,8 @@ export { listOldReleaseCaveats } from './caveats/version-caveats.ts';
 export {
   buildPairAnswer,
   comparePair,
-  hasWork,
   labelBetter,
+  type PairedRun,
   type PairTraits,
 } from './comparison/answer-of-pair.ts';
 export { judgeCases, type JudgedCases } from './comparison/answer-of-cases.ts';
@@ -15,15 +15,6 @@ export { describeCircumstances, nameWithinCase } from './comparison/case-names.t
 export { describeMapLead, explainChangedChoice, type MappedFacts } from './comparison/map-headline.ts';
 export { stackLanes } from './timeline/stack-lanes.ts';
 export { buildAdviceLines } from './fix-text/advice-lines.ts';
-export {
-  formatCoverage,
-  formatSafety,
-  NOT_TESTED,
-  recordChecks,
-  type TriedCheck,
-} from './fix-text/coverage.ts';
-export { tabulateTried, type TriedChange } from './fix-text/tried.ts';
-export { readHeadlineKind } from './released-json/outcome.ts';
 export {
   ByteReader,
   type ClientLane,

@@ -1,9 +1,6 @@
 /** The steps of "Do this", with the runs that show what it gains. Types only. */
-import type { BeforeAndAfter, ClaimedMeasure, RepeatableRun, RunWithScorecard } from './claim.ts';
+import type { BeforeAndAfter, RepeatableRun, RunWithScorecard } from './claim.ts';
 import type { ProblemChange, ProblemComparison, RunProblem } from './problems.ts';
-
-/** `expectations` counts the failed ones. `other_metric` is a figure without a column, such as latency. */
-export type StepMeasure = ClaimedMeasure | 'expectations' | 'other_metric';
 
 export interface StepTable {
   /** Names the run of the rows. Empty if it is the user's own. */
@@ -41,33 +38,26 @@ export interface StepEffect extends ProblemComparison, BeforeAndAfter<Repeatable
 }
 
 export interface AdviceStep {
-  /**
-   * `optional`: it hardens against other faults. Only results before 2.8 have `interim`, for a step that the patch
-   * lacks.
-   */
-  readonly role?: 'cure' | 'interim' | 'optional';
+  /** `optional`: it hardens against other faults. */
+  readonly role: 'cure' | 'optional';
   /** A sentence. Changes that only work together are one step. */
   readonly instruction: string;
-  /** Its changes, each a row of the table. Absent in older files. */
-  readonly parts?: readonly StepPart[];
+  /** Its changes, each a row of the table.  */
+  readonly parts: readonly StepPart[];
   /** A clause that can follow `instruction`. */
   readonly reason: string;
-  /** Its drawback, and the run that needs it unless `effects` has that run. It may be empty. Absent before 2.8. */
-  readonly note?: string;
+  /** Its drawback, and the run that needs it unless `effects` has that run. It may be empty.  */
+  readonly note: string;
   /** This step alone, as arguments of `--set`. */
   readonly changes: readonly string[];
   /** Present if a developer has to write code for it, because no option of the client provides it. */
   readonly needs_code?: true;
   /** All steps so far, as arguments of `--set`. */
   readonly set: readonly string[];
-  /** What it gains and costs in the user's run, and in another run that needs it. Absent before 2.9. */
-  readonly effects?: readonly StepEffect[];
+  /** What it gains and costs in the user's run, and in another run that needs it.  */
+  readonly effects: readonly StepEffect[];
   /** The run with `set`. In a very large scenario, only the last step has one. */
   readonly run?: StepRun;
-  /** Before 2.8: a run that is worse with only the other steps (`before`) than with all (`after`). */
-  readonly needed_in?: BeforeAndAfter<StepRun> & { readonly fault: string; readonly measure: StepMeasure };
-  /** Before 2.8: present if the step only helps under another fault: `needed_in` in words. */
-  readonly other_gain?: string;
 }
 
 /** One change, for everyone who needs it. The parts of a step were only run together. */

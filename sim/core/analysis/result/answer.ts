@@ -3,41 +3,36 @@
  * answer, so each command computes it once. Sentences contain no codes of rules. Types only.
  */
 import type { Chain } from './chain.ts';
-import type { Claim, BeforeAndAfter } from './claim.ts';
+import type { Claim } from './claim.ts';
 import type { ExplainedColumn } from './column-cause.ts';
 import type { FirstStep } from './recovery.ts';
 import type { StatedEffect } from './stated-effect.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
-import type { Damage } from './damage.ts';
 import type { DividedWait } from './wait-parts.ts';
-import type { Rating, HeadlineKind } from './headline-kind.ts';
+import type { Rating } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { StepTable } from './advice-steps.ts';
 import type { OtherRuns, WorseRun } from './other-runs.ts';
 import type { HitServices } from './hit-services.ts';
-import type { DamageCause, DamageFault, DelayCause } from './damage-cause.ts';
+import type { DamageFault } from './damage-cause.ts';
 import type { RunProblem } from './problems.ts';
 
-/** What happened, why, and what to do. Its fields are part of the output of `--json`. */
+/** What happened, why, and what to do. */
 export interface Answer {
-  /** The verdict in one to three words, such as `Lost`. Programs compare it, so its values never change. */
-  readonly verdict: string;
-  /** What people see instead of `verdict`, such as `Stalled` or `Blocked`. Its wording may change. */
-  readonly label?: string;
+  /** The outcome in one to three words, such as `Lost`. */
+  readonly label: string;
+  /** The text that follows the label: `260 of 2,715 confirmed messages were lost.` */
+  readonly sentence: string;
+  /** For a page, which has no label beside its heading. Absent if `sentence` can stand alone. */
+  readonly heading?: string;
+  /** Present if the sentence counts lost or duplicated messages, which have colours of their own. */
+  readonly tone?: 'lost' | 'duplicated';
   readonly gravity: Rating;
-  /** The impact, as a sentence: `260 of 2,715 confirmed messages were lost.` */
-  readonly what_happened: string;
-  /** The text that follows the label in the terminal. It avoids repeating the label. */
-  readonly in_short: string;
-  /** For one run: `in_short` in parts. The first is the headline. */
+  /** For one run: `sentence` in parts. The first is the headline. */
   readonly statements?: readonly AnswerStatement[];
-  /** The number of lost messages in `what_happened`, to mark it there; 0 if no message was lost. */
-  readonly lost: number;
-  /** The number of messages in `what_happened` that were duplicated, to mark it there; 0 if the sentence has none. */
-  readonly twice: number;
-  /** For one run: everything that went wrong, the worst first. The sentences above and `smaller_harms` state them. */
+  /** For one run: everything that went wrong, the worst first.  */
   readonly effects?: readonly StatedEffect[];
   /**
    * The index of the effect that the headline and `why` are about, if that is not the first. Null if `why` is
@@ -56,20 +51,12 @@ export interface Answer {
   readonly at_end?: readonly FinalCondition[];
   /** The causal chain that `why` shortens. Absent if there is no impact, and from answers about several runs. */
   readonly chain?: Chain;
-  /** For one run: each kind of damage at the service where it begins, the worst first. Absent before 2.9. */
+  /** For one run: each kind of damage at the service where it begins, the worst first.  */
   readonly problems?: readonly RunProblem[];
   /** With `problems`: the first 100 steps of `chaos` that did something other than a repair. */
   readonly faults?: readonly DamageFault[];
   /** For one run: each column of its scorecard that is not zero, with its main cause. */
   readonly columns?: readonly ExplainedColumn[];
-  /** For one run: each outcome of its messages by recorded cause, the worst first. Absent if there is no damage. */
-  readonly damages?: readonly DamageCause[];
-  /** The further causes of outcomes that have more than ten. */
-  readonly damages_omitted?: number;
-  /** For one run: the causes of waits and lateness that the chain is not about. */
-  readonly delays?: readonly DelayCause[];
-  /** With several subscribers: the further waits and late services, whose causes were not traced. */
-  readonly delays_omitted?: number;
   /** For one run: the longest wait of each service in its parts, the longest first. Absent if none waited for long. */
   readonly waits?: readonly DividedWait[];
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
@@ -78,10 +65,10 @@ export interface Answer {
   readonly rule: string;
   /** The advice; null if there is nothing to change, or if nothing is known to help. */
   readonly do_this: Advice | null;
-  /** The changes that were tried, or the runs that are compared; null if there is nothing to compare. */
-  readonly table: AnswerTable | null;
-  /** What `table` compares, as rows of the scorecard. People see it instead of `table`. */
-  readonly trials?: AnswerTable;
+  /** The choices or the runs that are compared. Absent if there is nothing to compare. */
+  readonly table?: AnswerTable;
+  /** For a matrix: its ties, and the choices for its other cases, in a sentence each. */
+  readonly remarks?: readonly string[];
   /** For one run: this run, and those with other seeds and fault lengths. Absent if no other run was made. */
   readonly variations?: readonly TriedVariation[];
   /** `Worse`, and what a split-brain could have lost, with their runs. Absent if there is neither. */
@@ -92,8 +79,6 @@ export interface Answer {
   readonly risk_ranges?: readonly RiskRange[];
   /** For a matrix whose configurations were compared over several lengths of the fault. */
   readonly length_map?: LengthMap;
-  /** Other effects, the worst first, in a sentence each. */
-  readonly smaller_harms: readonly string[];
   /** The entries under `assumed` in the scenarios behind the verdict. Absent if there are none. */
   readonly assumed?: readonly string[];
   /** What was guessed or not checked, in a sentence each. */
@@ -102,7 +87,7 @@ export interface Answer {
   readonly limits?: readonly ModelLimit[];
   /** What a clean result does not prove. Absent from other answers. */
   readonly not_covered?: string;
-  /** For `audit`, `upgrade`, `capacity`, `alerts` and `incident`: the verdict for scripts, such as `at_risk`. */
+  /** For a tool: its verdict for programs, such as `at_risk`. */
   readonly kind?: string;
 }
 
@@ -169,10 +154,7 @@ export interface ServiceEffect {
 export interface Advice {
   /** The change to make: `Set pause_minority, and let clients fail over.` Empty if a search found none. */
   readonly sentence: string;
-  /**
-   * The figures of `steps` and `worse_in` as text: `Worst of 12 runs: lost 1,214 → 0.` Empty if the change was not
-   * tested.
-   */
+  /** What the change achieves, such as `Worst of 12 runs: lost 1,214 → 0.` Empty if it was not tested. */
   readonly gain: string;
   /** What else to know, such as a drawback that no run shows. Empty if there is nothing. */
   readonly price: string;
@@ -181,41 +163,16 @@ export interface Advice {
   readonly command: string;
   /** What the change was tested against and what it does not cover, or that it was not tested. */
   readonly coverage?: string;
-  /** The runs behind `gain` and `coverage`, beginning with the original fault. Empty if the change was not tested. */
-  readonly checks?: readonly AdviceCheck[];
-  /** The scorecard as written and after each step of the change. Absent if the change was not tested. */
-  readonly steps?: AnswerTable;
-  /** The scorecard as written and with the whole change, over all variations. Absent if nothing was tested. */
-  readonly comparison?: AnswerTable;
-  /** The runs behind `comparison`, the user's own first. Absent if no command repeats them. */
-  readonly compared_runs?: readonly BeforeAndAfter[];
-  /** One run as written and with the change: the user's, or else the variation that is the reason for it. */
-  readonly one_run?: AnswerTable;
-  /** That run after each step. Absent if no change was tested, and from results of earlier releases. */
+  /** The user's run after each step. Absent if no change was tested. */
   readonly step_table?: StepTable;
   /** The same fault with other seeds, lengths and nodes, as written and fixed. Absent with fewer than two such runs. */
   readonly other_runs?: OtherRuns;
   /** The known risks that this fault did not meet, as nouns. Hardening removes them. Absent if there are none. */
   readonly other_risks?: readonly string[];
-  /** `sentence` as steps, in a sentence each. */
-  readonly instructions?: readonly string[];
-  /** Why each of the tested `instructions` is advised. */
-  readonly reasons?: readonly StepReason[];
   /** `Remains`, and the other runs in which the fix holds. Absent if there was no search. */
   readonly claims?: readonly Claim[];
-  /** Further changes that were tested in one run, but are not advised. Empty since 2.8. */
-  readonly options?: readonly string[];
   /** What the search could not test, in a sentence each. */
   readonly caveats?: readonly string[];
-  /** The texts of `Remains`, `options`, `caveats` and `choice`. */
-  readonly remains?: readonly string[];
-  /** A practice that also helped in the user's run, and was not chosen. `set` has all its changes. */
-  readonly second_choice?: {
-    readonly sentence: string;
-    readonly set: readonly string[];
-    /** Absent since 2.8. */
-    readonly option_index?: number;
-  };
   /** The tested way out, if the run ends badly. The `sentence` of a run's advice begins with it. */
   readonly first_step?: FirstStep;
   /** With `first_step`: the part of `sentence` that is for next time. Empty if there is none. */
@@ -229,10 +186,6 @@ export interface Advice {
   readonly omits_hardening?: true;
   /** False if the budget ran out while the search still had changes to try. */
   readonly settled?: boolean;
-  /** The seeds of the answer's `variations` that `steps` sums up. */
-  readonly seeds?: readonly number[];
-  /** The other failures in which the change is worse, or does not hold. Absent if there are none. */
-  readonly worse_in?: AnswerTable;
   /** The tested change as arguments of `--set`. */
   readonly set?: readonly string[];
   /** The same as a change of the scenario file; absent if the file alone cannot hold it. */
@@ -243,8 +196,6 @@ export interface Advice {
   readonly migration_guide?: string;
   /** The quorum queues that gain replicas without being declared anew. Absent if there are none. */
   readonly grown_queues?: readonly string[];
-  /** The damage of the run without and with the change. */
-  readonly damage?: { readonly before: Damage; readonly after: Damage };
   /** The number of different changes that were tested. */
   readonly tried?: number;
   /**
@@ -253,28 +204,6 @@ export interface Advice {
    * field `choice`. Absent from advice that was not tested.
    */
   readonly kind?: 'fix' | 'mitigation' | 'repair' | 'no_change' | 'choice';
-  /** The names of the catalog's preventions that the change realises. */
-  readonly preventions?: readonly string[];
-  /** The tests of the change against other failures. */
-  readonly safety?: readonly AdviceSafetyCheck[];
-}
-
-export interface StepReason {
-  /** One of the `instructions`. */
-  readonly instruction: string;
-  /** A clause that can follow it: `to detect failures sooner`. Empty for an operator's step. */
-  readonly reason: string;
-  /** True if the earlier steps cure the run by themselves, and this one prepares for other failures. */
-  readonly is_hardening: boolean;
-}
-
-/** A short run with light traffic and another failure, without and with the advised change. */
-export interface AdviceSafetyCheck {
-  readonly kind: 'lost_disk' | 'partition' | 'rolling_restart' | 'freeze';
-  /** The failure in words: `a lost disk`. */
-  readonly failure: string;
-  /** The messages that are lost or unreachable; null if the runs could not be made. */
-  readonly lost: { readonly before: number; readonly after: number } | null;
 }
 
 /** A change as lines of one file. */
@@ -282,28 +211,6 @@ export interface AdviceDiff {
   readonly file: string;
   /** The removed and added lines, without passwords. `line` counts in the file as it is. */
   readonly lines: readonly { readonly sign: '-' | '+'; readonly line: number; readonly text: string }[];
-}
-
-/** One run with the advised change. */
-export interface AdviceCheck {
-  readonly kind: 'same_fault' | 'longer_fault' | 'other_node' | 'other_moment' | 'longer_run';
-  /** The fault in words: `a partition of 80 s`. */
-  readonly fault: string;
-  /** The arguments of `--set` that repeat this run with the same seed: first the change, then the varied fault. */
-  readonly set: readonly string[];
-  /** The command for this run; empty if the name of the command is not known. */
-  readonly command: string;
-  /** False if the damage that the change prevented comes back. */
-  readonly holds: boolean;
-  readonly headline: HeadlineKind;
-  /** Confirmed messages that are lost or unreachable. */
-  readonly confirmed_lost: number;
-  readonly unconfirmed_lost: number;
-  readonly duplicated: number;
-  /** In seconds; null if a wait has no end. */
-  readonly longest_wait: number | null;
-  /** Absent from results of earlier releases. */
-  readonly damage?: Damage;
 }
 
 /** A line to copy, or what the developers of clients have to do. */
@@ -333,8 +240,6 @@ export interface AnswerTable {
   readonly columns: readonly string[];
   /** In a table of scorecards: the key of each column. */
   readonly column_keys?: readonly ScorecardColumn[];
-  /** For the user's own run: the title that names it by its seed, for answers about several runs. */
-  readonly seed_title?: string;
   readonly rows: readonly AnswerRow[];
 }
 

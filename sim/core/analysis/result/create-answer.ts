@@ -1,22 +1,15 @@
 /** Builds answers that have only some of the fields. */
 import type { Answer } from './answer.ts';
 
-/** An answer with these fields; the others are empty. The fields always have the same order. */
-export function createAnswer(fields: Partial<Answer>): Answer {
-  return {
-    verdict: '',
-    gravity: 'good',
-    what_happened: '',
-    in_short: '',
-    lost: 0,
-    twice: 0,
-    why: '',
-    hazard: '',
-    rule: '',
-    do_this: null,
-    table: null,
-    smaller_harms: [],
-    caveats: [],
-    ...fields,
-  };
+/** The coverage of advice that no run supports. */
+export const NOT_TESTED = 'This advice was not tested.';
+
+/** An answer with these fields; the others are empty. */
+export function createAnswer(fields: Partial<Answer> & Pick<Answer, 'label' | 'sentence'>): Answer {
+  return { gravity: 'good', why: '', hazard: '', rule: '', do_this: null, caveats: [], ...fields };
+}
+
+/** The sentence of an answer for a place that does not show its label. */
+export function getHeading({ sentence, heading = sentence }: Pick<Answer, 'sentence' | 'heading'>): string {
+  return heading;
 }

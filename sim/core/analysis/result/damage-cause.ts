@@ -1,4 +1,4 @@
-/** The table of outcomes by outcome and cause, as `answer.damages` has it. */
+/** The table of outcomes by outcome and cause. */
 import type { ChainLink, ChainSetting } from './chain.ts';
 import type { JobOutcome } from './job-outcomes.ts';
 
@@ -52,41 +52,13 @@ export interface DamageCause {
   readonly hazard: string;
   readonly rule: string;
   readonly queues: readonly string[];
-  /** With several subscribers: where this damage began. Empty if it is all inherited; absent if it has no service. */
-  readonly services?: readonly DamagedService[];
-  /** With `services`: equal for entries whose causes differ only in their queue. */
+  /** With several subscribers: equal for entries whose causes differ only in their queue. */
   readonly cause_number?: number;
-  /** For redeliveries, with several subscribers: present if an expectation fails on them. */
-  readonly fails?: true;
-  /** True if the outcome is substantial in this run. */
-  readonly substantial: boolean;
   /**
    * Present if the chain of "Why" explains these very `messages` or `some` of them, or states the same `cause` for
    * others.
    */
   readonly in_chain?: 'messages' | 'some' | 'cause';
-  /** With `some`: a step outside the chain to which the records trace others. */
-  readonly other_step?: { readonly time: number; readonly text: string };
-}
-
-/** Clients that did not recover, waited long or got their messages late, for a reason that the chain does not give. */
-export interface DelayCause {
-  readonly outcome: 'not_recovered' | 'waited' | 'late';
-  readonly clients: readonly string[];
-  /** Present if the client did not recover although it had reconnected. */
-  readonly reconnected?: true;
-  /** With several subscribers: present if it comes first because of a failed expectation. */
-  readonly fails?: true;
-  /** The greatest lateness, or the longest wait if it ended. */
-  readonly seconds?: number;
-  /** That of the last link behind it. `kind` and `text` are empty if no record shows a cause. */
-  readonly kind: string;
-  readonly text: string;
-  readonly settings: readonly ChainSetting[];
-  /** As in that link. */
-  readonly actor?: string;
-  readonly time?: number;
-  readonly ended_at?: number;
 }
 
 export function sumCounts(items: readonly { readonly count: number }[]): number {

@@ -1,8 +1,6 @@
 /**
- * The result of one run, as `--json` prints it and as a laboratory run on a real cluster yields it. These types are the
- * TypeScript mirror of result format 1. Field names are those of the contract (snake_case), so a value of `RunResult`
- * is the JSON document without any mapping. All times are decimal seconds of the run's own clock, counted from the
- * start of the scenario. The code that computes the result is in the layers above. Types only.
+ * The result of one run, as the analysis leaves it. It is private: `json-result.ts` has what programs get. All times are
+ * decimal seconds of the run's own clock, counted from the start of the scenario. Types only.
  */
 import type {
   ObservedNode,
@@ -54,28 +52,6 @@ export interface Failure {
   readonly limit?: LimitName;
   /** A fault did not happen, because no node had its role, or two did. */
   readonly step_skipped?: true;
-}
-
-/**
- * The expectation of the scenario about the worst impact. `expected`: the scenario expects just this impact. `allowed`:
- * the scenario permits it. `ruled_out`: an expectation about it failed. `unmentioned`: the scenario says nothing about
- * it.
- */
-export type Foreseen = 'expected' | 'allowed' | 'ruled_out' | 'unmentioned';
-
-/** The outcome of a run for its messages, whatever the scenario expects. */
-export interface RunOutcome {
-  readonly kind: OutcomeKind;
-  /** The number of messages with this fate, and of confirmed or published messages to compare with. */
-  readonly messages: number;
-  readonly of: number;
-  /** The distinct messages in `messages.duplicated`. Present only if several queues duplicated the same message. */
-  readonly duplicated?: number;
-  /** The expectation of the scenario about the impact; null if there is no impact. */
-  readonly foreseen: Foreseen | null;
-  readonly sentence: string;
-  /** The parts of `messages.unconfirmed_lost`. Absent if that is 0, and from results of earlier releases. */
-  readonly unconfirmed?: UnconfirmedCounts;
 }
 
 /** Messages that got no confirm and reached no consumer. */
@@ -132,10 +108,8 @@ export interface Stall {
 export interface Headline {
   readonly kind: HeadlineKind;
   readonly gravity: Rating;
-  /** Its place in the ordering of runs. Absent from results of earlier releases. */
-  readonly level?: DamageLevel;
-  /** The fate of the messages and the stalls in words, the worst first. */
-  readonly sentence: string;
+  /** Its place in the ordering of runs. */
+  readonly level: DamageLevel;
 }
 
 /** The results of the expectations. `undecided`: a limit ended the run first, or only several seeds can answer. */
@@ -253,45 +227,7 @@ export interface TimelineEvent {
   readonly [field: string]: Scalar | readonly Scalar[];
 }
 
-/**
- * A change of the scenario that was tried, with its result: the same run with the same seed, made again with the
- * change.
- */
-export interface Remedy {
-  /** The change in words, such as `pause_minority`. */
-  readonly change: string;
-  /** The change as arguments of `--set`, in order, such as `cluster_partition_handling=pause_minority`. */
-  readonly set: readonly string[];
-  /** The command that makes the run with the change; empty if the name of the command is not known. */
-  readonly command: string;
-  /** The result in words, such as `0 lost, 21.0 s without confirms`. */
-  readonly answer: string;
-  readonly messages: MessageMetrics;
-  readonly availability: AvailabilityMetrics;
-  readonly worst_clients: WorstClients;
-}
-
-export interface CauseRemedies {
-  /** The cause as the user reads it. */
-  readonly cause: string;
-  /**
-   * The place of the cause among the causes of the run, from 0. Null for messages that queues dropped by their
-   * settings.
-   */
-  readonly place: number | null;
-  readonly hazard: CitedHazard;
-  /** Number of different changes that were tried for the cause. */
-  readonly tried: number;
-  /** Changes that prevent most of the impact and make nothing worse, the best first. */
-  readonly remedies: readonly Remedy[];
-  /**
-   * Advice on what people can do themselves, or on what is known to help if no change did. Empty if a change says it
-   * all.
-   */
-  readonly advice: string;
-}
-
-/** The result of one run, field by field (result format 1). */
+/** The result of one run, field by field. */
 export interface RunResult {
   readonly answer: Answer;
   readonly scenario: string;
@@ -307,8 +243,6 @@ export interface RunResult {
   readonly verdict: Verdict;
   readonly failures: readonly Failure[];
   readonly headline: Headline;
-  /** The fate of the messages, ignoring stalls. */
-  readonly outcome: RunOutcome;
   readonly expectations: ExpectationCounts;
   /** The figures that tables show and `expect` checks. */
   readonly scorecard: Scorecard;
@@ -325,6 +259,7 @@ export interface RunResult {
   readonly services?: ServiceGraph;
   readonly messages: MessageMetrics;
   readonly series: RunSeries;
+  readonly breakdown: OutcomeBreakdown;
   /** The timeline of the first screen. Absent from results of real clusters and of earlier releases. */
   readonly lanes?: RunLanes;
   /** Absent unless the run was made with `fast_forward`. */
@@ -353,11 +288,6 @@ export interface RunResult {
   readonly unroutable: readonly UnroutableSummary[];
   /** Stalls, the worst first. */
   readonly standstills: readonly Stall[];
-  /**
-   * Changes that would have prevented the impact, for the worst causes. Absent if there is no impact, or if remedies
-   * were not searched for.
-   */
-  readonly remedies?: readonly CauseRemedies[];
   /** Notes. Those that explain an impact come first. */
   readonly notes: readonly NoteSummary[];
   /** The members of the cluster, as the metadata of each node lists them. */
@@ -384,23 +314,6 @@ export interface HandlerLogLine {
   readonly text: string;
 }
 
-/** A result as stored in a file. A file of an earlier version lacks the fields that were added later. */
-export type StoredResult = Omit<RunResult, AddedLater> & Partial<Pick<RunResult, AddedLater>>;
-
-type AddedLater =
-  | 'answer'
-  | 'headline'
-  | 'outcome'
-  | 'expectations'
-  | 'scorecard'
-  | 'proof'
-  | 'series'
-  | 'work'
-  | 'worst_clients'
-  | 'unroutable'
-  | 'standstills'
-  | 'notes';
-
 export type { FastForwardSummary, Rating, HeadlineKind, OutcomeKind, RunSeries, StallKind };
 export type { SeriesKind, SeriesPoint } from './series.ts';
 export type {
@@ -411,3 +324,4 @@ export type {
 import type { ProtocolName } from '../../../model/world/records/protocols.ts';
 import type { OutboxWait, QueueWait } from './outage.ts';
 import type { StepOutcome } from './step-outcome.ts';
+import type { OutcomeBreakdown } from './outcome-breakdown.ts';

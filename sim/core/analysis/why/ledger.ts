@@ -57,9 +57,10 @@ import type {
 import { resolveRuleId } from '../../../model/catalog/rules/registry.ts';
 import type { BrokerVersion } from '../../../model/catalog/versions/versions.ts';
 import type { OutcomeSeries } from '../result/job-outcomes.ts';
-import { countOverTime } from '../facts/jobs/outcome-series.ts';
+import { breakDownOutcomes, countOverTime, listOutcomeCells } from '../facts/jobs/outcome-series.ts';
 import { ExplainedTable } from './message-fates/explained-table.ts';
 import { type LedgerScenario, WaitLedger, type SettledWaits } from './wait-ledger.ts';
+import type { OutcomeBreakdown } from '../result/outcome-breakdown.ts';
 
 /** Metrics of a workload; null if a metric was not measured. */
 type WorkloadMetrics = MessageMetrics &
@@ -70,6 +71,7 @@ export interface LedgerMetrics extends SettledWaits, SeriesMetrics, WorkMetrics,
   readonly messages: MessageMetrics;
   readonly outcomes: ExplainedTable;
   readonly outcomeSeries: OutcomeSeries;
+  readonly breakdown: OutcomeBreakdown;
   readonly atStake?: readonly MessagesAtStake[];
   /** The alarms and crashes that the workload caused. */
   readonly shortages?: readonly Shortage[];
@@ -294,6 +296,8 @@ export class Ledger {
     });
     const graph = closeServiceGraph(settled, (jobs) => fates.index.listKinds(jobs, work.workSources));
     const messages = accounts.totals();
+    const outcomeCells = listOutcomeCells(work, messages);
+    const redeliveries = series.seriesCells.filter(({ kind }) => kind === 'redelivered');
     this.metrics = {
       ...waits,
       ...series,
@@ -302,7 +306,8 @@ export class Ledger {
       services: this.waits.addToServices(graph.services, waits, endUs),
       messages,
       outcomes: new ExplainedTable(work.table, this.jobs, fates.index, history),
-      outcomeSeries: countOverTime(work, messages, this.seriesEdgesUs),
+      outcomeSeries: countOverTime(outcomeCells, this.seriesEdgesUs),
+      breakdown: breakDownOutcomes(outcomeCells, redeliveries),
       shortages: this.history.shortages.all,
       ...(this.atStake.length > 0 && { atStake: this.atStake }),
       byWorkload: this.byWorkload(byClient),

@@ -94,7 +94,12 @@ export function capitalise(text: string): string {
 
 /** Joins two sentences with "and". The second must not begin with the name of a node. */
 export function joinClauses(first: string, second: string): string {
-  return `${first.slice(0, -1)}, and ${second.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())}`;
+  return `${first.slice(0, -1)}, and ${toClause(second)}`;
+}
+
+/** A sentence as the second part of another. It must not begin with the name of a node. */
+export function toClause(sentence: string): string {
+  return sentence.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());
 }
 
 /** A broker error on one line, with its reply code: `404 NOT_FOUND - no queue 'jobs' in vhost '/'`. */

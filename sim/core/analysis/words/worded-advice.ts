@@ -133,7 +133,7 @@ function wordStep(
   table: StepTable,
   words: Vocabulary,
 ): WordedStep {
-  const { parts = [{ ...step, label: String(nth + 1) }], effects = [], run, note = '', role, reason } = step;
+  const { parts, effects, run, note, role, reason } = step;
   // Only the lines of frameworks are shown, because the patch has all others and cannot show a framework's syntax.
   const ofFrameworks = lines.filter(({ place, file }) => place === 'clients' && file !== undefined);
   const isLast = (label: string): boolean => step === table.rows.at(-1) && label === parts.at(-1)!.label;
@@ -160,7 +160,7 @@ function listMetricLines({ as_written: asWritten, rows }: StepTable, nth: number
   const [before, after] = [nth === 0 ? asWritten : rows[nth - 1]!.run, rows[nth]!.run];
   const [from, to] = [before?.other_metric, after?.other_metric];
   // The figure is left out beside a gain in lateness, which says the same as a lower latency.
-  const isStated = rows[nth]!.effects?.some(({ gains }) => gains.some(({ kind }) => kind === 'late'));
+  const isStated = rows[nth]!.effects.some(({ gains }) => gains.some(({ kind }) => kind === 'late'));
   if (!from || !to || from.text === to.text || isStated || before?.is_unsettled || after?.is_unsettled)
     return [];
   const isGain = from.value === null || to.value === null ? null : to.value < from.value;

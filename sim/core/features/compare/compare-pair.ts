@@ -3,14 +3,15 @@ import { defineProbe } from '../../experiments/probe.ts';
 import {
   buildPairAnswer,
   comparePair,
-  hasWork,
+  type PairedRun,
   type PairTraits,
-  readHeadlineKind,
 } from '../../analysis/answer/index.ts';
 import { createAnswer } from '../../analysis/result/create-answer.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { type DrawnRun, type RankedRun, rankRun, toDrawnRun } from '../../analysis/verdict/index.ts';
-import type { StoredResult } from '../../analysis/result/result.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { writeResult } from '../../document/json/write-result.ts';
+import { rankSavedPair, readSavedAnswer, type SavedResult } from './saved-result.ts';
 import {
   type Comparison,
   diffResults,
@@ -30,7 +31,7 @@ export type RunnablePair = Which & {
 
 export interface ComparedPair {
   readonly comparison: Comparison;
-  /** For the verdict over several seeds; null if a side has no run, or one that an earlier version saved. */
+  /** For the verdict over several seeds;  null if a side has no run, or no scorecard. */
   readonly runs: { readonly a: RankedRun; readonly b: RankedRun } | null;
   /** The data for drawing the timelines of the two runs. */
   readonly drawn?: { readonly a: DrawnRun; readonly b: DrawnRun };
@@ -45,21 +46,20 @@ export const pairProbe = defineProbe<RunnablePair, ComparedPair>(
         (onTraceLine) => simulate(a.scenario, { seed, onTraceLine }),
         (onTraceLine) => simulate(b.scenario, { seed, onTraceLine }),
       );
-      const compared = compareResults(which, both.a.result, both.b.result, traits);
-      const same = compared.same && both.parting === null;
-      const comparison = {
-        ...compared,
-        answer: buildPairAnswer(both.a.result, both.b.result, same, traits),
-        same,
+      const sides = [toSide(both.a.result), toSide(both.b.result)] as const;
+      const compared = compareSides(which, sides, both.parting === null, traits);
+      const ofScenarios = {
         scenario: diffScenarios(a.scenario, b.scenario),
         journals: true,
         parting: both.parting,
       };
-      return { comparison, ...rankBoth(both.a.result, both.b.result) };
+      return { ...compared, comparison: { ...compared.comparison, ...ofScenarios } };
     }
-    const loadResult = async (entry: ComparedRun): Promise<StoredResult> =>
-      entry.kind === 'result' ? entry.result : (await simulate(entry.scenario, { seed })).result;
-    return compareStored(which, await loadResult(a), await loadResult(b));
+    const loadResult = async (entry: ComparedRun): Promise<SavedResult> =>
+      entry.kind === 'result'
+        ? entry.result
+        : writeResult((await simulate(entry.scenario, { seed })).result, true);
+    return compareSaved(which, await loadResult(a), await loadResult(b));
   },
 );
 
@@ -67,7 +67,7 @@ export const pairProbe = defineProbe<RunnablePair, ComparedPair>(
 export function compareWithoutRun({ a, b, ...which }: RunPair): ComparedPair | null {
   if (a === null || b === null)
     return { comparison: { ...which, ...nothingCompared, only: a === null ? 'b' : 'a' }, runs: null };
-  return a.kind === 'result' && b.kind === 'result' ? compareStored(which, a.result, b.result) : null;
+  return a.kind === 'result' && b.kind === 'result' ? compareSaved(which, a.result, b.result) : null;
 }
 
 /** The answer of a comparison, also if only one of the two `files` has the run. */
@@ -76,26 +76,7 @@ export function buildComparisonAnswer(
   files: readonly [a: string, b: string],
 ): Answer {
   const sentence = `This run exists only in ${files[only === 'a' ? 0 : 1]}.`;
-  return (
-    answer ??
-    createAnswer({ verdict: 'Not compared', gravity: 'unsure', what_happened: sentence, in_short: sentence })
-  );
-}
-
-function compareStored(which: Which, ...results: readonly [StoredResult, StoredResult]): ComparedPair {
-  const compared = compareResults(which, ...results);
-  // Trace hashes also show differences that results do not contain.
-  const same = compared.same && compared.hashes.a === compared.hashes.b;
-  return {
-    comparison: { ...compared, answer: buildPairAnswer(...results, same), same },
-    ...rankBoth(...results),
-  };
-}
-
-function rankBoth(a: StoredResult, b: StoredResult): Omit<ComparedPair, 'comparison'> {
-  if (!hasWork(a) || !hasWork(b)) return { runs: null };
-  const runs = { a: rankRun(a), b: rankRun(b) };
-  return { runs, drawn: { a: toDrawnRun(a, runs.a), b: toDrawnRun(b, runs.b) } };
+  return answer ?? createAnswer({ label: 'Not compared', gravity: 'unsure', sentence });
 }
 
 type Which = Pick<RunPair, 'seed' | 'name' | 'cell'>;
@@ -115,20 +96,64 @@ const nothingCompared: Omit<Comparison, keyof Which> = {
   hashes: { a: null, b: null },
 };
 
-function compareResults(which: Which, a: StoredResult, b: StoredResult, traits?: PairTraits): Comparison {
-  const differences = diffResults(a, b);
-  const timeline = findTimelineParting(a, b);
-  const rules = diffRules(a, b);
+interface ComparedSide extends PairedRun {
+  readonly result: SavedResult;
+}
+
+function toSide(result: RunResult): ComparedSide {
+  const { answer, release, known_bugs } = result;
+  return { answer, release, known_bugs, ranked: rankRun(result), result: writeResult(result, true) };
+}
+
+const COUNTERS_CAVEAT =
+  "A saved result does not say what was processed, so only the broker's counters were compared.";
+
+function compareSaved(which: Which, a: SavedResult, b: SavedResult): ComparedPair {
+  const [rankedA, rankedB] = rankSavedPair(a, b);
+  const toSavedSide = (result: SavedResult, ranked: RankedRun): ComparedSide => {
+    const { release, known_bugs } = result;
+    return { answer: readSavedAnswer(result), release, known_bugs, ranked, result };
+  };
+  // Trace hashes also show differences that results do not contain.
+  const sides = [toSavedSide(a, rankedA), toSavedSide(b, rankedB)] as const;
+  const compared = compareSides(which, sides, a.trace_hash === b.trace_hash);
+  if (a.scorecard && b.scorecard) return compared;
+  const answer = compared.comparison.answer!;
+  const caveats = [COUNTERS_CAVEAT, ...answer.caveats];
+  return { comparison: { ...compared.comparison, answer: { ...answer, caveats } }, runs: null };
+}
+
+function compareSides(
+  which: Which,
+  [a, b]: readonly [ComparedSide, ComparedSide],
+  areTracesSame: boolean,
+  traits?: PairTraits,
+): ComparedPair {
+  const figures = diffResults(a.result, b.result);
+  const timeline = findTimelineParting(a.result, b.result);
+  const rules = diffRules(a.result, b.result);
+  const same =
+    areTracesSame &&
+    figures.length === 0 &&
+    timeline === null &&
+    rules.onlyA.length + rules.onlyB.length === 0;
   const order = comparePair(a, b, traits);
+  const draw = ({ result, answer, ranked }: ComparedSide): DrawnRun =>
+    toDrawnRun({ ...result, answer }, ranked);
   return {
-    ...which,
-    ...nothingCompared,
-    same: differences.length === 0 && timeline === null && rules.onlyA.length + rules.onlyB.length === 0,
-    ...(order !== 0 && { better: order < 0 ? 'a' : 'b' }),
-    figures: differences,
-    rules,
-    timeline,
-    outcomes: { a: readHeadlineKind(a), b: readHeadlineKind(b) },
-    hashes: { a: a.trace_hash, b: b.trace_hash },
+    comparison: {
+      ...which,
+      ...nothingCompared,
+      answer: buildPairAnswer(a, b, same, traits),
+      same,
+      ...(order !== 0 && { better: order < 0 ? 'a' : 'b' }),
+      figures,
+      rules,
+      timeline,
+      outcomes: { a: a.result.headline.kind, b: b.result.headline.kind },
+      hashes: { a: a.result.trace_hash, b: b.result.trace_hash },
+    },
+    runs: { a: a.ranked, b: b.ranked },
+    drawn: { a: draw(a), b: draw(b) },
   };
 }

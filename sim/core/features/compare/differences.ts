@@ -1,17 +1,11 @@
 /** Differences between two results, and between two scenarios, by path. */
-import type {
-  CauseSummary,
-  HeadlineKind,
-  Scalar,
-  StoredResult,
-  TimelineEvent,
-} from '../../analysis/result/result.ts';
+import type { HeadlineKind, Scalar, TimelineEvent } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Parting } from './parting.ts';
 import { maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
 import { quoteShellWord, splitWords } from '../../scenario/text/shell-words.ts';
-import { laterMessageMetrics } from '../../scenario/results.ts';
+import type { SavedResult } from './saved-result.ts';
 
 /** Value that differs; null if that side does not have it. Lists are given as JSON. */
 export interface ValueDifference {
@@ -51,108 +45,53 @@ export interface Comparison {
   readonly hashes: { readonly a: string | null; readonly b: string | null };
 }
 
-/** Parts of a result that are not compared as metrics, or that have a comparison of their own. */
-const noMetrics = new Set([
+/** The parts of a result that are compared value by value. People look for the first ones first. */
+const COMPARED_PARTS = [
   'scorecard',
-  'proof',
-  'at_stake',
-  'steps',
-  'queue_waits',
-  'outbox_waits',
-  'assumed_timeouts',
-  'scenario',
-  'seed',
-  'matrix',
-  'trace_hash',
-  'timeline',
-  'series',
-  'lanes',
-  'services',
-  'work',
-  'causes',
-  'rules',
-  'failures',
-  // `messages`, `verdict` and `failures` cover these.
-  'answer',
-  'outcome',
-  'expectations',
-]);
-
-/** Parts of a result that people look for first. */
-const first = ['verdict', 'messages', 'availability', 'duration', 'nodes', 'queues'] as const;
-
-/** Lists differing metrics: values, states at the end, causes, and the number of events of each kind. */
-export function diffResults(a: StoredResult, b: StoredResult): readonly ValueDifference[] {
-  // Parts that an earlier version did not write are not compared.
-  const absent = new Set<string>(newParts.filter((key) => a[key] === undefined || b[key] === undefined));
-  // Versions without jobs chose headlines by other rules.
-  if ((a.work === undefined) !== (b.work === undefined)) absent.add('headline');
-  for (const metric of laterMessageMetrics)
-    if (!(metric in a.messages && metric in b.messages)) absent.add(metric);
-  return diffValues(flattenMetrics(a, absent), flattenMetrics(b, absent));
-}
-
-const newParts = [
-  'work',
-  'remedies',
-  'headline',
-  'standstills',
-  'worst_clients',
+  'messages',
+  'availability',
+  'duration',
+  'nodes',
+  'queues',
+  'rabbitmq',
   'clients',
-  'notes',
+  'by_workload',
+  'by_queue',
+  'resources',
+  'members',
+  'running',
+  'views',
 ] as const;
 
-function flattenMetrics(result: StoredResult, absent: ReadonlySet<string>): ReadonlyMap<string, Scalar> {
-  const leaves = new Map<string, Scalar>();
-  if (result.work !== undefined && !absent.has('work')) {
-    const {
-      groups: _groups,
-      series: _series,
-      unroutable: _unroutable,
-      end_to_end: _stages,
-      ...counts
-    } = result.work;
-    flatten('work', counts, leaves);
-  }
-  // Parts that another version did not measure are left out, not set to null.
-  for (const key of first) if (result[key] !== undefined) flatten(key, result[key], leaves);
+/** Lists the values that differ, the failures, and the number of events of each kind. */
+export function diffResults(a: SavedResult, b: SavedResult): readonly ValueDifference[] {
+  const parts = COMPARED_PARTS.filter((part) => a[part] !== undefined && b[part] !== undefined);
+  const [ofA, ofB] = [flattenResult(a, parts), flattenResult(b, parts)];
+  // A count that only one side has was not measured on the other.
+  const isMeasured = ({ path }: ValueDifference): boolean =>
+    !/^(?:messages|by_queue|by_workload)\./.test(path) || (ofA.has(path) && ofB.has(path));
+  return diffValues(ofA, ofB).filter(isMeasured);
+}
+
+function flattenResult(
+  result: SavedResult,
+  parts: readonly (keyof SavedResult)[],
+): ReadonlyMap<string, Scalar> {
+  const leaves = new Map<string, Scalar>([
+    ['verdict', result.verdict === 'unchecked' ? 'passed' : result.verdict],
+  ]);
   for (const failure of result.failures) leaves.set(`failed: ${failure.expected}`, failure.observed);
-  for (const cause of result.causes) leaves.set(formatCauseName(cause), cause.messages);
-  const counts = new Map<string, number>();
-  for (const { event } of result.timeline) counts.set(event, (counts.get(event) ?? 0) + 1);
-  for (const [event, count] of counts) leaves.set(`timeline: ${event}`, count);
-  // All other parts come last. The metrics of single workloads and queues only repeat the totals in parts.
-  for (const [key, value] of Object.entries(result))
-    if (!noMetrics.has(key) && !absent.has(key)) flatten(key, stripWording(value), leaves);
-  // Earlier releases did not measure these waits, and a result does not show whether they were measured.
-  for (const name of leaves.keys())
-    if (
-      /^worst_clients\.(?:blocked|with_backlog|backlog_gap)\b/.test(name) ||
-      laterMessageMetrics.some((metric) => absent.has(metric) && name.endsWith(`.${metric}`)) ||
-      (absent.has('work') && name.endsWith('.cut_short'))
-    )
-      leaves.delete(name);
+  for (const part of parts) flatten(part, result[part], leaves);
+  for (const { event, count = 1 } of result.timeline) {
+    const path = `timeline: ${event}`;
+    leaves.set(path, Number(leaves.get(path) ?? 0) + Number(count));
+  }
   return leaves;
 }
 
-/** Fields whose wording another version may change. The metrics, hazards and rules beside them show what differs. */
-const wordings = new Set(['sentence', 'cause', 'change', 'answer', 'advice', 'command']);
-
-function stripWording(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(stripWording);
-  if (typeof value !== 'object' || value === null) return value;
-  const kept = Object.entries(value).filter(([key]) => !wordings.has(key));
-  return Object.fromEntries(kept.map(([key, each]) => [key, stripWording(each)]));
-}
-
-function formatCauseName({ hazard, rule, outcome }: CauseSummary): string {
-  return `cause: ${hazard} by ${rule}, ${outcome}`;
-}
-
-export function diffRules(
-  a: StoredResult,
-  b: StoredResult,
-): { readonly onlyA: readonly string[]; readonly onlyB: readonly string[] } {
+/** Empty unless both results list their rules. */
+export function diffRules(a: SavedResult, b: SavedResult): Comparison['rules'] {
+  if (a.rules === undefined || b.rules === undefined) return { onlyA: [], onlyB: [] };
   const ofA = new Set(a.rules);
   const ofB = new Set(b.rules);
   return {
@@ -161,11 +100,14 @@ export function diffRules(
   };
 }
 
-export function findTimelineParting(a: StoredResult, b: StoredResult): TimelineParting | null {
-  const longest = Math.max(a.timeline.length, b.timeline.length);
-  for (let index = 0; index < longest; index += 1) {
-    const ofA = a.timeline[index] ?? null;
-    const ofB = b.timeline[index] ?? null;
+export function findTimelineParting(a: SavedResult, b: SavedResult): TimelineParting | null {
+  // Bursts of messages are left out, because they follow from the other events.
+  const [eventsA, eventsB] = [a, b].map(({ timeline }) =>
+    timeline.filter(({ count }) => count === undefined),
+  );
+  for (let index = 0; index < Math.max(eventsA!.length, eventsB!.length); index += 1) {
+    const ofA = eventsA![index] ?? null;
+    const ofB = eventsB![index] ?? null;
     if (JSON.stringify(ofA) !== JSON.stringify(ofB)) return { event: index + 1, a: ofA, b: ofB };
   }
   return null;

@@ -72,7 +72,7 @@ export function describeComparison(
   const scope = `This page draws ${name}. ${formatNumber(different)} of ${formatCounted(all.length, 'pair')} of runs ${different === 1 ? 'differs' : 'differ'}.`;
   const settings = mergeNodes(scenario).map(asInFile);
   const caveats = all.length > 1 ? [scope, ...answer.caveats] : answer.caveats;
-  const tried = describeTried(answer.trials ?? answer.table);
+  const tried = describeTried(answer.table);
   return {
     title: [...new Set(files)].join(' and '),
     subtitle: `Simulated: comparison, ${name}`,
@@ -90,7 +90,7 @@ export function describeComparison(
           verdict === undefined
             ? [
                 describePairVerdict(comparison, answer),
-                paragraph(answer.what_happened),
+                paragraph(answer.sentence),
                 flatten(describeAnswer({ ...answer, caveats, why: '' })).filter(
                   ({ kind }) => kind !== 'verdict',
                 ),
@@ -243,7 +243,7 @@ function tabulateDifferences(title: string, rows: readonly ValueDifference[], ro
 
 function tabulatePairs(all: readonly Comparison[], files: readonly [string, string]): Blocks {
   const rows = all.map((pair) => {
-    const { verdict, label = verdict, what_happened: outcome } = buildComparisonAnswer(pair, files);
+    const { label, sentence: outcome } = buildComparisonAnswer(pair, files);
     return [namePair(pair), label, outcome];
   });
   return table([column('text', 'Runs'), column('text', 'Verdict'), column('prose', 'Outcome')], rows);

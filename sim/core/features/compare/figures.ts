@@ -1,9 +1,9 @@
 /** The figures of a comparison: the worse run, and the timelines of both on one axis. */
 import type { Drawings } from '../../../../reports/page/render-page.ts';
 import { renderSketchPicture } from '../../../../reports/sketch/draw-sketch.ts';
-import { rankRun, summariseDrawnRun } from '../../analysis/verdict/index.ts';
-import { hasWork, listResultLanes, listStuckGroups } from '../../analysis/answer/index.ts';
-import type { StoredResult } from '../../analysis/result/result.ts';
+import { summariseDrawnRun } from '../../analysis/verdict/index.ts';
+import { toTimelineKind } from '../../analysis/answer/index.ts';
+import { rankSavedPair, readSavedAnswer, type SavedResult } from './saved-result.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns } from '../../experiments/sketch-runs.ts';
 import { asInFile } from './as-written.ts';
@@ -47,13 +47,16 @@ export async function drawComparison(
     return {
       ...empty,
       ...chartSavedResult(note, result),
-      ...(hasWork(result) && { result: summariseDrawnRun(rankRun(result)), answer: result.answer }),
+      ...(result.scorecard && {
+        result: summariseDrawnRun(rankSavedPair(result, result)[0]),
+        answer: readSavedAnswer(result),
+      }),
     };
   });
   const answer = buildComparisonAnswer(comparison, files);
   const { figures, ...rest } = drawComparedRuns(cards, comparison.better === 'a' ? 1 : 0, {
     ...describePairVerdict(comparison, answer),
-    headline: answer.what_happened,
+    headline: answer.sentence,
     provenance: `Simulated with Watership ${readPackageVersion()}: ${namePair(comparison)}`,
   });
   const cluster = pictured && renderSketchPicture(pictured.sketch, pictured.title);
@@ -70,35 +73,45 @@ function describeSide(files: readonly string[], { scenario }: Comparison, nth: n
   return [files[nth], ...(settings.length <= SETTINGS_NAMED_MAX ? settings : [])].join(', ');
 }
 
+const DRAWN_SERIES = [
+  'lost',
+  'dropped',
+  'stuck',
+  'parked',
+  'refused',
+  'unconfirmed',
+  'duplicates',
+  'redelivered',
+] as const;
+
 function chartSavedResult(
   note: string,
-  { series, standstills: stalls = [], duration, ...result }: StoredResult,
+  { series, duration, lanes, answer }: SavedResult,
 ): Pick<ComparedCard, 'note' | 'data'> {
-  if (series === undefined)
-    return { note: `${note} was saved without timelines, by an earlier version.`, data: null };
-  const { work, messages } = result;
-  const stuck = work === undefined ? [] : listStuckGroups({ work, messages });
-  const stuckLane = {
-    kind: 'stuck',
-    points: stuck.map(({ from, jobs }) => ({ at: from, count: jobs })),
-  } as const;
+  if (series === undefined) return { note: `${note} was saved without timelines.`, data: null };
+  const waits = answer.problems.flatMap(({ service, parts = [] }) =>
+    parts.map((part) => ({ service, ...part })),
+  );
   return {
-    note: `${note}, a saved result, drawn without ${result.lanes ? '' : 'faults and '}node states`,
+    note: `${note}, a saved result, drawn without ${lanes ? '' : 'faults and '}node states`,
     data: chartSketch({
       endUs: duration * SECOND_US,
       faults: [],
       nodeLanes: [],
-      lanes: result.lanes,
-      ...sketchLanes([...listResultLanes(series, result), stuckLane]),
-      stalls: stalls.map(({ from, until, sentence, cause, queues, clients }) => ({
-        fromUs: from * SECOND_US,
-        toUs: (until ?? duration) * SECOND_US,
-        labels: [sentence, 'stalled'],
-        sentence,
-        cause,
-        queues,
-        clients,
-      })),
+      lanes,
+      ...sketchLanes(DRAWN_SERIES.map((name) => ({ kind: toTimelineKind(name), points: series[name] }))),
+      stalls: waits.map(({ service, from, until, text }) => {
+        const sentence = `Service "${service}" waited ${text}.`;
+        return {
+          fromUs: from * SECOND_US,
+          toUs: until * SECOND_US,
+          labels: [sentence, 'stalled'],
+          sentence,
+          cause: '',
+          queues: [],
+          clients: [service],
+        };
+      }),
     }),
   };
 }

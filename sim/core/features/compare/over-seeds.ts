@@ -21,6 +21,7 @@ import { readTraits } from '../../experiments/read-traits.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import type { DrawnConfiguration } from '../../document/stacked-runs.ts';
 import { tallyHits } from '../../analysis/result/hit-services.ts';
+import { getHeading } from '../../analysis/result/create-answer.ts';
 
 export interface SeedsVerdict {
   readonly answer: Answer;
@@ -86,16 +87,16 @@ export function judgeSeeds(
   if (comparisons.every(({ same }) => same)) {
     const sentence = `The runs are identical for all ${formatCounted(comparisons.length, 'seed')}.`;
     return {
-      answer: { ...answer, label: 'Same', what_happened: sentence, in_short: sentence },
+      answer: { ...answer, label: 'Same', heading: undefined, sentence },
       cells,
       better,
       comparisons,
     };
   }
   const label = better === null ? 'Neither is better' : labelBetter(cells[better]!);
-  const sentence = answer.do_this?.gain ?? answer.what_happened;
+  const sentence = answer.do_this?.gain ?? getHeading(answer);
   return {
-    answer: { ...answer, label, what_happened: sentence, in_short: sentence },
+    answer: { ...answer, label, heading: undefined, sentence },
     cells,
     better,
     comparisons,

@@ -1,6 +1,8 @@
 /** Reads the two sides of a comparison and pairs their runs. Two single scenarios or cells are always a pair. */
 import * as z from 'zod';
-import type { StoredResult } from '../../analysis/result/result.ts';
+import { RESULT_FORMAT } from '../../document/json/write-result.ts';
+import { migrateResult } from './migrate-result.ts';
+import type { SavedResult } from './saved-result.ts';
 import { loadFile, type TextLoadOptions } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { readNamedFile } from '../../scenario/files/named-file.ts';
@@ -9,10 +11,11 @@ import { UsageError } from '../../inputs/usage-error.ts';
 import { formatCellValues } from '../../experiments/plan.ts';
 import { tryParseJson } from '../../scenario/text/json.ts';
 import { type SetOptions, toReaderOptions } from '../../inputs/load-options.ts';
+import { headlineKinds } from '../../analysis/result/headlines.ts';
 
 export type ComparedRun =
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
-  | { readonly kind: 'result'; readonly result: StoredResult };
+  | { readonly kind: 'result'; readonly result: SavedResult };
 
 const depthMax = 16;
 /** Largest file of results in bytes. Node cannot read a larger file into one text. */
@@ -90,7 +93,8 @@ export function checkOwnOverrides(
 /** Distinguishes results from scenarios, which can also be JSON. A truncated result is recognised by its first key. */
 function looksLikeResults(text: string): boolean {
   return (
-    /^\s*\{/.test(text) && (text.includes('"trace_hash"') || /^\s*\{\s*"(?:scenario|answer)"\s*:/.test(text))
+    /^\s*\{/.test(text) &&
+    (text.includes('"trace_hash"') || /^\s*\{\s*"(?:format|scenario|answer)"\s*:/.test(text))
   );
 }
 
@@ -104,11 +108,16 @@ function readText(file: string): string | null {
   }
 }
 
-function readResults(file: string, text: string): readonly StoredResult[] {
+function readResults(file: string, text: string): readonly SavedResult[] {
   return text.split('\n').flatMap((line, index) => {
     if (line.trim() === '') return [];
     const result = tryParseJson(line);
-    if (isResult(result)) return [result];
+    if (isResult(result)) return [migrateResult(result)];
+    if (laterResult.safeParse(result).success)
+      throw new UsageError(
+        `${file}:${index + 1}: a later release of Watership wrote this result`,
+        'upgrade Watership',
+      );
     throw new UsageError(
       `${file}:${index + 1}: this line is not a run result`,
       'compare takes scenarios, or files saved from "watership run --json"',
@@ -116,21 +125,33 @@ function readResults(file: string, text: string): readonly StoredResult[] {
   });
 }
 
-/** The fields that are needed to pair and compare results. Other fields can be missing in results of other versions. */
+/** The fields that are needed to pair and compare results.  */
 const storedResult = z.looseObject({
+  format: z.literal(RESULT_FORMAT).optional(),
   scenario: z.string(),
   seed: z.number(),
   matrix: z.record(z.string(), z.unknown()),
   messages: z.record(z.string(), z.unknown()),
   timeline: z.array(z.looseObject({ time: z.number(), event: z.string() })),
   failures: z.array(z.unknown()),
-  causes: z.array(z.unknown()),
-  rules: z.array(z.unknown()),
   trace_hash: z.string(),
 });
 
-function isResult(value: unknown): value is StoredResult {
-  return storedResult.safeParse(value).success && isShallow(value as object);
+/** A result with a format has all of them. */
+const resultParts = z.looseObject({
+  headline: z.looseObject({ label: z.string(), sentence: z.string(), kind: z.enum(headlineKinds) }),
+  answer: z.looseObject({ problems: z.array(z.looseObject({})) }),
+  scorecard: z.looseObject({ outage: z.looseObject({}), ends: z.array(z.string()) }),
+  expectations: z.looseObject({}),
+  nodes: z.record(z.string(), z.looseObject({ partitions: z.array(z.string()) })),
+});
+
+const laterResult = z.looseObject({ format: z.int().gt(RESULT_FORMAT) });
+
+function isResult(value: unknown): value is object {
+  const { data } = storedResult.safeParse(value);
+  if (data === undefined) return false;
+  return (data.format === undefined || resultParts.safeParse(data).success) && isShallow(value as object);
 }
 
 /** Checks that a value is not nested more deeply than results are, because the stack could overflow. */

@@ -34,32 +34,30 @@ export function buildSearchAnswer(
   const { label, severity } = impactWords[impact.kind];
   const more = others.length === 0 ? '' : ` This is the worst of ${findings.length} weaknesses.`;
   return {
-    verdict: label,
+    label,
     gravity: severity === 'critical' ? 'bad' : 'unsure',
-    what_happened: `${formatWeakness(worst)}.`,
-    in_short: `${formatWeakness(worst)}.${more}`,
-    lost: losses.has(impact.kind) ? impact.messages : 0,
-    twice: impact.kind === 'duplicated' ? impact.messages : 0,
+    heading: `${formatWeakness(worst)}.`,
+    sentence: `${formatWeakness(worst)}.${more}`,
+    ...(losses.has(impact.kind) && impact.messages > 0 && { tone: 'lost' }),
+    ...(impact.kind === 'duplicated' && { tone: 'duplicated' }),
     why: impact.plainSentence ?? impact.sentence,
     hazard: impact.hazard,
     rule: '',
     do_this: ofWorst?.sentence ? addOtherRemedies(ofWorst, found) : buildAdvice(found, command),
-    table: others.length === 0 ? null : buildTable(found),
+    ...(others.length > 0 && { table: buildTable(found) }),
     caveats: [
       ...(gaps.length === 0 ? [] : ['The search is incomplete, so there may be more weaknesses.']),
       ...describeUnfinished(found),
     ],
-    smaller_harms: others.map((each) => `${formatWeakness(each)}.`),
   };
 }
 
 export function buildUnreadAnswer(): Answer {
   const sentence = 'No fault was tested: the budget ran out while the cluster was being read.';
   return createAnswer({
-    verdict: 'Incomplete',
+    label: 'Incomplete',
     gravity: 'unsure',
-    what_happened: sentence,
-    in_short: sentence,
+    sentence,
     do_this: { sentence: 'Search with a larger --budget.', gain: '', price: '', lines: [], command: '' },
   });
 }
@@ -69,7 +67,7 @@ function buildAnswerWithoutFindings({ covered }: SearchResult, gaps: readonly st
   const experiments = formatCounted(count, 'experiment');
   if (gaps.length === 0) {
     const sentence = `No weakness was found in ${experiments}.`;
-    return createAnswer({ verdict: 'Nothing found', what_happened: sentence, in_short: sentence });
+    return createAnswer({ label: 'Nothing found', sentence });
   }
   const errors = countErrors(covered);
   if (errors > 0) return buildAnswerWithErrors(count, errors, gaps);
@@ -80,10 +78,9 @@ function buildAnswerWithoutFindings({ covered }: SearchResult, gaps: readonly st
   const advice = `Search with a larger --budget${count === 0 ? ', or with lower publishing rates' : ''}.`;
   const isCutShort = covered.some(({ what, tried, of }) => what !== OWN_FAULTS && tried < of);
   return createAnswer({
-    verdict: 'Incomplete',
+    label: 'Incomplete',
     gravity: 'unsure',
-    what_happened: sentence,
-    in_short: sentence,
+    sentence,
     why:
       count === 0
         ? 'Each experiment simulates every message, and a run without faults comes first.'
@@ -100,10 +97,9 @@ function buildAnswerWithErrors(tried: number, errors: number, gaps: readonly str
       ? `No fault was tested: ${failed}.`
       : `${failed}, and ${formatCounted(tried, 'other')} found no weakness.`;
   return createAnswer({
-    verdict: 'Incomplete',
+    label: 'Incomplete',
     gravity: 'unsure',
-    what_happened: sentence,
-    in_short: sentence,
+    sentence,
     why: `The answer leaves out ${list(gaps)}.`,
   });
 }

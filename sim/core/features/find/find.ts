@@ -111,7 +111,7 @@ function buildUnreadResult({ cluster, seed = DEFAULT_SEED }: SearchRequest): Int
     passed: true,
     complete: false,
     data: { ...findData(answer, name, seed, found, null), complete: false },
-    findings: [createSkippedFinding('find', 'budget_spent', answer.what_happened)],
+    findings: [createSkippedFinding('find', 'budget_spent', answer.sentence)],
     brokenRuns: [],
     internal: { plan: { name, commandWords: null }, found, commandWithBest: null },
   };
@@ -293,5 +293,5 @@ function* findAdviceForWorst(
     // A finding can be a lesser effect of its experiment, and the advice of a run is about its headline.
     ...(!isMissingWork && { hazard }),
   });
-  return advice?.checks?.length ? advice : null;
+  return advice?.set === undefined ? null : advice;
 }

@@ -9,11 +9,8 @@ import type { MadeTrials } from '../../fixes/trials/trials.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { SearchGoalName } from '../../fixes/search/goals.ts';
 
-/**
- * How far a run has been worked out: as simulated, with its blame confirmed, with the first screen of its fix, or with
- * the details of that as well.
- */
-export type AnswerStage = 'simulated' | 'blamed' | 'advised' | 'fixed';
+/** How far a run has been worked out: as simulated, with its blame confirmed, or with its fix. */
+export type AnswerStage = 'simulated' | 'blamed' | 'fixed';
 
 type AnsweredSet = Pick<PlannedSet, 'file' | 'scenario'>;
 
@@ -29,7 +26,6 @@ export class KnownAnswers {
   /** The run has no `report`. Null if it is not known. */
   recall(stage: AnswerStage, subject: AnsweredSet, seed: number): ScenarioRun | null {
     const known = this.selectCache(subject)?.read(this.createKey(stage, subject, seed));
-    if (known === undefined && stage === 'advised') return this.recall('fixed', subject, seed);
     return (known as ScenarioRun | undefined) ?? null;
   }
 
@@ -50,7 +46,7 @@ export class KnownAnswers {
     return run;
   }
 
-  /** The runs behind a first screen, so that a later command only has to add those for details or hardening. */
+  /** The runs behind a fix, so that a later command only has to add those for hardening. */
   recallTrials(subject: AnsweredSet, seed: number): MadeTrials {
     const known = this.selectCache(subject)?.read(this.createKey('trials', subject, seed));
     return (known as MadeTrials | undefined) ?? new Map();
@@ -66,12 +62,8 @@ export class KnownAnswers {
   }
 
   /** The run with its known fix, ready for a report if it was before. Null if no fix is known. */
-  async recallFix(
-    subject: AnsweredSet,
-    run: ScenarioRun,
-    stage: AnswerStage = 'fixed',
-  ): Promise<ScenarioRun | null> {
-    const known = this.recall(stage, subject, run.result.seed);
+  async recallFix(subject: AnsweredSet, run: ScenarioRun): Promise<ScenarioRun | null> {
+    const known = this.recall('fixed', subject, run.result.seed);
     if (known === null || run.report === null) return known;
     const { offerFixedRun } = await import('./fixed-run.ts');
     return offerFixedRun(
@@ -83,8 +75,7 @@ export class KnownAnswers {
 
   /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
   private createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
-    const hasFix = stage === 'advised' || stage === 'fixed';
-    return [stage, file, scenario, seed, hasFix && this.goal];
+    return [stage, file, scenario, seed, stage === 'fixed' && this.goal];
   }
 
   /** The user's own code can depend on anything. */

@@ -12,7 +12,7 @@ import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { BrokenRun, Session } from '../../experiments/runner.ts';
 import type { BrokenTrial } from './trial-command.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
-import { type AnswerStage, type KnownAnswers, replaceResult } from './known-answers.ts';
+import { type KnownAnswers, replaceResult } from './known-answers.ts';
 import type { RunPlan, RunRequest } from './plan.ts';
 import type { SeedSet } from './seed-set.ts';
 import { addFix } from './with-fix.ts';
@@ -27,8 +27,6 @@ export interface RunListener {
   readonly needsVerdict?: boolean;
   /** True if somebody will read the comparison of a matrix, which is then worth extra seeds. */
   readonly showsComparison?: boolean;
-  /** True if only the first screen of a fix will be read. The runs for its details are then skipped. */
-  readonly omitsDetails?: boolean;
   /** Called before the first run. */
   onPlan?(plan: RunPlan): void;
   /** Whether the fix for a set with this verdict would be shown. If not, the search is skipped. */
@@ -155,28 +153,22 @@ export class SetRunner {
   private async fixed(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
     const { listener, answers } = this;
     if (listener.showsFix?.(set, run.result.verdict) === false) return run;
-    const known = await answers.recallFix(set.plan, run, this.fixStage);
+    const known = await answers.recallFix(set.plan, run);
     await listener.onSearchForFix?.(set, run, known !== null);
     return known ?? this.tryToExtend(run, set, () => this.searchFix(run, set.plan));
   }
 
-  private get fixStage(): AnswerStage {
-    return this.listener.omitsDetails === true ? 'advised' : 'fixed';
-  }
-
   private async searchFix(run: ScenarioRun, plan: SeedSet['plan']): Promise<ScenarioRun> {
-    const { omitsDetails } = this.listener;
     const { goal } = this.answers;
     const madeTrials = this.answers.recallTrials(plan, run.result.seed);
     const fixed = await addFix(run, plan, this.session, {
       goal,
-      omitsDetails,
       madeTrials,
       onRecovery: (recovery) => this.listener.onRecovery?.(recovery, run),
       onBrokenTrial: (trial) => void (this.brokenTrial = trial),
     });
-    if (omitsDetails || goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
-    return this.answers.keep(this.fixStage, plan, fixed);
+    if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
+    return this.answers.keep('fixed', plan, fixed);
   }
 
   private async surveyQueues(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
@@ -230,7 +222,7 @@ export class SetRunner {
     worstSeed: seed,
   }: Pick<SeedSet, 'plan' | 'worstSeed'>): AsyncFeature<Answer | null> {
     if (seed === null) return null;
-    const known = this.answers.recall(this.fixStage, plan, seed);
+    const known = this.answers.recall('fixed', plan, seed);
     if (known !== null) return known.result.answer;
     const simulate = await this.session[ENGINE].load();
     const onProgress = this.session.trackProgress('Testing fixes', plan.scenario, seed);

@@ -11,15 +11,12 @@ import { ScenarioError } from '../../scenario/problem.ts';
 import { selectCritical } from '../../experiments/setup-risks.ts';
 import type { FixSearchOptions } from '../../fixes/search-request.ts';
 
-/** Returns the run with its remedies, and with the best one as the advice of its answer. */
+/** Returns the run with its fix as the advice of its answer. */
 export async function addFix(
   run: ScenarioRun,
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
   session: Session,
-  options: Pick<
-    FixSearchOptions,
-    'goal' | 'undo' | 'effort' | 'omitsDetails' | 'madeTrials' | 'onRecovery'
-  > & {
+  options: Pick<FixSearchOptions, 'goal' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery'> & {
     /** Gets a trial that throws, before the error is passed on. */
     readonly onBrokenTrial?: (trial: BrokenTrial) => void;
   } = {},

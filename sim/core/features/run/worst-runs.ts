@@ -19,7 +19,7 @@ export class WorstRuns {
   add(set: SeedSet, { result }: ScenarioRun): void {
     const { expectations, answer } = result;
     const ranked = rankRun(result);
-    const sentence = `${answer.what_happened} ${answer.why}`.trimEnd();
+    const sentence = `${answer.sentence} ${answer.why}`.trimEnd();
     const place = this.runs.findIndex((other) => compareRuns(ranked, other.ranked) < 0);
     this.runs.splice(place < 0 ? this.runs.length : place, 0, {
       set,

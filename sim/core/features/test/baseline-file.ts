@@ -76,7 +76,11 @@ export type BaselineContent = Omit<ReadonlyDeep<z.infer<typeof content>>, 'water
 /** Reads a baseline; null if the file does not exist. Throws UsageError if the file is not a baseline. */
 export function readBaseline(file: string): BaselineContent | null {
   if (isMissingFile(file)) return null;
-  const stored = parseJsonFile(file, 'baseline', content);
+  return migrateBaseline(file, parseJsonFile(file, 'baseline', content));
+}
+
+/** Gives the files and cells of a baseline the names that they have today. */
+function migrateBaseline(file: string, stored: BaselineContent): BaselineContent {
   const entries = respellFiles(file, stored.entries);
   return { ...stored, entries: entries.map((each) => ({ ...each, cell: renameCell(file, each) })) };
 }

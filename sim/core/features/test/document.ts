@@ -35,7 +35,6 @@ import {
   formatBaselineCounts,
   formatCellName,
   formatCounts,
-  formatExplanationLines,
   formatFinding,
   rateCase,
   findShownStatus,
@@ -81,7 +80,7 @@ export function describeCase(file: string, report: CaseReport, durations: Durati
 function describeUnchecked(file: string, report: CaseReport): Blocks {
   const { headline, seeds } = report;
   if (headline === undefined || !isUnchecked(report)) return null;
-  const { label, gravity: rating, in_short: text, seed } = headline;
+  const { label, gravity: rating, sentence: text, seed } = headline;
   const which = seeds.count === 1 ? '' : `, seed ${seed} (the worst of ${seeds.count})`;
   return section(
     { title: [tint('unsure', ' UNCHECKED '), ` ${nameCase(file, report)}${which}`] },
@@ -247,15 +246,13 @@ function isAcceptable(report: CaseReport): boolean {
   return verdict !== 'worse' && report.findings.every(isOfBaseline);
 }
 
-/** What happened, why, and what to do. Summaries of earlier versions have only sentences. */
+/** What happened, why, and what to do.  */
 export function describeRunSummary(
   summary: RunSummary,
   { asFields = false, omitsHeadline = false } = {},
 ): Blocks {
   const { answer } = summary;
-  if (answer === undefined)
-    return formatExplanationLines(summary).map((text) => paragraph(toExcerpt(text, SENTENCE_CHARACTERS_MAX)));
-  const { verdict, label = verdict, in_short: text } = answer;
+  const { label, sentence: text } = answer.headline;
   const advice = formatReportedAdvice(answer);
   return [
     // Under the heading of a failed expectation, a second verdict would draw the eye away.

@@ -108,7 +108,7 @@ function listRows(file: string, report: CaseReport, details: boolean): readonly 
   ]);
   if (isUnchecked(report)) {
     const { headline } = report;
-    const text = headline ? `${headline.label}: ${headline.in_short}` : formatCaseRemark(report);
+    const text = headline ? `${headline.label}: ${headline.sentence}` : formatCaseRemark(report);
     return [[`${file}:1`, title, statuses.unchecked.badge, text], ...remarks];
   }
   if (isGood(report)) return remarks;

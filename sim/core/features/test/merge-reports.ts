@@ -32,7 +32,7 @@ export function mergeReports(named: readonly NamedReport[]): TestReport {
     reports.flatMap((report) => report.obsolete ?? []).map((each) => [nameObsolete(each), each]),
   );
   return {
-    watership_test: 1,
+    watership_test: 2,
     version,
     shard: null,
     ...(folders.length > 0 && { folders }),

@@ -1,17 +1,18 @@
 /**
- * Report of `watership test`, format 1. The reporter `json` writes this document, and `watership merge` reads it and
+ * Report of `watership test`, format 2. The reporter `json` writes this document, and `watership merge` reads it and
  * checks it strictly, because the result of a shard comes from another machine. The report is the same for any number
  * of workers and on every machine, so durations stay outside, in `Durations`. Field names are in snake_case, as in
  * results.
  */
 import * as z from 'zod';
-import { headlineKinds, outcomeKinds } from '../../analysis/result/headlines.ts';
+import { headlineKinds } from '../../analysis/result/headlines.ts';
 import { scorecardColumns } from '../../analysis/verdict/index.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
 import { storedCoverage, storedFlows, storedSurvival } from './stored-setup.ts';
 import type { Problem } from '../../scenario/problem.ts';
 import { maskExcerpt } from '../../scenario/redaction/passwords.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
+import type { JsonProblem } from '../../analysis/result/json-result.ts';
 
 export type ReadonlyDeep<T> = { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
 
@@ -36,10 +37,7 @@ export const bursts = z.record(
 const run = z.strictObject({
   seed: z.int(),
   verdict: z.enum(['passed', 'failed', 'unknown']),
-  /** Outcome of the messages. Absent in reports of earlier versions. */
-  outcome: z.enum(outcomeKinds).optional(),
-  /** Worst outcome of all: for messages and for availability. Absent in reports of earlier versions. */
-  headline: z.enum(headlineKinds).optional(),
+  headline: z.enum(headlineKinds),
   trace_hash: z.string(),
   /**
    * Counts of jobs (`work.gone`) and messages that are not zero, and all of availability, with null if not measured.
@@ -229,29 +227,29 @@ const wordedAdvice = z.strictObject({
   open: texts,
 });
 
+/** As in the result of a run. */
+const headline = z.strictObject({
+  label: z.string(),
+  sentence: z.string(),
+  gravity: z.enum(['good', 'unsure', 'bad']),
+});
+
 const runSummary = z.strictObject({
   seed: z.int(),
-  /** The answer of the run, as `watership run` prints it. Absent in reports of earlier versions. */
-  answer: z
-    .strictObject({
-      verdict: z.string(),
-      /** The word that people see instead of `verdict`, if it differs. */
-      label: z.string().optional(),
-      in_short: z.string(),
-      lost: z.int(),
-      twice: z.int(),
-      why: z.string(),
-      /** Empty if nothing is known to help. */
-      do_this: z.string(),
-      /** `do_this` as steps with their figures, if a fix was tested. Absent in reports of earlier versions. */
-      advice: wordedAdvice.optional(),
-      /** Present if `do_this` only lessens the impact, or leaves a value to the user. */
-      advice_kind: z.enum(['mitigation', 'choice']).optional(),
-    })
-    .optional(),
+  /** The answer of the run, as `watership run` prints it. */
+  answer: z.strictObject({
+    headline,
+    why: z.string(),
+    /** Empty if nothing is known to help. */
+    do_this: z.string(),
+    /** `do_this` as steps with their figures, if a fix was tested. Absent in reports of earlier versions. */
+    advice: wordedAdvice.optional(),
+    /** Present if `do_this` only lessens the impact, or leaves a value to the user. */
+    advice_kind: z.enum(['mitigation', 'choice']).optional(),
+  }),
   hit_services: hitServices,
-  sentence: z.string(),
-  causes: z.array(z.string()),
+  /** As in the result of a run. */
+  problems: z.array(z.custom<JsonProblem>((each) => typeof each === 'object' && each !== null)).optional(),
   /** Remarks on parts of the file that explain the impact, with their lines. Absent in reports of earlier versions. */
   remarks: z.array(z.string()).optional(),
   /** The index of the remark that the answer gives as its reason. */
@@ -356,15 +354,7 @@ const caseReport = z.strictObject({
   /** The same for each problem whose cause is known. Absent if there are none, and in reports of 2.8.0 and earlier. */
   problem_causes: z.array(problemName.extend({ seed: z.int(), text: z.string() })).optional(),
   /** Only for a case that checks nothing: the headline of its worst run. Absent in reports of earlier versions. */
-  headline: z
-    .strictObject({
-      seed: z.int(),
-      label: z.string(),
-      gravity: z.enum(['good', 'unsure', 'bad']),
-      in_short: z.string(),
-      hit_services: hitServices,
-    })
-    .optional(),
+  headline: headline.extend({ seed: z.int(), hit_services: hitServices }).optional(),
   /** Absent without a baseline, and if nothing moved. */
   comparison: comparison.optional(),
 });
@@ -391,7 +381,7 @@ const obsoleteScenario = z.strictObject({
 });
 
 export const testReport = z.strictObject({
-  watership_test: z.literal(1),
+  watership_test: z.literal(2),
   version: z.string(),
   /** Part of the tests in this report; null: all tests. */
   shard: shard.nullable(),

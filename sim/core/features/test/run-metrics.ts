@@ -16,7 +16,6 @@ export function toRunMetrics(scenario: Scenario, result: RunResult, scorecard: S
   return {
     seed,
     verdict,
-    outcome: result.outcome.kind,
     headline: result.headline.kind,
     trace_hash,
     figures: pickMetrics(result),

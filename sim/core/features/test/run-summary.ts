@@ -7,6 +7,7 @@ import type { CaseReport, ReportedAnswer, RunSummary } from './report.ts';
 import { findRunHits, type RunHits } from '../../analysis/result/hit-services.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { formatNounWithNames } from '../../analysis/words/phrases.ts';
+import { writeHeadline, writeProblems } from '../../document/json/write-answer.ts';
 
 const KEY_EVENTS_MAX = 15;
 const timelineRemarks = 3;
@@ -15,8 +16,12 @@ export function toHeadline(
   { seed, answer }: Pick<RunResult, 'seed' | 'answer'>,
   hits: RunHits | undefined,
 ): CaseReport['headline'] {
-  const { verdict, label = verdict, gravity: rating, in_short } = answer;
-  return { seed, label, gravity: rating, in_short, ...storeHits(hits) };
+  return { seed, ...storeHeadline(answer), ...storeHits(hits) };
+}
+
+/** A report has no lanes, so its sentence goes on to the other serious problems. */
+function storeHeadline(answer: Answer): ReportedAnswer['headline'] {
+  return { ...writeHeadline(answer), sentence: answer.sentence };
 }
 
 function storeHits(hits: RunHits | undefined): Pick<RunSummary, 'hit_services'> {
@@ -38,17 +43,11 @@ export function nameWhySubject(run: ScenarioRun): ScenarioRun {
   return { ...run, result: { ...result, answer } };
 }
 
-export function toReportedAnswer(
-  { verdict, label, in_short, lost, twice, why, do_this: advice }: Answer,
-  { checked }: ScenarioRun['judgement'],
-): ReportedAnswer {
+export function toReportedAnswer(answer: Answer, { checked }: ScenarioRun['judgement']): ReportedAnswer {
+  const { why, do_this: advice } = answer;
   const failed = checked.flatMap(({ held, column }) => (held ? [] : (column ?? [])));
   return {
-    verdict,
-    ...(label !== undefined && { label }),
-    in_short,
-    lost,
-    twice,
+    headline: storeHeadline(answer),
     why,
     do_this: formatAdvice(advice, [...new Set(failed)]),
     ...storeSteps(advice, failed),
@@ -56,13 +55,7 @@ export function toReportedAnswer(
   };
 }
 
-export function summariseRun({
-  result,
-  judgement,
-  verdictSentence,
-  causeSentences,
-  story: keyEvents,
-}: ScenarioRun): RunSummary {
+export function summariseRun({ result, judgement, story: keyEvents }: ScenarioRun): RunSummary {
   const notes = result.notes
     .filter(({ sentence }) => !result.failures.some(({ cause }) => cause === sentence))
     .slice(0, timelineRemarks);
@@ -71,8 +64,7 @@ export function summariseRun({
     seed: result.seed,
     answer: toReportedAnswer(result.answer, judgement),
     ...storeHits(findRunHits(result.services)),
-    sentence: verdictSentence,
-    causes: causeSentences,
+    problems: [...writeProblems(result.answer)],
     remarks: notes.map(({ line, sentence }) => (line === undefined ? sentence : `line ${line}: ${sentence}`)),
     ...(inWhy >= 0 && { why_remark: inWhy }),
     lines: keyEvents.slice(0, KEY_EVENTS_MAX).map(({ timeUs, sentence, follows, because }) => ({

@@ -346,7 +346,7 @@ function describePass(entry: SuiteEntry): Blocks {
   );
   return details(
     { id, title: formatCaseTitle(report), summary: summary.join(', ') },
-    report.headline && field(report.headline.label, report.headline.in_short),
+    report.headline && field(report.headline.label, report.headline.sentence),
     describeCells(entry),
     describeRuns(entry),
   );

@@ -1,8 +1,7 @@
 /** Names and sentences that all reporters share, so that each thing has the same name everywhere. */
 import { rateRow, isLoss } from '../../analysis/result/headlines.ts';
-import { readHeadlineKind } from '../../analysis/answer/index.ts';
 import { describeLoss, describeWorst } from '../../analysis/words/outcome-words.ts';
-import type { Rating, HeadlineKind, MessageMetrics } from '../../analysis/result/result.ts';
+import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted, formatSeconds } from '../../analysis/words/phrases.ts';
 import { toPrintable } from '../../analysis/words/printable.ts';
 import { formatCell } from '../../experiments/plan.ts';
@@ -89,11 +88,10 @@ export function formatReportedAdvice({ do_this: advice, advice_kind: kind }: Rep
 
 /** The summary for reporters that have no blocks: what happened, why, and what to do. */
 export function formatExplanationLines(summary: RunSummary): readonly string[] {
-  const { answer, sentence, causes, remarks = [] } = summary;
-  if (answer === undefined) return [sentence, ...causes.slice(0, 1), ...remarks];
-  const { verdict, label = verdict, in_short: inShort, why } = answer;
+  const { answer } = summary;
+  const { headline, why } = answer;
   const parts = Object.entries({
-    [label]: inShort,
+    [headline.label]: headline.sentence,
     Hit: formatHitNames(summary.hit_services),
     Why: why,
     'Do this': formatReportedAdvice(answer),
@@ -112,19 +110,11 @@ function countSeedsNotPassed({ runs, seeds, status }: CaseReport): number {
   return status === 'skipped' ? 0 : seeds.count - runs.filter(({ verdict }) => verdict === 'passed').length;
 }
 
-/** Returns the worst outcome of a run. If an earlier version did not write it, it follows from the metrics. */
-function findHeadlineKind({
-  headline,
-  outcome,
-  verdict,
-  figures: metrics,
-  scorecard,
-}: RunMetrics): HeadlineKind {
+function findHeadlineKind({ headline, scorecard }: RunMetrics): HeadlineKind {
   // This kind also covers messages whose publisher knows that they failed, which are not lost.
   if (headline === 'unconfirmed_lost' && scorecard !== undefined && scorecard.messages.lost === undefined)
     return scorecard.messages.stuck === undefined ? 'refused' : 'queue_down';
-  const messages = metrics as unknown as MessageMetrics;
-  return headline ?? outcome ?? readHeadlineKind({ verdict, messages, causes: [] });
+  return headline;
 }
 
 /** Returns the remark on losses: `lost confirmed messages`; empty if there were none. */

@@ -129,7 +129,7 @@ export async function* runSets(sets: readonly VerifiedSet[], session: Session): 
   if (session.brokenRuns[0] !== undefined) throw session.brokenRuns[0].error;
 }
 
-/** The first of `caveats` and of `remains` says how the failed cells fare with the fix. */
+/** The first of `caveats` says how the failed cells fare with the fix. */
 export async function* adviseOnGrid(
   check: SurvivalCheck,
   session: Session,
@@ -137,8 +137,8 @@ export async function* adviseOnGrid(
 ): AsyncFeature<Advice | null> {
   const advice = yield* findGridFix(check, { effort, findRisks: await session.loadRules?.() });
   if (advice?.coverage === undefined) return advice;
-  const { coverage, caveats = [], remains = [] } = advice;
-  return { ...advice, caveats: [coverage, ...caveats], remains: [coverage, ...remains] };
+  const { coverage, caveats = [] } = advice;
+  return { ...advice, caveats: [coverage, ...caveats] };
 }
 
 function* listJobs(sets: readonly VerifiedSet[]) {

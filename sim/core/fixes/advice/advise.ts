@@ -1,5 +1,5 @@
 /** Turns the steps that the search found into the advice of an answer. It makes runs for numbers, not for steps. */
-import { NOT_TESTED, formatCoverage, formatSafety, recordChecks } from '../../analysis/answer/index.ts';
+import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { practices } from '../../../model/catalog/rules/practices.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
@@ -13,7 +13,6 @@ import { formatCounted, list } from '../../analysis/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listAssumedLines } from './assumed-settings.ts';
 import { findMigrationGuide, listGrownQueues, listMigrations } from './migrations.ts';
-import { listRealised } from './standard-remedies.ts';
 import { formatTradeOff, listCosts, toClause } from './step-reasons.ts';
 import {
   describeInstruction,
@@ -38,27 +37,19 @@ import { showPatch } from '../patch-file/show-patch.ts';
 import type { Steps } from '../trials/trials.ts';
 import { describeChoice } from './choices.ts';
 import { claimChecked, claimRemains, claimUncured } from './claims.ts';
-import { type PairedRuns, compareCases, listChecks, tabulateEvidence } from './evidence.ts';
+import { type PairedRuns, compareCases, returnsWithFault, tabulateEvidence } from './evidence.ts';
 import { findPublisherWords, storeVocabulary } from '../../analysis/words/vocabulary.ts';
 import { compareFixed } from './fixed-problems.ts';
 import { measureSteps } from './step-effects.ts';
 import type { WorseCase } from './worse-run.ts';
 import { describeReplay } from './parked.ts';
-import {
-  type CureContext,
-  extendEdits,
-  formatEdits,
-  joinSentences,
-  listPatchedMoves,
-  recordRun,
-} from './context.ts';
+import { type CureContext, extendEdits, formatEdits, joinSentences, listPatchedMoves } from './context.ts';
 import { type CureRow, arrangeRows } from './rows.ts';
-import { labelLines, tabulateGains, tabulateRows } from './tables.ts';
+import { describeGain, labelLines, tabulateRows } from './tables.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
-const NOT_AUDITED = 'Not checked for new audit findings.';
-const BLANK = { gain: '', price: '', lines: [], command: '', checks: [] };
+const BLANK = { gain: '', price: '', lines: [], command: '' };
 
 /** Null if the run is green, and there is nothing to say. */
 export function* adviseOnCure(context: CureContext, worse?: WorseCase): Steps<Advice | null> {
@@ -73,18 +64,15 @@ export function* adviseOnCure(context: CureContext, worse?: WorseCase): Steps<Ad
   const advice = rows.length > 0 ? yield* describeFix(context, rows, worse) : describeNoFix(context, choice);
   const { claims = [] } = advice;
   const caveats = [...(advice.caveats ?? []), ...describeReplay(run.result, rows.at(-1)?.trial?.run.result)];
-  const remaining = claims.flatMap(({ kind, text }) => (kind === 'remains' ? text : []));
   return {
     ...advice,
     ...(choice && { choice }),
     ...(omitsHardening && { omits_hardening: true }),
     ...(risks.length > 0 && { other_risks: risks }),
-    options: [],
     tried: cure.searcher.countTried(),
     settled: untested.length === 0 && !trials.hasSkippedRuns,
     claims,
     caveats,
-    remains: [...remaining, ...caveats, ...(choice && rows.length > 0 ? [choice.sentence] : [])],
   };
 }
 
@@ -103,7 +91,7 @@ function* describeFix(
     ? { each: cure.fullSize!.each, before: context, after: reduced.confirmed }
     : own;
   const main = findMainDamage(cure, run.result);
-  const checks = yield* listChecks(context, [own, ...others], main);
+  const returns = yield* returnsWithFault(context, [own, ...others], main);
   const claims = [
     ...claimChecked(context, others, (main && toScorecardColumn(main.measure)) ?? 'lost'),
     ...(yield* listRemains(
@@ -112,10 +100,6 @@ function* describeFix(
     )),
   ];
   const effects = yield* measureSteps(context, rows, worse);
-  // The other failures run last, so that the budget that they use cannot change the text of the answer.
-  const safety = options.omitsDetails
-    ? { checks: [], runs: [] }
-    : yield* searcher.gate.runOtherFailures(patch);
   const table = tabulateRows(context, rows, effects);
   const evidence = tabulateEvidence(context, others);
   const { after } = asWritten;
@@ -123,10 +107,6 @@ function* describeFix(
   const sparesCause = hasLeak(run.result) && !patch.some(endsLeak);
   const onlyMoves = movesMessages(run.result, after.run.result);
   const leavesCause = sparesCause || patch.some(({ isStopgap }) => isStopgap);
-  const returns = checks.some(
-    ({ kind, holds }) =>
-      !holds && (kind === 'same_fault' || (kind === 'longer_fault' && main!.measure !== 'split')),
-  );
   const mitigates = leavesCause || returns;
   const procedure = describeInstruction(scenario, run, options.hasRecovery);
   // The manual procedure is shown too if the fix leaves a leak, or if the catalog ranks it above any setting.
@@ -139,29 +119,16 @@ function* describeFix(
     unconvertible,
     (isUrgent && procedure) || describeOpenFactor(run.result, after.run.result),
   ];
-  const ownCheck = {
-    ...checks[0]!,
-    set: change.set,
-    command: change.command,
-    result: after.run.result,
-  };
   const [replay] = describeReplay(run.result);
   const unproven = others.length === 0 && cases.others.length > 0;
   return {
     ...change,
-    ...tabulateGains(context, rows, [own, ...others], safety),
-    ...recordChecks(run.result, [ownCheck, ...(reduced ? [] : checks.slice(1))]),
+    gain: describeGain(context, [own, ...others]),
     sentence: table.rows
       .map(({ instruction, role }) =>
         role === 'optional' ? `Optionally, ${toClause(instruction)}` : instruction,
       )
       .join(' '),
-    instructions: table.rows.map(({ instruction }) => instruction),
-    reasons: table.rows.map(({ instruction, reason, role }) => ({
-      instruction,
-      reason,
-      is_hardening: role === 'optional',
-    })),
     step_table: {
       ...table,
       remarks: remarks.flatMap((text) => text || []),
@@ -184,15 +151,6 @@ function* describeFix(
       unconvertible,
       isUrgent && procedure,
     ),
-    coverage: joinSentences(
-      reduced && `The search ran ${reduced.words}.`,
-      formatCoverage([ownCheck, ...checks.slice(1)]),
-      formatSafety(safety.checks),
-      'omitted' in safety && safety.omitted,
-      !searcher.gate.isAudited(patch) && NOT_AUDITED,
-      mitigates && !isUrgent && procedure,
-    ),
-    ...recordComparedRuns(context, reduced ? [asWritten] : [own, ...others]),
     claims,
     caveats: [
       isCutOff(own.after.run.result)
@@ -204,8 +162,6 @@ function* describeFix(
       describeUntested(searcher, patch),
     ].filter((text) => text !== ''),
     kind: mitigates || onlyMoves || after.run.result.scorecard.outage.end === 'never' ? 'mitigation' : 'fix',
-    preventions: listRealised(searcher.trials, patch),
-    safety: safety.checks,
   };
 }
 
@@ -250,20 +206,6 @@ function hasPartition({ chaos }: Scenario): boolean {
 function endsLeak(edit: Edit): boolean {
   const { practice, key, standsFor = [key] } = edit;
   return isCorrection(edit) || practice === 'counted_tries' || standsFor.includes('refuse_with');
-}
-
-function recordComparedRuns(
-  context: CureContext,
-  pairs: readonly PairedRuns[],
-): Pick<Advice, 'compared_runs'> {
-  const { reduced: _, ...whole } = context;
-  if (whole.runner.representatives !== undefined) return {};
-  return {
-    compared_runs: pairs.map(({ before, after }) => ({
-      before: recordRun(whole, before),
-      after: recordRun(whole, after),
-    })),
-  };
 }
 
 /** The change as overrides, as lines for the real world and as a diff. */
@@ -340,7 +282,7 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
   const caveats = describeUnsafe(searcher.refused);
   // Advice from a note of the run wins over the catalog's, because it is more specific.
   const { do_this: ofNote } = run.result.answer;
-  if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats, checks: [] };
+  if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats };
   const sentence = joinSentences(describeUntested(searcher), procedure || describeOpenFactor(run.result));
   const isMinor =
     !limits.some(({ isPresent }) => isPresent) && sentence === '' && !isSerious(run.result.scorecard);

@@ -1,15 +1,13 @@
 /** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
-import type { StepMeasure } from '../../analysis/result/advice-steps.ts';
-import type { BeforeAndAfter, RunWithScorecard } from '../../analysis/result/claim.ts';
-import type { Remedy } from '../../analysis/result/result.ts';
+import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
 import { contrastScorecards } from '../../analysis/verdict/index.ts';
 import { capitalise, formatNumber } from '../../analysis/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { AdviceOptions } from './advice-options.ts';
-import { formatChanges } from './alternatives.ts';
+import { expandChanges } from '../edits/representatives.ts';
 import type { Plan } from '../candidates/complete.ts';
-import { toRereadOptions } from '../edits/change.ts';
-import type { Edits } from '../edits/edit.ts';
+import { formatChange, toRereadOptions } from '../edits/change.ts';
+import { type Edits, listChanges } from '../edits/edit.ts';
 import type { GoalMeasure } from '../search/compare.ts';
 import type { FoundCure } from '../search/cure.ts';
 import { listMoves } from '../search/choose-steps.ts';
@@ -17,6 +15,15 @@ import type { ScenarioReduction } from '../search/reduction.ts';
 import { toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
+
+/** A change as the arguments of `--set`, and as the command that runs it. */
+interface FormattedEdits {
+  readonly set: readonly string[];
+  readonly command: string;
+}
+
+/** `expectations` counts the failed ones. `other_metric` is a figure without a column, such as latency. */
+type StepMeasure = ClaimedMeasure | 'expectations' | 'other_metric';
 
 export interface CureContext {
   readonly cure: FoundCure;
@@ -44,7 +51,7 @@ export function extendEdits({ reduced }: CureContext, edits: Edits): Edits {
 }
 
 /** Formats edits as overrides and a command for the user's full scenario. */
-export function formatEdits(context: CureContext, edits: Edits): Pick<Remedy, 'set' | 'command'> {
+export function formatEdits(context: CureContext, edits: Edits): FormattedEdits {
   return formatChanges(context.scenario, context.runner, extendEdits(context, edits));
 }
 
@@ -87,4 +94,18 @@ export function toStepMeasure(measure: GoalMeasure, { run }: Trial): StepMeasure
 
 export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
   return sentences.filter(Boolean).join(' ');
+}
+
+/** Formats edits as the `--set` arguments and the command that repeat them on the user's scenario. */
+function formatChanges(
+  scenario: Scenario,
+  { representatives, whole, command }: ChangeWriter,
+  edits: Edits,
+): FormattedEdits {
+  const tested = listChanges(whole?.extend(edits) ?? edits);
+  const changes = representatives === undefined ? tested : expandChanges(representatives, tested);
+  return {
+    set: changes.map(formatChange),
+    command: command(toRereadOptions(whole?.scenario ?? scenario, changes)),
+  };
 }

@@ -1,14 +1,12 @@
 /** Compares the other runs of the user's fault, as written and with the fix, and sums them up in a table. */
-import type { TriedCheck } from '../../analysis/answer/index.ts';
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { tabulateOtherRuns } from '../../analysis/verdict/index.ts';
 import { describeOwnRun } from '../../experiments/fault-lengths.ts';
-import { formatChange } from '../edits/change.ts';
 import type { FixCase } from '../search/fix-case.ts';
-import type { DamageGoal } from '../search/goals.ts';
+import type { DamageLimit } from '../search/goals.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
-import { type CureContext, formatEdits, listPatchedMoves, recordRun } from './context.ts';
+import { type CureContext, listPatchedMoves, recordRun } from './context.ts';
 
 export interface PairedRuns {
   readonly each: FixCase;
@@ -51,24 +49,16 @@ export function tabulateEvidence(
   return tabulateOtherRuns(runs, parksHealthy);
 }
 
-/** The runs that JSON lists as `checks`. `main` is the damage that the fix is for. */
-export function* listChecks(
-  context: CureContext,
+/** True if `main`, the damage that the fix is for, comes back with the same fault or a longer one. */
+export function* returnsWithFault(
+  { cure }: CureContext,
   compared: readonly PairedRuns[],
-  main: DamageGoal | undefined,
-): Steps<readonly TriedCheck[]> {
-  const { cure } = context;
-  const checks: TriedCheck[] = [];
-  for (const { each, after } of compared) {
-    if (each.check === undefined) continue;
-    checks.push({
-      kind: each.check,
-      fault: each.subject,
-      holds: main === undefined || !(yield* cure.searcher.isLeft(listPatchedMoves(cure), main, each)),
-      set: [...formatEdits(context, after.edits).set, ...after.variation.map(formatChange)],
-      command: recordRun(context, after).command,
-      result: after.run.result,
-    });
+  main: DamageLimit | undefined,
+): Steps<boolean> {
+  if (main === undefined) return false;
+  for (const { each } of compared) {
+    const counts = each.check === 'same_fault' || (each.check === 'longer_fault' && main.measure !== 'split');
+    if (counts && (yield* cure.searcher.isLeft(listPatchedMoves(cure), main, each))) return true;
   }
-  return checks;
+  return false;
 }

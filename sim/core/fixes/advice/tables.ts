@@ -1,7 +1,4 @@
-/**
- * Builds the before-and-after tables of a fix: for each step, for the user's run, for the compared runs with
- * another seed or a varied fault, and for other failures that the fix makes worse.
- */
+/** Builds the table of a fix's steps, and the sentence on what the whole fix gains. */
 import type {
   AdviceStep,
   StepEffect,
@@ -9,26 +6,16 @@ import type {
   StepRun,
   StepTable,
 } from '../../analysis/result/advice-steps.ts';
-import type { Advice, AdviceLine, AnswerTable } from '../../analysis/result/answer.ts';
-import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import {
-  type Scorecard,
-  type ScorecardRow,
-  buildScorecardTable,
-  compareScorecards,
-  contrastScorecards,
-} from '../../analysis/verdict/index.ts';
+import { buildScorecardTable, compareScorecards, contrastScorecards } from '../../analysis/verdict/index.ts';
 import { list } from '../../analysis/words/phrases.ts';
 import { listStepNotes } from './step-notes.ts';
 import { findReason } from './step-reasons.ts';
-import { type Edits, formatInstruction, formatLabel, listChanges, listLines } from '../edits/edit.ts';
+import { type Edits, formatInstruction, listChanges, listLines } from '../edits/edit.ts';
 import { expandInstruction } from '../edits/representatives.ts';
-import { compareDamages, failureMeasures } from '../search/compare.ts';
-import { measureSizes, toScorecardColumn } from '../search/sizes.ts';
+import { toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
-import type { Safety } from '../safety/safety-gate.ts';
 import type { Trial } from '../trials/trials.ts';
 import { type CureContext, extendEdits, formatEdits, qualifyTitle, recordRun } from './context.ts';
 import type { PairedRuns } from './evidence.ts';
@@ -134,69 +121,16 @@ function noteExpansion(context: CureContext, edits: Edits, instruction: string):
 }
 
 /** `pairs` begins with the user's own run. */
-export function tabulateGains(
-  context: CureContext,
-  rows: readonly CureRow[],
-  pairs: readonly PairedRuns[],
-  { runs }: Safety,
-): Pick<Advice, 'gain' | 'steps' | 'seeds' | 'comparison' | 'one_run' | 'worse_in'> {
-  const patch = rows.at(-1)!.applied;
-  const { set } = formatEdits(context, patch);
+export function describeGain(context: CureContext, pairs: readonly PairedRuns[]): string {
   const [from, to] = [context.run.result, (context.reduced?.confirmed ?? pairs[0]!.after).run.result];
   const isTie = compareScorecards([from.scorecard], [to.scorecard]).verdict === 'same';
   const { remarks } = findOtherMetric(from, to, isTie);
-  const [before, after] = [pairs.map((pair) => score(pair.before)), pairs.map((pair) => score(pair.after))];
-  const tabulate = (all: readonly ScorecardRow[]): AnswerTable => {
-    const table = buildScorecardTable(all);
-    return { ...table, title: qualifyTitle(context, table.title) };
-  };
-  const asWritten = { name: 'as written', role: 'as_it_is' } as const;
-  const comparison = tabulate([
-    { ...asWritten, runs: before },
-    { name: `+ ${formatLabel(patch)}`, role: 'advice', runs: after, set },
-  ]);
-  const ofSteps = rows.flatMap(({ edits, applied, trial }): ScorecardRow | [] =>
-    trial === null
-      ? []
-      : {
-          name: `+ ${formatLabel(edits)}`,
-          runs: [score(trial)],
-          set: formatEdits(context, applied).set,
-          ...(applied === patch && { role: 'advice' }),
-        },
-  );
-  const oneRun = buildScorecardTable(
-    [
-      { ...asWritten, runs: [from.scorecard], ...remarks[0] },
-      { name: 'changed', role: 'advice', runs: [to.scorecard], ...remarks[1], set },
-    ],
-    'This run',
-  );
-  const setbacks = runs.filter(isSetback).flatMap(({ failure: { name }, ...results }): ScorecardRow[] => [
-    { ...asWritten, name: `${name}, as written`, runs: [results.before.scorecard] },
-    { name: `${name}, changed`, runs: [results.after.scorecard] },
-  ]);
+  const before = pairs.map((pair) => pair.before.run.result.scorecard);
+  const after = pairs.map((pair) => pair.after.run.result.scorecard);
+  const { title } = buildScorecardTable([{ name: 'as written', runs: before }]);
   const ofFullSize = context.reduced
     ? `At full size: ${contrastScorecards([from.scorecard], [to.scorecard])}. `
     : '';
   const ofMetric = remarks[0].remark === '' ? '' : `; ${remarks[0].remark} → ${remarks[1].remark}`;
-  return {
-    gain: `${ofFullSize}${comparison.title}: ${contrastScorecards(before, after)}${ofMetric}.`,
-    comparison,
-    one_run: { ...oneRun, seed_title: `Seed ${from.seed}` },
-    steps: tabulate([{ ...asWritten, runs: before.slice(0, 1) }, ...ofSteps]),
-    seeds: [pairs[0]!.before.run.result.seed],
-    ...(setbacks.length > 0 && { worse_in: buildScorecardTable(setbacks, 'Other failures') }),
-  };
-}
-
-/** True if messages or the cluster fare worse with the change. */
-function isSetback({ before, after }: BeforeAndAfter<RunResult>): boolean {
-  return (
-    compareDamages(measureSizes(before), measureSizes(after, before), failureMeasures)?.isBetter === false
-  );
-}
-
-function score({ run }: Pick<Trial, 'run'>): Scorecard {
-  return run.result.scorecard;
+  return `${ofFullSize}${qualifyTitle(context, title)}: ${contrastScorecards(before, after)}${ofMetric}.`;
 }

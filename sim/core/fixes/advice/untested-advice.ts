@@ -66,7 +66,8 @@ export function describeOpenFactor(before: RunResult, after = before): string {
     (kind === 'no_dead_letter_exchange' &&
       after.scorecard.dropped > 0 &&
       after.messages.dead_lettered === 0) ||
-    (kind === 'shutdown' && after.answer.damages?.some(({ outcome }) => outcome === 'interrupted') === true);
+    (kind === 'shutdown' &&
+      after.answer.problems?.some((problem) => problem.kind === 'interrupted') === true);
   // A graceful shutdown is not advised against a wait. Handlers that finish on SIGTERM save work, but shorten no wait.
   const isAboutWait = findExplainedEffect(before.answer)?.column === 'outage';
   const factor = before.answer.chain?.factors?.find(

@@ -1,5 +1,4 @@
 /** Plans the recovery of a run that ends badly, and adds the plan to its advice. */
-import { recordChecks } from '../../analysis/answer/index.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
@@ -18,7 +17,7 @@ export interface RecoveryOutcome {
   readonly caveats: readonly string[];
 }
 
-const NO_ADVICE: Advice = { sentence: '', gain: '', price: '', lines: [], command: '', checks: [] };
+const NO_ADVICE: Advice = { sentence: '', gain: '', price: '', lines: [], command: '' };
 
 /** The share of the budget for fixes that a recovery gets on top. */
 export const RECOVERY_EFFORT = 0.4;
@@ -61,31 +60,11 @@ export function* planRecovery(
     ...(mistake && { avoid: record(mistake.run, describeMistake(mistake, isAssumed)) }),
   };
   const { sentence, set, command, outcome } = plan;
-  const check = {
-    kind: 'same_fault',
-    fault: 'the same fault',
-    holds: true,
-    set,
-    command,
-    result: shown.result,
-  } as const;
   const lines = steps
     .flatMap(({ commands }) => commands)
     .map(({ node, text }) => ({ place: 'shell', text: `${text} # on ${node}` }) as const);
-  const repair = {
-    sentence,
-    set,
-    command,
-    lines,
-    gain: outcome,
-    price: '',
-    ...recordChecks(result, [check]),
-  };
-  const { seed, scorecard } = result;
-  const before = { seed, scorecard, command: formatCommand(toRereadOptions(trials.scenario, [])) };
-  const after = { seed, scorecard: shown.result.scorecard, command };
   return {
-    repair: { ...repair, compared_runs: [{ before, after }], kind: 'repair', first_step: plan },
+    repair: { sentence, set, command, lines, gain: outcome, price: '', kind: 'repair', first_step: plan },
     caveats: [],
   };
 }
@@ -94,17 +73,15 @@ export function* planRecovery(
 export function addRecovery(given: Advice | null, { repair, caveats }: RecoveryOutcome): Advice | null {
   const advice = given ?? NO_ADVICE;
   if (repair === null) {
-    const { caveats: known = [], remains = [], claims = [] } = advice;
-    return caveats.length === 0
-      ? given
-      : { ...advice, claims, caveats: [...known, ...caveats], remains: [...remains, ...caveats] };
+    const { caveats: known = [], claims = [] } = advice;
+    return caveats.length === 0 ? given : { ...advice, claims, caveats: [...known, ...caveats] };
   }
   const hasChange = advice.set !== undefined || advice.kind === 'choice';
   const untested = advice.kind === 'no_change' ? '' : `${advice.sentence} ${advice.price}`.trim();
   const nextTime = hasChange ? advice.sentence : untested;
   return {
     ...advice,
-    ...(!hasChange && { ...repair, instructions: repair.first_step.steps.map(({ sentence }) => sentence) }),
+    ...(!hasChange && repair),
     first_step: repair.first_step,
     sentence: repair.sentence + (nextTime && ` For next time: ${nextTime}`),
     next_time: nextTime,

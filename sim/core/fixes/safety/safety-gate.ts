@@ -1,25 +1,15 @@
-/** Refuses changes that make the cluster less safe, and measures a fix in other failures. */
-import type { AdviceSafetyCheck } from '../../analysis/result/answer.ts';
+/** Refuses changes that make the cluster less safe. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { list } from '../../analysis/words/phrases.ts';
-import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ObservedQueue } from '../../../model/world/records/observation.ts';
-import { chooseNode } from '../trials/affected.ts';
 import { listNeighbours } from '../candidates/candidates.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { type Edits, listChanges, mergeEdits } from '../edits/edit.ts';
 import { hasLostRace } from '../measures/lost-race.ts';
-import { stageFailure } from '../trials/other-failures.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { isMirroringKey, listClassicKeys } from '../edits/policies.ts';
-import { CASE_SEED, type Steps, type TrialCase, type Trials, type TriedRun } from '../trials/trials.ts';
-import {
-  describeOmittedFixFaults,
-  type OtherFailure,
-  selectFixFaults,
-} from '../../faults/selections/fixes.ts';
-import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
+import type { Steps, Trials, TriedRun } from '../trials/trials.ts';
 
 export interface RefusedFix {
   readonly edits: Edits;
@@ -28,18 +18,6 @@ export interface RefusedFix {
   readonly isSafe?: true;
   /** True if it lessens the damage, and was only refused for its cost. */
   readonly helps?: true;
-}
-
-/** One failure without and with the fix. */
-interface SafetyRuns extends BeforeAndAfter<RunResult> {
-  readonly failure: OtherFailure;
-}
-
-export interface Safety {
-  readonly checks: readonly AdviceSafetyCheck[];
-  readonly runs: readonly SafetyRuns[];
-  /** A sentence about the usual faults that are not among the checks. */
-  readonly omitted?: string;
 }
 
 /** A fix may lower the number of replicas, but not to fewer than this. */
@@ -53,7 +31,6 @@ const REPLICA_KEYS = [
 ];
 
 export class SafetyGate {
-  private readonly cases = new Map<string, TrialCase>();
   private ownFindings: ReadonlyMap<string, string> | undefined;
 
   constructor(
@@ -86,11 +63,6 @@ export class SafetyGate {
     return grows && bringsSplit ? describeSplit(fixed) : null;
   }
 
-  /** True if the rules of `audit` can be applied to the fix. */
-  isAudited(edits: Edits): boolean {
-    return this.listNewFindings(this.trials.apply(listChanges(edits))!) !== null;
-  }
-
   /** Finds the fewest further settings that avoid a new audit finding, such as a preStop hook for `Parallel` pods. */
   clearFindings(edits: Edits): Edits {
     const count = (added: Edits): number => {
@@ -120,37 +92,6 @@ export class SafetyGate {
       return [...listFindings(fixed)].flatMap(([key, title]) => (own.has(key) ? [] : title));
     });
   }
-
-  /** Runs the usual failures without and with the fix. JSON reports them, and they decide nothing. */
-  *runOtherFailures(edits: Edits): Steps<Safety> {
-    const { scenario, baseline } = this.trials;
-    const fixed = this.trials.apply(listChanges(edits))!;
-    const checks: AdviceSafetyCheck[] = [];
-    const runs: SafetyRuns[] = [];
-    const failures = selectFixFaults(scenario, fixed, chooseNode(scenario, baseline.run));
-    for (const failure of failures) {
-      const before = yield* this.run([], failure);
-      const after = before && (yield* this.run(edits, failure));
-      const lost = after && { before: countLost(before.result), after: countLost(after.result) };
-      checks.push({ kind: failure.kind, failure: failure.name, lost });
-      if (before !== null && after !== null)
-        runs.push({ failure, before: before.result, after: after.result });
-    }
-    return { checks, runs, omitted: describeOmittedFixFaults(fixed, failures) };
-  }
-
-  private *run(edits: Edits, failure: OtherFailure): Steps<TriedRun | null> {
-    const each = getOrInsert(
-      this.cases,
-      JSON.stringify([failure.listSteps(this.trials.scenario), failure.overS]),
-      () => ({
-        seed: CASE_SEED,
-        changes: [],
-        stage: (scenario: Scenario) => stageFailure(scenario, failure),
-      }),
-    );
-    return (yield* this.trials.test(edits, each))?.run ?? null;
-  }
 }
 
 function describeSplit({ nodes, chaos }: Scenario): string {
@@ -160,14 +101,6 @@ function describeSplit({ nodes, chaos }: Scenario): string {
     ? ': a node with an empty disk has to be joined again, and peer discovery is only simulated with Khepri'
     : '';
   return `left the cluster partitioned after the same fault${reason}`;
-}
-
-/** Counts the jobs that are gone, and those in a queue that never becomes available again. */
-function countLost({ work }: RunResult): number {
-  return work.groups.reduce(
-    (sum, { reason, jobs }) => sum + (reason === 'unreachable' ? jobs : 0),
-    work.gone,
-  );
 }
 
 function isSplit({ result }: TriedRun): boolean {

@@ -1,6 +1,6 @@
 /** Defines a case: a fault, a seed and a traffic with which the search runs a fix. It also creates the basic ones. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import type { AdviceCheck } from '../../analysis/result/answer.ts';
+import type { VariationKind } from '../trials/variations.ts';
 import { disablesStep } from '../../analysis/result/skipped-steps.ts';
 import { type FaultVariation, describeOwnRun } from '../../experiments/fault-lengths.ts';
 import type { StagedFailure } from '../../faults/selections/fixes.ts';
@@ -23,7 +23,7 @@ export interface FixCase {
   /** For a caller that decides by itself what is damage. */
   readonly judge?: (trial: Trial) => DamageSizes;
   readonly variation?: FaultVariation;
-  readonly check?: AdviceCheck['kind'];
+  readonly check?: VariationKind | 'same_fault';
 }
 
 /** `place` gets the scenario with the edits, so that the fault fits its nodes and its timers. */

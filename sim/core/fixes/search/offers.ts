@@ -38,6 +38,7 @@ import type { FixSearcher } from './searcher.ts';
 import { type DamageSigns, readSigns } from './signs.ts';
 import { toScorecardColumn } from './sizes.ts';
 import { admitMove } from './vetoes.ts';
+import { dependsOnTraffic } from '../../analysis/result/problems.ts';
 
 export interface FixOffer {
   readonly move: Edits;
@@ -199,13 +200,15 @@ function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
   const isExplained = findExplainedEffect(result.answer)?.column === column;
   const impacts = run.impacts.filter((impact) => impact.column === column);
   const main = result.answer.columns?.find((each) => each.column === column);
-  const further = (result.answer.damages ?? []).filter(({ outcome }) => outcome === measure);
+  const further = (result.answer.problems ?? []).flatMap(({ kind, causes }) =>
+    kind === measure && dependsOnTraffic(kind) ? causes : [],
+  );
   const answer = {
     ...(isExplained ? result.answer : { ...unexplained, hazard: '' }),
     columns: main
       ? [
           main,
-          ...further.map(({ kind, settings, hazard }) => ({
+          ...further.map(({ kind, settings, hazard = '' }) => ({
             ...main,
             cause: main.cause && { ...main.cause, kind, settings, hazard },
           })),

@@ -2,7 +2,6 @@
  * Lists the variations against which a fix is tested: the same fault for longer, on another node and at another moment,
  * and longer traffic. Each is a list of `--set` overrides, so anybody can repeat it.
  */
-import type { AdviceCheck } from '../../analysis/result/answer.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import {
   describeOwnRun,
@@ -23,8 +22,10 @@ import { formatSeconds } from '../../analysis/words/phrases.ts';
 import type { TriedRun } from './trials.ts';
 import { listHitNodes, listPlacements, type FaultPlacement } from './placements.ts';
 
+export type VariationKind = 'longer_fault' | 'other_node' | 'other_moment' | 'longer_run';
+
 export interface Variation {
-  readonly kind: Exclude<AdviceCheck['kind'], 'same_fault'>;
+  readonly kind: VariationKind;
   /** The fault as a noun phrase: `a partition of 80 s`. */
   readonly fault: string;
   readonly changes: readonly Change[];

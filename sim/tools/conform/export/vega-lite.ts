@@ -55,10 +55,10 @@ export function buildVegaLite({ result, outcomes, periods, endUs }: WatchedRun):
   const axis = planTimeAxis(endUs / 1_000_000);
   return {
     $schema: 'https://vega.github.io/schema/vega-lite/v6.json',
-    description: result.answer.what_happened,
+    description: result.answer.sentence,
     title: {
       text: `${result.scenario}, seed ${result.seed}`,
-      subtitle: [result.answer.what_happened, ...result.answer.caveats].flatMap(wrapSubtitle),
+      subtitle: [result.answer.sentence, ...result.answer.caveats].flatMap(wrapSubtitle),
       anchor: 'start',
       offset: 14,
     },

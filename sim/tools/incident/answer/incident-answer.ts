@@ -14,11 +14,10 @@ export function buildIncidentAnswer({ headline, caveats, replay }: IncidentRepor
 
   return createAnswer({
     kind,
-    verdict: label,
     label,
     gravity: rating,
-    what_happened: sentence,
-    in_short: `${sentence} ${status}`.trim(),
+    heading: sentence,
+    sentence: `${sentence} ${status}`.trim(),
     why,
     do_this:
       doThis === ''

@@ -180,7 +180,7 @@ export function* replayIncident(options: IncidentReplayOptions): Rounds<Incident
   return {
     ...common,
     losses,
-    why: losses.most > 0 ? worst.answer.why : worst.answer.what_happened,
+    why: losses.most > 0 ? worst.answer.why : worst.answer.sentence,
     remedy: yield* searchRemedy(worstNth, found),
   };
 }
@@ -282,9 +282,9 @@ function* searchRemedy(
   { load, fits, results, countLosses }: Search,
 ): Rounds<IncidentRemedy | null, unknown> {
   const { nth, seed } = fits[worstNth]!;
-  const { do_this: advice, table } = yield* answerWithRemedies(load(nth, []), { seed, onlyPrevention: true });
+  const { do_this: advice } = yield* answerWithRemedies(load(nth, []), { seed, onlyPrevention: true });
   if (advice === null) return null;
-  const set = table?.rows.find(({ role }) => role === 'advice')?.set ?? [];
+  const { set = [] } = advice;
   // The fault is only assumed, so the replay may suggest settings, but no step such as a restart or a forced boot.
   if (set.length === 0 || set.some((each) => each.startsWith('chaos'))) return null;
   const losses = countLosses(results);

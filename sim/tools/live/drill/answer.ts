@@ -14,13 +14,12 @@ type DrillFacts = Omit<DrillResult, 'answer'>;
 export function buildDrillAnswer(facts: DrillFacts): Answer {
   const { failovers, caveats } = facts;
   const failed = selectByOutcome(failovers, 'not_recovered');
-  const [verdict, rating, sentence] = chooseHeadline(facts);
+  const [label, rating, sentence] = chooseHeadline(facts);
   const reasons = [...new Set(failed.flatMap(({ reason }) => reason ?? []))];
   return createAnswer({
-    verdict,
+    label,
     gravity: rating,
-    what_happened: sentence,
-    in_short: sentence,
+    sentence,
     why: failed.length > 0 ? reasons.map((reason) => `It ${reason}.`).join(' ') : restartText(failovers),
     do_this:
       failed.length === 0
@@ -41,7 +40,7 @@ function selectByOutcome(
 function chooseHeadline({
   verdict,
   failovers,
-}: DrillFacts): readonly [verdict: string, rating: Answer['gravity'], sentence: string] {
+}: DrillFacts): readonly [label: string, rating: Answer['gravity'], sentence: string] {
   const tested = failovers.length - selectByOutcome(failovers, 'skipped').length;
   const share = (outcome: FailoverResult['outcome']): string =>
     `${selectByOutcome(failovers, outcome).length} of ${formatCounted(tested, 'failover')}`;

@@ -115,14 +115,12 @@ export function buildAlertsAnswer(
     answer: {
       ...head,
       ...collectAssumed(tried.incidents.map(({ result }) => result.answer)),
-      lost: 0,
-      twice: 0,
       hazard: '',
       rule: '',
       do_this: addCorrections(buildAdvice(open, getAlertName, prerequisites), [
         ...new Set(tried.never.filter(isOwn).map(({ name }) => name)),
       ]),
-      table: isEvaluated && impacts.length > 0 ? buildTable(impacts, getAlertName) : null,
+      ...(isEvaluated && impacts.length > 0 && { table: buildTable(impacts, getAlertName) }),
       caveats: [
         ...runCaveats(tried.incidents),
         ...listFailureCaveats(failing),
@@ -130,7 +128,6 @@ export function buildAlertsAnswer(
         ...listPendingCaveats(impacts.flatMap(({ pending }) => pending.map((alert) => alerts[alert]!.name))),
         ...guesses,
       ],
-      smaller_harms: open.slice(1).map(describeUndetected),
     },
     tried,
     alerts,
@@ -156,7 +153,7 @@ type AlertsHeadline = ReturnType<typeof buildHeadline>;
 const PASSING: ReadonlySet<AlertsVerdict> = new Set(['detected', 'no_impact', 'not_tested']);
 
 function buildHeadline(kind: AlertsVerdict, gravity: Answer['gravity'], sentence: string, why = '') {
-  return { ...nameVerdict(kind), gravity, what_happened: sentence, in_short: sentence, why };
+  return { ...nameVerdict(kind), gravity, sentence, why };
 }
 
 const NOT_TRIED = buildHeadline('not_checked', 'unsure', 'The rules were not evaluated.');
@@ -211,7 +208,7 @@ function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
     waitS > 0 && waitS < ALERTABLE_STALL_S
       ? `Clients waited up to ${formatSeconds(waitS)}, which is too short to test a rule. Make the fault last longer than ${formatSeconds(ALERTABLE_STALL_S)}, and than the "for" of your alerts.`
       : 'These runs affect messages or clients, but not in a way that needs an alert, so they test no rule.';
-  const why = `Scenario "${worst.name}": ${worst.result.answer.what_happened}`;
+  const why = `Scenario "${worst.name}": ${worst.result.answer.sentence}`;
   return buildHeadline('not_tested', 'unsure', sentence, why);
 }
 

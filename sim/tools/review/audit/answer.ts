@@ -100,8 +100,7 @@ export function buildAuditAnswer(
   return createAnswer({
     ...nameVerdict(shown.kind),
     gravity: shown.gravity,
-    what_happened: text,
-    in_short: text,
+    sentence: text,
     caveats: [
       ...(examination.cut_short ? ['The audit was cut short, so further risks may exist.'] : []),
       ...formatRemarks(examination, essential),

@@ -94,16 +94,14 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
   const answer = createAnswer({
     ...nameVerdict(verdict),
     gravity: RATINGS[verdict],
-    what_happened: sentence,
-    in_short: sentence,
+    sentence,
     why: headline.why,
     ...citeReachedLimit(headline.reached),
     do_this:
       (isDownAlready ? adviseRoomAtRest(headline.reached) : buildAdvice(outage)) ??
       adviseMoreConsumers(assessment, outage) ??
       advisePrefetchLimit(assessment, outage),
-    table: buildTable(outage),
-    smaller_harms: [...also, needs, ...drain].filter((each) => each !== ''),
+    table: buildTable(outage) ?? undefined,
     ...collectAssumed([setup.scenario]),
     caveats: listCaveats(assessment),
   });
@@ -156,8 +154,7 @@ function buildNoAnswer(assessment: Assessment): CapacityAnswer {
   const answer = createAnswer({
     ...nameVerdict(verdict),
     gravity: RATINGS[verdict],
-    what_happened: sentence,
-    in_short: sentence,
+    sentence,
     why,
     do_this: createPlainAdvice(advice),
     ...collectAssumed([setup.scenario]),

@@ -50,7 +50,7 @@ function buildOutageFinding(
   { question, outage, setup }: Assessment,
   { answer, verdict, also, needs }: CapacityAnswer,
 ): Finding {
-  const { what_happened: headline, why, do_this: advice } = answer;
+  const { sentence: headline, why, do_this: advice } = answer;
   if (verdict === 'estimate') return skipOutage(`${guessSentence(setup.guesses)} ${headline} ${why}`);
   if (verdict === 'not_checked' || outage === null) return skipOutage(`${headline} ${why}`);
   const hasImpact = outage.firstLoss !== null || outage.asItIs.troubles.length > 0;

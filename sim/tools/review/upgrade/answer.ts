@@ -17,8 +17,7 @@ import {
 import { isClearlyMore } from './affected-jobs.ts';
 import { type InputGaps, NO_GAPS, listSkippedChecks } from './caveats.ts';
 import { type Prerequisite, listPrerequisites, describeReplicaLoss } from './prerequisites.ts';
-import { formatObstacle, isBlocker, toSentence } from '../rules/index.ts';
-import { untriedWithPods } from './pods.ts';
+import { isBlocker, toSentence } from '../rules/index.ts';
 import type { UpgradePlan } from './plan.ts';
 import { stripRehearsal, type UpgradeStep } from './steps.ts';
 import type { Rehearsal } from './rehearsal.ts';
@@ -79,13 +78,8 @@ export function buildAnswer(
       hazard: trial?.works === false ? '' : (first[0]?.hazard ?? ''),
       rule: '',
       do_this: trial?.works === false ? adviseOnFailure(needs, fix) : buildAdvice(needs, strategy, trial),
-      table: strategies.length === 0 ? null : buildTable(`Strategy for ${plan.to}`, strategies, trial),
+      table: strategies.length === 0 ? undefined : buildTable(`Strategy for ${plan.to}`, strategies, trial),
       caveats: skipped.map(({ message }) => message),
-      smaller_harms: [
-        ...plan.obstacles.filter((each) => !isBlocker(each)).map(formatObstacle),
-        ...listCostlyMistakes(trials).map(describeMistake),
-        ...(plan.baseline.statefulSet === undefined || trials.length === 0 ? [] : [untriedWithPods]),
-      ],
     },
     plan,
     how: strategy.how,

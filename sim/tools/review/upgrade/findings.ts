@@ -2,6 +2,7 @@
 import { type Finding, rankFindings } from '../../../core/public/results.ts';
 import type { UpgradeAnswer } from './answer.ts';
 import { isBlocker, toObstacleFinding } from '../rules/index.ts';
+import { getHeading } from '../../../core/public/wording.ts';
 
 export function listUpgradeFindings(upgrade: UpgradeAnswer): readonly Finding[] {
   return rankFindings([
@@ -22,7 +23,7 @@ function toRehearsalFindings({ answer, plan, trial }: UpgradeAnswer): readonly F
       kind: 'rehearsal',
       status: works ? 'passed' : 'failed',
       severity: 'critical',
-      message: works ? `The upgrade to ${plan.to} works ${how}${condition}.` : answer.what_happened,
+      message: works ? `The upgrade to ${plan.to} works ${how}${condition}.` : getHeading(answer),
       location: null,
       hazard: null,
       evidence: causes,

@@ -5,6 +5,7 @@ import type { Hop } from '../rules/index.ts';
 import { anyNode, installComment, type PlannedStep } from './steps.ts';
 import { isBlueGreen, type UpgradeStrategy } from './strategies.ts';
 import { nameVerdict } from '../verdict-kind.ts';
+import { getHeading } from '../../../core/public/wording.ts';
 
 export type EarlyHop = Pick<Hop, 'from' | 'to'>;
 
@@ -97,8 +98,8 @@ export function qualifyAnswer(answer: Answer, hops: readonly EarlyHop[], target:
       gravity: 'unsure',
       why: '',
     }),
-    what_happened: prefix(answer.what_happened),
-    in_short: prefix(answer.in_short),
+    heading: prefix(getHeading(answer)),
+    sentence: prefix(answer.sentence),
     caveats: [
       ...answer.caveats,
       `A blue-green migration to a new ${target} cluster avoids these steps. It was not planned here.`,

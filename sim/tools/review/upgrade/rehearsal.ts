@@ -57,7 +57,7 @@ export interface Rehearsal {
   readonly forbidden: boolean;
   /** The step that failed, from 1; null if no step failed. */
   readonly failed_step: number | null;
-  readonly headline: Headline;
+  readonly headline: Headline & { readonly sentence: string };
   /** The figures by which strategies are ranked. */
   readonly scorecard: Scorecard;
   /** Worst first. */
@@ -193,7 +193,7 @@ export function measureRehearsal(
       missing.every((group) => !group.confirmed || endsWithClient(group)),
     forbidden: strategy.isForbidden === true,
     failed_step: failedUs === null ? null : findStep(steps, failedUs - beginsUs),
-    headline,
+    headline: { ...headline, sentence: answer.sentence },
     scorecard: result.scorecard,
     causes: causeSentences,
     why: answer.why,

@@ -14,13 +14,9 @@ import { hasPublisher, type UpgradePlan } from './plan.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { isBlueGreen, type UpgradeStrategy } from './strategies.ts';
 import { nameVerdict } from '../verdict-kind.ts';
+import { getHeading } from '../../../core/public/wording.ts';
 
-type UpgradeConclusion = Pick<
-  Answer,
-  'verdict' | 'label' | 'kind' | 'gravity' | 'what_happened' | 'in_short' | 'lost' | 'twice' | 'why'
->;
-
-const noMetrics = { lost: 0, twice: 0 };
+type UpgradeConclusion = Pick<Answer, 'label' | 'kind' | 'gravity' | 'heading' | 'sentence' | 'tone' | 'why'>;
 
 /** `trial` is the rehearsal of the recommended strategy; null if nothing was rehearsed. */
 export function decideVerdict(
@@ -37,7 +33,7 @@ export function decideVerdict(
     trial === null || trial.works
       ? describeFeasible(plan, strategy, trial, trials)
       : describeFailed(plan.to, route, trial);
-  return { ...verdict, what_happened: verdict.what_happened + price, in_short: verdict.in_short + price };
+  return { ...verdict, heading: getHeading(verdict) + price, sentence: verdict.sentence + price };
 }
 
 function describeFeasible(
@@ -57,15 +53,14 @@ function describeFeasible(
       : ` With ${needs === 1 ? 'the change' : 'the changes'}, the upgrade works ${strategy.how}.${describeDamage(plan, trial)}`;
   const changes = `needs ${formatCounted(needs, 'change')}.${without}${result}`;
   const withChanges = {
-    what_happened: `The upgrade to ${to} ${changes}`,
-    in_short: `Upgrading from ${from} to ${to} ${changes}`,
+    heading: `The upgrade to ${to} ${changes}`,
+    sentence: `Upgrading from ${from} to ${to} ${changes}`,
   };
   if (obstacle !== undefined && needs > 0)
     return {
       ...nameVerdict('change_first'),
       gravity: 'unsure',
       ...withChanges,
-      ...noMetrics,
       why: formatObstacle(obstacle),
     };
   if (trial === null) {
@@ -73,9 +68,7 @@ function describeFeasible(
     return {
       ...nameVerdict('not_rehearsed'),
       gravity: 'unsure',
-      what_happened: sentence,
-      in_short: sentence,
-      ...noMetrics,
+      sentence,
       why: '',
     };
   }
@@ -86,10 +79,9 @@ function describeFeasible(
     ...(needs > 0
       ? withChanges
       : {
-          what_happened: `The upgrade to ${to} works ${strategy.how}.${describeDamage(plan, trial)}${without}`,
-          in_short: `${describeUpgradePath(plan, strategy)}, ${strategy.how}.${describeDamage(plan, trial)}${without}`,
+          heading: `The upgrade to ${to} works ${strategy.how}.${describeDamage(plan, trial)}${without}`,
+          sentence: `${describeUpgradePath(plan, strategy)}, ${strategy.how}.${describeDamage(plan, trial)}${without}`,
         }),
-    ...noMetrics,
     why: obstacle === undefined ? describeDowntime(trial) : formatObstacle(obstacle),
   };
 }
@@ -112,28 +104,25 @@ function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeCon
     return {
       ...nameVerdict('parks_messages'),
       gravity: 'bad',
-      what_happened: `The upgrade to ${to} parks ${formatCounted(parked, 'message')} unprocessed.`,
-      in_short: `${route}: ${formatCounted(parked, 'message')} parked unprocessed. No other strategy does better.`,
-      ...noMetrics,
+      heading: `The upgrade to ${to} parks ${formatCounted(parked, 'message')} unprocessed.`,
+      sentence: `${route}: ${formatCounted(parked, 'message')} parked unprocessed. No other strategy does better.`,
       why,
     };
   if (step === null)
     return {
       ...nameVerdict('loses_messages'),
       gravity: 'bad',
-      what_happened: `The upgrade to ${to} loses ${formatCounted(lost, 'message')}.`,
-      in_short: `${route}: ${formatCounted(lost, 'message')} lost. No other strategy does better.`,
-      lost,
-      twice: 0,
+      heading: `The upgrade to ${to} loses ${formatCounted(lost, 'message')}.`,
+      sentence: `${route}: ${formatCounted(lost, 'message')} lost. No other strategy does better.`,
+      tone: 'lost',
       why,
     };
   const failure = describeFailure(trial);
   return {
     ...nameVerdict('fails'),
     gravity: 'bad',
-    what_happened: `The upgrade to ${to} fails at step ${step}: ${failure}`,
-    in_short: `${route}, at step ${step}: ${failure} No other strategy works.`,
-    ...noMetrics,
+    heading: `The upgrade to ${to} fails at step ${step}: ${failure}`,
+    sentence: `${route}, at step ${step}: ${failure} No other strategy works.`,
     why,
   };
 }

@@ -224,5 +224,5 @@ test.skipIf(!hasPromtool)('an outage that is too short to test a rule is reporte
   const { answer } = JSON.parse(out);
   expect(code).toBe(0);
   expect(answer).toMatchObject({ kind: 'not_tested', assumed: ['the shop'] });
-  expect(answer.in_short).toContain('too short to test a rule');
+  expect(answer.sentence).toContain('too short to test a rule');
 });

@@ -23,7 +23,7 @@ describe('split-brain', () => {
 
   test('is named while both leaders remain', () => {
     const { answer } = simulateResult(partitioned('ignore', 'mirrored'));
-    expect(answer.what_happened).toContain('split-brain');
+    expect(answer.sentence).toContain('split-brain');
   });
 
   test.each([
@@ -44,7 +44,7 @@ workloads:
   - { name: site, publish: { routing_key: jobs, via: oak, rate: 1/s, stop: 60s, confirms: true } }
 chaos: [{ at: 5s, kill: [elm, ash] }, { at: 35s, start: [elm, ash] }]`);
   expect(answer).toMatchObject({ verdict: 'Stood still', label: 'Stalled' });
-  expect(answer.what_happened).toMatch(/^Publisher "site" got no confirms for \d+ s\./);
+  expect(answer.sentence).toMatch(/^Publisher "site" got no confirms for \d+ s\./);
   expect(answer.why).toMatchInlineSnapshot(
     `"elm and ash were killed. Queue "jobs" lost quorum: 2 of its 3 replicas (ash and elm) were down."`,
   );

@@ -60,7 +60,7 @@ test.each([
     for (const { out } of searches)
       expect(JSON.parse(out)).toMatchObject({
         complete: false,
-        answer: { in_short: sentence, do_this: null },
+        answer: { sentence, do_this: null },
         covered: expect.arrayContaining([expect.objectContaining({ tried: 3 - errors, errors })]) as unknown,
       });
   },

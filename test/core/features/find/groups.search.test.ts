@@ -192,13 +192,13 @@ test('a fix that was tested on representatives prevents the loss in the whole ru
   );
   const sizes: number[] = [];
   const run = { ...simulate(whole), events: 1_000_000 };
-  const { do_this: advice, what_happened: whatHappened } = addRemedies(whole, run, {
+  const { do_this: advice, sentence: whatHappened } = addRemedies(whole, run, {
     goal: 'damage',
     onlyPrevention: true,
     runScenario: (changed, options) => (sizes.push(changed.workloads.length), simulate(changed, options)),
   }).result.answer;
   expect(sizes.filter((size) => size !== 2)).toEqual([whole.workloads.length]);
-  expect(whatHappened).toBe(run.result.answer.what_happened);
+  expect(whatHappened).toBe(run.result.answer.sentence);
   expect(advice?.steps?.title).toContain('1 of 18 queues');
   const overrides = advice!.checks![0]!.set.map(
     (set) => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)] as const,

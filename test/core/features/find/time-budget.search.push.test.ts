@@ -81,7 +81,7 @@ test('a cluster of which not even one run fits is given up early', async () => {
   const { answer, complete, nowMs } = await findSlowly(1, 1);
   expect(nowMs).toBeLessThan(5_000);
   expect(complete).toBe(false);
-  expect(answer.what_happened).toContain('No fault was tested');
+  expect(answer.sentence).toContain('No fault was tested');
 });
 
 test('an experiment is abandoned when the time is up', async () => {
@@ -128,7 +128,7 @@ test('runs on workers are abandoned when the time is up', async () => {
   const { answer, complete, brokenRuns } = await find(lossy, { jobs: 2, host: stuck });
   expect(counts).toEqual({ started: 2, killed: 2 });
   expect({ complete, brokenRuns }).toEqual({ complete: false, brokenRuns: [] });
-  expect(answer.what_happened).toContain('No fault was tested');
+  expect(answer.sentence).toContain('No fault was tested');
 });
 
 test('the fix comes before the other work, also for what only one of two subscribers misses', async () => {

@@ -48,7 +48,7 @@ test.each([
 ] as const)('a %s of losses, where "%s" failed, has the remark "%s"', (kind, column, remark) => {
   const answer = {
     verdict: 'Lost',
-    in_short: '',
+    sentence: '',
     lost: 1,
     twice: 0,
     why: '',

@@ -37,7 +37,7 @@ test.each([
   ['The TTL is short.', ['line 12: No queue is bound.']],
   ['', ['The TTL is short.', 'line 12: No queue is bound.']],
 ])('the reason "%s" is not repeated as a remark', async (why, shown) => {
-  const answer = { verdict: 'Lost', in_short: '', lost: 1, twice: 0, why, do_this: '' };
+  const answer = { verdict: 'Lost', sentence: '', lost: 1, twice: 0, why, do_this: '' };
   const remarks = ['The TTL is short.', 'line 12: No queue is bound.'];
   const loaded = await load({ story: { seed: 1, answer, sentence: '', causes: [], remarks, lines: [] } });
   expect(listRemarks(loaded.story!)).toEqual(shown);

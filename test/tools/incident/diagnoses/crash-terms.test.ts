@@ -61,8 +61,8 @@ test('a frame that is cut off keeps its module, and a library is not the process
   const { answer } = await diagnosed(
     '2026-12-22 15:10:09.100 [error] <0.7.0> CRASH REPORT Process <0.7.0> with 0 neighbours crashed with reason: bad argument in call to lists:nth(0) in dough_mixer:kne',
   );
-  expect(answer.what_happened).toContain('badarg in dough_mixer');
-  expect(answer.what_happened).not.toContain('lists');
+  expect(answer.sentence).toContain('badarg in dough_mixer');
+  expect(answer.sentence).not.toContain('lists');
 });
 
 test.each(['...', '[snip]', '(…)'])('a report with %s in its middle is one crash', async (gap) => {
@@ -96,6 +96,6 @@ test.each([
       `TLS server: In state certify at ssl.erl:9 generated SERVER ALERT: Fatal - ${alert}`,
     ),
   );
-  expect(answer.what_happened).toContain(error);
+  expect(answer.sentence).toContain(error);
   expect(JSON.stringify(answer)).not.toContain('an expired one');
 });

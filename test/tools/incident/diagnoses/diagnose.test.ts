@@ -92,7 +92,7 @@ test.each([
 test('a node that cannot start is not told to start, and a wrapped term still names the port', async () => {
   const stop = entry('15:09:00', 'notice', 'SIGTERM received - shutting down');
   const { data, answer } = await diagnosed([...healthy, stop, booting('15:10:00'), portInUse('15:10:03')]);
-  expect(answer.what_happened).toBe('acme1 failed to start: port 1883 is already in use.');
+  expect(answer.sentence).toBe('acme1 failed to start: port 1883 is already in use.');
   expect(data).toMatchObject({ kind: 'stopped', do_this: expect.stringContaining(':1883') as string });
   expect(data.diagnoses).toHaveLength(1);
 });
@@ -130,7 +130,7 @@ test('unknown errors are grouped by shape, and rule out an all-clear', async () 
   const { data, answer } = await diagnosed([...healthy, unknown('15:10:01', 'a'), unknown('15:20:02', 'b')]);
   expect(answer).toMatchObject({
     kind: 'unexplained',
-    what_happened: '2 errors in this log match no known problem.',
+    sentence: '2 errors in this log match no known problem.',
   });
   expect(data.unrecognized).toMatchObject([
     { level: 'error', shape: 'Widget … could not be polished after … attempts', line: 4, count: 2 },
@@ -142,7 +142,7 @@ test('the answer says when no line was recognized, and what a short log of one n
     entry('15:00:00', 'info', 'Polishing'),
     entry('15:00:03', 'info', 'Done'),
   ]);
-  expect(answer.what_happened).toMatch(/^No line of this log was recognised/);
+  expect(answer.sentence).toMatch(/^No line of this log was recognised/);
   expect(answer.caveats[0]).toMatchInlineSnapshot(
     `"This log covers 3 s on one node. It cannot show what other nodes saw, what happened before or after, or whether messages were lost or delayed."`,
   );

@@ -160,7 +160,7 @@ async function readEditorText(page: Page): Promise<string> {
 /** The command line's verdict on the text in the editor. */
 async function sentenceOfText(page: Page): Promise<string> {
   const { result } = simulate(parse(await readEditorText(page), { name: 'small.yaml' })[0]!);
-  return stripQuotes(result.answer.what_happened);
+  return stripQuotes(result.answer.sentence);
 }
 
 /** Pages set names in code type, where the terminal quotes them. */
@@ -712,7 +712,7 @@ chaos:
     await page.getByRole('button', { name: 'Change it' }).click();
     const sentence = page.locator('.lab .now .sentence');
     await sentence.waitFor();
-    expect(plain(await sentence.innerText())).toBe(stripQuotes(run.result.answer.what_happened));
+    expect(plain(await sentence.innerText())).toBe(stripQuotes(run.result.answer.sentence));
     expect(await page.getByRole('spinbutton', { name: 'Seed' }).inputValue()).toBe('5');
     await page.locator('.cm-line', { hasText: 'net_ticktime: 8s' }).waitFor();
     // Back leads to the report, and Forward into the same experiment.

@@ -65,7 +65,7 @@ describe('the verdict', () => {
     ],
     [{ findings: [], clusters: [] }, 'not_checked', 'unsure', 'No cluster could be read.'],
   ])('case %#', (fields, kind, rating, sentence) => {
-    expect(sampleAudit(fields).answer).toMatchObject({ kind, gravity: rating, in_short: sentence });
+    expect(sampleAudit(fields).answer).toMatchObject({ kind, gravity: rating, sentence });
   });
 
   test.each(scorecardColumns)('is not green if a failure did damage in the column %s', (column) => {

@@ -299,7 +299,7 @@ test('.env.example is a guess that yields to .env, and fails no older baseline',
   const { data } = await auditStatically(root, { baseline: path.join(root, 'known') });
   expect(data).toMatchObject({ passed: true, clusters: [{ version: '3.12' }] });
   expect(data.assumed.map(({ kind }) => kind)).toContain('env_example');
-  expect(data.answer.in_short).toContain('.env.example');
+  expect(data.answer.sentence).toContain('.env.example');
   expect((await examine({ ...files, '.env': 'RABBITMQ_IMAGE=rabbitmq:4.2' })).clusters[0]!.version).toBe(
     '4.2',
   );

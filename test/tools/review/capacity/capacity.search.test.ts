@@ -149,7 +149,7 @@ test.each([
       disk: '20GB',
     };
     const { answer } = await ask(keys);
-    expect([answer.kind, answer.in_short.includes('does not depend on the consumers')]).toEqual([
+    expect([answer.kind, answer.sentence.includes('does not depend on the consumers')]).toEqual([
       verdict,
       isRegardless,
     ]);
@@ -168,7 +168,7 @@ test('a cluster that is blocked from the start gets a fix instead of a further q
 test('a limited queue without a consumer has no headroom', async () => {
   const queues = '[{ name: orders, arguments: { x-max-length: 100 } }]';
   const { answer, passed } = await ask({ queues, workloads: `[${SHOP}]` });
-  expect([answer.kind, passed, answer.in_short]).toEqual([
+  expect([answer.kind, passed, answer.sentence]).toEqual([
     'dropped',
     false,
     expect.stringContaining('no consumer'),
@@ -183,7 +183,7 @@ test('guesses get a caveat, never pass, and give way to flags', async () => {
     false,
     'skipped',
   ]);
-  expect(guessed.answer.in_short).not.toContain('not known');
+  expect(guessed.answer.sentence).not.toContain('not known');
   expect(guessed.answer.caveats[0]).toMatch(/^The message size, memory size and disk size are not known\./);
   const given = await ask(keys, {
     consumersAway: '10m',
@@ -231,7 +231,7 @@ test.each([
     { queues: `[{ name: orders, arguments: { ${table} } }]` },
     { consumersAway: '3h' },
   );
-  expect(answer).toMatchObject({ kind: verdict, in_short: expect.stringContaining(sentence) });
+  expect(answer).toMatchObject({ kind: verdict, sentence: expect.stringContaining(sentence) });
 });
 
 test('a limited queue of a fanout stops growing, and the other one fills the disk', async () => {
@@ -311,7 +311,7 @@ test('the headline says that short alarms recur, although each is within the err
     { cluster, consumersAway: '3h', rate: '200/s', body: '2kB' },
     { jobs: 1 },
   );
-  expect(answer.in_short).toMatch(/^Short memory alarms recur/);
+  expect(answer.sentence).toMatch(/^Short memory alarms recur/);
   expect([answer.kind, passed]).toEqual(['possible', false]);
   expect(answer.assumed).toContain('an invented quorum queue');
 });

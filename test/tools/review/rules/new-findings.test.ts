@@ -45,7 +45,7 @@ test('a known kind in a new input fails audit, unless its baseline could not rec
   expect((await audit(file)).passed).toBe(false);
   const spared = await audit(file, { baseline: older });
   expect(spared.passed).toBe(true);
-  expect(spared.answer.in_short).toContain('the baseline predates the check');
+  expect(spared.answer.sentence).toContain('the baseline predates the check');
   expect((await audit(file, { baseline: newer })).passed).toBe(false);
 });
 

@@ -35,8 +35,8 @@ test('what the cluster drops anyway is named, and does not fail the upgrade', ()
     usual_damage: { dropped },
     other_damage: { 'never sent': refused },
   });
-  expect(answer.in_short).toContain(`${dropped} messages were dropped`);
-  expect(answer.in_short).not.toContain('Nothing was lost');
+  expect(answer.sentence).toContain(`${dropped} messages were dropped`);
+  expect(answer.sentence).not.toContain('Nothing was lost');
 });
 
 test('what only the migrated queues drop fails the upgrade', () => {

@@ -29,7 +29,7 @@ describe('a mirrored queue on the way to a version without mirroring', () => {
   test('is migrated first, and the answer says what happens otherwise', () => {
     const lines = kinds.mirrored.replace(', republish_unconfirmed: true', '');
     const { answer, steps, trial, trials } = upgraded(lines, '3.13', '4.2', [usual, unmigrated]);
-    expect(answer.in_short).toContain(
+    expect(answer.sentence).toContain(
       `queue "orders" is no longer replicated and ${trials[1]!.lost} unconfirmed messages are lost`,
     );
     expect(answer.do_this?.sentence).toMatch(
@@ -64,7 +64,7 @@ describe('a mirrored queue on the way to a version without mirroring', () => {
   test('is named in the headline if it cannot become a quorum queue', () => {
     const lines = `${mirroring}queues: [{ name: orders, auto_delete: true }]\n`;
     const { answer } = upgraded(lines, '3.13', '4.2', []);
-    expect(answer.in_short).toContain('Queue "orders" is no longer replicated.');
+    expect(answer.sentence).toContain('Queue "orders" is no longer replicated.');
     expect(answer.do_this?.sentence).not.toContain('Migrate');
   });
 });

@@ -10,7 +10,7 @@ describe.each(['3.10', '4.2'])('an upgrade from %s to 4.3', (from) => {
     (kind) => {
       const { answer, trial } = upgraded(setups[kind], from, '4.3');
       expect(trial).toMatchObject({ works: true, refused: {}, confirmed_lost: 0 });
-      expect(answer.what_happened).toContain('works');
+      expect(answer.sentence).toContain('works');
       expect(Object.values(trial!.served).map((times) => times.at(-1)?.rabbitmq)).toEqual([
         '4.3',
         '4.3',
@@ -26,8 +26,8 @@ test('the recommended upgrade is the one that loses nothing, with publishers tha
   const { answer, steps, trial, trials } = upgraded(lines, '4.2', '4.3', names);
   expect(trials[0]!.lost).toBeGreaterThan(0);
   expect(trial).toMatchObject({ name: names[1], lost: 0 });
-  expect(answer.what_happened).toContain('Nothing was lost.');
-  expect(answer.what_happened).toContain(
+  expect(answer.sentence).toContain('Nothing was lost.');
+  expect(answer.sentence).toContain(
     `Without changing the clients, ${trials[0]!.lost} unconfirmed messages are lost.`,
   );
   expect(answer.do_this?.sentence).toBe('Make "shop" republish unconfirmed messages.');

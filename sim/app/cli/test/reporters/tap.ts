@@ -66,7 +66,7 @@ function formatCasePoint(file: string, report: CaseReport, nth: number): string 
     ['message', said.join('\n')],
     ['severity', status === 'failed' || status === 'unknown' ? 'fail' : 'error'],
     ...(first === undefined ? [] : listPlaceFields(file, first)),
-    ...(summary === null ? [] : [['story', summary.sentence] as const]),
+    ...(summary === null ? [] : [['story', summary.answer.headline.sentence] as const]),
     ...(summary?.accept === undefined ? [] : [['accept', summary.accept] as const]),
     ...(replay === null ? [] : [['replay', replay] as const]),
   ]);

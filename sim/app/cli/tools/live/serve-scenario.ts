@@ -48,6 +48,7 @@ import { printErr, printOut } from '../../print-blocks.ts';
 import { formatNounWithNames } from '../../../../core/analysis/words/phrases.ts';
 import process from 'node:process';
 import { spawn } from 'cross-spawn';
+import { writeResult } from '../../../../core/document/json/write-result.ts';
 
 const seedsMax = 10_000;
 const speedMax = 1_000;
@@ -139,7 +140,11 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
     const document = describeRun(run, { ...setting, writesFiles: report !== null, nextCommand: again });
     const note = code !== 0 && group(paragraph(`Your command exited with code ${code}.`));
     const sheet = { about, answer, failures: failures.map(formatFailure) };
-    print({ data: run.result, document, sheet, rest: group(note, document.blocks) }, request, terminal);
+    print(
+      { data: writeResult(run.result, request.details), document, sheet, rest: group(note, document.blocks) },
+      request,
+      terminal,
+    );
     if (report !== null) {
       const { renderHtmlReport } = await import('../../../../core/engine/html-report.ts');
       report.write(await renderHtmlReport(run, again, request.reportForm));
@@ -300,7 +305,7 @@ async function serveSets(
       set.add(served.run);
       commands.set(seed, served.again);
       code = Math.max(code, served.code);
-      if (request.json) terminal.out(`${JSON.stringify(served.run.result)}\n`);
+      if (request.json) terminal.out(`${JSON.stringify(writeResult(served.run.result, request.details))}\n`);
     }
     const replay = (seed: number): string => commands.get(seed)!;
     if (!request.json) printOut(terminal, describeSet(set, sets, replay));

@@ -32,7 +32,7 @@ export function judgeCases(report: SweepReport): JudgedCases | undefined {
   const facts = { cells, recommendations, mapped: map && { ...report, map, contenders } };
   const judged = recommendations.map((choice) => {
     const named = nameWithinCase(cells, choice);
-    const { do_this: advice, in_short: sentence } = describeChoice(choice, facts);
+    const { do_this: advice, sentence } = describeChoice(choice, facts);
     const winners = advice === null ? [] : [choice.cell, ...choice.equals].map((nth) => named[nth]!.name);
     const own = choice.compared.map((nth) => named[nth]!);
     return { name: nameCase(choice, recommendations), choice, cells: own, winners, sentence };
@@ -55,11 +55,11 @@ export function judgeCases(report: SweepReport): JudgedCases | undefined {
   );
   const advice = best ? describeChoice(best.choice, facts).do_this : null;
   const conclusion = best
-    ? { label: labelWinners(facts), what_happened: `Use ${best.name}, which is beaten in no case.` }
-    : { label: 'No clear winner', what_happened: describeDraw(judged) };
+    ? { label: labelWinners(facts), heading: `Use ${best.name}, which is beaten in no case.` }
+    : { label: 'No clear winner', heading: describeDraw(judged) };
   return {
     cases: judged,
-    answer: { ...answer, ...conclusion, in_short: countWins(judged), do_this: advice },
+    answer: { ...answer, ...conclusion, sentence: countWins(judged), do_this: advice },
   };
 }
 

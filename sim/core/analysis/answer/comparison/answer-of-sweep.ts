@@ -22,14 +22,13 @@ import { compareByRisks, listOwnCriticalFindings } from '../../verdict/sweep/ris
 import { hasWinner } from '../../verdict/sweep/map-rows.ts';
 import type { Recommendation, SweepCell } from '../../verdict/sweep/sweep.ts';
 import { getRating, getHeadlineLabel, findWorstKind } from '../../result/headlines.ts';
-import { buildVerdictAndLabel } from '../released-json/verdicts.ts';
 import type { Rating, HeadlineKind } from '../../result/result.ts';
 import { formatCounted, listFew, list } from '../../words/phrases.ts';
 import { buildAdviceLines } from '../fix-text/advice-lines.ts';
 import type { Answer } from '../../result/answer.ts';
 import { createAnswer } from '../../result/create-answer.ts';
 import { describeCircumstances, nameWithinCase } from './case-names.ts';
-import { buildComparisonTable, spreadTable, tabulateCells, tabulateSpread } from './sweep-table.ts';
+import { tabulateCells, tabulateSpread } from './sweep-table.ts';
 import {
   type MappedFacts,
   describeMapLead,
@@ -77,12 +76,9 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
   return {
     ...verdict,
     gravity: rateChoices(facts),
-    lost: 0,
-    twice: 0,
     hazard: '',
     rule: '',
-    table: buildComparisonTable(cells),
-    trials: tabulateCells(cells, isTaken ? choice.cell : null),
+    table: tabulateCells(cells, isTaken ? choice.cell : null),
     caveats: [
       ...listRiskCaveats(recommendations.flatMap((each) => listRiskyChoices(each, cells))),
       ...(mapped
@@ -100,15 +96,15 @@ export function buildSweepAnswer(facts: SweepFacts): Answer {
       ...listUncomparedCaveats(cells),
     ],
     ...(facts.worst?.not_covered !== undefined && { not_covered: facts.worst.not_covered }),
-    smaller_harms: [
+    remarks: [
       ...(isInconclusive ? [] : describeTie(cells[choice.cell]!, pick(tied), isTaken, isMapShown)),
       ...passedOver.map(({ sentence }) => sentence),
-      ...others.map((other) => describeChoice(other, facts).in_short),
+      ...others.map((other) => describeChoice(other, facts).sentence),
     ],
   };
 }
 
-type SweepConclusion = Pick<Answer, 'verdict' | 'label' | 'what_happened' | 'in_short' | 'why' | 'do_this'>;
+type SweepConclusion = Pick<Answer, 'label' | 'heading' | 'sentence' | 'why' | 'do_this'>;
 
 type ChoiceFacts = Pick<SweepFacts, 'cells' | 'recommendations' | 'mapped'>;
 
@@ -121,7 +117,7 @@ export function describeChoice(choice: Recommendation, named: ChoiceFacts): Swee
   const when = describeCircumstances(choice, facts.recommendations);
   const concludeDraw = (label: string, text: string): SweepConclusion => {
     const sentence = when + text;
-    return { verdict: 'Alike', label, what_happened: sentence, in_short: sentence, why: '', do_this: null };
+    return { label, sentence, why: '', do_this: null };
   };
   const ranked = mapped?.contenders ?? cells;
   if (evaders.length > 0)
@@ -149,10 +145,9 @@ export function describeChoice(choice: Recommendation, named: ChoiceFacts): Swee
     : describeLead(cell, cells[loser]!, countUnfinishedRuns(cells[loser]!) > 0);
   const ofMap = mapped && needsMap ? describeMapChoice(mapped.map, choice) : null;
   return {
-    verdict: 'Take',
     label: labelWinners(facts),
-    what_happened: ofMap ?? `Use ${cell.name}.`,
-    in_short: when + (ofMap ?? gain),
+    heading: ofMap ?? `Use ${cell.name}.`,
+    sentence: when + (ofMap ?? gain),
     why: '',
     do_this: {
       sentence: `Use ${cell.name}.`,
@@ -306,15 +301,11 @@ function buildRunsAnswer({ cells, outcomes, leads, worst, mapped }: SweepFacts):
       ? '; no message was lost'
       : '';
   const sentence = `${describeOutcomes(counts, 'run', lead)}${where}${loss}.`;
-  const answer = createAnswer({
-    ...buildVerdictAndLabel(kind),
-    // Runs are counted under the kind that people see, which the released verdict can differ from.
-    ...(kind === 'refused' && worst !== null && { verdict: worst.verdict, label: getHeadlineLabel(kind) }),
-    ...(lead !== seen && { label: getHeadlineLabel(lead) }),
+  return createAnswer({
+    label: getHeadlineLabel(lead === seen ? kind : lead),
     gravity: getRating(kind),
     ...(getRating(kind) === 'good' && findWarning(worst)),
-    what_happened: sentence,
-    in_short: sentence,
+    sentence,
     caveats: [
       ...listUnfinishedCaveats(cells),
       ...(mapped && dependsOnLength(mapped.map)
@@ -326,14 +317,11 @@ function buildRunsAnswer({ cells, outcomes, leads, worst, mapped }: SweepFacts):
     hazard: worst?.hazard ?? '',
     rule: worst?.rule ?? '',
     do_this: cells.length > 1 || worst === null ? null : worst.do_this,
-    table: cells.length > 1 ? buildComparisonTable(cells) : spreadTable(cells[0]!),
+    table: cells.length > 1 ? tabulateCells(cells, null) : tabulateSpread(cells[0]!),
   });
-  return { ...answer, trials: cells.length > 1 ? tabulateCells(cells, null) : tabulateSpread(cells[0]!) };
 }
 
 /** A run can lose nothing and still be no all-clear, as when it risks an OOM kill. */
 function findWarning(worst: Answer | null): Partial<Pick<Answer, 'label' | 'gravity'>> {
-  return worst?.label === undefined || worst.gravity === 'good'
-    ? {}
-    : { label: worst.label, gravity: worst.gravity };
+  return worst === null || worst.gravity === 'good' ? {} : { label: worst.label, gravity: worst.gravity };
 }

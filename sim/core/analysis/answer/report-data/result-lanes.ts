@@ -1,5 +1,5 @@
-/** The lanes that a result alone can fill, for exports and saved results. */
-import type { RunResult, RunSeries, SeriesPoint, StoredResult } from '../../result/result.ts';
+/** The lanes that a result alone can fill, for exports. */
+import type { RunResult, RunSeries, SeriesPoint } from '../../result/result.ts';
 import { classifyGroup, countJobOutcomes, REFUSALS } from '../../result/job-outcomes.ts';
 import type { DamageLane } from '../../result/lanes.ts';
 import type { JobGroup, JobReasons, WorkSeries } from '../../result/work.ts';
@@ -52,16 +52,10 @@ export interface ResultLane {
   readonly published?: readonly SeriesPoint[];
 }
 
-/** Results of earlier releases have no jobs, so their lanes count deliveries. */
 export function listResultLanes(
   series: RunSeries,
-  { work, messages }: Pick<StoredResult, 'work' | 'messages'>,
+  { work, messages }: Pick<RunResult, 'work' | 'messages'>,
 ): readonly ResultLane[] {
-  if (work === undefined)
-    return (['lost', 'unconfirmed', 'duplicated', 'redelivered'] as const).map((kind) => ({
-      kind,
-      points: series[kind],
-    }));
   const { lost, dropped } = countJobOutcomes({ work, messages });
   const { gone, gone_published: published, circling, parked, repeated } = work.series;
   const goneKind = lost > 0 ? 'gone' : 'dropped';

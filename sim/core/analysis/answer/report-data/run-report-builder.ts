@@ -113,7 +113,7 @@ export class RunReportBuilder {
     return {
       result,
       description: scenario.description,
-      verdictSentence: result.headline.sentence,
+      verdictSentence: result.answer.sentence,
       causeSentences: listCauseSentences(metrics.groups, metrics.stalls, metrics.work.groups),
       expectations: judgement.checked,
       scenarioPath: scenario.source.file,

@@ -7,20 +7,22 @@ import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { listFactors } from '../../why/factors/list-factors.ts';
 import { narrowToRow } from './explained-row.ts';
+import type { TracedDamage } from './trace-damage.ts';
 
 export function addFactors(
   answer: Answer,
   impacts: readonly FoundImpact[],
   scenario: Scenario,
   facts: DamageFacts,
+  damages: readonly TracedDamage[],
 ): Answer {
-  const { chain, explains = 0, damages = [] } = answer;
+  const { chain, explains = 0 } = answer;
   if (chain === undefined) return answer;
   const lead = explains === null ? undefined : narrowToRow(impacts[explains], impacts, facts);
   const { groups: all = [], stall, row } = lead ?? {};
   // Only the queues that the chain explains count. The headline may be about further ones.
   const explained = damages
-    .flatMap(({ in_chain: inChain, queues }) => (inChain ? queues : []))
+    .flatMap(({ entry }) => (entry.in_chain ? entry.queues : []))
     .filter((queue) => !row || all.some((group) => group.queue === '' || group.queue === queue));
   const groups = all.filter(({ queue }) => queue === '' || explained.includes(queue));
   const consumed = scenario.workloads

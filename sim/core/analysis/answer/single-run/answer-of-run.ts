@@ -6,13 +6,13 @@ import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import { describeBlindSpots } from '../../verdict/setup-notes/blind-spots.ts';
 import { listSuspects } from '../../why/chain/attribution.ts';
 import { formatWhy, listWhyLines } from '../../words/why-lines.ts';
-import { buildVerdictAndLabel } from '../released-json/verdicts.ts';
+import { getHeadlineLabel } from '../../result/headlines.ts';
 import type { NoteSummary } from '../../result/result.ts';
 import { isOmission } from '../../verdict/expectations/omissions.ts';
 import { sortNotes } from '../../verdict/setup-notes/note-texts.ts';
 import type { Advice, Answer, ServiceEffect } from '../../result/answer.ts';
 import { isBacklog } from '../../result/stated-effect.ts';
-import { NOT_TESTED } from '../fix-text/coverage.ts';
+import { NOT_TESTED } from '../../result/create-answer.ts';
 import { type FoundImpact, formatImpact } from '../../verdict/impacts/impact.ts';
 import { stateEffects } from './create-headline.ts';
 import { findFailureSubject } from './failed-check.ts';
@@ -88,7 +88,7 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
     ...caveats.filter((caveat) => typeof caveat !== 'string'),
   ];
   const answer: Answer = {
-    ...buildVerdictAndLabel(headline.kind, label),
+    label: label ?? getHeadlineLabel(headline.kind),
     gravity: headline.gravity,
     ...summary,
     effects: stateEffects(impacts, facts.stalls),
@@ -103,7 +103,6 @@ export function buildRunAnswer(facts: AnswerFacts): Answer {
       reason?.advice ?? (facts.hasClients || headline.kind !== 'nothing_published' ? '' : ADD_CLIENTS),
       reason === undefined ? '' : NOT_TESTED,
     ),
-    table: null,
     ...collectAssumed([facts]),
     caveats: caveats.map(getCaveatText),
     ...(limits.length > 0 && { limits }),

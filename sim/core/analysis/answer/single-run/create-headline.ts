@@ -2,38 +2,23 @@
 import { type FoundImpact, formatImpact } from '../../verdict/impacts/impact.ts';
 import { measureStallS } from '../../verdict/impacts/rank-impacts.ts';
 import { getRating } from '../../result/headlines.ts';
-import type { Headline, Rating, RunOutcome } from '../../result/result.ts';
+import type { Headline, MessageMetrics, Rating } from '../../result/result.ts';
 import type { StatedEffect } from '../../result/stated-effect.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import type { JobGroup } from '../../result/work.ts';
 
-const STALLS_IN_HEADLINE = 2;
 const RATINGS: readonly Rating[] = ['bad', 'unsure', 'good'];
 
-/** `remark` says what the scenario expects of the fate that `outcome` names, such as `, as expected`. */
-export function createHeadline(impacts: readonly FoundImpact[], outcome: RunOutcome, remark = ''): Headline {
+export function createHeadline(impacts: readonly FoundImpact[], messages: MessageMetrics): Headline {
   const [worst] = impacts;
-  if (worst === undefined) {
-    const kind = getRating(outcome.kind) === 'good' ? outcome.kind : 'nothing_lost';
-    return { kind, gravity: 'good', level: 'none', sentence: outcome.sentence };
-  }
-  const ofMessages = impacts.find(({ stall }) => stall === undefined);
-  const stalls = impacts.filter(({ stall }) => stall !== undefined).slice(0, STALLS_IN_HEADLINE);
-  const sentences = impacts
-    .filter((impact) => impact === ofMessages || stalls.includes(impact))
-    .map((impact) =>
-      formatImpact(
-        impact.kind === outcome.kind
-          ? { ...impact, sentence: `${impact.sentence.slice(0, -1)}${remark}.` }
-          : impact,
-      ),
-    );
-  return {
-    kind: worst.kind,
-    gravity: RATINGS.find((rating) => impacts.some(({ kind }) => getRating(kind) === rating))!,
-    level: worst.level,
-    sentence: [...sentences, ...(ofMessages === undefined ? [outcome.sentence] : [])].join(' '),
-  };
+  if (worst === undefined) return { kind: classifyCleanRun(messages), gravity: 'good', level: 'none' };
+  const gravity = RATINGS.find((rating) => impacts.some(({ kind }) => getRating(kind) === rating))!;
+  return { kind: worst.kind, gravity, level: worst.level };
+}
+
+function classifyCleanRun({ published, out_of_order: outOfOrder }: MessageMetrics): Headline['kind'] {
+  if (published === 0) return 'nothing_published';
+  return outOfOrder > 0 ? 'out_of_order' : 'nothing_lost';
 }
 
 export function stateEffects(

@@ -208,11 +208,15 @@ function markChain(damages: readonly TracedDamage[]): Pick<RunProblem, 'in_chain
 
 function toProblemCause({ entry, steps }: TracedDamage, count: number | undefined): ProblemCause {
   const { kind, text, settings, decided_by: before, is_mixed: isMixed, in_chain: inChain } = entry;
-  const { without_confirms: lacksConfirms, processed_max: processedMax } = entry;
+  const { without_confirms: lacksConfirms, processed_max: processedMax, actor, hazard, rule, queues } = entry;
   return {
     kind,
     text,
     settings,
+    actor,
+    hazard,
+    rule,
+    queues,
     ...(before && { decided_by: before }),
     ...(count !== undefined && { count }),
     ...(isMixed && { is_mixed: isMixed }),

@@ -1,18 +1,15 @@
-/** Puts the result of a run together, in the contract's order of keys. */
+/** Puts the result of a run together, from the stages before. */
 import type { Observation } from '../../../../model/world/records/observation.ts';
 import type { LateBacklog, UnsettledEnd } from '../../../../model/world/records/pending-change.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
 import { getVersion } from '../../../../model/catalog/versions/versions.ts';
 import type { FieldValue, Scenario } from '../../../scenario/model.ts';
-import { countUnconfirmed } from '../../why/message-fates/unconfirmed.ts';
-import type { Judgement } from '../../verdict/expectations/expectations.ts';
+import { countExpectations, type Judgement } from '../../verdict/expectations/expectations.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { judgeSeeds } from '../../verdict/expectations/judge-seeds.ts';
-import { countEnds, findWorstEnd } from '../released-json/outcome.ts';
-import { countExpectations, checkForesight } from '../../verdict/expectations/foresight.ts';
 import { isLoss } from '../../result/headlines.ts';
 import type { Note } from '../../verdict/setup-notes/note.ts';
 import { type HeadlineEffect, isReason } from '../../verdict/setup-notes/explained-outcomes.ts';
@@ -22,7 +19,6 @@ import type {
   FastForwardSummary,
   HeadlineKind,
   QueueView,
-  RunOutcome,
   RunResult,
   Scalar,
   Stall,
@@ -35,7 +31,7 @@ import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
 import { listSourceCaveats } from '../caveats/library-gaps.ts';
 import type { MetQuestion } from '../../../../model/catalog/clients/handling-questions.ts';
 import { buildRunAnswer } from './answer-of-run.ts';
-import { type ImpactFacts, rankImpacts } from '../../verdict/impacts/rank-impacts.ts';
+import { rankImpacts } from '../../verdict/impacts/rank-impacts.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
 import { createHeadline } from './create-headline.ts';
 import { listServiceEffects } from './service-effects.ts';
@@ -56,7 +52,6 @@ import {
 import type { TracedCause } from '../../why/chain/cause-list.ts';
 import { listFastForwardCaveats } from '../../words/fast-forward.ts';
 import { summariseNote } from '../../verdict/setup-notes/note-texts.ts';
-import { describeForesight, describeOutcome, describeUndecided } from '../released-json/outcome-sentence.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { measureLedger } from '../../verdict/expectations/evidence.ts';
 import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts';
@@ -136,7 +131,6 @@ export function buildRunResult(parts: ResultParts): {
   const failures = [...judgement.failures, ...parts.moreFailures].toSorted((a, b) => a.line - b.line);
   const verdict = decideVerdict(parts.brokenOff !== null, failures);
   const protocols = listPublisherProtocols(parts);
-  const { outcome, remark, undecided } = decideOutcome(parts, verdict, protocols);
   const hasSurvival = scenario.expect?.survival !== undefined;
   const ofSeeds = judgeSeeds(scenario.expect, [judgement]).length + Number(hasSurvival);
   const { stalls, worstClients } = metrics;
@@ -147,7 +141,7 @@ export function buildRunResult(parts: ResultParts): {
     ...protocols,
     causes: parts.causes,
     explainer: parts.explainer,
-    undecided,
+    brokenOff: parts.brokenOff,
     boundExchanges: new Set(
       scenario.topology.bindings.map(({ vhost, source }) => formatDisplayName(vhost, source)),
     ),
@@ -158,7 +152,7 @@ export function buildRunResult(parts: ResultParts): {
   };
   const impacts = rankImpacts(impactFacts);
   const stated = impacts.filter(({ isImplied }) => isImplied !== true);
-  const headline = createHeadline(stated, outcome, remark);
+  const headline = createHeadline(stated, metrics.messages);
   const scorecard = measureLedger(metrics, observation, parts.durationUs, verdict, protocols);
   const timeline = parts.timeline.toJson();
   const effect = describeEffect(headline.kind, metrics, stated[0]?.groups ?? []);
@@ -232,7 +226,7 @@ export function buildRunResult(parts: ResultParts): {
               })
             : []),
           ...parts.unsent,
-          ...listTimingCaveats(parts, outcome),
+          ...listTimingCaveats(parts, headline.kind),
           ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
           ...listResourceCaveats(scenario, parts.resources),
           ...markAsLimits('single messages during fast-forward', listFastForwardCaveats(parts.fastForward)),
@@ -252,7 +246,6 @@ export function buildRunResult(parts: ResultParts): {
     verdict,
     failures,
     headline,
-    outcome,
     expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
     scorecard,
     proof: parts.proof,
@@ -263,6 +256,7 @@ export function buildRunResult(parts: ResultParts): {
     services: weighLateness(metrics.services, judgement.checked),
     messages: { ...metrics.messages },
     series: metrics.series,
+    breakdown: metrics.breakdown,
     ...(parts.handlerLog?.[0] && { handler_log: parts.handlerLog }),
     ...(parts.fastForward && { fast_forward: parts.fastForward }),
     ...(parts.resources && { resources: parts.resources }),
@@ -306,7 +300,7 @@ function listPublisherProtocols({ scenario, metrics, explainer }: ResultParts): 
 /** A run that has lost messages, or has not ended, needs no warning that it could. */
 function listTimingCaveats(
   { scenario, metrics, observation }: ResultParts,
-  { kind }: RunOutcome,
+  kind: HeadlineKind,
 ): readonly RunCaveat[] {
   if (isLoss(kind) || kind === 'undecided') return [];
   const hasUnconfirmedDeadLetters = [...metrics.byQueue].some(
@@ -352,43 +346,6 @@ function describeEffect(
   const worst = home ?? (isLoss(kind) ? groups[0]?.queue : undefined);
   const queues = worst === undefined || worst === '' ? [] : [worst];
   return { kind, queues, clients: [], reason: null, ...ofJobs };
-}
-
-function decideOutcome(
-  { scenario, metrics, judgement, brokenOff, isChanged, unsent }: ResultParts,
-  verdict: Verdict,
-  protocols: WordedResult,
-): { readonly outcome: RunOutcome; readonly remark: string } & Pick<ImpactFacts, 'undecided'> {
-  const ends = {
-    ...countEnds(metrics.messages, metrics.causes, metrics.distinct),
-    hasStages: metrics.work.end_to_end !== undefined,
-  };
-  const worst = findWorstEnd(ends, verdict);
-  const foresight = isChanged ? null : checkForesight(worst.kind, judgement, metrics.groups);
-  const unconfirmed =
-    ends.unconfirmedLost > 0 ? countUnconfirmed(metrics.groups, ends.unconfirmedLost) : undefined;
-  const expects = scenario.expect !== null;
-  const facts = {
-    ends,
-    worst,
-    foresight,
-    expects,
-    brokenOff,
-    unconfirmed,
-    words: findPublisherWords(protocols),
-  };
-  const outcome = {
-    ...worst,
-    ...(ends.duplicated < metrics.messages.duplicated && { duplicated: ends.duplicated }),
-    foreseen: foresight?.foreseen ?? null,
-    sentence: [describeOutcome(facts), ...unsent].join(' '),
-    ...(unconfirmed && { unconfirmed }),
-  };
-  return {
-    outcome,
-    remark: foresight === null ? '' : describeForesight(foresight, worst, expects),
-    undecided: worst.kind === 'undecided' ? describeUndecided(facts) : undefined,
-  };
 }
 
 function decideVerdict(isBrokenOff: boolean, failures: readonly Failure[]): Verdict {

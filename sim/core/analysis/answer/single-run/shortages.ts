@@ -5,7 +5,7 @@ import { formatBytes, formatConfiguredBytes } from '../../words/bytes.ts';
 import type { DescribedCause } from '../../why/chain/cause-list.ts';
 import { formatCounted, formatMoment, formatSeconds } from '../../words/phrases.ts';
 import type { Answer } from '../../result/answer.ts';
-import { NOT_TESTED } from '../fix-text/coverage.ts';
+import { NOT_TESTED } from '../../result/create-answer.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../../result/headlines.ts';
 import {
   explainShortage,
@@ -29,18 +29,15 @@ export function addShortages(
   if (worst === undefined) return answer;
   if (cause?.shortage !== undefined) {
     const own = explainShortage(cause.shortage, facts);
-    // An alarm must not hide that a node also went beyond its limit.
-    const isHidden = cause.shortage.effect === 'alarm' && worst.effect !== 'alarm';
     return {
       ...answer,
       ...(cause.shortage.effect === 'crash' &&
         buildCrashHeadline(answer, cause.shortage, facts, statesCrash)),
       ...own.cited,
-      smaller_harms: [...(isHidden ? [explainShortage(worst, facts).text] : []), ...answer.smaller_harms],
     };
   }
+  if (answer.gravity !== 'good') return answer;
   const { text, cited } = explainShortage(worst, facts);
-  if (answer.gravity !== 'good') return { ...answer, smaller_harms: [text, ...answer.smaller_harms] };
   const { is_uneventful: isUneventful, ...eventful } = answer;
   return {
     ...eventful,
@@ -65,8 +62,8 @@ function buildCrashHeadline(
       ? `${node} ran out of disk space at ${when} and crashed.`
       : `${node} ran out of memory at ${when} and was OOM-killed.`;
   const label = getHeadlineLabel('node_down');
-  if (statesCrash) return answer.lost > 0 ? {} : { label };
-  if (answer.lost > 0) return stateAll([...(answer.statements ?? []), { text: sentence }]);
+  if (statesCrash) return answer.tone === 'lost' ? {} : { label };
+  if (answer.tone === 'lost') return stateAll([...(answer.statements ?? []), { text: sentence }]);
   return openWith(answer, label, sentence);
 }
 
@@ -74,7 +71,6 @@ function openWith(answer: Answer, label: string, sentence: string): Partial<Answ
   return {
     label,
     ...stateAll([{ text: sentence }, ...(answer.statements ?? [])]),
-    what_happened: `${sentence} ${answer.what_happened}`,
   };
 }
 

@@ -11,7 +11,7 @@ import {
   type DamageOutcome,
   sumCounts,
 } from '../../result/damage-cause.ts';
-import { countJobOutcomes, refusalOutcomes } from '../../result/job-outcomes.ts';
+import { refusalOutcomes } from '../../result/job-outcomes.ts';
 import type { RunResult } from '../../result/result.ts';
 import { isSystem } from '../../result/service-tree.ts';
 import type { ServiceNode } from '../../result/services.ts';
@@ -47,8 +47,6 @@ const OUTCOMES: ReadonlySet<DamageOutcome> = new Set([
   'redelivered',
 ]);
 
-const DESTROYING: ReadonlySet<DamageOutcome> = new Set(['lost', 'dropped', 'unconfirmed']);
-
 /** A cluster with thousands of queues can have a cause in each. The export of messages has them all. */
 const CAUSES_PER_OUTCOME_MAX = 10;
 
@@ -68,7 +66,7 @@ export function explainRedeliveries(result: RunResult, { seriesCells, explainer 
 /** Messages with one outcome and one cause. */
 export interface TracedDamage {
   readonly entry: DamageCause;
-  /** The services at which it began. Unlike `entry.services`, they are also known with a single subscriber. */
+  /** The services at which it began.  */
   readonly owners: readonly DamagedService[];
   /** True if some of the messages had no subscriber. */
   readonly isUnowned: boolean;
@@ -83,39 +81,19 @@ export function traceDamage(
   impacts: readonly FoundImpact[],
   facts: DamageFacts,
   checked: readonly CheckedExpectation[],
-): { readonly traced: readonly TracedDamage[]; readonly omitted: number } {
-  const { answer, messages } = result;
+): readonly TracedDamage[] {
+  const { answer } = result;
   const parts = [...addServices(listDamageParts(facts), facts), ...listUnroutable(answer, impacts)];
   const byOutcome = groupBy(parts, ({ outcome }) => outcome);
-  const totals: Partial<Record<DamageOutcome, number>> = {
-    ...countJobOutcomes(result, 'messages'),
-    redelivered: messages.redelivered,
-  };
   const lead =
     answer.explains === null ? undefined : narrowToRow(impacts[answer.explains ?? 0], impacts, facts);
-  const isSubstantialOutcome = (outcome: DamageOutcome): boolean => {
-    const own = byOutcome.get(outcome) ?? [];
-    const measure = toMeasure(outcome);
-    const total = totals[outcome] ?? sumCounts(own);
-    return isSubstantial(
-      measure,
-      total,
-      failsOn(
-        checked,
-        measure,
-        own.flatMap(({ groups }) => groups),
-      ),
-    );
-  };
-  const substantial = new Set([...OUTCOMES].filter(isSubstantialOutcome));
   const faults = facts.explainer.listFaults();
   const failed = listFailedChecks(checked, result);
   const inSystem = isSystem(result.services);
   const failing = new Set(
     parts.filter((part) => inSystem && part.services?.some((service) => failsAt(service, part, failed))),
   );
-  const failsOnRedeliveries = inSystem && failsOn(checked, 'redelivered', []);
-  const damages = [...OUTCOMES].flatMap((outcome) =>
+  return [...OUTCOMES].flatMap((outcome) =>
     (byOutcome.get(outcome) ?? [])
       .toSorted(
         (a, b) =>
@@ -137,28 +115,20 @@ export function traceDamage(
           ...counts
         } = part;
         const { faults: traced = [], ...cause } = state();
-        const behind = DESTROYING.has(outcome) ? listFaultsBehind(part, traced, facts) : [];
         const inChain = compareWithChain(part, cause, answer, lead, faults);
-        const step = inChain === 'some' ? findOtherStep(part, cause, answer.chain!, faults) : undefined;
         const owners = markServices(part, inChain === 'messages', lead, failed);
         const entry: DamageCause = {
           ...counts,
-          ...(inSystem && part.services && { services: owners, cause_number: causeNumber }),
+          ...(inSystem && part.services && { cause_number: causeNumber }),
           ...cause,
           ...(outcome === 'lost' && !inChain && addDroppedInput(cause, part, facts.explainer)),
-          ...(behind.length > 0 && { faults: behind }),
-          substantial:
-            substantial.has(outcome) || (part.redeliveries !== undefined && substantial.has('redelivered')),
-          ...(outcome === 'redelivered' && failsOnRedeliveries && { fails: true }),
           ...(inChain && { in_chain: inChain }),
-          ...(step && { other_step: { time: step.time, text: step.text } }),
         };
         const hasFailed = failsOn(checked, toMeasure(outcome), part.groups);
-        const steps = DESTROYING.has(outcome) ? behind : listFaultsBehind(part, traced, facts);
+        const steps = listFaultsBehind(part, traced, facts);
         return { entry, owners, isUnowned, hasFailed, steps };
       }),
   );
-  return { traced: damages, omitted: parts.length - damages.length };
 }
 
 /** A chain follows most of the messages. The records of the others can lead to further steps. */
@@ -304,23 +274,6 @@ function compareWithChain(
 
 function listStepLines(links: readonly ChainLink[]): readonly number[] {
   return links.flatMap(({ fault, repeated_at: repeated }) => repeated ?? fault?.line ?? []);
-}
-
-/**
- * Of the recorded steps that the chain leaves out, the one behind most messages. The chain has to state their cause.
- */
-function findOtherStep(
-  { origins = [] }: DamagePart,
-  { text }: Pick<DamageCause, 'text'>,
-  { links }: Chain,
-  faults: readonly ChainLink[],
-): ChainLink | undefined {
-  if (!links.some((link) => link.key && link.text === text)) return undefined;
-  const line = origins
-    .toSorted((a, b) => b.count - a.count)
-    .flatMap(({ cause }) => cause?.fault?.line ?? [])
-    .find((each) => !listStepLines(links).includes(each));
-  return line === undefined ? undefined : faults.find(({ fault }) => fault?.line === line);
 }
 
 /**

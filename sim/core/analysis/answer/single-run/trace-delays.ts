@@ -1,11 +1,9 @@
 /** Traces the waits and the lateness that the chain is not about to their causes. */
-import { SECOND_US } from '../../../../model/time.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import type { ProblemCause } from '../../result/problems.ts';
 import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
-import type { DelayCause } from '../../result/damage-cause.ts';
 import type { RunResult } from '../../result/result.ts';
 import { isSystem } from '../../result/service-tree.ts';
 import {
@@ -18,7 +16,6 @@ import { isBacklog } from '../../result/stated-effect.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import { measureWait } from '../../result/waits.ts';
 import type { FoundImpact } from '../../verdict/impacts/impact.ts';
-import { measureStallS } from '../../verdict/impacts/rank-impacts.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { traceImpact } from '../../why/chain/impact-tracer.ts';
 import { findDecidingLink, findOutageCondition, findStatedLink } from '../../why/chain/shorten.ts';
@@ -32,12 +29,16 @@ import { failsOnLatency, failsOnWait, listFailedWorkloads } from './failed-check
 const TRACED_MAX = 5;
 const TRACED_IN_SYSTEM_MAX = 20;
 
-type Delay = Pick<DelayCause, 'outcome' | 'clients' | 'seconds' | 'reconnected'> & {
+/** Clients that did not recover, waited long or got their messages late. */
+interface Delay {
+  readonly outcome: 'not_recovered' | 'waited' | 'late';
+  readonly clients: readonly string[];
+  /** With several subscribers: true if an expectation fails on it. */
   readonly hasFailed: boolean;
   readonly trace: () => Chain | undefined;
-};
+}
 
-export interface TracedDelay extends DelayCause {
+export interface TracedDelay extends Omit<Delay, 'trace'> {
   readonly cause: ProblemCause;
 }
 
@@ -46,7 +47,7 @@ export function traceDelays(
   impacts: readonly FoundImpact[],
   facts: DamageFacts,
   checked: readonly CheckedExpectation[],
-): { readonly traced: readonly TracedDelay[]; readonly omitted: number } {
+): readonly TracedDelay[] {
   const { explains = 0, chain } = result.answer;
   const lead = explains === null ? undefined : impacts[explains];
   const stalls = impacts.flatMap(({ stall, isImplied }) =>
@@ -70,13 +71,10 @@ export function traceDelays(
   const ended = stalls.filter((stall) => !isEndless(stall) && needsCause(stall));
   // A failed limit for the whole run marks the worst wait, unless "Why" is already about a stall.
   const worst = failedWaits.has(undefined) && lead?.stall === undefined ? stalls[0] : undefined;
-  const toDelays = (outcome: DelayCause['outcome'], own: readonly FoundStall[]): readonly Delay[] =>
+  const toDelays = (outcome: Delay['outcome'], own: readonly FoundStall[]): readonly Delay[] =>
     own.map((stall) => ({
       outcome,
       clients: stall.clients,
-      ...(outcome === 'waited' &&
-        stall.until !== null && { seconds: stall.longest_wait ?? measureStallS(stall) }),
-      ...(outcome === 'not_recovered' && hasReconnected(stall, facts) && { reconnected: true }),
       hasFailed: inSystem && (stall === worst || stall.clients.some((name) => failedWaits.has(name))),
       trace: () => traceImpact(facts, { stall }).chain,
     }));
@@ -91,10 +89,7 @@ export function traceDelays(
       .slice(0, inSystem ? TRACED_IN_SYSTEM_MAX : TRACED_MAX),
   );
   const shown = chain?.links.filter(({ key }) => key) ?? [];
-  return {
-    traced: traced.flatMap((delay) => stateDelay(delay, shown)),
-    omitted: inSystem ? byOutcome.flat().length - traced.length : 0,
-  };
+  return traced.flatMap((delay) => stateDelay(delay, shown));
 }
 
 /** True for subscribers that had no trouble of their own, and only waited while one of their sources did. */
@@ -112,13 +107,6 @@ function createInheritanceCheck(graph: ServiceGraph | undefined): (stall: FoundS
     };
     return clients.every((name) => sources.get(name)?.some(coversMost));
   };
-}
-
-/** True for a single client whose stall began just after it had replaced a lost connection. */
-function hasReconnected({ clients, reason }: FoundStall, { explainer }: DamageFacts): boolean {
-  const [lost, last] = explainer.history.client(clients[0]!).connections.all.slice(-2);
-  if (clients.length > 1 || !lost || !last || reason === null) return false;
-  return lost.untilUs <= last.fromUs && Math.abs(reason.timeUs - last.fromUs) < SECOND_US;
 }
 
 /** Lists lateness only at the service where it began, because all services after it inherit it. */
@@ -146,7 +134,6 @@ function listLateness(
       return {
         outcome: 'late',
         clients: listLateWorkloads(node, latest, facts),
-        seconds: node.lateness!.seconds,
         hasFailed: inSystem && failing.has(node),
         trace: () => facts.explainer.explainLateness(latest, facts.busy, countEarlierRepeats(node, facts)),
       };
@@ -216,13 +203,12 @@ function listLateWorkloads(
 }
 
 /** The end of the chain and the link that led to it, as far as "Why" has not `shown` them. */
-function stateDelay({ trace, hasFailed, ...subject }: Delay, shown: readonly ChainLink[]): TracedDelay | [] {
-  const delay = { ...subject, ...(hasFailed && { fails: true as const }) };
+function stateDelay({ trace, ...delay }: Delay, shown: readonly ChainLink[]): TracedDelay | [] {
   const links = trace()?.links ?? [];
   const last = findStatedLink(links);
   const unknown = { kind: '', text: '', settings: [] };
   if (last === undefined)
-    return delay.outcome === 'waited' ? [] : { ...delay, ...unknown, cause: { ...unknown, faults: [] } };
+    return delay.outcome === 'waited' ? [] : { ...delay, cause: { ...unknown, faults: [] } };
   const isShown = ({ kind, actor, time }: ChainLink): boolean =>
     shown.some((link) => link.kind === kind && link.actor === actor && link.time === time);
   const deciding = findOutageCondition(links) ?? findDecidingLink(links);
@@ -230,12 +216,6 @@ function stateDelay({ trace, hasFailed, ...subject }: Delay, shown: readonly Cha
   const settings = listShownSettings(last, links);
   return {
     ...delay,
-    kind: last.kind,
-    actor: last.actor,
-    time: last.time,
-    text: before === undefined ? last.text : `${before.text} ${last.text}`,
-    settings,
-    ...(last.ended_at !== undefined && { ended_at: last.ended_at }),
     cause: {
       kind: last.kind,
       text: last.text,

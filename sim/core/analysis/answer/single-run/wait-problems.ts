@@ -188,7 +188,7 @@ class WaitLister {
     const { name, lateness, workloads, sources } = node;
     const delay = this.findDelay(node, ['late']);
     const fails =
-      delay?.fails === true ||
+      delay?.hasFailed === true ||
       workloads.some((each) => this.failedLatencies.has(each)) ||
       (node === this.latest && this.failedLatencies.has(undefined));
     if (lateness === null || (lateness.seconds < LATE_SECONDS_MIN && !fails)) return [];

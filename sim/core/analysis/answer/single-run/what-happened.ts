@@ -1,7 +1,6 @@
 /** The first lines of an answer: the worst impact of a run, and those that are too serious to leave out. */
 import type { ChaosRow } from '../../../scenario/model.ts';
 import { isCrash } from '../../why/message-fates/causes-of-shortages.ts';
-import type { DistinctCounts } from '../../result/counts.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../../result/headlines.ts';
 import type { AvailabilityMetrics, Headline } from '../../result/result.ts';
 import type { Reason } from '../../why/evidence/explanation.ts';
@@ -45,25 +44,22 @@ export interface SummaryFacts extends ImpactFacts {
   readonly explainer?: Explainer | undefined;
   readonly availability: AvailabilityMetrics;
   readonly chaos: readonly ChaosRow[];
-  readonly distinct?: DistinctCounts;
   readonly serviceEffects?: readonly ServiceEffect[];
 }
 
-type AnswerSummary = Pick<
-  Answer,
-  'what_happened' | 'in_short' | 'statements' | 'lost' | 'twice' | 'label' | 'smaller_harms'
-> & {
+type AnswerSummary = Pick<Answer, 'sentence' | 'statements' | 'tone'> & {
+  /** Absent if it is that of the headline's kind. */
+  readonly label?: string;
   /** Present if it differs from that of the headline's kind. */
   readonly gravity?: Answer['gravity'];
-  /** True if `in_short` says that a node ran out of memory or disk space. */
+  /** True if the sentence says that a node ran out of memory or disk space. */
   readonly statesCrash?: boolean;
-  /** The impacts that only `smaller_harms` states. */
+  /** The impacts that the sentence leaves out. */
   readonly minor?: readonly FoundImpact[];
 };
 
 /** More impacts than this beside the headline would bury "Why". */
 const SERIOUS_MAX = 2;
-const LATE_SECONDS = 60;
 
 /** `explained` is the impact that "Why" is about, which is the headline however small it is. */
 export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerSummary {
@@ -79,7 +75,6 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
     .filter((impact, _, all) => needed.has(impact) || all.find(({ kind }) => kind === impact.kind) === impact)
     .filter((impact, index) => needed.has(impact) || index < SERIOUS_MAX);
   const minor = others.filter((impact) => !serious.includes(impact));
-  const isUnroutableStated = facts.impacts.some(({ kind }) => kind === 'unroutable');
   const ownReason = findOwnReason(serious[0]?.stall, lead);
   const state = (impact: FoundImpact, texts: readonly (string | undefined)[]): readonly AnswerStatement[] =>
     texts.flatMap((text) => (text ? { text, effect: facts.impacts.indexOf(impact) } : []));
@@ -116,15 +111,8 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
       [lead, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
       (ownReason !== null && isCrash(ownReason.kind)),
     minor,
-    lost: level === 'gone' && column !== 'unroutable' ? count : 0,
-    twice: level === 'repeated' ? count : 0,
-    smaller_harms: [
-      ...minor.map(formatImpact),
-      ...describeDetails(facts),
-      describeUnroutable(
-        isUnroutableStated ? facts.unroutable.filter(({ exchange }) => exchange === '') : facts.unroutable,
-      ),
-    ].filter((text) => text !== ''),
+    ...(count > 0 && level === 'gone' && column !== 'unroutable' && { tone: 'lost' }),
+    ...(count > 0 && level === 'repeated' && { tone: 'duplicated' }),
   };
 }
 
@@ -224,8 +212,7 @@ function findOwnReason(stall: FoundStall | undefined, worst: FoundImpact): Reaso
 
 function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   const { outage, unroutable, messages } = facts;
-  const none = { lost: 0, twice: 0, smaller_harms: describeDetails(facts) };
-  if (messages.published === 0) return { ...none, ...stateAll([{ text: 'No messages were published.' }]) };
+  if (messages.published === 0) return stateAll([{ text: 'No messages were published.' }]);
   const { intended, total, end_to_end: stages } = facts.work;
   // With slow confirms, the longest wait is not stated: the pauses between them would understate it.
   const areConfirmsSlow =
@@ -245,10 +232,8 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   const statements = [[first, ...describeDoubts(facts.services)].join(' '), ...rest].map((text) => ({
     text,
   }));
-  const summary = { ...none, ...stateAll(statements) };
-  return doubt
-    ? { ...summary, label: SPECIFIC_LABELS.inconclusive, gravity: 'unsure' }
-    : { ...summary, what_happened: 'Nothing was lost.' };
+  const summary = stateAll(statements);
+  return doubt ? { ...summary, label: SPECIFIC_LABELS.inconclusive, gravity: 'unsure' } : summary;
 }
 
 /** What became of the messages of a run without any adverse impact. */
@@ -338,28 +323,6 @@ function isSerious({ level, stall, share = 1 }: FoundImpact, worst: FoundImpact)
     return worst.kind !== 'confirmed_unreachable' && worst.kind !== 'cluster_down';
   if (stall.kind === 'not_consumed' && worst.kind === 'held_back') return false;
   return stall.clients.length === 0 || stall.reason === null || stall.reason.key !== worst.stall?.reason?.key;
-}
-
-/** Things that a reader may wonder about, although no job suffered from them. */
-function describeDetails(facts: SummaryFacts): readonly string[] {
-  const { messages, distinct, work, chaos, availability, stalls, impacts } = facts;
-  const details: string[] = [];
-  const { redelivered } = messages;
-  const duplicated = distinct?.duplicated ?? messages.duplicated;
-  if (duplicated > work.processed_repeatedly) {
-    const redeliveries = redelivered > duplicated ? ` (${formatNumber(redelivered)} redeliveries)` : '';
-    details.push(
-      `${formatCounted(duplicated, 'message')} ${duplicated === 1 ? 'was' : 'were'} delivered more than once${redeliveries}.`,
-    );
-  }
-  if (work.intended > 0 && impacts.length > 0)
-    details.push(`${formatCounted(work.intended, 'message')} went unprocessed, as intended.`);
-  // Messages that a link forwards after a move are late, although no client waits meanwhile.
-  const late = availability.end_to_end_latency_max ?? 0;
-  const isReported = stalls.some(({ from, until }) => until !== null && until - from > late / 2);
-  if (late >= LATE_SECONDS && !isReported && chaos.some(({ action }) => action.verb === 'move_clients'))
-    details.push(`Messages from the old cluster arrived up to ${formatSeconds(late)} late.`);
-  return details;
 }
 
 /** In the headline, the sentence of a stall includes the messages that it leaves waiting. */

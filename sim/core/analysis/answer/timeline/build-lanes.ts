@@ -91,7 +91,9 @@ function layOut(
   const lastCountUs = Math.max(...[...traffic, ...damage].map(({ series }) => series.lastUs));
   // Lanes of deliveries end early if late messages wait in a prefetch buffer.
   const isLateInBuffer =
-    result.answer.delays?.some(({ outcome }) => outcome === 'late') === true &&
+    result.answer.problems?.some(
+      ({ kind, causes }) => kind === 'late' && causes.some((cause) => !cause.in_chain),
+    ) === true &&
     result.services?.nodes.some(({ lateness }) =>
       isSubstantial('outage', (lateness?.at ?? 0) - lastCountUs / SECOND_US),
     ) === true;

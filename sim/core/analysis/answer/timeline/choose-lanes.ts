@@ -42,13 +42,14 @@ export function chooseLanes(all: LaneCandidates): LaneCandidates {
 }
 
 /** The tree of services takes most of the room. Only the queues that "Why" is about keep their lanes. */
-export function chooseSystemLanes(all: LaneCandidates, { chain, damages = [] }: Answer): LaneCandidates {
+export function chooseSystemLanes(all: LaneCandidates, { chain, problems = [] }: Answer): LaneCandidates {
   const explained = new Set([
     ...(chain?.links ?? []).flatMap(({ key, actor }) => (key ? actor : [])),
     // Of a damage in several queues, only the actor of its cause gets a lane.
-    ...damages.flatMap(({ substantial, outcome, actor, queues }) =>
-      substantial && outcome !== 'redelivered' ? [actor, ...(queues.length === 1 ? queues : [])] : [],
-    ),
+    ...problems
+      .filter(({ substantial, kind }) => substantial && kind !== 'redelivered')
+      .flatMap(({ causes }) => causes)
+      .flatMap(({ actor = '', queues = [] }) => [actor, ...(queues.length === 1 ? queues : [])]),
   ]);
   const byQueue = new Map(all.leaders.map((lane) => [lane.subject, lane]));
   const leaders = [...explained].flatMap((name) => byQueue.get(name) ?? []).slice(0, SYSTEM_ROWS_MAX.leaders);

@@ -82,7 +82,7 @@ export function checkWithDoubts(
 }
 
 function assumeWorst(evidence: RunEvidence, isAssumed: (doubt: ServiceDoubt) => boolean): RunEvidence {
-  const { services, scorecard, work, asBefore } = evidence;
+  const { services, scorecard, work } = evidence;
   const countAtRisk = (workload?: string) => {
     const doubts = listDoubts(services, workload).filter(isAssumed);
     return {
@@ -117,7 +117,6 @@ function assumeWorst(evidence: RunEvidence, isAssumed: (doubt: ServiceDoubt) => 
       duplicates: scorecard.duplicates + duplicates,
     },
     work: { ...addTo(work), by_consumer: Object.fromEntries(byConsumer) },
-    ...(asBefore && { asBefore: assumeWorst(asBefore, isAssumed) }),
   };
 }
 

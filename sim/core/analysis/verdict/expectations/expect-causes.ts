@@ -3,11 +3,11 @@
  * at all.
  */
 import { toCauseHazardId } from '../../../../model/catalog/rules/registry.ts';
-import { messageOutcomes } from '../../../scenario/results.ts';
 import type { CauseExpectation, HazardExpectation } from '../../../scenario/model.ts';
 import { satisfies } from './expect-metrics.ts';
 import type { CauseSummary } from '../../result/result.ts';
-import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
+import type { CheckedExpectation } from '../../result/checked-expectation.ts';
+import { messageOutcomes } from '../../../scenario/results.ts';
 
 interface MessageCount {
   readonly messages: number;
@@ -25,22 +25,13 @@ export function checkCause(row: CauseExpectation, causes: readonly CauseSummary[
     held: holds(row, { messages, confirmed }),
     harm: [
       {
-        ...toHazardImpact(row.hazard),
-        ...(row.outcome !== null && { outcomes: [row.outcome] }),
+        outcomes: row.outcome === null ? messageOutcomes : [row.outcome],
+        confirmed: null,
+        hazard: row.hazard,
+        queue: null,
         wanted: !holds(row, { messages: 0, confirmed: 0 }),
       },
     ],
-  };
-}
-
-/** Any impact that the ledger attributes to the hazard. */
-export function toHazardImpact(hazard: string): ImpactExpected {
-  return {
-    outcomes: messageOutcomes,
-    confirmed: null,
-    hazard,
-    queue: null,
-    wanted: true,
   };
 }
 

@@ -5,8 +5,7 @@
  */
 import type { Observation, ObservedMoment } from '../../../../model/world/records/observation.ts';
 import type { Expectations, ExpectBlock, HazardExpectation } from '../../../scenario/model.ts';
-import { toCauseHazardId } from '../../../../model/catalog/rules/registry.ts';
-import { checkCause, checkHazard, toHazardImpact, hazardShows } from './expect-causes.ts';
+import { checkCause, checkHazard, hazardShows } from './expect-causes.ts';
 import { checkWithDoubts } from './doubts.ts';
 import { checkColumns } from './expect-columns.ts';
 import type { Scorecard } from '../scorecard/scorecard.ts';
@@ -20,7 +19,6 @@ import { checkWork } from './expect-work.ts';
 import { applyStrictness } from './strict.ts';
 import type { ProofGap } from '../../result/proof.ts';
 import type { Work } from '../../result/work.ts';
-import type { CauseSummary, Failure, RunResult } from '../../result/result.ts';
 import {
   prefixPaths,
   type CheckedExpectation,
@@ -28,6 +26,7 @@ import {
 } from '../../result/checked-expectation.ts';
 import type { KeptEvent } from './timeline.ts';
 import { checkServices } from './expect-services.ts';
+import type { CauseSummary, ExpectationCounts, Failure, RunResult, Verdict } from '../../result/result.ts';
 
 /** All observations of a run that expectations can refer to. */
 export interface RunEvidence {
@@ -49,11 +48,6 @@ export interface RunEvidence {
   readonly resources?: RunResult['resources'];
   /** The virtual time up to the drain. */
   readonly durationUs: number;
-  /**
-   * The same run as earlier releases counted it, if there is a difference. An expectation that holds there holds, too,
-   * because scenarios of earlier releases stay valid.
-   */
-  readonly asBefore?: RunEvidence;
 }
 
 export interface Judgement {
@@ -68,8 +62,6 @@ export interface Judgement {
   readonly otherSometimes?: readonly boolean[];
   /** True if the hazard that the scenario is about shows; null if the scenario is about none. */
   readonly hazard: boolean | null;
-  /** The impact that the hazard causes if it shows, as the file describes it. */
-  readonly hazardImpact?: readonly ImpactExpected[];
 }
 
 export function judge(expect: Expectations | null, evidence: RunEvidence): Judgement {
@@ -104,7 +96,6 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
       otherSometimes: expect.otherSometimes.map((block) => allHold(checkBlock(block, evidence))),
     }),
     hazard: hazard === null ? null : hazard.shown,
-    ...(hazard !== null && hazard.harm.length > 0 && { hazardImpact: hazard.harm }),
   };
 }
 
@@ -117,33 +108,13 @@ function excusePoison({ survival }: Expectations, { scorecard, work }: RunEviden
 function judgeHazard(
   expected: HazardExpectation,
   evidence: RunEvidence,
-): {
-  readonly shown: boolean;
-  readonly checked: CheckedExpectation | null;
-  readonly harm: readonly ImpactExpected[];
-} {
+): { readonly shown: boolean; readonly checked: CheckedExpectation | null } {
   const block = expected.shows === null ? [] : checkBlock(expected.shows, evidence);
-  const { asBefore } = evidence;
-  const showsIn = ({ causes, exercised }: RunEvidence): boolean =>
-    hazardShows(expected, causes, allHold(block), exercised);
-  const isOld = expected.here && asBefore !== undefined && !showsIn(evidence) && showsIn(asBefore);
-  const { causes } = isOld ? asBefore : evidence;
-  const shown = isOld || showsIn(evidence);
-  const impact =
-    expected.here && shown
-      ? [toHazardImpact(toCauseHazardId(expected.id)), ...listExpectedImpacts(block)]
-      : [];
-  return { shown, checked: checkHazard(expected, causes, shown), harm: impact };
+  const shown = hazardShows(expected, evidence.causes, allHold(block), evidence.exercised);
+  return { shown, checked: checkHazard(expected, evidence.causes, shown) };
 }
 
 function checkBlock(block: ExpectBlock, evidence: RunEvidence): CheckedExpectation[] {
-  const checked = checkOnce(block, evidence);
-  if (evidence.asBefore === undefined || allHold(checked)) return checked;
-  const before = checkOnce(block, evidence.asBefore);
-  return checked.map((each, index) => (each.held || !before[index]!.held ? each : before[index]!));
-}
-
-function checkOnce(block: ExpectBlock, evidence: RunEvidence): CheckedExpectation[] {
   const checked = [
     ...checkColumns(block.scorecard ?? [], includeMisrouted(block, evidence), evidence.services?.nodes),
     ...checkWork(block, evidence.work, evidence.scorecard),
@@ -231,4 +202,16 @@ function countMisses(checks: readonly CheckedExpectation[]): number {
 
 function allHold(checks: readonly CheckedExpectation[]): boolean {
   return checks.every(({ held }) => held);
+}
+
+/** The results of expectations. `ofSeeds` is the number of expectations that only several seeds can answer. */
+export function countExpectations(
+  verdict: Verdict,
+  { checked }: Pick<Judgement, 'checked'>,
+  moreFailures: number,
+  ofSeeds: number,
+): ExpectationCounts {
+  if (verdict === 'unknown') return { held: 0, failed: 0, undecided: checked.length + ofSeeds };
+  const held = checked.filter((check) => check.held).length;
+  return { held, failed: checked.length - held + moreFailures, undecided: ofSeeds };
 }

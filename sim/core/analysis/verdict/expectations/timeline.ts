@@ -10,7 +10,7 @@ import { eventNames, isTrigger, type TriggerName } from '../../../scenario/event
 import { type EventValues, watchEvent } from '../../../scenario/watch-event.ts';
 import type { CauseGroup } from '../../why/message-fates/cause-tally.ts';
 import type { MessageOutcome, TimelineEvent } from '../../result/result.ts';
-import { dateMessage } from '../../why/message-fates/group-bursts.ts';
+import { dateMessage, listGroupBursts } from '../../why/message-fates/group-bursts.ts';
 import { MESSAGE_EVENTS_MAX } from '../../why/message-fates/message-series.ts';
 
 /** Maximum number of events of nodes, queues and clients. */
@@ -26,6 +26,8 @@ const TEARDOWN_EFFECTS: ReadonlySet<TriggerName> = new Set([
   'alarm_cleared',
   'connection_unblocked',
 ]);
+
+const MESSAGE_EVENTS: ReadonlySet<string> = new Set(['message_lost', 'message_duplicated']);
 
 export interface KeptEvent {
   readonly timeUs: number;
@@ -43,6 +45,7 @@ export function listStandingAlarms({ alarms }: History, timeUs: number): readonl
 export class Timeline {
   private readonly kept: KeptEvent[] = [];
   private readonly counts = new Map<string, number>();
+  private bursts: readonly KeptEvent[] = [];
 
   /** Subscribes to every event. `earlier` has the events so far. The `expected` ones are kept beyond the limit. */
   constructor(
@@ -77,13 +80,16 @@ export class Timeline {
       if (event !== null) this.counts.set(event, this.count(event) + messages);
     }
     this.kept.push(...listMessageEvents(groups));
+    this.bursts = groups.flatMap(listBurstEvents);
     // Sorting is stable: events of one moment stay in the order in which they were written.
     this.kept.sort((a, b) => a.timeUs - b.timeUs);
   }
 
-  /** The timeline as the result has it: times in seconds. */
+  /** The timeline as the result has it: with times in seconds, and one event for each burst of messages. */
   toJson(): TimelineEvent[] {
-    return this.kept.map(({ timeUs, event, fields }) => ({ time: timeUs / 1_000_000, event, ...fields }));
+    return [...this.kept.filter(({ event }) => !MESSAGE_EVENTS.has(event)), ...this.bursts]
+      .toSorted((a, b) => a.timeUs - b.timeUs)
+      .map(({ timeUs, event, fields }) => ({ time: timeUs / 1_000_000, event, ...fields }));
   }
 
   private add(event: KeptEvent): void {
@@ -97,8 +103,19 @@ function toMessageEventName(outcome: MessageOutcome): 'message_lost' | 'message_
   return outcome === 'duplicated' ? 'message_duplicated' : null;
 }
 
+function listBurstEvents(group: CauseGroup): readonly KeptEvent[] {
+  const { outcome, hazard, rule } = group.cause;
+  const event = toMessageEventName(outcome);
+  if (event === null) return [];
+  return listGroupBursts(group).map(({ fromUs, toUs, count, first }) => ({
+    timeUs: fromUs,
+    event,
+    fields: { until: toUs / 1_000_000, count, id: first, queue: group.queue, hazard, rule },
+  }));
+}
+
 /** The events of lost and repeated messages, each at its time in `series`. */
-export function listMessageEvents(groups: readonly CauseGroup[]): readonly KeptEvent[] {
+function listMessageEvents(groups: readonly CauseGroup[]): readonly KeptEvent[] {
   const events: KeptEvent[] = [];
   for (const { cause, queue, dated } of groups) {
     const { outcome, hazard, rule } = cause;

@@ -13,10 +13,12 @@ import { formatCounted, formatNounWithNames, formatNumber } from '../../words/ph
 import { attachCauses } from './attach-causes.ts';
 import type { FoundImpact, ImpactDraft } from './impact.ts';
 import { describeBacklog, describeJobs, type JobFacts } from './job-impacts.ts';
+import { type BrokenOff, describeStop } from '../../words/early-end.ts';
+import { toClause } from '../../words/phrases.ts';
 
 export interface ImpactFacts extends JobFacts, TracingFacts {
   /** Present if a limit ended the run: what it says about that, and about the losses so far. */
-  readonly undecided?: Pick<ImpactDraft, 'sentence' | 'detail'> | undefined;
+  readonly brokenOff?: BrokenOff | null;
   readonly unroutable: readonly UnroutableSummary[];
   /** The exchanges that the scenario binds to something. */
   readonly boundExchanges?: ReadonlySet<string>;
@@ -127,13 +129,13 @@ function findStallColumn(stall: FoundStall): ScorecardColumn {
 }
 
 function describeMessages(facts: ImpactFacts): readonly ImpactDraft[] {
-  const { undecided, work, stalls, messages } = facts;
+  const { brokenOff, work, stalls, messages } = facts;
   const isImplied = (group: JobGroup): boolean =>
-    undecided !== undefined || stalls.some((stall) => covers(stall, group));
+    Boolean(brokenOff) || stalls.some((stall) => covers(stall, group));
   const implied = new Set(work.groups.filter(isImplied));
   const stated = work.groups.filter((group) => !implied.has(group));
   const ofImplied = describeJobs([...implied], facts).map((impact) => ({ ...impact, isImplied: true }));
-  if (undecided !== undefined) return [{ kind: 'undecided', level: 'delayed', ...undecided }, ...ofImplied];
+  if (brokenOff) return [describeEarlyEnd(brokenOff, ofImplied), ...ofImplied];
   return [
     ...describeJobs(stated, facts),
     // A backlog does not drain once its consumers have stopped for good.
@@ -142,6 +144,18 @@ function describeMessages(facts: ImpactFacts): readonly ImpactDraft[] {
     ...describeQueuedTwice(messages.waiting_twice),
     ...ofImplied,
   ];
+}
+
+/** `known` is what had become of the messages by then. */
+function describeEarlyEnd(brokenOff: BrokenOff, known: readonly ImpactDraft[]): ImpactDraft {
+  const worst =
+    known.find(({ level }) => level === 'gone') ?? known.find(({ level }) => level === 'repeated');
+  return {
+    kind: 'undecided',
+    level: 'delayed',
+    sentence: `The run ${describeStop(brokenOff)}, so the result is inconclusive.`,
+    detail: `Up to that point, ${worst ? toClause(worst.sentence) : 'nothing was lost.'}`,
+  };
 }
 
 /** Messages that missed the bindings of their exchange. Events to which nobody listens at all are no impact. */

@@ -8,7 +8,7 @@ import {
 } from '../../result/job-outcomes.ts';
 import type { BadEnding, Scorecard } from '../../result/measured-run.ts';
 import type { RunResult, Stall, StallKind } from '../../result/result.ts';
-import { type CountColumn, countColumns } from '../../result/scorecard-columns.ts';
+import { type CountColumn, countColumns, getColumn } from '../../result/scorecard-columns.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { measureOutage } from '../../result/waits.ts';
 import type { MeasuredResult } from '../../words/key-metrics.ts';
@@ -17,28 +17,13 @@ export type { BadEnding, Scorecard };
 export {
   type CountColumn,
   countColumns,
+  getColumn,
   type ScorecardColumn,
   scorecardColumns,
 } from '../../result/scorecard-columns.ts';
 
 /** Worst first. */
 export const badEndings: readonly BadEnding[] = ['cluster_down', 'queue_down', 'partitioned', 'node_down'];
-
-const COLUMNS: Readonly<Record<JobOutcome, CountColumn>> = {
-  lost: 'lost',
-  unconfirmed: 'unconfirmed',
-  dropped: 'dropped',
-  stuck: 'stuck',
-  circling: 'stuck',
-  parked: 'parked',
-  'timed out': 'refused',
-  'failed calls': 'refused',
-  nacked: 'refused',
-  returned: 'refused',
-  blocked: 'refused',
-  'never sent': 'refused',
-  duplicates: 'duplicates',
-};
 
 const ENDINGS: Partial<Record<StallKind, BadEnding>> = {
   cluster_down: 'cluster_down',
@@ -47,10 +32,6 @@ const ENDINGS: Partial<Record<StallKind, BadEnding>> = {
   partitioned: 'partitioned',
   node_down: 'node_down',
 };
-
-export function getColumn(outcome: JobOutcome): CountColumn {
-  return COLUMNS[outcome];
-}
 
 /** Undefined if nothing is wrong with the jobs. */
 export function findGroupColumn(group: JobGroup, messages: RunResult['messages']): CountColumn | undefined {

@@ -62,7 +62,10 @@ export class DrawableRuns {
   }
 }
 
-export function toDrawnRun({ seed, duration, lanes, answer }: RunResult, { scorecard }: RankedRun): DrawnRun {
+export function toDrawnRun(
+  { seed, duration, lanes, answer }: Pick<RunResult, 'seed' | 'duration' | 'lanes' | 'answer'>,
+  { scorecard }: RankedRun,
+): DrawnRun {
   return { seed, durationSeconds: duration, lanes, scorecard, answer };
 }
 

@@ -98,7 +98,7 @@ export interface RunStatistics extends StoredVocabulary {
 export interface DrawnRun {
   readonly seed: number;
   readonly durationSeconds: number;
-  /** Undefined for a result that an earlier release saved. */
+  /** Undefined for a result that was saved without `--details`. */
   readonly lanes: RunLanes | undefined;
   readonly scorecard: Scorecard;
   readonly answer: Answer;

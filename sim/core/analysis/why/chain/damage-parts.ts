@@ -23,6 +23,7 @@ import {
   sumMessages,
 } from './impact-tracer.ts';
 import { findDecidingLink, findOutageCondition, findStatedLink } from './shorten.ts';
+import type { DamagedService } from '../../result/damage-cause.ts';
 
 export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
 type StatedCause = Pick<
@@ -44,7 +45,9 @@ interface DamageOrigin {
   readonly count: number;
 }
 
-export interface DamagePart extends Omit<DamageCause, keyof StatedCause | 'substantial' | 'in_chain'> {
+export interface DamagePart extends Omit<DamageCause, keyof StatedCause | 'in_chain'> {
+  /** The services at which it began. Empty if it is all inherited; absent if it has no service. */
+  readonly services?: readonly DamagedService[];
   readonly groups: readonly JobGroup[];
   /** Its messages, if the ledger has a cause for them. */
   readonly ranges?: readonly IdRange[];

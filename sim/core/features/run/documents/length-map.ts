@@ -43,10 +43,10 @@ const HEADINGS_MAX = 9;
  * of all lengths decides that.
  */
 export function tabulateWritten({ answer }: SweepReport): Blocks {
-  if (answer.trials === undefined) return null;
-  const title = `As written, ${answer.trials.title.toLowerCase()}`;
-  const rows = answer.trials.rows.map((row) => ({ ...row, role: 'other' as const }));
-  return describeTable({ ...answer.trials, title, rows });
+  if (answer.table === undefined) return null;
+  const title = `As written, ${answer.table.title.toLowerCase()}`;
+  const rows = answer.table.rows.map((row) => ({ ...row, role: 'other' as const }));
+  return describeTable({ ...answer.table, title, rows });
 }
 
 /** `taken` is the recommended row. */

@@ -77,7 +77,7 @@ export function describeWrittenLead(sweep: SweepReport): string {
   const choice = findDrawnChoice(sweep);
   const cases = judgeCases(written);
   const ofCase = cases?.cases.find((each) => each.choice === choice)!.sentence ?? [];
-  return [(cases ?? written).answer.in_short, ofCase, explainCloseRivals(sweep)].flat().join(' ');
+  return [(cases ?? written).answer.sentence, ofCase, explainCloseRivals(sweep)].flat().join(' ');
 }
 
 /**
@@ -120,7 +120,7 @@ function tabulateCases({ cases, answer }: JudgedCases): Blocks {
       // A terminal may split the table only if it has many columns. Otherwise a long name gets a line of its own.
       isByMeasure: cases[0]!.cells.length > FIGURES_MAX,
       columns: [
-        column('prose', answer.trials?.title),
+        column('prose', answer.table?.title),
         ...cases[0]!.cells.map(({ name }) => column('number', name)),
       ],
       rows: shown.map(({ name, cells, winners }) => ({
@@ -133,7 +133,7 @@ function tabulateCases({ cases, answer }: JudgedCases): Blocks {
 }
 
 /** A line for each configuration with its worst impacts. Undefined if the table of all figures is narrow enough. */
-function tabulateInWords({ answer: { trials }, cells }: SweepReport): Blocks {
+function tabulateInWords({ answer: { table: trials }, cells }: SweepReport): Blocks {
   if (trials === undefined || trials.columns.length <= FIGURES_MAX) return undefined;
   const rows = trials.rows.flatMap(({ name, role, remark }, nth) => {
     const { scorecards } = cells[nth]!;

@@ -41,6 +41,7 @@ import {
   isOpenToOtherFaults,
   tabulateWrittenCases,
 } from './matrix-as-written.ts';
+import { getHeading } from '../../../analysis/result/create-answer.ts';
 
 export const AS_TEXT: readonly Medium[] = [...TERMINAL, 'markdown'];
 
@@ -81,16 +82,16 @@ function describeBelowHeadline(sweep: SweepReport, headline: string | undefined)
 
 function describeConclusion(sweep: SweepReport): Blocks {
   const ofCases = judgeCases(sweep)?.answer;
-  if (ofCases) return group({ ...describeVerdict(ofCases), text: ofCases.what_happened });
+  if (ofCases) return group({ ...describeVerdict(ofCases), text: getHeading(ofCases) });
   const { answer, written, recommendations } = sweep;
   const change = explainChangedChoice(sweep);
-  const isExplained = written === undefined || written.answer.in_short === answer.in_short;
+  const isExplained = written === undefined || written.answer.sentence === answer.sentence;
   const inBrief = answer.do_this === null ? 'These runs show no winner.' : addPrice(sweep);
   // The conclusion omits its reason if the opening sentence or `change` has given it.
   const isBrief = isExplained || (change !== '' && answer.do_this !== null);
   const text = isBrief
     ? describeCircumstances(recommendations[0]!, recommendations) + inBrief
-    : answer.in_short;
+    : answer.sentence;
   return group({ ...describeVerdict(answer), text }, field('', change));
 }
 
@@ -100,16 +101,16 @@ function describeConclusion(sweep: SweepReport): Blocks {
  */
 function addPrice({ answer, cells, recommendations: [choice] }: SweepReport): string {
   const outcome = classifyMapCell({ scorecard: mergeScorecards(cells[choice!.cell]!.scorecards) });
-  return outcome === 'clean' || answer.what_happened !== answer.do_this?.sentence
-    ? answer.what_happened
-    : `${answer.what_happened.slice(0, -1)}, but this fault can still ${MAP_OUTCOMES[outcome].effect}.`;
+  return outcome === 'clean' || getHeading(answer) !== answer.do_this?.sentence
+    ? getHeading(answer)
+    : `${getHeading(answer).slice(0, -1)}, but this fault can still ${MAP_OUTCOMES[outcome].effect}.`;
 }
 
 function describeNotes(sweep: SweepReport): Blocks {
   const { answer, written, winnerAnswer } = sweep;
   const fix = winnerAnswer?.do_this ?? null;
   // These notes are omitted if the table of cases shows the choice for each case, and no map can change it.
-  const ofChoices = written === undefined && judgeCases(sweep) ? [] : answer.smaller_harms;
+  const ofChoices = written === undefined && judgeCases(sweep) ? [] : (answer.remarks ?? []);
   return describeCaveats([
     ...ofChoices,
     ...listAssumedLines(answer),

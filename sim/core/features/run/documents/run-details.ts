@@ -23,9 +23,11 @@ import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { formatCell } from '../../../experiments/plan.ts';
 import { DEFAULT_VERSION } from '../../../../model/catalog/versions/versions.ts';
 import { describeCommands } from './command-output.ts';
-import { describeDamage, describeDelay } from '../../../analysis/words/damage-lines.ts';
+import { stateProblems } from '../../../analysis/words/problem-words.ts';
+import { formatCause } from '../../../analysis/words/why-lines.ts';
 import { findPublisherWords } from '../../../analysis/words/vocabulary.ts';
 
+const PROBLEM_CAUSES_MAX = 40;
 const CAUSES_MAX = 6;
 const NOTES_MAX = 4;
 const EVENTS_MAX = 15;
@@ -66,27 +68,26 @@ export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting
   ];
 }
 
-/** Each outcome by cause, and then what changed no outcome: waits, and the order of messages. */
+/** Each problem by cause, and then what is no problem of its own: stalls, and the order of messages. */
 function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
-  const {
-    damages = [],
-    delays = [],
-    damages_omitted: omitted = 0,
-    delays_omitted: untraced = 0,
-  } = result.answer;
-  const ofOutcomes = damages.map((damage) => {
-    const codes = [damage.hazard, damage.rule].filter((code) => code !== '' && code !== 'unexplained');
-    const text = toExcerpt(describeDamage(damage, findPublisherWords(result)), SENTENCE_CHARACTERS_MAX);
-    return codes.length === 0 ? text : `${text} See ${codes.join(' and ')}.`;
-  });
+  const { problems = [] } = result.answer;
+  const words = findPublisherWords(result);
+  const ofProblems = problems.flatMap((problem) =>
+    problem.causes.map((cause) => {
+      const [title] = stateProblems([{ ...problem, size: cause.count ?? problem.size }], { words });
+      const codes = [cause.hazard, cause.rule].filter((code) => code && code !== 'unexplained');
+      const often = cause.is_mixed ? ', most often' : '';
+      const text = toExcerpt(`${title}${often}: ${formatCause(cause)}`, SENTENCE_CHARACTERS_MAX);
+      return codes.length === 0 ? text : `${text} See ${codes.join(' and ')}.`;
+    }),
+  );
   const others = causes.filter(
     ({ outcome, standstill: stall }) => outcome === 'reordered' || stall !== undefined,
   );
   return section(
     'Causes',
-    bullets([...ofOutcomes, ...delays.map(describeDelay)]),
-    countRest(omitted, '(see export --format messages)'),
-    countRest(untraced, '(delays whose causes were not traced)'),
+    bullets(ofProblems.slice(0, PROBLEM_CAUSES_MAX)),
+    countRest(ofProblems.length - PROBLEM_CAUSES_MAX, '(see --json)'),
     listFirst(
       others.map(({ sentence }) => sentence),
       CAUSES_MAX,

@@ -89,7 +89,7 @@ export function describeRunInShort(
   isQuiet: boolean,
 ): Blocks {
   const { plan, failing } = set;
-  const { in_short: inShort, statements: [first = { text: inShort }, ...rest] = [] } = result.answer;
+  const { sentence: inShort, statements: [first = { text: inShort }, ...rest] = [] } = result.answer;
   const statements = [{ ...first, text: `[${name}] ${first.text}` }, ...rest];
   const answer = { ...result.answer, statements, why: '', not_covered: '' };
   const failures = [...listRunFailures(result), ...set.setFailures()];

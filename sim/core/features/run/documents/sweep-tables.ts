@@ -37,7 +37,7 @@ export function describeEachWorstRun({ cells }: SweepReport): Blocks {
           answer &&
           section(
             `${name}, seed ${worstSeed}`,
-            paragraph(answer.what_happened),
+            paragraph(answer.sentence),
             describeWhy({ why: answer.why, chain: answer.chain }),
             command('Rerun', worstCommand),
           ),

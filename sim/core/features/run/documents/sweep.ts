@@ -116,7 +116,7 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
 /** The seeds of a single configuration. `rerun` is the command that follows anyway, for a failed expectation. */
 function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | undefined): Blocks {
   const hasWorst = cell!.scorecards.some((run) => scorecardColumns.some((column) => hasImpact(run, column)));
-  const { do_this: advice, trials = null } = answer;
+  const { do_this: advice, table: trials } = answer;
   return [
     figure('key figures'),
     describeAnswerHead(answer),

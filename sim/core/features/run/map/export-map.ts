@@ -14,7 +14,7 @@ export async function exportMap(
   const { runScenarios } = await import('../run.ts');
   const brokenRuns: BrokenRun[] = [];
   const onBroken = (run: BrokenRun): void => void brokenRuns.push(run);
-  const listener = { showsComparison: true, omitsDetails: true, onBroken };
+  const listener = { showsComparison: true, onBroken };
   const { errors, internal } = await runScenarios('run', { ...request, files: [file] }, options, listener);
   if (errors.length + brokenRuns.length > 0) throw errors[0] ?? brokenRuns[0]!.error;
   const { formatMapSpecification } = await import('../../../../../reports/sweep/map-specification.ts');

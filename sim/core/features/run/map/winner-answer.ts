@@ -20,9 +20,9 @@ export function addWinnerAnswer(
   if (answer.label === 'Recommended') return null;
   const settings = Object.entries(after).map(([path, value]) => `${path} = ${String(value)}`);
   const sentence = `Use the fix below, with ${list(settings)}, instead of any configuration as it is.`;
-  const trials = answer.trials && {
-    ...answer.trials,
-    rows: answer.trials.rows.map((row) => ({ ...row, role: 'other' as const })),
+  const trials = answer.table && {
+    ...answer.table,
+    rows: answer.table.rows.map((row) => ({ ...row, role: 'other' as const })),
   };
   return {
     ...sweep,
@@ -30,12 +30,11 @@ export function addWinnerAnswer(
     isOverruled: true,
     answer: {
       ...answer,
-      ...(trials && { trials }),
-      verdict: 'Alike',
+      ...(trials && { table: trials }),
       label: 'No clear winner',
-      what_happened: sentence,
-      in_short: sentence,
-      smaller_harms: [],
+      sentence,
+      heading: undefined,
+      remarks: [],
       do_this: null,
     },
   };

@@ -23,7 +23,7 @@ interface PrintedLine {
 
 /** The fields of results that tell people what to do. Other fields, such as `set` and `kind`, are for programs. */
 const PROSE_FIELDS: ReadonlySet<string> = new Set(
-  `sentence instruction instructions next_time price coverage options remains text done_when advice summary fix
+  `sentence instruction next_time price coverage text done_when advice summary fix
   prevention doThis do_this caveats`.split(/\s+/),
 );
 const LINE_FIELDS: ReadonlySet<string> = new Set(['lines', 'commands', 'check_commands']);

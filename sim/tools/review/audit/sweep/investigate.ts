@@ -64,11 +64,11 @@ function* findFix(
   allowance: Allowance,
 ): Rounds<{ readonly advice: Advice; readonly run: ScenarioRun } | null, unknown> {
   const staged = grid.stage(cell);
-  const { do_this: advice, table } = yield* answerWithRemedies(removeExpectations(staged), {
+  const { do_this: advice } = yield* answerWithRemedies(removeExpectations(staged), {
     seed: staged.seed,
     onlyPrevention: true,
   });
-  allowance.runs += table?.rows.length ?? 1;
+  allowance.runs += 1 + (advice?.tried ?? 0);
   const fixed = advice && applyAdvice(staged, advice, assumed);
   if (!fixed) return null;
   const run = yield* runOnce(fixed, allowance);
@@ -141,12 +141,7 @@ function omitCount(cost: Cost): Cost {
 }
 
 /** Null if it changes nothing, or changes one of the `assumed` workloads. */
-function applyAdvice(
-  scenario: Scenario,
-  { checks = [] }: Advice,
-  assumed: readonly string[],
-): Scenario | null {
-  const set = checks[0]?.set ?? [];
+function applyAdvice(scenario: Scenario, { set = [] }: Advice, assumed: readonly string[]): Scenario | null {
   const isAssumed = (change: string): boolean =>
     assumed.some((name) => change.startsWith(`workloads.${name}.`));
   if (set.length === 0 || set.some(isAssumed)) return null;

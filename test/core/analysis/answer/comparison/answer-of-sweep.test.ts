@@ -33,7 +33,7 @@ describe('the price of a recommendation', () => {
       cell('lossy', { ...costs, lost: 900 }),
       cell('pausing', costs, { worst: 'refused' }),
     );
-    expect(answer.in_short).toMatchInlineSnapshot(`"pausing (nothing lost) beats lossy (900 lost)."`);
+    expect(answer.sentence).toMatchInlineSnapshot(`"pausing (nothing lost) beats lossy (900 lost)."`);
     expect(answer.do_this?.price).toMatchInlineSnapshot(
       `"Worst of 8 runs: 189 refused, 3 duplicates, outage 18 s."`,
     );
@@ -44,7 +44,7 @@ describe('the price of a recommendation', () => {
     const split = { ...runs('partitioned', 8), worst: 'partitioned' } as const;
     const answer = answerTo(cell('a', {}, split), cell('b', {}, split));
     expect(answer).toMatchObject({ verdict: 'Alike', gravity: 'unsure' });
-    expect(answer.in_short).toMatchInlineSnapshot(
+    expect(answer.sentence).toMatchInlineSnapshot(
       `"This scenario cannot tell the 2 configurations apart: nothing lost, ends partitioned in 8 of 8 runs."`,
     );
   });
@@ -53,7 +53,7 @@ describe('the price of a recommendation', () => {
     const quick = cell('quick', waits(13), { liabilities: [{ name: SHORT_TICK, removedIn: null }] });
     expect(answerTo(quick, cell('patient', waits(26)))).toMatchObject({
       label: 'No clear winner',
-      in_short: 'The 2 configurations differ only in outage (13 s to 26 s); nothing lost.',
+      sentence: 'The 2 configurations differ only in outage (13 s to 26 s); nothing lost.',
       smaller_harms: ['Prefer patient, which avoids the risk that a brief freeze partitions the cluster.'],
     });
   });
@@ -86,7 +86,7 @@ describe('ties', () => {
   test('a removed feature or an older version never wins a tie', () => {
     const mirrored = cell('mirrored', waits(0.1), { liabilities: [MIRRORING] });
     const old = cell('old', waits(0.2));
-    expect(answerTo(mirrored, old, lossy).what_happened).toBe('Use old.');
+    expect(answerTo(mirrored, old, lossy).sentence).toBe('Use old.');
     expect(answerTo(mirrored, old, cell('new', waits(0.3), { series: 1 })).smaller_harms).toEqual([
       'Prefer new, which runs a newer version and avoids classic queue mirroring (removed in RabbitMQ 4.0), unlike "mirrored".',
     ]);
@@ -102,7 +102,7 @@ describe('ties', () => {
       smaller_harms: [],
       caveats: [],
     });
-    expect(answerTo(alone, mirrored, lossy).what_happened).toBe('Use mirrored.');
+    expect(answerTo(alone, mirrored, lossy).sentence).toBe('Use mirrored.');
   });
 });
 
@@ -128,7 +128,7 @@ test('the label speaks for all cases, as its colour does', () => {
   expect(answerTo(...first, inCase('9s', 'go', 50), inCase('9s', 'pika', 900))).toMatchObject({
     label: 'Least bad',
     gravity: 'bad',
-    in_short: 'With chaos.0.for = 1s: go (nothing lost) beats pika (50 lost).',
+    sentence: 'With chaos.0.for = 1s: go (nothing lost) beats pika (50 lost).',
   });
 });
 
@@ -141,8 +141,8 @@ describe('liabilities', () => {
       cell('safe', waits(25)),
       lossy,
     );
-    expect(answer).toMatchObject({ what_happened: 'Use safe.', caveats: [] });
-    expect(answer.trials!.rows.map(({ cells }) => cells.at(-1)!.text)).toEqual(['17 s', '25 s', '20 s']);
+    expect(answer).toMatchObject({ sentence: 'Use safe.', caveats: [] });
+    expect(answer.table!.rows.map(({ cells }) => cells.at(-1)!.text)).toEqual(['17 s', '25 s', '20 s']);
   });
 
   test('a winner that depends on a removed feature says so', () => {
@@ -151,7 +151,7 @@ describe('liabilities', () => {
       cell('quorum', waits(90)),
     );
     expect(answer).toMatchObject({
-      what_happened: 'Use mirrored.',
+      sentence: 'Use mirrored.',
       caveats: ['With mirrored, you depend on classic queue mirroring (removed in RabbitMQ 4.0).'],
     });
   });
@@ -171,7 +171,7 @@ describe('the benefit of a recommendation', () => {
   });
 
   test('ending a loss outweighs a partition that a few runs end with', () => {
-    expect(answerTo(lossy, cell('pausing', {}, runs('partitioned', 1))).what_happened).toBe('Use pausing.');
+    expect(answerTo(lossy, cell('pausing', {}, runs('partitioned', 1))).sentence).toBe('Use pausing.');
   });
 
   test('is stated on average if the worst runs would contradict it', () => {
@@ -195,20 +195,20 @@ describe('runs that are not fine', () => {
         cell('quick', { stuck: 'worst' in more && more.worst === 'not_consumed' ? 9 : 0 }, more),
         cell('slow', waits(5)),
       );
-      expect(answer).toMatchObject({ what_happened: 'Use slow.', gravity: 'unsure' });
+      expect(answer).toMatchObject({ sentence: 'Use slow.', gravity: 'unsure' });
       expect(answerTo(cell('only', {}, more)).gravity).toBe('unsure');
     },
   );
 
   test('dropping messages is not as good as keeping them', () => {
     const dropping = cell('dropping', { dropped: 8 }, { worst: 'dropped' });
-    expect(answerTo(dropping, cell('keeping')).what_happened).toBe('Use keeping.');
+    expect(answerTo(dropping, cell('keeping')).sentence).toBe('Use keeping.');
   });
 
   test('less work is no reason to recommend a configuration, nor its rival', () => {
     const answer = answerTo(cell('idle', { jobs: 500 }), cell('busy', { lost: 10 }));
     expect(answer).toMatchObject({ verdict: 'Alike', label: 'No clear winner', do_this: null });
-    expect(answer.in_short).toContain('500 messages instead of 2,000');
+    expect(answer.sentence).toContain('500 messages instead of 2,000');
   });
 
   test('broken seeds are named', () => {
@@ -224,7 +224,7 @@ test('the seeds of one scenario name no configuration', () => {
     ['refused', 5],
   ] as const);
   const cells = [cell('', { lost: 3 }, { worst: 'refused' })];
-  expect(buildSweepAnswer({ cells, recommendations: [], outcomes, worst: null }).in_short).not.toContain(
+  expect(buildSweepAnswer({ cells, recommendations: [], outcomes, worst: null }).sentence).not.toContain(
     'came with',
   );
 });

@@ -59,7 +59,7 @@ test.each([
     answer: simulateAnswer('broker/operator-policy'),
   },
 ])('$what', ({ answer }) => {
-  expect(`${answer.in_short}\n${answer.why}`).toMatchSnapshot();
+  expect(`${answer.sentence}\n${answer.why}`).toMatchSnapshot();
 });
 
 test('messages that expire in one of two queues are dropped, unless they are dead-lettered', () => {

@@ -167,7 +167,7 @@ test.each(cases)('$what', ({ setup = QUEUE, nodes = 1, clients, says, omits }) =
   );
   const { why, caveats, do_this: advice } = answer;
   const screen = [
-    answer.in_short,
+    answer.sentence,
     ...(answer.service_effects ?? []).map(({ sentence }) => sentence),
     ...caveats,
     why,

@@ -52,7 +52,7 @@ workloads:
   - { name: site, publish: { exchange: events, routing_key: [order.paid, order.shipped], rate: 2/s, stop: 10s } }
   - { name: books, consume: { queue: paid } }
   - { name: mailer, consume: { queue: shipped } }`);
-    expect(answer.what_happened).toContain('"mailer" received nothing');
+    expect(answer.sentence).toContain('"mailer" received nothing');
     expect(answer.why).toContain('"order.shipped"');
   });
 
@@ -61,7 +61,7 @@ workloads:
 workloads: [{ name: kiosk, consume: { queue: replies, via: [oak, elm], declare: { exclusive: true, durable: false } } }]
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]
 settle: 10s`);
-    expect(answer.what_happened).toContain('"kiosk" could not subscribe');
+    expect(answer.sentence).toContain('"kiosk" could not subscribe');
     expect(answer.why).toContain('405 RESOURCE_LOCKED');
     expect(stalls[0]!.fault!.time).toBe(5);
   });
@@ -87,7 +87,7 @@ workloads:
   - { name: site, publish: { routing_key: jobs, via: elm, rate: 2/s, stop: 60s, confirms: true } }
   - { name: clerk, consume: { client: java, queue: jobs, via: [oak, elm], declare: { durable: true } } }
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
-    expect(answer.what_happened).toMatch(
+    expect(answer.sentence).toMatch(
       /were lost.*\. Consumer "clerk" has received nothing from queue "jobs" .*404 NOT_FOUND - home node/,
     );
     expect(answer.why).toMatch(/"jobs" went down with its node.*unroutable/);
@@ -106,10 +106,8 @@ workloads:
   - { name: tower, publish: { exchange: all, via: ash, rate: 1/s, stop: 40s, confirms: true, republish_unconfirmed: true } }
   - { name: radio, consume: { queue: south, via: elm } }
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
-    expect(answer.what_happened).toContain('"tower" got nacks');
-    expect(answer.what_happened).toContain(
-      `${messages.duplicated} of 39 messages were processed more than once`,
-    );
+    expect(answer.sentence).toContain('"tower" got nacks');
+    expect(answer.sentence).toContain(`${messages.duplicated} of 39 messages were processed more than once`);
     // Many duplicates come before a wait that ended.
     expect(answer.damages!.at(-1)).toMatchObject({
       kind: 'found_refused_by_another_queue',
@@ -187,9 +185,7 @@ workloads:
   - { name: clerk, count: 3, consume: { queue: jobs, heartbeat: 580s } }
 chaos: [{ at: 5s, freeze_client: clerk.3 }]
 settle: 20s`);
-    expect(answer.what_happened).toMatch(
-      /^\d+ messages are stuck behind a frozen consumer of queue "jobs"\.$/,
-    );
+    expect(answer.sentence).toMatch(/^\d+ messages are stuck behind a frozen consumer of queue "jobs"\.$/);
     expect(answer.chain?.links.at(-1)).toMatchObject({
       kind: 'wait_frozen',
       timers: [{ key: 'heartbeat', value: '580s' }],
@@ -205,7 +201,7 @@ workloads:
   - { name: clerk, consume: { queue: jobs, prefetch: 1, processing_time: 40s, heartbeat: 5s, reconnect: never } }
 chaos: [{ at: 2s, freeze_client: clerk, for: 30s }]
 settle: 2m`);
-    expect(answer.what_happened).toContain('3 messages are waiting there');
+    expect(answer.sentence).toContain('3 messages are waiting there');
     expect(answer.chain?.links).toContainEqual(
       expect.objectContaining({ kind: 'client_given_up', rule: 'BRK-48', key: true }),
     );
@@ -265,7 +261,7 @@ workloads: [{ name: site, publish: { routing_key: mails, rate: 10/s, stop: 40s, 
 chaos: [{ at: 5s, fill_disk: ash }]`);
     expect(answer).toMatchObject({ verdict: 'Not published', label: 'Blocked', lost: 0 });
     expect(outcome.unconfirmed).toMatchObject({ lost: 0, blocked: messages.unconfirmed_lost });
-    expect([answer.what_happened, outcome.sentence, ...answer.smaller_harms].join(' ')).not.toMatch(/lost/);
+    expect([answer.sentence, outcome.sentence, ...answer.smaller_harms].join(' ')).not.toMatch(/lost/);
   });
 
   test('nacked by a full queue', () => {
@@ -276,7 +272,7 @@ workloads: [{ name: site, publish: { routing_key: mails, rate: 10/s, messages: 2
       verdict: 'Lost unconfirmed',
       label: 'Nacked',
       lost: 0,
-      what_happened: '15 of 20 messages from publisher "site" were nacked.',
+      sentence: '15 of 20 messages from publisher "site" were nacked.',
     });
   });
 });

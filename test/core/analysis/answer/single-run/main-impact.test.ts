@@ -21,7 +21,7 @@ chaos: [${chaos}]`;
   expect(checkAnswer(answer, recording)).toEqual([]);
   /** What the checker finds if the headline is falsified. */
   const falsify = (truth: RegExp, lie: string) =>
-    checkAnswer({ ...answer, what_happened: answer.what_happened.replace(truth, lie) }, recording).map(
+    checkAnswer({ ...answer, sentence: answer.sentence.replace(truth, lie) }, recording).map(
       ({ kind }) => kind,
     );
   return {

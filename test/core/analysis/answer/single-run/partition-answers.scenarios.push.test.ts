@@ -45,7 +45,7 @@ test('a split-brain counts its messages once, and not those that the end of the 
   const apart = simulateResult(`${MIRRORED}\n${QUEUE}\n${clients('oak', 'elm')}\n${partition}`);
   const count = apart.standstills[0]!.messages;
   expect(apart.answer.label).toBe('Split-brain');
-  expect(apart.answer.in_short.split(`${count} messages`)).toHaveLength(2);
+  expect(apart.answer.sentence.split(`${count} messages`)).toHaveLength(2);
 
   const endless = clients('elm', 'elm', 'start: 0s');
   const served = simulateResult(`${MIRRORED}\n${QUEUE}\n${endless}\n${partition}`);
@@ -72,7 +72,7 @@ ${QUEUE}
 ${clients('oak', 'oak', 'stop: 40s, body: 20kB')}
 chaos: [{ at: 2s, throttle: { from: oak, to: elm, bandwidth: 256kbit }, for: 60s }]`);
   expect(answer.service_effects?.map(({ kind }) => kind)).toContain('slow_confirms');
-  expect(answer.in_short).not.toContain('longest wait');
+  expect(answer.sentence).not.toContain('longest wait');
 });
 
 test.each([
@@ -129,7 +129,7 @@ test.each([
 
 test('a publisher that has finished is not said to get no confirms', () => {
   const { result } = simulate(parse(drawTextbookCase(4, 96).text)[0]!);
-  expect(result.answer.in_short).toContain('was still waiting for confirms when the run ended');
+  expect(result.answer.sentence).toContain('was still waiting for confirms when the run ended');
   expect(checkWhy(result)).toEqual([]);
 });
 

@@ -125,7 +125,7 @@ describe('no false all-clear', () => {
   test('a short alarm opens the answer and gets a tested fix, but leaves the verdict alone', () => {
     const answer = advised(record({ ...quorum, memory: '512MiB', workloads: [shop({ messages: 70 })] }));
     expect(answer).toMatchObject({ verdict: 'Nothing lost', label: 'At risk', gravity: 'good' });
-    expect(answer.in_short).toMatch(
+    expect(answer.sentence).toMatch(
       /^mq1 raised a memory alarm at 0:\d\d, which blocked publishers for \d s/,
     );
     expect(answer.do_this!.set?.[0]).toContain('raft.wal_max_size_bytes=');
@@ -153,7 +153,7 @@ describe('no false all-clear', () => {
     }).run;
     expect(result.resources!['mq1']).toMatchObject({ disk_alarm: 'reached', disk_full: 'reached' });
     expect(result.answer.label).toBe('Outage');
-    expect(result.answer.in_short).toMatch(/^mq1 ran out of disk space at 0:\d\d and crashed/);
+    expect(result.answer.sentence).toMatch(/^mq1 ran out of disk space at 0:\d\d and crashed/);
     expect(result.standstills.map(({ sentence }) => sentence).join()).not.toContain('blocked');
   });
 

@@ -18,7 +18,7 @@ describe('events without a subscriber', () => {
     expect(headline.kind).toBe('nothing_lost');
     expect(messages).toMatchObject({ unroutable: 19, confirmed_lost: 0 });
     expect(unroutable).toEqual([{ exchange: 'celeryev', workload: 'worker', messages: 19, confirmed: 19 }]);
-    expect(answer.in_short).toMatchInlineSnapshot(
+    expect(answer.sentence).toMatchInlineSnapshot(
       `"All 19 routed messages were processed once. 19 messages from publisher "worker" were unroutable because no queue had a matching binding to exchange "celeryev"."`,
     );
     expect(causes).toEqual([]);
@@ -32,7 +32,7 @@ describe('events without a subscriber', () => {
         .replace('settle', 'chaos: [{ at: 3s, kill: rabbit1 }, { at: 4s, start: rabbit1 }]\nsettle'),
     );
     expect(headline.kind).toBe('confirmed_lost');
-    expect(answer.what_happened).toMatch(/^19 of 38 confirmed messages were lost/);
+    expect(answer.sentence).toMatch(/^19 of 38 confirmed messages were lost/);
     expect(answer.why).not.toContain('celeryev');
   });
 
@@ -88,5 +88,5 @@ settle: 2s
 `);
   expect(headline.kind).toBe('duplicated');
   expect(messages.waiting_twice).toBeGreaterThan(10);
-  expect(answer.what_happened).toMatch(/are queued more than once/);
+  expect(answer.sentence).toMatch(/are queued more than once/);
 });

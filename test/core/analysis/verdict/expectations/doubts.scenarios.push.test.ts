@@ -202,7 +202,7 @@ describe('IDs that "keep_id" makes collide', () => {
   test('keep the headline from saying that all were processed', () => {
     const { answer } = runShared('order.*', COMPLETE);
     expect(answer).toMatchObject({ label: 'Inconclusive', gravity: 'unsure' });
-    expect(answer.in_short).toMatch(/^Consumer "auditor" discarded 60 messages/);
+    expect(answer.sentence).toMatch(/^Consumer "auditor" discarded 60 messages/);
   });
 
   test('do not concern the service before them', () => {
@@ -259,7 +259,7 @@ describe('two versions of a service that pass one ID to a consumer without "dedu
     expect(result.failures).toEqual([]);
     expect(getNode(result, 'clerk').doubts).toEqual([{ kind: 'repeated_ids', origin: 'clerk', count: 4 }]);
     expect(result.answer).toMatchObject({ label: 'Inconclusive', gravity: 'unsure' });
-    expect(result.answer.in_short).toMatch(/^Consumer "clerk" processed 4 messages/);
+    expect(result.answer.sentence).toMatch(/^Consumer "clerk" processed 4 messages/);
   });
 
   test('keep their doubt in the headline of a fault', () => {

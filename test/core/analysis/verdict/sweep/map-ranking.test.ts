@@ -61,8 +61,8 @@ test.each([
     outcomes: new Map(),
     worst: null,
   });
-  expect(answer).toMatchObject({ label, what_happened: expect.stringMatching(words) });
-  expect([answer.do_this !== null, answer.trials!.rows.some(({ role }) => role === 'advice')]).toEqual([
+  expect(answer).toMatchObject({ label, sentence: expect.stringMatching(words) });
+  expect([answer.do_this !== null, answer.table!.rows.some(({ role }) => role === 'advice')]).toEqual([
     !isUndisturbed,
     !isUndisturbed,
   ]);

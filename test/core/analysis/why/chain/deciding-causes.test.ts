@@ -221,8 +221,8 @@ net_ticktime: 4s
 queues: [{ name: jobs, declare_on: a }]
 workloads: [{ name: web, publish: { routing_key: jobs, via: a, rate: 1/s, stop: 3s } }]
 chaos: [{ at: 5s, partition: [c], for: 20s }]`);
-  expect(answer.what_happened).toContain('c from a and b');
-  expect(answer.what_happened).not.toContain('Restart');
+  expect(answer.sentence).toContain('c from a and b');
+  expect(answer.sentence).not.toContain('Restart');
 });
 
 test('nacks for want of a mirror do not deny an earlier promotion', () => {

@@ -145,7 +145,7 @@ test('the headline of a stall counts a poison message among those that wait, as 
     'messages: 20',
   );
   const { answer, scorecard } = simulate(parse(`name: poison\n${text}`)[0]!).result;
-  expect(answer.in_short).toContain(`${scorecard.stuck} messages are waiting`);
+  expect(answer.sentence).toContain(`${scorecard.stuck} messages are waiting`);
 });
 
 test.each([

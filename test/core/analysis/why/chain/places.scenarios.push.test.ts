@@ -172,7 +172,7 @@ workloads:
   - { name: till, count: 3, publish: { via: lb, routing_key: bills, rate: 1/s, stop: 30s, confirms: true } }
   - { name: biller, consume: { queue: bills, via: elm } }
 chaos: [{ at: 2s, freeze: oak, for: 20s }]`);
-    expect(answer.what_happened).toMatch(/^1 of 3 instances of publisher "till" /);
+    expect(answer.sentence).toMatch(/^1 of 3 instances of publisher "till" /);
   });
 });
 

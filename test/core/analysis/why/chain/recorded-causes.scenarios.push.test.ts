@@ -257,7 +257,7 @@ workloads:
   - { name: good, consume: { client: nestjs, queue: main } }
   - { name: bad, consume: { client: nestjs, queue: main, fail: 100% } }`);
   expect(work.groups).toMatchObject([{ consumers: ['good', 'bad'], by: ['bad'] }]);
-  expect(answer.what_happened).not.toContain('"good"');
+  expect(answer.sentence).not.toContain('"good"');
 });
 
 test('the crash of a queue names the bugs of the release that can cause one', () => {

@@ -21,6 +21,6 @@ settle: 200s`);
   expect(stale.length).toBeGreaterThan(0);
   for (const { answer, timeline } of stale) {
     expect(timeline.some(({ event, time }) => event === 'node_restarting' && time > 180)).toBe(loops);
-    expect(answer.in_short.includes('every minute')).toBe(loops);
+    expect(answer.sentence.includes('every minute')).toBe(loops);
   }
 });

@@ -267,7 +267,7 @@ test.each<[string, Files]>([
     clusters: [{ version: null, facts: { nodes: { origin: 'guessed' } } }],
   });
   expect(data.findings.filter(({ kind }) => /single_node|two_nodes|end_of_life/.test(kind))).toEqual([]);
-  expect(data.answer.what_happened).toMatch(/^The audit is incomplete/);
+  expect(data.answer.sentence).toMatch(/^The audit is incomplete/);
   expect(JSON.stringify(data.clusters)).not.toContain(UNKNOWN);
 });
 
@@ -303,7 +303,7 @@ test.each<[string, Files, boolean]>([
   const { data } = await auditStatically(repository({ ...files, 'compose.yaml': compose() }), {
     failOn: 'never',
   });
-  expect([data.incomplete, data.answer.what_happened.includes('incomplete'), data.passed]).toEqual([
+  expect([data.incomplete, data.answer.sentence.includes('incomplete'), data.passed]).toEqual([
     incomplete,
     incomplete,
     true,

@@ -29,9 +29,9 @@ export function buildAuditJunit(data: AuditData): JunitReport {
     name: 'the audit ran',
     classname: 'audit',
     problem: failsWithoutFinding
-      ? { kind: 'error', message: answer.in_short, lines: answer.caveats }
+      ? { kind: 'error', message: answer.sentence, lines: answer.caveats }
       : undefined,
-    output: [`${answer.label ?? answer.verdict}: ${answer.in_short}`],
+    output: [`${answer.label}: ${answer.sentence}`],
   };
   const general = skipped
     .filter(({ cluster }) => !clusters.some(({ name }) => name === cluster))

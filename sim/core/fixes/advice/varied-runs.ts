@@ -1,18 +1,13 @@
-/** Builds the parts of an answer beside its advice: the variations as written, and the changes that were tried. */
+/** Lists the variations of the fault as written, which an answer has beside its advice. */
 import { describeStakes } from '../../analysis/answer/index.ts';
-import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
-import type { CauseRemedies } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { buildRangesField, createClaim, findWorseClaim } from '../../analysis/verdict/index.ts';
 import { isResized, markMoreTraffic } from '../../experiments/fault-lengths.ts';
-import { Alternatives, attachToWholeRun } from './alternatives.ts';
-import { compareDamages } from '../search/compare.ts';
-import { listMoves } from '../search/choose-steps.ts';
 import type { FixCase } from '../search/fix-case.ts';
-import { measureSizes } from '../search/sizes.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type CureContext, listPatchedMoves, qualifyTitle, recordRun } from './context.ts';
+import { type CureContext, recordRun } from './context.ts';
 
 export function* describeVariedRuns(
   context: CureContext,
@@ -60,41 +55,4 @@ function* recordVariations(
     });
   }
   return variations;
-}
-
-interface TriedChanges extends Pick<Answer, 'table' | 'trials'> {
-  readonly remedies: readonly CauseRemedies[];
-  readonly secondChoice: Advice['second_choice'];
-}
-
-export function* describeTriedChanges(context: CureContext): Steps<TriedChanges> {
-  const { cure, scenario, run, runner, reduced, options } = context;
-  const { trials, refused } = cure.searcher;
-  const { result } = trials.baseline.run;
-  const plan = listPatchedMoves(cure);
-  const alternatives = new Alternatives(
-    trials,
-    reduced ? { ...runner, whole: { scenario, extend: reduced.extend } } : runner,
-    plan.length === 0 ? null : yield* cure.searcher.run(plan),
-    refused,
-    cure.choices.length === 0 ? null : yield* cure.searcher.run([...plan, ...listMoves(cure.choices)]),
-    (trial) =>
-      compareDamages(measureSizes(result), measureSizes(trial.run.result, result))?.isBetter === true,
-  );
-  const { table, trials: tried } = alternatives.tabulate();
-  const qualify = (each: AnswerTable): AnswerTable => ({ ...each, title: qualifyTitle(context, each.title) });
-  const remedies = alternatives.listByCause(trials.baseline.run, options.hasRecovery);
-  return {
-    secondChoice: plan.length === 0 ? undefined : alternatives.findSecondChoice(),
-    table: table && qualify(table),
-    ...(tried && { trials: qualify(tried) }),
-    remedies: reduced
-      ? remedies
-          .flatMap((each) => attachToWholeRun(each, trials.baseline.run, run))
-          .map((each) => ({
-            ...each,
-            remedies: each.remedies.map((own) => ({ ...own, answer: `${own.answer}, ${reduced.words}` })),
-          }))
-      : remedies,
-  };
 }

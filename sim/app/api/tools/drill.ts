@@ -1,0 +1,11 @@
+import { type Published, publishAnswers } from '../../../core/document/json/write-answer.ts';
+import type { DrillResult } from '../../../tools/live/drill/drill.ts';
+import { drill as runDrill } from '../../../tools/live/drill/library.ts';
+
+/**
+ * Puts an application through all failovers. A function starts the application in this process, on virtual time. A
+ * command, such as `['python3', 'service.py']`, starts it as a process.
+ */
+export async function drill(...request: Parameters<typeof runDrill>): Promise<Published<DrillResult>> {
+  return publishAnswers(await runDrill(...request));
+}

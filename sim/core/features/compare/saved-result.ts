@@ -1,0 +1,99 @@
+/** A result as `compare` reads it from a file, and its place among other runs. */
+import { createAnswer } from '../../analysis/result/create-answer.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
+import { findRunHits } from '../../analysis/result/hit-services.ts';
+import { type JobOutcomeCounts, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
+import type { JsonResult, JsonScorecard } from '../../analysis/result/json-result.ts';
+import type { RankedRun, Scorecard } from '../../analysis/verdict/index.ts';
+
+type UnmeasuredField = 'scorecard' | 'series' | 'availability';
+
+/** A part that the file lacks was not measured, and is not compared. */
+export type SavedResult = Omit<JsonResult, UnmeasuredField> & Partial<Pick<JsonResult, UnmeasuredField>>;
+
+/** A result without a scorecard is judged by the broker's counters, and so is the one that it is compared with. */
+export function rankSavedPair(a: SavedResult, b: SavedResult): readonly [RankedRun, RankedRun] {
+  return a.scorecard && b.scorecard
+    ? [rankSaved(a, a.scorecard), rankSaved(b, b.scorecard)]
+    : [rankSaved(a, scoreCounters(a)), rankSaved(b, scoreCounters(b))];
+}
+
+/** The counters only know what was delivered, and not what was processed, parked or refused. */
+export function scoreCounters({
+  messages,
+  nodes,
+  availability,
+}: Pick<SavedResult, 'messages' | 'nodes' | 'availability'>): JsonScorecard {
+  const count = (...names: readonly (keyof typeof messages)[]): number =>
+    names.reduce((sum, name) => sum + (messages[name] ?? 0), 0);
+  const unreachable = Math.min(count('unreachable'), count('confirmed_lost'));
+  const isPartitioned = Object.values(nodes).some(({ partitions }) => partitions.length > 0);
+  const waits = [availability?.longest_without_confirm, availability?.longest_without_delivery];
+  return {
+    total: count('published'),
+    processed: count('delivered_unique'),
+    lost: count('confirmed_lost') - unreachable,
+    unconfirmed: count('unconfirmed_lost'),
+    dropped: Math.max(0, count('expired', 'dropped_by_limit', 'rejected', 'purged') - count('dead_lettered')),
+    unroutable: count('unroutable'),
+    stuck: unreachable + count('held_back'),
+    parked: 0,
+    refused: 0,
+    duplicates: count('duplicated'),
+    redelivered: count('redelivered'),
+    outage: { seconds: Math.max(...waits.map((seconds) => seconds ?? 0)), end: 'recovered' },
+    not_recovered: 0,
+    ends: isPartitioned ? ['partitioned'] : [],
+  };
+}
+
+function rankSaved(result: SavedResult, saved: JsonScorecard): RankedRun {
+  const { seed, verdict, headline, expectations, nodes, timeline, services, availability } = result;
+  const { total, processed: _, redelivered, absent_nodes, at_stake, is_incomplete, ...columns } = saved;
+  const scorecard: Scorecard = {
+    ...columns,
+    absentNodes: absent_nodes,
+    atStake: at_stake,
+    isIncomplete: is_incomplete === true,
+  };
+  const { lost, dropped, stuck, parked, refused, duplicates, outage } = scorecard;
+  const counts: Partial<JobOutcomeCounts> = scorecard;
+  const jobs = Object.fromEntries(jobOutcomes.map((name) => [name, counts[name] ?? 0])) as JobOutcomeCounts;
+  return {
+    seed,
+    verdict: verdict === 'unchecked' ? 'passed' : verdict,
+    kind: headline.kind,
+    damage: {
+      gone: lost + dropped,
+      unfinished: stuck,
+      unprocessed: parked + refused,
+      delayUs: (outage.seconds + (availability?.end_to_end_latency_max ?? 0)) * 1_000_000,
+      repeated: duplicates,
+      unconsumed: 0,
+      isDelayCutShort: outage.end !== 'recovered',
+      jobs: total,
+      acknowledgedEarly: 0,
+      discarded: dropped,
+      isIncomplete: scorecard.isIncomplete,
+    },
+    jobs,
+    metrics: { messages: jobs, redelivered, outage },
+    scorecard,
+    waitSeconds: outage.seconds,
+    withoutConfirm: availability?.longest_without_confirm ?? null,
+    withoutDelivery: availability?.longest_without_delivery ?? null,
+    endsPartitioned: Object.values(nodes).some(({ partitions }) => partitions.length > 0),
+    hasReacted: timeline.some(({ event }) => event === 'nodedown' || event === 'queue_promoted'),
+    isGreen: headline.gravity === 'good',
+    failedExpectations: expectations.failed,
+    hits: findRunHits(services),
+  };
+}
+
+/** As much of the answer as a file keeps. */
+export function readSavedAnswer({ headline, answer }: SavedResult): Answer {
+  const { label, sentence, gravity } = headline;
+  const chain = answer.problems.find((problem) => problem.chain)?.chain;
+  const why = chain?.map(({ text }) => text).join(' ') ?? answer.why ?? '';
+  return createAnswer({ label, sentence, gravity, why });
+}

@@ -1,0 +1,99 @@
+/**
+ * Brings a test report or shard of format 1 into today's shape. Only this file knows that format. Releases up to 2.2 had
+ * some values only in their sentences, so it reads them from there, which no other code may do.
+ */
+import * as z from 'zod';
+import { getHeadlineLabel, getRating, headlineKinds } from '../../analysis/result/headlines.ts';
+import type { MessageMetrics } from '../../analysis/result/result.ts';
+import { classifyCounts } from '../compare/migrate-result.ts';
+import { scoreCounters } from '../compare/saved-result.ts';
+
+const formerRun = z.looseObject({
+  seed: z.int(),
+  verdict: z.enum(['passed', 'failed', 'unknown']),
+  figures: z.record(z.string(), z.number().nullable()),
+  outcome: z.enum(headlineKinds).optional(),
+  headline: z.enum(headlineKinds).optional(),
+});
+
+const formerSummary = z.looseObject({
+  seed: z.int(),
+  sentence: z.string(),
+  causes: z.array(z.string()),
+  remarks: z.array(z.string()).optional(),
+  why_remark: z.int().optional(),
+  answer: z
+    .looseObject({ verdict: z.string(), label: z.string().optional(), in_short: z.string(), why: z.string() })
+    .optional(),
+});
+
+const formerCase = z.looseObject({
+  runs: z.array(formerRun),
+  notes: z.array(z.string()),
+  flows_note: z.int().optional(),
+  story: formerSummary.nullable(),
+  headline: z.looseObject({ in_short: z.string() }).optional(),
+});
+
+const formerReport = z.looseObject({
+  watership_test: z.literal(1),
+  files: z.array(z.looseObject({ cases: z.array(formerCase) })),
+});
+
+/** Returns anything else as it is, for the caller to validate. */
+export function migrateTestReport(stored: unknown): unknown {
+  const { data: report } = formerReport.safeParse(stored);
+  if (report === undefined) return stored;
+  const files = report.files.map((file) => ({ ...file, cases: file.cases.map(migrateCase) }));
+  return { ...report, watership_test: 2, files };
+}
+
+function migrateCase({ headline, story, ...report }: z.infer<typeof formerCase>): object {
+  const runs = report.runs.map(migrateRun);
+  const flowsNote =
+    report.flows_note ?? report.notes.findIndex((note) => note.startsWith('To check who gets what'));
+  const { in_short: sentence, ...ofHeadline } = headline ?? {};
+  return {
+    ...report,
+    runs,
+    story: story && migrateSummary(story, runs.find(({ seed }) => seed === story.seed)?.headline),
+    ...(headline && { headline: { ...ofHeadline, sentence } }),
+    ...(flowsNote >= 0 && { flows_note: flowsNote }),
+  };
+}
+
+function migrateRun({ outcome, ...run }: z.infer<typeof formerRun>) {
+  const counts = scoreCounters({ messages: run.figures as MessageMetrics, nodes: {} });
+  return { ...run, headline: run.headline ?? outcome ?? classifyCounts(run, counts) };
+}
+
+function migrateSummary(
+  { answer, sentence, causes, ...summary }: z.infer<typeof formerSummary>,
+  kind: (typeof headlineKinds)[number] = 'undecided',
+): object {
+  const {
+    verdict,
+    label,
+    in_short: inShort,
+    lost: _lost,
+    twice: _twice,
+    ...rest
+  } = answer ?? {
+    verdict: getHeadlineLabel(kind),
+    label: undefined,
+    in_short: sentence,
+    lost: 0,
+    twice: 0,
+    why: causes[0] ?? '',
+    do_this: '',
+  };
+  const whyRemark =
+    summary.why_remark ??
+    summary.remarks?.findIndex((remark) => remark.replace(/^line \d+: /, '') === rest.why) ??
+    -1;
+  return {
+    ...summary,
+    answer: { headline: { label: label ?? verdict, sentence: inShort, gravity: getRating(kind) }, ...rest },
+    ...(whyRemark >= 0 && { why_remark: whyRemark }),
+  };
+}
