@@ -30,7 +30,7 @@ interface StepsScore {
 
 function scoreSteps({ name, load }: AnswerCase): StepsScore {
   const scenario = load();
-  const options = { onlyPrevention: true, goal: 'damage', omitsDetails: true } as const;
+  const options = { onlyPrevention: true, goal: 'damage' } as const;
   const { result } = adviseWithCommands(scenario, simulate(scenario), options);
   const { answer } = result;
   const rows = answer.do_this?.step_table?.rows ?? [];

@@ -3,11 +3,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { ClaimedMeasure, BeforeAndAfter } from '../../sim/core/analysis/result/claim.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { buildScorecardTable } from '../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
 import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { readMetric } from './check-claims.ts';
 import type { CommandRunner } from './commands.ts';
 import { largest, type Violation } from './violation.ts';
+import { listComparedRuns } from './compared-runs.ts';
 
 /** Most serious first, each with the difference that timing explains. The serious ones have none. */
 const ORDER: readonly (readonly [ClaimedMeasure, slack?: number])[] = [
@@ -32,7 +32,14 @@ type FreshPairs = readonly BeforeAndAfter<Scorecard>[];
 export function checkAcceptance(answer: Answer, runCommand: CommandRunner): readonly Violation[] {
   const { do_this: advice } = answer;
   if (!advice?.set?.length) return [];
-  const { compared_runs: runs = [], sentence: claim } = advice;
+  const { sentence: claim, kind: adviceKind, command } = advice;
+  // A recovery comes after the damage, so it only has to end the outage.
+  if (adviceKind === 'repair') {
+    const problem = runCommand(command).scorecard.ends.join(', ');
+    return problem === '' ? [] : [{ kind: 'advice: does not recover', claim, problem }];
+  }
+  // A run on a sample of the queues has no command.
+  const runs = listComparedRuns(advice).filter(({ after }) => after.command !== '');
   if (runs.length === 0) return [{ kind: 'advice: no runs', claim, problem: 'it names no compared run' }];
   const results = runs.map(({ before, after }) => ({
     before: runCommand(before.command),
@@ -45,14 +52,8 @@ export function checkAcceptance(answer: Answer, runCommand: CommandRunner): read
   const stated = runs.map(({ before, after }) => ({ before: before.scorecard, after: after.scorecard }));
   const problems = {
     'wrong scorecard': isDeepStrictEqual(pairs, stated) ? '' : 'a compared run has other figures',
-    // A recovery comes after the damage, so it has no table, and only has to end the outage.
-    ...(advice.kind === 'repair'
-      ? { 'does not recover': pairs[0]!.after.ends.join(', ') }
-      : {
-          'does not win': findDefeat(pairs, results[0]!, advice),
-          'wrong table': checkTable(answer, pairs),
-          'unnamed trade-off': listUnnamed(pairs[0]!, advice).join(', '),
-        }),
+    'does not win': findDefeat(pairs, results[0]!, advice),
+    'unnamed trade-off': listUnnamed(pairs[0]!, advice).join(', '),
   };
   return Object.entries(problems).flatMap(([kind, problem]) =>
     problem === '' ? [] : { kind: `advice: ${kind}`, claim, problem },
@@ -84,14 +85,14 @@ function isReshuffled(pairs: FreshPairs): boolean {
 }
 
 function findDefeat(pairs: FreshPairs, own: BeforeAndAfter<RunResult>, advice: Advice): string {
-  const { one_run: table, claims = [] } = advice;
+  const { step_table: table, claims = [] } = advice;
   const isExcused = isReshuffled(pairs) && claims.some(({ kind }) => kind === 'remains');
   const decisive = ORDER.find(
     ([measure, slack]) => !(measure === 'ends' && isExcused) && compare(pairs, measure, slack) !== 0,
   );
   if (decisive !== undefined) return compare(pairs, ...decisive) < 0 ? '' : `${decisive[0]} gets worse`;
   const [before, after] = [listOtherMetrics(own.before), listOtherMetrics(own.after)];
-  const isPrinted = table?.rows[0]?.remark !== table?.rows[1]?.remark;
+  const isPrinted = table?.as_written.other_metric?.text !== table?.rows.at(-1)?.run?.other_metric?.text;
   return isPrinted && after.some((metric, nth) => metric < before[nth]!) ? '' : 'no printed figure improves';
 }
 
@@ -107,21 +108,6 @@ function listOtherMetrics(result: RunResult): readonly number[] {
     nodes.reduce((sum, node) => sum + node.alarm_count, 0),
     nodes.filter((node) => node.disk_full === 'reached').length,
   ];
-}
-
-/** The table is the user's run, or else the one under `Worse`. */
-function checkTable({ do_this: advice, claims = [] }: Answer, pairs: FreshPairs): string {
-  const { one_run: table, compared_runs: runs = [] } = advice!;
-  if (table === undefined) return 'there is none';
-  const worse = claims.find(({ kind }) => kind === 'worse')?.runs[0]?.command;
-  const pair =
-    pairs[table.title.startsWith('This run') ? 0 : runs.findIndex(({ before }) => before.command === worse)];
-  if (pair === undefined) return 'it is neither this run nor the worse one';
-  const fresh = buildScorecardTable([pair.before, pair.after].map((run) => ({ name: '', runs: [run] })));
-  const [shown, real] = [table, fresh].map(({ rows }) =>
-    JSON.stringify(rows.map(({ cells }) => cells.map(({ text }) => text))),
-  );
-  return shown === real ? '' : `fresh runs have ${real}`;
 }
 
 /** The measures that get worse in the user's run, and whose new figure is in no trade-off. */

@@ -73,23 +73,21 @@ function findRowCount({ nodes }: ServiceGraph, count: number | undefined): numbe
     .find((each) => each === count);
 }
 
-/** The causes of a service's damage add up to no more than its row of the tree has, and to no less if all are listed. */
+/** Each outcome in a row of the tree is one problem of that size, and its causes add up to no more. */
 export function checkPlaces(
-  { damages = [], damages_omitted: omitted }: Answer,
+  { problems = [] }: Answer,
   services: ServiceGraph | undefined,
 ): readonly Violation[] {
   if (!isSystem(services)) return [];
-  const stated = damages.flatMap(({ outcome, services: own = [] }) =>
-    own.map((each) => ({ ...each, outcome })),
-  );
   return services.nodes.flatMap(({ name, own }) =>
     jobOutcomes.flatMap((outcome) => {
-      const count = sumCounts(stated.filter((each) => each.name === name && each.outcome === outcome));
+      const { size = 0, causes = [] } = problems.find(({ key }) => key === `${outcome}:${name}`) ?? {};
+      const traced = causes.reduce((sum, { count = 0 }) => sum + count, 0);
       const ofRow = sumCounts(own.filter((each) => each.outcome === outcome));
-      if (count === ofRow || (count < ofRow && omitted !== undefined)) return [];
+      if (size === ofRow && traced <= ofRow) return [];
       return {
         kind: 'false place',
-        claim: `${count} ${outcome} at "${name}"`,
+        claim: `${size} ${outcome} at "${name}", ${traced} of them with a cause`,
         problem: `its row has ${ofRow}`,
       };
     }),

@@ -8,7 +8,7 @@ import { largest, type Violation } from './violation.ts';
 const TOLERANCE = 0.1;
 
 export function checkFlow(answer: Answer, recording: RunRecording): readonly Violation[] {
-  const sentences = [answer.sentence, ...answer.smaller_harms].flatMap((text) => text.split('. '));
+  const sentences = answer.sentence.split('. ');
   return sentences.flatMap((claim) => [...checkRates(claim, recording), ...checkHealthy(claim, recording)]);
 }
 

@@ -85,9 +85,9 @@ function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
 }
 
 export function checkImpact(answer: Answer, recording: RunRecording): readonly Violation[] {
-  const { effects = [], gravity: rating, verdict, sentence: headline, smaller_harms: others } = answer;
+  const { effects = [], gravity: rating, label, sentence: headline } = answer;
   const impacts = listImpacts(recording);
-  const claim = `${verdict}: ${headline}`;
+  const claim = `${label}: ${headline}`;
   const violation = (what: string, { kind, text }: Pick<ProvenImpact, 'kind' | 'text'>): Violation => ({
     kind: `${what}: ${kind}`,
     claim,
@@ -112,7 +112,7 @@ export function checkImpact(answer: Answer, recording: RunRecording): readonly V
   const inHeadline = effects.filter(
     ({ sentence }, index) => index === 0 || headline.includes(sentence.split('. ')[0]!),
   );
-  const below = effects.filter(({ sentence }) => others.includes(sentence));
+  const below = effects.filter((effect) => !inHeadline.includes(effect));
   // A stall with the same cause as the headline's, or a fourth effect, may stand below.
   const hasRoom = inHeadline.length < 3 && inHeadline.every(({ stall }) => stall === undefined);
   return [

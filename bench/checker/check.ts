@@ -69,7 +69,7 @@ export function checkRun(
 export function checkAdvised(result: RunResult, recording: RunRecording): readonly Violation[] {
   const runCommand = createCommandRunner(recording.scenario);
   return [
-    ...checkAdvice(result, recording),
+    ...checkAdvice(result.answer.do_this, recording.scenario),
     ...checkClaims(result.answer, runCommand),
     ...checkAcceptance(result.answer, runCommand),
     ...checkSteps(result.answer, runCommand),
@@ -88,14 +88,14 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
   const ofDoubts = listDoubts(recording.run.result.services)
     .filter(isSameWorkDoubt)
     .map(describeSameWorkDoubt);
-  const headline = effects?.length === 0 ? [] : [answer.sentence, answer.sentence];
-  const others = [...headline, ...answer.smaller_harms].map((text) =>
+  const headline = effects?.length === 0 ? [] : [answer.sentence];
+  const others = headline.map((text) =>
     [...ofJobs, ...ofDoubts].reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
   );
   const texts = [...others, ...why];
   const violations = [...new Set(texts)].flatMap((text) =>
     splitSentences(text, recording).flatMap((sentence, index) => [
-      ...checkCounts(sentence, recording, text === answer.sentence && index === 0 ? answer.verdict : ''),
+      ...checkCounts(sentence, recording, text === answer.sentence && index === 0 ? answer.label : ''),
       ...checkTimes(sentence, recording),
       ...checkSizes(sentence, recording),
       ...checkNames(sentence, recording),

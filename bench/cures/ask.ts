@@ -29,7 +29,6 @@ export function askForCure(scenario: Scenario, { onlyPrevention = true } = {}): 
   const began = cpuUsage();
   const { result } = findFix(scenario, simulate(scenario), {
     goal: 'damage',
-    omitsDetails: true,
     onlyPrevention,
   });
   const cpuSeconds = cpuUsage(began).user / 1_000_000;

@@ -1,6 +1,5 @@
 /** Observed: the counts of the result are those of the clients' own histories, and every surface repeats them. */
-import { tallyResult } from '../../sim/core/analysis/answer/released-json/tally.ts';
-import { countJobOutcomes, jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
+import { countJobOutcomes, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { splitLoss } from '../../sim/core/analysis/words/delivery-counts.ts';
 import { hasFanOut } from '../../sim/core/analysis/words/job-table.ts';
@@ -74,7 +73,6 @@ function compareHeadline(result: RunResult): readonly ComparedCount[] {
     answer: { effects = [] },
     scorecard,
   } = result;
-  const { stated } = tallyResult(result);
   const duplicates = sum(effects.filter(({ state }) => state === 'processed_repeatedly'));
   return [
     [
@@ -83,13 +81,6 @@ function compareHeadline(result: RunResult): readonly ComparedCount[] {
       sum(effects.filter(({ state }) => state === 'gone')),
     ],
     ['duplicates in the scorecard', scorecard.duplicates, duplicates],
-    // A loss from one of several queues has the same kind whether it was confirmed or not.
-    [
-      'lost in the table of fixes',
-      stated.lost + countMessages(result, 'lost', { confirmed: false }),
-      scorecard.lost,
-    ],
-    ['duplicates in the table of fixes', stated.duplicates, duplicates],
   ];
 }
 

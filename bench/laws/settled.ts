@@ -51,7 +51,7 @@ function checkOutage({ scorecard: { outage } }: RunResult, longer: RunResult): r
 function checkCounts(...runs: readonly RunResult[]): readonly Violation[] {
   const [before, after] = runs.map(({ answer, work, messages }) => {
     const { gone, unfinished, refused, processed_repeatedly: repeated } = work;
-    const label = answer.label ?? answer.verdict;
+    const label = answer.label;
     return { label, gone, unfinished, refused, repeated, confirmedLost: messages.confirmed_lost };
   });
   return reportChange('the counts', before, after);

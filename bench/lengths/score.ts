@@ -40,7 +40,7 @@ export function searchAsTest(scenario: Scenario): LossSearch {
 /** Makes the whole answer of a plain `run`, and looks for a loss in the runs that it has made as written. */
 export function searchAsRun(scenario: Scenario): LossSearch {
   const madeTrials: MadeTrials = new Map();
-  const options = { goal: 'damage', omitsDetails: true, onlyPrevention: true, madeTrials } as const;
+  const options = { goal: 'damage', onlyPrevention: true, madeTrials } as const;
   const { scorecard, answer } = addRemedies(scenario, simulate(scenario), options).result;
   const all = [scorecard, ...(answer.variations ?? []).map((each) => each.scorecard)];
   return { runs: 1 + madeTrials.size, findsLoss: all.some(({ lost }) => lost > 0) };

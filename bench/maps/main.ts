@@ -64,7 +64,7 @@ async function mapScenarios(scenarios: readonly Scenario[]): Promise<SweepReport
 }
 
 function describeChoice({ cells, recommendations: [choice], answer }: SweepReport): string {
-  return `${answer.verdict}: ${Object.values(cells[choice!.cell]!.values).map(String).toSorted().join(', ')}`;
+  return `${answer.label}: ${Object.values(cells[choice!.cell]!.values).map(String).toSorted().join(', ')}`;
 }
 
 /** Each node keeps its role. */

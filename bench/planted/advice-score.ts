@@ -15,6 +15,7 @@ import { loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
 import type { SetupDice } from './dice.ts';
+import { listComparedRuns } from '../checker/compared-runs.ts';
 
 export interface AdviceScore {
   /** The label of the run, and its advice. */
@@ -26,7 +27,7 @@ export interface AdviceScore {
    * usual hardening does not end it either.
    */
   readonly loss: 'fixed' | 'unfixable' | 'missed' | null;
-  /** Whether the advice realises one of the catalog's preventions, or names one. Null if the run has no damage. */
+  /** Whether the advice is a tested change, or only names one. Null if the run has no damage. */
   readonly prevention: 'tested' | 'named' | 'none' | null;
 }
 
@@ -45,9 +46,9 @@ export function scoreAdvice(scenario: Scenario, dice: SetupDice): AdviceScore {
   const isRepair = advice?.kind === 'repair';
   const isNamed = `${advice?.sentence} ${advice?.price}`.includes('(not tested)');
   const untested = isNamed ? 'named' : 'none';
-  const prevention = (advice?.preventions ?? []).length > 0 ? 'tested' : untested;
+  const prevention = set.length > 0 ? 'tested' : untested;
   return {
-    text: `${answer.label ?? answer.verdict}. ${[advice?.sentence, advice?.gain, advice?.price, fixed ? '' : advice?.coverage].filter(Boolean).join(' ')}`,
+    text: `${answer.label}. ${[advice?.sentence, advice?.gain, advice?.price, fixed ? '' : advice?.coverage].filter(Boolean).join(' ')}`,
     harms: fixed === null || isRepair ? null : listHarms(scenario, fixed, seed, dice),
     loss: countConfirmedLost(run.result) === 0 ? null : judgeLoss(scenario, fixed, advice, seed),
     prevention: isWorthSearching(run) ? prevention : null,
@@ -82,7 +83,7 @@ function judgeLoss(
     const result = runWithSeed(changed, seed);
     return result !== null && countConfirmedLost(result) === 0;
   };
-  const claimsEnd = advice?.damage !== undefined && advice.damage.after.confirmedLost === undefined;
+  const claimsEnd = listComparedRuns(advice)[0]?.after.scorecard.lost === 0;
   if (claimsEnd) return keepsAll(fixed) ? 'fixed' : 'missed';
   const hardened = tryIfValid(() => reread(scenario, listSettingChanges(scenario, HARDENING)));
   const result = runWithSeed(hardened, scenario.seed);

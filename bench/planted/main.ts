@@ -101,7 +101,7 @@ for (let number = from; number < from + count; number += 1) {
   const planted = drawCase(seed, number);
   const answer =
     values.program === undefined
-      ? findFix(planted.scenario, planted.run, { omitsDetails: true }).result.answer
+      ? findFix(planted.scenario, planted.run).result.answer
       : askProgram(values.program, planted);
   if (answer === null) {
     stdout.write(`case ${number} is left out: the program cannot read it\n`);

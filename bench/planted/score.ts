@@ -26,7 +26,7 @@ const RECOVERED_MIN = 0.75;
 
 /** A delay, a TTL, routing or a limit is never patched, so an answer is right about one if it names it. */
 export function scoreAnswer({ planted, scenario, run, sound }: PlantedCase, answer: Answer): PlantedScore {
-  const set = answer.table?.rows.find(({ role }) => role === 'advice')?.set ?? [];
+  const set = answer.do_this?.set ?? [];
   const chosen = answer.do_this?.choice?.set ?? set;
   const named = planted.filter(
     ({ path }) =>

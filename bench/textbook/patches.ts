@@ -80,7 +80,7 @@ export function judgePatches({ seed, first, count, program, results }: PatchOpti
 function askHere({ name, text }: TextbookCase): PatchAnswer {
   const began = cpuUsage();
   const scenario = loadText(`${name}.yaml`, text)[0]!;
-  const run = findFix(scenario, simulate(scenario), { omitsDetails: true });
+  const run = findFix(scenario, simulate(scenario));
   const { user, system } = cpuUsage(began);
   const { set = [], kind } = run.result.answer.do_this ?? {};
   const patched = set.length === 0 || kind === 'repair' ? text : applyAdvice(text, set);

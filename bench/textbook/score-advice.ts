@@ -14,6 +14,8 @@ import { type Override, parseOverride } from '../../sim/core/scenario/settings/o
 import { RunRecording } from '../checker/recording.ts';
 import type { TextbookCase } from './draw.ts';
 import { listWrongMetrics } from './wrong-metrics.ts';
+import { listComparedRuns } from '../checker/compared-runs.ts';
+import { readMetric } from '../checker/check-claims.ts';
 
 export interface TextbookAdviceScore {
   /** Empty if no change is advised. */
@@ -84,22 +86,15 @@ export function scoreTextbookAdvice(
   return { set, wrong, harmed, isCured: isCurable ? !after.some(isGrave) : null };
 }
 
-/** The columns in which a row with the whole change is not zero. */
+/** The grave columns that the advice shows for a run with the whole change. */
 function listShownColumns(advice: Advice | null): ReadonlySet<string> {
-  const tables = [
-    [advice?.comparison, 'advice'],
-    [advice?.worse_in, 'other'],
-  ] as const;
+  const fixed = listComparedRuns(advice).map(({ after }) => after.scorecard);
   const remaining = (advice?.claims ?? []).flatMap(({ kind, measure }) =>
     kind === 'remains' ? measure : [],
   );
   return new Set([
     ...remaining,
-    ...tables.flatMap(([table, role]) =>
-      (table?.rows ?? [])
-        .filter((row) => row.role === role)
-        .flatMap(({ cells }) => table!.columns.filter((_, nth) => cells[nth]!.value !== 0)),
-    ),
+    ...GRAVE_COLUMNS.filter((column) => fixed.some((run) => readMetric(run, column) > 0)),
   ]);
 }
 

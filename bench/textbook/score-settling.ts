@@ -63,7 +63,7 @@ export function scoreSettling(
   const ofOtherSeeds = [1, 2]
     .map((nth) => formatSet(asker.ask(text, seed + nth * SEED_STEP).result.answer))
     .filter((set) => set !== formatSet(answer));
-  const { set = [], kind, settled, second_choice: named } = answer.do_this ?? {};
+  const { set = [], kind, settled } = answer.do_this ?? {};
   const patched = set.length === 0 || kind === 'repair' ? undefined : applyAdvice(text, set);
   if (patched === undefined) return { ofOtherSeeds, further: null, isUndone: false };
   const again = asker.ask(patched).result.answer;
@@ -77,12 +77,9 @@ export function scoreSettling(
     }),
   });
   const further = answers.flatMap(([name, next]) => {
-    const { settled: hasEnded, second_choice: second } = next.do_this ?? {};
+    const { settled: hasEnded } = next.do_this ?? {};
     if (settled === false || hasEnded === false) return `${name}: out of budget`;
-    if (formatSet(next) !== '') return `${name}: ${formatSet(next)}`;
-    return second && second.sentence !== named?.sentence
-      ? `${name}: a new second choice, ${second.sentence}`
-      : [];
+    return formatSet(next) === '' ? [] : `${name}: ${formatSet(next)}`;
   });
   const paths = new Set(set.map((change) => parseOverride(change)[0]));
   const isUndone = answers.some(([, next]) =>

@@ -103,7 +103,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
       .flatMap((source) => (services.has(source.name) && !source.is_diverted ? source.queues : []));
     const missed = fed.filter((queue) => !followed.includes(queue) && !untimed.includes(queue));
     expect(fed).not.toEqual([]);
-    expect(data.answer.verdict === 'Not checked').toBe(name === WITHOUT_BACKLOG);
+    expect(data.answer.label === 'Not checked').toBe(name === WITHOUT_BACKLOG);
     expect(missed).toEqual(name === WITHOUT_BACKLOG ? fed : []);
     expect(data.catch_up.filter(({ seconds }) => seconds === null)).toEqual([]);
   });
@@ -113,7 +113,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
     const { better, answer } = comparisons[0]!;
     // The sound pipeline waits for about 1 s, which is within the noise of timing.
     const isSound = name === 'sound-order-pipeline.yaml';
-    expect([better, answer!.verdict]).toEqual(isSound ? [null, 'Different'] : ['b', 'B is better']);
+    expect([better, answer!.label]).toEqual(isSound ? [null, 'Different'] : ['b', 'B is better']);
     expect(JSON.stringify(answer)).not.toContain('less work');
   });
 

@@ -1,11 +1,9 @@
 // The checker can fail: it refutes false answers that an earlier release gave, and accepts their true counterparts.
 import { describe, expect, test } from 'vitest';
-import type { Advice, Answer, AnswerRow } from '../../sim/core/analysis/result/answer.ts';
+import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import { createAnswer } from '../../sim/core/analysis/result/create-answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
-import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
-import { applySettings } from '../../bench/checker/variants.ts';
 import { checkAdvice } from '../../bench/checker/check-advice.ts';
 import { checkBlame } from '../../bench/checker/check-blame.ts';
 import { checkImpact } from '../../bench/checker/check-impact.ts';
@@ -25,7 +23,9 @@ function lazily(text: string): () => RunRecording {
 const kinds = (violations: readonly Violation[]): readonly string[] => violations.map(({ kind }) => kind);
 
 const listViolationKinds = (recording: RunRecording, fields: Partial<Answer>): readonly string[] =>
-  kinds(checkAnswer(createAnswer({ gravity: 'unsure', ...fields }), recording)).filter(
+  kinds(
+    checkAnswer(createAnswer({ label: '', sentence: '', gravity: 'unsure', ...fields }), recording),
+  ).filter(
     // These answers are sentences without effects.
     (kind) => !/^(?:omitted|not the headline)/.test(kind),
   );
@@ -111,17 +111,16 @@ describe('numbers, times and names', () => {
   const stalled = (clients: string): string => `Queue "orders" was unavailable, which stalled ${clients}.`;
   const why = 'A network partition isolated mq1 for 40 s. Autoheal restarted mq1.';
   const answer = {
-    verdict: 'Lost',
+    label: 'Lost',
     gravity: 'bad',
-    sentence: loss,
+    sentence: `${loss} ${wait}`,
     why,
-    smaller_harms: [wait],
   } as const;
 
   test.each<Partial<Answer>>([
     {},
-    { smaller_harms: [stalled('publisher "shop" for 10 s and consumer "warehouse" for 42 s')] },
-    { smaller_harms: ['Publisher "shop" and consumer "warehouse" waited up to 42 s.'] },
+    { sentence: stalled('publisher "shop" for 10 s and consumer "warehouse" for 42 s') },
+    { sentence: 'Publisher "shop" and consumer "warehouse" waited up to 42 s.' },
     { sentence: `${lost} of ${confirmed} confirmed messages.` },
     { sentence: `The cluster lost ${lost} of the ${confirmed} confirmed messages.` },
     { why: 'A 40 s network partition caused a split-brain in "orders".' },
@@ -133,24 +132,18 @@ describe('numbers, times and names', () => {
     ['wrong count: lost', { sentence: loss.replace(`${lost}`, `${lost - 1}`) }],
     ['wrong count: lost', { sentence: `${confirmed - lost} of ${confirmed} confirmed messages.` }],
     ['wrong count: total', { sentence: loss.replace(`of ${confirmed}`, `of 1,${confirmed}`) }],
-    ['wrong count: duplicated', { smaller_harms: [wait, `${lost} messages were delivered more than once.`] }],
-    ['wrong duration: confirm', { smaller_harms: [wait.replace('10 s', '42 s')] }],
-    ['wrong duration: delivery', { smaller_harms: [wait.replace('42 s', '2 min')] }],
-    [
-      'wrong duration: confirm',
-      { smaller_harms: [stalled('publisher "shop" and consumer "warehouse" for 42 s')] },
-    ],
+    ['wrong count: duplicated', { sentence: `${loss} ${lost} messages were delivered more than once.` }],
+    ['wrong duration: confirm', { sentence: wait.replace('10 s', '42 s') }],
+    ['wrong duration: delivery', { sentence: wait.replace('42 s', '2 min') }],
+    ['wrong duration: confirm', { sentence: stalled('publisher "shop" and consumer "warehouse" for 42 s') }],
     [
       'wrong duration: delivery',
-      { smaller_harms: [stalled('publisher "shop" for 10 s and consumer "warehouse" for 2 min')] },
+      { sentence: stalled('publisher "shop" for 10 s and consumer "warehouse" for 2 min') },
     ],
-    [
-      'wrong duration: confirm',
-      { smaller_harms: [stalled('consumer "warehouse" and publisher "shop" for 42 s')] },
-    ],
+    ['wrong duration: confirm', { sentence: stalled('consumer "warehouse" and publisher "shop" for 42 s') }],
     [
       'wrong duration: delivery',
-      { smaller_harms: ['Publisher "shop" and consumer "warehouse" waited up to 2 min.'] },
+      { sentence: 'Publisher "shop" and consumer "warehouse" waited up to 2 min.' },
     ],
     ['wrong duration: fault', { why: why.replace('40 s', '90 s') }],
     ['unknown name', { why: why.replace('mq1', 'mq4') }],
@@ -168,9 +161,8 @@ describe('messages that are not lost', () => {
     const blocked = 'Publisher "signup" was blocked from 0:30 to the end of the run.';
     const checkOtherEffect = (text: string): readonly string[] =>
       listViolationKinds(diskAlarm(), {
-        sentence: blocked,
+        sentence: `${blocked} ${text}`,
         why: 'mq3 raised a disk alarm.',
-        smaller_harms: [text],
       });
     expect(checkOtherEffect('2686 of 3599 messages were lost.')).toEqual(['called lost: blocked']);
     expect(checkOtherEffect('2,686 of 3,599 messages were blocked.')).toEqual([]);
@@ -202,7 +194,7 @@ workloads: [{ name: site, publish: { routing_key: jobs, rate: 10/s, messages: 20
 });
 
 describe('starved consumers', () => {
-  const green = { verdict: 'Nothing lost', gravity: 'good', sentence: 'Nothing was lost.' } as const;
+  const green = { label: 'Nothing lost', gravity: 'good', sentence: 'Nothing was lost.' } as const;
 
   const noLocalReplica = lazily(`
 rabbitmq: "4.1"
@@ -215,14 +207,14 @@ workloads:
 `);
 
   test('one consumer of a stream is refused while another reads everything', () => {
-    const { damages } = noLocalReplica().run.result.answer;
-    expect(listViolationKinds(noLocalReplica(), { ...green, damages })).toEqual([
+    const { problems } = noLocalReplica().run.result.answer;
+    expect(listViolationKinds(noLocalReplica(), { ...green, problems })).toEqual([
       'green headline: consumer starved',
     ]);
     expect(
       listViolationKinds(noLocalReplica(), {
         sentence: 'Consumer "far" gets nothing from "events".',
-        damages,
+        problems,
       }),
     ).toEqual([]);
   });
@@ -259,7 +251,6 @@ chaos: [{ at: 10.5s, kill: mq1 }, { at: 20s, start: mq1 }]
     expect(
       check({
         sentence: loss!.sentence,
-        smaller_harms: answer.effects!.map(({ sentence }) => sentence),
       }),
     ).toEqual(['below the headline: consumer starved']);
     expect(check({ effects: [loss!] })).toContain('omitted: consumer starved');
@@ -278,7 +269,7 @@ describe('blame', () => {
   /** The result with its worst cause, and nothing else, blamed on this line. */
   function blaming({ run: { result } }: RunRecording, line: number): RunResult {
     const causes = [{ ...result.causes[0]!, fault: { line, time: 0 } }];
-    return { ...result, causes, standstills: [], answer: createAnswer({}) };
+    return { ...result, causes, standstills: [], answer: createAnswer({ label: '', sentence: '' }) };
   }
 
   const alarmAndKill = lazily(`
@@ -336,62 +327,20 @@ chaos:
 });
 
 describe('advice', () => {
-  function advising(
-    recording: RunRecording,
-    set: readonly string[],
-    lost = 0,
-    more: Partial<Advice> = {},
-  ): readonly string[] {
-    const cells = [{ value: lost, text: String(lost), mark: 'none' }] as const;
-    const row: AnswerRow = { name: 'advised', role: 'advice', set, cells, remark: '' };
-    const answer = createAnswer({
-      do_this: { sentence: 'Change this.', gain: '', price: '', lines: [], command: '', ...more },
-      table: { title: 'Tried', columns: ['lost'], rows: [row] },
-    });
-    return kinds(checkAdvice({ ...recording.run.result, answer }, recording));
-  }
-
-  const outlasting = ['net_ticktime=60s'];
-  const metrics = { confirmed_lost: 0, unconfirmed_lost: 0, duplicated: 0, longest_wait: null };
-  const longer = {
-    kind: 'longer_fault',
-    fault: 'a longer partition',
-    command: '',
-    headline: 'nothing_lost',
-  } as const;
-
-  function measure(set: readonly string[]): NonNullable<Advice['damage']> {
-    const { scenario, run } = splitBrain();
-    const after = measureDamage(new RunRecording(applySettings(scenario, set)).run.result);
-    return { before: measureDamage(run.result), after };
-  }
-
-  test('a net_ticktime that only outlasts this partition must say so', () => {
-    const claim = (holds: boolean): Partial<Advice> => ({
-      damage: measure(outlasting),
-      checks: [{ ...longer, ...metrics, set: outlasting, holds }],
-    });
-    expect(advising(splitBrain(), outlasting, 0, claim(true))).toEqual(['advice: fails with a longer fault']);
-    expect(advising(splitBrain(), outlasting, 0, claim(false))).toEqual([]);
-  });
-
-  test('a setting that holds for any length passes', () => {
-    const set = ['cluster_partition_handling=pause_minority'];
-    expect(advising(splitBrain(), set, 0, { damage: measure(set) })).toEqual([]);
-    expect(advising(splitBrain(), set, 3)).toEqual(['wrong cell: lost']);
-  });
-
-  test('the tests that advice cites are repeated', () => {
-    const set = [...outlasting, 'chaos.0.for=90s', 'workloads.shop.publish.stop=120s'];
-    expect(
-      advising(splitBrain(), outlasting, 0, { checks: [{ ...longer, ...metrics, set, holds: true }] }),
-    ).toEqual(['advice: wrong figure: confirmed_lost', 'advice: does not hold']);
-  });
-
-  test('a setting that changes nothing has none of the gain that it claims', () => {
-    expect(advising(splitBrain(), ['drain=true'], 0, { damage: measure(outlasting) })).toEqual(
-      expect.arrayContaining(['advice: wrong damage', 'advice: already set']),
+  const checkChange = ({ scenario }: RunRecording, fields: Partial<Advice>): readonly string[] =>
+    kinds(
+      checkAdvice(
+        { sentence: 'Change this.', gain: '', price: '', lines: [], command: '', ...fields },
+        scenario,
+      ),
     );
+
+  test.each([
+    ['cluster_partition_handling=pause_minority', []],
+    ['drain=true', ['advice: already set']],
+    ['net_ticktime=never', ['advice cannot be applied']],
+  ])('%s', (change, violations) => {
+    expect(checkChange(splitBrain(), { set: [change] })).toEqual(violations);
   });
 
   const singleNode = (version: string): RunRecording => lazily(`\nrabbitmq: "${version}"\nnodes: [mq1]\n`)();
@@ -402,10 +351,7 @@ describe('advice', () => {
   ])('mirrors cannot help a single node of %s', (version, problems) => {
     const recording = singleNode(version);
     const lines = [{ place: 'policy', text: 'ha-mode: all' }] as const;
-    const answer = createAnswer({
-      do_this: { sentence: 'Add mirrors.', gain: '', price: '', lines, command: '' },
-    });
-    expect(kinds(checkAdvice({ ...recording.run.result, answer }, recording))).toEqual(
+    expect(checkChange(recording, { sentence: 'Add mirrors.', lines })).toEqual(
       Array.from({ length: problems }, () => 'advice cannot be applied'),
     );
   });

@@ -38,6 +38,9 @@ function buildStepTable(...instructions: readonly string[]): StepTable {
   const rows = instructions.map((instruction, nth) => ({
     instruction,
     reason: '',
+    role: 'cure' as const,
+    parts: [{ label: String(nth + 1), instruction, changes: [] }],
+    note: '',
     changes: [],
     set: [`step=${nth + 1}`],
     run,
@@ -62,7 +65,9 @@ export function makeAdvisedRun({
     command: 'npx watership run advised.yaml',
     set,
     step_table: buildStepTable('Make "orders" durable.', 'Republish unconfirmed messages.'),
-    remains: ['A lost disk still loses messages.'],
+    claims: [
+      { kind: 'remains', text: 'A lost disk still loses messages.', measure: 'lost', value: 1, runs: [] },
+    ],
   };
   const result = { ...run.result, answer: { ...run.result.answer, do_this: advice } };
   return offerFixedRun(

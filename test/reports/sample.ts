@@ -123,18 +123,14 @@ const DOWN_QUEUE = {
 } as const;
 
 const ANSWER: Answer = {
-  verdict: 'Lost',
+  label: 'Lost',
   gravity: 'bad',
   sentence: '37 of 2972 confirmed messages are lost.',
-  sentence: '37 of 2972 confirmed messages.',
-  lost: 37,
-  twice: 0,
+  tone: 'lost',
   why: 'Autoheal restarted rabbit3, which threw away what only its side of ha.q had.',
   hazard: 'HAZ-8',
   rule: 'PAR-26',
   do_this: null,
-  table: null,
-  smaller_harms: [],
   caveats: [],
 };
 
@@ -152,7 +148,7 @@ export function sampleReport(): RunReport {
         { line: 23, expected: 'confirmed_lost = 0', observed: 37 },
         { line: 26, expected: 'at end: partitions {}', observed: 'rabbit2: [rabbit1]' },
       ],
-      headline: { kind: 'confirmed_lost', gravity: 'bad', sentence: '37 messages are lost.' },
+      headline: { kind: 'confirmed_lost', gravity: 'bad', level: 'gone' },
       answer: ANSWER,
       lanes: {
         until: 46,

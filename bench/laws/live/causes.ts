@@ -68,7 +68,7 @@ function spread(from: number, until: number, count = LOOKS_PER_PERIOD): readonly
 /** A link is given for its own time, the cause of a wait for that wait, and the cause of an end state for the end. */
 function listStatedStates(result: RunResult): readonly StatedState[] {
   const { answer, standstills: stalls, duration, clients = {} } = result;
-  const { chain, damages = [], delays = [] } = answer;
+  const { chain, problems = [] } = answer;
   const atEnd = { momentsUs: [Math.round(duration * SECOND_US) - 1], when: 'at the end' };
   const before = (until: number) => ({
     momentsUs: spread(0, until, 5 * LOOKS_PER_PERIOD),
@@ -101,15 +101,20 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
         queues: stall?.kind === 'queue_down' ? stall.queues : [],
         ...dateEnd(link),
       })),
-    ...damages
-      .filter(({ outcome }) => outcome === 'stuck')
-      .map((damage) => ({ ...damage, ...dateEnd(damage) })),
-    ...delays.map((delay) => {
-      if (delay.outcome === 'not_recovered') return { ...delay, queues: [], ...dateEnd(delay) };
-      if (delay.outcome === 'late') return { ...delay, queues: [], ...before(duration) };
-      const waits = stalls.filter((each) => each.clients.some((name) => delay.clients.includes(name)));
-      const momentsUs = waits.flatMap(({ from, until }) => spread(from, until ?? duration));
-      return { ...delay, queues: [], momentsUs, when: 'during the wait' };
-    }),
+    ...problems.flatMap((problem) =>
+      problem.causes.flatMap((cause): StatedState | [] => {
+        const stated = { ...cause, queues: cause.queues ?? [] };
+        if (problem.kind === 'stuck' || problem.kind === 'not_recovered' || problem.end === 'never')
+          return { ...stated, ...dateEnd(cause) };
+        if (problem.kind === 'late') return { ...stated, ...before(duration) };
+        if (problem.kind !== 'wait') return [];
+        const { workloads = [] } = result.services?.nodes.find(({ name }) => name === problem.service) ?? {};
+        const waits = stalls.filter((each) =>
+          each.clients.some((name) => workloads.includes(findWorkloadName(name))),
+        );
+        const momentsUs = waits.flatMap(({ from, until }) => spread(from, until ?? duration));
+        return { ...stated, momentsUs, when: 'during the wait' };
+      }),
+    ),
   ];
 }

@@ -13,7 +13,6 @@ import { buildRunAnswer } from '../../../sim/core/analysis/answer/single-run/ans
 import { countJobs } from '../../../sim/core/analysis/verdict/impacts/job-impacts.ts';
 import { createHeadline } from '../../../sim/core/analysis/answer/single-run/create-headline.ts';
 import { rankImpacts } from '../../../sim/core/analysis/verdict/impacts/rank-impacts.ts';
-import { countEnds, findWorstEnd } from '../../../sim/core/analysis/answer/released-json/outcome.ts';
 import { inventWork } from '../../core/analysis/facts/jobs/sample-work.ts';
 import type { MessageMetrics, RunResult } from '../../../sim/core/analysis/result/result.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
@@ -96,7 +95,7 @@ export interface FakeOutcome {
   readonly messages?: Partial<MessageMetrics>;
   /** By default, all affected messages are at 10 s. */
   readonly series?: Partial<RunResult['series']>;
-  readonly damages?: RunResult['answer']['damages'];
+  readonly problems?: RunResult['answer']['problems'];
   readonly run?: Partial<Omit<ScenarioRun, 'result'>>;
 }
 
@@ -116,11 +115,9 @@ function fakeRun(
 ): RunWithHistory {
   const { verdict = 'passed', failures = [], messages = {}, run = {} } = planned;
   const zero = Object.fromEntries(messageMetrics.map((metric) => [metric, 0])) as unknown as MessageMetrics;
-  const worst = findWorstEnd(countEnds({ ...zero, ...messages }, []), verdict);
   const sentence = 'A sentence about the outcome.';
   const isDecided = verdict !== 'unknown';
   const counts = { ...zero, ...messages };
-  const outcome = { ...worst, foreseen: null, sentence };
   const work = inventWork(counts);
   const facts = {
     undecided: isDecided ? undefined : { sentence },
@@ -135,7 +132,7 @@ function fakeRun(
     causes: run.causes ?? [],
   };
   const impacts = rankImpacts(facts).filter(({ isImplied }) => isImplied !== true);
-  const headline = createHeadline(impacts, outcome);
+  const headline = createHeadline(impacts, counts);
   const answer = buildRunAnswer({
     ...facts,
     headline,
@@ -164,10 +161,9 @@ function fakeRun(
       matrix: scenario.matrix as RunResult['matrix'],
       verdict,
       failures,
-      answer: { ...answer, ...(planned.damages && { damages: planned.damages }) },
+      answer: { ...answer, problems: planned.problems ?? [] },
       work,
       headline,
-      outcome,
       expectations: { held: 0, failed: isDecided ? failures.length : 0, undecided: isDecided ? 0 : 1 },
       messages: counts,
       series: {

@@ -11,19 +11,25 @@ const lossy = engine((_, { seed }) => ({
   verdict: 'failed',
   failures: [{ line: 2, expected: 'confirmed_lost = 0', observed: seed }],
   messages: { published: 1_000, confirmed: 900 + seed, confirmed_lost: seed },
-  damages: [
+  problems: [
     {
-      outcome: 'lost',
-      count: seed,
-      kind: 'found_autoheal',
-      actor: '',
-      text: 'Autoheal threw them away.',
-      settings: [],
-      hazard: 'HAZ-8',
-      rule: '',
-      queues: [],
+      key: 'lost:till',
+      kind: 'lost',
+      service: 'till',
+      size: seed,
       substantial: true,
-      in_chain: 'messages',
+      in_chain: true,
+      causes: [
+        {
+          kind: 'found_autoheal',
+          text: 'Autoheal threw them away.',
+          count: seed,
+          settings: [],
+          faults: [],
+          hazard: 'HAZ-8',
+          in_chain: true,
+        },
+      ],
     },
   ],
   run: {

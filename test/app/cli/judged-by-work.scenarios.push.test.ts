@@ -69,7 +69,7 @@ describe('test', () => {
 describe('compare', () => {
   test('the run that drops fewer messages is better', async () => {
     const { better, answer } = await compare(limit, limit, '--set-b', `${LENGTH}=20`);
-    expect([better, answer!.verdict]).toEqual(['b', 'B is better']);
+    expect([better, answer!.label]).toEqual(['b', 'B is better']);
     expect(answer!.table!.rows.find(({ name }) => name === 'dropped')!.cells).toMatchObject([
       { value: 19, mark: 'none' },
       { value: 9, mark: 'better' },

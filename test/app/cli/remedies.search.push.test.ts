@@ -11,6 +11,7 @@ import { spawnSync } from '../../../bench/shared/processes.ts';
 import { isDisposable } from '../../../sim/app/shared/output-file.ts';
 import { measureScorecard } from '../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { createLink, needPosix } from '../../posix.ts';
+import type { JsonResult } from '../../../sim/core/analysis/result/json-result.ts';
 
 const file = fileWith('healing.yaml', `${scenarioText}cluster_partition_handling: autoheal\n`);
 
@@ -143,13 +144,11 @@ function splitWords(command: string): readonly string[] {
 describe('the command of a remedy', () => {
   test('the command of a remedy repeats the run without the loss, also with odd names', async () => {
     const { out } = await perform(['run', lossy, '--json']);
-    const { messages, remedies } = JSON.parse(out) as RunResult;
+    const { messages, answer } = JSON.parse(out) as JsonResult;
     expect(messages.confirmed_lost).toBeGreaterThan(90);
-    const [best] = remedies![0]!.remedies;
-    const [program, ...args] = splitWords(best!.command);
+    const [program, ...args] = splitWords(answer.do_this!.command);
     expect(program).toBe('watership');
     const again = JSON.parse((await perform([...args, '--json'])).out) as RunResult;
-    expect(again.messages).toEqual(best!.messages);
     expect(again.messages.confirmed_lost).toBe(0);
   });
 
@@ -157,7 +156,7 @@ describe('the command of a remedy', () => {
     const alone = JSON.parse((await perform(['run', lossy, '--json'])).out) as RunResult;
     const page = inFolder('same.html');
     const reported = JSON.parse((await perform(['run', lossy, '--json', '--report', page])).out) as RunResult;
-    expect(reported.remedies).toEqual(alone.remedies);
+    expect(reported.answer.do_this).toEqual(alone.answer.do_this);
   });
 
   test('a remedy in a report is text, without markup from names', async () => {

@@ -20,7 +20,11 @@ export function createSteps(
   }));
   const changes = instructions.map((_, nth) => `key${nth}=value`);
   const rows = instructions.map((instruction, nth) => ({
+    role: 'cure' as const,
     instruction,
+    parts: [{ label: String(nth + 1), instruction, changes: [changes[nth]!] }],
+    note: '',
+    effects: [],
     reason: `for reason ${nth}`,
     changes: [changes[nth]!],
     set: changes.slice(0, nth + 1),

@@ -12,7 +12,6 @@ import { simulate } from '../../../sim/core/engine/simulate.ts';
 import { describeRun } from '../../../sim/core/features/run/documents/run.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import { createRuns } from '../analysis/verdict/scorecard/create-runs.ts';
-import { formatComparison } from '../../../sim/core/document/comparison.ts';
 import { createChange, createEffect, createSteps } from './create-steps.ts';
 
 const idle = simulate(loadText('a.yaml', 'name: a\nnodes: [mq]\n')[0]!);
@@ -23,7 +22,6 @@ const before = createRuns(
   { lost: 900, unconfirmed: 28, stuck: 1, ends: ['queue_down'], ...endless },
   { refused: 4, ends: ['partitioned'] },
 );
-const after = createRuns(wait(11), { duplicates: 3 }, { refused: 4, ends: ['partitioned'] });
 
 function vary(runs: readonly Scorecard[], options = ''): Answer['variations'] {
   return runs.map((scorecard, nth) => ({
@@ -35,13 +33,6 @@ function vary(runs: readonly Scorecard[], options = ''): Answer['variations'] {
     scorecard,
     command: `npx watership run a.yaml --seed ${nth + 1}${options}`,
   }));
-}
-
-function compare(from: readonly Scorecard[], to: readonly Scorecard[]) {
-  return buildScorecardTable([
-    { name: 'as written', role: 'as_it_is', runs: from },
-    { name: 'fixed', role: 'advice', runs: to },
-  ]);
 }
 
 const REMAINS = 'A partition of 80 s can leave the cluster split.';
@@ -69,9 +60,6 @@ const advice: Advice = {
   set: ['queues.orders.type=quorum'],
   command: 'npx watership run a.yaml --set queues.orders.type=quorum',
   diff: { file: 'a.yaml', lines: [{ sign: '+', line: 4, text: 'type: quorum' }] },
-  comparison: compare(before, after),
-  one_run: { ...compare(before.slice(0, 1), after.slice(0, 1)), title: 'This run' },
-  instructions: ['Make "orders" a quorum queue.', 'Switch to pause_minority.'],
   claims: [
     {
       kind: 'checked',
@@ -88,12 +76,11 @@ const advice: Advice = {
       runs: [{ seed: 3, command: 'second proof' }],
     },
   ],
-  remains: [REMAINS],
 };
 
 function createRun(fields: Partial<Answer> = {}) {
   const answer = createAnswer({
-    verdict: 'Lost',
+    label: 'Lost',
     sentence: '120 of 1,000 confirmed messages were lost.',
     why: 'Autoheal restarted mq1.',
     caveats: ['The rate is a guess.'],
@@ -147,7 +134,7 @@ test('an answer with a fix', () => {
 
 test('an answer without advice has its seed, and one command for a worse run', () => {
   const variations = vary(createRuns(wait(9), { stuck: 5 }, { lost: 2 }));
-  const headline = { verdict: 'Stalled', effects: [], sentence: 'Clients waited 9 s.' };
+  const headline = { label: 'Stalled', effects: [], sentence: 'Clients waited 9 s.' };
   expect(`\n${show({ ...headline, variations, do_this: null })}`).toMatchInlineSnapshot(`
     "
     STALLED Clients waited 9 s.
@@ -201,30 +188,11 @@ test('Markdown has the same steps and table, and what remains', () => {
   const text = renderMarkdown(describeRun(createRun(), options));
   expect(text).toMatch(/2\. Switch to pause_minority\.\s+- &#43; "till" has 120 → 0/);
   expect(text).toContain('| longest wait of "depot" | 60 s | 11 s |');
-  expect(text).toContain(advice.remains![0]);
-});
-
-test('a stored result with steps alone keeps its figures, and what remains', () => {
-  const steps = buildScorecardTable([before, before.slice(1), after].map((runs) => ({ name: 'step', runs })));
-  const text = show({
-    do_this: {
-      ...advice,
-      comparison: undefined,
-      one_run: undefined,
-      step_table: undefined,
-      claims: undefined,
-      steps,
-    },
-  });
-  expect(text).toMatch(/Worst of 3 runs: messages lost\s+900\s+→\s+0/);
   expect(text).toContain(REMAINS);
 });
 
 test('there is no table without a change', () => {
-  const comparison = buildScorecardTable([{ name: 'as written', runs: before }]);
-  expect(
-    show({ do_this: { ...advice, comparison, one_run: undefined, step_table: undefined } }),
-  ).not.toContain('as written');
+  expect(show({ do_this: { ...advice, step_table: undefined } })).not.toContain('as written');
 });
 
 function showMetric(name: string, texts: readonly string[]) {
@@ -246,18 +214,6 @@ test('a step whose run had not settled says so', () => {
   const steps = createSteps(STEPS, STEP_RUNS, [{}, { is_unsettled: true }]);
   expect(show({ do_this: { ...advice, step_table: steps } })).toMatch(
     /quorum queue[^]*had not settled[^]*2\. Switch/,
-  );
-});
-
-test('the comparison does not depend on the wording of titles, headings or endings', () => {
-  const table = compare(before, after);
-  const rows = table.rows.map((row) => ({
-    ...row,
-    cells: row.cells.with(row.cells.length - 1, { ...row.cells.at(-1)!, text: '?' }),
-  }));
-  const reworded = { ...table, title: 'All', columns: table.columns.map(() => '?'), rows };
-  expect(formatComparison({ ...advice, one_run: reworded })).toMatch(
-    /^All: messages lost 900 → 0;.* queue down at the end in 1 of 3 runs → no; partitioned at the end still in 1 of 3 runs\.$/,
   );
 });
 

@@ -24,7 +24,7 @@ function print(reasons: readonly string[], ofOtherSeed: Partial<Scorecard> = {})
   const scorecards = createRuns({}, ofOtherSeed);
   const cells = sweep.cells.map((cell, nth) => {
     const why = reasons[nth]!;
-    const answer = createAnswer({ verdict: 'Lost', gravity: 'bad', sentence: '', sentence: '', why });
+    const answer = createAnswer({ label: 'Lost', gravity: 'bad', sentence: '', why });
     const drawn = { seed: 8, durationSeconds: 9, lanes, scorecard: scorecards[0]!, answer };
     return { ...cell, name: 'abcd'[nth]!, drawn, scorecards };
   });

@@ -1,7 +1,6 @@
 // Each command names the usual faults that it leaves out.
 import { expect, test } from 'vitest';
 import { describeOmittedFaults } from '../../../sim/core/faults/omitted.ts';
-import { describeOmittedFixFaults, selectFixFaults } from '../../../sim/core/faults/selections/fixes.ts';
 import { selectSearchFaults } from '../../../sim/core/faults/selections/search.ts';
 import { selectSurvivalFaults } from '../../../sim/core/faults/selections/survives.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
@@ -31,9 +30,6 @@ test('a selection omits only what the setup can meet', () => {
     'Not checked: a lost disk.',
   ]);
   expect(describeOmittedFaults(three, selectSearchFaults(three))).toEqual(['Not checked: a consumer crash.']);
-  expect(describeOmittedFixFaults(three, selectFixFaults(three, three, 'a'))).toContain(
-    'a killed node, a power failure, a partial partition',
-  );
 });
 
 test('audit freezes nodes, and notes the split-brain that Mnesia cannot avoid', async () => {

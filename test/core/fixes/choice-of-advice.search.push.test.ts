@@ -4,6 +4,7 @@ import { simulate } from '../../../sim/core/engine/simulate.ts';
 import type { FixSearchOptions } from '../../../sim/core/fixes/search-request.ts';
 import { addRemedies } from '../../../sim/core/fixes/with-remedies.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
+import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
 
 const OWN_RUN = { variationsMax: 0 };
 
@@ -13,7 +14,7 @@ function load(text: string) {
 
 function advise(text: string, options: FixSearchOptions = OWN_RUN) {
   const scenario = load(text);
-  const usual = { goal: 'damage', omitsDetails: true, onlyPrevention: true } as const;
+  const usual = { goal: 'damage', onlyPrevention: true } as const;
   const advice = addRemedies(scenario, simulate(scenario), { ...usual, ...options }).result.answer.do_this;
   const rows = advice?.step_table?.rows ?? [];
   return { advice, set: advice?.set ?? [], runs: rows.flatMap(({ run }) => run?.scorecard ?? []) };
@@ -204,10 +205,9 @@ queues: [{ name: orders, declare_on: a }]`;
   const { advice } = advise(`${text}chaos: [{ at: 10s, partition: [[c, a], [b, d, e]], for: 25s }]`, {});
   const splits = (['before', 'after'] as const).map(
     (side) =>
-      (advice?.compared_runs ?? []).filter((runs) => runs[side].scorecard.ends.includes('partitioned'))
-        .length,
+      listComparedRuns(advice).filter((runs) => runs[side].scorecard.ends.includes('partitioned')).length,
   );
-  expect(advice?.compared_runs?.length).toBeGreaterThan(1);
+  expect(listComparedRuns(advice).length).toBeGreaterThan(1);
   expect(splits[1]).toBeLessThanOrEqual(splits[0]! + 1);
 });
 

@@ -79,16 +79,15 @@ function adviseOnHazard(hazard: string): RunResult {
 }
 
 function listHelpfulChanges({ answer }: RunResult): string {
-  const rows = answer.table!.rows.filter(({ role }) => role === 'advice' || role === 'other');
-  return rows.flatMap(({ set }) => set).join(' ');
+  const { set = [], choice, step_table: table } = answer.do_this!;
+  return [...set, ...(choice?.set ?? []), ...(table?.rows ?? []).flatMap(({ changes }) => changes)].join(' ');
 }
 
 test.each(Object.entries(preventable))('%s is fixed, and %s helps', (hazard, change) => {
   const result = adviseOnHazard(hazard);
-  const { damage, choice } = result.answer.do_this!;
-  // A value of intent is no part of the fix, so the run with it is made here.
-  const chosen = choice && measureDamage(simulate(applyAdvice(findDemo(hazard), choice.set)).result);
-  const [before, after] = [measureDamage(result), chosen ?? damage!.after];
+  const { set, choice } = result.answer.do_this!;
+  const fixed = simulate(applyAdvice(findDemo(hazard), choice?.set ?? set!)).result;
+  const [before, after] = [measureDamage(result), measureDamage(fixed)];
   expect(listHelpfulChanges(result)).toContain(change);
   expect(after.gone).toBe(0);
   expect(compareDamage(after, before)).toBeLessThan(0);
@@ -99,9 +98,9 @@ test.each(['HAZ-15', 'HAZ4-Q-55'])('%s gets no net_ticktime that only outlasts i
 });
 
 test.each(notBySetting)('%s has no remedy, and gets advice instead', (hazard) => {
-  const own = adviseOnHazard(hazard).remedies?.find((each) => each.hazard === hazard);
-  expect(own?.remedies).toEqual([]);
-  expect(own?.advice).toMatch(/\(not tested\)\.$/);
+  const { sentence, set = [] } = adviseOnHazard(hazard).answer.do_this!;
+  expect(set).toEqual([]);
+  expect(sentence).toContain('(not tested)');
 });
 
 test('a cluster of 4.1, which has no mirrors, gets a quorum queue', () => {
@@ -114,7 +113,7 @@ chaos: [{ at: 2s, kill: rabbit1 }]
 `);
   const result = advise(scenario!);
   expect(listHelpfulChanges(result)).toContain('type=quorum');
-  expect(JSON.stringify([result.answer.table, result.remedies])).not.toContain('ha-mode');
+  expect(JSON.stringify(result.answer.do_this)).not.toContain('ha-mode');
 });
 
 test('a single node is never advised to mirror', () => {
@@ -124,7 +123,7 @@ queues: [{ name: q }]
 workloads: [{ name: desk, publish: { routing_key: q, rate: 2/s, stop: 9s, confirms: true } }]
 chaos: [{ at: 4s, wipe_disk: n1 }, { at: 6s, start: n1 }]
 `);
-  const { answer, remedies } = advise(scenario!);
+  const { answer } = advise(scenario!);
   expect(answer.do_this).not.toBeNull();
-  expect(JSON.stringify([answer.do_this, answer.table, remedies])).not.toMatch(/mirror|ha-mode/i);
+  expect(JSON.stringify(answer.do_this)).not.toMatch(/mirror|ha-mode/i);
 });

@@ -6,11 +6,7 @@ import { addRemedies } from '../../../sim/core/fixes/with-remedies.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 
 /** Searches as if the run had this many events and messages, and each trial `trialEvents`. */
-function searched(
-  text: string,
-  size: { events: number; published?: number; trialEvents?: number },
-  omitsDetails = true,
-) {
+function searched(text: string, size: { events: number; published?: number; trialEvents?: number }) {
   const scenario = parse(`name: large\n${text}`)[0]!;
   const run = simulate(scenario);
   const { events, published = run.result.messages.published, trialEvents } = size;
@@ -22,7 +18,6 @@ function searched(
   const trials: Scenario[] = [];
   const { result } = addRemedies(scenario, large, {
     goal: 'damage',
-    omitsDetails,
     runScenario: (changed, options) => {
       trials.push(changed);
       const trial = simulate(changed, options);
@@ -68,14 +63,6 @@ chaos: [{ at: 5.2s, reset: till }]
   expect(rows.at(-1)!.run!.scorecard.duplicates).toBe(0);
 });
 
-test('the first variation in JSON has the rate as written', () => {
-  const text = restart('stop: 60s').replace('5/s', '10/s');
-  const { advice, variations } = searched(text, { events: 900_000 }, false);
-  expect(advice!.coverage).toMatch(/^The search ran at 4 messages\/s/);
-  expect(variations!.length).toBeGreaterThan(1);
-  expect(variations![0]!.scorecard).toEqual(advice!.compared_runs![0]!.before.scorecard);
-});
-
 test('damage that only the full rate has gets a step of its own', () => {
   const text = `nodes: [rabbit1]
 queues: [{ name: orders }]
@@ -84,10 +71,10 @@ workloads:
   - { name: till, consume: { queue: orders, start: 7s, concurrency: 20, prefetch: 20, processing_time: 50ms } }
 chaos: [{ at: 1s, kill: rabbit1, for: 1s }, { at: 11.2s, reset: till }]
 `;
-  const { step_table: table, compared_runs: compared } = searched(text, { events: 300_000 }).advice!;
+  const { step_table: table } = searched(text, { events: 300_000 }).advice!;
   expect(table!.as_written.scorecard.duplicates).toBeGreaterThan(0);
   expect(table!.rows.at(-1)!.changes).toEqual(['workloads.till.consume.dedupe=shared']);
-  expect(compared![0]!.after.scorecard).toMatchObject({ lost: 0, duplicates: 0 });
+  expect(table!.rows.at(-1)!.run!.scorecard).toMatchObject({ lost: 0, duplicates: 0 });
 });
 
 test('a run that is larger than the budget gets no trial, but the first practice that it calls for', () => {

@@ -16,8 +16,10 @@ workloads:
 
 test('a durable queue that its consumer declares late loses jobs, unless it is predeclared', () => {
   const scenario = load('start: 5s, declare: { durable: true }');
-  const { damage, set } = findFix(scenario, simulate(scenario)).result.answer.do_this!;
-  expect([damage?.before.gone, damage?.after.gone]).toEqual([4, 0]);
+  const { step_table: table, set } = findFix(scenario, simulate(scenario)).result.answer.do_this!;
+  expect([table!.as_written, table!.rows.at(-1)!.run!].map(({ scorecard }) => scorecard.lost)).toEqual([
+    4, 0,
+  ]);
   expect(set?.map((change) => change.split('=')[0])).toEqual(['queues.+', 'bindings.+']);
 });
 

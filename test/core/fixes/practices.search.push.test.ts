@@ -8,7 +8,7 @@ import type { FixSearchOptions } from '../../../sim/core/fixes/search-request.ts
 
 function advise(text: string, options: FixSearchOptions = {}) {
   const scenario = loadText('practice.yaml', `name: practice\n${text}`)[0]!;
-  const usual = { goal: 'damage', omitsDetails: true, variationsMax: 2 } as const;
+  const usual = { goal: 'damage', variationsMax: 2 } as const;
   const { answer } = adviseWithCommands(scenario, simulate(scenario), { ...usual, ...options }).result;
   expect(checkSteps(answer, createCommandRunner(scenario))).toEqual([]);
   const advice = answer.do_this!;
@@ -160,25 +160,4 @@ chaos: [{ at: 5s, crash: saw, for: 5s }]`,
       'workloads.saw.service.publish.confirms=true',
     ]),
   );
-});
-
-test.each([
-  ['a freeze', 'freeze: n1, for: 40s'],
-  ['a partition', 'partition: [n1], for: 40s'],
-  ['a power failure', 'power_off: n1, for: 40s'],
-])('the fix for %s of a mirrored queue loses no more messages in any other failure', (_, fault) => {
-  const { safety = [] } = advise(
-    `rabbitmq: "3.13"
-nodes: [n1, n2, n3]
-cluster_partition_handling: autoheal
-policies: [{ name: ha, pattern: q, definition: { ha-mode: all, ha-sync-mode: automatic } }]
-queues: [{ name: q, declare_on: n1 }]
-workloads:
-  - { name: desk, publish: { routing_key: q, via: n1, rate: 2/s, stop: 50s, confirms: true } }
-  - { name: depot, consume: { queue: q, via: [n2, n3], prefetch: 10 } }
-chaos: [{ at: 5s, ${fault} }]`,
-    { omitsDetails: false },
-  );
-  expect(safety.length).toBeGreaterThan(3);
-  expect(safety.filter(({ lost }) => lost === null || lost.after > lost.before)).toEqual([]);
 });

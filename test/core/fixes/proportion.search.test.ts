@@ -16,7 +16,7 @@ const load = (text: string) => loadText('a.yaml', `name: a\nnodes: [n1]\n${text}
 
 function advise(text: string) {
   const scenario = load(text);
-  const options = { goal: 'damage', omitsDetails: true, onlyPrevention: true, variationsMax: 0 } as const;
+  const options = { goal: 'damage', onlyPrevention: true, variationsMax: 0 } as const;
   return addRemedies(scenario, simulate(scenario), options).result.answer.do_this!;
 }
 

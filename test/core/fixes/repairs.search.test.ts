@@ -36,7 +36,7 @@ test.each(changeable)('a bad value of %s gets its repair: %s', (key, repair) => 
   const ofWhy = [...links, ...factors].flatMap(({ settings }) => settings.map((each) => each.key));
   expect([...listCitedKeys(scenario), ...ofWhy]).toContain(key);
 
-  const options = { goal: 'damage', omitsDetails: true, onlyPrevention: true, variationsMax: 0 } as const;
+  const options = { goal: 'damage', onlyPrevention: true, variationsMax: 0 } as const;
   const { set = [], choice } = addRemedies(scenario, run, options).result.answer.do_this ?? {};
   const { change = `${key}=` } = bad;
   // The trailing space lets `change` end with a space, to match the end of an override.

@@ -80,7 +80,7 @@ export interface RunProblem extends ProblemMetrics, Pick<DividedWait, 'recurrenc
 export interface ProblemCause
   extends
     Pick<ChainLink, 'kind' | 'text' | 'settings'>,
-    Pick<DamageCause, 'decided_by' | 'is_mixed' | 'without_confirms' | 'processed_max'>,
+    Pick<DamageCause, 'decided_by' | 'ended_at' | 'is_mixed' | 'without_confirms' | 'processed_max'>,
     Partial<Pick<DamageCause, 'actor' | 'hazard' | 'rule' | 'queues'>> {
   /** The messages that have this cause. Absent for a wait, and if the records do not tell them apart. */
   readonly count?: number;

@@ -102,7 +102,11 @@ function findLossPeriod({ causes }: Impact, { timeline }: ClosedRun['result']): 
   const losses = timeline.filter(
     (each) => each.event === 'message_lost' && causes.some(({ hazard }) => hazard === each['hazard']),
   );
-  return losses.length === 0 ? null : { fromS: losses[0]!.time, untilS: losses.at(-1)!.time };
+  if (losses.length === 0) return null;
+  return {
+    fromS: losses[0]!.time,
+    untilS: losses.reduce((last, { until }) => Math.max(last, Number(until)), 0),
+  };
 }
 
 /** Stands in for the time of a loss that the timeline does not record. */

@@ -47,9 +47,8 @@ test('a failed cell follows the risks and the edits', async () => {
     /opening.yaml:6 +Policy "cap"[^]*no_confirms[^]*apply-to: queues → exchanges[^]*lost 0 → \d/,
   );
   const certain = report.survival!.cells.filter(({ seeds }) => seeds?.failed === 5);
-  expect(report.story!.answer!.lost).toBe(
-    Math.max(...certain.map(({ scorecard }) => scorecard!.messages.lost ?? 0)),
-  );
+  const most = Math.max(...certain.map(({ scorecard }) => scorecard!.messages.lost ?? 0));
+  expect(report.story!.answer!.headline.sentence).toContain(`${most} of `);
   for (const text of [out, junit]) expect(/--fault ([\w:]+)/.exec(text)![1]).toBe(report.story!.fault);
   expect(junit).toContain('workloads.shop.publish.confirms: true (removed)');
 });

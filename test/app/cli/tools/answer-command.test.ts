@@ -12,7 +12,7 @@ function worstSeed(request: ClusterRequest, options?: FeatureOptions) {
     const { scenario } = await readCluster(request);
     const runs = yield* runAll([1, 2, 3, 4].map((seed) => ({ ...scenario, seed })));
     const lost = Math.max(...runs.map(({ result }) => result.messages.confirmed_lost));
-    const answer = createAnswer({ verdict: 'Worst', sentence: `${lost} messages were lost.`, lost });
+    const answer = createAnswer({ label: 'Worst', sentence: `${lost} messages were lost.` });
     return { passed: lost === 0, answer, data: { lost } };
   }, options);
 }

@@ -6,8 +6,8 @@ import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
 const CODE = /\b(?:U-)?(?:HAZ|PAR|MIR|QQ|BRK|CLI|CLU|NET|STR)\d?-(?:Q-)?\d/;
 
 export function expectPlainAnswer({ answer, matrix }: RunResult): void {
-  const { gravity: rating, sentence: happened, sentence: inShort, why, smaller_harms: others } = answer;
-  const sentences = [happened, inShort, why, ...others];
+  const { gravity: rating, why } = answer;
+  const sentences = [answer.sentence, why];
   expect(sentences.filter((sentence) => CODE.test(sentence))).toEqual([]);
   expect(sentences.filter((sentence) => sentence !== '' && !/[.?!]$/.test(sentence))).toEqual([]);
   // Whoever loses messages learns why.

@@ -43,7 +43,7 @@ queues: [{ name: jobs, type: quorum, declare_on: oak }]
 workloads:
   - { name: site, publish: { routing_key: jobs, via: oak, rate: 1/s, stop: 60s, confirms: true } }
 chaos: [{ at: 5s, kill: [elm, ash] }, { at: 35s, start: [elm, ash] }]`);
-  expect(answer).toMatchObject({ verdict: 'Stood still', label: 'Stalled' });
+  expect(answer).toMatchObject({ label: 'Stalled' });
   expect(answer.sentence).toMatch(/^Publisher "site" got no confirms for \d+ s\./);
   expect(answer.why).toMatchInlineSnapshot(
     `"elm and ash were killed. Queue "jobs" lost quorum: 2 of its 3 replicas (ash and elm) were down."`,

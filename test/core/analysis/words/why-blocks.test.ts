@@ -74,6 +74,6 @@ workloads:
 chaos:
   - { at: 3s, crash: biller, for: 1s }
   - { at: 15s, restart_client: biller, downtime: 1s }`);
-  expect(answer.damages![0]!.other_step).toEqual({ time: 3, text: 'Client "biller" crashed.' });
+  expect(answer.problems![0]!.causes[0]!.faults).toContainEqual(expect.objectContaining({ time: 3 }));
   expect(blocks[0]!.lines.at(-1)!.text).toMatch(/0:03: Client "biller" crashed/);
 });

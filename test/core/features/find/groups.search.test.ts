@@ -199,10 +199,8 @@ test('a fix that was tested on representatives prevents the loss in the whole ru
   }).result.answer;
   expect(sizes.filter((size) => size !== 2)).toEqual([whole.workloads.length]);
   expect(whatHappened).toBe(run.result.answer.sentence);
-  expect(advice?.steps?.title).toContain('1 of 18 queues');
-  const overrides = advice!.checks![0]!.set.map(
-    (set) => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)] as const,
-  );
+  expect(advice?.step_table?.title).toContain('1 of 18 queues');
+  const overrides = advice!.set!.map((set) => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)] as const);
   const fixed = simulate(loadText('many.yaml', whole.source.text, { overrides })[0]!);
   expect(run.result.headline.gravity).not.toBe('good');
   expect(fixed.result.messages.confirmed).toBe(fixed.result.messages.published);

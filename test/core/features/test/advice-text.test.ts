@@ -1,9 +1,9 @@
 // The advice for a failed test is about the column that failed, and hides no column that it makes worse.
 import { expect, test } from 'vitest';
-import { buildScorecardTable } from '../../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
 import { formatAdvice, classifyAdvice } from '../../../../sim/core/features/test/advice-text.ts';
 import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';
 import { formatExplanationLines } from '../../../../sim/core/features/test/wording.ts';
+import { createSteps } from '../../document/create-steps.ts';
 
 const advice = {
   sentence: 'Use a quorum queue.',
@@ -13,31 +13,36 @@ const advice = {
   tried: 6,
   lines: [],
   command: '',
-  steps: buildScorecardTable([
-    { name: 'as written', runs: createRuns({ lost: 103, refused: 50, parked: 4 }) },
-    { name: '+ quorum queue', runs: createRuns({ duplicates: 3, parked: 4 }) },
-  ]),
+  step_table: createSteps(
+    ['Use a quorum queue.'],
+    createRuns({ lost: 103, refused: 50, parked: 4 }, { duplicates: 3, parked: 4 }),
+  ),
 };
 
 test.each([
-  [['lost'], 'Use a quorum queue. 1 run: messages lost 103 → 0; duplicates 0 → 3.'],
+  [['lost'], 'Use a quorum queue. Seed 1: messages lost 103 → 0; duplicates 0 → 3.'],
   [
     ['lost', 'parked'],
-    'Use a quorum queue. 1 run: messages lost 103 → 0; messages parked still 4; duplicates 0 → 3.',
+    'Use a quorum queue. Seed 1: messages lost 103 → 0; messages parked still 4; duplicates 0 → 3.',
   ],
   [['parked'], 'No fix was found for "parked".'],
   [
     [],
-    'Use a quorum queue. 1 run: messages lost 103 → 0; messages parked still 4; messages refused 50 → 0; duplicates 0 → 3.',
+    'Use a quorum queue. Seed 1: messages lost 103 → 0; messages parked still 4; messages refused 50 → 0; duplicates 0 → 3.',
   ],
 ] as const)('with the failed columns %j', (failed, text) => {
   expect(formatAdvice(advice, failed)).toBe(text);
 });
 
 test('what remains follows the figures', () => {
-  expect(formatAdvice({ ...advice, remains: ['Four stay parked.'] }, ['lost'])).toMatch(
-    /→ 3\. Four stay parked\.$/,
-  );
+  const remains = {
+    kind: 'remains',
+    text: 'Four stay parked.',
+    measure: 'parked',
+    value: 4,
+    runs: [],
+  } as const;
+  expect(formatAdvice({ ...advice, claims: [remains] }, ['lost'])).toMatch(/→ 3\. Four stay parked\.$/);
 });
 
 test.each([
@@ -47,15 +52,10 @@ test.each([
   ['mitigation', 'parked', ''],
 ] as const)('a %s of losses, where "%s" failed, has the remark "%s"', (kind, column, remark) => {
   const answer = {
-    verdict: 'Lost',
-    sentence: '',
-    lost: 1,
-    twice: 0,
+    headline: { label: 'Lost', sentence: '', gravity: 'bad' as const },
     why: '',
     do_this: 'A change.',
     ...classifyAdvice({ ...advice, kind }, [column]),
   };
-  expect(formatExplanationLines({ seed: 1, answer, sentence: '', causes: [], lines: [] })).toEqual([
-    `Do this: A change.${remark}`,
-  ]);
+  expect(formatExplanationLines({ seed: 1, answer, lines: [] })).toEqual([`Do this: A change.${remark}`]);
 });

@@ -8,10 +8,9 @@ import { offerSettings } from '../offered-edits.ts';
 
 const read = (text: string) => parse(`name: a\n${text}`)[0]!;
 
-function advise(text: string, omitsDetails = true) {
+function advise(text: string) {
   const scenario = read(text);
-  return findFix(scenario, simulate(scenario), { omitsDetails, onlyPrevention: true, goal: 'damage' }).result
-    .answer;
+  return findFix(scenario, simulate(scenario), { onlyPrevention: true, goal: 'damage' }).result.answer;
 }
 
 test.each([
@@ -40,7 +39,6 @@ workloads:
   - { name: desk, publish: { routing_key: q, via: [b, c, a], start: 2s, rate: 1/s, stop: 200s, confirms: true } }
   - { name: board, consume: { queue: q, via: [a, b, c], declare: { auto_delete: true } } }
 chaos: [{ at: 30s, power_off: a }]`,
-    false,
   );
   expect(advice!.kind).toBe('mitigation');
   expect(advice!.set).toContain('workloads.board.consume.heartbeat=10s');

@@ -2,13 +2,13 @@
 // cover.
 import { describe, expect, test } from 'vitest';
 import type { Advice, Answer } from '../../../../sim/core/analysis/result/answer.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { parseOverride } from '../../../../sim/core/scenario/settings/overrides.ts';
 import { findFix } from '../../../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { writePodLines } from '../../../../sim/core/fixes/candidates/pod-lines.ts';
 import { restart } from './advised-runs.ts';
+import { listComparedRuns } from '../../../../bench/checker/compared-runs.ts';
+import type { BeforeAndAfter } from '../../../../sim/core/analysis/result/claim.ts';
 
 function simulateAnswer(text: string): Answer {
   const [scenario] = parse(`name: advice\n${text}`);
@@ -38,38 +38,11 @@ describe('a split-brain that a longer net_ticktime would outlast', () => {
 
   test('the advice holds in every variation', () => {
     expect(advice.set?.join()).toMatch(/pause_minority|type=quorum/);
-    expect(advice.checks!.map(({ kind, holds, confirmed_lost: lost }) => [kind, holds, lost])).toEqual([
-      ['same_fault', true, 0],
-      ['longer_fault', true, 0],
-      ['other_node', true, 0],
-      ['other_node', true, 0],
-    ]);
+    expect(listComparedRuns(advice).filter(({ after }) => after.scorecard.lost > 0)).toEqual([]);
+    expect(advice.other_runs!.runs.some(({ is_elsewhere: isElsewhere }) => isElsewhere)).toBe(true);
     // Other lengths and seeds are among the variations, which the comparison covers.
     expect(Math.max(...variations!.map(({ faultSeconds }) => faultSeconds!))).toBeGreaterThan(25);
-    expect(advice.comparison!.columns[0]).toBe('lost');
-    expect(advice.comparison!.rows[1]!.cells[0]!.value).toBe(0);
-  });
-
-  test('the overrides of each check reproduce its numbers', () => {
-    const faults = advice.checks!.map(({ set, duplicated }) => {
-      const [scenario] = loadText('advice.yaml', `name: advice\n${text}`, {
-        overrides: set.map(parseOverride),
-      });
-      expect(simulate(scenario!).result.messages).toMatchObject({ confirmed_lost: 0, duplicated });
-      const { action, when, forUs } = scenario!.chaos[0]!;
-      return [
-        'groups' in action && action.groups[0],
-        'atUs' in when && when.atUs,
-        forUs,
-        scenario!.workloads[0]!.stopUs,
-      ];
-    });
-    expect(faults).toEqual([
-      [['n1'], 5e6, 25e6, 40e6],
-      [['n1'], 5e6, 50e6, 65e6],
-      [['n2'], 5e6, 25e6, 40e6],
-      [['n3'], 5e6, 25e6, 40e6],
-    ]);
+    expect(advice.step_table!.as_written.scorecard.lost).toBeGreaterThan(0);
   });
 });
 
@@ -121,11 +94,9 @@ test('a message that crashes its consumer is parked after a few attempts', () =>
 });
 
 test('poison messages are parked, although a larger prefetch would let the others pass for a while', () => {
-  const { set, damage } = findAdvice(
-    restart('prefetch: 1, processing_time: 500ms, poison: 5%, requeue: true'),
-  );
-  expect(set?.join()).not.toContain('prefetch');
-  expect(damage?.after).toMatchObject({ gone: 0, unfinished: 0 });
+  const advice = findAdvice(restart('prefetch: 1, processing_time: 500ms, poison: 5%, requeue: true'));
+  expect(advice.set?.join()).not.toContain('prefetch');
+  expect(listComparedRuns(advice)[0]!.after.scorecard).toMatchObject({ lost: 0, dropped: 0, stuck: 0 });
 });
 
 test('an endless retry loop does not lose the TTL of its delay queue', () => {
@@ -183,7 +154,7 @@ chaos: [{ at: 5s, kill: n1 }]
 });
 
 test('pods that share a zone are spread, and the fix is also tested in another zone', () => {
-  const { sentence, checks } = findAdvice(`rabbitmq: "4.2"
+  const { sentence, other_runs: others } = findAdvice(`rabbitmq: "4.2"
 nodes: { kind: StatefulSet, operator: "2.21", machines: { w1: { zone: north }, w2: { zone: north }, w3: { zone: south } } }
 queues: [{ name: q, type: quorum }]
 workloads:
@@ -191,16 +162,18 @@ workloads:
 chaos: [{ at: 20s, cut_off: { zone: north }, for: 2m }]
 `);
   expect(sentence).toMatch(/^Spread the worker nodes over three zones/);
-  expect(checks!.find(({ kind }) => kind === 'other_node')!.fault).toMatch(/ in zone (?!north)/);
+  expect(others!.runs.find(({ is_elsewhere: isElsewhere }) => isElsewhere)!.fault).toMatch(
+    / in zone (?!north)/,
+  );
 });
 
-test('a green run with a redelivery keeps its causes in `remedies`, and costs no trial', () => {
+test('a green run with a redelivery gets no advice', () => {
   const [scenario] = parse(
     `name: advice\n${restart('reconnect: 1s, processing_time: 1500ms').replace('60s', '9s')}`,
   );
-  const { headline, remedies } = findFix(scenario!, simulate(scenario!)).result;
+  const { headline, answer } = findFix(scenario!, simulate(scenario!)).result;
   expect(headline.gravity).toBe('good');
-  expect(remedies).toMatchObject([{ place: 0, tried: 0, remedies: [] }]);
+  expect(answer.do_this).toBeNull();
 });
 
 test.each([
@@ -273,9 +246,9 @@ settle: 2h
 
 test('a handler that blocks heartbeats is moved, rather than outlasted by a longer heartbeat timeout', () => {
   const text = longTasks('pika, prefetch: 1', 26, 2);
-  const { set, damage } = findAdvice(`${text}config: { heartbeat: 600 }`);
+  const { set, step_table: table } = findAdvice(`${text}config: { heartbeat: 600 }`);
   expect(set).toEqual(['workloads.depot.consume.blocks_heartbeats=false']);
-  expect(damage?.after.repeated).toBe(0);
+  expect(table!.rows.at(-1)!.run!.scorecard.duplicates).toBe(0);
 });
 
 test('a consumer that acknowledges early is not held against the fix that lets it finish its backlog', () => {
@@ -320,7 +293,7 @@ chaos: [{ at: 15s, power_off: n1 }, { at: 30s, start: n1 }]
   );
   expect(advice!.set?.join()).toMatch(/via.*watchdog=10s.*outbox/);
   expect(Math.max(...variations!.map(({ faultSeconds }) => faultSeconds!))).toBeGreaterThanOrEqual(30);
-  expect(advice!.compared_runs!.filter(({ after }) => after.scorecard.lost > 0)).toEqual([]);
+  expect(listComparedRuns(advice).filter(({ after }) => after.scorecard.lost > 0)).toEqual([]);
 });
 
 test('a correction that changes nothing by itself is tried with the setting that it enables', () => {
@@ -362,7 +335,7 @@ test.each(['', 'count: 1,'])(
 );
 
 test('a stall on a link that the workload saturates is no harmless failover', () => {
-  const { do_this: advice, table } = simulateAnswer(`rabbitmq: "4.2"
+  const { do_this: advice } = simulateAnswer(`rabbitmq: "4.2"
 nodes: [n1, n2, n3]
 links: [{ between: [n1, n3], bandwidth: 64kbit }]
 queues: [{ name: q, type: quorum, declare_on: n1 }]
@@ -371,9 +344,8 @@ workloads:
   - { name: depot, consume: { queue: q, via: n2, prefetch: 10 } }
 chaos: [{ at: 10s, cut_one_way: [n1, n3], for: 10s }]
 `);
-  expect(advice!.damage!.after.delayUs).toBeLessThan(advice!.damage!.before.delayUs / 2);
-  const helpful = table!.rows.flatMap(({ role, set }) => (role === 'in_vain' ? [] : set));
-  expect(helpful).toContainEqual(expect.stringMatching(/^links\.0\.bandwidth=/));
+  const [{ before, after }] = listComparedRuns(advice) as [BeforeAndAfter];
+  expect(after.scorecard.outage.seconds).toBeLessThan(before.scorecard.outage.seconds / 2);
 });
 
 const threeNodes = (settings: string, chaos: string, queue = ''): string => `rabbitmq: "3.13"
@@ -390,23 +362,22 @@ const mirrored = `cluster_partition_handling: pause_minority
 policies: [{ name: ha, pattern: "^q$", definition: { ha-mode: all, ha-sync-mode: automatic } }]`;
 
 test('a stall that is only the failover remains, and net_ticktime stays as it is', () => {
-  const { do_this: advice, table } = simulateAnswer(
+  const { do_this: advice } = simulateAnswer(
     threeNodes('net_ticktime: 12s', '{ at: 5s, power_off: n1 }', ', type: stream'),
   );
   expect(advice!.set!.join()).not.toContain('net_ticktime');
   expect(advice!.claims).toContainEqual(expect.objectContaining({ kind: 'remains', measure: 'outage' }));
-  expect(table?.rows.flatMap(({ set }) => set) ?? []).not.toContain('net_ticktime=5s');
 });
 
 test('a long failover gets no lower net_ticktime', () => {
-  const { do_this: advice, table } = simulateAnswer(
+  const { do_this: advice } = simulateAnswer(
     threeNodes(mirrored, '{ at: 5s, power_off: n1 }', ', type: stream').replace('40s', '90s'),
   );
-  expect(JSON.stringify([advice?.set, table])).not.toContain('net_ticktime');
+  expect((advice?.set ?? []).join()).not.toContain('net_ticktime');
 });
 
 test('a failed expectation about duplicates gets its fix, although the headline is about unsent messages', () => {
-  const { verdict, do_this: advice } = simulateAnswer(`rabbitmq: "3.13"
+  const { label, do_this: advice } = simulateAnswer(`rabbitmq: "3.13"
 nodes: [n1, n2, n3]
 queues: [{ name: q, type: quorum, declare_on: n1 }]
 workloads:
@@ -415,7 +386,7 @@ workloads:
 chaos: [{ at: 5100ms, kill: n3 }]
 expect: { guarantee: exactly_once }
 `);
-  expect([verdict, advice?.set?.toSorted()]).toEqual([
+  expect([label, advice?.set?.toSorted()]).toEqual([
     'Refused',
     ['workloads.depot.consume.dedupe=shared', 'workloads.desk.publish.buffer=outbox'],
   ]);
@@ -483,8 +454,8 @@ test('manual acknowledgements come with a prefetch limit that keeps every handle
 });
 
 test('an instruction names the default that it replaces', () => {
-  const { instructions } = findAdvice(longTasks('spring-boot', 2, 30));
-  expect(instructions![0]).toMatch(/prefetch .* instead of the default 250/);
+  const { sentence } = findAdvice(longTasks('spring-boot', 2, 30));
+  expect(sentence).toMatch(/prefetch .* instead of the default 250/);
 });
 
 test('a consumer that never settles its failures is corrected, rather than made to reconnect', () => {

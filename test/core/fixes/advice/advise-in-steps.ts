@@ -8,7 +8,7 @@ import { adviseWithCommands, createCommandRunner } from '../../../../bench/check
 /** The advice for a scenario, after fresh runs have confirmed each of its rows. */
 export function adviseInSteps(text: string): Advice {
   const scenario = loadText('steps.yaml', `name: steps\n${text}`)[0]!;
-  const options = { omitsDetails: true, onlyPrevention: true, variationsMax: 2 };
+  const options = { onlyPrevention: true, variationsMax: 2 };
   const { answer } = adviseWithCommands(scenario, simulate(scenario), options).result;
   expect(checkSteps(answer, createCommandRunner(scenario))).toEqual([]);
   return answer.do_this!;

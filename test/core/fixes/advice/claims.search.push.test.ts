@@ -12,11 +12,10 @@ import { adviseWithCommands, createCommandRunner } from '../../../../bench/check
 import { checkSteps } from '../../../../bench/checker/check-steps.ts';
 import type { AdviceStep } from '../../../../sim/core/analysis/result/advice-steps.ts';
 
-function advise(text: string, omitsDetails = true, madeTrials?: MadeTrials) {
+function advise(text: string, madeTrials?: MadeTrials) {
   const scenario = loadText('claims.yaml', `name: claims\n${text}`)[0]!;
   let trials = 0;
   const run = adviseWithCommands(scenario, simulate(scenario), {
-    omitsDetails,
     madeTrials,
     runScenario: (changed, options) => {
       trials += 1;
@@ -94,11 +93,9 @@ chaos:
   - { at: 7s, amqp: { queue.declare: { queue: q, durable: true } }, via: n1 }
   - { at: 15s, rabbitmqctl: start_app, on: n2 }
   - { at: 35s, rabbitmqctl: stop_app, on: n1 }`,
-    false,
   );
   expect(advice.first_step?.set.join()).toMatch(/start_app.*n1/);
-  expect(advice.checks!.find(({ kind }) => kind === 'other_node')).toMatchObject({ holds: true });
-  expect(advice.worse_in).toBeUndefined();
+  expect(advice.claims).not.toContainEqual(expect.objectContaining({ is_trade_off: true }));
 });
 
 describe('the fix of a classic queue beside an idle one', () => {
@@ -108,9 +105,7 @@ describe('the fix of a classic queue beside an idle one', () => {
     'at: 3s, kill: n1, for: 15s',
   );
   const made: MadeTrials = new Map();
-  const { screen, trials } = advise(text, true, made);
-  const detailed = advise(text, false);
-  const { answer, advice, check } = detailed;
+  const { answer, advice, check, trials } = advise(text, made);
   const [checked] = advice.claims!;
   const table = advice.step_table!;
   const others = advice.other_runs!;
@@ -124,11 +119,10 @@ describe('the fix of a classic queue beside an idle one', () => {
     expect([advice.migrations, advice.migration_guide]).toEqual([['q'], undefined]);
   });
 
-  test('has the same first screen with details, which only add their own runs to those of the cache', () => {
-    expect(detailed.screen).toBe(screen);
-    expect(detailed.trials).toBeGreaterThan(trials);
-    const resumed = advise(text, false, structuredClone(made));
-    expect([resumed.answer, resumed.trials]).toEqual([detailed.answer, detailed.trials - trials]);
+  test('is found again from the trials in the cache', () => {
+    const resumed = advise(text, structuredClone(made));
+    expect(trials).toBeGreaterThan(0);
+    expect([resumed.answer, resumed.trials]).toEqual([answer, 0]);
   });
 
   test.each<[string, Partial<Advice>]>([
@@ -146,11 +140,17 @@ describe('the fix of a classic queue beside an idle one', () => {
       { other_runs: { ...others, runs: others.runs.map((run) => ({ ...run, after: run.before })) } },
     ],
     ['claim: no run', forge({ runs: [] })],
-    ['claim: another setup', forge({ runs: [advice.compared_runs![0]!.before] })],
-    ['advice: wrong table', { one_run: { ...advice.comparison!, title: 'This run' } }],
+    ['claim: another setup', forge({ runs: [advice.step_table!.as_written] })],
     ...['advice: does not win', 'advice: unnamed trade-off'].map((kind): [string, Partial<Advice>] => [
       kind,
-      { compared_runs: advice.compared_runs!.map(({ before, after }) => ({ before: after, after: before })) },
+      {
+        other_runs: undefined,
+        step_table: {
+          ...advice.step_table!,
+          as_written: advice.step_table!.rows.at(-1)!.run!,
+          rows: [{ ...advice.step_table!.rows[0]!, run: advice.step_table!.as_written }],
+        },
+      },
     ]),
   ])('is refuted if it is forged: %s', (kind, fields) => {
     expect(check({ ...answer, do_this: { ...advice, ...fields } }).map((each) => each.kind)).toContain(kind);

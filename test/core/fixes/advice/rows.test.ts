@@ -26,7 +26,7 @@ function arrange(steps: readonly string[], hardening: readonly string[] = []) {
   const cure = { searcher, steps: steps.map(create), hardening: { steps: hardening.map(create) } };
   const { done, value } = arrangeRows({
     cure,
-    options: { omitsDetails: true },
+    options: {},
   } as unknown as CureContext).next();
   const rows = done === true ? value : [];
   expect(runs).toHaveLength(rows.length);

@@ -5,7 +5,7 @@ import { listGrownQueues, listMigrations } from '../../../../sim/core/fixes/advi
 import { growCluster, growQueue, splitsEvenly } from '../../../../sim/core/fixes/candidates/cluster-size.ts';
 import { type Edits, listChanges, listLines } from '../../../../sim/core/fixes/edits/edit.ts';
 import { reread } from '../../../../sim/core/fixes/edits/reread.ts';
-import { selectFixFaults, selectStepFaults } from '../../../../sim/core/faults/selections/fixes.ts';
+import { selectStepFaults } from '../../../../sim/core/faults/selections/fixes.ts';
 import { listEdits } from '../../../../sim/core/fixes/candidates/setting-edits.ts';
 import { listSites } from '../../../../sim/core/fixes/edits/sites.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
@@ -71,14 +71,14 @@ chaos: [{ at: 5s, ${fault} }]`);
 test('a new node bridges none of the partitions that test a fix', () => {
   const scenario = load('nodes: [a, b]');
   const { changes } = growCluster(scenario)!;
-  const partitions = [...selectStepFaults(scenario, ['a']), ...selectFixFaults(scenario, scenario, 'a')]
+  const partitions = selectStepFaults(scenario, ['a'])
     .flatMap(
       ({ listSteps }) => reread(scenario, [...changes, { path: 'chaos', value: listSteps(scenario) }]).chaos,
     )
     .map(({ action }) => action)
     .filter(({ verb }) => verb === 'partition' || verb === 'cut');
   const isolation = { verb: 'partition', groups: [['a'], ['b', 'node3']] };
-  expect(partitions).toEqual([isolation, isolation]);
+  expect(partitions).toEqual([isolation]);
 });
 
 test.each([

@@ -64,8 +64,8 @@ chaos: [{ at: 10500ms, kill_client: reader }]
 `,
   );
   const { out } = await perform(['run', file, '--json']);
-  const { do_this: advice, table } = (JSON.parse(out) as { answer: Answer }).answer;
-  expect(JSON.stringify([advice!.set, table])).not.toMatch(/prefetch|concurrency|count/);
+  const { do_this: advice } = (JSON.parse(out) as { answer: Answer }).answer;
+  expect(advice!.set!.join()).not.toMatch(/prefetch|concurrency|count/);
   expect(advice!.sentence).toMatch(/acknowledge or reject every delivery.*\(not tested\)/);
 });
 

@@ -4,15 +4,10 @@ import { findFix } from '../../../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import type { Answer } from '../../../../sim/core/analysis/result/answer.ts';
-import { formatScorecardCell } from '../../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
-import {
-  measureScorecard,
-  type ScorecardColumn,
-} from '../../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
+import { measureScorecard } from '../../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { describeVerdict } from '../../../../sim/core/document/answer.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { type Override, parseOverride } from '../../../../sim/core/scenario/settings/overrides.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
+import { listComparedRuns } from '../../../../bench/checker/compared-runs.ts';
 
 function advise(text: string): Answer {
   const [scenario] = parse(text);
@@ -35,21 +30,12 @@ chaos: [${chaos}]
 const CLASSIC = 'queues: [{ name: q, declare_on: n1 }]';
 const QUORUM = 'queues: [{ name: q, type: quorum, declare_on: n1 }]';
 
-test('a partition that ends unnoticed is no all-clear, and every figure is that of its reruns', () => {
+test('a partition that ends unnoticed is no all-clear', () => {
   const text = cluster(QUORUM, '{ at: 5s, partition: [n3], for: 2s }');
   const { gravity: rating, variations = [], do_this: advice } = advise(text);
   expect(rating).toBe('good');
   expect(variations.some(({ scorecard }) => scorecard.ends.includes('partitioned'))).toBe(true);
   expect(advice?.set?.join()).toContain('cluster_partition_handling');
-  const { columns, rows } = advice!.steps!;
-  const judged = variations.filter(({ seed }) => advice!.seeds!.includes(seed));
-  for (const { set, cells } of rows) {
-    const runs = judged.map(({ seed, command }) => {
-      const overrides = [...set.map(parseOverride), ...(JSON.parse(command) as Override[])];
-      return measureScorecard(simulate(loadText('setup.yaml', text, { overrides })[0]!, { seed }).result);
-    });
-    expect(cells).toEqual(columns.map((column) => formatScorecardCell(runs, column as ScorecardColumn)));
-  }
 });
 
 test('pause_minority never comes without replicas and client failover', () => {
@@ -89,7 +75,7 @@ chaos: [{ at: 12s, kill: n1 }]
 `);
   expect(answer.effects?.map(({ kind }) => kind)).toEqual(['duplicated', 'long_wait']);
   expect(describeVerdict(answer).text).toMatch(/^[^;]*\.$/);
-  expect(answer.do_this?.damage?.after.repeated).toBe(0);
+  expect(listComparedRuns(answer.do_this)[0]!.after.scorecard.duplicates).toBe(0);
   expect(answer.do_this?.set?.join()).not.toMatch(/count|concurrency/);
 });
 
@@ -123,7 +109,7 @@ test('an even split that leaves a majority of the replicas on one side is cured 
     `cluster_partition_handling: pause_minority\n${QUORUM}`,
     '{ at: 5s, partition: [[n1, n2], [n3, n4]], for: 30s }',
   ).replace('nodes: [n1, n2, n3]', 'nodes: [n1, n2, n3, n4]');
-  const { before, after } = advise(text).do_this!.compared_runs![0]!;
+  const { before, after } = listComparedRuns(advise(text).do_this)[0]!;
   expect(before.scorecard.outage.seconds).toBeGreaterThan(10);
   expect(after.scorecard.outage.seconds).toBeLessThan(2);
   expect(after.scorecard).toMatchObject({ lost: 0, refused: 0, ends: [] });
@@ -136,7 +122,7 @@ test('an even split of the replicas gets an odd number of nodes first', () => {
   )
     .replace('nodes: [n1, n2, n3]', 'nodes: [n1, n2, n3, n4]')
     .replace('type: quorum', 'type: quorum, arguments: { x-quorum-initial-group-size: 4 }');
-  expect(advise(text).do_this?.steps?.rows[1]?.name).toContain('5 nodes');
+  expect(advise(text).do_this?.step_table?.rows[0]?.changes.join()).toContain('node5');
 });
 
 test('a strategy that loses a race in one run does not hide the timeout that shortens the others', () => {
@@ -229,10 +215,11 @@ test('nothing but the standard setup joins a correction', () => {
 });
 
 test('a consumer that never recovers is brought back, although another one takes its work', () => {
-  const { set, steps } = advise(standby('via: n3, reconnect: never')).do_this!;
+  const { set, step_table: table } = advise(standby('via: n3, reconnect: never')).do_this!;
   expect(set).toContain('workloads.first.consume.reconnect=1s');
-  const column = steps!.columns.indexOf('not recovered');
-  expect([steps!.rows[0], steps!.rows.at(-1)].map((row) => row!.cells[column]?.value)).toEqual([1, 0]);
+  expect(
+    [table!.as_written, table!.rows.at(-1)!.run!].map(({ scorecard }) => scorecard.not_recovered),
+  ).toEqual([1, 0]);
 });
 
 test('a publisher whose confirms never come gets an outbox, and its cluster a strategy', () => {
@@ -269,7 +256,7 @@ test('a strategy that pauses a majority is replaced', () => {
 });
 
 test('a loss that persistent messages would leave in one run is cured, although the consumer is slow', () => {
-  const { steps } = advise(`name: transient
+  const { step_table: table } = advise(`name: transient
 rabbitmq: "3.10"
 nodes: [n1, n2, n3]
 cluster_partition_handling: pause_minority
@@ -279,9 +266,8 @@ workloads:
   - { name: depot, consume: { queue: q, via: [n1, n2, n3], prefetch: 10, processing_time: 200ms } }
 chaos: [{ at: 20s, kill: [n2, n3], for: 10s }]
 `).do_this!;
-  expect(steps!.columns[0]).toBe('lost');
-  expect(steps!.rows[0]!.cells[0]!.value).toBeGreaterThan(0);
-  expect(steps!.rows.at(-1)!.cells[0]!.value).toBe(0);
+  expect(table!.as_written.scorecard.lost).toBeGreaterThan(0);
+  expect(table!.rows.at(-1)!.run!.scorecard.lost).toBe(0);
 });
 
 const dropConfirms = (text: string): string => text.replace(', confirms: true', '');

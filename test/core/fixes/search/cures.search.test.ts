@@ -10,6 +10,7 @@ import { findGridFix, SurvivalCheck } from '../../../../sim/core/features/surviv
 import { listEarlierValues } from '../../../../sim/core/features/test/settings.ts';
 import type { RemedyOptions } from '../../../../sim/core/fixes/with-remedies.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { listComparedRuns } from '../../../../bench/checker/compared-runs.ts';
 
 function load(text: string) {
   return loadText('cure.yaml', `name: cure\n${text}`)[0]!;
@@ -77,7 +78,7 @@ workloads:
   - { name: oven, publish: { routing_key: loaves, rate: 500/s, stop: 60s, confirms: true, buffer: outbox } }
   - { name: van, consume: { queue: loaves, prefetch: 1, reconnect: never } }
 chaos: [{ at: 50s, restart: a, downtime: 1s }]`);
-  const { before, after } = advice.compared_runs![0]!;
+  const { before, after } = listComparedRuns(advice)[0]!;
   expect(listRows(advice)).toEqual(['cure reconnect']);
   expect(advice.coverage).toMatch(/^The search ran at 4 messages\/s/);
   expect(advice.first_step!.set).toContain('workloads.oven.publish.rate=4/s');
@@ -124,7 +125,7 @@ workloads:
 chaos: [{ at: 6s, restart: a, downtime: 1s }]`);
   const large = { ...simulate(scenario), events: 1_000_000 };
   const advice = adviseWithCommands(scenario, large, { goal: 'damage' }).result.answer.do_this!;
-  const { before, after } = advice.compared_runs![0]!;
+  const { before, after } = listComparedRuns(advice)[0]!;
   const { published } = large.result.messages;
   expect(listRows(advice)).toEqual(['cure persistent']);
   expect([advice.step_table!.as_written, before, after].map(({ scorecard }) => scorecard.lost)).toEqual([

@@ -45,7 +45,7 @@ chaos: [{ at: 5s, rolling_restart: [n2, n3], downtime: 2s, pause: 5s }, { at: 35
   expect(advice.set!.join()).not.toContain('ha-sync-mode');
   expect(advice.step_table!.rows[0]!.changes).toEqual(['policies.ha.definition.ha-sync-mode=automatic']);
   expect(advice.set).toContain('queues.q.type=quorum');
-  const [first, ...others] = advice.reasons!.map((step) => step.is_hardening);
+  const [first, ...others] = advice.step_table!.rows.map(({ role }) => role === 'optional');
   expect([first, new Set(others)]).toEqual([false, new Set([true])]);
   expect(advice.diff).toBeDefined();
 });

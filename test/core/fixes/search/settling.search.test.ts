@@ -5,6 +5,7 @@ import { AdviceAsker, applyAdvice, scoreSettling } from '../../../../bench/textb
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { countEvaded } from '../../../../sim/core/fixes/measures/run-metrics.ts';
+import { listRemains } from '../../../../sim/core/document/comparison.ts';
 
 const advise = (text: string) => new AdviceAsker().ask(`name: settling\n${text}`).result.answer.do_this!;
 
@@ -120,7 +121,8 @@ chaos: [{ at: 5s, partition: [n1], for: 20s }]`);
 
 test('a recovery that settle cuts off is not said to need a restart', () => {
   const setup = `${QUORUM}\ncluster_partition_handling: autoheal\nsettle: 1s`;
-  const remains = advise(cluster(setup, 'freeze: n1, for: 90s')).remains!.join(' ');
+  const advice = advise(cluster(setup, 'freeze: n1, for: 90s'));
+  const remains = [...listRemains(advice), ...advice.caveats!].join(' ');
   expect(remains).toContain('"settle"');
   expect(remains).not.toMatch(
     /freeze of .* leave (?:the cluster|a node|a queue)|seed(?: \d+)?\) can still leave/,

@@ -8,7 +8,6 @@ function advise(text: string) {
   const scenario = loadText('system.yaml', text, {})[0]!;
   const { result } = addRemedies(scenario, simulate(scenario), {
     goal: 'damage',
-    omitsDetails: true,
     variationsMax: 4,
   });
   const { set = [], step_table: table } = result.answer.do_this!;
@@ -109,7 +108,7 @@ chaos: [{ at: 20s, kubectl: rollout restart statefulset/mq }]
 `,
     {},
   )[0]!;
-  const { result } = addRemedies(scenario, simulate(scenario), { goal: 'damage', omitsDetails: true });
+  const { result } = addRemedies(scenario, simulate(scenario), { goal: 'damage' });
   expect(result.scorecard.not_recovered).toBe(0);
   expect(result.answer.do_this!.set).toContain('workloads.courier.consume.resubscribe=true');
 });
@@ -143,7 +142,7 @@ chaos: [{ at: 5s, kill: mq1, for: 5s }]
 
 test('a recovery only restarts the affected service, and its command runs the whole system', () => {
   const scenario = loadText('system.yaml', TWO_PIPELINES, {})[0]!;
-  const options = { goal: 'damage', omitsDetails: true, variationsMax: 0 } as const;
+  const options = { goal: 'damage', variationsMax: 0 } as const;
   const plan = addRemedies(scenario, simulate(scenario), options).result.answer.do_this!.first_step!;
   expect(plan.sentence).toBe('Restart "saw".');
   const overrides = plan.set.map((change) => change.split(/=(.*)/s, 2) as [string, string]);
@@ -171,7 +170,7 @@ chaos: [{ at: 8s, restart_client: store, grace: 5s, downtime: 15s }]
   const run = simulate(scenario);
   // Beyond this, the search settles for a reduction that lacks the main damage.
   expect(run.events).toBeGreaterThan(600_000);
-  const { result } = addRemedies(scenario, run, { goal: 'damage', omitsDetails: true });
+  const { result } = addRemedies(scenario, run, { goal: 'damage' });
   expect(result.answer.do_this!.sentence).toMatch(/set x-max-length of "samples" to .*dropped [\d,]+ → 0/);
 });
 

@@ -30,7 +30,7 @@ test('the outage alone has the same impact as the whole run, in less than half o
   );
   expect(short!.duration).toBeLessThan(long!.duration / 2);
   const unsent = /could not send \d+/;
-  expect(unsent.exec(short!.headline.sentence)![0]).toBe(unsent.exec(long!.headline.sentence)![0]);
+  expect(unsent.exec(short!.answer.sentence)![0]).toBe(unsent.exec(long!.answer.sentence)![0]);
 });
 
 test.each([

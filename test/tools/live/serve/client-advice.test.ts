@@ -47,7 +47,7 @@ test('a shop that publishes transient messages without confirms is advised to ch
 
 test('a shop that acknowledges automatically is warned about messages in progress', async () => {
   const {
-    verdict,
+    label,
     why,
     do_this: advice,
   } = await answerAfter(async (channel) => {
@@ -55,7 +55,7 @@ test('a shop that acknowledges automatically is warned about messages in progres
     channel.sendToQueue('orders', Buffer.from('a book'), { persistent: true });
     await got;
   });
-  expect(verdict).toBe('Nothing lost');
+  expect(label).toBe('Nothing lost');
   expect(why).toMatchInlineSnapshot(
     `"rabbit1 was killed. Consumer "shop" uses automatic acknowledgements, so the broker forgets each message as soon as it is sent. Any messages still being processed when the connection closed may be lost."`,
   );

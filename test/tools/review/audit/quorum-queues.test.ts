@@ -34,7 +34,7 @@ test.each([
       ['chaos', '[{ at: 1s, wipe_disk: mq1 }]'],
     ] as const;
     const [scenario] = loadText('a.yaml', (await init(root)).scenario, { overrides });
-    expect(simulate(scenario!).result.answer.lost).toBe(7);
+    expect(simulate(scenario!).result.scorecard.lost).toBe(7);
   },
 );
 

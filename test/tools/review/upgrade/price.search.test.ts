@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { isSafe } from '../../../../sim/tools/review/upgrade/answer.ts';
 import { kinds, upgraded } from './every-kind.ts';
 import { listUpgradeFindings } from '../../../../sim/tools/review/upgrade/findings.ts';
+import { formatObstacle } from '../../../../sim/tools/review/rules/index.ts';
 
 const usual = 'node by node, as above';
 const unmigrated = 'classic queues not migrated';
@@ -96,7 +97,7 @@ test.each([
   ['a pod', '{ kind: StatefulSet, replicas: 1 }', ''],
 ])('%s without peers gets planned downtime, and no advice for clusters', (_, nodes, policies) => {
   const lines = `${policies}cluster_partition_handling: autoheal\nqueues: [{ name: orders }]\n`;
-  const { answer, plan, steps } = upgraded(lines, '3.10', '4.3', [], nodes);
+  const { plan, steps } = upgraded(lines, '3.10', '4.3', [], nodes);
   const advice = [
     ...plan.obstacles.map(({ remedy }) => remedy),
     ...steps.flatMap(({ title, commands }) => [title, ...commands]),
@@ -105,5 +106,5 @@ test.each([
   expect(advice.join('\n')).not.toMatch(
     /mirror it|quorum|drain|rebalance|one at a time|node by node|at once/i,
   );
-  expect(answer.smaller_harms.join(' ')).toContain('cannot be upgraded without downtime');
+  expect(plan.obstacles.map(formatObstacle).join(' ')).toContain('cannot be upgraded without downtime');
 });

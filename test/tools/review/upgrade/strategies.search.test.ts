@@ -73,12 +73,11 @@ workloads:
   - { name: work, consume: { queue: orders, prefetch: 10 } }
 `;
   const nodes = `{ kind: StatefulSet, ${builder} }`;
-  const { answer, plan, steps, trial } = upgraded(lines, '3.13', '4.2', undefined, nodes);
+  const { plan, steps, trial } = upgraded(lines, '3.13', '4.2', undefined, nodes);
   expect(trial).toMatchObject({ works: true, confirmed_lost: 0, how: 'pod by pod' });
   expect(Object.values(trial!.served).map((times) => times.at(-1)?.rabbitmq)).toEqual(['4.2', '4.2', '4.2']);
   expect(plan.order).toEqual(['rabbitmq-2', 'rabbitmq-1', 'rabbitmq-0']);
   expect(steps.flatMap(({ commands }) => commands).join('\n')).toContain(command);
-  expect(answer.smaller_harms.join(' ')).toContain('Grow-then-shrink was not rehearsed');
 });
 
 test('pods can be left for a second cluster that fetches their messages by federation', () => {

@@ -218,6 +218,7 @@ function toProblemCause({ entry, steps }: TracedDamage, count: number | undefine
     rule,
     queues,
     ...(before && { decided_by: before }),
+    ...(entry.ended_at !== undefined && { ended_at: entry.ended_at }),
     ...(count !== undefined && { count }),
     ...(isMixed && { is_mixed: isMixed }),
     ...(lacksConfirms && { without_confirms: lacksConfirms }),

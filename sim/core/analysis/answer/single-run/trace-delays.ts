@@ -221,6 +221,7 @@ function stateDelay({ trace, ...delay }: Delay, shown: readonly ChainLink[]): Tr
       text: last.text,
       settings,
       ...(before && !before.fault && { decided_by: { text: before.text, settings: [] } }),
+      ...(last.ended_at !== undefined && { ended_at: last.ended_at }),
       faults: listKeyFaults(links),
       ...(isShown(last) && { in_chain: true }),
     },

@@ -43,7 +43,7 @@ describe('the price of a recommendation', () => {
   test('is stated if all configurations are equally bad', () => {
     const split = { ...runs('partitioned', 8), worst: 'partitioned' } as const;
     const answer = answerTo(cell('a', {}, split), cell('b', {}, split));
-    expect(answer).toMatchObject({ verdict: 'Alike', gravity: 'unsure' });
+    expect(answer).toMatchObject({ label: 'Alike', gravity: 'unsure' });
     expect(answer.sentence).toMatchInlineSnapshot(
       `"This scenario cannot tell the 2 configurations apart: nothing lost, ends partitioned in 8 of 8 runs."`,
     );
@@ -54,7 +54,7 @@ describe('the price of a recommendation', () => {
     expect(answerTo(quick, cell('patient', waits(26)))).toMatchObject({
       label: 'No clear winner',
       sentence: 'The 2 configurations differ only in outage (13 s to 26 s); nothing lost.',
-      smaller_harms: ['Prefer patient, which avoids the risk that a brief freeze partitions the cluster.'],
+      remarks: ['Prefer patient, which avoids the risk that a brief freeze partitions the cluster.'],
     });
   });
 
@@ -79,7 +79,7 @@ describe('ties', () => {
     ['a long wait that only one side ever has', waits(0.1), waits(15, 60, 15), 'Take'],
   ])('a difference of %s', (_, a, b, verdict) => {
     const answer = answerTo(cell('a', a), cell('b', b));
-    expect(answer.verdict).toBe(verdict);
+    expect(answer.label).toBe(verdict);
     expect(answer.table!.rows.some(({ cells }) => cells[0]!.mark === 'better')).toBe(verdict === 'Take');
   });
 
@@ -87,7 +87,7 @@ describe('ties', () => {
     const mirrored = cell('mirrored', waits(0.1), { liabilities: [MIRRORING] });
     const old = cell('old', waits(0.2));
     expect(answerTo(mirrored, old, lossy).sentence).toBe('Use old.');
-    expect(answerTo(mirrored, old, cell('new', waits(0.3), { series: 1 })).smaller_harms).toEqual([
+    expect(answerTo(mirrored, old, cell('new', waits(0.3), { series: 1 })).remarks).toEqual([
       'Prefer new, which runs a newer version and avoids classic queue mirroring (removed in RabbitMQ 4.0), unlike "mirrored".',
     ]);
   });
@@ -99,7 +99,7 @@ describe('ties', () => {
     const mirrored = cell('mirrored', {}, { liabilities: [...risks, MIRRORING] });
     expect(answerTo(alone, mirrored)).toMatchObject({
       label: 'No difference',
-      smaller_harms: [],
+      remarks: [],
       caveats: [],
     });
     expect(answerTo(alone, mirrored, lossy).sentence).toBe('Use mirrored.');
@@ -108,7 +108,7 @@ describe('ties', () => {
 
 test('a preference names the configurations that are just as safe', () => {
   const risky = cell('risky', {}, { liabilities: [MIRRORING] });
-  expect(answerTo(risky, cell('b'), cell('a')).smaller_harms).toEqual([
+  expect(answerTo(risky, cell('b'), cell('a')).remarks).toEqual([
     expect.stringMatching(/^Prefer a, .* So does "b"\.$/),
   ]);
 });
@@ -207,7 +207,7 @@ describe('runs that are not fine', () => {
 
   test('less work is no reason to recommend a configuration, nor its rival', () => {
     const answer = answerTo(cell('idle', { jobs: 500 }), cell('busy', { lost: 10 }));
-    expect(answer).toMatchObject({ verdict: 'Alike', label: 'No clear winner', do_this: null });
+    expect(answer).toMatchObject({ label: 'No clear winner', do_this: null });
     expect(answer.sentence).toContain('500 messages instead of 2,000');
   });
 

@@ -16,11 +16,11 @@ const hazard = 'hazards/HAZ-';
 test('rejected messages are reported as discarded, unless a dead-letter exchange takes them', () => {
   const file = `${hazard}68-refused-without-a-dead-letter-exchange`;
   expect(simulateAnswer(file)).toMatchObject({
-    verdict: 'Dropped',
+    label: 'Dropped',
     effects: [{ state: 'gone', reasons: ['rejected'], count: 50, of: 50 }],
   });
   expect(simulateAnswer(file, 1)).toMatchObject({
-    verdict: 'Parked',
+    label: 'Parked',
     effects: [{ state: 'parked', reasons: ['set_aside'], count: 50 }],
   });
 });

@@ -1,6 +1,7 @@
 // The headline is the worst thing that happened, and "Why" names the root cause of that effect.
 import { describe, expect, test } from 'vitest';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 const cluster = (version: string): string => `rabbitmq: "${version}"\nnodes: [oak, elm, ash]\n`;
 
@@ -109,10 +110,9 @@ chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
     expect(answer.sentence).toContain('"tower" got nacks');
     expect(answer.sentence).toContain(`${messages.duplicated} of 39 messages were processed more than once`);
     // Many duplicates come before a wait that ended.
-    expect(answer.damages!.at(-1)).toMatchObject({
-      kind: 'found_refused_by_another_queue',
-      in_chain: 'messages',
-    });
+    expect(listCauses(answer, 'duplicates')).toMatchObject([
+      { kind: 'found_refused_by_another_queue', in_chain: true },
+    ]);
     expect(stalls[0]!.cause).toContain('"north" is an unreplicated classic queue');
   });
 });
@@ -255,13 +255,13 @@ chaos: [{ at: 5.2s, ${fault} }]`).answer.caveats;
 
 describe('messages that are not lost are not called lost', () => {
   test('blocked by an alarm', () => {
-    const { answer, outcome, messages } = simulateResult(`${cluster('4.1')}
+    const { answer, scorecard } = simulateResult(`${cluster('4.1')}
 queues: [{ name: mails, type: quorum }]
 workloads: [{ name: site, publish: { routing_key: mails, rate: 10/s, stop: 40s, confirms: true } }]
 chaos: [{ at: 5s, fill_disk: ash }]`);
-    expect(answer).toMatchObject({ verdict: 'Not published', label: 'Blocked', lost: 0 });
-    expect(outcome.unconfirmed).toMatchObject({ lost: 0, blocked: messages.unconfirmed_lost });
-    expect([answer.sentence, outcome.sentence, ...answer.smaller_harms].join(' ')).not.toMatch(/lost/);
+    expect(answer).toMatchObject({ label: 'Blocked' });
+    expect(scorecard).toMatchObject({ lost: 0, unconfirmed: 0 });
+    expect(answer.sentence).not.toMatch(/lost/);
   });
 
   test('nacked by a full queue', () => {
@@ -269,7 +269,6 @@ chaos: [{ at: 5s, fill_disk: ash }]`);
 queues: [{ name: mails, arguments: { x-max-length: 5, x-overflow: reject-publish } }]
 workloads: [{ name: site, publish: { routing_key: mails, rate: 10/s, messages: 20, confirms: true } }]`);
     expect(answer).toMatchObject({
-      verdict: 'Lost unconfirmed',
       label: 'Nacked',
       lost: 0,
       sentence: '15 of 20 messages from publisher "site" were nacked.',

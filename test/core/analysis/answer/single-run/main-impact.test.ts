@@ -118,7 +118,7 @@ test('a quick failover is a success', () => {
     BOTH,
     '{ at: 8.1s, kill: oak }',
   );
-  expect(answer).toMatchObject({ label: 'Recovered', verdict: 'Refused', gravity: 'unsure' });
+  expect(answer).toMatchObject({ label: 'Recovered', gravity: 'unsure' });
   expect(lanes.damage).toContainEqual(
     expect.objectContaining({ name: 'never sent', total: scorecard.refused }),
   );
@@ -141,7 +141,7 @@ test.each([
     'confirms: true',
     `${failure}, requeue: false`,
   );
-  expect(answer.label ?? answer.verdict).toBe(label);
+  expect(answer.label).toBe(label);
   expect(falsify(/^/, 'Every healthy message was processed. ')).toEqual(found);
 });
 

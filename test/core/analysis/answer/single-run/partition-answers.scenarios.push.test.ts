@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../../../bench/textbook/draw.ts';
 import { checkWhy } from '../../../../../bench/textbook/score.ts';
 import { explainDeliveryCounts } from '../../../../../sim/core/analysis/words/delivery-counts.ts';
-import { tallyResult } from '../../../../../sim/core/analysis/answer/released-json/tally.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
@@ -109,7 +108,7 @@ workloads:
   - { name: printer, consume: { queue: tickets, prefetch: 1, processing_time: 1s } }
 chaos: [{ at: 3.5s, kill_client: printer }]`);
   expect(result.messages.duplicated).toBe(1);
-  expect(tallyResult(result).stated.duplicates).toBe(0);
+  expect(result.scorecard.duplicates).toBe(0);
   expect(explainDeliveryCounts(result)).toContain(
     'delivered 1 message more than once, and consumers processed none',
   );

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { findFix } from '../../../../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
+import { listComparedRuns } from '../../../../../bench/checker/compared-runs.ts';
 
 interface DescribedRun {
   readonly kind: string;
@@ -23,7 +24,7 @@ function describedRun(text: string): DescribedRun {
   const { result, causeSentences } = run;
   return {
     kind: result.headline.kind,
-    headline: result.headline.sentence,
+    headline: result.answer.sentence,
     causes: causeSentences,
     settings: (result.answer.chain?.links ?? []).flatMap(({ settings, timers = [] }) =>
       [...settings, ...timers].map(({ path }) => path),
@@ -32,7 +33,7 @@ function describedRun(text: string): DescribedRun {
       const { set, choice, sentence, coverage } = findFix(scenario!, run).result.answer.do_this!;
       return (choice?.set ?? set)?.join(' ') ?? `${sentence} ${coverage}`;
     },
-    findDamageLeft: () => findFix(scenario!, run).result.answer.do_this!.damage?.after,
+    findDamageLeft: () => listComparedRuns(findFix(scenario!, run).result.answer.do_this)[0]?.after.scorecard,
     notes: result.notes.map(({ sentence }) => sentence),
   };
 }
@@ -251,9 +252,9 @@ workloads:
 
 test('retries in the consumer avoid the default delivery limit, and slow ones are not called stuck', () => {
   const [scenario] = parse(`name: x\n${requeues(30)}`);
-  const { set, remains } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
+  const { set, caveats } = findFix(scenario!, simulate(scenario!)).result.answer.do_this!;
   expect(set).toEqual([expect.stringContaining('endpoint.consume.retry=')]);
-  expect(remains).toEqual([expect.stringContaining('could be made to its end')]);
+  expect(caveats).toEqual([expect.stringContaining('could be made to its end')]);
 });
 
 test('the default delivery limit of 4.0 drops messages after too many returns, and a dead-letter queue keeps them', () => {

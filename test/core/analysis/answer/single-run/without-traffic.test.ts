@@ -16,7 +16,7 @@ test.each([
   ],
 ])('%s', (keys, state, absent) => {
   const { answer, lanes } = run(keys);
-  expect(answer.verdict).toBe('No messages');
+  expect(answer.label).toBe('No messages');
   expect(lanes!.nodes).toMatchObject([
     { subject: 'mq2', periods: expect.arrayContaining([expect.objectContaining({ state })]) },
   ]);

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { formatOutcomeLine } from '../../../../../sim/core/analysis/words/outcome-csv.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 function tabulate(text: string, release = '4.2') {
   const { result, outcomes } = simulate(
@@ -104,8 +105,8 @@ test.each(['promotion', 'recovery'])('redeliveries that a %s flagged have that c
   const [scenario] = loadFile(`test/core/analysis/why/message-fates/witnesses/flagged-after-${event}.yaml`);
   const { result, outcomes } = simulate(scenario!);
   const cause = `flagged_after_${event}`;
-  expect(result.answer.damages).toMatchObject([
-    { outcome: 'redelivered', count: 6, kind: `found_${cause}`, substantial: true },
+  expect(listCauses(result.answer)).toMatchObject([
+    { outcome: 'redelivered', count: 6, kind: `found_${cause}` },
   ]);
   expect([...outcomes].filter((row) => row.cause === cause && row.redeliveries === 1)).toHaveLength(6);
 });

@@ -61,7 +61,7 @@ describe('a service that cannot publish its output', () => {
 test('a healthy chain states the messages that entered it, and no sum', () => {
   const result = runChain({});
   expect(result.answer.sentence).toMatch(/^All 10 messages were processed once at each stage/);
-  expect(result.headline.sentence).not.toContain('30');
+  expect(result.answer.sentence).not.toContain('30');
   expect(createJobTable(result).rows.map(({ consumer }) => consumer)).toEqual(['clerk', 'books', 'post']);
 });
 

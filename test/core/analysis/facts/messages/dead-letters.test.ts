@@ -161,7 +161,7 @@ workloads:
 settle: 5s
 `);
   expect(messages).toMatchObject({ delivered: 20, acked: 0, dropped_in_circles: 10 });
-  expect(answer.verdict).toBe('Dropped');
+  expect(answer.label).toBe('Dropped');
 });
 
 test('BRK-40: a message that reached its delivery limit does not return through a retry queue', () => {

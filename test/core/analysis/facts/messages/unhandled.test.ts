@@ -16,7 +16,7 @@ expect: { queues: { jobs: { dropped_after_return: 50 } } }
 `);
   expect(messages).toMatchObject({ delivered: 100, acked: 0, dropped_after_return: 50 });
   expect(failures).toEqual([]);
-  expect(answer.verdict).toBe('Dropped');
+  expect(answer.label).toBe('Dropped');
   expect(answer.chain?.links.at(-1)).toMatchObject({
     kind: 'copy_ended',
     settings: [{ path: 'queues.jobs.arguments.x-max-length' }, { key: 'x-overflow' }],
@@ -32,7 +32,7 @@ workloads:
 settle: 5s
 `);
   expect(messages.dropped_after_return).toBe(messages.published);
-  expect(answer.verdict).toBe('Dropped');
+  expect(answer.label).toBe('Dropped');
   expect(answer.why).toContain('expired (TTL)');
 });
 
@@ -110,7 +110,7 @@ workloads:
   - { name: shop, publish: { routing_key: mails, messages: 30, confirms: true } }
   - { name: mailer, consume: { queue: mails, processing_time: 5s, start: 1s, stop: 5m } }
 `);
-    expect(answer.verdict).toBe('Duplicated');
+    expect(answer.label).toBe('Duplicated');
     expect(answer.why).toMatchInlineSnapshot(
       `"A consumer of queue "mails" did not acknowledge its deliveries within consumer_timeout, so rabbit1 closed the channel and the messages were redelivered."`,
     );

@@ -44,13 +44,6 @@ describe('a window', () => {
     ]);
   });
 
-  test('covers the outcome only if it contains every affected message', () => {
-    const foreseen = (row: string) => simulateResult(crashLoop(row)).outcome.foreseen;
-    expect(foreseen('{ after: 1s, duplicated: "> 0" }')).toBe('expected');
-    expect(foreseen('{ after: 15s, duplicated: "> 0" }')).toBe('unmentioned');
-    expect(foreseen('{ after: 15s, duplicated: 0 }')).toBe('ruled_out');
-  });
-
   test('fails if the run ends before it starts', () => {
     const row = parse(`name: window\n${crashLoop('{ after: 15s, lost: 0 }')}`)[0]!.expect!.series![0]!;
     const nothing = { lost: [], duplicates: [], duplicated: [], redelivered: [], unconfirmed: [] };

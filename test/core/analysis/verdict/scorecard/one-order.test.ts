@@ -109,11 +109,12 @@ test('whoever picks the worse of two runs picks the same one', () => {
 
 test('whoever allows for noise may see a draw, but never calls the clearly worse run better', () => {
   const store = ({ scorecard }: RunResult) => ({ figures: {}, scorecard: storeScorecard(scorecard) });
+  const pair = (result: RunResult) => ({ ...result, ranked: rankRun(result) });
   let decided = 0;
   fc.assert(
     fc.property(pairs, ([a, b]) => {
       const [worse, better] = compare(a, b) > 0 ? [a, b] : [b, a];
-      const verdict = ['better', 'alike', 'worse'][Math.sign(comparePair(worse, better)) + 1];
+      const verdict = ['better', 'alike', 'worse'][Math.sign(comparePair(pair(worse), pair(better))) + 1];
       expect(compareOutcomes(summariseResult(worse), summariseResult(better))).toBe(verdict);
       if (!isClear(a, b)) return;
       expect(verdict).not.toBe('better');

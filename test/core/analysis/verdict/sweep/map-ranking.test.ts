@@ -93,9 +93,7 @@ test.each([
     worst: null,
     mapped: { map, contenders: cells },
   });
-  expect(answer.smaller_harms).toEqual([
-    expect.stringMatching(`"lucky" looks better.*a ${word} net_ticktime`),
-  ]);
+  expect(answer.remarks).toEqual([expect.stringMatching(`"lucky" looks better.*a ${word} net_ticktime`)]);
 });
 
 test.each([

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { simulateResult } from '../../../../language/one-run.ts';
 
 test('a message that two queues duplicate counts as one message', () => {
-  const { messages, outcome } = simulateResult(`
+  const { messages, answer } = simulateResult(`
 nodes: [rabbit1]
 exchanges: [{ name: news, type: fanout }]
 queues: [{ name: left }, { name: right }]
@@ -14,7 +14,7 @@ workloads:
 chaos: [{ at: 1500ms, kill_client: reader }]
 `);
   expect(messages.duplicated).toBe(6);
-  expect(outcome).toMatchObject({ kind: 'duplicated', messages: 3, of: 3, duplicated: 3 });
+  expect(answer.sentence).not.toMatch(/\b6\b/);
 });
 
 test('a step is not blamed for messages that were lost in the same way without it', () => {

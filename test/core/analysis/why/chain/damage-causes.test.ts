@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 import { listClaims } from '../../../../../sim/core/analysis/why/index.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 const run = (version: string, text: string) =>
   simulateResult(`rabbitmq: "${version}"\nnodes: [oak, elm, ash]\n${text}`);
@@ -139,7 +140,7 @@ workloads:
 chaos: [{ at: 2s, partition: [oak] }]
 settle: 90s`,
     );
-    expect(answer.damages!.filter(({ kind }) => kind === 'found_both_led')).toHaveLength(1);
+    expect(listCauses(answer).filter(({ kind }) => kind === 'found_both_led')).toHaveLength(1);
   });
 });
 
@@ -158,12 +159,12 @@ chaos: [{ at: 5s, restart_client: clerk, downtime: 1s },
     const { answer } = result;
     expect(listClaims(result, [])[0]!.measure(result)).toBe(6);
     expect(listKinds(answer)).toEqual(['fault_began', 'found_channel_lost']);
-    expect(answer.damages!.at(-1)).toMatchObject({ outcome: 'redelivered', in_chain: 'cause' });
+    expect(listCauses(answer, 'redelivered')).toMatchObject([{ in_chain: true }]);
   });
 
   test('are not all put down to one of two faults', () => {
     const { answer } = deploy('{ at: 12s, crash: clerk, for: 3s }');
-    expect(answer.damages!.at(-1)).toMatchObject({ outcome: 'redelivered', in_chain: 'some' });
+    expect(listCauses(answer, 'redelivered').map(({ in_chain: inChain }) => inChain)).toEqual([undefined]);
   });
 });
 
@@ -174,9 +175,9 @@ describe('poison messages', () => {
       `queues: [{ name: jobs }]
 workloads: [${TILL}, { name: clerk, consume: { queue: jobs, prefetch: 3, processing_time: 100ms, poison: 10%, refuse_with: crash } }]`,
     );
-    expect(answer.damages!.slice(0, 2)).toMatchObject([
-      { outcome: 'stuck', kind: 'found_channel_lost', in_chain: 'messages' },
-      { outcome: 'circling', in_chain: 'messages' },
+    expect(listCauses(answer).slice(0, 2)).toMatchObject([
+      { outcome: 'stuck', kind: 'found_channel_lost', in_chain: true },
+      { outcome: 'circling', in_chain: true },
     ]);
   });
 
@@ -213,7 +214,7 @@ workloads:
   - { name: clerk, consume: { queue: jobs, via: ash } }
 chaos: [{ at: 8s, kill: oak, for: 2s }]`,
   );
-  expect(answer.damages!.map(({ kind }) => kind)).toMatchInlineSnapshot(`
+  expect(listCauses(answer).map(({ kind }) => kind)).toMatchInlineSnapshot(`
     [
       "found_queue_expired",
       "found_unbound",

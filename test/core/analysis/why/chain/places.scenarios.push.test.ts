@@ -3,10 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { checkPlaces, checkShare } from '../../../../../bench/checker/check-chain.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
-import type { ProblemCause, RunProblem } from '../../../../../sim/core/analysis/result/problems.ts';
+import type {
+  ProblemCause,
+  ProblemKind,
+  RunProblem,
+} from '../../../../../sim/core/analysis/result/problems.ts';
 import { isLongWait, isSystem } from '../../../../../sim/core/analysis/result/service-tree.ts';
 import { arrangeWhy, type WhyAnswer } from '../../../../../sim/core/analysis/words/why-blocks.ts';
 import { formatBlock } from '../../../../../sim/core/analysis/words/worded-advice.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 /** The blocks of "Why" beside that of the chain, each on one line. */
 function listEntries(answer: WhyAnswer, inSystem: boolean, most = 5): readonly string[] {
@@ -37,7 +42,7 @@ chaos: [{ at: 2s, restart: elm }]`);
     expect(answer.chain!.share).toMatchObject({ messages: 20, of: 20 });
     expect(answer.why).toContain('"bills"');
     expect(entries).toEqual([expect.stringMatching(/^20 messages for "mailer" were lost: .*"mails"/)]);
-    expect(checkPlaces({ ...answer, damages: answer.damages!.slice(1) }, services)).toHaveLength(1);
+    expect(checkPlaces({ ...answer, problems: answer.problems!.slice(1) }, services)).toHaveLength(1);
   });
 
   test('one queue causes the nacks, and another holds up the connection', () => {
@@ -53,7 +58,7 @@ workloads:
 chaos:
   - { at: 1s, partition: [elm], for: 30s }
   - { at: 20s, kill: elm, for: 15s }`);
-    const findText = (outcome: string) => answer.damages!.find((each) => each.outcome === outcome)?.text;
+    const findText = (kind: ProblemKind) => listCauses(answer, kind)[0]?.text;
     expect(findText('nacked')).toMatch(/^Queue "mails" exists only on ash/);
     expect(findText('unconfirmed')).toMatch(/^Queue "bills" held a connection in flow control/);
   });
@@ -130,8 +135,9 @@ chaos: [{ at: 5.5s, kill: oak, for: 15s }]`);
   - { name: meter, publish: { routing_key: fares, via: ash, rate: 1/s, stop: 40s, confirms: true } }
   - { name: cashier, consume: { queue: fares, via: oak } }
 chaos: [{ at: 5.5s, partition: [ash], for: 20s }]`);
-    expect(answer.delays).toMatchObject([{ outcome: 'waited', clients: ['meter', 'cashier'] }]);
-    expect(answer.delays![0]!.seconds).toBeGreaterThan(19);
+    const wait = answer.problems!.find(({ key }) => key === 'wait:meter')!;
+    expect(wait.causes).toHaveLength(1);
+    expect(wait.size).toBeGreaterThan(19);
   });
 
   test('a wait that only follows from that of the publisher has no entry', () => {
@@ -146,7 +152,7 @@ workloads:
   - { name: mailer, consume: { queue: mails, via: ash } }
 chaos: [{ at: 3s, partition: [elm], for: 25s }]`);
     expect(services!.nodes.filter(({ wait }) => isLongWait(wait))).toHaveLength(3);
-    expect(answer.delays ?? []).toEqual([]);
+    expect(listCauses(answer, 'wait')).toEqual([]);
   });
 });
 
@@ -206,7 +212,7 @@ workloads:
   - { name: biller, consume: { queue: bills, prefetch: 1, processing_time: 1s, requeue: true } }
 chaos: [{ at: 5s, dependency_down: biller, for: ${seconds}s }]
 expect: { availability: { end_to_end_latency_max: "<= 10" } }`);
-    expect(answer.delays).toMatchObject([{ outcome: 'late', kind }]);
+    expect(listCauses(answer, 'late')).toMatchObject([{ kind }]);
   });
 
   test.each(['till', 'kiosk'])(
@@ -222,7 +228,7 @@ workloads:
   - { name: biller, consume: { queue: bills, via: elm } }
 chaos: [{ at: 5.5s, freeze: oak, for: 25s }]
 expect: { availability: { end_to_end_latency_max: "<= 10" } }`);
-      expect(answer.delays).toMatchObject([{ outcome: 'late', text: expect.stringContaining(`"${held}"`) }]);
+      expect(listCauses(answer, 'late')).toMatchObject([{ text: expect.stringContaining(`"${held}"`) }]);
     },
   );
 
@@ -233,10 +239,8 @@ workloads:
   - { name: till, publish: { exchange: sales, rate: 1/s, start: 2s, stop: 2m, confirms: true } }
   - { name: clerk, consume: { client: java, queue: inbox, heartbeat: 20s, reconnect: 1s, declare: { exclusive: true }, bind: [{ exchange: sales }] } }
 chaos: [{ at: 10s, partition: [[clerk], [elm]], for: 45s }]`);
-    expect(answer.delays).toMatchObject([
+    expect(listCauses(answer, 'not_recovered')).toMatchObject([
       {
-        outcome: 'not_recovered',
-        reconnected: true,
         kind: 'wait_no_reopen',
         text: expect.stringContaining('405'),
       },
@@ -254,7 +258,7 @@ workloads:
   - { name: biller, count: 3, consume: { queue: bills, prefetch: ${prefetch}, processing_time: 5s } }
 chaos: [{ at: 4s, restart: elm }]
 expect: { availability: { end_to_end_latency_max: "<= 30" } }`);
-    expect(answer.delays).toMatchObject([{ outcome: 'late', clients: ['biller'], kind }]);
+    expect(listCauses(answer, 'late')).toMatchObject([{ service: 'biller', kind }]);
   });
 
   test('lateness gets its cause in a run without any other damage', () => {
@@ -264,7 +268,7 @@ workloads:
   - { name: till, publish: { routing_key: bills, via: elm, rate: 4/s, stop: 50s, confirms: true } }
   - { name: biller, consume: { queue: bills, via: oak, prefetch: 1 } }
 chaos: [{ at: 2s, delay: { between: [elm, oak], latency: 400ms }, for: 35s }]`);
-    expect(answer.delays).toMatchObject([{ outcome: 'late', kind: 'wait_slow_link' }]);
+    expect(listCauses(answer, 'late')).toMatchObject([{ kind: 'wait_slow_link' }]);
   });
 });
 
@@ -291,7 +295,7 @@ workloads: [{ name: till, publish: { exchange: amq.fanout, via: elm, messages: 2
 }
 
 describe('with many services', () => {
-  test('all that a fault made late count as late, and those without a cause are counted', () => {
+  test('all that a fault made late count as late', () => {
     const { answer, services } = run(`${writeFanOut(
       23,
       () => '',
@@ -299,8 +303,7 @@ describe('with many services', () => {
     )}
 chaos: [{ at: 1s, delay: { between: [elm, oak], latency: 400ms }, for: 35s }]`);
     expect(services!.nodes.filter(({ lateness }) => lateness?.substantial)).toHaveLength(23);
-    expect(answer.delays!.flatMap(({ clients }) => clients)).toHaveLength(20);
-    expect(answer.delays_omitted).toBe(3);
+    expect(answer.problems!.filter(({ kind }) => kind === 'late')).toHaveLength(23);
   });
 
   test('the least lateness comes first if an expectation fails on it', () => {
@@ -313,14 +316,14 @@ expect: { workloads: { c0: { end_to_end_latency_max: "<= 1" } } }`);
     expect(entries[0]).toMatch(/^"c0".* ran up to/);
   });
 
-  test('the least damage comes first if an expectation fails on it', () => {
+  test('the least damage is marked if an expectation fails on it', () => {
     const { answer } = run(`${writeFanOut(
       2,
       (nth) => `x-max-length: ${1 + nth * 17}`,
       () => 'start: 3s',
     )}
 expect: { workloads: { c1: { unprocessed: 0 } } }`);
-    expect(answer.damages![0]!.services).toMatchObject([{ name: 'c1', count: 2, fails: true }]);
+    expect(answer.problems!.filter(({ fails }) => fails)).toMatchObject([{ service: 'c1', size: 2 }]);
   });
 });
 
@@ -420,7 +423,7 @@ workloads:
   - { name: slow, consume: { queue: bills, prefetch: 10, processing_time: 4s } }
   - { name: fast, consume: { queue: bills, prefetch: 10, processing_time: 10ms, start: 1s } }
 expect: { availability: { end_to_end_latency_max: "<= 5" } }`);
-    expect(answer.delays).toMatchObject([{ clients: ['slow'], kind }]);
-    expect(lanes!.until).toBeGreaterThan(answer.delays![0]!.seconds!);
+    expect(listCauses(answer, 'late')).toMatchObject([{ kind }]);
+    expect(lanes!.until).toBeGreaterThan(answer.problems!.find((each) => each.kind === 'late')!.size);
   },
 );

@@ -5,6 +5,7 @@ import type { DividedWait } from '../../../../../sim/core/analysis/result/wait-p
 import { describeWaitParts } from '../../../../../sim/core/analysis/words/wait-lines.ts';
 import { describeWhy } from '../../../../../sim/core/document/why.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 const findWait = ({ answer }: RunResult, workload: string): DividedWait =>
   answer.waits!.find(({ workloads }) => workloads.includes(workload))!;
@@ -240,8 +241,8 @@ chaos: [{ at: 30s, power_off: oak, for: 3m }]`);
   });
 
   test('run late by the deliveries that the silent node held', () => {
-    expect(result.answer.delays).toContainEqual(
-      expect.objectContaining({ outcome: 'late', clients: ['packer'], kind: 'found_heldDeliveries' }),
+    expect(listCauses(result.answer)).toContainEqual(
+      expect.objectContaining({ outcome: 'late', service: 'packer', kind: 'found_heldDeliveries' }),
     );
   });
 });

@@ -6,6 +6,7 @@ import { describeOutcome } from '../../../../../sim/core/document/run-answer.ts'
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 /** The answer, which the checker has verified, its key links, and its first screen on one line. */
 function explain(text: string) {
@@ -15,21 +16,28 @@ function explain(text: string) {
   expect(checkAnswer(answer, recording)).toEqual([]);
   const links = answer.chain?.links.filter(({ key }) => key) ?? [];
   const screen = renderTerminal(describeOutcome(result)).replaceAll(/\s+/g, ' ');
-  return { ...answer, result, links, kinds: links.map(({ kind }) => kind), screen };
+  return {
+    ...answer,
+    result,
+    causes: listCauses(answer),
+    links,
+    kinds: links.map(({ kind }) => kind),
+    screen,
+  };
 }
 
 describe('an obstacle that has ended', () => {
   test.each(['kill: oak', 'kill: [oak, elm]'])(
     'is not blamed for the backlog that a stream reader skipped after %s',
     (fault) => {
-      const { damages, screen } = explain(`rabbitmq: "4.2"
+      const { causes, screen } = explain(`rabbitmq: "4.2"
 nodes: [oak, elm, ash]
 queues: [{ name: scans, type: stream, declare_on: oak }]
 workloads:
   - { name: gate, publish: { routing_key: scans, via: ash, rate: 4/s, stop: 15s, confirms: true } }
   - { name: tally, consume: { queue: scans, via: [oak, ash], prefetch: 2, processing_time: 1s, heartbeat: 5s } }
 chaos: [{ at: 20s, ${fault}, for: 15s }]`);
-      expect(damages!.filter(({ outcome }) => outcome === 'stuck')).toMatchObject([
+      expect(causes.filter(({ outcome }) => outcome === 'stuck')).toMatchObject([
         { kind: 'found_began_behind', settings: [{ key: 'track_offset', value: 'false' }] },
       ]);
       expect(screen).not.toMatch(/lost quorum|lost track/);
@@ -100,14 +108,14 @@ chaos: [{ at: 1s, rabbitmqctl: 'set_policy ha scans ''${policy}''' }, { at: 5s, 
   });
 
   test('the 404 that closed the channel of a consumer', () => {
-    const { damages } = explain(`rabbitmq: "3.8"
+    const { causes } = explain(`rabbitmq: "3.8"
 nodes: [oak, elm]
 queues: [{ name: scans, declare_on: oak }]
 workloads:
   - { name: gate, publish: { routing_key: scans, via: elm, rate: 1/s, stop: 60s } }
   - { name: tally, consume: { client: java, queue: scans, via: [oak, elm] } }
 chaos: [{ at: 10s, kill: oak, for: 15s }]`);
-    expect(damages!.find(({ outcome }) => outcome === 'stuck')!.decided_by!.text).toMatch(/404 .*home node/);
+    expect(causes.find(({ outcome }) => outcome === 'stuck')!.decided_by!.text).toMatch(/404 .*home node/);
   });
 
   test('the deadlock of OrderedReady', () => {
@@ -152,14 +160,16 @@ bindings: [{ source: bus, destination: scans }, { source: bus, destination: bill
 `;
 
 test('each fault that destroyed messages is named', () => {
-  const { damages, screen } = explain(`rabbitmq: "4.2"
+  const { causes, screen } = explain(`rabbitmq: "4.2"
 ${FAN_OUT}queues: [{ name: scans, declare_on: elm }, { name: bills, declare_on: oak }]
 workloads:
   - { name: gate, publish: { exchange: bus, via: oak, rate: 4/s, stop: 25s, confirms: true } }
   - { name: tally, consume: { queue: scans, via: oak, start: 45s } }
   - { name: clerk, consume: { queue: bills, via: oak, retry: { attempts: 2, delay: 50ms } } }
 chaos: [{ at: 4s, dependency_down: clerk, for: 9s }, { at: 25s, power_off: elm, for: 10s }]`);
-  const faults = damages!.flatMap(({ outcome, faults: own = [] }) => own.map(({ time }) => [outcome, time]));
+  const faults = causes
+    .filter(({ outcome }) => outcome === 'lost' || outcome === 'dropped')
+    .flatMap(({ outcome, faults: own }) => own.map(({ time }) => [outcome, time]));
   expect(faults).toEqual([
     ['lost', 25],
     ['dropped', 4],
@@ -170,14 +180,14 @@ chaos: [{ at: 4s, dependency_down: clerk, for: 9s }, { at: 25s, power_off: elm, 
 });
 
 test('two faults that destroy messages in the same way are both named, also if they share a line', () => {
-  const { damages } = explain(`rabbitmq: "4.2"
+  const { causes } = explain(`rabbitmq: "4.2"
 nodes: [oak, elm, ash]
 queues: [{ name: scans, declare_on: elm }]
 workloads:
   - { name: gate, publish: { routing_key: scans, via: oak, rate: 1/s, stop: 25s, persistent: false, confirms: true } }
   - { name: tally, consume: { queue: scans, via: oak, start: 50s } }
 chaos: [{ at: 10s, kill: elm, for: 2s }, { at: 30s, kill: [elm, ash], for: 2s }]`);
-  const { faults } = damages!.find(({ outcome }) => outcome === 'lost')!;
+  const { faults } = causes.find(({ outcome }) => outcome === 'lost')!;
   expect(faults!.map(({ time }) => time)).toEqual([10, 30]);
 });
 
@@ -195,7 +205,7 @@ chaos: [{ at: 10s, kill: door, for: 12s }, { at: 30s, power_off: oak, for: 30s }
 });
 
 test('messages are stuck because their consumer gave up, whatever a partition did afterwards', () => {
-  const { columns, damages } = explain(`rabbitmq: "3.13"
+  const { columns, causes } = explain(`rabbitmq: "3.13"
 nodes: [oak, elm, ash]
 net_ticktime: 8s
 cluster_partition_handling: pause_minority
@@ -206,7 +216,7 @@ workloads:
   - { name: tally, consume: { client: symfony, queue: scans, via: elm } }
 chaos: [{ at: 5s, partition: [oak], for: 40s }]`);
   const gaveUp = { kind: 'client_stopped', actor: 'tally' };
-  expect(damages!.find(({ outcome }) => outcome === 'stuck')).toMatchObject(gaveUp);
+  expect(causes.find(({ outcome }) => outcome === 'stuck')).toMatchObject(gaveUp);
   expect(columns!.filter(({ column }) => column !== 'lost')).toMatchObject([
     { column: 'stuck', cause: gaveUp },
     { column: 'outage', cause: gaveUp },
@@ -228,7 +238,7 @@ chaos:
 });
 
 test('nacked outputs outside the chain name the delivery limit that dropped their input', () => {
-  const { damages, screen } = explain(`rabbitmq: "4.2"
+  const { causes, screen } = explain(`rabbitmq: "4.2"
 nodes: [oak, elm, ash]
 queues: [{ name: scans, type: quorum, declare_on: oak }, { name: totals, type: classic, declare_on: ash }]
 workloads:
@@ -236,7 +246,7 @@ workloads:
   - { name: tally, service: { queue: scans, via: oak, prefetch: 10, publish: { routing_key: totals, confirms: true, persistent: false } } }
   - { name: clerk, consume: { queue: totals, via: elm, prefetch: 1, processing_time: 2s } }
 chaos: [{ at: 15s, kill: ash, for: 3s }]`);
-  expect(damages!.find(({ kind }) => kind === 'found_home_refused')).not.toHaveProperty('in_chain');
+  expect(causes.find(({ kind }) => kind === 'found_home_refused')).not.toHaveProperty('in_chain');
   expect(screen).toMatch(
     /nacked these messages\. [^:]+ until queue "scans" dropped it at its delivery limit/,
   );
@@ -275,7 +285,7 @@ chaos: [{ at: 10s, partition: [oak], for: 90s }]`);
 });
 
 test('a requeue loop makes its service late, and all rows count its repeats', () => {
-  const { delays, screen } = explain(`rabbitmq: "4.2"
+  const { causes, screen } = explain(`rabbitmq: "4.2"
 ${FAN_OUT}queues: [{ name: intake, type: quorum, declare_on: oak, arguments: { x-quorum-initial-group-size: 1 } }, { name: scans, declare_on: elm }, { name: bills, declare_on: oak }]
 workloads:
   - { name: gate, publish: { routing_key: intake, via: oak, rate: 1/s, stop: 70s, confirms: true } }
@@ -283,8 +293,8 @@ workloads:
   - { name: tally, consume: { queue: scans, via: oak } }
   - { name: clerk, consume: { queue: bills, via: oak } }
 chaos: [{ at: 5s, kill: elm, for: 60s }]`);
-  expect(delays!.find(({ outcome }) => outcome === 'late')).toMatchObject({
-    clients: ['sorter'],
+  expect(causes.find(({ outcome }) => outcome === 'late')).toMatchObject({
+    service: 'sorter',
     kind: 'found_repeated_work',
   });
   expect(screen).toMatch(/sorter [^"]+ \d+ repeats.* clerk [^"]+ \d+ repeats/);

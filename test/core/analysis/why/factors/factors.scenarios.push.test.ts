@@ -4,6 +4,7 @@ import { brokerFactors } from '../../../../../sim/core/analysis/why/factors/of-b
 import { consumerFactors } from '../../../../../sim/core/analysis/why/factors/of-consumers.ts';
 import { publisherFactors } from '../../../../../sim/core/analysis/why/factors/of-publishers.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 const DEFAULTS = {
   version: '4.2',
@@ -172,6 +173,6 @@ workloads:
   - { name: chart, consume: { protocol: mqtt, topic: heat, clean_session: ${isClean} } }
 chaos: [{ at: 3s, restart_client: chart }]`);
   const [clean, persistent] = [restart(true), restart(false)];
-  expect(clean.answer.damages!.map(({ kind }) => kind)).toEqual(['found_unroutable', 'found_lost']);
+  expect(listCauses(clean.answer).map(({ kind }) => kind)).toEqual(['found_unroutable', 'found_lost']);
   expect(persistent.scorecard).toMatchObject({ lost: 0, unroutable: clean.scorecard.unroutable });
 });

@@ -55,7 +55,7 @@ chaos:
   - { at: 20s, power_off: rabbit1 }
   - { at: 30s, start: rabbit1 }
 `);
-  expect(result.outcome.kind).toBe('lost_from_queue');
+  expect(result.scorecard.lost).toBeGreaterThan(0);
   expect(result.messages.confirmed_lost).toBe(0);
   expect(result.messages.lost_from_queue).toBeGreaterThan(0);
   expect(result.notes).toContainEqual(
@@ -83,8 +83,8 @@ ${more}`).result;
   test.each(['exclusive: true', 'exclusive: true, auto_delete: true'])(
     'an exclusive queue loses no message when its client leaves in order (%s)',
     (declare) => {
-      const { outcome, messages, by_queue: byQueue, notes } = screen(declare);
-      expect(outcome.kind).toBe('nothing_lost');
+      const { headline, messages, by_queue: byQueue, notes } = screen(declare);
+      expect(headline.kind).toBe('nothing_lost');
       expect(notes).toEqual([]);
       expect(messages.lost_from_queue).toBe(0);
       expect(messages.purged).toBeGreaterThan(40);
@@ -94,8 +94,8 @@ ${more}`).result;
   );
 
   test('an exclusive queue loses its messages when its client is killed', () => {
-    const { outcome, notes } = screen('exclusive: true', 'chaos: [{ at: 15s, kill_client: screen }]');
-    expect(outcome.kind).toBe('lost_from_queue');
+    const { messages, notes } = screen('exclusive: true', 'chaos: [{ at: 15s, kill_client: screen }]');
+    expect(messages.lost_from_queue).toBeGreaterThan(0);
     expect(notes[0]!.sentence).toMatch(
       /"screen" is exclusive, so it was deleted when its owner's connection closed \(HAZ-24\)/,
     );

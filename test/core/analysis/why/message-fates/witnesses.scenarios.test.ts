@@ -6,6 +6,7 @@ import { loadFile } from '../../../../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../../../../sim/core/scenario/model.ts';
 import { getHazard, getRule, listValidVersions } from '../../../../../sim/model/catalog/rules/registry.ts';
 import { WITNESSES } from '../../../../../bench/checker/witness-table.ts';
+import { listCauses } from '../../problem-causes.ts';
 
 /** Some causes need a race. Other seeds are only run if the scenario's own seed misses it. */
 const SEEDS_MAX = 30;
@@ -22,11 +23,11 @@ const citationsByRun = new Map<string, readonly Citation[]>();
 /** The causes of unroutable and merely flagged messages only appear in "Why". */
 function listCitations(scenario: Scenario, seed: number): readonly Citation[] {
   const { causes, result } = simulate(scenario, { seed });
-  const links = [...(result.answer.chain?.links ?? []), ...(result.answer.damages ?? [])];
+  const links = [...(result.answer.chain?.links ?? []), ...listCauses(result.answer)];
   const version = result.rabbitmq;
   return [
     ...causes.map(({ kind, rule, hazard }) => ({ kind, rule, hazard, version })),
-    ...links.map(({ kind, rule }) => ({ kind: kind.replace(/^found_/, ''), rule, hazard: '', version })),
+    ...links.map(({ kind, rule = '' }) => ({ kind: kind.replace(/^found_/, ''), rule, hazard: '', version })),
   ];
 }
 

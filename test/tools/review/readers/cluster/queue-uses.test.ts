@@ -83,7 +83,7 @@ test.each([
     simulate(loadText('own.yaml', text.replaceAll('120s', '25s'), { overrides: [['chaos', chaos]] })[0]!)
       .result;
   expect(run('[]').verdict).toBe('passed');
-  expect(run('[{ at: 20s, wipe_disk: a }]').answer.lost).toBe(held);
+  expect(run('[{ at: 20s, wipe_disk: a }]').scorecard.lost).toBe(held);
 });
 
 test('the first scenario runs until the cluster is quiet', () => {

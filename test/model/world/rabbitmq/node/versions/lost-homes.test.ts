@@ -22,7 +22,6 @@ ${chaos}settle: 5s
   test('a queue that was deleted while its node was away is erased when the node boots', () => {
     const result = run('  - { at: 9s, start: rabbit1 }\n');
     expect(result.causes).toMatchObject([cause]);
-    expect(result.remedies ?? []).toEqual([]);
   });
 
   test('a queue that was deleted while its node was away is lost even if the node never boots', () => {

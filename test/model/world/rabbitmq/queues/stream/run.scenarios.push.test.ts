@@ -207,5 +207,5 @@ test.for([
   });
   expect(result.messages.delivered).toBe(delivered);
   expect(result.causes).toMatchObject(causes);
-  expect(result.answer.lost).toBe(10 - delivered);
+  expect(result.work.gone).toBe(10 - delivered);
 });

@@ -5,10 +5,12 @@ import { type CaseReport, testReport } from '../../../../sim/core/features/test/
 import { listRemarks } from '../../../../sim/core/features/test/wording.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 
-const released = testReport.parse(JSON.parse(readFileSync('test/app/cli/released/test-report.json', 'utf8')));
+const released = JSON.parse(readFileSync('test/app/cli/released/test-report.json', 'utf8')) as {
+  files: { cases: { runs: { seed: number; figures: object }[] }[] }[];
+};
 const file = released.files[0]!;
 
-async function load(fields: Partial<CaseReport>): Promise<CaseReport> {
+async function load(fields: object): Promise<CaseReport> {
   const stored = {
     ...released,
     files: [{ ...file, cases: file.cases.map((each) => ({ ...each, ...fields })) }],
@@ -22,8 +24,9 @@ async function load(fields: Partial<CaseReport>): Promise<CaseReport> {
   return testReport.parse(JSON.parse(out)).files[0]!.cases[0]!;
 }
 
-test('a report without such sentences stays as it is', async () => {
-  expect(await load({})).toEqual(file.cases[0]);
+test('every run keeps its figures', async () => {
+  const runs = file.cases[0]!.runs.map(({ seed, figures }) => ({ seed, figures }));
+  expect(await load({})).toMatchObject({ runs });
 });
 
 test('the note that suggests flows is marked, and a present mark is kept', async () => {
@@ -37,7 +40,7 @@ test.each([
   ['The TTL is short.', ['line 12: No queue is bound.']],
   ['', ['The TTL is short.', 'line 12: No queue is bound.']],
 ])('the reason "%s" is not repeated as a remark', async (why, shown) => {
-  const answer = { verdict: 'Lost', sentence: '', lost: 1, twice: 0, why, do_this: '' };
+  const answer = { verdict: 'Lost', in_short: '', lost: 1, twice: 0, why, do_this: '' };
   const remarks = ['The TTL is short.', 'line 12: No queue is bound.'];
   const loaded = await load({ story: { seed: 1, answer, sentence: '', causes: [], remarks, lines: [] } });
   expect(listRemarks(loaded.story!)).toEqual(shown);

@@ -1,0 +1,14 @@
+import type { Answer } from '../../../sim/core/analysis/result/answer.ts';
+import type { ProblemCause, ProblemKind } from '../../../sim/core/analysis/result/problems.ts';
+
+type PlacedCause = ProblemCause & { readonly outcome: ProblemKind; readonly service: string };
+
+/** The causes of all problems, or of those of one kind. */
+export function listCauses(
+  { problems = [] }: Pick<Answer, 'problems'>,
+  only?: ProblemKind,
+): readonly PlacedCause[] {
+  return problems
+    .filter(({ kind }) => only === undefined || kind === only)
+    .flatMap(({ kind, service, causes }) => causes.map((cause) => ({ ...cause, outcome: kind, service })));
+}
