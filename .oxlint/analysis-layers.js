@@ -8,7 +8,7 @@ const STAGES = ['facts', 'why', 'verdict', 'answer'];
 /** From the bottom up. A folder may import itself and those before it. A file belongs to the longest match. */
 const LAYERS = [
   // Shared by all stages
-  'result', // the types of the released result, and what follows from a result alone
+  'result', // the types of the result, and what follows from a result alone
   'words', // phrases and formats
 
   // What happened?
@@ -44,7 +44,6 @@ const LAYERS = [
 
   // What do we say?
   'answer/caveats', // what was assumed or not modelled
-  'answer/released-json', // fields of released JSON that count deliveries, and that nothing decides by
   'answer/fix-text', // a fix as lines for the real cluster, and what it was tested against
   'answer/single-run', // the headline and the whole result of one run
   'answer/comparison', // the answer for two runs, a matrix or many seeds

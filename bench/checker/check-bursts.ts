@@ -56,9 +56,13 @@ function* checkResult(result: RunResult): Generator<Violation> {
   for (const outcome of ['lost', 'duplicated'] as const) {
     const own = events
       .filter(({ event }) => event === `message_${outcome}`)
-      .map(({ time }) => at(toUs(time), 1));
+      .map(({ time, until, count }) => ({
+        fromUs: toUs(time),
+        toUs: toUs(Number(until)),
+        count: Number(count),
+      }));
     // Unreachable messages are in the series, but have no event.
-    const isWhole = events.length < EVENTS_MAX && causes.every((cause) => cause.outcome !== 'stuck');
+    const isWhole = causes.every((cause) => cause.outcome !== 'stuck');
     yield* compare(`timeline: ${outcome}`, own, selectSeries(result, outcome), isWhole);
   }
   const ofWhy = (answer.chain?.bursts ?? []).map(({ from, until, count }) => ({

@@ -206,6 +206,9 @@ const result = z.strictObject({
   ...details,
 });
 
-export function buildResultSchema(): object {
-  return z.toJSONSchema(result.meta({ title: 'The result of a Watership run' }));
+export const RESULT_SCHEMA = 'docs/reference/result.schema.json';
+
+export function formatResultSchema(): string {
+  const schema = z.toJSONSchema(result.meta({ title: 'The result of a Watership run' }));
+  return `${JSON.stringify(schema, null, 2)}\n`;
 }

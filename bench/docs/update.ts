@@ -17,6 +17,7 @@ import { fillPartitionTable, PARTITION_GUIDE } from './partition-table.ts';
 import { program } from './program.ts';
 import { drawRecordedPicture, RECORDED_PICTURES } from './real-and-simulated.ts';
 import { REPLAY_IMAGE, replaySvg } from './replay.ts';
+import { formatResultSchema, RESULT_SCHEMA } from './result-schema.js';
 import { formatScenarioIndex, SCENARIO_INDEX } from './scenario-index.ts';
 import { takeScreenshots } from './screenshots.ts';
 import { walkthroughs, Workspace } from './transcripts.ts';
@@ -38,6 +39,7 @@ for (const page of manualPages.filter(isSelected)) update(page, fillLists(readFi
 if (isSelected(PARTITION_GUIDE))
   update(PARTITION_GUIDE, fillPartitionTable(readFileSync(PARTITION_GUIDE, 'utf8')));
 if (isSelected(SCENARIO_INDEX)) update(SCENARIO_INDEX, formatScenarioIndex());
+if (isSelected(RESULT_SCHEMA)) update(RESULT_SCHEMA, formatResultSchema());
 if (isSelected(REPLAY_IMAGE)) update(REPLAY_IMAGE, replaySvg());
 for (const { image, stem } of RECORDED_PICTURES)
   if (isSelected(image)) update(image, await drawRecordedPicture(stem));

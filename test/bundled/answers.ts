@@ -2,6 +2,8 @@
 // share of the files.
 import { expect, test } from 'vitest';
 import { checkRun, type Depth } from '../../bench/checker/check.ts';
+import { writeResult } from '../../sim/core/document/json/write-result.js';
+import { listBreaches } from '../core/document/json/result-contract.js';
 import { share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
 
@@ -14,6 +16,13 @@ export function testBlame(file: BundledFile): void {
   if (!blamePaths.includes(file.path)) return;
   test('the answer blames steps without which the effect goes away', () => {
     expect(findViolations(file, { blame: true })).toEqual([]);
+  });
+}
+
+export function testPublicResult(file: BundledFile): void {
+  test('the result in JSON keeps its schema, and its outcomes add up', () => {
+    const results = file.recordFirstRuns().map(({ run }) => writeResult(run.result, true));
+    expect(results.flatMap(listBreaches)).toEqual([]);
   });
 }
 

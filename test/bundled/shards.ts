@@ -1,5 +1,6 @@
 /** Splits the bundled scenarios among the test files of this folder, so that several workers can check them. */
 import { afterAll, describe } from 'vitest';
+import { testPublicResult } from './answers.js';
 import { testAdvice, testBlame } from './answers.ts';
 import { BundledFile, bundledPaths } from '../../bench/shared/bundled-file.ts';
 import { testCauses, testDecoys } from './causes.ts';
@@ -24,6 +25,7 @@ export function describeShard(name: (typeof SHARDS)[number]['name']): void {
     const file = new BundledFile(path);
     afterAll(() => file.release());
     testExpectations(file);
+    testPublicResult(file);
     testBlame(file);
     testAdvice(file);
     testCauses(file);

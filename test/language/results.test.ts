@@ -142,10 +142,11 @@ chaos: [{ at: 2s, cut: [rabbit1, rabbit2], for: 20s }, { at: 40s, kill: rabbit1 
       for (const { time, event, ...fields } of timeline) {
         told.add(event);
         expect(Number.isFinite(time)).toBe(true);
+        const isBurst = event === 'message_lost' || event === 'message_duplicated';
         const known: { readonly [name: string]: { readonly fields: object } } = timelineEvents;
         expect([event, Object.keys(fields).toSorted()]).toEqual([
           event,
-          Object.keys(known[event]?.fields ?? {}).toSorted(),
+          [...Object.keys(known[event]?.fields ?? {}), ...(isBurst ? ['count', 'until'] : [])].toSorted(),
         ]);
       }
       expect(timeline.map(({ time }) => time)).toEqual(

@@ -54,7 +54,7 @@ ${nothingElse}`);
     expect(whole.messages).toMatchObject({ published: 200, skipped_while_disconnected: 0, drained: 200 });
     const cutShort = runText(`${publisher('1s')}settle: 5050ms\n`);
     expect(cutShort.result).toMatchObject({ duration: 8.05, messages: { published: 81 } });
-    expect(cutShort.verdictSentence).toContain(
+    expect(cutShort.result.answer.caveats).toContain(
       'Publisher "shop" had sent only 81 of its 200 messages when the run ended.',
     );
   });

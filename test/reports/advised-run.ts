@@ -66,7 +66,13 @@ export function makeAdvisedRun({
     set,
     step_table: buildStepTable('Make "orders" durable.', 'Republish unconfirmed messages.'),
     claims: [
-      { kind: 'remains', text: 'A lost disk still loses messages.', measure: 'lost', value: 1, runs: [] },
+      {
+        kind: 'remains',
+        text: 'A lost disk still loses messages.',
+        measure: 'lost',
+        value: 1,
+        runs: [{ seed: 7, command: 'npx watership run advised.yaml' }],
+      },
     ],
   };
   const result = { ...run.result, answer: { ...run.result.answer, do_this: advice } };

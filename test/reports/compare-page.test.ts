@@ -41,7 +41,7 @@ test('a saved result gets the timelines that it has, and the page says what is m
   const { page } = await renderPage(saved, saved);
   expect(page).toContain('The two runs are identical.');
   expect(page).toContain('19 messages lost');
-  expect(page).toContain('without node states');
+  expect(page).toContain('without faults and node states');
 });
 
 test('the page does not overwrite a compared file', async () => {

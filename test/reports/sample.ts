@@ -178,13 +178,7 @@ export function sampleReport(): RunReport {
         omitted: { nodes: 0, queues: 0, workloads: 0 },
       },
       standstills: [],
-      outcome: {
-        kind: 'confirmed_lost',
-        messages: 37,
-        of: 2972,
-        foreseen: 'ruled_out',
-        sentence: '37 of 2972 confirmed messages are lost, though line 23 expects confirmed_lost = 0.',
-      },
+      breakdown: { series: {}, byQueue: {}, byPublisher: {}, byConsumer: {} },
       expectations: { held: 1, failed: 2, undecided: 0 },
       duration: 46,
       messages: {

@@ -264,7 +264,7 @@ describe('--answer', () => {
   test('--answer json prints the answer as one line', async () => {
     expect(JSON.parse(await only('json'))).toMatchObject({
       about: 'quiet-cluster',
-      answer: { verdict: 'Lost', sentence: '1 of 901 confirmed messages was lost.' },
+      headline: { label: 'Lost', sentence: '1 of 901 confirmed messages was lost.' },
       failures: ['expected confirmed_lost = 0, observed 1'],
       command: `npx watership run ${quiet} --seed 1`,
     });

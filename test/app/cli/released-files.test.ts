@@ -30,6 +30,19 @@ test('new fields in a result are no difference from an older result', async () =
   expect((await perform(['compare', before, after])).code).toBe(0);
 });
 
+test('`compare` takes a stored result with a new one', async () => {
+  const { out: saved } = await perform([
+    'run',
+    'test/app/cli/released/limit.yaml',
+    '--json',
+    '--no-remedies',
+  ]);
+  const stored = 'test/app/cli/released/limit-result.json';
+  const { code, out, err } = await perform(['compare', stored, fileWith('new.json', saved)]);
+  expect([code, err]).toEqual([expect.toBeOneOf([0, 1]), '']);
+  expect(out).toMatch(/limit-result\.json[^]*new\.json/);
+});
+
 test('`merge` opens test reports of the first release, and shows lost messages in yellow', async () => {
   const { code, out } = await perform(['merge', report], { colour: true });
   expect(code).toBe(0);

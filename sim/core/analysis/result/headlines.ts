@@ -1,7 +1,4 @@
-/**
- * The kinds of headlines, with their order and their words. Code knows each by its kind alone, and
- * `answer/released-json/verdicts.ts` has the names that it goes by in released JSON.
- */
+/** The kinds of headlines, with their order and their words. */
 import type { Rating, HeadlineKind, OutcomeKind } from './result.ts';
 
 interface HeadlineTraits {

@@ -30,7 +30,7 @@ test('with the figures, the exit code says whether the outage is survived', asyn
   const short = await perform([...files, ...loadFlags, '--consumers-away', '10m', '--answer', 'json']);
   expect([short.code, JSON.parse(short.out)]).toMatchObject([
     0,
-    { answer: { kind: 'survives' }, command: expect.stringContaining('--disk 500MB') },
+    { headline: { kind: 'survives' }, command: expect.stringContaining('--disk 500MB') },
   ]);
   const report = inFolder('capacity.html');
   const long = await perform([

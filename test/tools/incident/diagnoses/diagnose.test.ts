@@ -92,7 +92,7 @@ test.each([
 test('a node that cannot start is not told to start, and a wrapped term still names the port', async () => {
   const stop = entry('15:09:00', 'notice', 'SIGTERM received - shutting down');
   const { data, answer } = await diagnosed([...healthy, stop, booting('15:10:00'), portInUse('15:10:03')]);
-  expect(answer.sentence).toBe('acme1 failed to start: port 1883 is already in use.');
+  expect(answer.heading).toBe('acme1 failed to start: port 1883 is already in use.');
   expect(data).toMatchObject({ kind: 'stopped', do_this: expect.stringContaining(':1883') as string });
   expect(data.diagnoses).toHaveLength(1);
 });

@@ -13,8 +13,9 @@ import { formatCounted, formatNounWithNames, formatNumber } from '../../words/ph
 import { attachCauses } from './attach-causes.ts';
 import type { FoundImpact, ImpactDraft } from './impact.ts';
 import { describeBacklog, describeJobs, type JobFacts } from './job-impacts.ts';
-import { type BrokenOff, describeStop } from '../../words/early-end.ts';
+import { describeStop } from '../../words/early-end.ts';
 import { toClause } from '../../words/phrases.ts';
+import type { BrokenOff } from '../../result/broken-off.ts';
 
 export interface ImpactFacts extends JobFacts, TracingFacts {
   /** Present if a limit ended the run: what it says about that, and about the losses so far. */

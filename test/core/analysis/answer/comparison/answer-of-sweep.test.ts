@@ -43,7 +43,7 @@ describe('the price of a recommendation', () => {
   test('is stated if all configurations are equally bad', () => {
     const split = { ...runs('partitioned', 8), worst: 'partitioned' } as const;
     const answer = answerTo(cell('a', {}, split), cell('b', {}, split));
-    expect(answer).toMatchObject({ label: 'Alike', gravity: 'unsure' });
+    expect(answer).toMatchObject({ label: 'No difference', gravity: 'unsure' });
     expect(answer.sentence).toMatchInlineSnapshot(
       `"This scenario cannot tell the 2 configurations apart: nothing lost, ends partitioned in 8 of 8 runs."`,
     );
@@ -73,20 +73,22 @@ describe('the price of a recommendation', () => {
 
 describe('ties', () => {
   test.each([
-    ['a trivial size', waits(0.1), waits(0.3), 'Alike'],
-    ['the spread over seeds', waits(10, 25, 3), waits(14, 30, 3), 'Alike'],
-    ['steady waits', waits(10, 15, 0.5), waits(14, 19, 0.5), 'Take'],
-    ['a long wait that only one side ever has', waits(0.1), waits(15, 60, 15), 'Take'],
+    ['a trivial size', waits(0.1), waits(0.3), 'No difference'],
+    ['the spread over seeds', waits(10, 25, 3), waits(14, 30, 3), 'No difference'],
+    ['steady waits', waits(10, 15, 0.5), waits(14, 19, 0.5), 'Recommended'],
+    ['a long wait that only one side ever has', waits(0.1), waits(15, 60, 15), 'Recommended'],
   ])('a difference of %s', (_, a, b, verdict) => {
     const answer = answerTo(cell('a', a), cell('b', b));
     expect(answer.label).toBe(verdict);
-    expect(answer.table!.rows.some(({ cells }) => cells[0]!.mark === 'better')).toBe(verdict === 'Take');
+    expect(answer.table!.rows.some(({ cells }) => cells[0]!.mark === 'better')).toBe(
+      verdict === 'Recommended',
+    );
   });
 
   test('a removed feature or an older version never wins a tie', () => {
     const mirrored = cell('mirrored', waits(0.1), { liabilities: [MIRRORING] });
     const old = cell('old', waits(0.2));
-    expect(answerTo(mirrored, old, lossy).sentence).toBe('Use old.');
+    expect(answerTo(mirrored, old, lossy).heading).toBe('Use old.');
     expect(answerTo(mirrored, old, cell('new', waits(0.3), { series: 1 })).remarks).toEqual([
       'Prefer new, which runs a newer version and avoids classic queue mirroring (removed in RabbitMQ 4.0), unlike "mirrored".',
     ]);
@@ -102,7 +104,7 @@ describe('ties', () => {
       remarks: [],
       caveats: [],
     });
-    expect(answerTo(alone, mirrored, lossy).sentence).toBe('Use mirrored.');
+    expect(answerTo(alone, mirrored, lossy).heading).toBe('Use mirrored.');
   });
 });
 
@@ -141,7 +143,7 @@ describe('liabilities', () => {
       cell('safe', waits(25)),
       lossy,
     );
-    expect(answer).toMatchObject({ sentence: 'Use safe.', caveats: [] });
+    expect(answer).toMatchObject({ heading: 'Use safe.', caveats: [] });
     expect(answer.table!.rows.map(({ cells }) => cells.at(-1)!.text)).toEqual(['17 s', '25 s', '20 s']);
   });
 
@@ -151,7 +153,7 @@ describe('liabilities', () => {
       cell('quorum', waits(90)),
     );
     expect(answer).toMatchObject({
-      sentence: 'Use mirrored.',
+      heading: 'Use mirrored.',
       caveats: ['With mirrored, you depend on classic queue mirroring (removed in RabbitMQ 4.0).'],
     });
   });
@@ -171,7 +173,7 @@ describe('the benefit of a recommendation', () => {
   });
 
   test('ending a loss outweighs a partition that a few runs end with', () => {
-    expect(answerTo(lossy, cell('pausing', {}, runs('partitioned', 1))).sentence).toBe('Use pausing.');
+    expect(answerTo(lossy, cell('pausing', {}, runs('partitioned', 1))).heading).toBe('Use pausing.');
   });
 
   test('is stated on average if the worst runs would contradict it', () => {
@@ -195,14 +197,14 @@ describe('runs that are not fine', () => {
         cell('quick', { stuck: 'worst' in more && more.worst === 'not_consumed' ? 9 : 0 }, more),
         cell('slow', waits(5)),
       );
-      expect(answer).toMatchObject({ sentence: 'Use slow.', gravity: 'unsure' });
+      expect(answer).toMatchObject({ heading: 'Use slow.', gravity: 'unsure' });
       expect(answerTo(cell('only', {}, more)).gravity).toBe('unsure');
     },
   );
 
   test('dropping messages is not as good as keeping them', () => {
     const dropping = cell('dropping', { dropped: 8 }, { worst: 'dropped' });
-    expect(answerTo(dropping, cell('keeping')).sentence).toBe('Use keeping.');
+    expect(answerTo(dropping, cell('keeping')).heading).toBe('Use keeping.');
   });
 
   test('less work is no reason to recommend a configuration, nor its rival', () => {

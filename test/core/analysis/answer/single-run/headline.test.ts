@@ -270,7 +270,6 @@ queues: [{ name: mails, arguments: { x-max-length: 5, x-overflow: reject-publish
 workloads: [{ name: site, publish: { routing_key: mails, rate: 10/s, messages: 20, confirms: true } }]`);
     expect(answer).toMatchObject({
       label: 'Nacked',
-      lost: 0,
       sentence: '15 of 20 messages from publisher "site" were nacked.',
     });
   });

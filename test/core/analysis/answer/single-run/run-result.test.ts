@@ -75,13 +75,6 @@ function parts(more: Partial<ResultParts> = {}): ResultParts {
 }
 
 describe('the result', () => {
-  test('the result has the keys of the contract in order', () => {
-    expect(Object.keys(buildRunResult(parts()).result).join(' ')).toBe(
-      'answer scenario rabbitmq seed matrix verdict failures headline outcome expectations scorecard proof duration work services messages series availability worst_clients queue_waits by_workload by_queue causes unroutable standstills notes members ' +
-        'running nodes queues views timeline rules trace_hash',
-    );
-  });
-
   test('the result has seconds, ids of rules, and views only if nodes disagree', () => {
     const result = buildRunResult(parts()).result;
     expect(result).toMatchObject({

@@ -110,7 +110,7 @@ workloads:
   - { name: shop, publish: { routing_key: mails, messages: 30, confirms: true } }
   - { name: mailer, consume: { queue: mails, processing_time: 5s, start: 1s, stop: 5m } }
 `);
-    expect(answer.label).toBe('Duplicated');
+    expect(answer.label).toBe('Duplicates');
     expect(answer.why).toMatchInlineSnapshot(
       `"A consumer of queue "mails" did not acknowledge its deliveries within consumer_timeout, so rabbit1 closed the channel and the messages were redelivered."`,
     );

@@ -36,12 +36,17 @@ describe('events without a subscriber', () => {
     expect(answer.why).not.toContain('celeryev');
   });
 
-  test.each(['confirmed_lost: 0', 'confirmed_lost: 19', 'unroutable: 19'])(
+  test.each(['confirmed_lost: 0', 'unroutable: 19'])(
     'a run with events without a subscriber satisfies the expectation "%s"',
     (expected) => {
       expect(simulateResult(`${events}expect: { messages: { ${expected} } }\n`).failures).toEqual([]);
     },
   );
+
+  test('events without a subscriber do not satisfy a lower limit on lost messages', () => {
+    const { failures } = simulateResult(`${events}expect: { messages: { confirmed_lost: ">= 10" } }\n`);
+    expect(failures).toMatchObject([{ observed: 0 }]);
+  });
 
   test('events without a subscriber are the outcome if the run has no other impact', () => {
     const { headline, answer } = simulateResult(events.replace(/  - \{ name: shop.*\n/, ''));

@@ -1,5 +1,6 @@
 // A map ranks by what can happen at any length, and neither luck nor the order of a matrix picks a tick time.
 import { expect, test } from 'vitest';
+import { getHeading } from '../../../../../sim/core/analysis/result/create-answer.js';
 import { createCell, range, sampleSweep } from '../../../../reports/sweep-sample.ts';
 import { recommend } from '../../../../../sim/core/analysis/verdict/sweep/recommendation.ts';
 import { seriousColumns } from '../../../../../sim/core/analysis/verdict/scorecard/impact-order.ts';
@@ -61,7 +62,7 @@ test.each([
     outcomes: new Map(),
     worst: null,
   });
-  expect(answer).toMatchObject({ label, sentence: expect.stringMatching(words) });
+  expect([answer.label, getHeading(answer)]).toEqual([label, expect.stringMatching(words)]);
   expect([answer.do_this !== null, answer.table!.rows.some(({ role }) => role === 'advice')]).toEqual([
     !isUndisturbed,
     !isUndisturbed,

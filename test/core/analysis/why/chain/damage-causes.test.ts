@@ -140,7 +140,7 @@ workloads:
 chaos: [{ at: 2s, partition: [oak] }]
 settle: 90s`,
     );
-    expect(listCauses(answer).filter(({ kind }) => kind === 'found_both_led')).toHaveLength(1);
+    expect(listCauses(answer, 'duplicates').filter(({ kind }) => kind === 'found_both_led')).toHaveLength(1);
   });
 });
 
