@@ -152,7 +152,7 @@ function mismatch(kind: string, value: number, ranges: readonly AllowedRange[]):
 /**
  * A finding if the number is only reached with messages whose publisher was blocked, or was notified of the failure.
  */
-export function notLost(value: number, recording: RunRecording): Finding | null {
+function notLost(value: number, recording: RunRecording): Finding | null {
   const scope = wholeRun(recording);
   const { max } = lost(scope);
   const others = (['blocked', 'nacked', 'returned'] as const)

@@ -31,7 +31,7 @@ function lowersRates(command: string, asWritten = command): boolean {
 }
 
 function checkRows({ as_written: asWritten, rows }: StepTable, run: CommandRunner): readonly Violation[] {
-  return rows.flatMap(({ effects = [], instruction, run: after }, nth) => {
+  return rows.flatMap(({ effects, instruction, run: after }, nth) => {
     const before = nth === 0 ? asWritten : rows[nth - 1]!.run;
     const own = effects.find(({ fault, is_light: isLight }) => fault === undefined && !isLight);
     const repeatable = effects.filter(

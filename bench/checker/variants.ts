@@ -25,29 +25,3 @@ export function applySettings(scenario: Scenario, set: readonly string[]): Scena
     allowUnmodelled,
   })[0]!;
 }
-
-/**
- * The scenario in which the step of this line lasts `extraUs` longer. Later steps, and clients that outlast the
- * beginning of the fault, move with its end. Null if the step has no `for`.
- */
-export function prolongFault(scenario: Scenario, line: number, extraUs: number): Scenario | null {
-  const fault = scenario.chaos.find((row) => row.line === line);
-  if (fault?.when.kind !== 'at' || fault.forUs === null) return null;
-  const { atUs } = fault.when;
-  const endUs = atUs + fault.forUs;
-  return {
-    ...scenario,
-    expect: null,
-    chaos: scenario.chaos.map((row) => {
-      if (row === fault) return { ...row, forUs: endUs - atUs + extraUs };
-      const isLater = row.when.kind === 'at' && row.when.atUs >= endUs;
-      return isLater ? { ...row, when: { kind: 'at', atUs: row.when.atUs + extraUs } } : row;
-    }),
-    workloads: scenario.workloads.map((workload) => ({
-      ...workload,
-      startUs: workload.startUs >= endUs ? workload.startUs + extraUs : workload.startUs,
-      stopUs:
-        workload.stopUs !== null && workload.stopUs > atUs ? workload.stopUs + extraUs : workload.stopUs,
-    })),
-  };
-}

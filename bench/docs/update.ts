@@ -17,7 +17,7 @@ import { fillPartitionTable, PARTITION_GUIDE } from './partition-table.ts';
 import { program } from './program.ts';
 import { drawRecordedPicture, RECORDED_PICTURES } from './real-and-simulated.ts';
 import { REPLAY_IMAGE, replaySvg } from './replay.ts';
-import { formatResultSchema, RESULT_SCHEMA } from './result-schema.js';
+import { formatResultSchema, RESULT_SCHEMA } from './result-schema.ts';
 import { formatScenarioIndex, SCENARIO_INDEX } from './scenario-index.ts';
 import { takeScreenshots } from './screenshots.ts';
 import { walkthroughs, Workspace } from './transcripts.ts';

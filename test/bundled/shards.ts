@@ -1,7 +1,6 @@
 /** Splits the bundled scenarios among the test files of this folder, so that several workers can check them. */
 import { afterAll, describe } from 'vitest';
-import { testPublicResult } from './answers.js';
-import { testAdvice, testBlame } from './answers.ts';
+import { testAdvice, testBlame, testPublicResult } from './answers.ts';
 import { BundledFile, bundledPaths } from '../../bench/shared/bundled-file.ts';
 import { testCauses, testDecoys } from './causes.ts';
 import { testExpectations } from './expectations.ts';

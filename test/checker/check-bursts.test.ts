@@ -24,7 +24,7 @@ chaos: [{ at: 10.2s, kill: a }]`);
   const { nodes } = getClusterAt(buildReplay(report), 30_200_000);
   expect(nodes.reduce((sum, { lost = 0 }) => sum + lost, 0)).toBe(40);
 
-  const timeline = result.timeline.map((event) => ({ ...event, time: 10.5 }));
+  const timeline = result.timeline.map((event) => ({ ...event, time: 10.1, until: 10.1 }));
   expect(checkBursts(recording, report, { ...result, timeline }).map(({ kind }) => kind)).toEqual([
     'lost before its publish',
     'bursts differ from series',

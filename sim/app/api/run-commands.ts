@@ -8,12 +8,12 @@ import type { Comparison } from '../../core/features/compare/differences.ts';
 import type { ConfigurationResult, RunsResult } from '../../core/features/run/run.ts';
 import type { LibraryCommand } from './require-fields.ts';
 
-interface Listening<Result> {
+export interface ResultListener<Result> {
   /** Gets each result, in order. */
   readonly onResult?: ((result: Result, file: string) => void) | undefined;
 }
 
-type RunsRequest<Request> = Omit<Request, 'onResult'> & Listening<JsonResult>;
+type RunsRequest<Request> = Omit<Request, 'onResult'> & ResultListener<JsonResult>;
 
 type PublicRuns = Omit<Published<RunsResult>, 'result' | 'configurations'> & {
   /** The first run that did not pass, or else the first run. Null if no run ended. */
@@ -21,7 +21,7 @@ type PublicRuns = Omit<Published<RunsResult>, 'result' | 'configurations'> & {
   readonly configurations: readonly Published<ConfigurationResult>[];
 };
 
-export function publishRuns<Request extends Listening<RunResult>>(
+export function publishRuns<Request extends ResultListener<RunResult>>(
   call: LibraryCommand<Request, RunsResult>,
 ): LibraryCommand<RunsRequest<Request>, PublicRuns> {
   return async ({ onResult, ...request }, options) => {

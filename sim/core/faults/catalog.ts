@@ -111,10 +111,6 @@ export function isolateNode(name: string, all: readonly string[], forUs: number)
   return { ...sudden('partition', names, forUs === BLIP_US ? 6 : 3, forUs, steps), cuts: true };
 }
 
-export function cutLink(a: string, b: string, forUs: number): Fault {
-  return { ...applyVerb('partial_partition', 'cut', verbs.cut.onLink!, [a, b], forUs), cuts: true };
-}
-
 export function cutOneWay(from: string, to: string, forUs: number): Fault {
   const way = `from ${from} to ${to} for`;
   const names = appendDuration([`nothing passes ${way}`, `a one-way partition drops traffic ${way}`], forUs);

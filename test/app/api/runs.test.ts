@@ -42,15 +42,15 @@ test('`matrix` returns the answer of the command, each configuration, and the pa
   ];
   expect(JSON.parse((await perform(args, { runner: lossy })).out)).toMatchObject({ answer: result.answer });
   expect(result.configurations).toMatchObject([
-    { matrix: { net_ticktime: '8s' }, runs: { passed: 20 }, answer: { lost: 20 } },
-    { matrix: { net_ticktime: '60s' }, runs: { passed: 20 }, answer: { lost: 0 } },
+    { matrix: { net_ticktime: '8s' }, runs: { passed: 20 }, headline: { gravity: 'bad' } },
+    { matrix: { net_ticktime: '60s' }, runs: { passed: 20 }, headline: { gravity: 'good' } },
   ]);
   expect(await result.report()).toContain('net_ticktime 60s');
 });
 
 test('an invalid file or an internal error is never reported as passed', async () => {
   const invalid = await commands.run({ files: [fileWith('invalid.yaml', 'name: x\n'), idle] }, using(lossy));
-  expect([invalid.passed, invalid.errors.length, invalid.result?.verdict]).toEqual([false, 1, 'passed']);
+  expect([invalid.passed, invalid.errors.length, invalid.result?.verdict]).toEqual([false, 1, 'unchecked']);
   const breaks = engine(() => {
     throw new TypeError('a bug');
   });

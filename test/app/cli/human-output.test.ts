@@ -50,6 +50,9 @@ describe('the output for a single run', () => {
       "FAILED  quiet.yaml:2  expected confirmed_lost = 0, observed 6
       LOST    6 of 906 confirmed messages were lost.
 
+      Why
+        6 messages for "till" were lost: Autoheal threw them away.
+
       Next
         npx watership run quiet.yaml --seed 6 --report report.html
       "
@@ -82,13 +85,16 @@ describe('the output for a single run', () => {
       "FAILED  quiet.yaml:2  expected confirmed_lost = 0, observed 6
       LOST    6 of 906 confirmed messages were lost.
 
+      Why
+        6 messages for "till" were lost: Autoheal threw them away.
+
       Messages  total  processed once  lost
       all       1,000             994     6
       Confirm latency: median 2 ms, p99 5.5 s
       End-to-end latency: median 21 ms, max 5.7 s
 
       Causes
-        - 6 lost: Autoheal threw them away. See HAZ-8.
+        - 6 messages for "till" were lost: Autoheal threw them away. See HAZ-8.
 
       Events
        0.000 s  event 0
@@ -232,7 +238,7 @@ describe('--quiet', () => {
     expect((await perform(['run', quiet, '--quiet'], { runner: engine(() => ({})) })).out).toBe('');
     const { out } = await perform(['run', quiet, '--quiet'], { runner: lossy });
     expect(out).toContain('LOST');
-    expect(out.split('\n').length).toBeLessThan(8);
+    expect(out.split('\n').length).toBeLessThan(10);
   });
 });
 
@@ -249,6 +255,10 @@ describe('--answer', () => {
       **Failed:** expected confirmed_lost = 0, observed 1
 
       **Lost:** 1 of 901 confirmed messages was lost.
+
+      **Why**
+
+      - 1 message for "till" was lost&#58; Autoheal threw them away.
 
       <details><summary>Rerun</summary>
 

@@ -224,6 +224,6 @@ workloads:
   - { name: ledger, consume: { queue: payments, via: [mq1, mq2], prefetch: 10, processing_time: 50ms } }
 chaos: [{ at: 10s, partition: [[mq1], [mq2]], for: 45s }]`;
   const rows = advise(text, {}).advice?.step_table?.rows ?? [];
-  const idle = rows.filter(({ effects = [] }) => effects.every(({ gains }) => gains.length === 0));
+  const idle = rows.filter(({ effects }) => effects.every(({ gains }) => gains.length === 0));
   expect(idle.map(({ instruction }) => instruction)).toEqual([]);
 });

@@ -52,10 +52,10 @@ test('an all-clear needs every entry to be known as harmless', async () => {
   const promoted = "Mirrored queue 'eggs' in vhost '/': Promoting mirror <rabbit@coop1.1.2.0> to leader";
   expect((await diagnosed(info(accepted, accepted, promoted))).answer.label).toBe('Failover');
   expect((await diagnosed(info(accepted, accepted))).answer.kind).toBe('nothing');
-  const { answer, data } = await diagnosed(info(accepted, accepted, accepted, odd));
+  const { answer } = await diagnosed(info(accepted, accepted, accepted, odd));
   expect(answer.kind).toBe('unexplained');
   expect(answer.sentence).toContain('1 of 4 entries is not known');
-  expect(JSON.stringify(data)).toMatch(/\.log:4/);
+  expect(answer.do_this?.sentence).toMatch(/\.log:4/);
 });
 
 const crash = (reason: string): string =>

@@ -64,7 +64,6 @@ export {
   GONE_TITLE,
   LANE_TITLES,
   hasLane,
-  listResultLanes,
   listStuckGroups,
   nameLane,
   type ResultLane,

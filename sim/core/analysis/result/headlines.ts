@@ -1,5 +1,5 @@
 /** The kinds of headlines, with their order and their words. */
-import type { Rating, HeadlineKind, OutcomeKind } from './result.ts';
+import type { Rating, HeadlineKind } from './result.ts';
 
 interface HeadlineTraits {
   readonly rating: Rating;
@@ -73,22 +73,6 @@ export const SPECIFIC_LABELS = {
 };
 
 export const headlineKinds = Object.keys(headlines) as HeadlineKind[];
-
-const NOT_OF_MESSAGES: ReadonlySet<string> = new Set<Exclude<HeadlineKind, OutcomeKind>>([
-  'parked',
-  'refused',
-  'cluster_down',
-  'queue_down',
-  'cluster_split',
-  'not_consumed',
-  'left_behind',
-  'not_published',
-  'node_down',
-  'partitioned',
-  'long_wait',
-]);
-
-export const outcomeKinds = headlineKinds.filter((kind): kind is OutcomeKind => !NOT_OF_MESSAGES.has(kind));
 
 /** The headline kind in one or two words, for people. */
 export function getHeadlineLabel(kind: HeadlineKind): string {

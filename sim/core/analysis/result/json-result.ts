@@ -17,7 +17,7 @@ import type { CountColumn } from './scorecard-columns.ts';
 import type { SeriesPoint } from './series.ts';
 
 /** The fields that are public as they are. */
-type SharedField =
+type KeptField =
   | 'scenario'
   | 'rabbitmq'
   | 'release'
@@ -54,7 +54,7 @@ type DetailField =
   | 'assumed_timeouts'
   | 'publisher_protocols';
 
-export interface JsonResult extends Pick<RunResult, SharedField>, Partial<Pick<RunResult, DetailField>> {
+export interface JsonResult extends Pick<RunResult, KeptField>, Partial<Pick<RunResult, DetailField>> {
   /** Changes whenever a field goes, or changes its meaning. */
   readonly format: 2;
   /** `unchecked`: the scenario expects nothing. */

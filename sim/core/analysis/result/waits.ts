@@ -17,7 +17,7 @@ export interface LongestWait extends ClientOutage {
 }
 
 /** Both sides of a split-brain serve their clients. */
-export const STOPS_CLIENTS: ReadonlySet<StallKind> = new Set([
+const STOPS_CLIENTS: ReadonlySet<StallKind> = new Set([
   'cluster_down',
   'queue_down',
   'not_consumed',

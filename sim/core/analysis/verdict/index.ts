@@ -59,7 +59,6 @@ export {
   nameAmount,
   nameColumn,
   nameTableColumns,
-  type ScorecardRow,
 } from './scorecard/scorecard-table.ts';
 export {
   contrastScorecards,

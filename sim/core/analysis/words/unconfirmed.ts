@@ -30,8 +30,3 @@ export function describeUnconfirmed(metrics: UnconfirmedCounts, words = AMQP_091
   });
   return list(parts);
 }
-
-/** The metrics of an outcome. Results of earlier releases have only the total. */
-export function readUnconfirmed(metrics: UnconfirmedCounts | undefined, total: number): UnconfirmedCounts {
-  return metrics ?? { lost: total, nacked: 0, blocked: 0, unsent: 0, unreachable: 0 };
-}

@@ -74,7 +74,7 @@ export function writeProblems({
   const links = chain?.links.flatMap(({ key, time, kind, text, settings }) =>
     key ? { time, kind, text, settings } : [],
   );
-  return problems.map(({ in_chain: _, causes, ...problem }, nth) => ({
+  return problems.map(({ in_chain: _inChain, causes, ...problem }, nth) => ({
     ...problem,
     causes: causes.map(writeCause),
     ...(nth === explained && links && { chain: links }),

@@ -93,7 +93,7 @@ export function writeScorecard({
 
 function writeQueues({ by_queue: counters, breakdown: { byQueue } }: RunResult): JsonResult['by_queue'] {
   const totals = new Map(
-    Object.entries(byQueue).map(([name, { redelivered: _, ...series }]) => [
+    Object.entries(byQueue).map(([name, { redelivered: _redelivered, ...series }]) => [
       name,
       mapValues(series, sumCounts),
     ]),

@@ -1,4 +1,5 @@
 /** Brings a result of format 1, which has no field `format`, into today's shape. Only this file knows that format. */
+import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
 import { getHeadlineLabel, getHeadlinePredicate, getRating } from '../../analysis/result/headlines.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JsonScorecard } from '../../analysis/result/json-result.ts';
@@ -12,7 +13,7 @@ import {
   writeScorecard,
   writeSeries,
 } from '../../document/json/write-result.ts';
-import { type SavedResult, scoreCounters } from './saved-result.ts';
+import type { SavedResult } from './saved-result.ts';
 
 type FirstField =
   | 'scenario'
@@ -93,20 +94,6 @@ function measureFormerScorecard(former: FormerResult): JsonScorecard | undefined
   const { work, messages, standstills, worst_clients: worst } = former;
   if (work === undefined || standstills === undefined || worst === undefined) return undefined;
   return writeScorecard({ work, messages, scorecard: measureScorecard(former as unknown as RunResult) });
-}
-
-/** The headline of a result that has none, by the worst of its counts. */
-export function classifyCounts({ verdict }: Pick<RunResult, 'verdict'>, counts: JsonScorecard): HeadlineKind {
-  const kinds = [
-    ['undecided', Number(verdict === 'unknown')],
-    ['confirmed_lost', counts.lost],
-    ['confirmed_unreachable', counts.stuck],
-    ['unconfirmed_lost', counts.unconfirmed],
-    ['dropped', counts.dropped],
-    ['duplicated', counts.duplicates],
-    ['nothing_lost', counts.total],
-  ] as const;
-  return kinds.find(([, count]) => count > 0)?.[0] ?? 'nothing_published';
 }
 
 function addQueueOutcomes({

@@ -1,4 +1,5 @@
 /** A result as `compare` reads it from a file, and its place among other runs. */
+import { scoreCounters } from '../../analysis/result/counter-scorecard.ts';
 import { createAnswer } from '../../analysis/result/create-answer.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { findRunHits } from '../../analysis/result/hit-services.ts';
@@ -16,35 +17,6 @@ export function rankSavedPair(a: SavedResult, b: SavedResult): readonly [RankedR
   return a.scorecard && b.scorecard
     ? [rankSaved(a, a.scorecard), rankSaved(b, b.scorecard)]
     : [rankSaved(a, scoreCounters(a)), rankSaved(b, scoreCounters(b))];
-}
-
-/** The counters only know what was delivered, and not what was processed, parked or refused. */
-export function scoreCounters({
-  messages,
-  nodes,
-  availability,
-}: Pick<SavedResult, 'messages' | 'nodes' | 'availability'>): JsonScorecard {
-  const count = (...names: readonly (keyof typeof messages)[]): number =>
-    names.reduce((sum, name) => sum + (messages[name] ?? 0), 0);
-  const unreachable = Math.min(count('unreachable'), count('confirmed_lost'));
-  const isPartitioned = Object.values(nodes).some(({ partitions }) => partitions.length > 0);
-  const waits = [availability?.longest_without_confirm, availability?.longest_without_delivery];
-  return {
-    total: count('published'),
-    processed: count('delivered_unique'),
-    lost: count('confirmed_lost') - unreachable,
-    unconfirmed: count('unconfirmed_lost'),
-    dropped: Math.max(0, count('expired', 'dropped_by_limit', 'rejected', 'purged') - count('dead_lettered')),
-    unroutable: count('unroutable'),
-    stuck: unreachable + count('held_back'),
-    parked: 0,
-    refused: 0,
-    duplicates: count('duplicated'),
-    redelivered: count('redelivered'),
-    outage: { seconds: Math.max(...waits.map((seconds) => seconds ?? 0)), end: 'recovered' },
-    not_recovered: 0,
-    ends: isPartitioned ? ['partitioned'] : [],
-  };
 }
 
 function rankSaved(result: SavedResult, saved: JsonScorecard): RankedRun {

@@ -3,10 +3,9 @@
  * some values only in their sentences, so it reads them from there, which no other code may do.
  */
 import * as z from 'zod';
+import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
 import { getHeadlineLabel, getRating, headlineKinds } from '../../analysis/result/headlines.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
-import { classifyCounts } from '../compare/migrate-result.ts';
-import { scoreCounters } from '../compare/saved-result.ts';
 
 const formerRun = z.looseObject({
   seed: z.int(),

@@ -145,15 +145,6 @@ export function formatLabel(edits: Edits): string {
     .join(', ');
 }
 
-/** Names the entries too, so that two rows of a table differ. */
-export function formatName(edits: Edits): string {
-  return groupAlike(edits)
-    .map((group) =>
-      group[0]!.entryName === '' ? group[0]!.label : `${group[0]!.label} for ${nameEntries(group)}`,
-    )
-    .join(', ');
-}
-
 type NameFormatter = (names: readonly string[]) => string;
 
 /** Words the edits as one sentence. By default, many entries are counted instead of named. */

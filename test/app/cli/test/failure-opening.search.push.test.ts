@@ -48,7 +48,7 @@ test('a failed cell follows the risks and the edits', async () => {
   );
   const certain = report.survival!.cells.filter(({ seeds }) => seeds?.failed === 5);
   const most = Math.max(...certain.map(({ scorecard }) => scorecard!.messages.lost ?? 0));
-  expect(report.story!.answer!.headline.sentence).toContain(`${most} of `);
+  expect(report.story!.answer.headline.sentence).toContain(`${most} of `);
   for (const text of [out, junit]) expect(/--fault ([\w:]+)/.exec(text)![1]).toBe(report.story!.fault);
   expect(junit).toContain('workloads.shop.publish.confirms: true (removed)');
 });

@@ -30,7 +30,7 @@ async function check(expectation: string, ...words: string[]) {
 
 test('the reruns behind Why, and the fix, leave the other pipeline alone', async () => {
   const { report } = await check(`${CRASHES}expect: { ${LIMIT} }`);
-  const { why, do_this: advice } = report.story!.answer!;
+  const { why, do_this: advice } = report.story!.answer;
   expect(why).toContain('"biller" crashed');
   expect(advice).toContain('"biller" acknowledge');
   // It is only named as one that the fix does not help.
@@ -45,7 +45,7 @@ test('the fix covers each place at which the damage began', async () => {
     '--set',
     edit,
   );
-  expect(report.story!.answer!.do_this).toContain('lost 8 → 0');
+  expect(report.story!.answer.do_this).toContain('lost 8 → 0');
 });
 
 test('a limit on duplicates gets the cure of duplicates', async () => {
@@ -57,7 +57,7 @@ test('a limit on duplicates gets the cure of duplicates', async () => {
     '--set',
     limit,
   ]);
-  expect(testReport.parse(JSON.parse(out)).files[0]!.cases[0]!.story!.answer!.do_this).toContain(
+  expect(testReport.parse(JSON.parse(out)).files[0]!.cases[0]!.story!.answer.do_this).toContain(
     'duplicates 4 → 0',
   );
 });
@@ -69,8 +69,8 @@ test('a limit under faults fails its cell, also against a baseline, until it is 
     { fault: 'consumer_crash', failed_workload: { name: 'ledger', measure: 'unprocessed', size: 2 } },
   ]);
   expect(report.findings).toMatchObject([{ workload: 'ledger', excerpt: `    ${LIMIT}` }]);
-  expect(report.story!.answer!.why).toMatch(/^For consumer "biller"/);
-  expect(report.story!.answer!.do_this).toMatch(/"biller".* acknowledge.*fixes the failed cell/);
+  expect(report.story!.answer.why).toMatch(/^For consumer "biller"/);
+  expect(report.story!.answer.do_this).toMatch(/"biller".* acknowledge.*fixes the failed cell/);
 
   const baseline = ['--baseline', inFolder('limits-baseline.json')];
   expect((await check(report.accept!, ...baseline, '--update')).code).toBe(0);

@@ -106,10 +106,10 @@ workloads:
   - { name: mail, consume: { queue: b, via: n1 } }
 chaos: [{ at: 5s, power_off: n1, for: 30s }]`);
   const changes = table!.rows.flatMap(({ role, parts }) =>
-    parts!.map(({ instruction }) => `${role} ${instruction.replaceAll(/"\w+"(?:, | and )?/g, '')}`),
+    parts.map(({ instruction }) => `${role} ${instruction.replaceAll(/"\w+"(?:, | and )?/g, '')}`),
   );
   expect(changes.length).toBeGreaterThan(table!.rows.length);
   expect(changes).toEqual([...new Set(changes)]);
   for (const { parts, changes: own } of table!.rows)
-    expect(new Set(parts!.flatMap((part) => part.changes))).toEqual(new Set(own));
+    expect(new Set(parts.flatMap((part) => part.changes))).toEqual(new Set(own));
 });

@@ -1,8 +1,8 @@
 /** The lanes that a result alone can fill, for exports. */
-import type { RunResult, RunSeries, SeriesPoint } from '../../result/result.ts';
-import { classifyGroup, countJobOutcomes, REFUSALS } from '../../result/job-outcomes.ts';
+import type { RunResult, SeriesPoint } from '../../result/result.ts';
+import { classifyGroup } from '../../result/job-outcomes.ts';
 import type { DamageLane } from '../../result/lanes.ts';
-import type { JobGroup, JobReasons, WorkSeries } from '../../result/work.ts';
+import type { JobGroup } from '../../result/work.ts';
 import type { TimelineKind } from './format/run-report.ts';
 import { nameOutcome, type Vocabulary } from '../../words/vocabulary.ts';
 import { capitalise } from '../../words/phrases.ts';
@@ -50,31 +50,6 @@ export interface ResultLane {
   readonly points: readonly SeriesPoint[];
   /** For gone jobs: when their messages were published. */
   readonly published?: readonly SeriesPoint[];
-}
-
-export function listResultLanes(
-  series: RunSeries,
-  { work, messages }: Pick<RunResult, 'work' | 'messages'>,
-): readonly ResultLane[] {
-  const { lost, dropped } = countJobOutcomes({ work, messages });
-  const { gone, gone_published: published, circling, parked, repeated } = work.series;
-  const goneKind = lost > 0 ? 'gone' : 'dropped';
-  return [
-    { kind: dropped === 0 ? 'lost' : goneKind, points: gone, published },
-    { kind: 'circling', points: circling },
-    { kind: 'parked', points: parked },
-    ...listRefusalLanes(work.series),
-    { kind: 'duplicated', points: repeated },
-    { kind: 'redelivered', points: series.redelivered },
-  ];
-}
-
-function listRefusalLanes({ refused, refused_by_reason: byReason }: WorkSeries): readonly ResultLane[] {
-  if (byReason === undefined) return [{ kind: 'refused', points: refused }];
-  return (Object.keys(REFUSALS) as JobReasons['refused'][]).map((reason) => ({
-    kind: REFUSALS[reason],
-    points: byReason[reason] ?? [],
-  }));
 }
 
 /** Stuck jobs have no series, because only the end of a run shows that they are stuck. The oldest come first. */

@@ -58,10 +58,9 @@ describe('the price of a recommendation', () => {
     });
   });
 
-  test('a cluster that is still partitioned has no best marks, and its picture does not say "nothing lost"', () => {
+  test('the picture of a cluster that is still partitioned does not say "nothing lost"', () => {
     const split = cell('split', {}, runs('partitioned', 8));
-    const { table } = answerTo(split, lossy, cell('whole', waits(9)));
-    expect(table!.rows.map(({ cells }) => cells[0]!.mark)).not.toContain('better');
+
     const [scorecard] = createRuns({ ends: ['partitioned'] });
     const picture = JSON.stringify(
       renderEachRun([{ ...split, eachRun: [{ seed: 1, scorecard: scorecard! }] }], [0]),
@@ -80,9 +79,7 @@ describe('ties', () => {
   ])('a difference of %s', (_, a, b, verdict) => {
     const answer = answerTo(cell('a', a), cell('b', b));
     expect(answer.label).toBe(verdict);
-    expect(answer.table!.rows.some(({ cells }) => cells[0]!.mark === 'better')).toBe(
-      verdict === 'Recommended',
-    );
+    expect(answer.table!.rows.some(({ role }) => role === 'advice')).toBe(verdict === 'Recommended');
   });
 
   test('a removed feature or an older version never wins a tie', () => {

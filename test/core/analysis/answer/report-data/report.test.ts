@@ -87,7 +87,7 @@ describe('the timeline', () => {
       hazard: 'HAZ-8',
       rule: 'PAR-26',
     };
-    expect(events).toContainEqual({ ...lost, until: 31.2, count: 1 });
+    expect(events).toContainEqual({ ...lost, until: 31.2, count: 3 });
     expect(events.map(({ time }) => time)).toEqual(events.map(({ time }) => time).toSorted((a, b) => a - b));
   });
 

@@ -188,7 +188,7 @@ workloads:
   - { name: tally, consume: { queue: scans, via: oak, start: 50s } }
 chaos: [{ at: 10s, kill: elm, for: 2s }, { at: 30s, kill: [elm, ash], for: 2s }]`);
   const { faults } = causes.find(({ outcome }) => outcome === 'lost')!;
-  expect(faults!.map(({ time }) => time)).toEqual([10, 30]);
+  expect(faults.map(({ time }) => time)).toEqual([10, 30]);
 });
 
 test('the chain follows the fault that lost most messages, and the other fault is named', () => {

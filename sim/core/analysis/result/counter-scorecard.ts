@@ -1,0 +1,46 @@
+/** Judges a stored run of which only the broker's counters are known. */
+import type { JsonResult, JsonScorecard } from './json-result.ts';
+import type { HeadlineKind, RunResult } from './result.ts';
+
+/** The counters only know what was delivered, and not what was processed, parked or refused. */
+export function scoreCounters({
+  messages,
+  nodes,
+  availability,
+}: Pick<JsonResult, 'messages' | 'nodes'> & Partial<Pick<JsonResult, 'availability'>>): JsonScorecard {
+  const count = (...names: readonly (keyof typeof messages)[]): number =>
+    names.reduce((sum, name) => sum + (messages[name] ?? 0), 0);
+  const unreachable = Math.min(count('unreachable'), count('confirmed_lost'));
+  const isPartitioned = Object.values(nodes).some(({ partitions }) => partitions.length > 0);
+  const waits = [availability?.longest_without_confirm, availability?.longest_without_delivery];
+  return {
+    total: count('published'),
+    processed: count('delivered_unique'),
+    lost: count('confirmed_lost') - unreachable,
+    unconfirmed: count('unconfirmed_lost'),
+    dropped: Math.max(0, count('expired', 'dropped_by_limit', 'rejected', 'purged') - count('dead_lettered')),
+    unroutable: count('unroutable'),
+    stuck: unreachable + count('held_back'),
+    parked: 0,
+    refused: 0,
+    duplicates: count('duplicated'),
+    redelivered: count('redelivered'),
+    outage: { seconds: Math.max(...waits.map((seconds) => seconds ?? 0)), end: 'recovered' },
+    not_recovered: 0,
+    ends: isPartitioned ? ['partitioned'] : [],
+  };
+}
+
+/** The headline of a result that has none, by the worst of its counts. */
+export function classifyCounts({ verdict }: Pick<RunResult, 'verdict'>, counts: JsonScorecard): HeadlineKind {
+  const kinds = [
+    ['undecided', Number(verdict === 'unknown')],
+    ['confirmed_lost', counts.lost],
+    ['confirmed_unreachable', counts.stuck],
+    ['unconfirmed_lost', counts.unconfirmed],
+    ['dropped', counts.dropped],
+    ['duplicated', counts.duplicates],
+    ['nothing_lost', counts.total],
+  ] as const;
+  return kinds.find(([, count]) => count > 0)?.[0] ?? 'nothing_published';
+}
