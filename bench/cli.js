@@ -74,11 +74,6 @@ const TASKS = {
     usage: 'SECONDS [PATTERN]',
     purpose: 'Stop the only path of many setups for that long, and check the outage.',
   },
-  maps: {
-    entry: 'maps/main.ts',
-    usage: 'SEED COUNT [names]',
-    purpose: 'Check that the map of a matrix is fair, and that its clean stretches lose no message.',
-  },
   planted: {
     entry: 'planted/main.ts',
     usage:
@@ -185,11 +180,6 @@ const TASKS = {
     entry: 'audit/agreement.ts',
     usage: 'SEED COUNT [FAULTS]',
     purpose: 'Compare what audit and survives report for the same fault, on drawn setups.',
-  },
-  estate: {
-    entry: 'estate/main.ts',
-    usage: '[QUEUES...] [--program FILE] [--previous FILE] [--only-audit]',
-    purpose: 'Import clusters of 120 and 1,200 queues, and measure an audit, a run and its patch.',
   },
   performance: {
     entry: 'performance/main.ts',

@@ -12,9 +12,9 @@ export interface LengthsCase {
 
 const PUBLISHING_AFTER_S = 15;
 
-export function drawLengthsCase(seed: number, index: number, sizes = [3, 3, 3, 3, 5]): LengthsCase {
+export function drawLengthsCase(seed: number, index: number): LengthsCase {
   const dice = new SetupDice(`lengths/${seed}/${index}`);
-  const nodes = Array.from({ length: dice.pick(sizes) }, (_, nth) => `rabbit${nth + 1}`);
+  const nodes = Array.from({ length: dice.pick([3, 3, 3, 3, 5]) }, (_, nth) => `rabbit${nth + 1}`);
   const [victim, ...others] = dice.shuffle([...nodes]);
   const ticktimeS = dice.pick([8, 10, 15, 20, 30, 60]);
   // Autoheal loses messages at nearly any length, which is easy to find, so most cases pause.
