@@ -9,7 +9,6 @@ import type { TrackedCopy, TrackedMessage } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 import { checkAssertedEvents } from './asserted-events.ts';
 import { checkLostQuorum, checkUnroutedLetters } from './dated-causes.ts';
-import { checkKeyEventCauses } from './key-event-causes.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';
 
@@ -26,7 +25,6 @@ export const checkWitnessed: AnswerLaw = (trial) => {
     ...checkLosses(trial),
     ...checkPlaces(trial),
     ...checkQuorumBadges(trial),
-    ...checkKeyEventCauses(trial),
     ...checkLostQuorum(trial),
     ...checkUnroutedLetters(trial),
   ];

@@ -4,13 +4,6 @@ import type { TimeRange } from '../views/chart-data.ts';
 import { type Tab, TABS } from '../page/tab-names.ts';
 import { type ChartFilter, NO_FILTER } from '../outcomes/select.ts';
 
-/** Anchors of released reports, with the view that now has their content. */
-const VIEW_OF_ANCHOR: ReadonlyMap<string, PageView> = new Map([
-  ['timeline', 'charts'],
-  ['events', 'explorer'],
-  ['pictures', 'charts'],
-]);
-
 /** The links of the bar, each with the tab that the program wrote into it. */
 function listLinks(): readonly (readonly [tab: string, link: HTMLElement])[] {
   return [...document.querySelectorAll<HTMLElement>('nav a')].map((link) => [
@@ -41,7 +34,7 @@ export function findView({ view, message, anchor, timeUs, line }: PageLocation):
   if (view !== null) return view;
   if (message !== null) return 'life';
   if (timeUs !== null && line === null) return 'charts';
-  return VIEW_OF_ANCHOR.get(anchor ?? '') ?? parseView(anchor);
+  return parseView(anchor);
 }
 
 /** The tab that contains an element, preferably the present one. Null if the page has no such element. */

@@ -56,7 +56,7 @@ export interface ChartedQueueLane extends QueueLane {
   readonly alike: readonly string[];
 }
 
-export interface ChartedEvent extends Omit<TimelineStep, 'follows'> {
+export interface ChartedEvent extends TimelineStep {
   /** The messages that the sentence counts. */
   readonly counts?: CountedMessages;
 }

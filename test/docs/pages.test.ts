@@ -62,16 +62,26 @@ test.each([...pages, 'bench/README.md'])('the links of %s lead to existing files
   expect(broken).toEqual([]);
 });
 
-test('every link into the manual that a released program prints still works', () => {
-  const links = readFileSync(path.join(import.meta.dirname, 'released-links.txt'), 'utf8');
-  const broken = links
-    .trim()
-    .split('\n')
-    .filter((link) => {
-      const [page = '', anchor] = link.split('#');
-      return !existsSync(page) || (anchor !== undefined && !listAnchors(page).includes(`#${anchor}`));
-    });
-  expect(broken).toEqual([]);
+test('the pages and headings of the manual that the program names exist', () => {
+  const links = ['sim', 'reports']
+    .flatMap((folder) =>
+      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => path.join(folder, file)),
+    )
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) => [
+      ...readFileSync(file, 'utf8').matchAll(/(?:\bdocs\/|page: ')([\w/-]+\.md)(#[\w-]+)?/g),
+    ])
+    .map(([, page, anchor]) => ({ page: `docs/${page}`, anchor }));
+  expect(links).toContainEqual({
+    page: 'docs/reference/scenario-expectations.md',
+    anchor: '#accept-a-hazard',
+  });
+  expect(
+    links.filter(
+      ({ page, anchor }) =>
+        !existsSync(page) || (anchor !== undefined && !listAnchors(page).includes(anchor)),
+    ),
+  ).toEqual([]);
 });
 
 test.each([...pages, 'bench/README.md'])('the source files that %s names exist', (page) => {

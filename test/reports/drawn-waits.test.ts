@@ -69,12 +69,6 @@ chaos: [{ at: 5s, fill_memory: b, for: 30s }, { at: 30s, kill: b, for: 5s }]`);
   expect(result.answer.chain!.links.flatMap(({ key, fault }) => (key && fault?.time) || [])).toEqual([5, 30]);
 });
 
-test('no key event follows from a fault that a later one has overtaken', () => {
-  const { story: events } = simulateLawful(`net_ticktime: 10s
-chaos: [{ at: 8s, partition: [c], for: 4s }, { at: 14s, kill: c, for: 8s }]`);
-  expect(events.filter(({ timeUs, follows }) => timeUs > 14_000_000 && follows === 0)).toEqual([]);
-});
-
 test('a limit that a step sets is named as the key of a policy', () => {
   const { result } = simulateLawful(`${writeClients('classic', 'confirms: true', 'start: 60s')}
 chaos: [{ at: 5s, rabbitmqctl: "set_policy cap bills '{\\"max-length\\": 20}'" }]`);

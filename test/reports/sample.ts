@@ -431,10 +431,9 @@ export function sampleReport(): RunReport {
     confirmLatency: { bucketUs: S, points: latency() },
     messageLives,
     messageLivesTotal: messageLives.length,
-    story: KEY_EVENTS.map(([seconds, sentence], index): TimelineStep => ({
+    story: KEY_EVENTS.map(([seconds, sentence]): TimelineStep => ({
       timeUs: us(seconds),
       sentence,
-      follows: index === 0 ? null : index - 1,
     })),
     configuration: [
       { part: 'cluster', key: 'net_ticktime', value: '8 s' },

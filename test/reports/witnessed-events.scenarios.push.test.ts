@@ -71,7 +71,10 @@ test('stops that follow from successive steps are separate key events', () => {
     'chaos: [{ at: 1s, rabbitmqctl: stop_app, on: a }, { at: 3s, rabbitmqctl: stop_app, on: b }]',
   );
   const stops = events.filter(({ sentence }) => / stops?$/.test(sentence));
-  expect(stops.map(({ follows }) => events[follows!]!.timeUs)).toEqual([1_000_000, 3_000_000]);
+  expect(stops.map(({ sentence, timeUs }) => [sentence, timeUs > 3_000_000])).toEqual([
+    ['a stops', false],
+    ['b stops', true],
+  ]);
 });
 
 test('skipped messages of a stream are dated by the subscription that skipped them', () => {

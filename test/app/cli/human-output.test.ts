@@ -38,7 +38,6 @@ const lossy = engine((_, { seed }) => ({
     story: Array.from({ length: 40 }, (_, nth) => ({
       timeUs: nth * 1_000_000,
       sentence: `event ${nth}`,
-      follows: null,
     })),
   },
 }));
@@ -320,7 +319,7 @@ describe('control characters in names', () => {
       run: {
         verdictSentence: hostile,
         causeSentences: [hostile],
-        story: [{ timeUs: 0, sentence: hostile, follows: null }],
+        story: [{ timeUs: 0, sentence: hostile }],
       },
     }));
     const { out, err } = await perform(args, { runner });

@@ -438,10 +438,8 @@ export interface CountedMessages extends Partial<ReportSpan> {
   readonly causes?: readonly number[];
 }
 
-/** A line of the timeline, with the line from which it follows. */
+/** A line of the timeline, with the cause of any outcome that it reports. */
 export interface TimelineStep extends TimelineLine {
-  /** The index of the step that this one's records name as their cause; null if none, or if another may be. */
-  readonly follows: number | null;
   /** The cause of the fate that the sentence reports, and the id of the first message. */
   readonly because?: {
     readonly hazard: string;

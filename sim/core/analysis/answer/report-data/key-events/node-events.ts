@@ -10,7 +10,7 @@ const TOGETHER_US = 3_000_000;
 export function watchNodes(history: History, board: TimelineBoard): void {
   watchPartitions(board);
   watchLives(history, board);
-  watchAutoheal(history, board);
+  watchAutoheal(board);
   watchBoots(history, board);
 }
 
@@ -34,41 +34,25 @@ function watchPartitions(board: TimelineBoard): void {
   }));
 }
 
-/** The outage that a node is in, or else the next one, which this record announces. */
-function listOutages(history: History, nodes: readonly string[], record: number): () => readonly number[] {
-  const present = nodes.map((node) => history.node(node).outage);
-  return () =>
-    nodes.flatMap((node, index) => {
-      const outage = present[index] ?? history.node(node).outages.all.find(({ number }) => number > record);
-      return outage?.number ?? [];
-    });
-}
-
 function watchLives(history: History, board: TimelineBoard): void {
   const { text } = board;
   const event = (node: number, one: string, many: string): Pick<KeyEvent, 'name' | 'sentence'> => ({
     name: text(node),
     sentence: (who) => `${listFew(who, 'nodes')} ${chooseVerb(who, one, many)}`,
   });
-  const outage = (node: number, record: number, one: string, many: string) => ({
-    ...event(node, one, many),
-    listRecords: listOutages(history, [text(node)], record),
-  });
-  board.on(records.nodePaused, 'node_paused', 0, ({ node, number }) =>
-    outage(node, number, 'pauses', 'pause'),
-  );
+  board.on(records.nodePaused, 'node_paused', 0, ({ node }) => event(node, 'pauses', 'pause'));
   board.on(records.nodeResumed, 'node_resumed', 1, ({ node }) => event(node, 'resumes', 'resume'));
-  board.on(records.nodeKilled, 'node_killed', 1, ({ timeUs, node, number }) => {
+  board.on(records.nodeKilled, 'node_killed', 1, ({ timeUs, node }) => {
     // The line about the step already says that the node was killed.
-    return timeUs === history.steps.latest?.fromUs ? null : outage(node, number, 'dies', 'die');
+    return timeUs === history.steps.latest?.fromUs ? null : event(node, 'dies', 'die');
   });
-  board.on(records.nodeStopped, 'node_stopped', 3, ({ node, number }) => {
+  board.on(records.nodeStopped, 'node_stopped', 3, ({ node }) => {
     // A stop by a partition handling strategy is shown as the pause, or as autoheal's decision.
     const present = history.node(text(node)).outage;
     if (present?.how === 'paused' || present?.how === 'autoheal') return null;
     // A shared line would date the later stop before its own step.
     const about = history.behind(present?.number ?? 0, 'step')?.fromUs ?? '';
-    return { ...outage(node, number, 'stops', 'stop'), about };
+    return { ...event(node, 'stops', 'stop'), about };
   });
   board.on(records.nodeStarted, 'node_started', 1, ({ node }) =>
     history.node(text(node)).outages.all.length === 0
@@ -77,14 +61,13 @@ function watchLives(history: History, board: TimelineBoard): void {
   );
 }
 
-function watchAutoheal(history: History, board: TimelineBoard): void {
+function watchAutoheal(board: TimelineBoard): void {
   const { text } = board;
-  board.on(records.autohealWinner, 'autoheal', 0, ({ winner, losers, number }) => {
+  board.on(records.autohealWinner, 'autoheal', 0, ({ winner, losers }) => {
     const names = text(losers).split(' ').filter(Boolean);
     return {
       about: `${text(winner)} ${text(losers)}`,
       name: '',
-      listRecords: listOutages(history, names, number),
       sentence: () => `Autoheal picks ${text(winner)} as the winner and restarts ${listFew(names, 'nodes')}`,
     };
   });
@@ -129,19 +112,17 @@ interface LostTogether {
   readonly timeUs: number;
   readonly node: string;
   readonly peers: Set<string>;
-  readonly records: number[];
 }
 
 /** Adds the lines about lost peers, after the run. Nodes that lost the same peers share a line. */
 export function addLostPeers(history: History, board: TimelineBoard): void {
-  for (const { timeUs, node, peers, records: numbers } of groupSimultaneousLosses(history)) {
+  for (const { timeUs, node, peers } of groupSimultaneousLosses(history)) {
     const lost = [...peers].toSorted();
     board.add(timeUs, {
       kind: 'loses',
       about: lost.join(' '),
       weight: 2,
       first: true,
-      listRecords: () => numbers,
       name: node,
       sentence: (who) =>
         `${listFew(who.toSorted(), 'nodes')} ${chooseVerb(who, 'loses', 'lose')} contact with ${listFew(lost, 'nodes')}`,
@@ -157,15 +138,14 @@ export function addLostPeers(history: History, board: TimelineBoard): void {
 function groupSimultaneousLosses(history: History): readonly LostTogether[] {
   const all: LostTogether[] = [];
   const latest = new Map<string, LostTogether>();
-  for (const { noticedUs: timeUs, node, peer, number } of history.peers.all) {
+  for (const { noticedUs: timeUs, node, peer } of history.peers.all) {
     let together = latest.get(node);
     if (together === undefined || timeUs - together.timeUs > TOGETHER_US) {
-      together = { timeUs, node, peers: new Set(), records: [] };
+      together = { timeUs, node, peers: new Set() };
       all.push(together);
       latest.set(node, together);
     }
     together.peers.add(peer);
-    together.records.push(number);
   }
   return all;
 }

@@ -1,7 +1,7 @@
 /** Timeline events about queues: promotions, split-brains, downtime, lost quorums and long synchronisations. */
 import type { History } from '../../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../../facts/cluster/queue-history.ts';
-import { deriveSpans, measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
+import { deriveSpans, type Span } from '../../../facts/cluster/spans.ts';
 import * as records from '../../../../../model/world/records/cluster.ts';
 import type { TimelineBoard, KeyEvent } from './timeline-board.ts';
 import {
@@ -161,22 +161,20 @@ function listLostQuorums(history: History, queue: QueueHistory): readonly Period
 }
 
 function listOutages(history: History, queue: QueueHistory): readonly PeriodOfQueue[] {
-  const { name, deletions, outages } = queue;
+  const { name, deletions } = queue;
   // The deletion of a queue says more than the outage before it.
   const deletedUs = new Set(deletions.map(({ timeUs }) => timeUs));
   return deriveSpans({ led: listLeadership(history, queue) }, ({ led }) =>
     led[0]?.leaders.length === 0 ? {} : null,
   )
     .filter(({ untilUs }) => !deletedUs.has(untilUs))
-    .map((span) =>
-      toPeriod(name, span, outages.find((outage) => measureOverlapUs(outage, span) > 0)?.gone.number),
-    );
+    .map((span) => toPeriod(name, span));
 }
 
 function listSynchronisations({ name, synchronisations }: QueueHistory): readonly PeriodOfQueue[] {
   return synchronisations.all
     .filter(({ isFinished, untilUs }) => isFinished || untilUs === Infinity)
-    .map((sync) => toPeriod(name, sync, sync.record));
+    .map((sync) => toPeriod(name, sync));
 }
 
 /** A period of a queue. `untilUs` is null if the period lasts until the end. */
@@ -184,12 +182,10 @@ interface PeriodOfQueue {
   readonly name: string;
   readonly fromUs: number;
   readonly untilUs: number | null;
-  /** The record with which it began; 0 if there is none. */
-  readonly record: number;
 }
 
-function toPeriod(name: string, { fromUs, untilUs }: Span, record = 0): PeriodOfQueue {
-  return { name, fromUs, untilUs: untilUs === Infinity ? null : untilUs, record };
+function toPeriod(name: string, { fromUs, untilUs }: Span): PeriodOfQueue {
+  return { name, fromUs, untilUs: untilUs === Infinity ? null : untilUs };
 }
 
 /** The periods that are long enough to show, by start time. */
@@ -201,7 +197,7 @@ function selectNotable(periods: readonly PeriodOfQueue[], endUs: number): readon
 
 function addOutage(
   board: TimelineBoard,
-  { name, fromUs, untilUs, record }: PeriodOfQueue,
+  { name, fromUs, untilUs }: PeriodOfQueue,
   one: string,
   many: string,
 ): void {
@@ -212,7 +208,6 @@ function addOutage(
     name,
     untilUs,
     lastedUs: (untilUs ?? fromUs) - fromUs,
-    listRecords: () => [record],
     sentence: (which, _from, until, lastedUs) => {
       const length = `for ${which.length > 1 ? 'up to ' : ''}${formatSeconds(lastedUs / 1_000_000)}`;
       return `${formatSubject('queue', which)} ${chooseVerb(which, one, many)} ${until === null ? 'until the end of the run' : length}`;
@@ -220,13 +215,12 @@ function addOutage(
   });
 }
 
-function addSynchronisation(board: TimelineBoard, { name, fromUs, untilUs, record }: PeriodOfQueue): void {
+function addSynchronisation(board: TimelineBoard, { name, fromUs, untilUs }: PeriodOfQueue): void {
   board.add(fromUs, {
     kind: 'sync',
     weight: 2,
     name,
     untilUs,
-    listRecords: () => [record],
     sentence: (which, from, until) =>
       `Synchronisation of ${quoteFew(which, 'queues')} starts and ${until === null ? 'does not finish' : `takes ${formatSeconds((until - from) / 1_000_000)}`}`,
   });

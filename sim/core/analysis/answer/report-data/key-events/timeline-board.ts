@@ -8,7 +8,6 @@ import type { Heard } from '../../../../../model/kernel/heard-record.ts';
 import type { Journal, RecordType } from '../../../../../model/kernel/journal.ts';
 import { formatCounted, formatMoment } from '../../../words/phrases.ts';
 import type { TimelineStep } from '../format/run-report.ts';
-import { toTimelineSteps, type KeyedLine } from './timeline-steps.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 
 /** A wait begins with the last confirm or delivery, which may come this long before the step that holds up the next. */
@@ -25,7 +24,6 @@ const WHOLE_LINES_MAX = 10;
 /** Condensed events share a line within this time, because nodes detect a partition one after another. */
 const IN_SHORT_TOGETHER_US = 15_000_000;
 const CANDIDATES_MAX = 5_000;
-const EVENTS_OF_LINE_MAX = 100;
 /**
  * Limits on the names in lines. All lines together have room for `NAMES_MAX` names. Beyond this, each line still has
  * room for `NAMES_OF_LINE_MIN`.
@@ -56,8 +54,6 @@ export interface KeyEvent {
   readonly isWait?: boolean;
   /** The name of the node, queue or client that took part. */
   readonly name: string;
-  /** The numbers of the records that the event stands for. It is called after the run. */
-  readonly listRecords?: () => readonly number[];
   /** The end of the event, if the sentence mentions it; null if the event did not end. */
   readonly untilUs?: number | null;
   /** The duration for `name`, if the sentence mentions it. */
@@ -84,11 +80,11 @@ interface EventCandidate {
   lastedUs: number;
   readonly names: Set<string>;
   readonly event: KeyEvent;
-  /** The first events of the line, for their records. */
-  readonly events: KeyEvent[];
+  /** True if the line condenses events with different subjects. */
+  readonly isMixed?: boolean;
 }
 
-export interface WeighedLine extends KeyedLine {
+export interface WeighedLine extends TimelineStep {
   readonly first?: boolean;
   readonly weight: LinePriority;
 }
@@ -119,8 +115,7 @@ export class TimelineBoard {
   ): void {
     this.journal.on(type, (record) => {
       const event = toEvent(record);
-      const { timeUs, number } = record;
-      if (event !== null) this.add(timeUs, { kind, weight, listRecords: () => [number], ...event });
+      if (event !== null) this.add(record.timeUs, { kind, weight, ...event });
     });
   }
 
@@ -138,14 +133,13 @@ export class TimelineBoard {
       !this.hasStepBetween(known.timeUs + leadUs, timeUs + leadUs)
     ) {
       this.join(known, name);
-      if (known.events.length < EVENTS_OF_LINE_MAX) known.events.push(event);
       known.timeUs = Math.min(known.timeUs, timeUs);
       known.lastedUs = Math.max(known.lastedUs, lastedUs);
       known.untilUs = known.untilUs === null || untilUs === null ? null : Math.max(known.untilUs, untilUs);
       return;
     }
     if (this.candidates.length >= CANDIDATES_MAX) return;
-    const candidate = { timeUs, untilUs, lastedUs, names: new Set([name]), event, events: [event] };
+    const candidate = { timeUs, untilUs, lastedUs, names: new Set([name]), event };
     this.candidates.push(candidate);
     this.latest.set(key, candidate);
   }
@@ -170,12 +164,11 @@ export class TimelineBoard {
       (isWait === true && starts.find((us) => us >= timeUs && us - timeUs <= JUST_BEFORE_US)) || timeUs;
     const candidates =
       this.candidates.length > WHOLE_LINES_MAX ? condenseEvents(this.candidates) : this.candidates;
-    const own = candidates.map(({ timeUs, untilUs, lastedUs, names, event, events }) => ({
+    const own = candidates.map(({ timeUs, untilUs, lastedUs, names, event }) => ({
       timeUs: shownAt(timeUs, event),
       weight: event.weight,
       first: event.first === true,
       sentence: event.sentence([...names], timeUs, untilUs, lastedUs),
-      records: events.flatMap(({ listRecords }) => listRecords?.() ?? []),
     }));
     // The sort is stable, so that a line about an event stays after the event.
     const all = [...mergeRepeats(own), ...more].toSorted(
@@ -184,10 +177,9 @@ export class TimelineBoard {
     const isLarge = candidates.some(({ names }) => names.size >= MANY_NAMES);
     const linesMax = isLarge ? LARGE_TIMELINE_LINES_MAX : TIMELINE_LINES_MAX;
     const shown = new Set(sortByWeight(all).slice(0, linesMax));
-    return toTimelineSteps(
-      all.filter((line) => shown.has(line)),
-      this.history,
-    );
+    return all
+      .filter((line) => shown.has(line))
+      .map(({ timeUs, sentence, because }) => ({ timeUs, sentence, ...(because && { because }) }));
   }
 }
 
@@ -201,17 +193,15 @@ function condenseEvents(candidates: readonly EventCandidate[]): readonly EventCa
     const key = short === undefined ? null : `${event.kind} ${short.about}`;
     const known = key === null ? undefined : latest.get(key);
     if (short !== undefined && known !== undefined && timeUs - known.timeUs <= IN_SHORT_TOGETHER_US) {
-      const events = [...known.events, ...candidate.events];
-      const describe: KeyEvent['sentence'] = events.every(({ about }) => about === event.about)
-        ? event.sentence
-        : short.sentence;
+      const isMixed = known.isMixed === true || known.event.about !== event.about;
+      const describe: KeyEvent['sentence'] = isMixed ? short.sentence : event.sentence;
       const last =
         timeUs - known.timeUs > TOGETHER_US ? ` (the last at ${formatMoment(timeUs / 1_000_000)})` : '';
       const together: EventCandidate = {
         ...known,
         names: new Set([...known.names, ...names]),
         event: { ...known.event, sentence: (...parts) => describe(...parts) + last },
-        events,
+        isMixed,
       };
       kept[kept.indexOf(known)] = together;
       latest.set(key!, together);
@@ -240,7 +230,6 @@ function mergeRepeats(lines: readonly WeighedLine[]): WeighedLine[] {
     if (line !== alike[0]) return [];
     const lastUs = Math.max(...alike.map(({ timeUs }) => timeUs));
     const again = `${formatCounted(alike.length, 'time')}, last at ${formatMoment(lastUs / 1_000_000)}`;
-    const records = alike.flatMap((each) => each.records);
-    return [{ ...line, sentence: `${line.sentence} (${again})`, records }];
+    return [{ ...line, sentence: `${line.sentence} (${again})` }];
   });
 }

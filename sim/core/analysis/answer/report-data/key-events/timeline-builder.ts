@@ -67,10 +67,7 @@ export class TimelineBuilder {
 
   /** At most fifteen lines in order of time, from events, the impact on messages and `more`. Call once, at the end. */
   lines(fates: readonly FateEvent[], more: readonly WeighedLine[] = []): TimelineStep[] {
-    return this.board.lines([
-      ...fates.map((fate): WeighedLine => ({ ...fate, weight: -2, records: [] })),
-      ...more,
-    ]);
+    return this.board.lines([...fates.map((fate): WeighedLine => ({ ...fate, weight: -2 })), ...more]);
   }
 
   /** Adds a line about a publisher that got no confirm for a while. */
@@ -139,7 +136,7 @@ export function describeOpenPartitions(
   const pairs = listPartitionedPairs(new Map(Object.entries(partitions)));
   if (pairs.length === 0) return [];
   const parts = pairs.map(([node, peers]) => `${node} is still partitioned from ${list(peers)}`);
-  return [{ timeUs, weight: -2, sentence: `${parts.join('; ')} at the end of the run`, records: [] }];
+  return [{ timeUs, weight: -2, sentence: `${parts.join('; ')} at the end of the run` }];
 }
 
 /** Adds the scenario's steps, and the operator commands and AMQP requests that failed. */
@@ -149,16 +146,7 @@ function watchSteps(history: History, board: TimelineBoard, wordStep: (recorded:
     const weight = event === 'start' ? -1 : 1;
     // Steps of the same moment share a line. If a fault ends when another step is done, it ends because of that step.
     const sentence = (steps: readonly string[]): string => steps.map(wordStep).join('; ');
-    const numbers = event === 'start' ? [history.steps.latest!.number] : [];
-    board.add(timeUs, {
-      kind: 'step',
-      about: timeUs,
-      weight,
-      first: true,
-      name,
-      sentence,
-      listRecords: () => numbers,
-    });
+    board.add(timeUs, { kind: 'step', about: timeUs, weight, first: true, name, sentence });
   });
   board.on(records.operator, 'operator', -1, ({ command, on, exit, output }) =>
     exit === 0
