@@ -18,7 +18,7 @@ export interface SeedsComparison {
   readonly rows: readonly ConformanceRow[];
   /** Empty if the recording has no outcomes. */
   readonly shares: readonly ComparedShare[];
-  /** Null if the recording is too old to have the metrics of single runs. */
+  /** Null if the recording lacks the metrics of single runs. */
   readonly matches: MatchedRuns | null;
   readonly agrees: boolean;
 }
@@ -45,7 +45,7 @@ export async function compareWithSeeds(
   return compare([...first.evidence, ...(await simulate({ seeds: enoughSeeds - seeds, skipped: seeds }))]);
 }
 
-/** An older recording lacks the losses of single queues, so they count on neither side. */
+/** If the recording lacks the losses of single queues, they count on neither side. */
 function compareShares(
   { outcomes, timelines }: ConformanceRecording,
   seeds: readonly SimulatedSeed[],

@@ -1,6 +1,6 @@
 /** Turns the timelines of real runs and of seeds into the lanes of a run, all on one time axis. */
 import type { CountLane, RunLanes } from '../../core/public/results.ts';
-import { isPublisher, listRoles, type Scenario } from '../../core/public/scenario.ts';
+import { listRoles, type Scenario } from '../../core/public/scenario.ts';
 import type { ConformanceRecording } from './conformance/recording.ts';
 import {
   type ClientTimelines,
@@ -8,7 +8,6 @@ import {
   type CountsBySecond,
   sumCounts,
 } from './conformance/timelines.ts';
-import { MessageRoutes } from './message-routes.ts';
 import type { SeedTimelines, SimulatedSeed } from './simulate-seeds.ts';
 
 export const LANE_OUTCOMES = { lost: 'lost', duplicated: 'duplicates', redelivered: 'redelivered' } as const;
@@ -20,7 +19,7 @@ export interface ComparedTimelines extends Pick<ConformanceRecording, 'broker' |
   readonly seeds: readonly SeedTimelines[];
 }
 
-/** Null if the recording is too old to have timelines. */
+/** Null if the recording has no timelines. */
 export function pairTimelines(
   scenario: Scenario,
   { broker, machine, timelines: real }: ConformanceRecording,
@@ -28,23 +27,7 @@ export function pairTimelines(
 ): ComparedTimelines | null {
   if (real === undefined) return null;
   const seeds = simulated.flatMap(({ seen }) => seen ?? []);
-  return {
-    scenario,
-    broker,
-    machine,
-    real: real.map((run) => (hasPartialLosses(scenario, run) ? { ...run, lost: undefined } : run)),
-    seeds,
-  };
-}
-
-/** An older recording lacks the losses of single queues, and those of services and RPC clients without confirms. */
-export function hasPartialLosses(scenario: Scenario, run: ClientTimelines): boolean {
-  if (run.queues !== undefined) return false;
-  const { hasFanOut, senders } = new MessageRoutes(scenario);
-  const hasAllSenders = [...senders.values()].every(
-    ({ spec, isConfirming }) => isConfirming || isPublisher(spec),
-  );
-  return hasFanOut || !hasAllSenders;
+  return { scenario, broker, machine, real, seeds };
 }
 
 export function buildComparedLanes({

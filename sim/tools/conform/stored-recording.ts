@@ -1,9 +1,10 @@
 /** Opens a recording that `conform --out` saved. */
 import { parseJsonFile } from '../../core/public/files.ts';
-import type { Scenario } from '../../core/public/scenario.ts';
+import { isPublisher, type Scenario } from '../../core/public/scenario.ts';
 import { quote } from '../../core/public/wording.ts';
 import { type ConformanceRecording, recordingShape } from './conformance/recording.ts';
 import { LaboratoryError } from './laboratory-error.ts';
+import { MessageRoutes } from './message-routes.ts';
 import { hashScenario } from './scenario-hash.ts';
 
 /** With nothing to compare, the two sides would agree. */
@@ -30,7 +31,22 @@ export function readRecording(
       `${file} is a recording of ${hasSameName ? 'another version of' : 'another scenario,'} ${quote(name)}`,
       'use the scenario and the --set options that it was recorded with, or record again with --out',
     );
-  if (hash === undefined)
-    warn(`${file} is from an earlier release, so only the name of its scenario was checked`);
-  return recording;
+  if (hash === undefined) warn(`${file} has no hash of its scenario, so only the name was checked`);
+  return migrateRecording(recording, scenario);
+}
+
+/**
+ * Before recordings had `queues`, `lost` left out the losses of single queues, and those of services and RPC clients
+ * without confirms. Where the scenario can have such losses, the count becomes unknown. Measurements that an earlier
+ * release did not make stay absent.
+ */
+function migrateRecording(recording: ConformanceRecording, scenario: Scenario): ConformanceRecording {
+  const { timelines } = recording;
+  if (timelines === undefined || timelines.some(({ queues }) => queues !== undefined)) return recording;
+  const { hasFanOut, senders } = new MessageRoutes(scenario);
+  const hasAllSenders = [...senders.values()].every(
+    ({ spec, isConfirming }) => isConfirming || isPublisher(spec),
+  );
+  if (hasAllSenders && !hasFanOut) return recording;
+  return { ...recording, timelines: timelines.map(({ lost: _, ...run }) => run) };
 }

@@ -27,7 +27,7 @@ export function describeSubscribers({ scenario, real, seeds }: ComparedTimelines
   if (recorded.length === 0)
     return [
       paragraph(
-        'What each subscriber lost is unknown: this recording is from an earlier release. It counts a message as kept if any queue had it.',
+        'What each subscriber lost is unknown: this recording has no totals by queue. It counts a message as kept if any queue had it.',
       ),
     ];
   const subscribers = listSubscribers(scenario);

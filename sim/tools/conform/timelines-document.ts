@@ -9,7 +9,6 @@ import {
   buildComparedLanes,
   type ComparedTimelines,
   hasFixedFaults,
-  hasPartialLosses,
   LANE_OUTCOMES,
 } from './compared-lanes.ts';
 import { LIKELY_ONE_IN } from './conformance/match.ts';
@@ -29,10 +28,7 @@ const NEAR = `counts within ${percent}% or ${messages} messages, median times wi
 const DATING = 'Both sides show what clients saw, so a lost message is drawn when it was published.';
 
 export function describeTimelines(compared: ComparedTimelines | null): Blocks {
-  if (compared === null)
-    return [
-      paragraph('Timelines were not compared: this recording is from an earlier release, and has none.'),
-    ];
+  if (compared === null) return [paragraph('Timelines were not compared: this recording has none.')];
   const { real, seeds } = compared;
   const { seed, timelines: own } = seeds[0]!;
   const lanes = buildComparedLanes(compared);
@@ -124,8 +120,8 @@ function formatCells(run: ClientTimelines): readonly string[] {
 
 function explainUnknownLosses(scenario: Scenario, run: ClientTimelines): string {
   if (!showsLosses(scenario)) return 'this scenario can remove messages on purpose, or leave them unread';
-  if (hasPartialLosses(scenario, run)) return 'the recording does not have them for each queue';
-  const doubt = run.queues?.find(({ unknown }) => unknown !== undefined)?.unknown;
+  if (run.queues === undefined) return 'the recording does not have them for each queue';
+  const doubt = run.queues.find(({ unknown }) => unknown !== undefined)?.unknown;
   return DOUBTS[doubt ?? 'queue_down'];
 }
 

@@ -137,6 +137,25 @@ describe('find', () => {
     expect(other).toMatchObject({ code: 2, err: expect.stringContaining('belongs to a different search') });
   });
 
+  test('`find --keep` continues a search that was stored with its passwords', async () => {
+    const more = 'users: [{ name: packer, password: tulip-4711 }]';
+    const text = clusterWith({ queues: quorumQueue, more });
+    const kept = inFolder('earlier.ndjson');
+    const words = ['find', fileWith('users.yaml', text), '--budget', '1', '--keep', kept];
+    await perform(words);
+    const [first, ...lines] = readFileSync(kept, 'utf8').split('\n');
+    expect(first).not.toContain('4711');
+    expect((await perform(words)).code).toBe(0);
+    const head = JSON.parse(first!);
+    const earlier = [
+      JSON.stringify({ ...head, version: '2.2.0', source: { ...head.source, text } }),
+      ...lines,
+    ];
+    writeFileSync(kept, earlier.join('\n'));
+    expect((await perform(words)).code).toBe(0);
+    expect(readFileSync(kept, 'utf8')).toBe(earlier.join('\n'));
+  });
+
   test.each([
     [['find'], 'FILE is missing'],
     [['find', sound, '--nodes', 'a,b'], '--nodes cannot be combined with'],

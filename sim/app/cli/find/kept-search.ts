@@ -31,9 +31,9 @@ export interface KeptHead {
   readonly duplicates: boolean;
   /** Nodes that fail together; null if the command line names none. */
   readonly racks: Racks | null;
-  /** What was guessed about the cluster, for the merged answer. Older files lack it. */
+  /** What was guessed about the cluster, for the merged answer. Absent if nothing was. */
   readonly caveats?: readonly string[];
-  /** The faults of the scenario file, for the merge. Older files lack them. */
+  /** The faults of the scenario file, for the merge. Absent if it has none. */
   readonly own_faults?: SearchPlan['ownFaults'];
   /** Present if the experiments were made on representatives. */
   readonly grouped?: true;
@@ -108,7 +108,12 @@ function readKept(file: string): {
     if (entry === null) throw new UsageError(`${file} is damaged: one of its lines is not an experiment`);
     known.set(entry.nth, entry);
   }
-  return { head, known, bytes: Buffer.byteLength(whole) };
+  return { head: migrateHead(head), known, bytes: Buffer.byteLength(whole) };
+}
+
+/** Earlier releases stored the scenario with its passwords. */
+function migrateHead(head: KeptHead): KeptHead {
+  return { ...head, source: redactSource(head.source) };
 }
 
 export function keepsSearch(file: string): boolean {
@@ -156,16 +161,10 @@ export function keepIn(file: string, head: KeptHead, shard: Shard | null): Memor
   };
 }
 
-/** A search that an earlier release began can be continued. */
+/** Compares what decides the experiments. */
 function isSameSearch(a: KeptHead, b: KeptHead): boolean {
   const identity = (head: KeptHead): string =>
-    JSON.stringify({
-      ...head,
-      source: redactSource(head.source),
-      caveats: undefined,
-      own_faults: undefined,
-      version: undefined,
-    });
+    JSON.stringify({ ...head, caveats: undefined, own_faults: undefined, version: undefined });
   return identity(a) === identity(b);
 }
 

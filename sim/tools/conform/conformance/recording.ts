@@ -11,6 +11,7 @@ import { clientTimelinesShape } from './timelines.ts';
 const perRepeat = z.array(z.number());
 const perRepeatText = z.array(z.string());
 
+/** An optional measurement that is absent was not made, so it is unknown and is not compared. */
 export const recordingShape = z.strictObject({
   name: z.string(),
   description: z.string(),
@@ -20,20 +21,17 @@ export const recordingShape = z.strictObject({
    * hundred milliseconds.
    */
   machine: z.enum(['quiet', 'busy']),
-  /** Identifies the scenario that ran. Absent from older recordings. */
+  /** Identifies the scenario that ran. */
   scenario_hash: z.string().optional(),
   repeats: z.int().positive(),
-  /** The outcome of each repeat. Absent from older recordings, and where clients cannot tell that a message is lost. */
+  /** The outcome of each repeat. Absent where clients cannot tell that a message is lost. */
   outcomes: z.array(z.enum(CLUSTER_OUTCOMES)).optional(),
-  /** The scorecard and the other metrics by which each repeat is matched. Absent from older recordings. */
+  /** The scorecard and the other metrics by which each repeat is matched. */
   runs: z.array(comparedMetricsShape).optional(),
   /** Metrics of the result format for each repeat. `never_seen`: messages neither delivered nor drained. */
   figures: z.record(z.string(), perRepeat),
   queue_figures: z.record(z.string(), z.record(z.string(), perRepeat)),
-  /**
-   * Metrics by client of a workload, without those that are zero in every repeat. Older recordings do not have these
-   * metrics.
-   */
+  /** Metrics by client of a workload, without those that are zero in every repeat. */
   workload_figures: z.record(z.string(), z.record(z.string(), perRepeat)).optional(),
   /** Latencies in seconds, one value for each repeat. */
   confirm_latency: z.record(z.string(), perRepeat),
@@ -43,9 +41,9 @@ export const recordingShape = z.strictObject({
   times: z.record(z.string(), perRepeat),
   /** Durations of command line tools, in seconds. */
   command_seconds: perRepeat,
-  /** The time from each `start` step until RabbitMQ ran on the node, in seconds. Older recordings do not have it. */
+  /** The time from each `start` step until RabbitMQ ran on the node, in seconds. */
   boot_seconds: perRepeat.optional(),
-  /** What the clients of each repeat saw, second by second. Absent from older recordings. */
+  /** What the clients of each repeat saw, second by second. */
   timelines: z.array(clientTimelinesShape).nonempty().optional(),
   /**
    * The values of each metric at each scrape, one text for each repeat, in the notation of promtool. Only `conform

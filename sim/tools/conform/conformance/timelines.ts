@@ -38,7 +38,7 @@ export const clientTimelinesShape = z.strictObject({
   duplicated: seriesShape,
   /** Deliveries with the redelivered flag. */
   redelivered: seriesShape,
-  /** Absent from older recordings, whose `lost` only has the messages that every queue lost. */
+  /** Absent if the queues were not counted separately. */
   queues: z.array(queueTotalsShape).optional(),
   /** Each message counts once, however often it is sent or delivered. */
   traffic: z.array(

@@ -22,21 +22,29 @@ import { redactPacket, restorePacket } from './mqtt/client-packets.ts';
 import { FRAME_OVERHEAD_BYTES, FrameType, type Frame, encodeMethodFrame } from './protocol/frames.ts';
 import { readMethod } from './protocol/methods.ts';
 
-export interface Beginning {
+interface Beginning {
   readonly version: string;
   readonly experiment: PlayExperiment;
   readonly overrides: readonly Override[];
   readonly seed: number;
   readonly speed: number;
   readonly servesMqtt?: true;
-  /** Absent in recordings up to 2.2.0. */
+  readonly seedsNemesisByLine?: true;
+}
+
+interface StoredBeginning extends Omit<Beginning, 'seedsNemesisByLine'> {
   readonly seedsNemesisByOrder?: true;
+}
+
+/** Up to 2.2.0, the line of a `nemesis` step seeded its faults. A replay has to draw the same ones. */
+function migrateBeginning({ seedsNemesisByOrder, ...beginning }: StoredBeginning): Beginning {
+  return seedsNemesisByOrder ? beginning : { ...beginning, seedsNemesisByLine: true };
 }
 
 export function describeBeginning(
   { source, matrix: cell, servesMqtt }: Scenario,
   run: Pick<Beginning, 'version' | 'seed' | 'speed'>,
-): Beginning {
+): StoredBeginning {
   const {
     file,
     text,
@@ -111,7 +119,7 @@ export class SessionRecording {
 
   constructor(
     readonly file: string,
-    beginning: Beginning,
+    beginning: StoredBeginning,
   ) {
     this.gzip = createGzip({ level: FASTEST });
     // Only the user may read the file, since it has data of applications.
@@ -228,10 +236,10 @@ export function readRecording(file: string): {
   } catch (error) {
     throw new RecordingError(`${file} cannot be read as a recording: ${(error as Error).message}`);
   }
-  const beginning = parseLine(file, lines.next().value) as Beginning | null;
+  const beginning = parseLine(file, lines.next().value) as StoredBeginning | null;
   if (beginning === null || typeof beginning !== 'object' || !('experiment' in beginning))
     throw new RecordingError(`${file} is not a recording made by watership serve`);
-  return { beginning, inputs: readInputs(file, lines) };
+  return { beginning: migrateBeginning(beginning), inputs: readInputs(file, lines) };
 }
 
 function* readInputs(file: string, lines: Iterator<string>): Iterable<RecordedInput> {

@@ -47,10 +47,12 @@ function restoreCluster(
   { version, forReport }: ReplayOptions,
   start?: ClusterStarter,
 ): LiveCluster {
-  const { experiment, overrides, seed, speed, servesMqtt, seedsNemesisByOrder } =
+  const { experiment, overrides, seed, speed, servesMqtt, seedsNemesisByLine } =
     readRecording(file).beginning;
-  const loaded = loadChosenCell(experiment, overrides, true);
-  const scenario = seedsNemesisByOrder ? loaded : { ...loaded, seedsNemesisByLine: true as const };
+  const scenario = {
+    ...loadChosenCell(experiment, overrides, true),
+    ...(seedsNemesisByLine && { seedsNemesisByLine }),
+  };
   return new LiveCluster(servesMqtt ? enableMqtt(scenario) : scenario, {
     version,
     seed,

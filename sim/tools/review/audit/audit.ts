@@ -32,11 +32,10 @@ import {
 import { Repairs } from './repairs/repairs.ts';
 import type { Survey } from './survey.ts';
 import { readQualifier } from '../readers/project/qualified-name.ts';
-import { addInferredNames, listInferredQueues } from './gate/inferred-queues.ts';
+import { resolveWrittenNames } from './gate/written-names.ts';
 import { markGuessed } from './gate/guessed-findings.ts';
 import { listQuestions } from '../questions.ts';
 import type { Cluster } from '../rules/index.ts';
-import { createFailureTest, predatesWrappers, readAsFormerly, renameEntries } from './gate/former-reading.ts';
 import { readWithoutExample, weighExample } from './gate/env-example.ts';
 
 export interface AuditRequest extends Omit<SourceOptions, 'signal' | 'onProgress'>, ExamineOptions {
@@ -136,11 +135,6 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
     const plain = await readWithoutExample(sources, () =>
       read(timeLimit, undefined, sources, { readsExample: false }),
     );
-    const former = canReadAgain(request, sources)
-      ? await readAsFormerly(sources, gate, () =>
-          read(timeLimit, undefined, sources, { skipsWrappers: true }),
-        )
-      : null;
     const clients = sources.clusters.flatMap(({ application }) =>
       application ? [...application.publishers, ...application.consumers] : [],
     );
@@ -162,22 +156,14 @@ export async function audit(request: AuditRequest, options: FeatureOptions = {})
             ? whole
             : weighExample(whole, yield* examine(plain, session, {}, { deadline, timeLimit }));
         const findings = examination.findings.map((each) => markGuessed(each, examined.get(each.cluster)!));
-        const inferredQueues = listInferredQueues([...examined.values()]);
-        const accepted = gate.accepted.map((each) => addInferredNames(each, inferredQueues));
-        const stored = { ...gate, accepted, sourceFiles, inferredQueues };
-        const present = former === null ? stored : renameEntries(stored, sources, former);
-        const conclude = (chosen: Gate): AuditResult =>
-          buildResult({ ...examination, findings }, chosen, repairs, session.brokenRuns, sources.factsFile);
-        result = conclude(present);
-        if (!result.passed && former !== null && predatesWrappers(gate)) {
-          const earlier = yield* examine(former.sources, session, {}, { deadline, timeLimit });
-          const { data } = buildResult(earlier, stored, new Repairs(), []);
-          const wouldFail = createFailureTest(former, data.findings);
-          result = conclude({
-            ...present,
-            former: { undecided: data.undecided, isIncomplete: isIncomplete(earlier), wouldFail },
-          });
-        }
+        const accepted = gate.accepted.map((each) => resolveWrittenNames(each, [...examined.values()]));
+        result = buildResult(
+          { ...examination, findings },
+          { ...gate, accepted, sourceFiles },
+          repairs,
+          session.brokenRuns,
+          sources.factsFile,
+        );
         if (options.signal?.aborted === true) request.onAborted?.(result);
         return result;
       },
@@ -224,7 +210,7 @@ function buildGate({
     failUndecided,
     accepted: accept === undefined ? [] : readAcceptedRisks(accept),
     baseline: stored?.findings ?? null,
-    ruleSet: stored?.rule_set,
+    ruleSet: stored?.ruleSet,
   };
 }
 
@@ -272,15 +258,11 @@ function buildResult(
   );
   const undecided = isUndecided(examination, findings, questions);
   const answer = buildAuditAnswer(examination, findings, questions);
-  const isTooIncomplete =
-    gate.strict &&
-    gate.failOn !== 'never' &&
-    isIncomplete(examination) &&
-    gate.former?.isIncomplete !== false;
+  const isTooIncomplete = gate.strict && gate.failOn !== 'never' && isIncomplete(examination);
   const passed =
     clusters.length > 0 &&
     !isTooIncomplete &&
-    !(undecided && gate.failUndecided && gate.former?.undecided !== false) &&
+    !(undecided && gate.failUndecided) &&
     !findings.some(({ fails }) => fails);
   const version = readPackageVersion();
   return {

@@ -23,7 +23,7 @@ export interface QueueName {
   readonly variable?: string;
   /** What settings, the environment or a default make of the expression. */
   readonly configured?: string | undefined;
-  /** The expression, once `text` is the configured name. Stored findings may know the queue by it. */
+  /** The expression, once `text` is the configured name. An accepted risk may name the queue by it. */
   readonly written?: string;
 }
 

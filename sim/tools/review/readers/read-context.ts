@@ -17,8 +17,6 @@ export interface ReadContext {
   readonly conf?: readonly string[] | undefined;
   /** Guesses from `.env.example`. Only for a caller whose exit code does not rest on the guess. */
   readonly readsExample?: boolean;
-  /** Reads no values or manifests in scripts, Terraform and Ansible, to see what an earlier release reported. */
-  readonly skipsWrappers?: boolean;
   readonly timeLimit?: ReadingLimit | undefined;
   /** Texts that take the place of these files, to see what a change of them would do. */
   readonly replacedFiles?: ReadonlyMap<string, string> | undefined;

@@ -122,53 +122,15 @@ test.each([
   expect((await init(root)).scenario.includes('members: [mq1]')).toBe(isAlone);
 });
 
-test('older stored files know a queue by its expression, and are not failed by what is now inferred', async () => {
-  const entry = {
-    cluster: 'application',
-    severity: 'warning',
-    proven: false,
-    vhost: '/',
-    clients: [],
-    nodes: [],
-  };
+test('an accepted risk may name a queue by its expression', async () => {
   const root = createCluster({
     ...python('os.getenv("Q", "sacks")', 'durable=False'),
-    ...node('choose()'),
-    known: {
-      watership_audit_baseline: 2,
-      findings: [{ ...entry, kind: 'non_durable_queue', key: null, queues: ['${NAME}'] }],
-    },
-    empty: { watership_audit_baseline: 2, findings: [] },
     accepted: 'accepted: [{ kind: non_durable_queue, queues: ["${NAME}"], reason: no }]',
   });
-  const listFailing = async (option: string, file: string) => {
-    const { findings } = await auditStatically(root, { [option]: path.join(root, file) });
-    return findings.filter(({ fails, in_code: isInCode }) => fails && isInCode).map(({ kind }) => kind);
-  };
-  expect(await listFailing('baseline', 'known')).toEqual([]);
-  expect(await listFailing('baseline', 'empty')).toEqual(['non_durable_queue']);
-  expect(await listFailing('accept', 'accepted')).toEqual(['unreplicated_queue']);
-});
-
-const MIRRORING = { 'start.sh': `rabbitmqctl set_policy ha "^sacks$" '{"ha-mode":"all"}'` };
-
-test.each<[string, Files]>([
-  ['partition_handling', { ...MIRRORING, ...python('"sacks"') }],
-  [
-    'message_ttl',
-    {
-      ...MIRRORING,
-      ...python('"rye"', 'durable=True, arguments={"x-queue-type": "quorum", "x-message-ttl": 9000}'),
-    },
-  ],
-  ['unreplicated_queue', { ...python('"rye"', 'durable=choose()'), ...node('"sacks"') }],
-])('a new %s fails an older baseline, although something else is inferred', async (wanted, files) => {
-  const root = createCluster(
-    { ...files, empty: { watership_audit_baseline: 2, findings: [] } },
-    'rabbitmq:3.12',
-  );
-  const { findings } = await auditStatically(root, { baseline: path.join(root, 'empty') });
-  expect(findings.filter(({ kind, fails }) => kind === wanted && fails)).toHaveLength(1);
+  const { findings } = await auditStatically(root, { accept: path.join(root, 'accepted') });
+  expect(findings.filter(({ state }) => state === 'accepted')).toMatchObject([
+    { kind: 'non_durable_queue', queues: ['sacks'] },
+  ]);
 });
 
 test.each([

@@ -140,19 +140,13 @@ test("a consumer's wait is an outage, and a missing failover fails only with all
   expect([listFailing({}), listFailing({ allRisks: true })]).toEqual([[], ['outage']]);
 });
 
-test("a framework's setting that stops a consumer fails the audit, but no older baseline", async () => {
+test("a framework's setting that stops a consumer fails the audit, whatever the rule set of its baseline", async () => {
   const { examination, listFailing } = await killEachNode(
     'client: celery, settings: { broker_connection_retry: false, task_acks_late: true }',
   );
   expect(getOnlyFinding(examination, 'consumer_starved').queues).toEqual(['sacks']);
-  expect([listFailing({}), listFailing({ baseline: [], ruleSet: 2 })]).toEqual([['consumer_starved'], []]);
-});
-
-test('damage that earlier releases found too still fails their baselines', async () => {
-  const { examination, listFailing } = await killEachNode('prefetch: 5, reconnect: never');
+  expect(listFailing({})).toEqual(['consumer_starved']);
   expect(listFailing({ baseline: [], ruleSet: 2 })).toEqual(['consumer_starved']);
-  const baseline = [{ ...getOnlyFinding(examination, 'consumer_starved'), queues: ['bins'] }];
-  expect([2, 3].map((ruleSet) => listFailing({ baseline, ruleSet }))).toEqual([[], ['consumer_starved']]);
 });
 
 test('a worker that the broker refuses is named, and a wait that was not measured is not zero', async () => {

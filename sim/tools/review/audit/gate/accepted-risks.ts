@@ -10,7 +10,7 @@ import {
 } from '../../../../core/public/parsing.ts';
 import { APPLICATION } from '../../readers/audit-sources.ts';
 import type { AuditFinding } from '../audit-finding.ts';
-import { isSameKind } from './baseline.ts';
+import { migrateAcceptedRisk } from './migrate.ts';
 import { refuse, refuseUnknownKeys } from '../../readers/refuse.ts';
 
 const NAME_LISTS = ['queues', 'clients', 'nodes'] as const;
@@ -40,7 +40,7 @@ export function readAcceptedRisks(file: string): readonly AcceptedRisk[] {
     refuseUnknownKeys(document, ['accepted']);
     const entries = document.get('accepted');
     if (entries !== null && !isSeq(entries.node)) refuse(entries.place, '"accepted" must be a list', EXAMPLE);
-    return entries?.items.map(parseRisk) ?? [];
+    return entries?.items.map(parseRisk).map(migrateAcceptedRisk) ?? [];
   });
 }
 
@@ -84,7 +84,7 @@ export function findConcernedRisks(
 ): readonly AcceptedRisk[] {
   return risks.filter(
     ({ kind, key, cluster, vhost, only }) =>
-      isSameKind(kind, finding.kind) &&
+      kind === finding.kind &&
       (key === null || key === finding.key) &&
       (cluster === null ||
         cluster === finding.cluster ||

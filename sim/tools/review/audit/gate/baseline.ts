@@ -4,14 +4,14 @@ import { APPLICATION } from '../../readers/audit-sources.ts';
 import { parseJsonFile } from '../../../../core/public/files.ts';
 import { toApplicationName } from '../../readers/management/client-identity.ts';
 import type { AuditExamination, AuditFinding } from '../audit-finding.ts';
-import { findRule, RULE_SET } from '../../rules/index.ts';
+import { RULE_SET } from '../../rules/index.ts';
 import { readQualifier } from '../../readers/project/qualified-name.ts';
+import { migrateBaseline } from './migrate.ts';
 
 const names = z.array(z.string()).readonly();
 const known = z.strictObject({
   cluster: z.string(),
   kind: z.string(),
-  /** Absent in version 1. */
   key: z.string().nullable().optional(),
   severity: z.enum(['critical', 'warning', 'info']),
   proven: z.boolean(),
@@ -22,16 +22,27 @@ const known = z.strictObject({
 });
 const content = z.strictObject({
   watership_audit_baseline: z.literal([1, 2]),
-  /** The newest rule set that the release had. */
-  rule_set: z.int().default(1),
+  rule_set: z.int().optional(),
   findings: z.array(known),
 });
 
-export type KnownFinding = z.infer<typeof known>;
+export type StoredAuditBaseline = z.infer<typeof content>;
+
+export interface KnownFinding extends Omit<z.infer<typeof known>, 'key' | 'clients'> {
+  /** Each is undefined if the baseline does not record it. */
+  readonly key: string | null | undefined;
+  readonly clients: readonly string[] | undefined;
+}
+
+export interface AuditBaseline {
+  /** The newest rule set that it could record. */
+  readonly ruleSet: number;
+  readonly findings: readonly KnownFinding[];
+}
 
 /** Throws UsageError. */
-export function readAuditBaseline(file: string): z.infer<typeof content> {
-  return parseJsonFile(file, 'audit baseline', content);
+export function readAuditBaseline(file: string): AuditBaseline {
+  return migrateBaseline(parseJsonFile(file, 'audit baseline', content));
 }
 
 /**
@@ -46,7 +57,7 @@ export function formatAuditBaseline(
     .map((each) =>
       each.in_code ? { ...each, cluster: APPLICATION, severity: 'warning', proven: false } : each,
     )
-    .map(({ cluster, kind, key, severity, proven, vhost, queues, clients, nodes }) =>
+    .map(({ cluster, kind, key, severity, proven, vhost, queues, clients = [], nodes }) =>
       JSON.stringify({
         cluster,
         kind,
@@ -61,10 +72,6 @@ export function formatAuditBaseline(
     );
   const body = [...new Set(lines)].toSorted().map((line) => `\n  ${line}`);
   return `{\n "watership_audit_baseline": 2,\n "rule_set": ${RULE_SET},\n "findings": [${body.join(',')}\n ]\n}\n`;
-}
-
-export function isSameKind(stored: string, kind: string): boolean {
-  return stored === kind || stored === findRule(kind)?.alias;
 }
 
 /**
@@ -82,7 +89,7 @@ export function followRenaming<Entry extends { readonly kind: string; readonly c
     return part !== null && files.some((file) => hasPart(file, part));
   });
   const rivals = findings.filter(
-    (each) => isSameKind(kind, each.kind) && readQualifier(each.cluster, stored) !== null,
+    (each) => each.kind === kind && readQualifier(each.cluster, stored) !== null,
   );
   const isAt = ({ location }: AuditFinding, cluster: string): boolean =>
     rivals.some((each) => each.cluster === cluster && each.location?.file === location?.file);
@@ -107,35 +114,31 @@ export function isKnown(
 ): boolean {
   const isInCode = finding.in_code === true;
   const isOfKind = ({ kind, vhost }: KnownFinding): boolean =>
-    isSameKind(kind, finding.kind) && vhost === finding.vhost;
+    kind === finding.kind && vhost === finding.vhost;
   const isAlike = (other: KnownFinding): boolean => isOfKind(other) && other.cluster === finding.cluster;
   const alike = baseline.filter(isInCode ? isOfKind : isAlike);
-  // Version 1 names no setting, so its entries cover only as many findings as there were.
+  // Entries without a key name no setting, so they cover only as many findings as there were.
   const coversUnnamed =
     finding.key === null || all.filter(isAlike).length <= alike.filter(({ key }) => key === undefined).length;
   const earlier = alike.filter(({ key, severity }) => {
-    // Only deployments decide the severity of code. Version 1 lowered it for files named like those for development.
-    const isNoWorse =
-      isInCode ||
-      severity === 'critical' ||
-      finding.severity !== 'critical' ||
-      (key === undefined && finding.location !== null);
+    // Only deployments decide the severity of code.
+    const isNoWorse = isInCode || severity === 'critical' || finding.severity !== 'critical';
     return isNoWorse && (key === undefined ? coversUnnamed : key === finding.key);
   });
   const listNew = (list: 'queues' | 'clients' | 'nodes', simplify = (name: string): string => name) => {
-    const seen = new Set(earlier.flatMap((each) => each[list]).map(simplify));
+    const seen = new Set(earlier.flatMap((each) => each[list] ?? []).map(simplify));
     return finding[list].filter((name) => !seen.has(simplify(name)));
   };
   if (earlier.length === 0) return false;
   // Leaders and connections move between nodes, so nodes only identify a finding that has no other names.
   if (finding.queues.length + finding.clients.length === 0)
     return earlier.some(({ nodes }) => nodes.length === 0) || listNew('nodes').length === 0;
-  // The name of a pod changes with each rollout. Version 1 knew no clients in files.
-  const predatesClients =
-    finding.location !== null &&
-    earlier.every(({ key, clients }) => key === undefined && clients.length === 0);
+  const recordsClients = earlier.some(({ clients }) => clients !== undefined);
   // A source file that is gone may have been renamed.
-  const gone = new Set(earlier.flatMap(({ clients }) => clients).filter((name) => !sourceFiles.has(name)));
+  const gone = new Set(
+    earlier.flatMap(({ clients = [] }) => clients).filter((name) => !sourceFiles.has(name)),
+  );
+  // The name of a pod changes with each rollout.
   const hasNewClient = listNew('clients', toApplicationName).length > (isInCode ? gone.size : 0);
-  return listNew('queues').length === 0 && (predatesClients || !hasNewClient);
+  return listNew('queues').length === 0 && !(recordsClients && hasNewClient);
 }

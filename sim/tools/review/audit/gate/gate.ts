@@ -13,9 +13,6 @@ import {
   mergeLocations,
   RULE_SET,
 } from '../../rules/index.ts';
-import { findFirstRuleSet } from '../sweep/former-sweep.ts';
-import type { FormerVerdict } from './former-reading.ts';
-import { type InferredQueues, omitInferred } from './inferred-queues.ts';
 
 export const THRESHOLDS = ['critical', 'warning', 'never'] as const;
 export type Threshold = (typeof THRESHOLDS)[number];
@@ -32,9 +29,6 @@ export interface Gate {
   readonly baseline: readonly KnownFinding[] | null;
   /** The newest rule set that the baseline could record. */
   readonly ruleSet?: number | undefined;
-  readonly inferredQueues?: InferredQueues;
-  /** Present if the baseline is from a release that read less of these files. */
-  readonly former?: FormerVerdict;
   /** Every rule fails the audit, not only those that do by default. */
   readonly allRisks?: boolean | undefined;
   /** The clusters whose findings never fail it, because the owner marked others as production. */
@@ -131,8 +125,6 @@ function judgeFinding(
     failUndecided,
     exempt,
     sourceFiles = new Set(),
-    inferredQueues = new Map(),
-    former,
   }: Gate,
   all: readonly AuditFinding[],
 ): JudgedFinding {
@@ -142,21 +134,13 @@ function judgeFinding(
     const reasons = new Set(concerning.map(({ reason }) => reason));
     return { ...usual, state: 'accepted', accepted_because: [...reasons].join(' ') };
   }
-  const recordable = ruleSet === 1 ? omitInferred(finding, inferredQueues) : finding;
-  const isStored = (each: AuditFinding | null): boolean =>
-    each !== null && baseline !== null && isKnown(each, baseline, all, sourceFiles);
-  if (isStored(finding) || isStored(recordable)) return { ...usual, state: 'known' };
-  const isSevere = ({ severity }: AuditFinding): boolean =>
-    failOn !== 'never' && SEVERITY_RANK[severity] <= SEVERITY_RANK[failOn];
+  if (baseline !== null && isKnown(finding, baseline, all, sourceFiles)) return { ...usual, state: 'known' };
+  const isSevere = failOn !== 'never' && SEVERITY_RANK[finding.severity] <= SEVERITY_RANK[failOn];
   const isSelected =
     (allRisks === true || failsByDefault(finding, 'audit')) &&
     (failUndecided === true || !finding.depends_on?.includes('env_example'));
-  if (!isSelected || !isSevere(finding) || exempt?.has(finding.cluster)) return { ...usual, state: 'open' };
-  const fails =
-    findFirstRuleSet(finding, baseline ?? []) <= ruleSet &&
-    recordable !== null &&
-    isSevere(recordable) &&
-    (former?.wouldFail(finding) ?? true);
+  if (!isSelected || !isSevere || exempt?.has(finding.cluster)) return { ...usual, state: 'open' };
+  const fails = (finding.since ?? 1) <= ruleSet;
   return { ...usual, state: 'open', fails, ...(!fails && { newer_than_baseline: true }) };
 }
 

@@ -19,12 +19,14 @@ import {
   temper,
 } from '../../rules/index.ts';
 import type { ClusterAudit } from '../cluster-audit.ts';
-import { GRID_RULE_SET, showedInCopy } from './former-sweep.ts';
 import { investigate } from './investigate.ts';
 import { restsOnAssumedClients, type Unforeseen } from './unexplained.ts';
 
 /** A search for a fix takes up to twenty runs. */
 const SEARCHES_MAX = 3;
+
+/** The rule set that added the run without a fault. */
+const FAULT_FREE_RULE_SET = 3;
 
 const EFFECTS: Readonly<Record<CellDamage['kind'], (where: string) => string>> = {
   confirmed_lost: (where) => `Confirmed messages are lost in ${where}`,
@@ -56,8 +58,7 @@ export function* reportUnforeseen(
     const example = same.find(({ cell }) => cell.kind !== 'freeze') ?? same[0]!;
     const isFaultFree = example.cell.purpose === 'control';
     const found = { ...example, queues: [...new Set([example, ...same].flatMap(({ queues }) => queues))] };
-    const isNew = isFaultFree || !same.some((each) => showedInCopy(cluster, grid, each));
-    const risk = { ...toRisk(cluster, found), ...(isNew && { since: GRID_RULE_SET }) };
+    const risk = { ...toRisk(cluster, found), ...(isFaultFree && { since: FAULT_FREE_RULE_SET }) };
     const summary = adviseOnUnavoidable(cluster, found.damage);
     for (const { cell } of same) audit.expose(cell.fault, [risk.kind]);
     if (summary !== '') audit.observe({ ...risk, severity: 'info', fix: { summary, lines: [] } });

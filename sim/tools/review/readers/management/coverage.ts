@@ -37,7 +37,7 @@ export function formatMonitoringHint(user: string, tags: readonly string[] = [])
   return `give it the monitoring tag: rabbitmqctl set_user_tags ${words.join(' ')}`;
 }
 
-/** The command for the first of these virtual hosts. An old snapshot may not name the user. */
+/** The command for the first of these virtual hosts. A snapshot without `whoami` does not name the user. */
 function formatPermissionCommand(
   { whoami }: ManagementSnapshot,
   [vhost = 'VHOST', ...others]: readonly string[],
@@ -184,7 +184,7 @@ function describeFailure({ failures }: ManagementSnapshot, list: ReplyName): str
   return reason === null ? '' : ` (${reason})`;
 }
 
-/** Older snapshots and brokers lack these lists, so only a failed request counts. */
+/** A snapshot or an older broker may lack these lists, so only a failed request counts. */
 const LATER_LISTS: readonly (readonly [list: ReplyName, unchecked: string, isEssential: boolean])[] = [
   ['vhosts', 'stopped and hidden virtual hosts', true],
   ['operator-policies', 'the mirroring and the limits that they set', true],

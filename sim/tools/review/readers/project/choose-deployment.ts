@@ -20,7 +20,7 @@ export function findDeployments(
     ({ ownName }) => ownName === wanted,
     ({ entry }) => isInside(path.resolve(entry), path.resolve(wanted)),
     ({ entry }) => hasEnding(entry),
-    // Each values file of a wrapper used to be a deployment of its own.
+    // A values file names the deployment whose wrapper passes it to Helm.
     ({ wrappers, files, ownName }) =>
       wrappers !== undefined &&
       files.some(
@@ -28,8 +28,6 @@ export function findDeployments(
           isInside(path.resolve(file), path.resolve(wanted)) ||
           hasEnding(file, readQualifier(wanted, ownName) ?? wanted),
       ),
-    // A wrapper that could not be read was a deployment with this name.
-    ({ wrappers }) => wrappers !== undefined && wanted === 'rabbitmq',
   ];
   return tests.map((test) => clusters.filter(test)).find((found) => found.length > 0) ?? [];
 }

@@ -87,7 +87,7 @@ export interface RiskRule {
   readonly exceptions?: Readonly<Partial<Record<RuleInput, string>>>;
   /** Why, of all files, only a manifest that is named to `check` shows it. */
   readonly onlyInManifest?: string;
-  /** Its kind in `check` for pods, and in older baselines and accepted risks. */
+  /** Its kind in `check` for pods. */
   readonly alias?: string;
   /** Its name in `allow`, if that is not its id. */
   readonly allowedAs?: string;

@@ -5,17 +5,12 @@ import type { AppConsumer, Stated } from '../../readers/application-facts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { formatSubjectAndVerb, listEvidence, listNames, type DetectedRisk, type Unchecked } from '../rule.ts';
 
-/** Until this rule set, a call counted for all consumers of its file, or else for all of its library. */
-const ATTRIBUTING_RULE_SET = 5;
-
 interface Rejection {
   readonly call: Stated<true>;
   /** The call is in the handler of at least one of them. */
   readonly consumers: readonly AppConsumer[];
   /** Null if that is unknown, or differs between their queues. */
   readonly isDeadLettered: boolean | null;
-  /** Earlier rule sets left it undecided, so it fails none of their baselines. */
-  readonly isNewlyDecided: boolean;
 }
 
 function listRejections({ application, queues }: Cluster): readonly Rejection[] {
@@ -31,14 +26,7 @@ function listRejections({ application, queues }: Cluster): readonly Rejection[] 
   return [...groupBy(pairs, ({ call }) => call)].map(([call, own]) => {
     const consumers = own.map(({ consumer }) => consumer);
     const [answer = null, ...others] = new Set(consumers.flatMap(listAnswers));
-    const inFile = all.filter(({ location }) => location.file === call.location.file);
-    const former = inFile.length > 0 ? inFile : all.filter(({ client }) => client === consumers[0]!.client);
-    return {
-      call,
-      consumers,
-      isDeadLettered: others.length === 0 ? answer : null,
-      isNewlyDecided: former.flatMap(listAnswers).some((each) => each !== false),
-    };
+    return { call, consumers, isDeadLettered: others.length === 0 ? answer : null };
   });
 }
 
@@ -52,10 +40,7 @@ export function checkRejections(cluster: Cluster): readonly (DetectedRisk | Unch
       location: call.location,
     }));
   const dropping = rejections.filter(({ isDeadLettered }) => isDeadLettered === false);
-  return [
-    ...[...groupBy(dropping, (each) => each.isNewlyDecided).values()].map(reportRejections),
-    ...unknown,
-  ];
+  return [...(dropping.length === 0 ? [] : [reportRejections(dropping)]), ...unknown];
 }
 
 function reportRejections(rejections: readonly Rejection[]): DetectedRisk {
@@ -64,7 +49,6 @@ function reportRejections(rejections: readonly Rejection[]): DetectedRisk {
   return {
     kind: 'failed_messages_dropped',
     ...describeRejections(rejections),
-    ...(rejections[0]!.isNewlyDecided && { since: ATTRIBUTING_RULE_SET }),
     hazard: null,
     vhost: '/',
     queues: listQueues(consumers),

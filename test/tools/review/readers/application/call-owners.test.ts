@@ -147,18 +147,15 @@ test.each([
   expect((await findRisk({ 'weave.py': text }, 'unlimited_prefetch')) !== undefined).toBe(isStated);
 });
 
-test.each([
-  ['', undefined],
-  [", arguments={'x-dead-letter-exchange': 'scraps'}", 5],
-])(
-  'a rejection is newer than earlier baselines if another queue left it undecided: %j',
-  async (table, since) => {
+test.each(['', ", arguments={'x-dead-letter-exchange': 'scraps'}"])(
+  'a rejection counts for the queue of its own folder, whatever another queue has: %j',
+  async (table) => {
     const other = python('cloth').replace('durable=True', `durable=True${table}`);
     const found = await findRisk({
       'loom/weave.py': python('wool'),
       'loom/errors.py': REJECT,
       'vat/dye.py': other,
     });
-    expect([found?.queues, found?.since]).toEqual([['wool'], since]);
+    expect(found?.queues).toEqual(['wool']);
   },
 );

@@ -61,7 +61,6 @@ export class Wrappers {
     sources: readonly TextFile[],
     private readonly files: ProjectFiles,
   ) {
-    if (files.context.skipsWrappers === true) return;
     const deploying = new Set(selectProvisioningFiles(sources, files).map(({ file }) => file));
     for (const source of sources.filter(({ file }) => deploying.has(file))) {
       if (source.file.endsWith('.tf')) this.addTerraform(source);

@@ -1,0 +1,45 @@
+// Promise: the baselines and accepted risks of earlier releases open whole.
+import { appendFileSync, cpSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { readAcceptedRisks } from '../../../../sim/tools/review/audit/gate/accepted-risks.ts';
+import { formatAuditBaseline, readAuditBaseline } from '../../../../sim/tools/review/audit/gate/baseline.ts';
+import { auditStatically } from '../readers/application/audited.ts';
+import { repository } from '../readers/project/repository.ts';
+
+const STORED = 'test/app/cli/released/2.8.0/wrappers';
+const baseline = `${STORED}-baseline.json`;
+
+const store = (text: string): string => path.join(repository({ stored: text }), 'stored');
+
+test('a baseline of 2.8.0 keeps its entries and its rule set', () => {
+  const { findings } = JSON.parse(readFileSync(baseline, 'utf8')) as { findings: object[] };
+  expect(readAuditBaseline(baseline)).toEqual({ ruleSet: 4, findings });
+});
+
+test('what 2.8.0 could not read fails its baseline until an update, and so does a later edit', async () => {
+  const root = repository({});
+  cpSync(STORED, root, { recursive: true });
+  const first = await auditStatically(root, { baseline });
+  expect(first.passed).toBe(false);
+  const updated = store(first.baseline);
+  expect((await auditStatically(root, { baseline: updated })).passed).toBe(true);
+  appendFileSync(path.join(root, 'play/site.yml'), '        persistence: { storage: 0 }\n');
+  expect((await auditStatically(root, { baseline: updated })).passed).toBe(false);
+});
+
+test('what version 1 did not record stays unknown, also after its entries were written again', () => {
+  const entry = { cluster: 'mq', severity: 'warning', proven: false, vhost: null, queues: [], nodes: ['a'] };
+  const findings = [{ ...entry, kind: 'replicas', clients: [] }];
+  const read = readAuditBaseline(store(JSON.stringify({ watership_audit_baseline: 1, findings })));
+  expect(read).toStrictEqual({
+    ruleSet: 1,
+    findings: [{ ...entry, kind: 'two_nodes', key: undefined, clients: undefined }],
+  });
+  expect(readAuditBaseline(store(formatAuditBaseline(read.findings))).findings).toStrictEqual(read.findings);
+});
+
+test('an accepted risk gets the present name of its kind', () => {
+  const file = store('accepted: [{ kind: replicas, reason: Known. }, { kind: auto_ack, reason: Known. }]');
+  expect(readAcceptedRisks(file).map(({ kind }) => kind)).toEqual(['two_nodes', 'auto_ack']);
+});
