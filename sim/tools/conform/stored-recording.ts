@@ -48,5 +48,5 @@ function migrateRecording(recording: ConformanceRecording, scenario: Scenario): 
     ({ spec, isConfirming }) => isConfirming || isPublisher(spec),
   );
   if (hasAllSenders && !hasFanOut) return recording;
-  return { ...recording, timelines: timelines.map(({ lost: _, ...run }) => run) };
+  return { ...recording, timelines: timelines.map((run) => ({ ...run, lost: undefined })) };
 }

@@ -255,11 +255,9 @@ const runSummary = z.strictObject({
   /** The index of the remark that the answer gives as its reason. */
   why_remark: z.int().min(0).optional(),
   lines: z.array(
-    z.strictObject({
+    z.object({
       time: z.number(),
       sentence: z.string(),
-      /** Index of the step that caused this one; null if no step did. */
-      follows: z.int().min(0).nullable(),
       /** Rule that decided what happened to messages in this step; null if nothing happened to any. */
       rule: z.string().nullable(),
     }),

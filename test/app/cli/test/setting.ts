@@ -24,8 +24,8 @@ export function isTrial({ limits }: Scenario): boolean {
 
 const lost = { line: 4, expected: 'confirmed_lost = 0', observed: 6 };
 const keyEvents = [
-  { timeUs: 10_000_000, sentence: 'kill rabbit1', follows: null },
-  { timeUs: 10_106_000, sentence: `rabbit3 ${hostile} is promoted`, follows: 0 },
+  { timeUs: 10_000_000, sentence: 'kill rabbit1' },
+  { timeUs: 10_106_000, sentence: `rabbit3 ${hostile} is promoted` },
 ];
 
 /**

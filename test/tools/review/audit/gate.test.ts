@@ -126,7 +126,7 @@ describe('a baseline', () => {
     const judgeTypos = (known: Gate['baseline'], ...keys: readonly string[]) =>
       judge(keys.map(typo), { ...openGate, baseline: known }).map(({ key, state }) => `${key} ${state}`);
     expect(judgeTypos([typo('a')], 'a', 'b')).toEqual(['b open', 'a known']);
-    const { key: _, ...ofVersion1 } = typo('a');
+    const ofVersion1 = { ...typo('a'), key: undefined };
     expect(judgeTypos([ofVersion1], 'a')).toEqual(['a known']);
     expect(judgeTypos([ofVersion1], 'a', 'b')).toEqual(['a open', 'b open']);
   });
