@@ -28,9 +28,10 @@ const content = z.strictObject({
 
 export type StoredAuditBaseline = z.infer<typeof content>;
 
-export interface KnownFinding extends Omit<z.infer<typeof known>, 'key' | 'clients'> {
+export interface KnownFinding extends Omit<z.infer<typeof known>, 'key' | 'queues' | 'clients'> {
   /** Each is undefined if the baseline does not record it. */
   readonly key: string | null | undefined;
+  readonly queues: readonly string[] | undefined;
   readonly clients: readonly string[] | undefined;
 }
 
@@ -57,7 +58,7 @@ export function formatAuditBaseline(
     .map((each) =>
       each.in_code ? { ...each, cluster: APPLICATION, severity: 'warning', proven: false } : each,
     )
-    .map(({ cluster, kind, key, severity, proven, vhost, queues, clients = [], nodes }) =>
+    .map(({ cluster, kind, key, severity, proven, vhost, queues = [], clients = [], nodes }) =>
       JSON.stringify({
         cluster,
         kind,
@@ -126,6 +127,7 @@ export function isKnown(
     return isNoWorse && (key === undefined ? coversUnnamed : key === finding.key);
   });
   const listNew = (list: 'queues' | 'clients' | 'nodes', simplify = (name: string): string => name) => {
+    if (earlier.every((each) => each[list] === undefined)) return [];
     const seen = new Set(earlier.flatMap((each) => each[list] ?? []).map(simplify));
     return finding[list].filter((name) => !seen.has(simplify(name)));
   };
@@ -133,12 +135,11 @@ export function isKnown(
   // Leaders and connections move between nodes, so nodes only identify a finding that has no other names.
   if (finding.queues.length + finding.clients.length === 0)
     return earlier.some(({ nodes }) => nodes.length === 0) || listNew('nodes').length === 0;
-  const recordsClients = earlier.some(({ clients }) => clients !== undefined);
   // A source file that is gone may have been renamed.
   const gone = new Set(
     earlier.flatMap(({ clients = [] }) => clients).filter((name) => !sourceFiles.has(name)),
   );
   // The name of a pod changes with each rollout.
   const hasNewClient = listNew('clients', toApplicationName).length > (isInCode ? gone.size : 0);
-  return listNew('queues').length === 0 && !(recordsClients && hasNewClient);
+  return listNew('queues').length === 0 && !hasNewClient;
 }
