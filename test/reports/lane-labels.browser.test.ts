@@ -42,7 +42,7 @@ chaos: [{ at: 10s, partition: [${node}1], for: 12s }]`);
   const { page, complaints } = await opener!.open(await renderReport(report!('')));
   await page.setViewportSize({ width: 1280, height: 900 });
   const listLabels = () => page.evaluate<{ text: string; isCut: boolean }[]>(LABELS);
-  for (const view of ['overview', 'timeline']) {
+  for (const view of ['overview', 'charts']) {
     await follow(page, view);
     await expect.poll(async () => (await listLabels()).filter(({ isCut }) => isCut)).toEqual([]);
     expect((await listLabels()).map(({ text }) => text).join()).toContain(`${publisher}:`);
