@@ -5,6 +5,8 @@
 // The other modules do not touch the host at all: no process, no console, no module of Node.
 
 const ARITHMETIC = 'sim/model/kernel/arithmetic.ts';
+/** The only module that may use `Date`, to convert the timestamps of logs. */
+const CALENDAR = 'sim/tools/incident/logs/calendar.ts';
 
 /** Functions and constants of Math that are exact, hence the same everywhere. */
 const EXACT_MATH = new Set(
@@ -86,7 +88,8 @@ export function determinism(relativePath) {
         'Program:exit'() {
           for (const identifier of globalNames(context)) {
             const why = BANNED_GLOBALS.get(identifier.name);
-            if (why !== undefined) report(identifier, identifier.name, why);
+            if (why !== undefined && !(file === CALENDAR && isUtcConversion(identifier)))
+              report(identifier, identifier.name, why);
             if (hostBanned && HOST_GLOBALS.has(identifier.name)) {
               report(identifier, identifier.name, 'the engine does not touch the host');
             }
@@ -128,6 +131,15 @@ function globalNames(context) {
   const known = scope.variables.filter((variable) => variable.defs.length === 0);
   const references = [...scope.through, ...known.flatMap((variable) => variable.references)];
   return new Set(references.map((reference) => reference.identifier));
+}
+
+/** True for `Date.UTC` and `new Date(ms).toISOString`, which read neither the clock nor the time zone. */
+function isUtcConversion({ name, parent }) {
+  if (name !== 'Date') return false;
+  const isMember = (node, member) =>
+    node.type === 'MemberExpression' && !node.computed && node.property.name === member;
+  if (parent.type !== 'NewExpression') return isMember(parent, 'UTC');
+  return parent.arguments.length === 1 && isMember(parent.parent, 'toISOString');
 }
 
 function checkMath(identifier, file, report) {

@@ -212,6 +212,12 @@ const determinism: readonly Fixture[] = [
     'sim/app/cli/clock.ts',
     'export const a = Date.now();\nconsole.log(process.pid, a.toLocaleString());',
   ),
+  refused('sim/tools/incident/logs/utc.ts', 'export const a = Date.UTC(2026, 0, 1);', 'Date'),
+  refused(
+    'sim/tools/incident/logs/calendar.ts',
+    'export const a = [Date.UTC(2026, 0, 1), new Date(0).toISOString(), new Date().toISOString()];',
+    'Date',
+  ),
   refused('reports/clock.ts', 'export const a = Date.now();', 'Date'),
   allowed('reports/zips.ts', "import { gzipSync } from 'node:zlib';\ngzipSync('a');"),
   allowed('bench/clock.ts', 'export const a = performance.now();'),
