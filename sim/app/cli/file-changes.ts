@@ -1,13 +1,13 @@
 /** Reports changes of files, for `--watch`. */
 import path from 'node:path';
-import { type FSWatcher, watch } from 'node:fs';
+import type { FSWatcher } from 'chokidar';
 import { toExcerpt, toPrintable } from '../../core/analysis/words/printable.ts';
 import { formatShortList } from '../../core/analysis/words/phrases.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface ChangeSource {
-  /** Watches these folders from now on, and no others. `onChange` hears of each change at once, before `next` does. */
-  watch(folders: readonly string[], onChange?: (path: string) => void): void;
+  /** Watches these folders, and no others, once it resolves. `onChange` hears of each change before `next` does. */
+  watch(folders: readonly string[], onChange?: (path: string) => void): Promise<void>;
   /** Resolves with the absolute paths that changed since the last call; null: no more changes will come. */
   next(): Promise<readonly string[] | null>;
 }
@@ -20,7 +20,7 @@ export async function runUntilChanged<Result>(
 ): Promise<Result | null> {
   const controller = new AbortController();
   const paths = new Set(inputs.map((file) => path.resolve(file)));
-  source.watch(folders, (changed) => {
+  await source.watch(folders, (changed) => {
     if (paths.has(changed)) controller.abort();
   });
   try {
@@ -93,52 +93,30 @@ export class Changes {
 /** Length of the moment of quiet. An editor can finish saving in this time, and users do not notice it. */
 const quietMs = 100;
 
-/** Reports changes of files on this machine, for `--watch`. */
-export function watchFileChanges(): ChangeSource & { close(): void } {
+/** Reports changes of files on this machine, for `--watch`. Subfolders are only watched if the caller names them. */
+export function watchFileChanges(terminal: Terminal): ChangeSource & { close(): Promise<void> } {
   const changes = new Changes((action) => {
     const timer = setTimeout(action, quietMs);
     return () => clearTimeout(timer);
   });
-  let listener: ((path: string) => void) | undefined;
-  const watchFolders = createFolderWatcher((file) => {
-    changes.add(file);
-    listener?.(file);
-  });
+  let watcher: FSWatcher | undefined;
   return {
-    watch: (folders, onChange) => {
-      listener = onChange;
-      watchFolders(folders);
+    watch: async (folders, onChange) => {
+      const { watch } = await import('chokidar');
+      const previous = watcher;
+      const paths = folders.map((folder) => path.resolve(folder));
+      const started = watch(paths, { depth: 0, ignoreInitial: true, ignorePermissionErrors: true })
+        .on('all', (_, file) => {
+          changes.add(file);
+          onChange?.(file);
+        })
+        .on('error', (error) => terminal.err(`Changes may be missed: ${toPrintable(String(error))}\n`));
+      watcher = started;
+      // Only a new watcher says when it is ready. The previous one reports the changes until then.
+      await new Promise<void>((resolve) => started.once('ready', resolve));
+      await previous?.close();
     },
     next: () => changes.next(),
-    close: () => watchFolders([]),
-  };
-}
-
-/**
- * Watches folders for changes, with one watcher for each folder. Editors replace a file instead of writing into it, so
- * a watcher of the file itself would miss the second change. Node watches whole trees only on some systems. So callers
- * must name every folder, and name all of them again when there are new ones. `onChange` receives the absolute path.
- */
-function createFolderWatcher(onChange: (file: string) => void): (folders: readonly string[]) => void {
-  const watchers = new Map<string, FSWatcher>();
-  const drop = (folder: string): void => {
-    watchers.get(folder)?.close();
-    watchers.delete(folder);
-  };
-  const begin = (folder: string): void => {
-    try {
-      const watcher = watch(folder, (_, file) => onChange(path.join(folder, file ?? '')));
-      watchers.set(
-        folder,
-        watcher.on('error', () => drop(folder)),
-      );
-    } catch {
-      // The folder was removed before it could be watched. The watcher of its parent folder reports this.
-    }
-  };
-  return (folders) => {
-    const wanted = new Set(folders.map((folder) => path.resolve(folder)));
-    for (const folder of watchers.keys()) if (!wanted.has(folder)) drop(folder);
-    for (const folder of wanted) if (!watchers.has(folder)) begin(folder);
+    close: async () => watcher?.close(),
   };
 }

@@ -28,7 +28,7 @@ test('each valid change rewrites the report, and nothing else does', async () =>
   const terminal = terminalTo({ out: () => undefined, err: (text) => void (err += text) });
   const context = { terminal, loadEngine: () => Promise.resolve(simulate), workers: null, debug: false };
   const code = await watchRuns(options, (own) => runOnce(own, context), terminal, {
-    watch: () => undefined,
+    watch: () => Promise.resolve(),
     next: () => {
       titles.push(/<title>.*?: (\w+)/.exec(readFileSync(report, 'utf8'))![1]!);
       return Promise.resolve(changes.length === 0 ? null : [changes.shift()!()]);
@@ -62,7 +62,7 @@ chaos: [{ at: 4s, kill: a, for: 1s }]`,
   const context = { terminal, loadEngine: () => Promise.resolve(engine), workers: null, debug: false };
   const options = readRunOptions({ operands: [file], options: { 'no-cache': true } });
   await watchRuns(options, (own, signal) => runOnce(own, { ...context, signal }), terminal, {
-    watch: (_, onChange) => void (notify = onChange),
+    watch: async (_, onChange) => void (notify = onChange),
     next: () => Promise.resolve(changes.shift() ?? null),
   });
   expect(ran).toEqual(['old', 'new']);

@@ -30,7 +30,7 @@ export async function runCommand(given: ParsedArguments, context: CommandContext
   const options = readRunOptions(given);
   if (given.options.watch !== true) return runOnce(options, context);
   const { watchRuns } = await import('./watch-runs.ts');
-  const changes = (await import('../file-changes.ts')).watchFileChanges();
+  const changes = (await import('../file-changes.ts')).watchFileChanges(context.terminal);
   try {
     return await watchRuns(
       options,
@@ -39,7 +39,7 @@ export async function runCommand(given: ParsedArguments, context: CommandContext
       changes,
     );
   } finally {
-    changes.close();
+    await changes.close();
   }
 }
 

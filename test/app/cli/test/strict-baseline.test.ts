@@ -136,7 +136,7 @@ test('watch mode reports a file that is gone only when it tests the whole folder
   const code = await watchTests(
     readTestRequest({ operands: [folder], options }, terminal),
     { terminal, loadEngine: () => Promise.resolve(runner), workers: null, debug: false },
-    { watch: () => undefined, next: () => Promise.resolve(changes.shift() ?? null) },
+    { watch: () => Promise.resolve(), next: () => Promise.resolve(changes.shift() ?? null) },
   );
   expect([code, out.match(/ Scenarios /g)?.length, out.match(/OBSOLETE/g)?.length]).toEqual([0, 2, 1]);
 });

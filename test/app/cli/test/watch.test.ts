@@ -58,7 +58,7 @@ async function rounds(
 function scripted(...steps: readonly (() => readonly string[])[]): ChangeSource {
   const left = [...steps];
   return {
-    watch: () => undefined,
+    watch: () => Promise.resolve(),
     next: () =>
       Promise.resolve(
         left
@@ -119,7 +119,7 @@ describe('--watch after a change', () => {
     const saves = [path.resolve(folder, 'two.yaml')];
     const ran = await rounds({
       ...scripted(() => ['two.yaml']),
-      watch: (_, onChange) => saves.splice(0).forEach((file) => onChange!(file)),
+      watch: async (_, onChange) => saves.splice(0).forEach((file) => onChange!(file)),
     });
     expect(ran).toEqual([['one', 'three', 'two']]);
   });
@@ -181,7 +181,7 @@ describe('many changes within a short time', () => {
 });
 
 test('--watch notices written and new files on a real disk', async () => {
-  const real = watchFileChanges();
+  const real = watchFileChanges(terminalTo({ out: () => undefined, err: (text) => expect.fail(text) }));
   const steps = [
     () => write('two.yaml', 'two-again'),
     () => {
@@ -202,7 +202,7 @@ test('--watch notices written and new files on a real disk', async () => {
     });
     expect(ran).toEqual([['one', 'three', 'two'], ['two-again'], ['four'], ['four-again']]);
   } finally {
-    real.close();
+    await real.close();
   }
 });
 

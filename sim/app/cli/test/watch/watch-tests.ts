@@ -17,11 +17,11 @@ import {
 export async function runTestCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const request = readTestRequest(given, context.terminal);
   if (given.options.watch !== true) return testFiles(findFiles(request.operands), request, context);
-  const changes = watchFileChanges();
+  const changes = watchFileChanges(context.terminal);
   try {
     return await watchTests(request, context, changes);
   } finally {
-    changes.close();
+    await changes.close();
   }
 }
 
@@ -50,9 +50,9 @@ export async function watchTests(
     if (changed === null) return code;
     const known = new Set(files);
     // New folders are watched before their files are listed, so that no change is missed.
-    source.watch(listFoldersToWatch(request.operands, files));
+    await source.watch(listFoldersToWatch(request.operands, files));
     files = findFiles(request.operands, { mayBeNone: true });
-    source.watch(listFoldersToWatch(request.operands, files));
+    await source.watch(listFoldersToWatch(request.operands, files));
     const affected = listAffectedFiles(changed, files, known);
     const due = new Set([...affected, ...cancelled]);
     const next = files.filter((file) => due.has(file));
