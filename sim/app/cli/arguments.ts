@@ -1,11 +1,9 @@
-/** Parses the command line. Yargs' strict mode is not used: it suggests no options and swallows a lone `-`. */
-import type { Options } from 'yargs';
+/** Turns the command line into a command with its operands and options. */
 import { didYouMean } from '../../core/scenario/text/suggest.ts';
 import type { Command, ParsedArguments } from './command.ts';
 import { UsageError } from '../shared/errors.ts';
-import { completionHelp, formatOverview } from './help.ts';
+import { completionCommand, completionHelp, formatOverview } from './help.ts';
 import { resolvePathArguments } from './path-arguments.ts';
-import { completionCommand, readWords, type ParsedWords } from './read-words.ts';
 
 export type CommandOrText =
   | {
@@ -18,9 +16,7 @@ export type CommandOrText =
   /** No command was given. `text` is the help. */
   | { readonly kind: 'missing'; readonly text: string };
 
-const ownOptions = ['help', 'version', 'debug'];
 const helpAsked = new Set(['--help', '-h', 'help']);
-const textsAsked = new Set([...helpAsked, '--version', '-v']);
 
 export async function parseArguments(
   args: readonly string[],
@@ -31,8 +27,9 @@ export async function parseArguments(
     if (args.includes(completionCommand)) return { kind: 'text', text: completionHelp };
     return { kind: 'text', text: formatOverview(commands, args.includes('--all')) };
   }
-  const { values, failure, text } = await read(joinStdinOperands(args, commands), commands, version);
-  if (failure !== null) throw new UsageError(rewordMessage(failure));
+  // Worker processes load this module too, and never need yargs.
+  const { readWords } = await import('./read-words.ts');
+  const { values, text } = readWords(joinStdinOperands(args, commands), commands, version);
   if (text !== null) return { kind: 'text', text };
   const { _: words, $0: _program, '--': behind = [], ...options } = values;
   const [name, ...before] = words.map(String);
@@ -41,26 +38,11 @@ export async function parseArguments(
   if (command === undefined) throw createUnknownCommandError(name, commands);
   const program = behind.map(String);
   const operands = command.takesProgram === true ? before : [...before, ...program];
-  checkOptions(options, command);
+  checkValues(options, command);
   const typed = { operands, options, ...(command.takesProgram === true && { program }) };
   const given = await resolvePathArguments(reclaimOperands(typed, command), command);
   checkOperands(given.operands, command);
   return { kind: 'command', command, given, debug: options.debug === true };
-}
-
-/**
- * Reads the words of the command line. Full yargs is loaded only for help, completions and unknown commands, because
- * loading it adds 5% to a short run.
- */
-async function read(
-  args: readonly string[],
-  commands: readonly Command[],
-  version: string,
-): Promise<ParsedWords> {
-  const command = commands.find(({ name }) => name === args[0]);
-  if (command !== undefined && !args.some((arg) => textsAsked.has(arg))) return readWords(args, command);
-  const { readWithHelp } = await import('./read-with-help.ts');
-  return readWithHelp(args, commands, version);
 }
 
 /** Writes `--conf -` as `--conf=-`. Yargs mistakes a lone `-` after a repeatable option for an operand. */
@@ -85,12 +67,6 @@ function reclaimOperands(given: ParsedArguments, command: Command): ParsedArgume
   return { ...given, operands, options };
 }
 
-/** Rewrites the message for the one mistake that yargs still reports itself. */
-function rewordMessage(message: string): string {
-  const missing = /^Not enough arguments following: (.*)$/.exec(message)?.[1];
-  return missing === undefined ? message : `--${missing} needs a value`;
-}
-
 function createUnknownCommandError(name: string, commands: readonly Command[]): UsageError {
   const names = [...commands.map((command) => command.name), completionCommand];
   const listed = commands.filter(({ group }) => group !== 'alias').map((command) => command.name);
@@ -100,22 +76,15 @@ function createUnknownCommandError(name: string, commands: readonly Command[]): 
   return new UsageError(`unknown command "${name}"`, hint);
 }
 
-function checkOptions(
-  options: { readonly [option: string]: unknown },
-  { name, options: known }: Command,
-): void {
+/** Yargs accepts a value for a flag, an empty value, and several values for any option. */
+function checkValues(options: ParsedArguments['options'], command: Command): void {
   for (const [option, value] of Object.entries(options)) {
-    const declared: Options | undefined = option === 'debug' ? { type: 'boolean' } : known[option];
-    if (declared === undefined) {
-      const candidates = [...Object.keys(known), ...ownOptions].map((each) => `--${each}`);
-      const written = option.length === 1 ? `-${option}` : `--${option}`;
-      throw new UsageError(`"watership ${name}" has no option ${written}`, didYouMean(written, candidates));
-    }
-    if (declared.type === 'boolean' && value !== true)
+    // The options that all commands share are flags.
+    const { type, array, requiresArg } = command.options[option] ?? { type: 'boolean' };
+    if (type === 'boolean' && value !== true)
       throw new UsageError(`--${option} takes no value and can be given only once`);
-    if (declared.type === 'string' && Array.isArray(value) && declared.array !== true)
-      throw new UsageError(`--${option} was given more than once`);
-    if (value === '' && declared.requiresArg !== false) throw new UsageError(`--${option} needs a value`);
+    if (Array.isArray(value) && array !== true) throw new UsageError(`--${option} was given more than once`);
+    if (value === '' && requiresArg !== false) throw new UsageError(`--${option} needs a value`);
   }
 }
 

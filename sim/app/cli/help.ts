@@ -1,7 +1,6 @@
 /** The parts of the help that yargs does not generate: the overview, exit codes, and `completion --help`. */
 import { wrapWords } from '../../core/document/terminal/lines.ts';
 import type { Command, CommandGroup, ExitCodes } from './command.ts';
-import { completionCommand } from './read-words.ts';
 
 const headings: { readonly [group in CommandGroup]: string } = {
   simulate: 'Simulate failures',
@@ -11,6 +10,9 @@ const headings: { readonly [group in CommandGroup]: string } = {
   more: 'Less common commands',
   alias: 'Aliases',
 };
+
+/** Command of yargs itself, which prints a completion script for the shell in `SHELL`. */
+export const completionCommand = 'completion';
 
 export const completionSummary = 'Print a shell completion script';
 

@@ -28,9 +28,9 @@ function loadedBy(entry: string): { readonly packages: Set<string>; readonly fil
 
 const heavy = ['zod', 'yaml', 'vega', 'vega-lite'];
 
-test('--help loads only the parser of yargs, and no engine', () => {
+test('--help and workers start without a package or the engine', () => {
   const { packages, files } = loadedBy(path.join(cli, 'program.ts'));
-  expect([...packages].filter((name) => !name.startsWith('node:'))).toEqual(['yargs-parser']);
+  expect([...packages].filter((name) => !name.startsWith('node:'))).toEqual([]);
   expect(
     [...files].filter((file) =>
       /sim\/(?:model|core)\/(engine\/run|analysis(?!\/words\/printable\.ts)|kernel|catalog\/rules(?!\/suggestions)|world\/rabbitmq\/node)\/|reports\//.test(
@@ -50,6 +50,11 @@ test('a run without a report loads no charts', () => {
 test('a run loads no module that starts programs', () => {
   for (const entry of ['program.ts', 'run/run-command.ts', '../../core/engine/simulate.ts'])
     expect([...loadedBy(path.join(cli, entry)).packages]).not.toContain('node:child_process');
+});
+
+test('a run or a test loads no file watcher', () => {
+  for (const entry of ['run/run-command.ts', 'test/watch/watch-tests.ts'])
+    expect([...loadedBy(path.join(cli, entry)).packages]).not.toContain('chokidar');
 });
 
 test('loadedBy finds the heavy packages of the scenario loader', () => {

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { crc32 } from 'node:zlib';
 import { describe, expect, inject, test } from 'vitest';
 import { commands } from '../../../sim/app/cli/commands.ts';
-import { completionCommand } from '../../../sim/app/cli/read-words.ts';
+import { completionCommand } from '../../../sim/app/cli/help.ts';
 import { PNG_SIGNATURE } from '../../../sim/app/shared/result-signatures.ts';
 import { program } from '../../build.ts';
 import { spawnSync } from '../../../bench/shared/processes.ts';
