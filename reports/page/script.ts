@@ -6,7 +6,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { toBase91 } from '../data/base91.ts';
 import { type Html, toPrintableLabel, trusted } from './markup.ts';
 import type { PageScript } from './page.ts';
 
@@ -27,7 +26,7 @@ export function loadPackedPlayPage(): PageScript {
   return loadCached(
     'play-page.zst',
     'play-page',
-    (bytes) => `<script type="application/zstd" id="play-page">${toBase91(bytes)}</script>`,
+    (bytes) => `<script type="application/zstd" id="play-page">${bytes.toString('base64')}</script>`,
   );
 }
 
@@ -70,7 +69,7 @@ function shortenNumbers(json: string): string {
 
 /** A packed text, in an element with this id. `start-play.ts` unpacks it. */
 export function renderPackedBlock(id: string, text: string): Html {
-  const packed = toBase91(gzipSync(text, { level: 9 }));
+  const packed = gzipSync(text, { level: 9 }).toString('base64');
   return trusted(`<script type="application/gzip" id="${id}">${packed}</script>`);
 }
 

@@ -31,7 +31,7 @@ import { ProblemPanel } from './problem-panel.ts';
 import { ReplayView } from './replay-view.ts';
 import { addQueueTableControls } from './queue-table.ts';
 import { openRuleCards } from './rule-card.ts';
-import { isModern, sayTooOld, startPlay } from './start-play.ts';
+import { isModern, readBytesBlock, sayTooOld, startPlay } from './start-play.ts';
 import { covers } from '../replay/periods.ts';
 import type { Replay } from '../replay/replay.ts';
 import { drawRunPicture, type RunPictureWords } from '../picture/run-picture.ts';
@@ -284,10 +284,7 @@ class ReportPage {
   /** The steps of the messages. A million steps take a moment to read. */
   private readFlow(): DecodedFlow {
     if (this.flow !== null) return this.flow;
-    const text = atob(getById('flow-data').textContent);
-    const bytes = new Uint8Array(text.length);
-    for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
-    return (this.flow = unpackFlow(unpackIdRanges(this.data.flow), bytes));
+    return (this.flow = unpackFlow(unpackIdRanges(this.data.flow), readBytesBlock('flow-data')));
   }
 
   private play(): void {

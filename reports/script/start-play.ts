@@ -3,9 +3,6 @@
  * and allows no other program.
  */
 import { decompress as decompressZstd } from 'fzstd';
-import { fromBase91 } from '../data/base91.ts';
-import { decodeNames } from '../data/name-codes.ts';
-import { decodeWords } from '../data/word-codes.ts';
 import { getById, element } from './dom.ts';
 
 /** True if the browser has all features that the scripts need. The newest of them came in the first half of 2023. */
@@ -21,7 +18,7 @@ export function sayTooOld(): void {
 
 /** In a worker, the same program answers questions about runs. */
 export function unpackProgram(): string {
-  return decodeNames(decodeWords(decompressZstd(fromBase91(getById('play-page').textContent))));
+  return new TextDecoder().decode(decompressZstd(readBytesBlock('play-page')));
 }
 
 export function startPlay(): void {
@@ -49,6 +46,14 @@ async function readPacked(id: string): Promise<object | null> {
 }
 
 export function decompress(id: string): Response {
-  const packed = fromBase91(getById(id).textContent);
-  return new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip')));
+  const packed = new Blob([readBytesBlock(id)]);
+  return new Response(packed.stream().pipeThrough(new DecompressionStream('gzip')));
+}
+
+/** The bytes of the element with this id, whose text is base64. */
+export function readBytesBlock(id: string): Uint8Array<ArrayBuffer> {
+  const text = atob(getById(id).textContent);
+  const bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
+  return bytes;
 }

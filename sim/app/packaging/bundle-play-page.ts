@@ -4,10 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Zstd } from '@hpcc-js/wasm-zstd';
-import { type Plugin, rolldown } from 'rolldown';
-import { encodeNames } from '../../../reports/data/name-codes.ts';
-import { encodeWords } from '../../../reports/data/word-codes.ts';
-import { escapeNonAscii } from './bundling.ts';
+import { rolldown } from 'rolldown';
 import { makeImportsDirect } from './direct-imports.ts';
 
 const TOP = fileURLToPath(
@@ -15,34 +12,6 @@ const TOP = fileURLToPath(
 );
 
 const ZSTD_LEVEL = 19;
-
-/** The playground calls none of this code, but these libraries attach it to objects, where tree shaking keeps it. */
-const WITHOUT_UNUSED_CODE: readonly Plugin[] = [
-  {
-    name: 'with one generator of seedrandom',
-    load: {
-      filter: { id: /seedrandom[\\/]index\.js$/ },
-      handler: () => "exports.alea = require('./lib/alea');",
-    },
-  },
-  {
-    name: "without Zod's string formats",
-    transform: {
-      filter: { id: /zod[\\/]v4[\\/]classic[\\/]schemas\.js$/ },
-      handler: (code) => code.replaceAll(/return this\.check\(core\._\w+\(Zod\w+, params\)\);/g, ''),
-    },
-  },
-  {
-    name: "without Zod's conversion to JSON Schema",
-    transform: {
-      filter: { id: /zod[\\/]v4[\\/]core[\\/](?:to-json-schema|json-schema-processors)\.js$/ },
-      handler: (code) =>
-        [...code.matchAll(/^export (?:const|function) (\w+)/gm)]
-          .map(([, name]) => `export function ${name}() {}`)
-          .join('\n'),
-    },
-  },
-];
 
 /** Writes the packed program as `play-page.zst`, and `play-page.sha256`. Returns the names of the bundled files. */
 export async function bundlePlayPage(): Promise<readonly string[]> {
@@ -53,7 +22,6 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
     input: 'sim/tools/live/play/page/main.ts',
     platform: 'browser',
     plugins: [
-      ...WITHOUT_UNUSED_CODE,
       {
         name: 'with direct imports',
         load: {
@@ -71,9 +39,9 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   if (bundle.imports.length > 0) throw new Error(`the playground imports ${bundle.imports.join(', ')}`);
   const folder = join(TOP, 'dist/reports/script');
   mkdirSync(folder, { recursive: true });
-  const program = escapeNonAscii(bundle.code);
-  // Even with its decoder, this is 7% smaller than the best gzip. Node.js 20 has no Zstandard of its own.
-  const packed = (await Zstd.load()).compress(encodeWords(encodeNames(program)), ZSTD_LEVEL);
+  const program = Buffer.from(bundle.code);
+  // Node.js 20 has no Zstandard of its own.
+  const packed = (await Zstd.load()).compress(program, ZSTD_LEVEL);
   writeFileSync(join(folder, 'play-page.zst'), packed);
   writeFileSync(join(folder, 'play-page.sha256'), createHash('sha256').update(program).digest('base64'));
   // Rolldown marks the modules that it generates with a null byte.

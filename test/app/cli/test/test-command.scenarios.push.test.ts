@@ -1,7 +1,6 @@
 // `watership test` checks the expectations of all selected scenarios, and returns the result in its exit code.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { fromBase91 } from '../../../../reports/data/base91.ts';
 import { describe, expect, test } from 'vitest';
 import { engine, inFolder, perform, fileWith } from '../captured.ts';
 import { byName, isTrial, scenario } from './setting.ts';
@@ -155,7 +154,7 @@ describe('`test --report`', () => {
 
   const readRuns = (page: string): readonly string[] =>
     [...page.matchAll(/id="run-\d+">([^<]*)</g)].map(([, packed]) =>
-      gunzipSync(fromBase91(packed!)).toString(),
+      gunzipSync(Buffer.from(packed!, 'base64')).toString(),
     );
 
   test('lists every scenario, failures first, each led by its failed expectation', async () => {

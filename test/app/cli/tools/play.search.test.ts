@@ -29,7 +29,7 @@ test('`play` writes a page with the scenario, changed by --set', async () => {
   expect(code).toBe(0);
   expect(said).toBe(`Page    ${out}\n`);
   const page = readFileSync(out, 'utf8');
-  expect(page.length).toBeLessThan(1_350_000);
+  expect(page.length).toBeLessThan(3_000_000);
   const { experiment, ran } = openedIn(page);
   expect(experiment).toEqual({
     file,
@@ -54,7 +54,7 @@ test('`play` without a file writes the tour with a choice of scenarios', async (
   const page = readFileSync(out, 'utf8');
   expect(openedIn(page).experiment).toMatchObject({ file: 'scenarios/tour/tour.yaml' });
   expect(page).toContain('id="scenarios"');
-  expect(page.length).toBeLessThan(1_800_000);
+  expect(page.length).toBeLessThan(3_000_000);
 });
 
 test('`play` refuses a wrong scenario like `check`, and writes no page', async () => {

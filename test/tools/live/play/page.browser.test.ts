@@ -787,8 +787,8 @@ chaos:
   );
 });
 
-test('the report of the tour stays below 2 MB with its played page', async () => {
+test('the report of the tour stays below 3 MB with its played page', async () => {
   const run = simulate(load('scenarios/tour/tour.yaml')[0]!, { forReport: true });
-  expect((await renderHtmlReport(run, 'again')).length).toBeLessThan(2_000_000);
+  expect((await renderHtmlReport(run, 'again')).length).toBeLessThan(3_000_000);
   expect(await renderHtmlReport(run, 'again', 'static')).not.toContain('<script');
 });
