@@ -1,6 +1,7 @@
 /** Finds out from its content what an output would replace. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { decodeLeniently } from '../../core/scenario/files/decode-text.ts';
 import { appendChecksum, CHECKSUM_HOLDER, formatSiblingChecksum, removeChecksum } from './checksum.ts';
 import { isResult } from './result-signatures.ts';
 
@@ -70,7 +71,7 @@ function listTopKeys(lines: readonly string[]): readonly string[] {
 
 /** An editor may have added a byte order mark, and git may have converted the line ends. */
 function decode(content: Buffer): string {
-  return new TextDecoder().decode(content).replaceAll('\r\n', '\n');
+  return decodeLeniently(content).replaceAll('\r\n', '\n');
 }
 
 function readBeginning(file: string): Buffer {

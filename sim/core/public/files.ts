@@ -31,6 +31,9 @@ export { isFolder, readText, tryReadText } from '../inputs/text-file.ts';
 export { findLoadablePath, isStream, openNamedFile, readNamedBytes } from '../scenario/files/named-file.ts';
 export { suggestPath } from '../scenario/files/near-path.ts';
 
+// Bytes from archives and other programs
+export { createDecoder, decodeLeniently } from '../scenario/files/decode-text.ts';
+
 // Files that a tool finds in a folder, or in the package
 export { findPackageRoot } from '../engine/package.ts';
 export { describeFileError, tryReadOrdinaryFile } from '../scenario/files/ordinary-file.ts';

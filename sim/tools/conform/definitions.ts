@@ -106,7 +106,7 @@ function dropEmptySections(definitions: DefinitionsJson): DefinitionsJson {
 
 /** Text of a definitions file that a step imports, with the passwords that the laboratory's clients use. */
 export function prepareImport(text: string): string {
-  const { users = [], ...others } = JSON.parse(text.replace(/^\uFEFF/, '')) as {
+  const { users = [], ...others } = JSON.parse(text) as {
     readonly users?: readonly { readonly name: string; readonly tags?: unknown; readonly limits?: unknown }[];
   };
   const known = users.map(({ name, tags = '', limits = {} }) => {

@@ -40,6 +40,7 @@ export function readExport(file: string, text: string, rabbitmq: string): Export
     noteField: (list, field, reason) => void unknownFields.push({ list, field, reason }),
   });
   const lists = toMap(toData(merged));
+  // Definitions inside a ConfigMap keep the byte order mark of the file that it was made from.
   const whole = toMap(JSON.parse(redacted.text.replace(/^\uFEFF/, '')) as Data);
   const wrong = problems.filter(({ fault }) => fault?.kind !== 'unknown_name');
   if (wrong.length > 0) throw new ScenarioError(wrong);

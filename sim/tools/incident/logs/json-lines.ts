@@ -2,6 +2,7 @@
  * Reads log lines that are JSON: those of RabbitMQ itself (`log.file.formatter = json`), and those in which Docker,
  * journald and log stores wrap the lines of others.
  */
+import { decodeLeniently } from '../../../core/public/files.ts';
 import { parseLevel, type LogLevel } from './entry.ts';
 import { type Stamp, parseStamp } from './stamps.ts';
 
@@ -72,7 +73,7 @@ export function parseJsonLine(line: string): JsonLine | null {
 /** A text with control characters, such as colours, is an array of bytes in journald's JSON. */
 function readText(value: unknown): string | undefined {
   if (Array.isArray(value) && value.every((byte) => typeof byte === 'number'))
-    return new TextDecoder().decode(Uint8Array.from(value));
+    return decodeLeniently(Uint8Array.from(value));
   return typeof value === 'string' ? value : undefined;
 }
 

@@ -1,4 +1,5 @@
 /** Decodes a stream of bytes into lines. */
+import { createDecoder } from '../../../core/public/files.ts';
 
 /** Longer lines are truncated. */
 const lineCharactersMax = 1_000_000;
@@ -10,13 +11,14 @@ const hole = /\u0000{9,}/g;
 
 /** Yields the lines of each chunk together. */
 export async function* readLines(chunks: AsyncIterable<Uint8Array>): AsyncIterable<readonly string[]> {
-  let decoder: InstanceType<typeof TextDecoder> | null = null;
+  let decoder: ReturnType<typeof createDecoder> | null = null;
   let rest = '';
   for await (let chunk of chunks) {
     if (decoder === null) {
-      chunk = skipLeadingZeros(chunk);
-      if (chunk.length === 0) continue;
-      decoder = new TextDecoder(detectEncoding(chunk));
+      const textAt = chunk.findIndex((byte) => byte !== 0);
+      if (textAt < 0) continue;
+      chunk = chunk.subarray(textAt);
+      decoder = createDecoder(chunk);
     }
     // Text that was copied from a web page has no-break spaces.
     const text = rest + decoder.decode(chunk, { stream: true }).replaceAll('\u00a0', ' ');
@@ -25,17 +27,4 @@ export async function* readLines(chunks: AsyncIterable<Uint8Array>): AsyncIterab
     yield lines;
   }
   if (rest !== '') yield [rest];
-}
-
-function skipLeadingZeros(chunk: Uint8Array): Uint8Array {
-  const first = chunk.findIndex((byte) => byte !== 0);
-  if (first < 0) return chunk.subarray(chunk.length);
-  const isBigEndianText = first === 1 && chunk[2] === 0;
-  return isBigEndianText ? chunk : chunk.subarray(first);
-}
-
-/** PowerShell writes UTF-16, with or without a byte order mark. */
-function detectEncoding([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le';
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
 }

@@ -1,4 +1,5 @@
 /** Unwraps the errors that RabbitMQ prints into a binary before it logs them, so that they read like any other. */
+import { decodeLeniently } from '../../../core/public/files.ts';
 
 const errorBytes = /(\{error,\s*)<<(\d[\d,\s]*)(?:\.\.\.)?(?:>>|$)/g;
 const errorTerm = /(\{error,\s*)<<"(\{[a-z{](?:[^"\\]|\\.)*)\\?(?:"(?:\/utf8)?(?:\.\.\.)?>>|$)/gs;
@@ -7,7 +8,7 @@ const errorTerm = /(\{error,\s*)<<"(\{[a-z{](?:[^"\\]|\\.)*)\\?(?:"(?:\/utf8)?(?
 export function decodeBytes(numbers: string): string | null {
   const bytes = numbers.match(/\d+/g)?.map(Number) ?? [];
   const isText = bytes.length > 3 && bytes.every((byte) => byte === 10 || (byte >= 32 && byte < 256));
-  return isText ? new TextDecoder().decode(Uint8Array.from(bytes)) : null;
+  return isText ? decodeLeniently(Uint8Array.from(bytes)) : null;
 }
 
 export function unwrapErrors(text: string): string {

@@ -42,7 +42,7 @@ function stripNames(value: Data | undefined, names: NewNames): DataMap {
 
 /** The queues that the logs name, with their policies. Users, exchanges and bindings are left out. */
 export function renameDefinitions(json: string, names: NewNames): string {
-  const whole = toMap(JSON.parse(json.replace(/^\uFEFF/, '')) as Data);
+  const whole = toMap(JSON.parse(json) as Data);
   const queues = toList(whole['queues']).map(toMap);
   const known = queues.flatMap((queue) => {
     const name = names.queue(readVhost(queue), readTextField(queue, 'name'));

@@ -2,7 +2,7 @@
  * Keeps the useful part of what an application prints: the beginning, the last error and the end. An application may
  * print gigabytes, so the memory and the work for each chunk are small.
  */
-import { isUtf8 } from 'node:buffer';
+import { decodeLeniently } from '../../../core/public/files.ts';
 
 const BEGINNING_BYTES = 4_096;
 const END_BYTES = 8_192;
@@ -45,9 +45,9 @@ export class Output {
   text(): string {
     const { beginning, error, end } = this;
     const endAt = this.bytes - end.length;
-    if (endAt === 0) return decodeOutput(end);
+    if (endAt === 0) return decodeLeniently(end);
     const isBetween = this.errorAt >= beginning.length && this.errorAt < endAt;
-    return decodeOutput(
+    return decodeLeniently(
       Buffer.concat([
         toLastLineFeed(beginning),
         isBetween ? toLastLineFeed(error) : Buffer.alloc(0),
@@ -59,9 +59,4 @@ export class Output {
 
 function toLastLineFeed(bytes: Buffer): Buffer {
   return bytes.subarray(0, bytes.lastIndexOf('\n') + 1);
-}
-
-/** Text that is no UTF-8 has the encoding of Western Europe in most cases, as Windows uses it. */
-function decodeOutput(bytes: Buffer): string {
-  return isUtf8(bytes) ? bytes.toString() : new TextDecoder('windows-1252').decode(bytes);
 }

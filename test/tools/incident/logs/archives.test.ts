@@ -71,6 +71,16 @@ test('leading zero bytes are skipped', async () => {
   expect((await read(Buffer.concat([Buffer.alloc(4_096), Buffer.from(line('mq2'))]))).events).toHaveLength(1);
 });
 
+test.each([
+  ['UTF-8', (text: string) => Buffer.from(text)],
+  ['UTF-16LE', (text: string) => Buffer.from(text, 'utf16le')],
+  ['UTF-16BE', (text: string) => Buffer.from(text, 'utf16le').swap16()],
+])('a log in %s with a byte order mark is read from its first line', async (_, encode) => {
+  const { events } = await read(encode(`\uFEFF${minute}`));
+  expect(events).toHaveLength(60);
+  expect(events[0]).toMatchObject({ line: 1, event: 'nodedown', peer: 'rabbit@mq2' });
+});
+
 test('a file that expands past the limit is refused', async () => {
   const chunks = Readable.from([gzipSync(await tar({ 'a.log': 'x'.repeat(500_000) }))]);
   const options = { path: null, bytesMax: 200_000, onRemark: () => {} };

@@ -20,8 +20,10 @@ test('a flood of lines hides neither the first line of an application nor its la
   );
 });
 
-test('the output of an application may have colours, and the encoding of Windows', () => {
-  expect(saidAfter('\u001b[31mFehler\u001b[0m: ', Buffer.from('größe\r\n', 'latin1'))).toBe('Fehler: größe');
+test('the output of an application may have colours, and bytes that are not UTF-8', () => {
+  expect(saidAfter('\u001b[31mFehler\u001b[0m: ', Buffer.from('größe\r\n', 'latin1'))).toBe(
+    'Fehler: gr\uFFFD\uFFFDe',
+  );
   expect(saidAfter('grö', 'ße\n')).toBe('größe');
 });
 

@@ -1,7 +1,7 @@
 /** Reads the applications in a project's folders. It parses their code, and never runs it. */
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { isFolder, tryReadOrdinaryFile } from '../../../../core/public/files.ts';
+import { decodeLeniently, isFolder, tryReadOrdinaryFile } from '../../../../core/public/files.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
 import { formatCounted } from '../../../../core/public/wording.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
@@ -17,7 +17,6 @@ import { NO_APPLICATION } from './frameworks/settings.ts';
 import { findGrammar, type Grammar } from './grammars.ts';
 import { type CallShape, CLIENT_LIBRARIES, type ClientLibrary, UNREAD_LIBRARIES } from './libraries.ts';
 import { readLibrary } from './library-calls.ts';
-import { readSample } from '../file-sample.ts';
 import { FACTS_FILE } from '../cluster-answers.ts';
 
 const CODE = /\.(?:[cm]?[jt]s|[jt]sx|py|java|kt|scala|groovy|cs|go|php|rb|rs)$/;
@@ -109,7 +108,8 @@ async function readAll(
   const unread: MissingEvidence[] = [];
   let characters = 0;
   for (const file of files) {
-    const read = readCode(file);
+    // Comments are often in a legacy encoding. Leaving such a file out would make its calls look missing.
+    const read = tryReadOrdinaryFile(file, FILE_BYTES_MAX, decodeLeniently);
     characters += read.text?.length ?? 0;
     if (characters > projectLimits.totalBytes) return null;
     if (read.text !== null) texts.push({ file, text: read.text });
@@ -118,14 +118,6 @@ async function readAll(
     await checkpoint();
   }
   return { texts, unread };
-}
-
-/** Comments are often in a legacy encoding. Leaving such a file out would make its calls look missing. */
-function readCode(file: string): ReturnType<typeof tryReadOrdinaryFile> {
-  const read = tryReadOrdinaryFile(file, FILE_BYTES_MAX);
-  return read.text === null && read.obstacle === 'encoding'
-    ? { text: readSample(file, FILE_BYTES_MAX) }
-    : read;
 }
 
 /** Nearly any file calls a `get` or a `reject`, so these alone select none. */

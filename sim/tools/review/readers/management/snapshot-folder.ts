@@ -37,7 +37,7 @@ export function readSnapshot(folder: string): ManagementSnapshot {
 }
 
 function readJson(file: string): Data {
-  const text = readText(file, FILE_BYTES_MAX).replace(/^\uFEFF/, '');
+  const text = readText(file, FILE_BYTES_MAX);
   // curl leaves an empty file for a request that was refused.
   if (text.trim() === '') return null;
   try {

@@ -281,7 +281,7 @@ export class ProjectFiles {
     const replaced = this.context.replacedFiles?.get(file);
     if (replaced !== undefined) return replaced;
     const read = tryReadOrdinaryFile(file, this.limits.fileBytes);
-    if (read.text === null && isExpected && read.obstacle !== 'folder')
+    if (read.text === null && isExpected && !read.isFolder)
       this.skip({ file, line: 1 }, `This file was not read: ${read.reason}.`);
     const shortage =
       read.text !== null && looksLikeDefinitions(read.text) ? findHeapShortage(read.text) : null;

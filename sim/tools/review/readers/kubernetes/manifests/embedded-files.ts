@@ -1,4 +1,5 @@
 /** Files of RabbitMQ inside ConfigMaps and Secrets, such as `rabbitmq.conf` and definitions. */
+import { decodeLeniently } from '../../../../../core/public/files.ts';
 import { selectByKind } from './related-resources.ts';
 import type { Part } from '../../../../../core/public/parsing.ts';
 
@@ -48,7 +49,7 @@ export function listMountedHolders(pod: Part | null): readonly MountedHolder[] {
 
 function decodeBase64(text: string): string {
   const bytes = Uint8Array.from(tryAtob(text.replaceAll(/\s/g, '')), (letter) => letter.codePointAt(0) ?? 0);
-  return new TextDecoder().decode(bytes);
+  return decodeLeniently(bytes);
 }
 
 /** A value that is not base64 was not written by Kubernetes, and holds no file. */
