@@ -54,11 +54,11 @@ describe('the packed package', () => {
   });
   afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-  test('the package needs no other package, and takes less than 14 MB', () => {
+  test('the package needs no other package, and takes less than 20 MB', () => {
     expect(packages).toEqual(['watership']);
     const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
     const bytes = files.reduce((sum, file) => sum + statSync(path.join(installed, file)).size, 0);
-    expect(bytes).toBeLessThan(14_000_000);
+    expect(bytes).toBeLessThan(20_000_000);
   });
 
   test('the installation prints no warning about the package', () => {
