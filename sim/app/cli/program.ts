@@ -1,4 +1,4 @@
-/** Program of Watership: the command line, and the work of worker processes. The build bundles it into one file. */
+/** Program of Watership: the command line, and the work of worker processes. */
 import { availableParallelism } from 'node:os';
 import { collectSeldom, COMPACT_HEAP, keepHeapCompact } from './launch/v8-options.ts';
 import { createWorkerStarter } from '../../core/experiments/worker.ts';

@@ -1,35 +1,22 @@
 /** Bundles the program of the playground into one file. The policy of the page names the hash of the program. */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { Zstd } from '@hpcc-js/wasm-zstd';
 import { rolldown } from 'rolldown';
-import { makeImportsDirect } from './direct-imports.ts';
-
-const TOP = fileURLToPath(
-  new URL(import.meta.url.endsWith('.ts') ? '../../..' : '../../../..', import.meta.url),
-);
+import { listBundledFiles, root, withDirectImports } from './bundling.ts';
 
 const ZSTD_LEVEL = 19;
 
 /** Writes the packed program as `play-page.zst`, and `play-page.sha256`. Returns the names of the bundled files. */
 export async function bundlePlayPage(): Promise<readonly string[]> {
-  const { version } = JSON.parse(readFileSync(join(TOP, 'package.json'), 'utf8')) as { version: string };
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string };
   // The names that Rolldown's minifier chooses compress better than esbuild's: the page is 4% smaller.
   const build = await rolldown({
-    cwd: TOP,
+    cwd: root,
     input: 'sim/tools/live/play/page/main.ts',
     platform: 'browser',
-    plugins: [
-      {
-        name: 'with direct imports',
-        load: {
-          filter: { id: /\.ts$/ },
-          handler: (file) => makeImportsDirect(readFileSync(file, 'utf8'), file),
-        },
-      },
-    ],
+    plugins: [withDirectImports],
     transform: { target: 'es2022', define: { WATERSHIP_VERSION: JSON.stringify(version) } },
   });
   const { output } = await build.generate({ format: 'iife', minify: true, comments: false });
@@ -37,14 +24,12 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   const [bundle] = output;
   // Rolldown only warns of a module of Node.js, and the page then fails as it loads.
   if (bundle.imports.length > 0) throw new Error(`the playground imports ${bundle.imports.join(', ')}`);
-  const folder = join(TOP, 'dist/reports/script');
+  const folder = join(root, 'dist/reports/script');
   mkdirSync(folder, { recursive: true });
   const program = Buffer.from(bundle.code);
   // Node.js 20 has no Zstandard of its own.
   const packed = (await Zstd.load()).compress(program, ZSTD_LEVEL);
   writeFileSync(join(folder, 'play-page.zst'), packed);
   writeFileSync(join(folder, 'play-page.sha256'), createHash('sha256').update(program).digest('base64'));
-  // Rolldown marks the modules that it generates with a null byte.
-  const files = bundle.moduleIds.filter((id) => !id.startsWith('\0'));
-  return files.map((file) => relative(TOP, file).replaceAll(sep, '/'));
+  return listBundledFiles([bundle]);
 }

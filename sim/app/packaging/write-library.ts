@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
-import { compiled, PROGRAM_FILE } from './bundling.ts';
+import { compiled } from './bundling.ts';
 import path from 'node:path';
 
 const target = path.join(compiled, 'library');
@@ -15,8 +15,8 @@ export async function writeLibrary(): Promise<void> {
   const names = Object.keys(await import('../api/index.ts'));
   const lines = [
     "import { createRequire } from 'node:module';",
-    `const program = createRequire(import.meta.url)('../program/${PROGRAM_FILE}');`,
-    `export const { ${names.join(', ')} } = program.loadLibrary();`,
+    "const library = createRequire(import.meta.url)('../program/library.cjs');",
+    `export const { ${names.join(', ')} } = library;`,
   ];
   writeFileSync(path.join(target, 'index.js'), `${lines.join('\n')}\n`);
   await writeTypes();

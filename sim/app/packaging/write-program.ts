@@ -1,110 +1,92 @@
-/** Makes `dist/program`: the command line and the library as one file, and its starters. Returns the bundled files. */
-import { build, type BuildOptions } from 'esbuild';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { brotliCompressSync, constants } from 'node:zlib';
-import { minify } from 'rolldown/utils';
-import {
-  common,
-  compiled,
-  escapeNonAscii,
-  PROGRAM_FILE,
-  programApart,
-  seldomNeeded,
-  seldomNeededApart,
-  withNumbers,
-  withoutInventedSeeds,
-} from './bundling.ts';
+/**
+ * Makes `dist/program`: the command line, its workers and the library. Compiling all the code would take a third of a
+ * short run, so each dynamic import starts a chunk that Node reads only when it is needed.
+ */
+import { createHash } from 'node:crypto';
+import { chmodSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { build, type Plugin } from 'rolldown';
+import { compiled, listBundledFiles, root, withDirectImports } from './bundling.ts';
 
 const target = path.join(compiled, 'program');
 
-const commonJs = {
-  ...common,
-  format: 'cjs',
-  // `mqtt-packet` would bring a copy of Node's streams.
-  alias: { ...common.alias, 'readable-stream': 'node:stream' },
-  define: { 'import.meta.dirname': '__dirname', 'import.meta.url': 'importMetaUrl' },
-} as const satisfies BuildOptions;
-const importMetaUrl = "const importMetaUrl=require('node:url').pathToFileURL(__filename).href;";
-
-/** Matches the path of a module, which esbuild uses as the name of the function that initialises it. */
-const MODULE_PATH = /(?<=__esm\(\{\s*)"[^"]+"(?=\(\))/g;
-const NEXT_FUNCTION = /(?<=[;}])(?=function [\w$]+\()/g;
-
+/** Writes the program, and its hash for the cache of answers. Returns the bundled files. */
 export async function writeProgram(): Promise<readonly string[]> {
-  // Old files of an earlier build would stay for ever.
-  rmSync(target, { recursive: true, force: true });
-  const built = await Promise.all([
-    build({
-      ...commonJs,
-      stdin: {
-        // A `require` keeps the library's modules from running before they are needed, and is synchronous.
-        contents:
-          "export * from './cli/program.js'; export const loadLibrary = () => require('./api/index.js');",
-        resolveDir: path.join(compiled, 'sim/app'),
+  const keepNames = { function: true, class: true };
+  const { output } = await build({
+    cwd: root,
+    input: {
+      main: path.join(compiled, 'sim/app/cli/launch/main.js'),
+      worker: path.join(compiled, 'sim/app/cli/launch/worker.js'),
+      library: path.join(compiled, 'sim/app/api/index.js'),
+      // Synchronous code loads these packages on demand, by the names of their files.
+      'string-width': 'string-width',
+      sucrase: 'sucrase/dist/esm/index.js',
+    },
+    platform: 'node',
+    // Tree-sitter's loader of WebAssembly calls `eval`.
+    checks: { eval: false },
+    resolve: {
+      alias: {
+        // Vega's module for Node looks for a package that draws bitmaps. Charts are SVG and do not need it.
+        'vega-canvas': path.join(root, 'node_modules/vega-canvas/build/vega-canvas.browser.js'),
+        // The UMD build that Node would load requires its parts dynamically, which a bundle cannot follow.
+        'jsonc-parser': path.join(root, 'node_modules/jsonc-parser/lib/esm/main.js'),
       },
-      minifyWhitespace: false,
-      lineLimit: 0,
-      outfile: path.join(target, PROGRAM_FILE),
-      plugins: [seldomNeededApart, withNumbers, withoutInventedSeeds],
-      // `require` loads the bundles beside the program without starting Node's loader of ES modules.
-      supported: { 'dynamic-import': false },
-      banner: { js: importMetaUrl },
-    }),
-    build({
-      ...commonJs,
-      entryPoints: {
-        main: path.join(compiled, 'sim/app/cli/launch/main.js'),
-        worker: path.join(compiled, 'sim/app/cli/launch/worker.js'),
+    },
+    plugins: [withNodeStreams, withoutInventedSeeds, withBuiltinsRequired, withDirectImports],
+    // Yargs needs `import.meta.resolve` only for configuration files, which Watership does not use.
+    transform: { target: 'node20.19', define: { 'import.meta.resolve': 'undefined' } },
+    optimization: { inlineConst: { mode: 'all', pass: 3 } },
+    output: {
+      dir: target,
+      cleanDir: true,
+      format: 'cjs',
+      exports: 'named',
+      entryFileNames: '[name].cjs',
+      chunkFileNames: '[name]-[hash].cjs',
+      // `require` loads a chunk without starting Node's loader of ES modules.
+      dynamicImportInCjs: false,
+      // V8 checks on each use of a top-level `const` or `class` that it is initialised.
+      topLevelVar: true,
+      comments: false,
+      // Stack traces stay readable: functions keep their names, and Node prints a short line for an uncaught error.
+      minify: {
+        mangle: { toplevel: true, keepNames },
+        compress: { keepNames, target: 'es2023' },
+        codegen: { removeWhitespace: false, asciiOnly: true },
       },
-      outdir: target,
-      outExtension: { '.js': '.cjs' },
-      plugins: [programApart],
-    }),
-    // Packages of others are made as small as possible, because nobody reads their code here.
-    build({
-      ...commonJs,
-      entryPoints: seldomNeeded,
-      outdir: target,
-      outExtension: { '.js': '.cjs' },
-      minify: true,
-      banner: { js: importMetaUrl },
-    }),
-  ]);
-  const program = path.join(target, PROGRAM_FILE);
-  writeFileSync(program, await shrinkProgram(requireBuiltinModules(readFileSync(program, 'utf8'))));
-  for (const name of ['amqplib', 'charts', 'sucrase', 'web-tree-sitter'])
-    compressBundle(path.join(target, `${name}.cjs`));
-  return built.flatMap(({ metafile }) => Object.keys(metafile.inputs));
+    },
+  });
+  const chunks = output.filter((file) => file.type === 'chunk');
+  const hash = createHash('sha256');
+  for (const { code } of chunks) hash.update(code);
+  writeFileSync(path.join(target, 'program.sha256'), hash.digest('hex'));
+  chmodSync(path.join(target, 'main.cjs'), 0o755);
+  return listBundledFiles(chunks);
 }
 
-const UNPACKER = `const packed = require('node:fs').readFileSync(__filename + '.br');
-const code = require('node:zlib').brotliDecompressSync(packed).toString();
-Function('module', 'exports', 'require', '__filename', code)(module, exports, require, __filename);
-`;
+/** `mqtt-packet` would bring a copy of Node's streams. */
+const withNodeStreams: Plugin = {
+  name: "with Node's streams",
+  resolveId: { filter: { id: /^readable-stream$/ }, handler: () => ({ id: 'node:stream', external: true }) },
+};
 
-/** Stores a large bundle of others like the grammars, in a third of its size, and leaves a file that loads it. */
-function compressBundle(file: string): void {
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 9 };
-  writeFileSync(`${file}.br`, brotliCompressSync(readFileSync(file), { params }));
-  writeFileSync(file, UNPACKER);
-}
+/** `seedrandom` needs `node:crypto` only to invent a seed. Every run names its seed, and the module takes 5 ms. */
+const withoutInventedSeeds: Plugin = {
+  name: 'without invented seeds',
+  resolveId: {
+    filter: { id: /^crypto$/ },
+    handler: (_, importer = '') => (path.basename(importer) === 'seedrandom.js' ? '\0empty' : null),
+  },
+  load: { filter: { id: /^\0empty$/ }, handler: () => '' },
+};
 
 /** Node 21.7 to 22.2 lack `process.getBuiltinModule`. In a CommonJS bundle, `require` does the same. */
-function requireBuiltinModules(code: string): string {
-  return code.replaceAll(/[\w$.]+\.getBuiltinModule\(/g, 'require(');
-}
-
-/** Shortens the names of variables. Functions, classes and methods keep theirs, so stack traces stay readable. */
-async function shrinkProgram(code: string): Promise<string> {
-  // The code is still indented, so a match can only be in a string, which a line break would change.
-  if (code.search(NEXT_FUNCTION) !== -1) throw new Error('a string of the program contains minified code');
-  const keepNames = { function: true, class: true };
-  const minified = await minify(PROGRAM_FILE, code.replaceAll(MODULE_PATH, 'init'), {
-    mangle: { toplevel: true, keepNames },
-    compress: { keepNames, target: 'es2023' },
-  });
-  if (minified.errors.length > 0) throw new AggregateError(minified.errors, 'cannot minify the program');
-  // Node prints the whole line of an uncaught error, so each function gets its own.
-  return escapeNonAscii(minified.code.replaceAll(NEXT_FUNCTION, '\n'));
-}
+const withBuiltinsRequired: Plugin = {
+  name: 'with built-in modules required',
+  transform: {
+    filter: { code: 'process.getBuiltinModule(' },
+    handler: (code) => code.replaceAll(/(?<![\w.])process\.getBuiltinModule\(/g, 'require('),
+  },
+};

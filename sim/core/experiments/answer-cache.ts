@@ -13,11 +13,11 @@ const CHECKSUM_BYTES = 32;
 /** An entry, or the remains of an interrupted write. No other file is ever deleted. */
 const OWN_FILE = /^[0-9a-f]{64}(?:\.[0-9a-f-]{36})?$/;
 
-/** The user's cache for this build. Null without a folder, and for the sources, which no single file identifies. */
+/** The user's cache for this build. Null without a folder, and for the sources, which have no hash. */
 export function openAnswerCache(): AnswerCache | null {
-  const program = tryOnDisk(() => readFileSync(path.join(import.meta.dirname, 'program.cjs')));
-  const folder = program === undefined ? null : openCachePart('answers');
-  return folder === null ? null : new AnswerCache(folder, hash(program!).toString('hex'));
+  const build = tryOnDisk(() => readFileSync(path.join(import.meta.dirname, 'program.sha256'), 'utf8'));
+  const folder = build === undefined ? null : openCachePart('answers');
+  return folder === null ? null : new AnswerCache(folder, build!);
 }
 
 export class AnswerCache {

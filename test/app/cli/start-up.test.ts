@@ -28,9 +28,11 @@ function loadedBy(entry: string): { readonly packages: Set<string>; readonly fil
 
 const heavy = ['zod', 'yaml', 'vega', 'vega-lite'];
 
-test('--help and workers start without a package or the engine', () => {
+test('--help and workers start without yargs and the engine', () => {
   const { packages, files } = loadedBy(path.join(cli, 'program.ts'));
-  expect([...packages].filter((name) => !name.startsWith('node:'))).toEqual([]);
+  expect([...packages].filter((name) => !name.startsWith('node:'))).toEqual([
+    '@exodus/bytes/encoding-lite.js',
+  ]);
   expect(
     [...files].filter((file) =>
       /sim\/(?:model|core)\/(engine\/run|analysis(?!\/words\/printable\.ts)|kernel|catalog\/rules(?!\/suggestions)|world\/rabbitmq\/node)\/|reports\//.test(

@@ -118,7 +118,7 @@ describe('the packed package', () => {
   test('a stack trace of the installed library names its functions', () => {
     const program = `import { loadScenario } from 'watership';
       try { loadScenario('missing.yaml'); } catch (error) { console.log(error.stack); }`;
-    expect(node('--input-type=module', '--eval', program).stdout).toMatch(/at \w{4,} \(.*program\.cjs:\d+/);
+    expect(node('--input-type=module', '--eval', program).stdout).toMatch(/at \w{4,} \(.*\.cjs:\d+/);
   });
 
   test('the package can be imported to simulate and to write reports', () => {
@@ -223,12 +223,14 @@ describe('the packed package', () => {
     expect(status).toBe(0);
   });
 
-  // Only `conform` needs the client library, and only with a real broker, so no other test would notice an error
-  // here.
-  test('the program finds amqplib beside itself', () => {
+  // Some chunks, such as the client library of `conform`, are only needed with a real broker.
+  test('each chunk of the program loads without another package', () => {
     const folder = path.join(installed, 'dist/program');
-    expect(readFileSync(path.join(folder, 'program.cjs'), 'utf8')).toContain('./amqplib.cjs');
-    expect(existsSync(path.join(folder, 'amqplib.cjs'))).toBe(true);
+    const chunks = readdirSync(folder).filter((file) => /(?<!^main|^worker)\.cjs$/.test(file));
+    expect(chunks.length).toBeGreaterThan(10);
+    const files = JSON.stringify(chunks.map((file) => path.join(folder, file)));
+    writeFileSync(path.join(project, 'chunks.cjs'), `for (const file of ${files}) require(file);`);
+    expect(node('chunks.cjs')).toMatchObject({ status: 0, stderr: '' });
   });
 
   test('the package has no sources and no tests, and exports no internal files', () => {

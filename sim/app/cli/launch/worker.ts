@@ -5,8 +5,9 @@
 import process from 'node:process';
 // oxlint-disable-next-line import/no-unassigned-import
 import './compile-cache.ts';
-import { hostApplication, work } from '../program.ts';
 import { prepareForManyRuns } from './v8-options.ts';
 
 prepareForManyRuns();
-void (process.argv[2] === 'application' ? hostApplication() : work());
+void import('../program.ts').then(({ hostApplication, work }) =>
+  process.argv[2] === 'application' ? hostApplication() : work(),
+);

@@ -75,7 +75,9 @@ class ProgramApplication implements DrillApplication {
 /** Lets the program load all its modules anew, as a new process does. Node.js keeps ES modules by their addresses. */
 function forgetModules(start: number): void {
   const { cache } = createRequire(import.meta.url);
-  for (const file of Object.keys(cache)) Reflect.deleteProperty(cache, file);
+  // Watership's own chunks stay, or one that loads later would get second copies of the others.
+  for (const file of Object.keys(cache))
+    if (path.dirname(file) !== import.meta.dirname) Reflect.deleteProperty(cache, file);
   const resolve = `export async function resolve(specifier, context, next) {
     const found = await next(specifier, context);
     return found.url.startsWith('file:') ? { ...found, url: found.url.replace(/[?]start=\\d+$/, '') + '?start=${start}' } : found;
