@@ -3,7 +3,7 @@ name: alternate-exchange
 description: >-
   A message that matches no binding goes to the alternate exchange before it counts as unroutable (BRK-6). The
   alternate exchange can be set by argument or by policy. Here an operator adds such a policy for `audit` at runtime;
-  until then, its messages are confirmed and lost (HAZ-1). A mandatory message is not returned if the alternate
+  until then, its messages are confirmed and discarded (HAZ-1). A mandatory message is not returned if the alternate
   exchange routes it.
 rabbitmq: "3.10"
 nodes: [rabbit1, rabbit2]
@@ -28,13 +28,12 @@ chaos:
 settle: 8s
 
 expect:
-  messages: { published: 120, confirmed: 120, returned: 0, confirmed_lost: 20 }
+  messages: { published: 120, confirmed: 120, returned: 0, unroutable: 20 }
   workloads:
-    before: { confirmed_lost: 20 }
-    after: { confirmed_lost: 0 }
+    before: { unroutable: 20 }
+    after: { unroutable: 0 }
   queues:
     eu: { drained_deliveries: 40 }
     dead-ends: { drained_deliveries: 60 }
   timeline:
     - { event: operator, on: rabbit2, exit: 0, count: 1 }
-    - { event: message_lost, hazard: HAZ-1, rule: BRK-10, count: 20 }

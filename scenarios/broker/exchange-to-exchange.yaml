@@ -38,7 +38,7 @@ expect:
     everything: { drained_deliveries: 60 }
     orders: { drained_deliveries: 61 }
   workloads:
-    shop: { confirmed: 90, confirmed_lost: 30 }
+    shop: { confirmed: 90, unroutable: 30 }
   timeline:
     - { event: channel_closed, workload: direct-to-inner, code: 403, count: 1 }
     - { event: amqp_reply, method: basic.publish, code: 200, count: 1, after: 6s, before: 7s }

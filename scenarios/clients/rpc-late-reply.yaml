@@ -21,7 +21,7 @@ chaos:
 settle: 15s
 
 expect:
-  messages: { unconfirmed_lost: { min: 15, max: 30 } }
+  messages: { unroutable: { min: 15, max: 30 } }
   workloads:
     patient: { calls: 290, calls_timed_out: { min: 45, max: 55 }, late_replies: calls_timed_out }
     torn: { calls: 290, calls_failed: { min: 15, max: 25 }, calls_timed_out: { min: 15, max: 45 } }

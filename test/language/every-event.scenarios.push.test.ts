@@ -79,7 +79,10 @@ test.each(Object.entries(EXAMPLES))('%s', (names, example) => {
   for (const name of eventNames.filter((each) => names.split(' ').includes(each))) {
     const first = timeline.find(({ event }) => event === name);
     expect(first?.event).toBe(name);
-    const { time, ...pattern } = first!;
+    // A burst of messages has its size besides the fields that a pattern can name.
+    const { time, ...fields } = first!;
+    const { count: _count, until: _until, ...ofBurst } = fields;
+    const pattern = name === 'message_lost' || name === 'message_duplicated' ? ofBurst : fields;
     expect(Object.keys(pattern).toSorted()).toEqual(
       ['event', ...Object.keys(timelineEvents[name].fields)].toSorted(),
     );

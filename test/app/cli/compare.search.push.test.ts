@@ -198,12 +198,12 @@ describe('saved results', () => {
     expect(code).toBe(2);
   });
 
-  test('`compare` shows a figure as missing if an older result does not have it', async () => {
+  test('`compare` leaves out the figures that an older result does not have', async () => {
     const saved = await save('new.json');
     const older = readFileSync(saved, 'utf8').replace(/"availability":\{[^}]*\},/, '');
     const { out } = await perform(['compare', '--details', fileWith('older.json', older), saved]);
-    expect(out).toMatch(/^availability\.longest_without_confirm +- +[\d.]+$/m);
-    expect(out).not.toMatch(/^availability +-/m);
+    expect(out).toMatch(/^SAME/);
+    expect(out).not.toContain('availability');
   });
 
   test('`compare` refuses a result that is cut off in its first line', async () => {

@@ -1,7 +1,8 @@
 /** Promise: the commands that rank or check runs judge them by the work that got done, and open released files. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../../sim/core/analysis/result/answer.ts';
+import type { Answer, AnswerTable } from '../../../sim/core/analysis/result/answer.ts';
+import type { Published } from '../../../sim/core/document/json/write-answer.ts';
 import type { Comparison } from '../../../sim/core/features/compare/differences.ts';
 import type { TestReport } from '../../../sim/core/features/test/report.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
@@ -11,8 +12,12 @@ const limit = 'test/app/cli/released/limit.yaml';
 const released = (what: string): string => `test/app/cli/released/limit-${what}.json`;
 const LENGTH = 'queues.orders.arguments.x-max-length';
 
-async function compare(...args: readonly string[]): Promise<Comparison> {
-  return JSON.parse((await perform(['compare', ...args, '--json'])).out) as Comparison;
+async function compare(...args: readonly string[]): Promise<Published<Comparison>> {
+  return JSON.parse((await perform(['compare', ...args, '--json'])).out) as Published<Comparison>;
+}
+
+function listDropped({ column_keys: columns, rows }: AnswerTable): readonly (number | null)[] {
+  return rows.map(({ cells }) => cells[columns!.indexOf('dropped')]!.value);
 }
 
 describe('test', () => {
@@ -68,18 +73,15 @@ describe('test', () => {
 
 describe('compare', () => {
   test('the run that drops fewer messages is better', async () => {
-    const { better, answer } = await compare(limit, limit, '--set-b', `${LENGTH}=20`);
-    expect([better, answer!.label]).toEqual(['b', 'B is better']);
-    expect(answer!.table!.rows.find(({ name }) => name === 'dropped')!.cells).toMatchObject([
-      { value: 19, mark: 'none' },
-      { value: 9, mark: 'better' },
-    ]);
+    const { better, headline, answer } = await compare(limit, limit, '--set-b', `${LENGTH}=20`);
+    expect([better, headline!.label]).toEqual(['b', 'B is better']);
+    expect(listDropped(answer!.table!)).toEqual([19, 9]);
   });
 
   test('a run is not better because its publisher stops early', async () => {
-    const { better, answer } = await compare(limit, limit, '--set-b', 'workloads.shop.publish.stop=1s');
+    const { better, headline } = await compare(limit, limit, '--set-b', 'workloads.shop.publish.stop=1s');
     expect(better).toBeNull();
-    expect(answer!.sentence).toMatchInlineSnapshot(
+    expect(headline!.sentence).toMatchInlineSnapshot(
       `"B only looks better than A because it does less work: 9 messages instead of 29."`,
     );
   });
@@ -89,7 +91,7 @@ describe('compare', () => {
     expect({ better, figures: differences }).toEqual({ better: null, figures: [] });
     expect(answer!.caveats).toMatchInlineSnapshot(`
       [
-        "Run A was saved by an earlier version, which did not track processing. Only deliveries and stalls were compared: not whether messages were processed, parked or refused.",
+        "A saved result does not say what was processed, so only the broker's counters were compared.",
       ]
     `);
   });
@@ -101,10 +103,7 @@ describe('many runs', () => {
     const options = ['--seeds', '2', '--report', page, '--answer', 'json'];
     const { out } = await perform(['matrix', limit, '--set', `matrix.${LENGTH}=[10, 25]`, ...options]);
     const { answer } = JSON.parse(out) as { answer: Answer };
-    expect(answer.table!.rows.find(({ name }) => name === 'dropped')!.cells).toMatchObject([
-      { value: 19 },
-      { value: 4, mark: 'better' },
-    ]);
+    expect(listDropped(answer.table!)).toEqual([19, 4]);
     expect(answer.do_this!.command).toContain('=[25]');
     expect(readFileSync(page, 'utf8')).toContain('row-dropped');
   });

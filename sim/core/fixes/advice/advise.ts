@@ -160,6 +160,7 @@ function* describeFix(
       ...(onlyMoves ? describeUnsafe(searcher.refused) : []),
       describeUnmet(run.result, after.run.result),
       describeUntested(searcher, patch),
+      searcher.gate.isAudited(patch) ? '' : 'The change could not be checked for new audit findings.',
     ].filter((text) => text !== ''),
     kind: mitigates || onlyMoves || after.run.result.scorecard.outage.end === 'never' ? 'mitigation' : 'fix',
   };

@@ -63,6 +63,13 @@ export class SafetyGate {
     return grows && bringsSplit ? describeSplit(fixed) : null;
   }
 
+  /** False if the caller has rules, but they cannot read the changed scenario. */
+  isAudited(edits: Edits): boolean {
+    return (
+      this.listFindings === undefined || this.listNewFindings(this.trials.apply(listChanges(edits))!) !== null
+    );
+  }
+
   /** Finds the fewest further settings that avoid a new audit finding, such as a preStop hook for `Parallel` pods. */
   clearFindings(edits: Edits): Edits {
     const count = (added: Edits): number => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { verify } from '../../../../sim/app/api/verify.ts';
-import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
+import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 import { edits, testOne, type TextEdit, writeShop } from './shop.ts';
 
@@ -99,9 +99,9 @@ describe('the grid', () => {
     const file = writeShop('one.yaml', SURVIVES, edit);
     const { code, out } = await perform(['run', file, '--fault', fault, '--json', '--no-remedies']);
     expect(code).toBe(1);
-    const { failures, answer } = JSON.parse(out) as RunResult;
+    const { failures, answer } = JSON.parse(out) as JsonResult;
     expect(failures.map(({ expected }) => expected.split(' ')[0])).toContain(column);
-    if (column === 'lost') expect(answer.chain!.links[0]!.fault).toBeDefined();
+    if (column === 'lost') expect(answer.problems[0]!.causes[0]!.faults).toHaveLength(1);
   });
 
   test('a single node is offered its hazard by name', async () => {

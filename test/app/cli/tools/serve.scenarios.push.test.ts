@@ -22,7 +22,7 @@ test('`serve` gives the program the address of the cluster, and ends with its ex
   const program = 'process.exit(/^amqp:..guest:guest@127.0.0.1:\\d+$/.test(process.env.AMQP_URL) ? 7 : 8)';
   const { code, out, err } = await perform([...words, program]);
   expect(code).toBe(7);
-  expect(JSON.parse(out)).toMatchObject({ scenario: 'one', verdict: 'passed' });
+  expect(JSON.parse(out)).toMatchObject({ scenario: 'one', verdict: 'unchecked' });
   expect(err).toMatch(/^ready$/m);
 });
 

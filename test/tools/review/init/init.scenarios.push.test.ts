@@ -119,7 +119,7 @@ test.each<[string, Files, object]>([
     stringify({ ...written, chaos: [], settle: '5s', expect: undefined }),
   );
   const { out } = await perform(['run', file, '--answer', 'json', '--no-remedies']);
-  expect(JSON.parse(out).answer.effects).toEqual([]);
+  expect(JSON.parse(out).headline.gravity).toBe('good');
 });
 
 const LAPTOP_AND_CLUSTER = {

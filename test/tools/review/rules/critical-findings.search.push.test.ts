@@ -40,11 +40,11 @@ workloads:
 chaos: [{ at: 5s, kill: n1 }, { at: 7s, start: n1 }]
 `);
   const run = simulate(transient!);
-  const readCoverage = (listFindings: typeof listCriticalFindings) =>
-    findFix(transient!, run, { listFindings }).result.answer.do_this?.coverage;
-  expect(readCoverage(listCriticalFindings)).not.toContain('audit');
-  expect(readCoverage(() => listCriticalFindings(parse('nodes: 7')[0]!))).toContain(
-    'Not checked for new audit findings.',
+  const readCaveats = (listFindings: typeof listCriticalFindings) =>
+    findFix(transient!, run, { listFindings }).result.answer.do_this?.caveats?.join(' ');
+  expect(readCaveats(listCriticalFindings)).not.toContain('audit');
+  expect(readCaveats(() => listCriticalFindings(parse('nodes: 7')[0]!))).toContain(
+    'could not be checked for new audit findings',
   );
 });
 

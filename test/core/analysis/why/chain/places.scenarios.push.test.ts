@@ -242,7 +242,7 @@ chaos: [{ at: 10s, partition: [[clerk], [elm]], for: 45s }]`);
     expect(listCauses(answer, 'not_recovered')).toMatchObject([
       {
         kind: 'wait_no_reopen',
-        text: expect.stringContaining('405'),
+        decided_by: { text: expect.stringContaining('405') },
       },
     ]);
   });

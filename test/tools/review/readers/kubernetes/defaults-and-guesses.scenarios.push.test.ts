@@ -170,7 +170,7 @@ describe('guesses and gaps', () => {
       '--json',
     ]);
     const { caveats } = (JSON.parse(out) as { answer: { caveats: string[] } }).answer;
-    expect(caveats.slice(0, 2).join(' ')).toMatch(
+    expect(caveats.slice(1, 3).join(' ')).toMatch(
       /^RabbitMQ 3\.4 is not modelled.* Client behaviour is assumed/,
     );
   });
