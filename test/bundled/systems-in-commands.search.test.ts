@@ -26,9 +26,6 @@ import { rehearse } from '../tools/review/upgrade/every-kind.ts';
 const FOLDER = path.join(import.meta.dirname, '../../scenarios/systems');
 const IN_PROCESS = { ...rulesHook, jobs: 1 };
 
-/** Its only publisher feeds a stream, so no queue backs up. */
-const WITHOUT_BACKLOG = 'rolling-restart-rides.yaml';
-
 const listQueues = ({ sources }: ServiceNode): readonly string[] => sources.flatMap(({ queues }) => queues);
 
 describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s', (name) => {
@@ -90,7 +87,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
     expect(blamed.filter((queue) => spared.includes(queue))).toEqual([]);
   });
 
-  test('`capacity` reaches every subscriber of a service, or says that it checked none', async () => {
+  test('`capacity` reaches every subscriber of a service', async () => {
     const { internal, data } = await capacity({ cluster: file, consumersAway: '1m' }, IN_PROCESS);
     const { measured = [], estimated = [], untimed = [] } = internal.outage?.pools ?? {};
     const followed = [...measured, ...estimated].flatMap(({ inflows }) => inflows.map(({ queue }) => queue));
@@ -103,8 +100,8 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
       .flatMap((source) => (services.has(source.name) && !source.is_diverted ? source.queues : []));
     const missed = fed.filter((queue) => !followed.includes(queue) && !untimed.includes(queue));
     expect(fed).not.toEqual([]);
-    expect(data.answer.label === 'Not checked').toBe(name === WITHOUT_BACKLOG);
-    expect(missed).toEqual(name === WITHOUT_BACKLOG ? fed : []);
+    expect(internal.verdict).not.toBe('not_checked');
+    expect(missed).toEqual([]);
     expect(data.catch_up.filter(({ seconds }) => seconds === null)).toEqual([]);
   });
 

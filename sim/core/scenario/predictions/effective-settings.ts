@@ -16,6 +16,10 @@ import {
   readTextSetting,
 } from '../../../model/world/rabbitmq/broker/policies/queue-settings.ts';
 import { buildFifoConfigWithLimit } from '../../../model/world/rabbitmq/queues/quorum/fifo-config.ts';
+import {
+  readRetention,
+  type StreamRetention,
+} from '../../../model/world/rabbitmq/queues/stream/retention.ts';
 import { type QueueTypeName, queueTypes } from '../../../model/world/records/queue-types.ts';
 import { DEFAULT_VHOST, toResourceName } from '../../../model/world/records/resource-name.ts';
 
@@ -107,7 +111,9 @@ export function createQueueInspector({
   topology,
   workloads,
   rabbitmq,
-}: Scenario): (queue: QueueIdentity) => QueueSettings & { readonly isLazy: boolean } {
+}: Scenario): (
+  queue: QueueIdentity,
+) => QueueSettings & { readonly isLazy: boolean; readonly retention: StreamRetention } {
   const ofClients = workloads.flatMap(listClientSpecs).flatMap((spec) =>
     listOwnObjects(spec).queues.map(({ queue, arguments: table }) => ({
       vhost: spec.vhost ?? DEFAULT_VHOST,
@@ -131,6 +137,10 @@ export function createQueueInspector({
     const name = toResourceName(vhost, ownName);
     const record = toRecord(tables.get(name) ?? {}, findPolicy({ name, type })?.definition ?? {}, name);
     const settings = type === 'quorum' ? buildFifoConfigWithLimit(record) : readQueueSettings(record);
-    return { ...settings, isLazy: readTextSetting(record, 'queue-mode') === 'lazy' };
+    return {
+      ...settings,
+      isLazy: readTextSetting(record, 'queue-mode') === 'lazy',
+      retention: readRetention(record),
+    };
   };
 }

@@ -1,17 +1,19 @@
 /** What to change so that a cluster survives an outage, and the table of the changes that were tested. */
 import type { Advice, AnswerCell, AnswerRow, AnswerTable } from '../../../core/public/results.ts';
-import { capitalise, formatBytes, formatConfiguredBytes, list, quote } from '../../../core/public/wording.ts';
-import type { ConsumerOutage } from './assess.ts';
-import { holds, isCertain, type Sizing, type TestedChange, type OutageTrial } from './fixes.ts';
-import { endsGrowth, type QueueLimit } from './queue-limits.ts';
 import {
-  endClause,
-  formatForecast,
-  formatLength,
-  formatSetting,
-  nameReachedLimit,
-  describeReachedLimit,
-} from './words.ts';
+  capitalise,
+  formatBytes,
+  formatConfiguredBytes,
+  formatCounted,
+  formatNounWithNames,
+  list,
+  quote,
+} from '../../../core/public/wording.ts';
+import { type ConsumerOutage, listLosses } from './assess.ts';
+import { holds, isCertain, type Sizing, type TestedChange, type OutageTrial } from './fixes.ts';
+import type { OutagePlan } from './outage-plan.ts';
+import type { QueueLimit } from './queue-limits.ts';
+import { endClause, formatForecast, formatLength, nameReachedLimit, describeReachedLimit } from './words.ts';
 
 /** The cheapest change that loses no message and leaves no alarm possible, or else one that came through its run. */
 function findBestChange({ changes }: ConsumerOutage): TestedChange | undefined {
@@ -21,14 +23,12 @@ function findBestChange({ changes }: ConsumerOutage): TestedChange | undefined {
 
 /** Null if nothing needs to change. */
 export function buildAdvice(outage: ConsumerOutage): Advice | null {
-  const { changes, firstLoss, unlimited, asItIs } = outage;
-  const { awayS, limits } = asItIs.plan;
+  const { changes, unlimited, asItIs } = outage;
+  const { awayS } = asItIs.plan;
   if (changes.length === 0 && unlimited === null) return null;
   const best = findBestChange(outage);
   const chosen = best ?? changes.find(({ kind }) => kind === 'sizes') ?? changes[0];
-  const reached =
-    firstLoss === null ? [] : limits.filter((limit) => endsGrowth(limit) && limit.afterS < awayS);
-  const clauses = [...raiseClauses(reached, awayS), ...(chosen?.clauses ?? [])];
+  const clauses = [...listLimitClauses(outage), ...(chosen?.clauses ?? [])];
   const tested = changes.length === 0 ? unlimited! : chosen!;
   const cap = changes.find((each) => each.kind === 'max_length_bytes' && holds(each));
   const [left] = tested.troubles;
@@ -41,10 +41,14 @@ export function buildAdvice(outage: ConsumerOutage): Advice | null {
       command: '',
     };
   const outageText = `A simulated downtime of ${formatLength(awayS)}`;
+  // The run does not follow messages into dead-letter queues or through services, where other limits may apply.
+  const mayStillDiscard =
+    outage.limits.some(({ hasUnknownFate, afterS }) => hasUnknownFate && afterS < awayS) ||
+    outage.moved.length + outage.unfollowed.length > 0;
   return {
     sentence: `${capitalise(list(clauses))}.`,
     gain: holds(tested)
-      ? `${outageText} then ${firstLoss === null ? 'raises' : 'loses nothing and raises'} no ${nameAbsentAlarm(tested.run)}.`
+      ? `${outageText} then ${unlimited === null || mayStillDiscard ? 'raises' : 'reaches no limit that discards messages, and raises'} no ${nameAbsentAlarm(tested.run)}.`
       : '',
     price: holds(tested) && left !== undefined ? describeReachedLimit(left) : '',
     lines: chosen?.lines ?? [],
@@ -73,19 +77,44 @@ function describeHeadroomGain({ forecast, run }: OutageTrial): string {
     : `With that, ${endClause(first)} after about ${formatForecast(first.after_seconds)}.`;
 }
 
-function raiseClauses([first, ...others]: readonly QueueLimit[], awayS: number): readonly string[] {
-  if (first === undefined) return [];
-  if (others.length > 0)
-    return [`raise the TTLs and length limits of ${others.length + 1} queues to cover the downtime`];
-  const { inflow, setting } = first;
-  const { perSecond, bytesPerSecond, initial } = inflow;
-  const values: Partial<Record<QueueLimit['setting'], number>> = {
-    'max-length': Math.ceil(initial.messages + perSecond * awayS),
-    'max-length-bytes': initial.bytes + bytesPerSecond * awayS,
-  };
+const LIMITS_NAMED_MAX = 4;
+
+/** Every difference between the limits of the cluster and those of the run that tests the advice. */
+function listLimitClauses({ asItIs: { plan }, unlimited, limits }: ConsumerOutage): readonly string[] {
+  if (unlimited === null) return [];
+  const losses = listLosses(limits, plan.awayS);
+  const length = formatLength(plan.awayS);
+  const raised = new Set(losses.map((limit) => describeRaise(limit, plan)));
+  const queues = [...new Set(losses.map(({ inflow }) => inflow.queue))];
+  const endless = plan.streams
+    .filter(
+      ({ retainedS }, nth) => retainedS === Infinity && unlimited.plan.streams[nth]!.retainedS < Infinity,
+    )
+    .map(({ inflow }) => inflow.queue);
   return [
-    `raise the ${setting} of ${quote(inflow.queue)} above ${formatSetting(setting, values[setting] ?? awayS * 1_000)}`,
+    ...(raised.size <= LIMITS_NAMED_MAX
+      ? raised
+      : [
+          `raise every TTL, expiry, length limit and retention of ${formatNounWithNames('queue', queues)} to cover ${length}`,
+        ]),
+    ...(endless.length === 0
+      ? []
+      : [`set a max-age of ${length} on ${formatNounWithNames('stream', endless)}`]),
   ];
+}
+
+/** Amounts are exact, because one that is rounded down would be reached again. */
+function describeRaise({ inflow, setting }: QueueLimit, { awayS, streams }: OutagePlan): string {
+  const { queue, perSecond, bytesPerSecond, initial } = inflow;
+  const stream = streams.find((each) => each.inflow === inflow);
+  const bytes = stream === undefined ? initial.bytes + bytesPerSecond * awayS : stream.bytesPerSecond * awayS;
+  const values: Partial<Record<QueueLimit['setting'], string>> = {
+    'max-length': formatCounted(Math.ceil(initial.messages + perSecond * awayS), 'message'),
+    'max-length-bytes': formatCounted(Math.ceil(bytes), 'byte'),
+  };
+  const subject = setting === 'expiration' ? `the messages for ${quote(queue)}` : quote(queue);
+  // More retention than was tested would need more disk.
+  return `raise the ${setting} of ${subject} ${stream === undefined ? 'above' : 'to'} ${values[setting] ?? formatLength(awayS)}`;
 }
 
 function findFirstLimitS({ plan }: OutageTrial): number {
@@ -98,7 +127,7 @@ export function needsSentence({ needs, ample }: Sizing, awayS: number): string {
   const [memory, disk] = findPeaks(ample);
   return (
     `For ${formatLength(awayS)}, each node needs ${formatConfiguredBytes(diskBytes)} of disk and ` +
-    `${formatConfiguredBytes(memoryBytes)} of memory, including a margin (peaks: ${formatBytes(disk)} and ${formatBytes(memory)}).`
+    `${formatConfiguredBytes(memoryBytes)} of memory, including a margin${ample.plan.streams.length > 0 ? ' and the later growth of streams' : ''} (peaks: ${formatBytes(disk)} and ${formatBytes(memory)}).`
   );
 }
 
@@ -111,10 +140,10 @@ function findPeaks({ run }: OutageTrial): readonly [memory: number, disk: number
 }
 
 export function buildTable(outage: ConsumerOutage): AnswerTable | null {
-  const { asItIs, unlimited, changes } = outage;
+  const { asItIs, unlimited, changes, limits } = outage;
   if (changes.length === 0 && unlimited === null) return null;
   const best = changes.length === 0 ? unlimited : findBestChange(outage);
-  const raised = unlimited === null ? [] : ['higher queue limits'];
+  const raised = unlimited === null ? [] : ['limits that cover it'];
   const chooseRole = (trial: OutageTrial): AnswerRow['role'] => {
     if (!holds(trial)) return 'in_vain';
     return trial === best ? 'advice' : 'other';
@@ -123,16 +152,21 @@ export function buildTable(outage: ConsumerOutage): AnswerTable | null {
     title: `Tested against a downtime of ${formatLength(asItIs.plan.awayS)}`,
     columns: ['blocked after', 'peak memory', 'peak disk'],
     rows: [
-      buildRow('unchanged', asItIs, 'as_it_is'),
+      buildRow('unchanged', asItIs, 'as_it_is', limits),
       ...(unlimited === null ? [] : [buildRow(raised[0]!, unlimited, chooseRole(unlimited))]),
       ...changes.map((each) => buildRow([...raised, ...each.names].join(', '), each, chooseRole(each))),
     ],
   };
 }
 
-function buildRow(name: string, trial: OutageTrial, role: AnswerRow['role']): AnswerRow {
+function buildRow(
+  name: string,
+  trial: OutageTrial,
+  role: AnswerRow['role'],
+  limits = trial.plan.limits,
+): AnswerRow {
   const { troubles: reachedLimits, plan } = trial;
-  const limit = plan.limits.find((each) => endsGrowth(each) && each.afterS < plan.awayS);
+  const [limit] = listLosses(limits, plan.awayS);
   const possible = reachedLimits.find((reached) => !isCertain(reached));
   const remarks = [
     ...(limit === undefined

@@ -1,5 +1,6 @@
 /** The answer of `watership capacity`. */
 import { type Advice, type Answer, createAnswer, collectAssumed } from '../../../core/public/results.ts';
+import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { computeNodeSizes } from '../../../core/public/scenario.ts';
 import {
   capitalise,
@@ -11,13 +12,14 @@ import {
   quoteFew,
 } from '../../../core/public/wording.ts';
 import { buildAdvice, needsSentence, buildTable } from './advice.ts';
-import type { Assessment, ConsumerOutage } from './assess.ts';
+import { type Assessment, type ConsumerOutage, listLosses } from './assess.ts';
 import type { CatchUp } from './catch-up.ts';
 import { listCaveats } from './caveats.ts';
 import { findGreedyConsumers } from './classic-backlog.ts';
 import { isCertain } from './fixes.ts';
 import type { ReachedLimit } from './forecast.ts';
-import { endsGrowth, type QueueLimit } from './queue-limits.ts';
+import type { QueueLimit } from './queue-limits.ts';
+import { listConsumedQueues } from './traffic.ts';
 import * as words from './words.ts';
 import { nameVerdict } from '../verdict-kind.ts';
 
@@ -82,8 +84,11 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
   const { outage, question, setup } = assessment;
   if (outage === null) return buildNoAnswer(assessment);
   const { awayS } = question;
-  const headline =
-    awayS === null ? describeHeadroom(assessment, outage) : describeSurvival(assessment, outage, awayS);
+  const headline = withhold(
+    awayS === null ? describeHeadroom(assessment, outage) : describeSurvival(assessment, outage, awayS),
+    assessment,
+    outage,
+  );
   const isGuessed = setup.guesses.length > 0;
   const verdict = isGuessed ? 'estimate' : headline.verdict;
   const { sentence } = headline;
@@ -97,10 +102,7 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
     sentence,
     why: headline.why,
     ...citeReachedLimit(headline.reached),
-    do_this:
-      (isDownAlready ? adviseRoomAtRest(headline.reached) : buildAdvice(outage)) ??
-      adviseMoreConsumers(assessment, outage) ??
-      advisePrefetchLimit(assessment, outage),
+    do_this: isDownAlready ? adviseRoomAtRest(headline.reached) : joinAdvice(assessment, outage),
     table: buildTable(outage) ?? undefined,
     ...collectAssumed([setup.scenario]),
     caveats: listCaveats(assessment),
@@ -110,6 +112,53 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
       ? 'Pass --consumers-away 6h to size the nodes for a downtime of that length.'
       : '';
   return { answer, verdict, also, needs, drain, next };
+}
+
+/** Turns a passing headline into a failing one if messages may be lost in a way that no run follows. */
+function withhold(
+  headline: CapacityHeadline,
+  assessment: Assessment,
+  outage: ConsumerOutage,
+): CapacityHeadline {
+  if (headline.verdict !== 'survives' && headline.verdict !== 'headroom') return headline;
+  const deleted = listDeletedQueues(assessment);
+  const deadLettering = outage.limits.find(
+    ({ hasUnknownFate, afterS }) => hasUnknownFate && afterS < outage.backlogS,
+  );
+  const add = (verdict: CapacityVerdict, clause: string): CapacityHeadline => ({
+    ...headline,
+    verdict,
+    sentence: `${headline.sentence.slice(0, -1)}, but ${clause}.`,
+  });
+  if (deleted.length > 0)
+    return add(
+      'dropped',
+      `auto-delete removes ${formatNounWithNames('queue', deleted)} when the consumers leave`,
+    );
+  if (deadLettering !== undefined)
+    return add(
+      'not_checked',
+      `what becomes of the dead letters of ${quote(deadLettering.inflow.queue)} was not forecast`,
+    );
+  if (outage.unfollowed.length === 0 || headline.verdict === 'headroom') return headline;
+  return add(
+    'not_checked',
+    `the backlog that services pass on to ${formatNounWithNames('queue', outage.unfollowed)} was not forecast`,
+  );
+}
+
+/** The auto-delete queues that are durable, and so are meant to keep their messages. */
+function listDeletedQueues({ setup: { scenario, consumers }, inflows }: Assessment): readonly string[] {
+  const consumed = new Set(consumers.flatMap(listConsumedQueues));
+  const isMeant = (each: { readonly durable: boolean; readonly autoDelete: boolean }) =>
+    each.durable && each.autoDelete;
+  const names = new Set([
+    ...scenario.topology.queues.filter(isMeant).map(({ vhost, name }) => formatDisplayName(vhost, name)),
+    ...consumers
+      .filter(({ declare }) => declare && !declare.exclusive && isMeant(declare))
+      .flatMap(listConsumedQueues),
+  ]);
+  return inflows.map(({ queue }) => queue).filter((queue) => names.has(queue) && consumed.has(queue));
 }
 
 /** The hazard and the rule that `watership explain` describes. */
@@ -137,8 +186,8 @@ function adviseRoomAtRest({ resource, kind }: ReachedLimit): Advice {
 function buildNoAnswer(assessment: Assessment): CapacityAnswer {
   const { setup, inflows } = assessment;
   const names = inflows.map(({ queue }) => queue);
-  let why = `Only ${quoteFew(names, 'queues')} ${chooseVerb(names, 'receives', 'receive')} messages from publishers. A stream grows whether or not it is read, and an exclusive or auto-delete queue is deleted with its consumers.`;
-  let advice = "To size a stream, run the scenario with --details, and read its nodes' disk usage.";
+  let why = `Only ${quoteFew(names, 'queues')} ${chooseVerb(names, 'receives', 'receive')} messages from publishers. An exclusive or auto-delete queue is deleted with its consumers.`;
+  let advice = 'Use a durable queue without auto-delete for the messages that must outlast their consumers.';
   if (setup.publishers.length === 0) {
     why = 'No publisher has a steady rate.';
     advice = 'Add a publisher with a "rate", or pass --rate for the publishers that have none.';
@@ -287,12 +336,7 @@ function describeSurvival(assessment: Assessment, outage: ConsumerOutage, awayS:
       sentence: `${survives}, but a memory alarm is possible when ${formatNounWithNames('consumer', greedy)} ${chooseVerb(greedy, 'returns', 'return')}.`,
       why,
     };
-  if (outage.unfollowed.length === 0) return { verdict: 'survives', sentence: `${survives}.`, why };
-  return {
-    verdict: 'not_checked',
-    sentence: `${survives}, but the backlog that services pass on to ${formatNounWithNames('queue', outage.unfollowed)} was not forecast.`,
-    why,
-  };
+  return { verdict: 'survives', sentence: `${survives}.`, why };
 }
 
 /** What the backlogs behind services may not fit into, as a clause; null if they fit. */
@@ -329,19 +373,33 @@ function adviseMoreConsumers(assessment: Assessment, outage: ConsumerOutage): Ad
   );
 }
 
-function advisePrefetchLimit(assessment: Assessment, outage: ConsumerOutage): Advice | null {
-  const greedy = findGreedyConsumers(assessment, outage);
-  return greedy.length === 0
-    ? null
-    : createPlainAdvice(`Set a prefetch limit on ${formatNounWithNames('consumer', greedy)}.`);
+/** The tested change, and after it what no run of the outage shows. */
+function joinAdvice(assessment: Assessment, outage: ConsumerOutage): Advice | null {
+  const tested = buildAdvice(outage) ?? adviseMoreConsumers(assessment, outage);
+  const greedy = findGreedyConsumers(assessment, { ...outage, asItIs: outage.unlimited ?? outage.asItIs });
+  const deleted = listDeletedQueues(assessment);
+  const untested = [
+    ...(greedy.length === 0 ? [] : [`Set a prefetch limit on ${formatNounWithNames('consumer', greedy)}.`]),
+    ...(deleted.length === 0
+      ? []
+      : [`Declare ${formatNounWithNames('queue', deleted)} without auto-delete, and check again.`]),
+  ];
+  if (untested.length === 0) return tested;
+  if (tested === null) return createPlainAdvice(untested.join(' '));
+  // The backlog of a queue that stays needs room that was not tested.
+  return {
+    ...tested,
+    sentence: [tested.sentence, ...untested].join(' '),
+    gain: deleted.length > 0 ? '' : tested.gain,
+  };
 }
 
 function listOtherEffects(
-  { asItIs, sized }: ConsumerOutage,
+  { asItIs, sized, limits: everyLimit }: ConsumerOutage,
   awayS: number | null,
   subject: object | undefined,
 ): readonly string[] {
-  const { troubles: reachedLimits, forecast, plan } = asItIs;
+  const { troubles: reachedLimits, forecast } = asItIs;
   const all = awayS === null ? forecast : reachedLimits;
   const stop = all.find((each) => isCertain(each) && each.kind !== 'short_alarm');
   const untilS = Math.min(awayS ?? Infinity, stop?.after_seconds ?? Infinity);
@@ -352,7 +410,7 @@ function listOtherEffects(
     const isPrelude = each !== stop && each.resource === stop?.resource && each.kind.endsWith('alarm');
     return isPrelude && each.after_seconds >= stop.earliest_seconds;
   };
-  const limits = plan.limits.filter((each) => each !== subject && endsGrowth(each) && each.afterS < untilS);
+  const limits = listLosses(everyLimit, untilS).filter((each) => each !== subject);
   const sentences = [
     ...all.filter((each) => each !== subject && !isRedundant(each)).map(words.describeOtherLimit),
     ...(sized?.hidden ? [words.describeHiddenLimit(sized.hidden)] : []),

@@ -3,6 +3,7 @@ import type { Rounds } from '../../../core/public/experiments.ts';
 import {
   type CatchUp,
   estimateBacklogs,
+  listLateReaders,
   measureCatchUps,
   measurePools,
   type Pools,
@@ -21,28 +22,37 @@ import {
 import { measureForwarding } from './forwarding.ts';
 import { listMovedBacklogs, type MovedBacklog } from './moved-backlogs.ts';
 import { type OutagePlan, computeMaxSpeedUp } from './outage-plan.ts';
-import { endsGrowth, findQueueLimits, type QueueLimit } from './queue-limits.ts';
+import {
+  endsGrowth,
+  findQueueLimits,
+  findRetentionLimits,
+  type QueueLimit,
+  selectFirstLimits,
+} from './queue-limits.ts';
 import { DAY_S, HOUR_S, OUTAGE_MAX_S, type CapacityQuestion } from './request.ts';
 import type { Setup } from './setup.ts';
 import { findSafeguard } from './sizes.ts';
-import { backsUp, type Inflow, measureTraffic } from './traffic.ts';
+import { findStreamAlarmS, listStreams, type StreamGrowth } from './streams.ts';
+import { backsUp, type Inflow, listConsumedQueues, measureTraffic } from './traffic.ts';
 
 export interface Assessment {
   readonly question: CapacityQuestion;
   readonly setup: Setup;
   readonly inflows: readonly Inflow[];
-  /** Null if no queue backs up, so that nothing was simulated. */
+  /** Null if no queue or stream grows, so that nothing was simulated. */
   readonly outage: ConsumerOutage | null;
 }
 
 export interface ConsumerOutage {
   /** The cluster as it is. Without a length in the question, the outage lasts as long as a quick run allows. */
   readonly asItIs: OutageTrial;
+  /** Every limit of a queue or stream, the earliest first. */
+  readonly limits: readonly QueueLimit[];
   /** The first limit at which a queue loses or rejects messages, if that is within the outage and before any alarm. */
   readonly firstLoss: QueueLimit | null;
   /** What the outage needs if no message may be lost; null without a length in the question. */
   readonly sized: Sizing | null;
-  /** The outage without the queues' limits, if one of them is the first to be reached. */
+  /** The outage with limits and retentions that cover it; null if they stay as they are. */
   readonly unlimited: OutageTrial | null;
   /** When the first alarm comes if the consumers stay; null if it depends on their absence. */
   readonly withConsumersS: number | null;
@@ -63,24 +73,33 @@ const OPEN_RUN_S = 3 * HOUR_S;
 
 export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assessment, unknown> {
   const { inflows, restingBytes } = yield* measureTraffic(setup);
-  if (!inflows.some(backsUp)) return { question, setup, inflows, outage: null };
+  if (inflows.every(({ isTemporary }) => isTemporary)) return { question, setup, inflows, outage: null };
   const clients = { ...setup.scenario, workloads: [...setup.consumers, ...setup.declarers] };
-  const limits = findQueueLimits(clients, inflows.filter(backsUp));
+  const streams = listStreams(clients, inflows);
+  const consumed = new Set(setup.consumers.flatMap(listConsumedQueues));
+  const ofQueues = findQueueLimits(clients, inflows.filter(backsUp));
+  const ofStreams = findRetentionLimits(
+    clients,
+    streams.filter(({ inflow }) => consumed.has(inflow.queue)),
+  );
+  const everyLimit = [...ofQueues, ...ofStreams].toSorted((a, b) => a.afterS - b.afterS);
+  const limits = selectFirstLimits(ofQueues);
   const { flows, unfollowed } = yield* measureForwarding(setup);
   const pools = yield* measurePools(setup, inflows, flows);
   const isOpen = question.awayS === null;
   const days = Math.max(1, Math.floor((computeMaxSpeedUp(inflows) * OPEN_RUN_S) / DAY_S));
   const awayS = question.awayS ?? Math.min(OUTAGE_MAX_S, days * DAY_S);
   const returning = isOpen ? new Map<string, number>() : computeReturningRates(pools);
-  const plan: OutagePlan = { setup, inflows, limits, awayS, returning, restingBytes, sizes: {} };
+  const plan: OutagePlan = { setup, inflows, limits, streams, awayS, returning, restingBytes, sizes: {} };
   const asItIs = (yield* runTrials([plan]))[0]!;
 
   const blockedS = (isOpen ? asItIs.forecast : asItIs.troubles).find(isCertain)?.after_seconds ?? Infinity;
-  const firstLoss =
-    limits.find(
-      (limit) => endsGrowth(limit) && limit.afterS < Math.min(blockedS, question.awayS ?? Infinity),
-    ) ?? null;
-  const [unlimited = null] = isOpen || firstLoss === null ? [] : yield* runTrials([{ ...plan, limits: [] }]);
+  const losses = listLosses(everyLimit, question.awayS ?? Infinity);
+  const firstLoss = losses.find(({ afterS }) => afterS < blockedS) ?? null;
+  const covering = coverOutage(asItIs, losses);
+  const isChanged = losses.length > 0 || covering.some((each, nth) => each !== streams[nth]);
+  const [unlimited = null] =
+    isOpen || !isChanged ? [] : yield* runTrials([{ ...plan, limits: [], streams: covering }]);
   // Every other change is tested on top of a watermark that protects the node.
   const isExposed = setup.scenario.nodes.some((node) => findSafeguard(setup.scenario, node) !== null);
   const [safeguarded] = isExposed
@@ -91,7 +110,7 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
   const isShort = sized !== null && (sized.short.memory || sized.short.disk);
   const changes = [
     ...(safeguarded === undefined ? [] : [buildSafeguardChange(safeguarded)]),
-    ...(isShort ? yield* testChanges(base, sized, { mayReject: firstLoss === null }) : []),
+    ...(isShort ? yield* testChanges(base, sized, { mayReject: unlimited === null }) : []),
   ];
   const withConsumersS = firstLoss === null ? yield* measureAlarmWithConsumers(asItIs) : null;
 
@@ -109,6 +128,7 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
     inflows,
     outage: {
       asItIs,
+      limits: everyLimit,
       firstLoss,
       sized,
       unlimited,
@@ -116,7 +136,15 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
       changes,
       pools,
       backlogS,
-      catchUps: drained,
+      catchUps: [
+        ...listLateReaders(
+          setup,
+          streams.map(({ inflow }) => inflow),
+          backlogS,
+          question.drainWithinS,
+        ),
+        ...drained,
+      ],
       moved: listMovedBacklogs({
         scenario: clients,
         direct: inflows,
@@ -130,16 +158,36 @@ export function* assess(setup: Setup, question: CapacityQuestion): Rounds<Assess
   };
 }
 
+/** The limits at which messages are lost or rejected within this time. */
+export function listLosses(limits: readonly QueueLimit[], untilS: number): readonly QueueLimit[] {
+  return limits.filter((limit) => endsGrowth(limit) && limit.afterS < untilS);
+}
+
+/** A stream that loses messages retains the whole outage instead. So does one without retention on too small a disk. */
+function coverOutage(
+  { plan, troubles }: OutageTrial,
+  losses: readonly QueueLimit[],
+): readonly StreamGrowth[] {
+  const lacksDisk = troubles.some(({ resource }) => resource === 'disk');
+  return plan.streams.map((stream) =>
+    losses.some(({ inflow }) => inflow === stream.inflow) || (lacksDisk && stream.retainedS === Infinity)
+      ? { ...stream, retainedS: plan.awayS }
+      : stream,
+  );
+}
+
 /**
  * The first WAL may be only half as large as the others, so the run lasts this many times as long as the outage did.
  */
 const WAL_FILLS = 3;
 
 /**
- * Traffic fills the WAL whether or not it is consumed, so an alarm that the WAL raises may not be due to the outage.
+ * Traffic fills streams and the WAL whether or not it is consumed, so their alarms may not be due to the outage.
  */
-function* measureAlarmWithConsumers({ plan, forecast }: OutageTrial): Rounds<number | null, unknown> {
+function* measureAlarmWithConsumers({ plan, run, forecast }: OutageTrial): Rounds<number | null, unknown> {
   const first = forecast.find(isCertain);
+  if (first?.owner?.queue_type === 'stream')
+    return findStreamAlarmS(plan.streams, run, WAL_FILLS * first.after_seconds);
   if (first?.certainty !== 'simulated' || first.owner?.kind !== 'wal' || first.after_seconds === 0)
     return null;
   // A queue that may hold nothing is simulated as one whose consumer keeps pace.

@@ -64,7 +64,7 @@ function buildData(
     consumers_away_seconds: question.awayS,
     guessed: setup.guesses,
     queues: inflows.map((inflow) => {
-      const limit = asItIs?.plan.limits.find((each) => each.inflow === inflow);
+      const limit = outage?.limits.find((each) => each.inflow === inflow);
       return {
         name: inflow.queue,
         type: inflow.type,

@@ -197,6 +197,36 @@ export function* measureCatchUps(
   return all;
 }
 
+/** The readers of streams that are late. Each one reads every message, so more of them do not help. */
+export function listLateReaders(
+  { consumers }: Setup,
+  streams: readonly Inflow[],
+  awayS: number,
+  deadlineS: number | null,
+): readonly CatchUp[] {
+  return streams.flatMap(({ queue, perSecond }) => {
+    const readers = consumers.filter((each) => listConsumedQueues(each).includes(queue));
+    const rate = Math.min(
+      ...readers.map((each) =>
+        estimateRate({ inflows: [], consumers: [{ ...each, count: 1, channels: 1 }] }),
+      ),
+    );
+    const backlog = Math.round(perSecond * awayS);
+    const seconds = drainSeconds(backlog, rate - perSecond);
+    if (seconds !== null && seconds <= (deadlineS ?? Infinity)) return [];
+    return {
+      queues: [queue],
+      backlog,
+      consumers: 1,
+      published_per_second: perSecond,
+      consumed_per_second: Math.round(rate * 1_000) / 1_000,
+      seconds,
+      target_seconds: deadlineS ?? DRAIN_TARGET_S,
+      needed: null,
+    };
+  });
+}
+
 function drainSeconds(backlog: number, netPerSecond: number): number | null {
   return netPerSecond > 0 ? Math.ceil(backlog / netPerSecond) : null;
 }

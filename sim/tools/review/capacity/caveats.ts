@@ -16,7 +16,6 @@ import {
 import type { Assessment, ConsumerOutage } from './assess.ts';
 import { findGreedyConsumers } from './classic-backlog.ts';
 import { isCertain, NEARLY } from './fixes.ts';
-import { HOUR_S } from './request.ts';
 import type { CapacityGuess, Setup } from './setup.ts';
 import { findSafeguard } from './sizes.ts';
 import { sumRates } from './traffic.ts';
@@ -129,8 +128,7 @@ function listVersionCaveats({ scenario }: Setup): readonly string[] {
 function listQueueCaveats({ setup, inflows }: Assessment): readonly string[] {
   const routed = new Set(inflows.flatMap(({ publishers }) => publishers));
   const unrouted = setup.publishers.filter((each) => !routed.has(each)).map(({ name }) => name);
-  const streams = inflows.filter(({ type }) => type === 'stream');
-  const names = streams.map(({ queue }) => queue);
+  const streams = inflows.filter(({ type }) => type === 'stream').map(({ queue }) => queue);
   const temporary = inflows
     .filter((each) => each.isTemporary && each.type !== 'stream')
     .map(({ queue }) => queue);
@@ -142,7 +140,7 @@ function listQueueCaveats({ setup, inflows }: Assessment): readonly string[] {
       : []),
     ...(streams.length > 0
       ? [
-          `${capitalise(formatNounWithNames('stream', names))} ${chooseVerb(names, 'is', 'are')} left out. Allow another ${formatBytes(sumRates(streams, 'bytesPerSecond') * HOUR_S)} of disk for each hour of retention.`,
+          `The disk space of ${formatNounWithNames('stream', streams)} is computed, not simulated, and starts from the backlog in the input.`,
         ]
       : []),
     ...(temporary.length > 0

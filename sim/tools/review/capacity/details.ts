@@ -12,7 +12,7 @@ export const QUEUE_COLUMNS = ['type', 'rate', 'bodies per hour', 'first limit'] 
 
 /** A row for each queue that receives messages: its name, then `QUEUE_COLUMNS`. */
 export function buildQueueRows({ inflows, outage }: Assessment): readonly (readonly string[])[] {
-  const limits = new Map(outage?.asItIs.plan.limits.map((limit) => [limit.inflow, limit]));
+  const limits = new Map(outage?.limits.toReversed().map((limit) => [limit.inflow, limit]));
   return inflows.map((inflow) => {
     const limit = limits.get(inflow);
     return [

@@ -53,15 +53,16 @@ function buildOutageFinding(
   const { sentence: headline, why, do_this: advice } = answer;
   if (verdict === 'estimate') return skipOutage(`${guessSentence(setup.guesses)} ${headline} ${why}`);
   if (verdict === 'not_checked' || outage === null) return skipOutage(`${headline} ${why}`);
-  const hasImpact = outage.firstLoss !== null || outage.asItIs.troubles.length > 0;
-  const hasFailed = verdict !== 'headroom' && (hasImpact || verdict === 'possible');
+  const isLossy = verdict === 'dropped' || verdict === 'rejected';
+  const hasFailed =
+    isLossy || verdict === 'possible' || (verdict !== 'headroom' && outage.asItIs.troubles.length > 0);
   const premise =
     hasFailed && question.awayS !== null
       ? `Consumers cannot safely be away for ${formatLength(question.awayS)}. `
       : '';
   return {
     feature: 'capacity',
-    kind: outage.firstLoss === null ? OUTAGE : 'outage_drops',
+    kind: outage.firstLoss === null && !isLossy ? OUTAGE : 'outage_drops',
     status: hasFailed ? 'failed' : 'passed',
     severity: CRITICAL.has(verdict) ? 'critical' : 'warning',
     message: premise + headline,

@@ -35,6 +35,7 @@ import {
   findSafeguard,
   type Sizes,
 } from './sizes.ts';
+import { computeLaterBytes } from './streams.ts';
 import { backsUp } from './traffic.ts';
 
 /** An outage with its run. */
@@ -182,7 +183,10 @@ function estimateNeeds({ run, plan }: OutageTrial, growsMemory: boolean): Resour
   const memoryBytes = follows ? ownBytes : roundUp(leastWatermarkBytes / WATERMARK_SHARE);
   const usedBytes = nodes.map(
     ([name, node]) =>
-      (node.peak_disk_bytes + leftS * measureDiskGrowthPerSecond(run, name)) * (1 + DISK_ERROR) +
+      (node.peak_disk_bytes +
+        leftS * measureDiskGrowthPerSecond(run, name) +
+        computeLaterBytes(plan.streams, name, run.reachedS + leftS)) *
+        (1 + DISK_ERROR) +
       findLargestWalBytes(run.series[name]!.disk),
   );
   const freeBytes = sizesWith(growsMemory ? { memoryBytes } : {}).map((each) => each.disk_free_limit_bytes);
@@ -365,6 +369,8 @@ function proposeLengthLimits({ plan, troubles: reachedLimits }: OutageTrial): Ca
   if (findLacking(findRelease(plan.setup.scenario), 'policy key overflow')) return null;
   const first = reachedLimits.find((reached) => isCertain(reached) || reached.resource === 'disk');
   if (first === undefined || (first.resource === 'memory' && first.owner?.kind !== 'queue')) return null;
+  // Streams would take the room that the limits leave.
+  if (first.resource === 'disk' && plan.streams.length > 0) return null;
   const atS = first.earliest_seconds * CAPPED_AT;
   const kept = plan.limits.filter((limit) => endsGrowth(limit) && limit.afterS <= atS);
   const growing = plan.inflows.filter(

@@ -17,7 +17,7 @@ export const PEAK_MEMORY_ERROR = 0.4;
 export const DISK_ERROR = 0.1;
 const MEMORY_ALARM_TIME_ERROR = 0.25;
 /** Growth is not projected further than this. */
-const PROJECTED_MAX_S = 365 * DAY_S;
+export const PROJECTED_MAX_S = 365 * DAY_S;
 
 /** A limit that a node reaches, as in `capacity --json`. Times count from the start of the outage. */
 export interface ReachedLimit {
@@ -237,7 +237,7 @@ export function findLargestWalBytes({ owners }: UsageSeries): number {
   return Math.max(0, ...owners.filter(({ kind }) => kind === 'wal').flatMap(({ bytes }) => bytes));
 }
 
-function sumTotals({ times, owners }: UsageSeries, kinds?: readonly OwnerKind[]): readonly number[] {
+export function sumTotals({ times, owners }: UsageSeries, kinds?: readonly OwnerKind[]): readonly number[] {
   const counted = owners.filter(({ kind }) => kinds?.includes(kind) ?? true);
   return times.map((_, nth) => counted.reduce((sum, { bytes }) => sum + bytes[nth]!, 0));
 }

@@ -25,13 +25,16 @@ import { endsGrowth, type QueueLimit, removeLimits } from './queue-limits.ts';
 import { HOUR_S } from './request.ts';
 import type { Setup } from './setup.ts';
 import { raiseAboveWatermark, type Sizes, applySafeguards, applySizes } from './sizes.ts';
+import type { StreamGrowth } from './streams.ts';
 import { backsUp, listConsumedQueues, declaresTemporary, type Inflow, sumRates } from './traffic.ts';
 import { SECOND_US } from '../../../core/public/utilities.ts';
 
 export interface OutagePlan {
   readonly setup: Setup;
   readonly inflows: readonly Inflow[];
+  /** The limit at which each queue stops growing. */
   readonly limits: readonly QueueLimit[];
+  readonly streams: readonly StreamGrowth[];
   readonly awayS: number;
   /** The rate at which consumers take each queue's backlog when they return, if it is known and exceeds the inflow. */
   readonly returning: ReadonlyMap<string, number>;
@@ -177,17 +180,18 @@ function dropTrickles(publishers: readonly PublishWorkload[], speedUp: number): 
   return kept;
 }
 
-/** A stream would keep every message in memory, so streams become classic queues that are emptied at once. */
+/** Streams become classic queues that are emptied at once. `streams.ts` adds their disk space. */
 function applyQueueArguments(scenario: Scenario, { inflows, isLazy = false }: OutagePlan): Scenario {
   const types = new Map(inflows.map(({ queue, type }) => [queue, type]));
   const changed = (queue: string, table: FieldTable): FieldTable => {
     if (types.get(queue) === 'stream') return { 'x-queue-type': 'classic' };
     return isLazy && types.get(queue) === 'classic' ? { ...table, 'x-queue-mode': 'lazy' } : table;
   };
-  const queues = scenario.topology.queues.map((queue) => ({
-    ...queue,
-    arguments: changed(formatDisplayName(queue.vhost, queue.name), queue.arguments),
-  }));
+  const queues = scenario.topology.queues.map(({ backlog, ...queue }) => {
+    const name = formatDisplayName(queue.vhost, queue.name);
+    const keepsBacklog = backlog !== undefined && types.get(name) !== 'stream';
+    return { ...queue, ...(keepsBacklog && { backlog }), arguments: changed(name, queue.arguments) };
+  });
   const workloads = scenario.workloads.map((workload) => {
     if (!isFinalConsumer(workload) || workload.declare === null) return workload;
     const table = changed(listConsumedQueues(workload)[0]!, workload.declare.arguments);

@@ -10,6 +10,7 @@ import {
 import { LEAD_US } from './clients.ts';
 import type { Merge } from './merged-queues.ts';
 import { type OutagePlan, speedUpOutage, type SpedUpOutage } from './outage-plan.ts';
+import { addStreams } from './streams.ts';
 import { SECOND_US } from '../../../core/public/utilities.ts';
 
 /** Times are in seconds since the consumers left. An alarm lasts as long as it did in the run. */
@@ -28,7 +29,7 @@ export interface OutageRun {
 export function* runOutages(plans: readonly OutagePlan[]): Rounds<readonly OutageRun[], unknown> {
   const spedUp = plans.map(speedUpOutage);
   const usages = yield* measureOutages(spedUp.map(({ outage }) => outage));
-  return usages.map((usage, nth) => retimeUsage(usage, spedUp[nth]!));
+  return usages.map((usage, nth) => addStreams(retimeUsage(usage, spedUp[nth]!), plans[nth]!.streams));
 }
 
 function retimeUsage(

@@ -1,6 +1,7 @@
 /** The TTLs and length limits that end the growth of a queue, and when an outage reaches them. */
-import { createQueueInspector } from '../../../core/public/rabbitmq.ts';
+import { createQueueInspector, toResourceName } from '../../../core/public/rabbitmq.ts';
 import {
+  BindingGraph,
   type FieldTable,
   isFinalConsumer,
   isPublisher,
@@ -8,50 +9,117 @@ import {
   type Scenario,
   type Workload,
 } from '../../../core/public/scenario.ts';
+import { groupBy } from '../../../core/public/utilities.ts';
+import type { StreamGrowth } from './streams.ts';
 import type { Inflow } from './traffic.ts';
 
 export interface QueueLimit {
   readonly inflow: Inflow;
   /** The policy key, or `expiration` for the TTL that publishers set. */
-  readonly setting: (typeof SETTINGS)[number] | 'expiration';
+  readonly setting: (typeof SETTINGS)[number] | 'expiration' | 'max-age';
   /** In the setting's own unit: messages, bytes or milliseconds. */
   readonly value: number;
   /** What happens from `afterS` on. Dead letters only move to another queue, so they still take space. */
   readonly effect: 'drop' | 'reject' | 'dead_letter' | 'delete';
   readonly afterS: number;
+  /** Set if only some publishers' messages expire, so that the queue goes on growing. */
+  readonly isPartial?: true;
+  /** Set if its dead letters go to several queues, or to one that may not keep them. */
+  readonly hasUnknownFate?: true;
 }
 
 const SETTINGS = ['max-length', 'max-length-bytes', 'message-ttl', 'expires'] as const;
 
-/** The first limit that each of these queues reaches, the earliest first. `scenario` must have the consumers. */
+/** The limits that these queues reach, the earliest first. `scenario` must have the consumers. */
 export function findQueueLimits(scenario: Scenario, inflows: readonly Inflow[]): readonly QueueLimit[] {
   const inspect = createQueueInspector(scenario);
+  const discard = createDiscardFinder(scenario);
   return inflows
     .flatMap((inflow): readonly QueueLimit[] => {
-      const settings = inspect(inflow);
-      const discards = settings.deadLetter === null ? 'drop' : 'dead_letter';
-      const overflow = settings.overflow === 'drop-head' ? discards : 'reject';
-      // An expired message leaves only when it is at the head, so the longest TTL counts.
-      const expirationUs = Math.max(...inflow.publishers.map((each) => each.expirationUs ?? Infinity));
-      const limit = (setting: QueueLimit['setting'], effect: QueueLimit['effect'], value: number) => ({
+      const { overflow, maxLength, maxLengthBytes, messageTtlUs, expiresUs } = inspect(inflow);
+      const discards = discard(inflow);
+      const overflows = overflow === 'drop-head' ? discards : ({ effect: 'reject' } as const);
+      const limit = (setting: QueueLimit['setting'], fate: LimitFate, value: number): QueueLimit => ({
         inflow,
         setting,
         value,
-        effect,
+        ...fate,
         afterS: computeSecondsUntil(inflow, setting, value),
       });
-      return [
-        limit('max-length', overflow, settings.maxLength ?? Infinity),
-        limit('max-length-bytes', overflow, settings.maxLengthBytes ?? Infinity),
-        limit('message-ttl', discards, (settings.messageTtlUs ?? Infinity) / 1_000),
-        limit('expiration', discards, expirationUs / 1_000),
-        limit('expires', 'delete', (settings.expiresUs ?? Infinity) / 1_000),
-      ]
-        .filter(({ afterS }) => Number.isFinite(afterS))
-        .toSorted((a, b) => a.afterS - b.afterS)
-        .slice(0, 1);
+      // An expired message leaves only when it is at the head, so only the longest TTL ends the growth.
+      const ttlsMs = inflow.publishers.map(({ expirationUs }) => (expirationUs ?? Infinity) / 1_000);
+      const [shortestMs, longestMs] = [Math.min(...ttlsMs), Math.max(...ttlsMs)];
+      const limits = [
+        limit('max-length', overflows, maxLength ?? Infinity),
+        limit('max-length-bytes', overflows, maxLengthBytes ?? Infinity),
+        limit('message-ttl', discards, (messageTtlUs ?? Infinity) / 1_000),
+        limit('expiration', discards, longestMs),
+        ...(shortestMs < longestMs
+          ? [{ ...limit('expiration', discards, shortestMs), isPartial: true as const }]
+          : []),
+        limit('expires', { effect: 'delete' }, (expiresUs ?? Infinity) / 1_000),
+      ].filter(({ afterS }) => Number.isFinite(afterS));
+      // A queue that dead-letters its oldest messages stays below its later limits, but it still expires.
+      const heldS = Math.min(
+        ...limits.flatMap((each) => (endsGrowth(each) || each.isPartial ? [] : each.afterS)),
+      );
+      return limits.filter(({ afterS, effect }) => afterS <= heldS || effect === 'delete');
     })
     .toSorted((a, b) => a.afterS - b.afterS);
+}
+
+type LimitFate = Pick<QueueLimit, 'effect' | 'hasUnknownFate'>;
+
+/** Returns a function that says what becomes of the messages that a queue discards. */
+function createDiscardFinder(scenario: Scenario): (inflow: Inflow) => LimitFate {
+  const inspect = createQueueInspector(scenario);
+  const graph = new BindingGraph(scenario);
+  const declared = new Map(
+    scenario.topology.queues.map((each) => [toResourceName(each.vhost, each.name), each]),
+  );
+  const keepsAll = (target: string): boolean => {
+    const queue = declared.get(target);
+    if (queue === undefined || queue.autoDelete || queue.arguments['x-queue-type'] === 'stream') return false;
+    const type = queue.arguments['x-queue-type'] === 'quorum' ? 'quorum' : 'classic';
+    const { maxLength, maxLengthBytes, messageTtlUs, expiresUs } = inspect({ ...queue, type });
+    return ![maxLength, maxLengthBytes, messageTtlUs, expiresUs].some(Number.isFinite);
+  };
+  return (inflow) => {
+    const { deadLetter } = inspect(inflow);
+    if (deadLetter === null) return { effect: 'drop' };
+    const { exchange, routingKey } = deadLetter;
+    const keys =
+      routingKey === null ? inflow.publishers.flatMap(({ routingKeys }) => routingKeys) : [routingKey];
+    const routes = (keys.length === 0 ? [null] : keys).map(
+      (key) => graph.follow({ exchange, key, headers: null }).queues,
+    );
+    if (routes.every((queues) => queues.length === 0)) return { effect: 'drop' };
+    const isKept = routes.every((queues) => queues.length === 1 && keepsAll(queues[0]!));
+    return { effect: 'dead_letter', ...(!isKept && { hasUnknownFate: true }) };
+  };
+}
+
+/** The limits at which the retention of these streams discards messages that nobody has read. */
+export function findRetentionLimits(
+  scenario: Scenario,
+  streams: readonly StreamGrowth[],
+): readonly QueueLimit[] {
+  const inspect = createQueueInspector(scenario);
+  return streams.flatMap(({ inflow, bytesPerSecond }) => {
+    const { maxAgeUs, maxBytes } = inspect(inflow).retention;
+    const [ageMs, bytes] = [(maxAgeUs ?? Infinity) / 1_000, maxBytes ?? Infinity];
+    const limits: readonly QueueLimit[] = [
+      { inflow, setting: 'max-age', value: ageMs, effect: 'drop', afterS: ageMs / 1_000 },
+      { inflow, setting: 'max-length-bytes', value: bytes, effect: 'drop', afterS: bytes / bytesPerSecond },
+    ];
+    return limits.filter(({ afterS }) => Number.isFinite(afterS));
+  });
+}
+
+/** Of sorted limits, the one at which each queue stops growing. */
+export function selectFirstLimits(limits: readonly QueueLimit[]): readonly QueueLimit[] {
+  const whole = limits.filter(({ isPartial }) => isPartial !== true);
+  return [...groupBy(whole, ({ inflow }) => inflow).values()].map(([first]) => first!);
 }
 
 function computeSecondsUntil(inflow: Inflow, setting: QueueLimit['setting'], value: number): number {

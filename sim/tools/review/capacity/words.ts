@@ -17,7 +17,8 @@ import type { OutageTrial } from './fixes.ts';
 import { measureDiskGrowthPerSecond, type ReachedLimit } from './forecast.ts';
 import type { QueueLimit } from './queue-limits.ts';
 import { CONSUMERS_MAX, DAY_S, HOUR_S } from './request.ts';
-import { backsUp, sumRates } from './traffic.ts';
+import { computeStreamBytes } from './streams.ts';
+import { sumRates } from './traffic.ts';
 
 /** A duration as it was given: `6 h`, `3 days`. */
 export function formatLength(seconds: number): string {
@@ -117,35 +118,36 @@ const EFFECTS: Readonly<Record<QueueLimit['effect'], string>> = {
 };
 
 export function formatLimitClause({ inflow, effect }: QueueLimit): string {
-  return `queue ${quote(inflow.queue)} ${EFFECTS[effect]}`;
+  return `${inflow.type === 'stream' ? 'stream' : 'queue'} ${quote(inflow.queue)} ${EFFECTS[effect]}`;
 }
 
 export function describeQueueLimit(limit: QueueLimit, awayS: number | null): string {
   const { inflow, effect, afterS } = limit;
   const affected = inflow.perSecond * ((awayS ?? 0) - (effect === 'delete' ? 0 : afterS));
   const total =
-    awayS === null || affected < 1
+    awayS === null || affected < 1 || limit.isPartial
       ? ''
       : `: about ${formatRoughly(affected)} messages in ${formatLength(awayS)}`;
   return `${capitalise(formatLimitClause(limit))} ${afterS < 1 ? 'at once' : `after ${formatForecast(afterS)}`}${total}.`;
 }
 
-export function formatSetting(setting: QueueLimit['setting'], value: number): string {
+function formatSetting(setting: QueueLimit['setting'], value: number): string {
   if (setting === 'max-length') return formatCounted(value, 'message');
   return setting === 'max-length-bytes' ? formatConfiguredBytes(value) : formatLength(value / 1_000);
 }
 
-export function explainQueueLimit({ inflow, setting, value }: QueueLimit): string {
+export function explainQueueLimit({ inflow, setting, value, isPartial }: QueueLimit): string {
   const limit = formatSetting(setting, value);
   const name = quote(inflow.queue);
-  if (setting === 'expiration') return `The publishers of ${name} give each message a TTL of ${limit}.`;
+  if (setting === 'expiration')
+    return `${isPartial ? 'Some' : 'The'} publishers of ${name} give each message a TTL of ${limit}.`;
   if (setting === 'expires') return `Queue ${name} expires after ${limit} without a consumer.`;
-  return `Queue ${name} has a ${setting} of ${limit}, and receives ${formatRate(inflow.perSecond)}.`;
+  return `${inflow.type === 'stream' ? 'Stream' : 'Queue'} ${name} has a ${setting} of ${limit}, and receives ${formatRate(inflow.perSecond)}.`;
 }
 
 /** How fast the backlog grows, in messages and on the fullest disk. Without a full stop. */
 export function describeGrowth({ plan, run }: OutageTrial, node?: string): string {
-  const growing = plan.inflows.filter(backsUp);
+  const growing = plan.inflows.filter(({ isTemporary }) => !isTemporary);
   const names = growing.map(({ queue }) => queue);
   const nodes = node === undefined ? Object.keys(run.resources) : [node];
   const perHour = Math.max(...nodes.map((each) => measureDiskGrowthPerSecond(run, each))) * HOUR_S;
@@ -153,6 +155,15 @@ export function describeGrowth({ plan, run }: OutageTrial, node?: string): strin
   const subject = `${capitalise(formatNounWithNames('queue', names))}${largest} ${names.length === 1 ? 'grows' : 'grow'}`;
   const messages = `${formatRoughly(sumRates(growing, 'perSecond') * HOUR_S)} messages`;
   return `${subject} by ${messages}${perHour < 1 ? '' : ` (${formatBytes(perHour)} on disk)`} per hour`;
+}
+
+/** How large the streams get, with a leading space; empty if there is none. */
+function describeStreams({ plan: { streams } }: OutageTrial): string {
+  if (streams.length === 0) return '';
+  const names = streams.map(({ inflow }) => inflow.queue);
+  const bytes = streams.reduce((sum, each) => sum + computeStreamBytes(each, Infinity), 0);
+  const end = bytes === Infinity ? 'without limit' : `to ${formatBytes(bytes)}`;
+  return ` With or without consumers, ${formatNounWithNames('stream', names)} ${names.length === 1 ? 'grows' : 'grow'} ${end}.`;
 }
 
 export function explainReachedLimit(reached: ReachedLimit, trial: OutageTrial): string {
@@ -167,7 +178,8 @@ export function explainReachedLimit(reached: ReachedLimit, trial: OutageTrial): 
     const copy = isCopy && trial.plan.inflows.some(({ type }) => type === 'quorum');
     return (
       `${describeGrowth(trial, node)}, and ${node} raises its disk alarm when less than ${free} of its ${disk} is free.` +
-      (copy ? ' A full WAL takes twice its space while it is copied to segments.' : '')
+      (copy ? ' A full WAL takes twice its space while it is copied to segments.' : '') +
+      describeStreams(trial)
     );
   }
   if (certainty === 'possible' && reached.retained === 'paging')

@@ -225,10 +225,15 @@ test.each([
     'starts dropping its oldest messages after 10 min: about 100,000 messages',
   ],
   ['x-max-length: 3000, x-overflow: reject-publish', 'rejected', 'starts rejecting publishes after 5 min'],
-  ['x-message-ttl: 600000, x-dead-letter-exchange: amq.fanout', 'blocked', 'Publishers are blocked'],
+  ['x-message-ttl: 600000, x-dead-letter-exchange: amq.fanout', 'dropped', 'starts dropping'],
+  [
+    'x-message-ttl: 600000, x-dead-letter-exchange: "", x-dead-letter-routing-key: late',
+    'blocked',
+    'are blocked',
+  ],
 ])('a queue with %s', async (table, verdict, sentence) => {
   const { answer } = await ask(
-    { queues: `[{ name: orders, arguments: { ${table} } }]` },
+    { queues: `[{ name: orders, arguments: { ${table} } }, { name: late }]` },
     { consumersAway: '3h' },
   );
   expect(answer).toMatchObject({ kind: verdict, sentence: expect.stringContaining(sentence) });
@@ -278,7 +283,7 @@ test('faults are left out, and publishers that take turns are not added up', asy
 test.each([
   ['no publisher', { workloads: `[${DESK}]` }, 'No publisher'],
   ['unroutable messages', { workloads: `[${SHOP.replace('orders', 'nowhere')}]` }, 'reaches a queue'],
-  ['only a stream', { queues: '[{ name: orders, type: stream }]', workloads: `[${SHOP}]` }, 'A stream grows'],
+  ['only an auto-delete queue', { queues: '[{ name: orders, auto_delete: true }]' }, 'is deleted with its'],
 ])('%s is not an all-clear', async (_, keys, why) => {
   const { answer, passed } = await ask(keys, { consumersAway: '1h' });
   expect([answer.kind, passed, answer.why]).toEqual(['not_checked', false, expect.stringContaining(why)]);

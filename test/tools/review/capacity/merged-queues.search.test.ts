@@ -37,7 +37,15 @@ test('a merged run has the peaks of the whole one, on every node', async () => {
     function* () {
       const traffic = yield* measureTraffic(setup);
       const limits = findQueueLimits(setup.scenario, traffic.inflows);
-      const plan = { setup, ...traffic, limits, awayS: 600, returning: new Map<string, number>(), sizes: {} };
+      const plan = {
+        setup,
+        ...traffic,
+        limits,
+        awayS: 600,
+        returning: new Map<string, number>(),
+        streams: [],
+        sizes: {},
+      };
       return yield* runTrials([plan, { ...plan, isUnmerged: true }]);
     },
     { jobs: 1 },
