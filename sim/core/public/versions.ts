@@ -23,11 +23,12 @@ export { ADVISED_SERIES, describeRelease } from '../../model/catalog/versions/re
 
 // Feature flags and metadata stores
 export {
-  findBlockingFlag,
   getFlagStability,
   KHEPRI,
   listFeatureFlags,
   listInitialFlags,
+  listOptionalPluginFlags,
+  requiresFlag,
   supportsStore,
 } from '../../model/catalog/versions/feature-flags.ts';
 

@@ -29,6 +29,8 @@ const changes = {
   linksVerifyPeers: '3.13',
   /** Quorum queues serve messages with a priority first. */
   quorumQueuesHavePriorities: ({ quorumMachine }: Version) => quorumMachine >= 5,
+  /** The broker no longer continues the counts in an `x-death` header that a client sends. */
+  deathsOfClientsAreIgnored: ({ countsOwnDeaths }: Version) => countsOwnDeaths,
   /** A node does not start if MQTT allows larger packets than the broker allows messages. */
   mqttPacketsFitMessages: '4.1',
   firstStorageIsGone: hasNoFirstStorage,
@@ -36,8 +38,8 @@ const changes = {
   khepriIsStable: ({ metadataStore }: Version) => metadataStore === 'khepri',
   firstStorageIsRefused: (version: Version) => version.refusesFirstStorage,
   classicQueuesKeepSlowConsumers: (version: Version) => version.queuesTimeConsumers,
-  /** The strategies against partitions belong to Mnesia, which is gone. */
-  partitionStrategiesAreGone: hasNoMnesia,
+  /** The strategies against partitions and the tables of plugins are gone with Mnesia. */
+  mnesiaIsGone: hasNoMnesia,
   /** Exchanges of type `x-modulus-hash` spread messages in another way. */
   modulusHashIsNew: '4.3',
   /** Clients of AMQP 1.0 need addresses of version 2. */
@@ -90,6 +92,8 @@ export interface SettingChange {
   readonly impactIfAccepted?: string;
   /** The line that replaces this one, or words if it takes more than a line; absent: the line is only removed. */
   readonly instead?: string | { readonly words: string };
+  /** The key that takes over the value of an idle one. Earlier series do not start with it. */
+  readonly rename?: (key: string) => string;
 }
 
 /** A setting with which a node of the newer series does not start. */
@@ -140,13 +144,20 @@ const settingChanges: readonly SettingChange[] = [
     instead: 'queue_leader_locator = balanced',
   },
   { key: /^mnesia_table_loading_/, since: hasNoMnesia, becomes: 'idle' },
+  {
+    key: /^raft\.wal_max_/,
+    since: ({ footprint }) => footprint.walKeys === 'quorum_queue',
+    becomes: 'idle',
+    rename: (key) => key.replace('raft', 'quorum_queue'),
+  },
 ];
 
 /** The change that a setting meets on an upgrade from one series to another; undefined if it meets none. */
 export function findSettingChange(step: VersionStep, key: string, value: string): SettingChange | undefined {
-  return settingChanges.find(
+  const change = settingChanges.find(
     (each) => isInFlight(step, each.since) && each.key.test(key) && (each.value?.test(value) ?? true),
   );
+  return change?.rename === undefined ? change : { ...change, instead: `${change.rename(key)} = ${value}` };
 }
 
 /** Plugins in the packages of RabbitMQ, without `rabbitmq_`. Every other plugin needs a build for each series. */

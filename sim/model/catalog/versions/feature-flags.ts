@@ -61,6 +61,20 @@ const every: readonly FeatureFlag[] = [
   ...flags('rabbitmq_4.4.0', { since: '4.4' }),
 ];
 
+/**
+ * The flags of plugins that a later version requires. Simulated nodes have no plugins, so they do not know these.
+ * `plugins` matches the names in `enabled_plugins` that bring a flag. Read in the sources of 3.10.8 to 4.3.5.
+ */
+const ofPlugins: readonly (FeatureFlag & { readonly plugins: RegExp })[] = [
+  ...flags('drop_unroutable_metric empty_basic_get_metric', { since: '3.10', requiredSince: '3.12' }).map(
+    (flag) => ({ ...flag, plugins: /management|prometheus/ }),
+  ),
+  ...[
+    ...flags('rabbit_mqtt_qos0_queue delete_ra_cluster_mqtt_node', { since: '3.12', requiredSince: '4.0' }),
+    ...flags('mqtt_v5', { since: '3.13', requiredSince: '4.0' }),
+  ].map((flag) => ({ ...flag, plugins: /mqtt/ })),
+];
+
 type NamedVersion = Pick<Version, 'name'>;
 
 /** True if a version is `since` or newer. A version that is not in `names` counts as newer than all of them. */
@@ -107,6 +121,18 @@ export function listInitialFlags(version: NamedVersion & Pick<Version, 'metadata
 /** The first flag that the disk lacks and that a node of this version needs to start. Undefined: no flag is missing. */
 export function findBlockingFlag(version: NamedVersion, enabled: ReadonlySet<string>): string | undefined {
   return every.find(({ name, requiredSince }) => isSince(version, requiredSince) && !enabled.has(name))?.name;
+}
+
+/** The flags that these plugins bring to a version, and that it can run without. */
+export function listOptionalPluginFlags(version: NamedVersion, enabledPlugins: string): readonly string[] {
+  return ofPlugins
+    .filter((flag) => isSince(version, flag.since) && !isSince(version, flag.requiredSince))
+    .flatMap(({ name, plugins }) => (plugins.test(enabledPlugins) ? name : []));
+}
+
+/** True if a node of this version does not start while the flag, of the broker or of a plugin, is disabled. */
+export function requiresFlag(version: NamedVersion, name: string): boolean {
+  return [...every, ...ofPlugins].some((flag) => flag.name === name && isSince(version, flag.requiredSince));
 }
 
 /** The flags that a node of this version enables by itself. */

@@ -212,6 +212,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     settings: joinSettings(settings),
     exported: found,
     khepriLocation: locateKhepri(flags),
+    namedFlags: flags.flatMap(({ names }) => names),
     strayBudget: kubernetes?.strayBudget ?? null,
     isVersionGuessed: version === null || isFloating || (isDefaultImage && ofExport === null),
     asksForMirrors: asksForMirrors(definitions, request.settings),

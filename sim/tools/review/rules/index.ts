@@ -54,6 +54,7 @@ export type { Hop } from './cluster/hop.ts';
 export {
   endsMirroring,
   formatObstacle,
+  formatVhostCommand,
   formatWholeRemedy,
   isBlocker,
   losesMirrors,
@@ -64,7 +65,7 @@ export {
   type UpgradeObstacle,
 } from './upgrade/obstacle.ts';
 export { setTarget } from './upgrade/obstacles.ts';
-export { listMirrored } from './upgrade/queues.ts';
+export { listManuallySynchronised, listMirrored } from './upgrade/queues.ts';
 export { isSingleNode } from './upgrade/single-node.ts';
 export {
   type DecidingFacts,

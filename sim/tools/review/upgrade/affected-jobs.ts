@@ -17,9 +17,11 @@ export function needsControlRun(result: RunResult): boolean {
 
 /** The adverse groups, without those that `control` has in about the same share. Poison may be parked. */
 export function listAffectedJobs(result: RunResult, control: RunResult | null): readonly JobGroup[] {
+  // The copy of a queue in a second cluster is named `queue@cluster`.
+  const toName = (queue: string): string => queue.replace(/@[^@]*$/, '');
   const countAlike = ({ work }: RunResult, { reason, queue }: JobGroup): number =>
     work.groups.reduce(
-      (sum, each) => sum + (each.reason === reason && each.queue === queue ? each.jobs : 0),
+      (sum, each) => sum + (each.reason === reason && toName(each.queue) === toName(queue) ? each.jobs : 0),
       0,
     );
   return result.work.groups.filter((group) => {

@@ -16,7 +16,12 @@ import {
 } from '../../../core/public/wording.ts';
 import { isClearlyMore } from './affected-jobs.ts';
 import { type InputGaps, NO_GAPS, listSkippedChecks } from './caveats.ts';
-import { type Prerequisite, listPrerequisites, describeReplicaLoss } from './prerequisites.ts';
+import {
+  type Prerequisite,
+  listPrerequisites,
+  describeReplicaLoss,
+  describeUnrehearsed,
+} from './prerequisites.ts';
 import { isBlocker, toSentence } from '../rules/index.ts';
 import type { UpgradePlan } from './plan.ts';
 import { stripRehearsal, type UpgradeStep } from './steps.ts';
@@ -35,6 +40,8 @@ export interface UpgradeAnswer {
   /** The rehearsal of the recommended strategy; null if nothing was rehearsed. */
   readonly trial: Rehearsal | null;
   readonly trials: readonly Rehearsal[];
+  /** False if the input lacks the version, the queues or the settings, any of which may hide a blocker. */
+  readonly isComplete: boolean;
   /** What was guessed or not checked. */
   readonly skipped: readonly Finding[];
 }
@@ -74,7 +81,7 @@ export function buildAnswer(
   const skipped = listSkippedChecks(plan, strategy, trial, gaps);
   return {
     answer: {
-      ...decideVerdict(rehearsed, strategy, trial, trials),
+      ...decideVerdict(rehearsed, strategy, trial, trials, gaps.unknown),
       hazard: trial?.works === false ? '' : (first[0]?.hazard ?? ''),
       rule: '',
       do_this: trial?.works === false ? adviseOnFailure(needs, fix) : buildAdvice(needs, strategy, trial),
@@ -87,6 +94,7 @@ export function buildAnswer(
     steps: strategy.steps.map(stripRehearsal),
     trial,
     trials,
+    isComplete: gaps.unknown.length === 0,
     skipped,
   };
 }
@@ -109,9 +117,11 @@ function losesNothing({ works, lost, lost_with_clients: withClients }: Rehearsal
   return works && lost <= withClients;
 }
 
-/** True if there is no blocker and the rehearsal did not fail. */
-export function isSafe({ plan, trial }: UpgradeAnswer): boolean {
-  return !plan.obstacles.some(isBlocker) && trial?.works !== false;
+/** True if there is no blocker, and the whole path was rehearsed and works on a cluster that the input describes. */
+export function isSafe({ plan, trial, isComplete }: UpgradeAnswer): boolean {
+  return (
+    !plan.obstacles.some(isBlocker) && trial?.works === true && plan.earlyHops.length === 0 && isComplete
+  );
 }
 
 function buildAdvice(
@@ -135,8 +145,10 @@ function buildAdvice(
 function adviseOnFailure(needs: readonly Prerequisite[], fix: Advice | null): Advice | null {
   if (needs.length === 0) return fix;
   const { sentence: more = '', gain = '', price = '', lines = [] } = fix ?? {};
+  const isTooLittle = describeUnrehearsed(needs) === '';
   return {
-    sentence: `${formatInstructions(needs)} That alone is not enough. ${more}`.trimEnd(),
+    sentence:
+      `${formatInstructions(needs)} ${isTooLittle ? 'That alone is not enough. ' : ''}${more}`.trimEnd(),
     gain,
     price,
     lines: [...collectLines(needs), ...lines],
@@ -247,5 +259,5 @@ function describeImpact({ works, failed_step: step, refused, headline, lost, par
   if (works || step === null) return parked === 0 ? '' : `${formatCounted(parked, 'message')} parked`;
   const [node] = Object.keys(refused);
   if (node !== undefined) return `${node} fails to start`;
-  return lost > 0 ? '' : headline.sentence.replace(/\.$/, '');
+  return lost > 0 ? `fails at step ${step}` : headline.sentence.replace(/\.$/, '');
 }

@@ -1,5 +1,6 @@
 /** The steps of a blue-green migration. */
 import { describeRole, isOriginator, type Scenario } from '../../../core/public/scenario.ts';
+import { formatVhostCommand } from '../rules/index.ts';
 import type { BothClusters } from './both-clusters.ts';
 import {
   type Bridge,
@@ -17,7 +18,6 @@ import { describeSecondSet, formatDeleteCommand } from './pods.ts';
 import {
   COMMAND_US,
   formatCommands,
-  formatVhostCommand,
   planCommands,
   type PlannedStep,
   type RehearsalRow,
@@ -43,10 +43,10 @@ export function planBlueGreenSteps(
   baseline: Scenario,
   to: string,
   bridge: Bridge,
-  { hosts, olds, news }: BothClusters,
+  { hosts, olds, news, pods: set }: BothClusters,
   edits: readonly string[],
 ): readonly PlannedStep[] {
-  const { statefulSet: set, workloads } = baseline;
+  const { workloads } = baseline;
   const [old = '', fresh = ''] = [olds[0], news[0]];
   const queues = listMovedQueues(baseline);
   const { add, permit, uris } = planBridgeUser(queues, baseline, hosts);

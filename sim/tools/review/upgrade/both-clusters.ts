@@ -1,7 +1,7 @@
 /** The old cluster beside a new one: their names, nodes and addresses in the scenario of a trial. */
 import type { DataMap } from '../../../core/public/parsing.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
-import { nameOfSecondSet } from './pods.ts';
+import { nameOfSecondSet, type Pods } from './pods.ts';
 import { readNodes } from './wider-cluster.ts';
 
 export interface BothClusters {
@@ -17,6 +17,8 @@ export interface BothClusters {
   readonly news: readonly string[];
   /** Hosts at which the new cluster reaches the old one. */
   readonly hosts: readonly string[];
+  /** The old nodes, if they are pods. */
+  readonly pods: Pods | undefined;
   /** Addresses in the new cluster in place of an address in the old one. */
   readonly moved: (address: string) => readonly string[];
 }
@@ -27,8 +29,13 @@ export function nameNewProxy(proxy: string): string {
 }
 
 /** `to` is the version of the new cluster. */
-export function buildBothClusters(baseline: Scenario, draft: DataMap, to: string): BothClusters {
-  const { nodes, proxies, statefulSet: set } = baseline;
+export function buildBothClusters(
+  baseline: Scenario,
+  draft: DataMap,
+  to: string,
+  set: Pods | undefined,
+): BothClusters {
+  const { nodes, proxies } = baseline;
   const isProxy = (address: string): boolean => proxies.some(({ name }) => name === address);
   const olds = nodes.filter(({ cluster }) => cluster === nodes[0]?.cluster).map(({ name }) => name);
   if (set === undefined) {
@@ -42,6 +49,7 @@ export function buildBothClusters(baseline: Scenario, draft: DataMap, to: string
       olds,
       news,
       hosts: olds,
+      pods: undefined,
       moved: (address) => [isProxy(address) ? nameNewProxy(address) : `${address}b`],
     };
   }
@@ -56,6 +64,7 @@ export function buildBothClusters(baseline: Scenario, draft: DataMap, to: string
     olds,
     news,
     hosts: [set.name],
+    pods: set,
     moved: (address) => (isProxy(address) ? [nameNewProxy(address)] : news),
   };
 }

@@ -1,7 +1,7 @@
 /** The commands with which a second cluster fetches the messages of the old one, and those that undo them. */
 import { describeRole, listOwnObjects, type Policy, type Scenario } from '../../../core/public/scenario.ts';
 import { groupBy } from '../../../core/public/utilities.ts';
-import { formatVhostCommand } from './steps.ts';
+import { formatVhostCommand } from '../rules/index.ts';
 
 /** How messages of the old cluster come to the second one. */
 export type Bridge = 'shovels' | 'federation';

@@ -19,12 +19,20 @@ export interface InputGaps {
   readonly version: string | null;
   /** The parts of the cluster that the input does not describe, with the option that adds each. */
   readonly parts: readonly string[];
+  /** Which of the version, the queues and the settings are guessed. */
+  readonly unknown: readonly string[];
   readonly hasGuessedClients: boolean;
   /** Known bugs, other rules that were skipped, and what the scenario of a running cluster assumes or leaves out. */
   readonly remarks: readonly Finding[];
 }
 
-export const NO_GAPS: InputGaps = { version: null, parts: [], hasGuessedClients: false, remarks: [] };
+export const NO_GAPS: InputGaps = {
+  version: null,
+  parts: [],
+  unknown: [],
+  hasGuessedClients: false,
+  remarks: [],
+};
 
 export function findInputGaps(
   cluster: ModelledCluster,
@@ -43,8 +51,13 @@ export function findInputGaps(
     origins.version.kind === 'assumed'
       ? `${origins.version.reason} Set the current version with --from.`
       : `The input does not state the current version, so ${from} is a guess. Set it with --from.`;
+  const isVersionKnown = asked.from !== undefined || origins.version.kind === 'read';
   return {
-    version: asked.from !== undefined || origins.version.kind === 'read' ? null : guess,
+    version: isVersionKnown ? null : guess,
+    unknown: [
+      ...(isVersionKnown ? [] : ['current version']),
+      ...(['queues', 'policies', 'settings'] as const).filter((value) => unknown.has(value)),
+    ],
     parts: [...words].filter(([value]) => unknown.has(value)).map(([, text]) => text),
     hasGuessedClients: unknown.has('runtime'),
     remarks: [

@@ -12,8 +12,9 @@ export function listUpgradeFindings(upgrade: UpgradeAnswer): readonly Finding[] 
   ]);
 }
 
-function toRehearsalFindings({ answer, plan, trial }: UpgradeAnswer): readonly Finding[] {
-  if (trial === null) return [];
+function toRehearsalFindings({ answer, plan, trial, isComplete }: UpgradeAnswer): readonly Finding[] {
+  // The findings about what is unknown stand in for a rehearsal that worked on guesses.
+  if (trial === null || (trial.works && !isComplete && !plan.obstacles.some(isBlocker))) return [];
   const { works, how, causes } = trial;
   const advice = works ? null : answer.do_this;
   const condition = plan.obstacles.some(isBlocker) ? ', once the blockers are fixed' : '';

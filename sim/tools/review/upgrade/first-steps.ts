@@ -73,7 +73,7 @@ function planHop(hop: EarlyHop, order: readonly string[]): PlannedStep {
       `# if any node is older than ${ROLLING_UPGRADES.since}, first take all nodes to ${toLastRelease(from)} in the same way`,
       'rabbitmqctl stop',
       installComment(to),
-      '# wait until all mirrors are synchronised before the next node',
+      '# before the next node, wait until all mirrors are synchronised (with manual synchronisation: rabbitmqctl sync_queue)',
     ],
     why: `Only ${ROLLING_UPGRADES.since} and later can run beside ${to}.`,
   };
@@ -88,7 +88,7 @@ export function qualifyAnswer(answer: Answer, hops: readonly EarlyHop[], target:
       : `${hop.from} to ${hop.to} goes node by node only from ${ROLLING_UPGRADES.since} on.`,
   );
   const opening = `${ways.join(' ')} That part was not rehearsed.`;
-  const isOpen = answer.kind === 'works' || answer.kind === 'not_rehearsed';
+  const isOpen = answer.gravity !== 'bad' && answer.kind !== 'change_first';
   const prefix = (rest: string): string =>
     isOpen && hops.at(-1)!.to === target ? opening : `${opening} After it: ${rest}`;
   return {

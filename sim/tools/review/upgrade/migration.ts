@@ -2,8 +2,8 @@
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import { type Scenario, getWorkloadClients } from '../../../core/public/scenario.ts';
 import { chooseVerb, formatNounWithNames } from '../../../core/public/wording.ts';
-import { type Cluster, listPolicyLines, type UpgradeObstacle } from '../rules/index.ts';
-import { formatVhostCommand, type PlannedStep } from './steps.ts';
+import { type Cluster, formatVhostCommand, listPolicyLines, type UpgradeObstacle } from '../rules/index.ts';
+import type { PlannedStep } from './steps.ts';
 
 /** Names of the queues that the fixes of these obstacles migrate. */
 export function listMigratedQueues(obstacles: readonly UpgradeObstacle[]): readonly string[] {

@@ -9,7 +9,7 @@ import {
   type SkippedRules,
   type UpgradeObstacle,
 } from '../rules/index.ts';
-import { orderPods } from './pods.ts';
+import { describePods, orderPods } from './pods.ts';
 import { orderNodes } from './steps.ts';
 import { type UpgradeStrategy, listStrategies } from './strategies.ts';
 import { type EarlyHop, isEarly, prependFirstSteps } from './first-steps.ts';
@@ -45,8 +45,8 @@ export function planUpgrade(current: ModelledCluster, from: string, to: string):
   const hops = upgradePath.slice(earlyHops.length);
   const start = (hops[0] ?? upgradePath[0]!).scenario;
   const scenario = model.load();
-  const { statefulSet } = scenario;
-  const order = statefulSet === undefined ? orderNodes(scenario) : orderPods(scenario);
+  const pods = describePods(scenario, cluster);
+  const order = pods === undefined ? orderNodes(scenario) : orderPods(scenario);
   const { obstacles, skipped } = findObstacles(cluster);
   const baseline = removeObstacles(start, obstacles);
   const others = obstacles.filter(({ migrates }) => migrates === undefined);
@@ -66,7 +66,7 @@ export function planUpgrade(current: ModelledCluster, from: string, to: string):
       order,
       hops.length === 0
         ? []
-        : listStrategies(baseline, unmigrated, { hops, cluster, obstacles, order, statefulSet }),
+        : listStrategies(baseline, unmigrated, { hops, cluster, obstacles, order, pods }),
     ),
     baseline,
   };

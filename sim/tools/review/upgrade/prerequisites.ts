@@ -6,12 +6,15 @@ import { quoteQueues } from './migration.ts';
 import { isBlocker, listPolicyLines, type UpgradeObstacle } from '../rules/index.ts';
 import type { UpgradePlan } from './plan.ts';
 import type { Rehearsal } from './rehearsal.ts';
+import { isRemedyRehearsed } from './rolling.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 
 export interface Prerequisite {
   /** The instruction without a capital and a full stop. It names what it applies to. */
   readonly instruction: string;
   readonly lines: readonly AdviceLine[];
+  /** What it applies to, if the rehearsal runs without this change. */
+  readonly unrehearsed?: string;
 }
 
 /** In the order of the steps: migrations, other fixes, then changes to clients. */
@@ -34,14 +37,24 @@ export function listPrerequisites(
       lines: [each.copy ?? [], listPolicyLines(each)].flat(),
     })),
     ...[...others.values()].map((group) => {
-      const subjects = group.map(({ subject }) => subject);
+      const subjects = listFew(
+        group.map(({ subject }) => subject),
+        'items (see --details)',
+      );
       return {
-        instruction: `${listFew(subjects, 'items (see --details)')}: ${group[0]!.remedy}`,
+        instruction: `${subjects}: ${group[0]!.remedy}`,
+        ...(!group.every(isRemedyRehearsed) && { unrehearsed: subjects }),
         lines: group.flatMap(({ copy }) => copy ?? []),
       };
     }),
     ...(clientChange === undefined ? [] : [{ instruction: clientChange, lines: [] }]),
   ];
+}
+
+/** The changes that the rehearsal lacks, as a sentence with a leading space; empty if it has them all. */
+export function describeUnrehearsed(needs: readonly Prerequisite[]): string {
+  const subjects = needs.flatMap(({ unrehearsed }) => unrehearsed ?? []);
+  return subjects.length === 0 ? '' : ` The change to ${list(subjects)} was not rehearsed.`;
 }
 
 /** `queue "orders" is no longer replicated`; empty if no queue does. */

@@ -132,13 +132,13 @@ export const rehearsalProbe = defineProbe<UpgradeStrategy, Rehearsal>(
 
 /** `baseline` is the cluster on its old version, without faults or expectations. */
 export function prepareRehearsal(baseline: Scenario, strategy: UpgradeStrategy): PreparedRehearsal {
-  const { steps, cluster = baseline, unmigrated } = strategy;
+  const { steps, cluster = baseline, unmigrated = baseline } = strategy;
   const procedure = toProcedure(steps);
   const beginsUs = computeSettledUs(baseline);
   const overUs = beginsUs + procedure.lastsUs;
   const staged = stageProcedure(cluster, procedure, beginsUs);
-  // What the migration breaks must not pass for the cluster's usual behaviour.
-  const { control } = unmigrated ? stageProcedure(unmigrated, { ...procedure, steps: [] }, beginsUs) : staged;
+  // What a migration, a new node or a second cluster breaks must not pass for the cluster's usual behaviour.
+  const { control } = stageProcedure(unmigrated, { ...procedure, steps: [] }, beginsUs);
   return { ...staged, control, baseline, strategy, cluster, beginsUs, overUs };
 }
 

@@ -1,16 +1,17 @@
 /** The steps of an upgrade in the same cluster: node by node, or with all nodes stopped. */
 import {
   type Cluster,
+  formatVhostCommand,
   formatWholeRemedy,
   type Hop,
   isSingleNode,
+  listManuallySynchronised,
   losesMirrors,
   type ObstacleKind,
   type UpgradeObstacle,
 } from '../rules/index.ts';
-import type { StatefulSet } from '../../../core/public/kubernetes.ts';
-import { planMigrationSteps } from './migration.ts';
-import { planFullRestart, planPodRestart, planRollout } from './pods.ts';
+import { listMigratedQueues, planMigrationSteps } from './migration.ts';
+import { planFullRestart, planPodRestart, planRollout, type Pods, typeInPods } from './pods.ts';
 import {
   anyNode,
   COMMAND_US,
@@ -54,8 +55,7 @@ export interface UpgradeSubject {
   readonly obstacles: readonly UpgradeObstacle[];
   /** Names of the nodes in the order in which they are upgraded. */
   readonly order: readonly string[];
-  /** The set of the nodes if they are pods. */
-  readonly statefulSet?: StatefulSet | undefined;
+  readonly pods: Pods | undefined;
 }
 
 /**
@@ -63,6 +63,8 @@ export interface UpgradeSubject {
  */
 const NODE_US = 20 * SECOND_US;
 const PAUSE_US = 30 * SECOND_US;
+/** Time planned for the synchronisation of mirrors. */
+const SYNC_US = 30 * SECOND_US;
 const FLAGS_AFTER_US = 30 * SECOND_US;
 
 export const recommended: RollingOptions = {
@@ -81,6 +83,8 @@ const enableAll = 'enable_feature_flag all';
 /** The commands with which a node hands its work over to its peers. */
 const handOver = ['rabbitmq-upgrade await_online_quorum_plus_one --timeout 600', 'rabbitmq-upgrade drain'];
 
+const AWAIT_MIRROR = 'await_online_synchronized_mirror --timeout 600';
+
 function describePause(pauseUs: number): string {
   return `# wait ${pauseUs / SECOND_US} s before the next node`;
 }
@@ -91,19 +95,23 @@ export function planRollingSteps(subject: UpgradeSubject, options: RollingOption
   const [first] = hops;
   const last = hops.at(-1);
   if (first === undefined || last === undefined) return [];
-  return [
+  // Where Khepri is stable, the feature flags of the preparation already migrate the metadata.
+  const isEarly = (hop: Hop): boolean => hop === first && hop.before.metadataStore === 'khepri';
+  const steps = [
     ...(options.migrates ? planMigrationSteps(first.to, subject) : []),
+    ...(isEarly(first) ? planRemedies(first, subject) : []),
     planPreparation(first, subject, options),
     ...hops.flatMap((hop) => [
       ...planMirrorRemoval(hop, subject, options),
       ...planRestarts(hop, subject),
-      ...planRemedies(hop, subject),
+      ...(isEarly(hop) ? [] : planRemedies(hop, subject)),
       ...planReplacements(hop, subject, options),
       planFlags(hop, subject, options),
       ...planUndo(hop, subject),
     ]),
     ...(isSingleNode(first.scenario) ? [] : [planRebalance(last, subject)]),
   ];
+  return subject.pods === undefined ? steps : typeInPods(subject.pods, steps);
 }
 
 function planReplacements(
@@ -112,17 +120,32 @@ function planReplacements(
   options: RollingOptions,
 ): readonly PlannedStep[] {
   const { to } = hop;
-  const { statefulSet } = subject;
-  if (statefulSet !== undefined) {
-    const replace = options.stopsAllFor.includes(to) ? planFullRestart : planRollout;
+  const { pods } = subject;
+  if (pods !== undefined) {
+    const stopsAll = options.stopsAllFor.includes(to);
+    const settings = listRemarksOnSettings(hop, subject);
+    const remarks = [
+      ...settings,
+      ...(settings.length > 0
+        ? ['# apply these settings and the image in one change, since each may restart the pods']
+        : []),
+      ...(!stopsAll && pods.owner !== 'operator' && mayHaveMirrors(hop)
+        ? [`# with mirrored queues, the pods' preStop hook must run rabbitmq-upgrade ${AWAIT_MIRROR}`]
+        : []),
+    ];
     return [
-      { to, ...replace(statefulSet, to, listRemarksOnSettings(hop, subject)), ...describeNoRollback(hop) },
+      { to, ...(stopsAll ? planFullRestart : planRollout)(pods, to, remarks), ...describeNoRollback(hop) },
     ];
   }
   if (isSingleNode(hop.scenario)) return [planOnlyNode(hop, subject, options)];
   return options.stopsAllFor.includes(to)
     ? [planAllNodes(hop, subject)]
     : [planNodeByNode(hop, subject, options)];
+}
+
+/** The input need not show every policy, so the steps wait for mirrors wherever both series have them. */
+function mayHaveMirrors({ after, scenario }: Hop): boolean {
+  return after.mirrorsQueues && !isSingleNode(scenario);
 }
 
 function planPreparation(
@@ -172,7 +195,7 @@ function planMirrorRemoval(
 /** The restart that clients of AMQP 1.0 need between the feature flags of one series and the next series. */
 function planRestarts(
   { from, to, scenario }: Hop,
-  { obstacles, order, statefulSet }: UpgradeSubject,
+  { obstacles, order, pods }: UpgradeSubject,
 ): readonly PlannedStep[] {
   if (!obstacles.some(({ kind, since }) => kind === 'amqp10_clients' && since === to)) return [];
   const isAlone = isSingleNode(scenario);
@@ -197,7 +220,7 @@ function planRestarts(
           lastsUs: order.length * (NODE_US + PAUSE_US),
         },
       ],
-      ...(statefulSet !== undefined && planPodRestart(statefulSet)),
+      ...(pods !== undefined && planPodRestart(pods)),
     },
   ];
 }
@@ -210,7 +233,24 @@ const haveSteps: readonly ObstacleKind[] = [
   'amqp10_clients',
 ];
 /** Obstacles in `rabbitmq.conf`. Older nodes may not know the new line, so it changes while the node is stopped. */
-const inSettings: readonly ObstacleKind[] = ['refused_setting', 'small_frames', 'mqtt_packet_size'];
+const inSettings: readonly ObstacleKind[] = [
+  'refused_setting',
+  'renamed_setting',
+  'small_frames',
+  'mqtt_packet_size',
+];
+/** Obstacles that no rehearsal has, so that it runs as the cluster does after their remedy. */
+const notSimulated: readonly ObstacleKind[] = [
+  'khepri_too_early',
+  'imported_mirroring',
+  'skipped_series',
+  'early_feature_flags',
+];
+
+/** False if the rehearsal cannot show what the remedy of this obstacle does to the cluster and its clients. */
+export function isRemedyRehearsed({ kind, changes, commands }: UpgradeObstacle): boolean {
+  return (changes ?? commands) !== undefined || [...haveSteps, ...inSettings, ...notSimulated].includes(kind);
+}
 
 function listObstacles({ to }: Hop, { obstacles }: UpgradeSubject): readonly UpgradeObstacle[] {
   return obstacles.filter(
@@ -284,6 +324,17 @@ function listReplacementCommands(hop: Hop, subject: UpgradeSubject): readonly st
   return ['rabbitmqctl stop', ...listRemarksOnSettings(hop, subject), installComment(to)];
 }
 
+/** The commands that synchronise the mirrors which a restarted node has left empty. */
+function listSyncCommands(
+  hop: Hop,
+  { cluster, obstacles }: UpgradeSubject,
+  { migrates }: RollingOptions,
+): readonly string[] {
+  const migrated = new Set(migrates ? listMigratedQueues(obstacles) : []);
+  const queues = listManuallySynchronised(hop, cluster).filter(({ shownName }) => !migrated.has(shownName));
+  return [...new Set(queues.map(({ vhost, name }) => formatVhostCommand('sync_queue', vhost, name)))];
+}
+
 function planNodeByNode(hop: Hop, subject: UpgradeSubject, options: RollingOptions): PlannedStep {
   const { to } = hop;
   const { order } = subject;
@@ -291,12 +342,36 @@ function planNodeByNode(hop: Hop, subject: UpgradeSubject, options: RollingOptio
   const [first = ''] = order;
   const nodes = forgets ? order.slice(0, -1) : order;
   const enablesFlags = flagsUs !== null && !forgets;
+  const syncs = listSyncCommands(hop, subject, options);
+  const toUpgradeRow = (some: readonly string[]): RehearsalRow => {
+    const isLast = some.at(-1) === nodes.at(-1);
+    return {
+      row: {
+        upgrade: some,
+        to,
+        ...(drains && !kills && { drain: true }),
+        pause: `${pauseUs / SECOND_US}s`,
+        // oxlint-disable-next-line unicorn/no-thenable -- the key of a row, which nobody awaits
+        ...(enablesFlags && isLast && { then: enableAll, in: `${flagsUs / SECOND_US}s` }),
+      },
+      lastsUs: some.length * (NODE_US + pauseUs) - (isLast ? pauseUs : 0),
+    };
+  };
+  const synchroniseAndUpgrade = (node: string): readonly RehearsalRow[] => [
+    ...syncs.map((command) =>
+      toCommandRow(command, kills && node === first ? order[1]! : node, 'rabbitmqctl', 0),
+    ),
+    toWaitRow(SYNC_US),
+    toUpgradeRow([node]),
+  ];
   return {
     to,
     title: `Upgrade the nodes to ${to}, one at a time`,
     on: order.join(', then '),
     commands: [
       'rabbitmq-diagnostics check_running && rabbitmq-diagnostics check_local_alarms',
+      ...syncs.map((command) => `rabbitmqctl ${command}`),
+      ...(mayHaveMirrors(hop) ? [`rabbitmq-upgrade ${AWAIT_MIRROR}`] : []),
       ...handOver,
       ...listReplacementCommands(hop, subject),
       'rabbitmqctl await_startup',
@@ -306,17 +381,7 @@ function planNodeByNode(hop: Hop, subject: UpgradeSubject, options: RollingOptio
     ...describeNoRollback(hop),
     trial: [
       ...(kills ? [{ row: { kill: first }, lastsUs: SECOND_US }] : []),
-      {
-        row: {
-          upgrade: nodes,
-          to,
-          ...(drains && !kills && { drain: true }),
-          pause: `${pauseUs / SECOND_US}s`,
-          // oxlint-disable-next-line unicorn/no-thenable -- the key of a row, which nobody awaits
-          ...(enablesFlags && { then: enableAll, in: `${flagsUs / SECOND_US}s` }),
-        },
-        lastsUs: nodes.length * NODE_US + (nodes.length - 1) * pauseUs,
-      },
+      ...(syncs.length === 0 ? [toUpgradeRow(nodes)] : nodes.flatMap(synchroniseAndUpgrade)),
       ...(forgets ? rehearseForgetting(order) : []),
     ],
   };
@@ -379,11 +444,11 @@ function describeMachineCheck(hop: Hop): readonly string[] {
   ];
 }
 
-function planFlags(hop: Hop, { order, statefulSet }: UpgradeSubject, options: RollingOptions): PlannedStep {
+function planFlags(hop: Hop, { order, pods }: UpgradeSubject, options: RollingOptions): PlannedStep {
   const { to } = hop;
   const { flagsUs, stopsAllFor } = options;
   // Where nodes start one after the other, the row of their upgrade enables the flags.
-  const isSeparate = (stopsAllFor.includes(to) || statefulSet !== undefined) && flagsUs !== null;
+  const isSeparate = (stopsAllFor.includes(to) || pods !== undefined) && flagsUs !== null;
   return {
     to,
     title: `Wait 30 s after the ${isSingleNode(hop.scenario) ? 'node' : 'last node'} has started, then enable the ${to} feature flags`,

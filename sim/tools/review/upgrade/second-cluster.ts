@@ -15,6 +15,7 @@ import { type BothClusters, buildBothClusters, nameNewProxy } from './both-clust
 import { type Bridge, isKeptKey, isStream, listMovedQueues } from './bridge.ts';
 import { toText } from '../rules/index.ts';
 import { quoteQueues } from './migration.ts';
+import type { Pods } from './pods.ts';
 import { type PlannedStep, toRemark } from './steps.ts';
 import {
   toDraft,
@@ -41,9 +42,14 @@ export interface SecondCluster {
 }
 
 /** First the consumers move, then the publishers. */
-export function planSecondCluster(baseline: Scenario, to: string, bridge: Bridge): SecondCluster {
+export function planSecondCluster(
+  baseline: Scenario,
+  to: string,
+  bridge: Bridge,
+  pods: Pods | undefined,
+): SecondCluster {
   const draft = toDraft(baseline);
-  const clusters = buildBothClusters(baseline, draft, to);
+  const clusters = buildBothClusters(baseline, draft, to, pods);
   return {
     steps: planBlueGreenSteps(baseline, to, bridge, clusters, describeEdits(baseline, draft)),
     scenario: isTooWide(baseline) ? null : loadBothClusters(baseline, draft, to, clusters),

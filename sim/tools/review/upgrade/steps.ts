@@ -2,7 +2,6 @@
 import type { FaultStep, Procedure } from '../../../core/public/experiments.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { describeRelease } from '../../../core/public/versions.ts';
-import { quoteShellWord } from '../../../core/public/wording.ts';
 import { toText } from '../rules/index.ts';
 import type { VersionChange } from './service-periods.ts';
 import { SECOND_US } from '../../../core/public/utilities.ts';
@@ -80,11 +79,6 @@ export function planCommands(
   remarks: readonly string[] = [],
 ): Pick<PlannedStep, 'commands' | 'trial'> {
   return { commands: [...remarks, ...formatCommands(trial, usual)], trial };
-}
-
-/** A command of `rabbitmqctl` that works on one virtual host, which is `/` unless it is named. */
-export function formatVhostCommand(name: string, vhost: string, ...words: readonly string[]): string {
-  return [name, '-p', vhost, ...words].map(quoteShellWord).join(' ');
 }
 
 /** A line that the shell ignores, whatever names it contains. */

@@ -31,8 +31,8 @@ export interface UpgradeStrategy {
    * move to a second cluster, or `never`.
    */
   readonly migration?: 'before' | 'during' | 'never';
-  /** The cluster of today, if the rehearsal starts after a migration. */
-  readonly unmigrated?: Scenario | undefined;
+  /** The cluster of today, if the plan migrates queues. */
+  readonly unmigrated?: Scenario;
   /** The change to clients that the strategy relies on, as an instruction. */
   readonly clientChange?: string;
   /** Names of the queues that are mirrored today and have no replica at the end. */
@@ -59,7 +59,7 @@ export function listStrategies(
   unmigrated: Scenario,
   subject: UpgradeSubject,
 ): readonly UpgradeStrategy[] {
-  const { hops, cluster, obstacles, statefulSet } = subject;
+  const { hops, cluster, obstacles, pods } = subject;
   const migrated = new Set(listMigratedQueues(obstacles));
   const ending = hops.find(endsMirroring);
   const mirrored = [...new Set(ending && listMirrored(ending, cluster).map(({ shownName }) => shownName))];
@@ -69,7 +69,7 @@ export function listStrategies(
       const classic = new Set(selectStillClassic(mirrored, outline.cluster ?? baseline));
       return {
         ...outline,
-        ...(migrated.size > 0 && { migration, unmigrated: migration === 'before' ? unmigrated : undefined }),
+        ...(migrated.size > 0 && { migration, unmigrated }),
         withoutReplica: mirrored.filter(
           (name) => migration === 'never' || !migrated.has(name) || classic.has(name),
         ),
@@ -95,7 +95,7 @@ export function listStrategies(
     ...[
       ...outlineAllAtOnce(baseline, subject),
       ...listMistakes(baseline, subject),
-      ...(statefulSet === undefined ? growThenShrink(baseline, subject) : []),
+      ...(pods === undefined ? growThenShrink(baseline, subject) : []),
     ].map(when('before')),
     ...rehearsable,
     ...(migrated.size > 0 ? [when('never')(keepingClassic)] : []),
@@ -103,7 +103,7 @@ export function listStrategies(
 }
 
 function outlineDefaultStrategy(baseline: Scenario, subject: UpgradeSubject): Outline {
-  const arePods = subject.statefulSet !== undefined;
+  const arePods = subject.pods !== undefined;
   const rolling = arePods ? 'pod by pod' : 'node by node';
   return {
     kind: 'plan',
@@ -116,7 +116,8 @@ function outlineDefaultStrategy(baseline: Scenario, subject: UpgradeSubject): Ou
 }
 
 function outlineAllAtOnce(baseline: Scenario, subject: UpgradeSubject): readonly Outline[] {
-  const { hops, statefulSet } = subject;
+  const { hops } = subject;
+  const { statefulSet } = baseline;
   if (
     isSingleNode(baseline) ||
     (statefulSet !== undefined && !predictPodBehaviour(statefulSet, findPodRelease(baseline)).canScaleToZero)
@@ -141,7 +142,7 @@ function listMistakes(baseline: Scenario, subject: UpgradeSubject): readonly Out
   const last = series.at(-1)!;
   // Kubernetes decides when and how the next pod stops, which rules out some mistakes.
   const unlessPods = (strategy: Outline): readonly Outline[] =>
-    subject.statefulSet === undefined ? [strategy] : [];
+    subject.pods === undefined ? [strategy] : [];
   const mistake = (
     name: string,
     how: string,
@@ -252,9 +253,9 @@ function growThenShrink(baseline: Scenario, subject: UpgradeSubject): readonly O
   ];
 }
 
-function outlineBlueGreen(baseline: Scenario, { hops }: UpgradeSubject): readonly Outline[] {
+function outlineBlueGreen(baseline: Scenario, { hops, pods }: UpgradeSubject): readonly Outline[] {
   return (['federation', 'shovels'] as const).map((bridge) => {
-    const { steps, scenario, emptied } = planSecondCluster(baseline, hops.at(-1)!.to, bridge);
+    const { steps, scenario, emptied } = planSecondCluster(baseline, hops.at(-1)!.to, bridge, pods);
     return {
       kind: 'other',
       name: `a second cluster with ${bridge}`,

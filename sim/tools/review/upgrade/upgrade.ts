@@ -23,7 +23,7 @@ import {
 } from '../../../core/public/versions.ts';
 import type { ClusterRequest } from '../readers/read-cluster.ts';
 import { buildAnswer, isSafe, chooseRecommended, type UpgradeAnswer } from './answer.ts';
-import { loadCluster, type ModelledCluster } from '../rules/index.ts';
+import { isBlocker, loadCluster, type ModelledCluster } from '../rules/index.ts';
 import { planUpgrade } from './plan.ts';
 import { findInputGaps } from './caveats.ts';
 import { type Rehearsal, rehearsalProbe } from './rehearsal.ts';
@@ -41,7 +41,7 @@ export interface UpgradeRequest extends Omit<ClusterRequest, 'allowUnmodelled'> 
 
 export interface UpgradeResult {
   readonly answer: Answer;
-  /** False if there is a blocker, or if the rehearsal of the recommended strategy fails or loses confirmed messages. */
+  /** False if there is a blocker. Unless `rehearse` is false, also if the upgrade fails or could not be checked. */
   readonly passed: boolean;
   /** What `watership upgrade --json` prints. */
   readonly data: ReturnType<typeof buildData>;
@@ -98,7 +98,8 @@ function* rehearseUpgrade(
   const answer = qualifyAnswer(fitAnswer(toLastRelease(from), judged.answer), plan.earlyHops, to);
   const found = { ...judged, answer: { ...answer, ...collectAssumed([cluster.model.load()]) } };
   const data = buildData(found);
-  return { answer: found.answer, passed: isSafe(found), data, findings: data.findings, internal: found };
+  const passed = request.rehearse === false ? !plan.obstacles.some(isBlocker) : isSafe(found);
+  return { answer: found.answer, passed, data, findings: data.findings, internal: found };
 }
 
 function buildData(found: UpgradeAnswer) {

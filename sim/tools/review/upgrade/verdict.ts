@@ -8,7 +8,12 @@ import {
   list,
 } from '../../../core/public/wording.ts';
 import type { DamageCounts } from './affected-jobs.ts';
-import { describeCostWithout, listPrerequisites, describeReplicaLoss } from './prerequisites.ts';
+import {
+  describeCostWithout,
+  listPrerequisites,
+  describeReplicaLoss,
+  describeUnrehearsed,
+} from './prerequisites.ts';
 import { formatObstacle, isBlocker } from '../rules/index.ts';
 import { hasPublisher, type UpgradePlan } from './plan.ts';
 import type { Rehearsal } from './rehearsal.ts';
@@ -18,22 +23,32 @@ import { getHeading } from '../../../core/public/wording.ts';
 
 type UpgradeConclusion = Pick<Answer, 'label' | 'kind' | 'gravity' | 'heading' | 'sentence' | 'tone' | 'why'>;
 
-/** `trial` is the rehearsal of the recommended strategy; null if nothing was rehearsed. */
+/** `trial` is the recommended strategy's rehearsal, or null. `unknown` are the parts that the input lacks. */
 export function decideVerdict(
   plan: UpgradePlan,
   strategy: UpgradeStrategy,
   trial: Rehearsal | null,
   trials: readonly Rehearsal[],
+  unknown: readonly string[],
 ): UpgradeConclusion {
   const route = `${describeUpgradePath(plan, strategy)}, ${strategy.how}`;
   const exposed = describeReplicaLoss({ without_replica: strategy.withoutReplica });
   const other = trial?.works === false ? describeOtherDamage(trial) : '';
-  const price = other + (exposed === '' ? '' : ` ${capitalise(exposed)}.`);
+  const unrehearsed = trial === null ? '' : describeUnrehearsed(listPrerequisites(plan, strategy));
+  const price = other + unrehearsed + (exposed === '' ? '' : ` ${capitalise(exposed)}.`);
   const verdict =
     trial === null || trial.works
       ? describeFeasible(plan, strategy, trial, trials)
-      : describeFailed(plan.to, route, trial);
-  return { ...verdict, heading: getHeading(verdict) + price, sentence: verdict.sentence + price };
+      : describeFailed(plan.to, route, trial, trials);
+  const isOpen = verdict.kind === 'works' && unknown.length > 0;
+  const qualify = (text: string): string =>
+    `${isOpen ? `The input does not show the ${list(unknown)}, which may block the upgrade. With defaults instead: ` : ''}${text}${price}`;
+  return {
+    ...verdict,
+    ...(isOpen && { ...nameVerdict('not_checked'), gravity: 'unsure' }),
+    heading: qualify(getHeading(verdict)),
+    sentence: qualify(verdict.sentence),
+  };
 }
 
 function describeFeasible(
@@ -44,13 +59,16 @@ function describeFeasible(
 ): UpgradeConclusion {
   const { from, to, obstacles } = plan;
   const obstacle = obstacles.find(isBlocker);
-  const needs = listPrerequisites(plan, strategy).length;
+  const prerequisites = listPrerequisites(plan, strategy);
+  const needs = prerequisites.length;
   const cost = describeCostWithout(plan, strategy, trials);
   const without = cost === '' ? '' : ` ${describeAlternative(plan, strategy)}, ${cost}.`;
+  const condition =
+    describeUnrehearsed(prerequisites) === ''
+      ? `With the ${needs === 1 ? 'change' : 'changes'}`
+      : 'In other respects';
   const result =
-    trial === null
-      ? ''
-      : ` With ${needs === 1 ? 'the change' : 'the changes'}, the upgrade works ${strategy.how}.${describeDamage(plan, trial)}`;
+    trial === null ? '' : ` ${condition}, the upgrade works ${strategy.how}.${describeDamage(plan, trial)}`;
   const changes = `needs ${formatCounted(needs, 'change')}.${without}${result}`;
   const withChanges = {
     heading: `The upgrade to ${to} ${changes}`,
@@ -98,14 +116,30 @@ function describeAlternative(
   return changes === '' ? `If you upgrade ${strategies[0]!.how}` : `Without ${changes}`;
 }
 
-function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeConclusion {
+/** How the other rows of the table compare with the recommended strategy if none works, with a leading space. */
+function describeRivals(trial: Rehearsal, trials: readonly Rehearsal[]): string {
+  const rivals = trials.filter((each) => each !== trial && each.kind !== 'mistake' && !each.forbidden);
+  if (rivals.length === 0) return '';
+  const fewer = rivals.filter(({ lost }) => lost < trial.lost).length;
+  const tried = `Of ${formatCounted(rivals.length, 'other strategy', 'other strategies')}`;
+  const losing = fewer === 0 ? '' : `, although ${fewer} ${fewer === 1 ? 'loses' : 'lose'} fewer messages`;
+  return ` ${tried}, none works${losing}.`;
+}
+
+function describeFailed(
+  to: string,
+  route: string,
+  trial: Rehearsal,
+  trials: readonly Rehearsal[],
+): UpgradeConclusion {
   const { failed_step: step, lost, parked, why } = trial;
+  const rivals = describeRivals(trial, trials);
   if (step === null && lost === 0)
     return {
       ...nameVerdict('parks_messages'),
       gravity: 'bad',
       heading: `The upgrade to ${to} parks ${formatCounted(parked, 'message')} unprocessed.`,
-      sentence: `${route}: ${formatCounted(parked, 'message')} parked unprocessed. No other strategy does better.`,
+      sentence: `${route}: ${formatCounted(parked, 'message')} parked unprocessed.${rivals}`,
       why,
     };
   if (step === null)
@@ -113,7 +147,7 @@ function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeCon
       ...nameVerdict('loses_messages'),
       gravity: 'bad',
       heading: `The upgrade to ${to} loses ${formatCounted(lost, 'message')}.`,
-      sentence: `${route}: ${formatCounted(lost, 'message')} lost. No other strategy does better.`,
+      sentence: `${route}: ${formatCounted(lost, 'message')} lost.${rivals}`,
       tone: 'lost',
       why,
     };
@@ -122,7 +156,7 @@ function describeFailed(to: string, route: string, trial: Rehearsal): UpgradeCon
     ...nameVerdict('fails'),
     gravity: 'bad',
     heading: `The upgrade to ${to} fails at step ${step}: ${failure}`,
-    sentence: `${route}, at step ${step}: ${failure} No other strategy works.`,
+    sentence: `${route}, at step ${step}: ${failure}${rivals}`,
     why,
   };
 }

@@ -2,7 +2,7 @@
 // rehearsal. Impossible upgrades are refused.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Answer } from '../../../../sim/core/analysis/result/answer.ts';
+import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const shop = fileWith(
@@ -116,9 +116,10 @@ test('`upgrade` prints the result, the necessary change and its command first', 
   expect(document.out).toContain(`${mirrored} --set net_ticktime=8s --from 3.13 --to 4.2`);
 });
 
-async function answerTo(words: readonly string[]): Promise<Answer> {
+async function answerTo(words: readonly string[]): Promise<JsonResult['headline'] & JsonResult['answer']> {
   const { out } = await perform([...words, '--json']);
-  return (JSON.parse(out) as { answer: Answer }).answer;
+  const { headline, answer } = JSON.parse(out) as JsonResult;
+  return { ...headline, ...answer };
 }
 
 test('`upgrade` says what it guessed and what it did not check', async () => {
@@ -130,6 +131,7 @@ test('`upgrade` says what it guessed and what it did not check', async () => {
   const { caveats, gravity: rating } = await answerTo(words);
   expect(rating).toBe('unsure');
   expect(caveats).toEqual([
+    'Assumed: RabbitMQ 3.10.',
     expect.stringContaining('Not rehearsed'),
     expect.stringContaining('is a guess. Set it with --from.'),
     'Not in the input, so not checked: settings (--conf), clients.',
@@ -137,7 +139,7 @@ test('`upgrade` says what it guessed and what it did not check', async () => {
   expect((await answerTo([...words, '--from', '4.2'])).caveats.join(' ')).not.toContain('guess');
   const unversioned = fileWith('unversioned.yaml', 'name: old\nnodes: [solo]\n');
   const ofScenario = await answerTo(['upgrade', unversioned, '--to', '3.11', '--no-rehearsal']);
-  expect(ofScenario.caveats[1]).toContain('3.10 is assumed');
+  expect(ofScenario.caveats.join(' ')).toContain('3.10 is assumed');
 });
 
 test('if every strategy loses messages, `upgrade` gives the advice that `run` gives for the rehearsal', async () => {

@@ -56,6 +56,13 @@ const mistakes: readonly Mistake[] = [
     named: ['refused', 'operator policy "force"', 'remove_classic_queue_mirroring_from_policies'],
   },
   {
+    name: 'a WAL limit whose key is renamed',
+    versions: ['4.1', '4.3'],
+    line: 'config: { raft.wal_max_entries: 9000 }',
+    fixed: 'config: { raft.segment_max_entries: 9000 }',
+    named: ['refused', 'raft.wal_max_entries = 9000', 'quorum_queue.wal_max_entries = 9000'],
+  },
+  {
     name: 'a RAM node',
     versions: ['3.13', '4.2'],
     line: 'nodes: { rabbit1: {}, rabbit2: { type: ram }, rabbit3: {} }',
@@ -306,10 +313,10 @@ const mistakes: readonly Mistake[] = [
   },
   {
     name: 'a feature flag that was never enabled',
-    versions: ['3.13', '4.2'],
-    line: 'feature_flags: [quorum_queue, stream_queue]',
+    versions: ['3.10', '3.11'],
+    line: 'feature_flags: [quorum_queue, virtual_host_metadata, maintenance_mode_status]',
     fixed: '',
-    named: ['refused', 'feature flag implicit_default_bindings', 'enable_feature_flag all'],
+    named: ['refused', 'feature flags implicit_default_bindings and user_limits', 'enable_feature_flag all'],
   },
   {
     name: 'metadata that are still in Mnesia',

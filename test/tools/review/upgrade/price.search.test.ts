@@ -17,7 +17,7 @@ workloads:
   const upgrade = upgraded(lines, '4.2', '4.3');
   const { answer, trial } = upgrade;
   expect(trial!.confirmed_lost).toBeGreaterThan(0);
-  expect(answer).toMatchObject({ kind: 'loses_messages', gravity: 'bad', lost: trial!.lost });
+  expect(answer).toMatchObject({ kind: 'loses_messages', gravity: 'bad', tone: 'lost' });
   expect(listUpgradeFindings(upgrade)[0]).toMatchObject({
     kind: 'rehearsal',
     status: 'failed',

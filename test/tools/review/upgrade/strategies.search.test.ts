@@ -10,7 +10,7 @@ describe.each(['3.10', '4.2'])('an upgrade from %s to 4.3', (from) => {
     (kind) => {
       const { answer, trial } = upgraded(setups[kind], from, '4.3');
       expect(trial).toMatchObject({ works: true, refused: {}, confirmed_lost: 0 });
-      expect(answer.sentence).toContain('works');
+      expect(answer.heading).toContain('works');
       expect(Object.values(trial!.served).map((times) => times.at(-1)?.rabbitmq)).toEqual([
         '4.3',
         '4.3',
@@ -90,7 +90,7 @@ workloads:
   const name = 'a second cluster with federation';
   const { steps, trials } = upgraded(lines, '3.13', '4.3', name, nodes);
   expect(trials[0]).toMatchObject({ name, works: true, lost: 0, waits_for_ever: false });
-  expect(steps.at(-1)!.commands).toContain('kubectl delete rabbitmqcluster rabbitmq');
+  expect(steps.at(-1)!.commands).toContain('kubectl delete rabbitmqcluster rabbitmq -n "${NAMESPACE:?}"');
 });
 
 test('pods that start in order wait for ever with Khepri after all were stopped', () => {

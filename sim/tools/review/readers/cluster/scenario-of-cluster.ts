@@ -27,6 +27,8 @@ export interface ScenarioOfCluster extends FirstScenario {
   readonly exported: DefinitionsSource | null;
   /** A line that enables Khepri; null if there is none. */
   readonly khepriLocation: FindingLocation | null;
+  /** The feature flags that the files enable by name. */
+  readonly namedFlags: readonly string[];
   /** A PodDisruptionBudget in the files that selects no known pods, if the cluster has none. */
   readonly strayBudget: Part | null;
   /** True if no file names the version of the brokers. */

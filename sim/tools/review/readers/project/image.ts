@@ -13,7 +13,7 @@ const brokerTag = /^v?[34](?:[.-]|$)/;
 const variantWord =
   /^(?:rabbitmq\d*|docker|k8s|kubernetes|(?:auto)?cluster|ha|server|broker|management|custom|plugins?|delayed|message|exchange|mqtt|stomp|alpine)$/;
 
-function splitImage(image: string): { readonly repository: string; readonly tag: string } {
+export function splitImage(image: string): { readonly repository: string; readonly tag: string } {
   const [, repository = '', tag = ''] = /^(.*?)(?::([^:/@]*))?(?:@.*)?$/s.exec(image) ?? [];
   return { repository, tag };
 }

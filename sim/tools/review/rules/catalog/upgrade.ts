@@ -2,14 +2,15 @@
 import { detectOnUpgrade } from './define.ts';
 import { checkChangedConsuming, checkChangedPublishing, checkConnectionLimits } from '../upgrade/clients.ts';
 import { checkLinkOptions, checkShovelledQueues, checkUnverifiedLinks } from '../upgrade/links.ts';
-import { checkFaultyPatch, checkMetadataStore, checkOwnPlan } from '../upgrade/nodes.ts';
-import { checkOutdatedPolicyKeys } from '../upgrade/policies.ts';
+import { checkFaultyPatch, checkMetadataStore, checkOwnPlan, checkUpdateStrategy } from '../upgrade/nodes.ts';
+import { checkManualSync, checkOutdatedPolicyKeys } from '../upgrade/policies.ts';
 import {
   checkDeliveryLimits,
   checkExchangeTypes,
   checkExclusiveNames,
   checkOldArguments,
   checkRefusedTimeouts,
+  checkRetryQueues,
   checkSlowConsumers,
   checkStoredMessages,
 } from '../upgrade/queues.ts';
@@ -28,8 +29,8 @@ import {
 } from '../upgrade/settings.ts';
 
 export const UPGRADE_DETECTORS = [
-  detectOnUpgrade([], checkMetadataStore, checkFaultyPatch, checkOwnPlan),
-  detectOnUpgrade([], checkOutdatedPolicyKeys, checkUnverifiedLinks, checkExchangeTypes),
+  detectOnUpgrade([], checkMetadataStore, checkFaultyPatch, checkOwnPlan, checkUpdateStrategy),
+  detectOnUpgrade([], checkManualSync, checkOutdatedPolicyKeys, checkUnverifiedLinks, checkExchangeTypes),
   detectOnUpgrade(
     [],
     checkLinkOptions,
@@ -57,6 +58,7 @@ export const UPGRADE_DETECTORS = [
     checkOldArguments,
     checkDeliveryLimits,
     checkRefusedTimeouts,
+    checkRetryQueues,
     checkSlowConsumers,
     checkExclusiveNames,
   ),

@@ -72,9 +72,7 @@ export const checkConnectionLimits: UpgradeCheck = (hop, cluster) => {
 };
 
 export const checkChangedPublishing: UpgradeCheck = (hop, cluster) => {
-  const { before, after } = hop;
   const clients = listClients(hop, cluster);
-  const counts = !before.countsOwnDeaths && after.countsOwnDeaths;
   const quorum = new Set(
     listKnownQueues(cluster)
       .filter(({ type }) => type === 'quorum')
@@ -85,7 +83,7 @@ export const checkChangedPublishing: UpgradeCheck = (hop, cluster) => {
     const about = { weight: 'changes', ...who } as const;
     const isToQuorum = spec.exchange !== '' || spec.routingKeys.some((key) => quorum.has(key));
     return [
-      counts &&
+      brings(hop, 'deathsOfClientsAreIgnored') &&
         spec.headers.some((table) => 'x-death' in table) && {
           ...about,
           kind: 'own_x_death',
@@ -113,11 +111,22 @@ export const checkChangedConsuming: UpgradeCheck = (hop, cluster) => {
   const { before, after } = hop;
   const queueOf = new Map(listKnownQueues(cluster).map((queue) => [queue.name, queue]));
   const cancels = !before.cancelsLostConsumers && after.cancelsLostConsumers;
-  return listClients(hop, cluster).flatMap(({ spec, who, at }): CheckOutcome => {
+  return listClients(hop, cluster).flatMap(({ spec, who, path, at }): CheckOutcome => {
     if (!isSubscriber(spec)) return [];
     const type = queueOf.get(spec.queue)?.type;
     const about = { weight: 'changes', ...who } as const;
     return [
+      brings(hop, 'deathsOfClientsAreIgnored') &&
+        spec.retry?.countsDeaths === true && {
+          ...who,
+          kind: 'own_x_death',
+          weight: 'refused',
+          place: at('retry'),
+          effect: `counts its retries by the x-death header, which ${hop.to} restarts whenever a client republishes the message, so poison messages circle for ever`,
+          remedy: 'count retries in a custom header (counter: header)',
+          hazard: 'U-HAZ-7',
+          changes: [{ path: `${path}.retry.counter`, value: 'header' }],
+        },
       spec.globalPrefetch !== undefined &&
         denies(hop, cluster, 'global_qos') && {
           ...about,

@@ -5,16 +5,19 @@
 import { toList, toMap } from '../../../../core/public/parsing.ts';
 import {
   brings,
-  findBlockingFlag,
   findUpgradePath,
   KHEPRI,
+  listFeatureFlags,
+  listOptionalPluginFlags,
+  requiresFlag,
   describeRelease,
   compareVersions,
 } from '../../../../core/public/versions.ts';
-import { list } from '../../../../core/public/wording.ts';
+import { chooseVerb, list } from '../../../../core/public/wording.ts';
 import type { UpgradeCheck, CheckOutcome } from './obstacle.ts';
 import { isSingleNode } from './single-node.ts';
 import type { ModelledCluster } from '../cluster/cluster.ts';
+import { findSetting } from '../cluster/definitions.ts';
 import { listNodePaths } from '../cluster/written-scenario.ts';
 import type { Hop } from '../cluster/hop.ts';
 
@@ -28,8 +31,26 @@ function hasUnreadableKhepri({ before, after, scenario }: Hop): boolean {
   );
 }
 
-function findMissingFlag({ after, scenario: { featureFlags } }: Hop): string | undefined {
-  return featureFlags === undefined ? undefined : findBlockingFlag(after, new Set(featureFlags));
+/** The flags that are disabled today. A scenario has no plugins, so only the API and files show theirs. */
+function listDisabledFlags(cluster: ModelledCluster): readonly string[] {
+  const { before, scenario } = cluster.upgradePath[0]!;
+  const { featureFlags: enabled } = scenario;
+  const reported = cluster.runtime?.disabledFeatureFlags ?? [];
+  if (enabled === undefined) return reported;
+  const named = cluster.source === 'files' ? cluster.deployment?.scenario?.namedFlags : undefined;
+  const plugins = findSetting(cluster, 'enabled_plugins') ?? 'rabbitmq_management';
+  const disabled = [
+    ...listFeatureFlags(before).flatMap(({ name }) => (enabled.includes(name) ? [] : name)),
+    ...(named ? listOptionalPluginFlags(before, plugins).filter((name) => !named.includes(name)) : []),
+  ];
+  return [...new Set([...disabled, ...reported])];
+}
+
+/** The disabled flags that this hop is the first to require. */
+function listMissingFlags({ before, after, isFirst }: Hop, cluster: ModelledCluster): readonly string[] {
+  return listDisabledFlags(cluster).filter(
+    (name) => requiresFlag(after, name) && (isFirst || !requiresFlag(before, name)),
+  );
 }
 
 function locateFlags({ scenario }: Hop, { model, deployment }: ModelledCluster) {
@@ -55,7 +76,7 @@ export const checkMetadataStore: UpgradeCheck = (hop, cluster) => {
         needsNewCluster: true,
       },
     ];
-  if (!staysOnMnesia || findMissingFlag(hop) !== undefined) return [];
+  if (!staysOnMnesia || listMissingFlags(hop, cluster).length > 0) return [];
   return [
     {
       weight: 'changes',
@@ -70,16 +91,17 @@ export const checkMetadataStore: UpgradeCheck = (hop, cluster) => {
 };
 
 export const checkRequiredFlags: UpgradeCheck = (hop, cluster) => {
-  const missing = hop.isFirst && !hasUnreadableKhepri(hop) ? findMissingFlag(hop) : undefined;
-  if (missing === undefined) return [];
+  const missing = hasUnreadableKhepri(hop) ? [] : listMissingFlags(hop, cluster);
+  if (missing.length === 0) return [];
+  const them = chooseVerb(missing, 'it', 'them');
   return [
     {
       weight: 'refused',
       place: locateFlags(hop, cluster),
       kind: 'missing_feature_flag',
-      subject: `feature flag ${missing}`,
-      effect: `is disabled, and ${hop.to} nodes refuse to start without it`,
-      remedy: 'enable it',
+      subject: `feature ${chooseVerb(missing, 'flag', 'flags')} ${list(missing)}`,
+      effect: `${chooseVerb(missing, 'is', 'are')} disabled, and ${hop.to} nodes refuse to start without ${them}`,
+      remedy: `enable ${them}`,
       copy: { place: 'shell', text: enableAll },
       hazard: 'U-HAZ-13',
     },
@@ -87,7 +109,7 @@ export const checkRequiredFlags: UpgradeCheck = (hop, cluster) => {
 };
 
 export const checkRamNodesOnKhepri: UpgradeCheck = (hop, { model }) => {
-  if (!brings(hop, 'khepriIsStable')) return [];
+  if (!brings(hop, 'khepriIsStable') && !brings(hop, 'mnesiaIsGone')) return [];
   const paths = listNodePaths(model.written);
   return hop.scenario.nodes.map(
     ({ name, type }, index) =>
@@ -137,6 +159,23 @@ export const checkFaultyPatch: UpgradeCheck = ({ isFirst, scenario }, { definiti
       effect: `has known upgrade bugs: ${isSingleNode(scenario) ? 'the node' : 'queues can lose a replica, and nodes'} may fail to start`,
       remedy: `install ${safer} or a later patch release on every node first`,
       hazard: 'U-HAZ-14',
+    },
+  ];
+};
+
+/** With `OnDelete` or a partition, a new image leaves some or all pods on the old version. */
+export const checkUpdateStrategy: UpgradeCheck = ({ isFirst, scenario }, { model, location }) => {
+  const { type, partition = 0 } = scenario.statefulSet?.updateStrategy ?? {};
+  if (!isFirst || (type !== 'OnDelete' && partition === 0)) return [];
+  return [
+    {
+      kind: 'update_strategy',
+      weight: 'refused',
+      place: model.locate('nodes', 'updateStrategy') ?? location,
+      subject: `updateStrategy ${type === 'OnDelete' ? type : `with partition ${partition}`}`,
+      effect: 'keeps pods on the old image',
+      remedy: 'use RollingUpdate with partition 0 for the upgrade',
+      changes: [{ path: 'nodes.updateStrategy', value: { type: 'RollingUpdate' } }],
     },
   ];
 };

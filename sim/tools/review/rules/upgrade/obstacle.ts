@@ -2,7 +2,7 @@
 import type { Change } from '../../../../core/public/fixes.ts';
 import type { AdviceLine, Finding, FindingLocation, HazardId } from '../../../../core/public/results.ts';
 import type { DeprecatedFeature } from '../../../../core/public/versions.ts';
-import { capitalise, formatNounWithNames } from '../../../../core/public/wording.ts';
+import { capitalise, formatNounWithNames, quoteShellWord } from '../../../../core/public/wording.ts';
 import type { Hop } from '../cluster/hop.ts';
 import type { Cluster, ModelledCluster } from '../cluster/cluster.ts';
 import { findSetting, type QueueDefinition, setsKey } from '../cluster/definitions.ts';
@@ -27,9 +27,11 @@ export const OBSTACLE_KINDS = [
   'skipped_series',
   'early_feature_flags',
   'not_drained',
+  'update_strategy',
   // Policies and parameters
   'mirroring_policy',
   'imported_mirroring',
+  'manual_sync',
   'lazy_policy',
   'first_storage_policy',
   'old_locator_policy',
@@ -38,6 +40,7 @@ export const OBSTACLE_KINDS = [
   'shovel_refusals',
   // Settings and plugins
   'refused_setting',
+  'renamed_setting',
   'idle_setting',
   'small_frames',
   'mqtt_packet_size',
@@ -70,6 +73,7 @@ export const OBSTACLE_KINDS = [
   'new_message_store',
   'old_messages',
   'old_locator_queue',
+  'retry_queue',
   'delayed_exchange',
   'modulus_hash',
   'delivery_limit',
@@ -88,6 +92,11 @@ export type ObstacleKind = (typeof OBSTACLE_KINDS)[number];
 export interface OperatorCommand {
   readonly command: string;
   readonly on?: string;
+}
+
+/** A command of `rabbitmqctl` that works on one virtual host. */
+export function formatVhostCommand(name: string, vhost: string, ...words: readonly string[]): string {
+  return [name, '-p', vhost, ...words].map(quoteShellWord).join(' ');
 }
 
 export interface UpgradeObstacle {

@@ -1,8 +1,17 @@
 /** Obstacles in policies and operator policies. */
 import { toMap } from '../../../../core/public/parsing.ts';
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
+import type { Policy } from '../../../../core/public/scenario.ts';
 import { brings } from '../../../../core/public/versions.ts';
-import { type UpgradeCheck, denies, endsMirroring, type HopObstacle, type CheckOutcome } from './obstacle.ts';
+import {
+  type UpgradeCheck,
+  denies,
+  endsMirroring,
+  groupQueueObstacles,
+  type HopObstacle,
+  type CheckOutcome,
+} from './obstacle.ts';
+import { listManuallySynchronised } from './queues.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { type DefinitionEntry, setsKey } from '../cluster/definitions.ts';
 
@@ -59,6 +68,26 @@ export const checkMirroringPolicies: UpgradeCheck = (hop, cluster) => {
       hazard: 'U-HAZ-19',
     },
   ];
+};
+
+/** Between plain nodes, the steps synchronise mirrors. Kubernetes stops the next pod without waiting for anybody. */
+export const checkManualSync: UpgradeCheck = (hop, cluster) => {
+  const { statefulSet, topology } = hop.scenario;
+  if (statefulSet === undefined) return [];
+  const queues = listManuallySynchronised(hop, cluster);
+  const isInForce = ({ vhost, name }: Policy): boolean =>
+    queues.some((queue) => queue.vhost === vhost && queue.policy?.name === name);
+  return groupQueueObstacles(queues, {
+    kind: 'manual_sync',
+    weight: 'lost',
+    effect: '{is|are} synchronised manually, so the mirrors on new pods lack {its|their} backlog',
+    remedy: 'synchronise mirrors automatically',
+    copy: { place: 'policy', text: 'ha-sync-mode: automatic' },
+    hazard: 'U-HAZ-2',
+    changes: topology.policies.flatMap((policy, index) =>
+      isInForce(policy) ? { path: `policies.${index}.definition.ha-sync-mode`, value: 'automatic' } : [],
+    ),
+  });
 };
 
 export const checkOutdatedPolicyKeys: UpgradeCheck = (hop, cluster) => {

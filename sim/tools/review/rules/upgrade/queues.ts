@@ -11,6 +11,7 @@ import {
   type UpgradeCheck,
   denies,
   endsMirroring,
+  formatVhostCommand,
   type HopObstacle,
   type CheckOutcome,
   listKnownQueues,
@@ -36,6 +37,12 @@ function listWorkloads({ source, model }: ModelledCluster): readonly DataMap[] {
 /** The queues that are replicated by mirroring today. On a single node, a mirroring policy has no effect. */
 export function listMirrored({ scenario }: Hop, cluster: Cluster): readonly QueueDefinition[] {
   return isSingleNode(scenario) ? [] : listKnownQueues(cluster).filter(isMirrored);
+}
+
+/** The mirrored queues whose mirror stays empty after its node has restarted, until an operator synchronises it. */
+export function listManuallySynchronised(hop: Hop, cluster: Cluster): readonly QueueDefinition[] {
+  if (!hop.after.mirrorsQueues) return [];
+  return listMirrored(hop, cluster).filter(({ settings }) => settings['ha-sync-mode'] !== 'automatic');
 }
 
 /**
@@ -81,16 +88,12 @@ function checkTemporaryMirrors(queues: readonly QueueDefinition[], to: string): 
     });
     // It has to outrank the policies that it extends.
     const priority = Math.max(999, ...group.map((queue) => (queue.policy?.priority ?? 0) + 1));
-    const quoted = [vhost, pattern, definition].map((text) => `'${text.replaceAll("'", String.raw`'\''`)}'`);
+    const options = ['--priority', String(priority), '--apply-to', 'queues'];
     return groupQueueObstacles(group, {
       ...singleCopy,
       remedy: `mirror {it|them} with a temporary policy until all nodes run ${to}`,
-      commands: [
-        {
-          command: `set_policy -p ${quoted[0]} --priority ${priority} --apply-to queues ${name} ${quoted[1]} ${quoted[2]}`,
-        },
-      ],
-      undo: [{ command: `clear_policy -p ${quoted[0]} ${name}` }],
+      commands: [{ command: formatVhostCommand('set_policy', vhost, ...options, name, pattern, definition) }],
+      undo: [{ command: formatVhostCommand('clear_policy', vhost, name) }],
     });
   });
 }
@@ -345,6 +348,24 @@ export const checkExclusiveNames: UpgradeCheck = (hop, cluster) => {
   );
 };
 
+/** Only a scenario says how a client counts its retries. Other sources show just the delay queue of the loop. */
+export const checkRetryQueues: UpgradeCheck = (hop, cluster) => {
+  if (!brings(hop, 'deathsOfClientsAreIgnored') || cluster.source === 'scenario') return [];
+  return groupQueueObstacles(
+    listKnownQueues(cluster).filter(
+      ({ settings }) => 'message-ttl' in settings && 'dead-letter-exchange' in settings,
+    ),
+    {
+      kind: 'retry_queue',
+      weight: 'changes',
+      effect:
+        'may delay retries: if a client republishes messages there and counts attempts by x-death, its retries will never end',
+      remedy: 'check that such clients count retries in a custom header',
+      hazard: 'U-HAZ-7',
+    },
+  );
+};
+
 /** Types of exchanges from plugins, and what happens to them. */
 export const checkExchangeTypes: UpgradeCheck = (hop, cluster) =>
   cluster.definitions.exchanges.flatMap((row): CheckOutcome => {
@@ -355,13 +376,15 @@ export const checkExchangeTypes: UpgradeCheck = (hop, cluster) =>
     };
     return [
       type === 'x-delayed-message' &&
-        brings(hop, 'khepriIsStable') && {
+        (brings(hop, 'khepriIsStable') || brings(hop, 'mnesiaIsGone')) && {
           ...about,
           kind: 'delayed_exchange',
           weight: 'lost',
-          effect: 'stores delayed messages in Mnesia tables, which the migration to Khepri deletes',
+          effect:
+            'stores delayed messages in Mnesia tables, which the migration to Khepri deletes. Without the plugin, every publish to it fails',
           remedy:
-            'wait until its messages are delivered, then disable the plugin: rabbitmq-plugins disable rabbitmq_delayed_message_exchange',
+            'move its publishers to delay queues (a TTL and a dead-letter exchange), wait until its messages are delivered, delete it, then disable the plugin',
+          copy: { place: 'shell', text: 'rabbitmq-plugins disable rabbitmq_delayed_message_exchange' },
           hazard: 'U-HAZ-10',
         },
       type === 'x-modulus-hash' &&

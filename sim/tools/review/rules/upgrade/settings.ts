@@ -40,17 +40,23 @@ function createBootCheck(wanted: 'refused_setting' | 'mqtt_packet_size'): Upgrad
 export const checkRefusedSettings = createBootCheck('refused_setting');
 export const checkMqttPackets = createBootCheck('mqtt_packet_size');
 
-export const checkIdleSettings: UpgradeCheck = (hop, { definitions: { settings } }) =>
-  settings.flatMap(({ key, value, place }): CheckOutcome => {
+/** A renamed setting blocks the upgrade, because its default would silently replace a value that somebody chose. */
+export const checkIdleSettings: UpgradeCheck = (hop, cluster) =>
+  cluster.definitions.settings.flatMap(({ key, value, place }): CheckOutcome => {
     const change = findSettingChange(hop, key, value);
+    if (change?.becomes !== 'idle') return [];
+    const about = { place, subject: `${key} = ${value}`, ...toRemedy(describeSettingFix(change)) };
+    const renamed = change.rename?.(key);
+    if (renamed === undefined)
+      return [{ ...about, kind: 'idle_setting', weight: 'changes', effect: 'no longer has any effect' }];
     return [
-      change?.becomes === 'idle' && {
-        kind: 'idle_setting',
-        weight: 'changes',
-        place,
-        subject: `${key} = ${value}`,
-        effect: 'no longer has any effect',
-        ...toRemedy(describeSettingFix(change)),
+      findSetting(cluster, renamed) === undefined && {
+        ...about,
+        kind: 'renamed_setting',
+        weight: 'refused',
+        effect: `is ignored by ${hop.to}, which uses its default unless ${renamed} is set`,
+        remedy: `rename it as each node is upgraded (${hop.from} does not start with the new name)`,
+        changes: [{ path: `config.${renamed}`, value: Number(value) }],
       },
     ];
   });
@@ -101,7 +107,7 @@ export const checkChangedLimits: UpgradeCheck = (hop, cluster) => {
 };
 
 export const checkPartitionStrategies: UpgradeCheck = (hop, { definitions: { settings } }) => {
-  if (!brings(hop, 'khepriIsStable') && !brings(hop, 'partitionStrategiesAreGone')) return [];
+  if (!brings(hop, 'khepriIsStable') && !brings(hop, 'mnesiaIsGone')) return [];
   return settings
     .filter(({ key, value }) => key === 'cluster_partition_handling' && value !== 'ignore')
     .map(({ value, place }) => ({

@@ -34,6 +34,8 @@ export interface MemoryLimit extends Pick<Part, 'text' | 'place'> {
 export interface FoundSet {
   readonly dialect: ManifestKind;
   readonly name: string;
+  /** Where `kubectl` finds the brokers, as the manifest spells it. Each part is empty if the manifest leaves it out. */
+  readonly workload?: { readonly namespace: string; readonly container: string; readonly image: string };
   readonly replicas: number;
   /** Keys without `kind`, `name` and `replicas`. Keys that no file gives are left to the defaults of the scenario. */
   readonly keys: readonly FoundKey[];

@@ -65,6 +65,7 @@ export function readOperatorSet(cluster: Part, resources: readonly Part[]): Foun
   return {
     dialect: 'RabbitmqCluster',
     name: `${name}-server`,
+    workload: { namespace, container: 'rabbitmq', image: image || usual },
     replicas: replicas === null ? 1 : Number(replicas.text),
     replicasPart: replicas,
     keys: keys.list,

@@ -54,13 +54,15 @@ export function readStatefulSet(set: Part, resources: readonly Part[]): FoundSet
   if (dialect === 'StatefulSet') keys.addAll(readServiceKeys(resources, pods).list);
   keys.addAll(readVolumeKeys(spec, resources, dialect === 'Deployment').list);
   keys.addAll(readBudgetKeys(resources, pods).list);
-  const memoryLimit =
-    findBrokerContainer(spec.get('template', 'spec'))?.get('resources', 'limits', 'memory') ?? null;
+  const container = findBrokerContainer(spec.get('template', 'spec'));
+  const image = container?.textAt('image') ?? '';
+  const memoryLimit = container?.get('resources', 'limits', 'memory') ?? null;
   keys.addSizes(memoryLimit, readDataVolumeSize(spec, resources));
   const replicas = spec.get('replicas');
   return {
     dialect,
     name,
+    workload: { namespace: pods.namespace, container: container?.textAt('name') ?? '', image },
     replicas: replicas === null ? 1 : Number(replicas.text),
     replicasPart: replicas,
     keys: keys.list,
@@ -68,7 +70,7 @@ export function readStatefulSet(set: Part, resources: readonly Part[]): FoundSet
     home: spec,
     losesName: keys.losesName,
     memoryLimit,
-    image: findBrokerContainer(spec.get('template', 'spec'))?.textAt('image') ?? '',
+    image,
     isDefaultImage: false,
   };
 }
