@@ -16,21 +16,20 @@ import {
 
 type GuaranteeOptions = Omit<VerifyOptions, 'expect'>;
 
-declare module 'vitest' {
-  // oxlint-disable-next-line typescript/no-explicit-any -- it must match Vitest's own declaration
-  interface Matchers<T = any> {
-    /** The scenario's `expect` holds with every seed. */
-    toHold(options?: VerifyOptions): Promise<void>;
-    /** No message is lost or dropped without its publisher being notified. */
-    toLoseNoMessages(options?: GuaranteeOptions): Promise<void>;
-    /** In addition, no message is stuck, and only poison messages are dead-lettered. */
-    toProcessAtLeastOnce(options?: GuaranteeOptions): Promise<void>;
-    /** In addition, no message is processed twice. */
-    toProcessExactlyOnce(options?: GuaranteeOptions): Promise<void>;
+// Vitest's assertions extend Chai's. Its own interfaces have other type parameters in each major version.
+declare global {
+  namespace Chai {
+    interface Assertion {
+      /** The scenario's `expect` holds with every seed. */
+      toHold(options?: VerifyOptions): Promise<void>;
+      /** No message is lost or dropped without its publisher being notified. */
+      toLoseNoMessages(options?: GuaranteeOptions): Promise<void>;
+      /** In addition, no message is stuck, and only poison messages are dead-lettered. */
+      toProcessAtLeastOnce(options?: GuaranteeOptions): Promise<void>;
+      /** In addition, no message is processed twice. */
+      toProcessExactlyOnce(options?: GuaranteeOptions): Promise<void>;
+    }
   }
-  // Before Vitest 3.2, an assertion does not extend `Matchers`.
-  // oxlint-disable-next-line typescript/no-explicit-any -- as above
-  interface Assertion<T = any> extends Matchers<T> {}
 }
 
 /** A failing matcher has to report within Vitest's default timeout of 5 s. */

@@ -178,24 +178,26 @@ describe('the packed package', () => {
     ).toHaveLength(3);
   });
 
-  test('the matchers have their types in Vitest 2, whose assertions do not extend Matchers', () => {
+  test('the types of the matchers do not depend on the type parameters of Vitest, which 5.0 changed', () => {
     const files = {
-      'vitest-2.d.ts': `export interface Assertion<T = any> { toBe(expected: T): void }
-        export declare function expect<T>(actual: T): Assertion<T>;`,
-      'old.ts':
+      'vitest-5.d.ts': `declare global { namespace Chai { interface Assertion {} } }
+        export interface Matchers<R = void, T = unknown> {}
+        export interface Assertion<R = void, T = unknown> extends Chai.Assertion, Matchers<R, T> {}
+        export declare function expect<T>(actual: T): Assertion<void, T>;`,
+      'new.ts':
         "import { expect } from 'vitest'; import 'watership/vitest'; await expect('a.yaml').toHold();",
-      'old.json': JSON.stringify({
+      'new.json': JSON.stringify({
         compilerOptions: {
           noEmit: true,
           module: 'nodenext',
           types: ['node'],
-          paths: { vitest: ['./vitest-2.d.ts'] },
+          paths: { vitest: ['./vitest-5.d.ts'] },
         },
-        files: ['old.ts'],
+        files: ['new.ts'],
       }),
     };
     for (const [name, text] of Object.entries(files)) writeFileSync(path.join(project, name), text);
-    const { stdout, status } = node(path.join(modules, 'typescript/bin/tsc'), '--project', 'old.json');
+    const { stdout, status } = node(path.join(modules, 'typescript/bin/tsc'), '--project', 'new.json');
     expect([stdout, status]).toEqual(['', 0]);
   });
 
