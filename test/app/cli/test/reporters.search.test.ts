@@ -151,25 +151,25 @@ describe('the reporter junit', () => {
       <testcase name="fails a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\" classname="bad" time="0.000">
       <failure message="Lost: 1 of 100 confirmed messages was lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (and 1 more)" type="expectation">Lost: 1 of 100 confirmed messages was lost.
       bad.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\
-      bad.yaml:4:29: confirmed_lost = 0, observed 1</failure>
-      <system-out>lost confirmed messages
-      Rerun: npx watership run bad.yaml --seed 1</system-out>
+      bad.yaml:4:29: confirmed_lost = 0, observed 1
+      Rerun: npx watership run bad.yaml --seed 1</failure>
+      <system-out>lost confirmed messages</system-out>
       </testcase>
       </testsuite>
       <testsuite name="flaky.yaml" tests="2" failures="2" errors="0" skipped="0" time="0.000">
       <testcase name="flaky [net_ticktime=8s]" classname="flaky" time="0.000">
       <failure message="Lost: 2 of 100 confirmed messages were lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
       flaky.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
-      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)</failure>
-      <system-out>2 of 4 seeds lost confirmed messages
-      Rerun: npx watership run flaky.yaml --seed 2 --set net_ticktime=8s</system-out>
+      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
+      Rerun: npx watership run flaky.yaml --seed 2 --set net_ticktime=8s</failure>
+      <system-out>2 of 4 seeds lost confirmed messages</system-out>
       </testcase>
       <testcase name="flaky [net_ticktime=12s]" classname="flaky" time="0.000">
       <failure message="Lost: 2 of 100 confirmed messages were lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
       flaky.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
-      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)</failure>
-      <system-out>2 of 4 seeds lost confirmed messages
-      Rerun: npx watership run flaky.yaml --seed 2 --set net_ticktime=12s</system-out>
+      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
+      Rerun: npx watership run flaky.yaml --seed 2 --set net_ticktime=12s</failure>
+      <system-out>2 of 4 seeds lost confirmed messages</system-out>
       </testcase>
       </testsuite>
       <testsuite name="wrong.yaml" tests="1" failures="0" errors="1" skipped="0" time="0.000">

@@ -85,7 +85,6 @@ function toJunitCase(file: string, report: CaseReport, durations: Durations): Ju
       ...listAssumedLines(report),
       ...(loss === '' ? [] : [loss]),
       ...report.notes.map((note) => `note: ${note}`),
-      ...listReplays(report).map((replay) => `Rerun: ${replay}`),
     ],
   };
 }
@@ -108,6 +107,8 @@ function toJunitProblem(file: string, report: CaseReport): JunitProblem | undefi
       ...opening,
       ...explanation,
       ...findings.map((each) => `${file}:${each.line}:${each.column}: ${formatFinding(each, report)}`),
+      // GitLab shows only this text of a failed case, and not its output.
+      ...listReplays(report).map((replay) => `Rerun: ${replay}`),
     ],
   };
 }
