@@ -3,7 +3,7 @@ import type { Options } from 'yargs';
 import type { Budget } from '../../core/experiments/runner.ts';
 import type { TextLoadOptions } from '../../core/scenario/load.ts';
 import type { Override } from '../../core/scenario/settings/overrides.ts';
-import { amount, parseQuantity, time } from '../../core/scenario/units.ts';
+import { amount, describeExcess, parseQuantity, time } from '../../core/scenario/units.ts';
 import { didYouMean } from '../../core/scenario/text/suggest.ts';
 import type { CommandOption, ParsedArguments } from './command.ts';
 import { UsageError } from '../shared/errors.ts';
@@ -96,7 +96,7 @@ export function readWholeNumber(
   if (written === null) return null;
   const value = /^-?\d+$/.test(written) ? Number(written) : (parseQuantity(amount, written) ?? Number.NaN);
   if (Number.isInteger(value) && value >= least && value <= most) return value;
-  const range = least === 1 ? ` from ${least} to ${most}` : '';
+  const range = least === 1 || value > most || value < least ? ` from ${least} to ${most}` : '';
   throw new UsageError(`--${name} must be a whole number${range}, not "${written}"`);
 }
 
@@ -124,6 +124,8 @@ export function readBudget(options: ParsedOptions): Budget | undefined {
 export function parseTimeOption(option: string, written: string): number {
   const us = parseQuantity(time, written);
   if (us !== undefined && us > 0) return us;
+  const excess = describeExcess(time, written);
+  if (excess !== undefined) throw new UsageError(`--${option} ${written} is ${excess}`);
   throw new UsageError(
     `--${option} must be ${option === 'budget' ? 'a number of experiments or a duration' : 'a duration'}, not "${written}"`,
     'for example 30s or 2m',

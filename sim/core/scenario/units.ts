@@ -102,6 +102,27 @@ export function parseQuantity(quantity: Quantity, text: string): number | undefi
   return unit === '%' ? Number(number) / 100 : Number(number) * worth;
 }
 
+/**
+ * Returns a message with the limit if a text is only invalid because its number is too large. The limit is in the
+ * text's own unit. `respell` converts the other spellings that are accepted there.
+ */
+export function describeExcess(
+  quantity: Quantity,
+  text: string,
+  respell = (written: string): string => written,
+): string | undefined {
+  const [, number, unit = ''] = /^(\d+(?:\.\d+)?)(\D*)$/.exec(text) ?? [];
+  const isValid = (whole: number): boolean => quantity.pattern.test(respell(`${whole}${unit}`));
+  if (number === undefined || !isValid(1)) return undefined;
+  let [valid, invalid] = [1, Number.MAX_SAFE_INTEGER];
+  while (invalid - valid > 1) {
+    const middle = valid + Math.floor((invalid - valid) / 2);
+    if (isValid(middle)) valid = middle;
+    else invalid = middle;
+  }
+  return Number(number) > valid ? `too large: the limit is ${valid}${unit}` : undefined;
+}
+
 /** Writes a time with a suitable unit: `8s`, `1.5s`, `250ms`. */
 export function formatTime(us: number): string {
   for (const unit of ['h', 'm', 's', 'ms'] as const) {

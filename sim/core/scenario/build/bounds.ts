@@ -5,7 +5,7 @@ import { didYouMean } from '../text/suggest.ts';
 import { amount, capacity, parseQuantity, type Quantity, time } from '../units.ts';
 import type { WrittenBound } from '../schema/expect.ts';
 import type { Checker } from '../checks/checker.ts';
-import { respellQuantity, suggestQuantity } from '../values/quantity-spellings.ts';
+import { describeWrongQuantity, respellQuantity, suggestQuantity } from '../values/quantity-spellings.ts';
 
 export const COUNT_FORMS = 'write 0, "<= 3" or { min: 1, max: 5 }';
 export const OUTAGE_FORMS = 'write "< 30s", { max: 2m } or 0';
@@ -81,7 +81,7 @@ function convertUnits(
   for (const quantity of wrong) {
     const meant = suggestQuantity(kind, quantity);
     at.problem(
-      `expected ${kind.what} such as ${kind.examples}, not ${formatValue(quantity)}`,
+      describeWrongQuantity(kind, quantity, formatValue(quantity)),
       meant === undefined ? forms : `write ${meant}`,
     );
   }

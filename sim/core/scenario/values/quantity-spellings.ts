@@ -1,5 +1,5 @@
 /** Other ways to write quantities, such as `1m30s` or `600/min`. */
-import { bandwidth, capacity, type Quantity, rate, share, size, time } from '../units.ts';
+import { bandwidth, capacity, describeExcess, type Quantity, rate, share, size, time } from '../units.ts';
 
 export interface QuantitySpelling {
   readonly quantity: Quantity;
@@ -120,6 +120,14 @@ export function respellQuantity(quantity: Quantity, text: string): string {
   if (quantity.pattern.test(text)) return text;
   const spelling = QUANTITY_SPELLINGS.find((each) => each.quantity === quantity && each.pattern.test(text));
   return spelling?.respell(text) ?? text;
+}
+
+/** For a text in a scenario that is not a valid quantity. */
+export function describeWrongQuantity(quantity: Quantity, text: string, shown: string): string {
+  const excess = describeExcess(quantity, text, (each) => respellQuantity(quantity, each));
+  return excess === undefined
+    ? `expected ${quantity.what} such as ${quantity.examples}, not ${shown}`
+    : `the ${quantity.name} ${shown} is ${excess}`;
 }
 
 /** Also corrects what is not accepted, such as `1,5s` or `10S`. Undefined if the text is no such quantity. */

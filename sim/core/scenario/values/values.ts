@@ -7,7 +7,7 @@ import {
   parseMinorVersion,
 } from '../../../model/catalog/versions/versions.ts';
 import * as units from '../units.ts';
-import { suggestQuantity } from './quantity-spellings.ts';
+import { describeWrongQuantity, suggestQuantity } from './quantity-spellings.ts';
 import { OTHER_NODE_NAME } from './spellings.ts';
 
 /** Type of a queue. RabbitMQ itself has an argument for the type, but users often write this key first. */
@@ -31,8 +31,11 @@ function quantity(kind: units.Quantity, options: { readonly atLeast?: number; re
     if (typeof input === 'number' && '' in kind.units) return `expected an integer, not ${input}`;
     const needed = `expected ${kind.what} such as ${kind.examples}`;
     if (typeof input === 'number') return `${needed}, but ${input} has no unit`;
-    const meant = typeof input === 'string' ? suggestQuantity(kind, input) : undefined;
-    return `${needed}, not ${formatValue(input)}${meant === undefined ? '' : `: write ${meant}`}`;
+    if (typeof input !== 'string') return `${needed}, not ${formatValue(input)}`;
+    const meant = suggestQuantity(kind, input);
+    return (
+      describeWrongQuantity(kind, input, formatValue(input)) + (meant === undefined ? '' : `: write ${meant}`)
+    );
   };
   const parse = (text: string): number => {
     const number = units.parseQuantity(kind, text) ?? 0;
