@@ -93,6 +93,29 @@ test.each(cases)('the error for this line has a helpful hint: %s', (line, hint) 
   expect(reported(`${head}${line}\n`)[0]?.split(' | ')[1]).toBe(hint);
 });
 
+test.each([
+  'memory_limit: 256MB',
+  'memory: 1GiB',
+  'disk: 1GiB',
+  'oom_kill: true',
+  'limits: { events: 1000 }',
+])('the top-level key of the brokers is not offered for a client, a queue or a proxy with %s', (pair) => {
+  const problems = reported(`${head}queues: [{ name: q, ${pair} }]
+proxies: [{ name: lb, ${pair} }]
+workloads: [{ name: w, consume: { queue: q, ${pair} } }]\n`);
+  expect(problems.filter((each) => each.includes('unknown key'))).toHaveLength(3);
+  expect(problems.join()).not.toContain('top level');
+});
+
+test.each(['3.11', '3.12', '3.13'])(
+  'a setting that is not modelled cites no other release than %s',
+  (release) => {
+    const config = 'config: { deprecated_features.permit.management_metrics_collection: true }';
+    const [problem] = reported(`${head}rabbitmq: "${release}"\n${config}\n`);
+    expect(problem!.replaceAll(release, '')).not.toMatch(/\d\.\d/);
+  },
+);
+
 test('a list in which all elements have the wrong form is one error', () => {
   expect(reported(`${head}chaos: [{ at: 1s, partition: [a, b] }]\n`)).toHaveLength(1);
 });

@@ -121,7 +121,7 @@ const cases: readonly (readonly [promise: string, addition: string, reported: re
     [
       '6:3 "channel_operation_timeout" is not a rabbitmq.conf setting | it is an advanced.config setting: move it under advanced_config',
       '7:3 "quorum_tick_interval" is not a rabbitmq.conf setting | it is an advanced.config setting: move it under advanced_config',
-      '8:3 "default_policies.operator.a.expires" is valid in RabbitMQ 4.3 but not in 3.10, and is not modelled | pass --allow-unmodelled to ignore it',
+      '8:3 "default_policies.operator.a.expires" is not modelled | pass --allow-unmodelled to ignore it',
       '10:30 channel_operation_timeout: expected an integer number of milliseconds, not "9s"',
       '11:3 "quorum_tick_interval" is valid in RabbitMQ, but is not modelled | pass --allow-unmodelled to ignore it',
       '12:3 unknown advanced.config setting "quorum_tick" | did you mean "quorum_tick_interval"?',

@@ -60,9 +60,8 @@ function keepUnmodelled(at: Checker, key: string, value: ConfigValue, config: Br
   const { version } = at.file;
   const isOnlyIn4 = version.configKeys === 3 && findUnmodelledKey(key)?.isIn3 === false;
   const describeUnmodelled = (setting: string): string =>
-    isOnlyIn4
-      ? `${setting} is valid in RabbitMQ 4.3 but not in 3.10, and is not modelled`
-      : `${setting} is valid in RabbitMQ, but is not modelled`;
+    // The table of keys does not say which 3.x release first had such a setting.
+    isOnlyIn4 ? `${setting} is not modelled` : `${setting} is valid in RabbitMQ, but is not modelled`;
   const plugin = findPlugin('setting', key);
   const subject = plugin === undefined ? `"${key}"` : `"${key}" (plugin ${plugin.name})`;
   // `checkBootSettings` reports a setting that the version refuses.

@@ -28,7 +28,7 @@ export const modelledInSome: ReadonlyMap<string, PartOfSome> = new Map([
   [
     'amqp10',
     {
-      what: 'the AMQP 1.0 plugin of 3.10 answers senders differently, and AMQP 1.0 is',
+      what: 'the AMQP 1.0 plugin of this release answers senders differently, and AMQP 1.0 is',
       isIn: ({ modelsAmqp10 }) => modelsAmqp10,
     },
   ],

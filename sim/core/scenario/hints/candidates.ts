@@ -61,6 +61,10 @@ const OPEN_MAPS: Readonly<Record<string, readonly string[]>> = {
 /** Maps that only group keys. Creating any other map, such as `batch` or `after`, would add behaviour. */
 export const GROUPS = new Set(['chaos.amqp', 'expect.messages', 'expect.availability', 'expect.work']);
 
+/** Top-level keys that describe the brokers. A client, a proxy or a queue would mean its own memory, disk or limits. */
+const OF_BROKERS = /^(?:memory|memory_limit|oom_kill|disks?|config|advanced_config|limits|timings|links)$/;
+const BROKER_SECTIONS = /^(?:nodes|config|advanced_config|memory|disks?)$/;
+
 /** A word that more keys share, such as `timeout`, says little about the meaning. */
 const RELATED_KEYS_MAX = 3;
 
@@ -152,6 +156,7 @@ function listMoves(mistake: MistakenKey): readonly KeyMeaning[] {
   const isGlobal =
     map.length > 1 &&
     (map[0] !== 'chaos' || key === 'expect') &&
+    (!OF_BROKERS.test(key) || BROKER_SECTIONS.test(String(map[0]))) &&
     listAllKeys(scenario).every((each) => each.key !== key || each.within.length === 0);
   return [
     ...below.flatMap((inner) => moveTo(map, inner)),

@@ -65,6 +65,12 @@ export const UNMODELLED_CONCEPTS: readonly Idiom[] = [
     step: '{ at: 20s, freeze: NODE, for: 5s }',
   },
   {
+    words: 'memory oom heap',
+    within: ['workloads'],
+    meaning: 'the memory of a client is not modelled. For a client that runs out of it, crash the client',
+    step: '{ at: 20s, crash: CLIENT, for: 10s }',
+  },
+  {
     words: 'clock ntp skew',
     within: ['', 'nodes', 'chaos'],
     meaning: 'clock skew is not modelled',
