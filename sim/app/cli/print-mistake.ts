@@ -2,7 +2,7 @@
 import { ScenarioError, printScenarioError } from '../../core/scenario/problem.ts';
 import { wantsColour, type Terminal } from './terminal.ts';
 import { UsageError } from '../../core/inputs/usage-error.ts';
-import { OutputError } from '../shared/output-file.ts';
+import { isDiskFull, OutputError, toOutputError } from '../shared/output-file.ts';
 import { toPrintable } from '../../core/analysis/words/printable.ts';
 
 /** False, without printing, for any other error. */
@@ -17,6 +17,8 @@ export function printMistake(error: unknown, terminal: Terminal): boolean {
     if (hint !== undefined) terminal.err(`  ${toPrintable(hint)}\n`);
     return true;
   }
+  if (isDiskFull(error))
+    return printMistake(toOutputError(error.path ?? 'a temporary file', error), terminal);
   const denied = findDeniedPath(error);
   return (
     denied !== null && printMistake(new UsageError(`cannot access ${denied}: permission denied`), terminal)

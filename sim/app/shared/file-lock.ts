@@ -66,7 +66,10 @@ function tryToCreate(lock: string): boolean {
     writeFileSync(lock, `${process.pid}@${hostname()}`, { flag: 'wx' });
     return true;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (code === 'EEXIST') return false;
+    // A full disk still has room for an empty file.
+    if (syscall !== 'open') rmSync(lock, { force: true });
     throw error;
   }
 }

@@ -143,8 +143,12 @@ export class OutputFile {
     };
     if (this.isStream) return replace();
     const lock = path.join(path.dirname(this.name), `.${path.basename(this.name)}.lock`);
-    if (!workUnderLock(lock, replace))
-      throw new OutputError(`${this.path} is locked: unless another update is running, delete ${lock}`);
+    try {
+      if (workUnderLock(lock, replace)) return;
+    } catch (error) {
+      throw isDiskFull(error) ? toOutputError(this.path, error) : error;
+    }
+    throw new OutputError(`${this.path} is locked: unless another update is running, delete ${lock}`);
   }
 
   /** Removes an uncommitted file. Does nothing to a committed one. */
@@ -442,8 +446,20 @@ export function attempt<T>(wanted: string, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    throw new OutputError(
-      `${wanted} cannot be written: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw toOutputError(wanted, error);
   }
+}
+
+export function toOutputError(wanted: string, error: unknown): OutputError {
+  return new OutputError(
+    `${wanted} cannot be written: ${error instanceof Error ? error.message : String(error)}`,
+  );
+}
+
+/** True for the error of a system call that has found no space, or has exceeded the user's quota. */
+export function isDiskFull(error: unknown): error is NodeJS.ErrnoException {
+  if (!(error instanceof Error)) return false;
+  const { code, syscall } = error as NodeJS.ErrnoException;
+  // Linux also reports ENOSPC when it has run out of file watchers.
+  return (code === 'ENOSPC' && syscall !== 'watch') || code === 'EDQUOT';
 }

@@ -1,13 +1,15 @@
 /** The baseline of a command, and the file that `--update` writes. */
 import { Baseline, type BaselineRequest } from '../../../core/features/test/baseline.ts';
 import type { TestReport } from '../../../core/features/test/report.ts';
-import type { OpenOutput } from '../../shared/output-file.ts';
+import { type OpenOutput, OutputError } from '../../shared/output-file.ts';
 
 export interface OpenBaseline {
   readonly judge: Baseline['judge'];
   readonly addChanges: Baseline['addChanges'];
   /** Writes the file if it is being updated. Returns what the report has to say about the baseline. */
   readonly close: (...given: Parameters<Baseline['close']>) => Pick<TestReport, 'notes' | 'obsolete'>;
+  /** Throws the OutputError of an update that has failed. Call it last, so that the results are still reported. */
+  readonly throwIfUnwritten: () => void;
 }
 
 /** Throws UsageError and OutputError. */
@@ -20,6 +22,7 @@ export function openBaseline(
   if (request === null) return null;
   const baseline = new Baseline(request, version);
   const output = open(request.update ? request.file : null, 'update', inputs);
+  let failure: OutputError | undefined;
   return {
     judge: (...given) => baseline.judge(...given),
     addChanges: (file, report) => baseline.addChanges(file, report),
@@ -29,12 +32,21 @@ export function openBaseline(
         return closed;
       }
       const notes: string[] = [];
-      output.update(() => {
-        const closed = baseline.close(...given);
-        notes.push(...closed.notes);
-        return closed.text ?? '';
-      });
+      try {
+        output.update(() => {
+          const closed = baseline.close(...given);
+          notes.push(...closed.notes);
+          return closed.text ?? '';
+        });
+      } catch (error) {
+        if (!(error instanceof OutputError)) throw error;
+        failure = error;
+        return { notes: ['the baseline was not updated'] };
+      }
       return { notes };
+    },
+    throwIfUnwritten: () => {
+      if (failure !== undefined) throw failure;
     },
   };
 }

@@ -62,6 +62,8 @@ function mergeFiles(given: ParsedArguments, { terminal }: CommandContext): Promi
     const suite = merged.filtered ? null : { folders: merged.folders ?? [], files: judged };
     const closed = baseline?.close(judged, suite !== null, suite);
     const notes = [...merged.notes, ...(closed?.notes ?? [])];
-    return reporters.end({ ...merged, ...closed, files: judged, notes }, durations);
+    const code = reporters.end({ ...merged, ...closed, files: judged, notes }, durations);
+    baseline?.throwIfUnwritten();
+    return code;
   });
 }

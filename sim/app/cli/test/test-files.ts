@@ -80,6 +80,7 @@ export async function testFiles(
     });
     const { whole } = verdicts!;
     const code = end(verdicts!);
+    baseline?.throwIfUnwritten();
     reportBrokenExperiments(brokenRuns, path.dirname(request.report ?? '.'), context, 'run');
     if (page === null) return code;
     const render = (): Promise<string | null> =>

@@ -5,10 +5,10 @@
  *
  * The file is gzipped JSON lines: the beginning of the run, a line for each input, then the end.
  */
-import { createWriteStream, readdirSync, rmSync, statSync, type WriteStream } from 'node:fs';
+import { createWriteStream, readdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { finished } from 'node:stream/promises';
+import { pipeline } from 'node:stream/promises';
 import { createGzip, gunzipSync, type Gzip } from 'node:zlib';
 import { maskUrlPasswords } from '../../../core/public/parsing.ts';
 import { type PlayExperiment, redactSource } from '../../../core/public/playground.ts';
@@ -114,7 +114,7 @@ const METHODS_WITH_SECRETS: ReadonlySet<number> = new Set([0x000a_000b, 0x000a_0
 export class SessionRecording {
   accepts: (login: Login) => boolean = () => true;
   private readonly gzip: Gzip;
-  private readonly target: WriteStream;
+  private readonly stored: Promise<void>;
   private buffer: string;
 
   constructor(
@@ -123,8 +123,9 @@ export class SessionRecording {
   ) {
     this.gzip = createGzip({ level: FASTEST });
     // Only the user may read the file, since it has data of applications.
-    this.target = createWriteStream(file, { mode: 0o600 });
-    this.gzip.pipe(this.target);
+    this.stored = pipeline(this.gzip, createWriteStream(file, { mode: 0o600 }));
+    // A full disk does not end the session. `close` reports it.
+    this.stored.catch(() => undefined);
     this.buffer = `${JSON.stringify(beginning)}\n`;
   }
 
@@ -144,11 +145,11 @@ export class SessionRecording {
     this.write([events, timeUs, null]);
   }
 
-  /** Ends the recording. Resolves when everything is on the disk. */
+  /** Ends the recording. Resolves when everything is on the disk, and rejects if it could not be written. */
   async close(): Promise<void> {
     this.gzip.end(this.buffer);
     this.buffer = '';
-    await finished(this.target);
+    await this.stored;
   }
 
   private write(line: readonly unknown[]): void {

@@ -79,9 +79,9 @@ export class ServedCluster {
     recorder.accepts = cluster.accepts;
     const certificate = makeCertificate(Date.now(), host);
     const authority = path.join(ensureUserFolder(), `${process.pid}-${opened}.pem`);
-    writeFileSync(authority, bundleAuthorities(certificate.cert));
     let ports: Ports | undefined;
     try {
+      writeFileSync(authority, bundleAuthorities(certificate.cert));
       ports = await Ports.open(cluster, { protocol: 'amqp', host, firstPort: port, certificate });
       const mqttPorts = usesMqtt(scenario)
         ? await Ports.open(cluster, { protocol: 'mqtt', host, firstPort: mqttPort, certificate })
@@ -90,7 +90,8 @@ export class ServedCluster {
     } catch (error) {
       cluster.finish();
       await ports?.close();
-      await recorder.close();
+      // The recording is discarded, so it does not matter whether it could be written.
+      await recorder.close().catch(() => undefined);
       rmSync(file, { force: true });
       rmSync(authority, { force: true });
       throw error;
