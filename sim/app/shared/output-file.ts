@@ -81,6 +81,8 @@ type OutputKind = 'result' | 'editable' | 'update';
 interface OutputFileOptions {
   /** Permissions; by default those of the file that is replaced. */
   readonly mode?: number;
+  /** True if it may repeat a secret of the inputs. It is then private, unless everyone can read all of them. */
+  readonly quotesInputs?: boolean;
 }
 
 export class OutputFile {
@@ -111,7 +113,7 @@ export class OutputFile {
       throw new OutputError(`${wanted} would be written twice: give each output its own file`);
     this.target = attempt(wanted, () =>
       stream === null
-        ? new ReplacedFile(this.name, options.mode, (successor) => this.keepOldContent(successor))
+        ? new ReplacedFile(this.name, options, (successor) => this.keepOldContent(successor))
         : new Stream(stream),
     );
     beingWritten.set(this.name, this.target);
@@ -216,7 +218,7 @@ class ReplacedFile implements OutputSink {
 
   constructor(
     private readonly file: string,
-    private readonly mode: number | undefined,
+    private readonly options: OutputFileOptions,
     private readonly beforeReplacing: (successor: string) => void,
   ) {
     const { dir, base } = path.parse(file);
@@ -247,9 +249,7 @@ class ReplacedFile implements OutputSink {
   }
 
   private replace(): void {
-    // A private file stays private.
-    const mode = this.mode ?? statSync(this.file, { throwIfNoEntry: false })?.mode;
-    const descriptor = openSync(this.temporary, 'w', mode === undefined ? undefined : mode & 0o777);
+    const descriptor = openSync(this.temporary, 'w', this.chooseMode());
     try {
       if (this.spool !== undefined) copy(this.spool, descriptor);
       writeFileSync(descriptor, this.last);
@@ -260,12 +260,25 @@ class ReplacedFile implements OutputSink {
     renameSync(this.temporary, this.file);
   }
 
+  /** A private file stays private. The inputs are examined last, when the command has read them all. */
+  private chooseMode(): number {
+    const { mode = statSync(this.file, { throwIfNoEntry: false })?.mode ?? 0o666, quotesInputs } =
+      this.options;
+    return mode & (quotesInputs === true && !listFilesRead().every(isPublic) ? 0o700 : 0o777);
+  }
+
   private openUnlinked(): number {
     const name = `${this.temporary}.spool`;
     const descriptor = openSync(name, 'w+', 0o600);
     rmSync(name);
     return descriptor;
   }
+}
+
+/** True if every user may read the file. Access for a group does not count, because a copy may get another group. */
+function isPublic(file: string): boolean {
+  const stats = file === '-' ? undefined : statSync(file, { throwIfNoEntry: false });
+  return stats !== undefined && (stats.mode & constants.S_IROTH) !== 0;
 }
 
 function copy(from: number, to: number): void {

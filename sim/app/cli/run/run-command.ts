@@ -70,7 +70,8 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
         if (plan.total === 0 || wanted.length === 0) return;
         // Opening the files now reports an unwritable path before the runs, not after them.
         const inputs = listInputFiles(request.files, request.set);
-        for (const name of wanted) files[name] = open(options[name], 'result', inputs);
+        for (const name of wanted)
+          files[name] = open(options[name], 'result', inputs, { quotesInputs: name === 'patch' });
       },
       onSearchForFix: async (set, run, isFixKnown) => {
         await printer.listener.onSearchForFix?.(set, run, isFixKnown);

@@ -39,6 +39,8 @@ export async function exportScenario(
   };
   if (format === 'conf' && out === null)
     throw new UsageError('--out is missing', 'the conf format has several files, so it needs a folder');
+  // A password from the command line has no file whose permissions could be followed.
+  const setsPasswords = request.set.some(([key, value]) => hasPasswords(`${key}: ${value}`));
   return guardOutputs(async (openOutput) => {
     const outputs: OutputFile[] = [];
     const configuration = new Map<OutputFile, string>();
@@ -49,6 +51,7 @@ export async function exportScenario(
         name === '' ? out : path.join(out, name),
         format === 'conf' ? 'editable' : 'result',
         listInputFiles([file], request.set),
+        format === 'conf' ? { quotesInputs: true, ...(setsPasswords && { mode: 0o600 }) } : {},
       )!;
       outputs.push(output);
       if (format === 'conf') return (text: string) => void configuration.set(output, text);

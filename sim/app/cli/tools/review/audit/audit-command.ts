@@ -50,7 +50,7 @@ export async function runAuditCommand(given: ParsedArguments, context: CommandCo
     const pageFile = open(output.report, 'result');
     const junitFile = open(output.junit, 'result');
     const sarifFile = open(readTextOption(options, 'sarif'), 'result');
-    const patchFile = open(readTextOption(options, 'patch'), 'result');
+    const patchFile = open(readTextOption(options, 'patch'), 'result', [], { quotesInputs: true });
     const baselineFile = open(updated, 'update');
     const { data, baseline, patch, brokenRuns } = await auditWithProgress(request, output, context);
     reportBrokenExperiments(brokenRuns, out ?? '.', context);
