@@ -71,7 +71,7 @@ export async function renderReport(
     typeof other === 'object' ? { ...chartFixedRun(other, data), ...names } : [],
   );
   const omission = typeof fixed === 'string' ? fixed : null;
-  const { scenario, seed, matrix, answer, services } = report.result;
+  const { scenario, seed, answer, services } = report.result;
   const changed = fixedRuns.find(({ title }) => title === fixTitle);
   const changedGraph = changed?.report.result.services;
   // The replay has room for one or two queues and a few clients.
@@ -149,7 +149,7 @@ export async function renderReport(
           renderBytesBlock('flow-data', report.flow.bytes),
         ]
       }
-      ${links.scripted && report.source !== undefined && renderJsonBlock('experiment', toExperiment(report.scenarioPath, report.source, seed, matrix))}`,
+      ${links.scripted && report.source !== undefined && renderJsonBlock('experiment', toExperiment(report.scenarioPath, report.source, seed))}`,
     links.scripted
       ? { script: loadPageScript(), ...(report.source && { playPage: loadPackedPlayPage() }) }
       : null,

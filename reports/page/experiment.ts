@@ -1,6 +1,5 @@
 /** The data with which a page opens a run in the playground. */
-import type { Scalar } from '../../sim/core/analysis/result/result.ts';
-import type { ScenarioSource } from '../../sim/core/scenario/model.ts';
+import type { CellSource } from '../../sim/core/scenario/model.ts';
 import { type Html, html } from './markup.ts';
 
 export interface PageExperiment {
@@ -28,13 +27,8 @@ export function renderReportCommand({ rerun }: SelectableRun): Html {
   </p>`;
 }
 
-export function toExperiment(
-  file: string,
-  source: ScenarioSource,
-  seed: number,
-  matrix: Readonly<Record<string, Scalar>>,
-): PageExperiment {
-  const { text, overrides = [], files, allowUnmodelled } = source;
+export function toExperiment(file: string, source: CellSource, seed: number): PageExperiment {
+  const { text, matrix, overrides = [], files, allowUnmodelled } = source;
   return {
     experiment: { file, text, seed, matrix, files, allowUnmodelled },
     // The playground selects its cell from the text, which must have that value on the axis.

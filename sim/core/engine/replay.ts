@@ -1,7 +1,7 @@
 /** Replay command: the command that repeats one run. Every message about a run ends with it. */
 import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { formatFlowValue } from '../scenario/text/flow-text.ts';
-import type { FieldValue } from '../scenario/model.ts';
+import type { FieldValue, ScenarioSource } from '../scenario/model.ts';
 import { omitOverwritten, type Override } from '../scenario/settings/overrides.ts';
 import { toPrintable } from '../analysis/words/printable.ts';
 import { redactSetOptions } from '../scenario/redaction/scenario-text.ts';
@@ -15,6 +15,8 @@ export interface Replayable {
   readonly allowUnmodelled: boolean;
   /** A fault that `survives` adds, such as `kill:mq1`. */
   readonly fault?: string | undefined;
+  /** For overrides that may repeat parts of the file: it says which of their headers the run needs. */
+  readonly source?: ScenarioSource;
 }
 
 /** Returns the command line for a shell in the folder where Watership was started. */
@@ -34,7 +36,7 @@ export function formatReplayCommand(replayable: Replayable): string {
     );
   }
   if (allowUnmodelled) words.push('--allow-unmodelled');
-  return formatCommandLine(words);
+  return formatCommandLine(words, replayable.source);
 }
 
 /** True if `--set` with this path sets the values of an axis of the matrix. */
@@ -46,8 +48,8 @@ function isAxis(path: string, matrix: Replayable['matrix']): boolean {
  * Returns a command line of Watership for a shell. Control characters are written as escapes, because the command
  * is printed to a terminal first. It has no passwords, because it reaches reports and the logs of CI.
  */
-export function formatCommandLine(words: readonly string[]): string {
-  return ['npx', 'watership', ...redactSetOptions(words)]
+export function formatCommandLine(words: readonly string[], source?: ScenarioSource): string {
+  return ['npx', 'watership', ...redactSetOptions(words, source)]
     .map((word) => quoteArgument(toPrintable(word)))
     .join(' ');
 }

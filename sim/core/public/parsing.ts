@@ -43,6 +43,7 @@ export { countEdits } from '../../model/catalog/rules/suggestions.ts';
 
 // Secrets
 export { redactScenarioText } from '../scenario/redaction/scenario-text.ts';
+export { maskSetting } from '../scenario/redaction/passwords.ts';
 export { createSecretMask, maskUrlPasswords } from '../scenario/redaction/secret-mask.ts';
 export { redactDefinitions } from '../scenario/imports/definitions-text.ts';
 export {

@@ -39,6 +39,10 @@ export interface ScenarioSource {
   readonly files?: { readonly [name: string]: string };
 }
 
+export interface CellSource extends ScenarioSource {
+  readonly matrix: Scenario['matrix'];
+}
+
 export interface Scenario {
   readonly name: string;
   readonly description: string;

@@ -1,4 +1,6 @@
 /** Problems of a scenario file with their positions. They are thrown together, to be corrected at once. */
+import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
+import { maskHeaderBlocks } from './redaction/header-blocks.ts';
 import { maskExcerpt } from './redaction/passwords.ts';
 
 /** A position in a source text. Line and column count from 1; columns are UTF-16 units. `excerpt` is the whole line. */
@@ -60,13 +62,20 @@ export class ScenarioError extends Error {
   }
 }
 
+const quotableTexts = new WeakMap<object, string>();
+
+/** The text from which excerpts are taken. Headers are masked first, because a line alone does not show that it is one. */
+export function toQuotableText(source: { readonly text: string }): string {
+  return getOrInsert(quotableTexts, source, () => maskHeaderBlocks(source.text));
+}
+
 /** An `invalid` problem for a whole line, which counts from 1. */
 export function createProblem(
   source: { readonly file: string; readonly text: string },
   line: number,
   message: string,
 ): Problem {
-  const excerpt = source.text.split('\n')[line - 1] ?? '';
+  const excerpt = toQuotableText(source).split('\n')[line - 1] ?? '';
   return { kind: 'invalid', file: source.file, line, column: excerpt.search(/\S|$/) + 1, excerpt, message };
 }
 

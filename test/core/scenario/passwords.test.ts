@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { printScenarioError, ScenarioError } from '../../../sim/core/scenario/problem.ts';
 import { maskExcerpt, maskPasswords } from '../../../sim/core/scenario/redaction/passwords.ts';
 import { redactScenarioText, redactSetOptions } from '../../../sim/core/scenario/redaction/scenario-text.ts';
 import { readYaml } from '../../../sim/core/scenario/text/document.ts';
@@ -69,7 +70,8 @@ test.each([
   ['nodes.a.cookie=x', 'nodes.a.cookie=REDACTED-1'],
   ['intended_loss.reset-password=expired', 'intended_loss.reset-password=expired'],
   ['intended_loss={ token: [expired] }', 'intended_loss={ token: [expired] }'],
-  ['workloads.w.publish.headers.cookie=x', 'workloads.w.publish.headers.cookie=x'],
+  ['workloads.w.publish.headers.cookie=x', 'workloads.w.publish.headers.cookie=REDACTED-1'],
+  ['workloads.w.publish.headers.region=eu', 'workloads.w.publish.headers.region=eu'],
   ['proxies.0.options=[stats auth admin:x]', 'proxies.0.options=[stats auth admin:REDACTED-1]'],
   ['users.app.password=x', 'users.app.password=REDACTED-1'],
   ['users=[{name: x, password: x}]', 'users=[{name: x, password: REDACTED-1}]'],
@@ -120,4 +122,85 @@ test('a link that names its cell by a cookie still opens that cell', () => {
 test('a redacted cookie beside a real one gets a warning', () => {
   const [scenario] = loadText('t.yaml', COOKIES, { overrides: [['nodes.b.cookie', 'REDACTED-1']] });
   expect(scenario!.warnings).toMatchObject([{ message: expect.stringContaining('redacted') }]);
+});
+
+test('a header keeps its text only if the run reads it, and its name does not call it a secret', () => {
+  const text = `bindings: [{ arguments: { region: eu, token: 7 } }]
+workloads:
+  - publish: { headers: { region: eu, token: "7", ref: abc, n: 1, CC: [a], Authorization: abc } }`;
+  expect(readYaml('', redactScenarioText(text))).toEqual({
+    bindings: [{ arguments: { region: 'eu', token: 'REDACTED-1' } }],
+    workloads: [
+      {
+        publish: {
+          headers: {
+            region: 'eu',
+            token: 'REDACTED-2',
+            ref: 'REDACTED-3',
+            n: 1,
+            CC: ['a'],
+            Authorization: 'REDACTED-3',
+          },
+        },
+      },
+    ],
+  });
+});
+
+test.each(['definitions: broker.json', 'workloads: [{ consume: { handler: ./own.ts } }]'])(
+  'any header may be read in a scenario with %s',
+  (line) => {
+    const text = `${line}\nchaos: [{ amqp: { basic.publish: { headers: { region: eu, token: hush } } } }]`;
+    expect(redactScenarioText(text)).toBe(text.replace('hush', 'REDACTED-1'));
+  },
+);
+
+test('a new secret does not get a placeholder that the text has already', () => {
+  const text = 'workloads: [{ publish: { headers: [{ token: hush }, { token: REDACTED-1 }] } }]';
+  expect(redactScenarioText(text)).toContain('[{ token: REDACTED-1 }, { token: REDACTED-2 }]');
+});
+
+test('a command that repeats a step of the file keeps only the headers that the run reads', () => {
+  const source = { text: 'bindings: [{ arguments: { region: eu, token: REDACTED-4 } }]' };
+  const step =
+    'chaos=[{ amqp: { basic.publish: { headers: { region: eu, token: REDACTED-4, ref: hush } } } }]';
+  expect(redactSetOptions(['--set', step], source)[1]).toBe(step.replace('hush', 'REDACTED-1'));
+});
+
+test('an excerpt hides the values of headers, and nothing after them', () => {
+  expect(maskExcerpt('publish: { headers: [{ ref: "a}b" }, { n: x }], rat: 1/s }')).toBe(
+    'publish: { headers: [{ ref: "*}*" }, { n: * }], rat: 1/s }',
+  );
+});
+
+const HEADER_BLOCK = `name: t
+nodes: [mq1]
+workloads:
+  - name: shop
+    publish:
+      headers:
+      - x-ref: hush
+        # x-old: hush
+#         x-older: hush
+        # Rotated monthly.
+        LAST
+      # rate: 5/s
+      routing_key: orders
+`;
+
+test.each(['x-ref: hush', 'x-sig: hush: hush', 'x-sig: [hush, .inf]'])(
+  'neither the error for the header line %s nor the redacted text shows a header',
+  (last) => {
+    const text = HEADER_BLOCK.replace('LAST', last);
+    const load = vi.fn<() => unknown>(() => loadText('t.yaml', text));
+    expect(load).toThrow(ScenarioError);
+    const printed = printScenarioError(load.mock.results[0]!.value as ScenarioError, { colour: false });
+    expect(printed).toContain(`11 |         ${last.split(' ')[0]}`);
+    expect(printed + redactScenarioText(text)).not.toContain('hush');
+  },
+);
+
+test('headers that are commented out lose their values, and other comments stay', () => {
+  const text = HEADER_BLOCK.replace('LAST', 'n: 1');
+  expect(redactScenarioText(text)).toBe(text.replace('hush', 'REDACTED-1').replaceAll('hush', '****'));
 });

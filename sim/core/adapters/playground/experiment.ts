@@ -69,6 +69,6 @@ export function findChosenCell(scenarios: readonly Scenario[], { matrix = {} }: 
   const wanted = JSON.stringify(concealCellCookies(matrix, scenarios[0]!.source));
   const find = (show: (cell: Scenario['matrix']) => unknown) =>
     scenarios.find((each) => JSON.stringify(show(each.matrix)) === wanted);
-  // Reports, links and recordings name their cell without its passwords.
+  // The links and recordings of earlier releases have stars in place of the passwords in their cell.
   return find((cell) => cell) ?? find((cell) => maskSetting('matrix', cell)) ?? scenarios[0]!;
 }

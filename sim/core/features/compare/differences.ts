@@ -3,6 +3,7 @@ import type { HeadlineKind, Scalar, TimelineEvent } from '../../analysis/result/
 import type { Scenario } from '../../scenario/model.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Parting } from './parting.ts';
+import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
 import { maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
 import { quoteShellWord, splitWords } from '../../scenario/text/shell-words.ts';
 import type { SavedResult } from './saved-result.ts';
@@ -129,28 +130,39 @@ const noSettings = new Set([
 
 /** Lists settings that differ, defaults included, by their path in the normalised scenario. */
 export function diffScenarios(a: Scenario, b: Scenario): readonly ValueDifference[] {
-  const flattenSettings = (scenario: Scenario): ReadonlyMap<string, Scalar> => {
-    const leaves = new Map<string, Scalar>();
-    flatten('', scenario, leaves);
-    return leaves;
-  };
-  return diffValues(flattenSettings(a), flattenSettings(b)).map(({ path, a: before, b: after }) => ({
+  const [before, after] = [flattenSettings(a), flattenSettings(b)];
+  return diffValues(before.values, after.values).map(({ path }) => ({
     path,
-    a: maskSetting(path, before),
-    b: maskSetting(path, after),
+    a: before.shown.get(path) ?? null,
+    b: after.shown.get(path) ?? null,
   }));
 }
 
-function flatten(path: string, value: unknown, into: Map<string, Scalar>): void {
+/** `shown` has the same settings without their secrets. */
+function flattenSettings(scenario: Scenario) {
+  const [values, shown] = [new Map<string, Scalar>(), new Map<string, Scalar>()];
+  const { isSecret } = new ReadHeaders(scenario.source);
+  flatten('', scenario, values);
+  flatten('', scenario, shown, (path, leaf) => maskSetting(path, leaf, isSecret));
+  return { values, shown };
+}
+
+/** A list of scalars is one value, as JSON. */
+function flatten(
+  path: string,
+  value: unknown,
+  into: Map<string, Scalar>,
+  mask = <Leaf>(_path: string, leaf: Leaf): Leaf => leaf,
+): void {
   if (typeof value !== 'object' || value === null) {
-    into.set(path, isScalar(value) ? value : null);
+    into.set(path, isScalar(value) ? mask(path, value) : null);
     return;
   }
   if (Array.isArray(value) && value.every(isScalar))
-    into.set(path, JSON.stringify(path.endsWith('.words') ? maskWords(value) : value));
+    into.set(path, JSON.stringify(mask(path, path.endsWith('.words') ? maskWords(value) : value)));
   else
     for (const [key, each] of Array.isArray(value) ? keyRowsByName(value) : Object.entries(value))
-      if (!noSettings.has(key)) flatten(path === '' ? key : `${path}.${key}`, each, into);
+      if (!noSettings.has(key)) flatten(path === '' ? key : `${path}.${key}`, each, into, mask);
 }
 
 function maskWords(words: readonly Scalar[]): readonly string[] {

@@ -13,13 +13,12 @@ import {
   summariseScorecards,
   type SweepReport,
 } from '../../analysis/verdict/index.ts';
-import { formatCellValues } from '../../experiments/plan.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns, viewRun } from '../../experiments/sketch-runs.ts';
 import { describeBelowMap } from './documents/matrix.ts';
 import { describeSweep } from './documents/sweep.ts';
 import type { SeedSet } from './seed-set.ts';
-import { redactSource } from '../../scenario/redaction/scenario-text.ts';
+import { redactCell } from '../../scenario/redaction/scenario-text.ts';
 import { selectDrawn, selectShownMap } from '../../../../reports/sweep/answer.ts';
 import { findTellingCell } from './documents/length-map.ts';
 import { applyAdvice } from './apply-advice.ts';
@@ -113,7 +112,7 @@ async function collectMapRuns(
   const runs = staged.map((run) => {
     if (run === null) return null;
     const { file, cell, title, scenario } = run;
-    const { text, files, ...source } = redactSource(scenario.source);
+    const { text, files, ...source } = redactCell(scenario);
     const shared = JSON.stringify({ text, files });
     if (!sources.includes(shared)) sources.push(shared);
     // A page runs no code of the user's.
@@ -122,9 +121,7 @@ async function collectMapRuns(
       title,
       verdict: `${summariseScorecards([cell.scorecard])}. ${isPlayable ? '' : cell.why}`.trimEnd(),
       rerun: cell.command,
-      opened: isPlayable
-        ? toExperiment(file, { ...source, text: '' }, cell.seed, formatCellValues(scenario.matrix))
-        : null,
+      opened: isPlayable ? toExperiment(file, { ...source, text: '' }, cell.seed) : null,
       source: sources.indexOf(shared),
     };
   });

@@ -1,9 +1,9 @@
 /** What the page of a suite needs to simulate the cells of a grid. */
 import { toExperiment } from '../../../../reports/page/experiment.ts';
 import type { OpenableGrid } from '../../../../reports/suite/openable-grid.ts';
-import { formatCellValues, type PlannedSet } from '../../experiments/plan.ts';
+import type { PlannedSet } from '../../experiments/plan.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
-import { redactSource } from '../../scenario/redaction/scenario-text.ts';
+import { redactCell } from '../../scenario/redaction/scenario-text.ts';
 import { formatCellVerdict, formatFaultId, SurvivalCheck } from '../survival/index.ts';
 import type { CaseReport } from './report.ts';
 import { compareRunsByImpact } from '../../analysis/verdict/index.ts';
@@ -20,20 +20,20 @@ export function describeOpenableGrid(report: CaseReport, plan: PlannedSet): Open
   const isPlayable = Object.keys(listHandlerModules(plan.scenario)).length === 0;
   const cells = staged.map(({ added, scenario }, nth) => {
     const cell = survival.cells[nth]!;
-    const { files: _files, ...source } = redactSource(scenario.source);
+    const { files: _files, ...source } = redactCell(scenario);
     const seed = cell.shown_run?.seed ?? plan.firstSeed;
     return {
       fault: formatFaultId(added),
       title: `When ${added.fault.words}`,
       verdict: formatCellVerdict(readCellOutcome(cell)),
       rerun: cell.replay,
-      opened: isPlayable ? toExperiment(plan.file, source, seed, formatCellValues(scenario.matrix)) : null,
+      opened: isPlayable ? toExperiment(plan.file, source, seed) : null,
     };
   });
   return {
     cells,
     worst: findWorstFault(report),
-    files: isPlayable ? staged[0]!.scenario.source.files : undefined,
+    files: isPlayable ? redactCell(staged[0]!.scenario).files : undefined,
   };
 }
 

@@ -4,7 +4,8 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { formatCounted } from '../../analysis/words/phrases.ts';
 import { toScenarioData } from '../../fixes/edits/reread.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { isSecretPath, maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
+import { isPasswordPath, maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
+import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
 import { isSecretName } from '../../scenario/redaction/secret-mask.ts';
 import { WITHHELD } from '../../scenario/redaction/values.ts';
 import {
@@ -44,10 +45,11 @@ export function isSetting(key: string): boolean {
 /** By path, with imported definitions and overrides, and without secrets. A huge section is only a digest. */
 export function collectSettings(scenario: Scenario): StoredSettings {
   const data = toScenarioData(scenario);
+  const { isSecret } = new ReadHeaders(scenario.source);
   const sections = Object.entries(data)
     .filter(([key]) => isSetting(key))
     .flatMap(([key, value]) => {
-      const settings = flattenSetting(key, withholdSecrets(key, maskSetting(key, value)));
+      const settings = flattenSetting(key, withholdSecrets(key, maskSetting(key, value, isSecret)));
       return settings.length > SECTION_SETTINGS_MAX ? [condenseSection(key, settings)] : settings;
     });
   const ofSteps = Object.entries(scenario.source.files ?? {})
@@ -60,7 +62,7 @@ export function collectSettings(scenario: Scenario): StoredSettings {
 function withholdSecrets(key: string, value: Data): Data {
   if (Array.isArray(value)) return value.map((each: Data) => withholdSecrets(key, each));
   if (value === null || typeof value === 'boolean') return value;
-  if (isSecretPath(key) || isSecretName(key) || AUTHORIZATION.test(key)) return WITHHELD;
+  if (isPasswordPath(key) || isSecretName(key) || AUTHORIZATION.test(key)) return WITHHELD;
   if (typeof value !== 'object') return value;
   const row = toMap(value);
   return Object.fromEntries(
@@ -161,7 +163,8 @@ export function listChangedSettings(
   return [
     ...[...old]
       .map(([path, was]) => ({ path, was, is: current.get(path) ?? was }))
-      .filter(({ was, is }) => was !== is),
+      // An earlier release may have stored a value that is now withheld.
+      .filter(({ was, is }) => was !== is && is !== WITHHELD),
     ...listMissing(old, current).map(([path, was]) => ({ path, was, is: null })),
     ...listMissing(current, old).map(([path, is]) => ({ path, was: null, is })),
   ];

@@ -2,7 +2,7 @@
 import { hashText } from '../../../model/kernel/digest.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { isErlangCookie, isSecretPath, maskSetting } from '../../scenario/redaction/passwords.ts';
+import { isErlangCookie, isPasswordPath, maskSetting } from '../../scenario/redaction/passwords.ts';
 import { WITHHELD } from '../../scenario/redaction/values.ts';
 import { readDocument, toData, toMap } from '../../scenario/text/document.ts';
 import type { BaselineEntry } from './baseline-file.ts';
@@ -27,7 +27,7 @@ export function hashSource(scenario: Scenario): string {
     ...Object.entries(scenario.matrix),
   ]
     .filter(([path]) => isSetting(path.split('.')[0]!) && !OF_THE_CHECK.test(path))
-    .map(([path, value]) => [path, maskSetting(path, value)]);
+    .map(([path, value]) => [path, maskSetting(path, value, isPasswordPath)]);
   const cookies = scenario.nodes.map(({ cookie }) => cookie);
   const files = Object.values(scenario.source.files ?? {}).map((each) => each.replaceAll('\r', ''));
   const parts = [sections, cookies.map((each) => cookies.indexOf(each)), files, listHandlerModules(scenario)];
@@ -87,5 +87,5 @@ function hasSameSettings({ settings: before }: BaselineEntry, { settings: after 
  */
 function canHideEdit([path, value]: readonly [string, string]): boolean {
   if (path.endsWith('.handler') || path.includes(WITHHELD)) return true;
-  return value === WITHHELD && (isErlangCookie(path) || !isSecretPath(path));
+  return value === WITHHELD && (isErlangCookie(path) || !isPasswordPath(path));
 }

@@ -3,6 +3,7 @@ import { isMap, isNode, isScalar, type Node, visit } from 'yaml';
 import type { AdviceDiff } from '../../analysis/result/answer.ts';
 import { redactCommand } from '../../inputs/manifests/allowed-commands.ts';
 import { type Data, readKeyText, readDocument } from '../../scenario/text/document.ts';
+import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 import { redactUri, WITHHELD } from '../../scenario/redaction/values.ts';
 import type { Patch } from './patch.ts';
 
@@ -12,7 +13,9 @@ const URI = /\b[a-z]{1,10}:\/\/[^\s"']*[^\s"',\]}]/g;
 
 export function showPatch({ file, lines }: Patch): AdviceDiff {
   const concealSide = (other: '+' | '-'): string[] =>
-    conceal(lines.flatMap(({ sign, text }) => (sign === other ? [] : text)).join('')).split('\n');
+    conceal(
+      redactScenarioText(lines.flatMap(({ sign, text }) => (sign === other ? [] : text)).join('')),
+    ).split('\n');
   const before = concealSide('+').values();
   const after = concealSide('-').values();
   return {

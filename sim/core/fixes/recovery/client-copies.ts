@@ -6,6 +6,7 @@ import { SECOND_US } from '../../../model/time.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { FieldTable, Scenario, Workload } from '../../scenario/model.ts';
 import { findLastTurnUs } from '../../scenario/queries/planned-size.ts';
+import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
 import { maskSetting } from '../../scenario/redaction/passwords.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { formatTime } from '../../scenario/units.ts';
@@ -25,10 +26,12 @@ export class ClientCopies {
   /** By probe name, the workload that it copies: a stopped client, or a publisher that lost a route. */
   readonly probed: ReadonlyMap<string, Workload>;
   private readonly written: ReadonlyMap<unknown, Draft>;
+  private readonly headers: ReadHeaders;
 
   constructor(scenario: Scenario, { duration, work, clients = {} }: RunResult) {
     const rows = readRows(toWrittenForm(scenario), 'workloads').map(toMap);
     this.written = new Map(rows.map((row) => [row['name'], row]));
+    this.headers = new ReadHeaders(scenario.source);
     this.all = scenario.workloads;
     this.live = this.all.filter((workload) => findEndUs(workload) > duration * SECOND_US);
     const hasFailed = (workload: Workload): boolean =>
@@ -45,10 +48,13 @@ export class ClientCopies {
     );
   }
 
-  /** Adds a copy of a workload, without its `stop`. Its passwords are masked, because plans are printed. */
+  /** Adds a copy of a workload, without its `stop`. Its secrets are masked, because plans are printed. */
   copy({ name: original, kind }: Workload, name: string, settings: FieldTable): Change {
     const own = setKeys(toMap(this.written.get(original)?.[kind]), { stop: undefined, ...settings });
-    return { path: 'workloads.+', value: { name, [kind]: maskSetting(kind, own) } };
+    return {
+      path: 'workloads.+',
+      value: { name, [kind]: maskSetting(kind, own, this.headers.isIdleSecret) },
+    };
   }
 
   addProbes(atUs: number, probes = this.probed): readonly Change[] {

@@ -1,4 +1,5 @@
 /** Plans the recovery of a run that ends badly, and adds the plan to its advice. */
+import { redactSetOptions } from '../../scenario/redaction/scenario-text.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
@@ -45,7 +46,8 @@ export function* planRecovery(
   const mistake = yield* search!.findMistake(found, most);
   const record = (run: PlanRun, sentence: string, { lost } = run): RehearsedPlan => ({
     sentence,
-    set: run.changes.map(formatChange),
+    // The copy of a client keeps a secret header that routes its messages.
+    set: run.changes.map((change) => redactSetOptions(['--set', formatChange(change)])[1]!),
     command: formatCommand(toRereadOptions(trials.scenario, run.changes)),
     lost: isAssumed ? null : lost,
   });

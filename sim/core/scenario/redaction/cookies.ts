@@ -2,8 +2,7 @@
  * The cells of a matrix name an Erlang cookie by its position among those of the scenario, as `REDACTED-COOKIE-2`. That
  * says nothing about its value, and a rerun command can still refer to it.
  */
-import { ScenarioError } from '../problem.ts';
-import { type Data, isDataMap, readDocument, toData } from '../text/document.ts';
+import { type Data, isDataMap, tryReadYaml } from '../text/document.ts';
 import { DEFAULT_COOKIE } from '../values/default-cookie.ts';
 import { isErlangCookie } from './passwords.ts';
 
@@ -47,20 +46,11 @@ function listCookies({ text, overrides = [] }: CookieSource): readonly string[] 
   const rank = ([path]: TextAtPath): number => Number(path.startsWith('matrix'));
   const cookies = new Set<string>();
   for (const [path, yaml] of [['', text] as const, ...overrides.toSorted((a, b) => rank(a) - rank(b))])
-    mapCookies(readValidYaml(yaml), path, (cookie) => {
+    mapCookies(tryReadYaml(yaml), path, (cookie) => {
       cookies.add(cookie);
       return cookie;
     });
   return [...cookies].filter(isSecretCookie);
-}
-
-function readValidYaml(text: string): Data {
-  try {
-    return toData(readDocument('', text));
-  } catch (error) {
-    if (error instanceof ScenarioError) return null;
-    throw error;
-  }
 }
 
 function mapCookies(data: Data, path: string, replace: (cookie: string) => string): Data {

@@ -2,21 +2,35 @@
  * Finds the passwords in a scenario's values, and in the texts that quote them. It goes by position and never by value,
  * because a password may equal the name of a user or a queue.
  */
+import { isSecretEntry } from './table-entries.ts';
+import { maskValues } from './values.ts';
 
 /** Returns what takes the place of a password. */
 export type Substitute = (password: string) => string;
 
+/** Decides whether the value at a dotted path is secret as a whole. */
+export type SecretTest = (path: string, value: string | number) => boolean;
+
 const MASK = '***';
 
-const SECRET_NAME = String.raw`(?:(?<![a-z])pass|pass(?:word|wd|phrase)(?:_hash)?|secret(?:_key)?|token|cookie)`;
-const SECRET_KEY = new RegExp(`${SECRET_NAME}$`, 'i');
+const SECRET_NAME =
+  String.raw`(?:(?<![a-z])pass|pass(?:word|wd|phrase)(?:_hash)?|pwd|secret|token|cookie|authorization|psk_identity|` +
+  String.raw`(?:access|api|private|secret)[-_]?key(?:_id|info)?)`;
+/** The settings of TLS and OAuth 2.0 that can hold a key itself, and not only the name of its file. */
+const INLINE_KEY = String.raw`(?:ssl|tls|options)\.(?:key|pfx)|signing_keys\..+`;
+const SECRET_KEY = new RegExp(`(?:${SECRET_NAME}|${INLINE_KEY})$`, 'i');
 
 /** Below these keys, users choose the names, and the values affect the run. */
 const USER_NAMED = /(?:^|\.)(?:(?:expect|headers|arguments|intended_loss)\.|other_clusters\.[^.]+$)/;
 
 /** True if the value at this dotted path is a password as a whole. */
-export function isSecretPath(path: string): boolean {
+export function isPasswordPath(path: string): boolean {
   return SECRET_KEY.test(path) && !USER_NAMED.test(path) && !isVariedCookie(path);
+}
+
+/** Also true for a header or an argument whose name says that it is secret. */
+export function isSecretPath(path: string): boolean {
+  return isPasswordPath(path) || isSecretEntry(path);
 }
 
 /** The one secret that affects a run: nodes connect only if theirs are equal. */
@@ -31,7 +45,7 @@ function isVariedCookie(path: string): boolean {
 
 /** A quick test that spares most texts the search. */
 export function mayHavePasswords(text: string): boolean {
-  return /pass|secret|token|cookie|_user|:\/\/|curl|stats\s+auth/i.test(text);
+  return /pass|pwd|secret|token|cookie|auth|psk|(?:access|api|private)[-_]?key|_user|:\/\/|curl/i.test(text);
 }
 
 /** A word for a shell. The timeline may have cut it off inside its quotes. */
@@ -85,13 +99,24 @@ export function maskPasswords(text: string): string {
   return replacePasswords(text, () => MASK);
 }
 
-/** For a piece of YAML that cannot be parsed, such as a comment. */
-export function maskYamlFragment(text: string, substitute: Substitute = () => MASK): string {
+function replaceInYaml(text: string, substitute: Substitute): string {
   return replaceMatches(replacePasswords(text, substitute), IN_YAML, substitute);
 }
 
+const FLOW_ITEM = String.raw`"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|[^{}[\]\n"']|(?<=\w)'`;
+/** A table of headers in braces, or a list of such tables. The line may end before they are closed. */
+const FLOW_HEADERS = new RegExp(
+  String.raw`(\bheaders["']?: +)([{[](?:${FLOW_ITEM}|[{[](?:${FLOW_ITEM}){0,2000}[}\]]){0,2000})`,
+  'g',
+);
+
+/** For a piece of YAML that cannot be parsed, such as a comment. Nothing in it says which headers the run reads. */
+export function maskYamlFragment(text: string, substitute: Substitute = () => MASK): string {
+  return replaceMatches(replaceInYaml(text, substitute), FLOW_HEADERS, maskValues);
+}
+
 export function hasPasswords(text: string): boolean {
-  return maskYamlFragment(text, (password) => (/^(?:""|'')$/.test(password) ? password : MASK)) !== text;
+  return replaceInYaml(text, (password) => (/^(?:""|'')$/.test(password) ? password : MASK)) !== text;
 }
 
 /** For a quoted line of a file. Its columns stay where they are. */
@@ -99,12 +124,30 @@ export function maskExcerpt(line: string): string {
   return maskYamlFragment(line, (password) => '*'.repeat(password.length));
 }
 
+/** Probes and hooks may have their command as a list of words. */
+const COMMAND_PATH = /(?:exec|command|preStop|postStart)$/;
+const WORDS_BEFORE_MAX = 12;
+
+/** The path of an item of a list. A word of a command is a password if the words before it say so. */
+export function locateItem(path: string, items: readonly unknown[], at: number): string {
+  if (at === 0 || !COMMAND_PATH.test(path)) return path;
+  const [before, word] = [items.slice(Math.max(0, at - WORDS_BEFORE_MAX), at).join(' '), String(items[at])];
+  const isPassword = maskPasswords(`${before} ${word}`) !== `${maskPasswords(before)} ${maskPasswords(word)}`;
+  return isPassword ? `${path}.password` : path;
+}
+
 /** For the value at a dotted path of a scenario. */
-export function maskSetting<Value>(path: string, value: Value): Value {
-  if (typeof value === 'string') return (isSecretPath(path) ? MASK : maskPasswords(value)) as Value;
-  if (typeof value === 'number' && isSecretPath(path)) return MASK as Value;
+export function maskSetting<Value>(path: string, value: Value, isSecret: SecretTest = isSecretPath): Value {
+  if (typeof value === 'string') return (isSecret(path, value) ? MASK : maskPasswords(value)) as Value;
+  if (typeof value === 'number' && isSecret(path, value)) return MASK as Value;
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((each: unknown) => maskSetting(path, each)) as Value;
-  const entries = Object.entries(value).map(([key, each]) => [key, maskSetting(`${path}.${key}`, each)]);
+  if (Array.isArray(value))
+    return value.map((each: unknown, at) =>
+      maskSetting(locateItem(path, value, at), each, isSecret),
+    ) as Value;
+  const entries = Object.entries(value).map(([key, each]) => [
+    key,
+    maskSetting(`${path}.${key}`, each, isSecret),
+  ]);
   return Object.fromEntries(entries) as Value;
 }

@@ -2,7 +2,6 @@
  * Shapes in which a value from a user's file may reach an output. Everything else is withheld, because no list of
  * secret keys is ever complete.
  */
-import type { Place } from '../problem.ts';
 
 /** Placeholder for a redacted value. */
 export const WITHHELD = '***';
@@ -68,6 +67,6 @@ export function maskValues(text: string): string {
 }
 
 /** The place with only the keys of its line. */
-export function redactExcerpt<Placed extends Place>(place: Placed): Placed {
+export function redactExcerpt<Placed extends { readonly excerpt: string }>(place: Placed): Placed {
   return { ...place, excerpt: maskValues(place.excerpt) };
 }

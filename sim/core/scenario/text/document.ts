@@ -14,7 +14,14 @@ import {
   type Pair,
   type YAMLMap,
 } from 'yaml';
-import { problemLimit, ScenarioError, type Place, type Problem, type Warning } from '../problem.ts';
+import {
+  problemLimit,
+  ScenarioError,
+  toQuotableText,
+  type Place,
+  type Problem,
+  type Warning,
+} from '../problem.ts';
 import { findMisleadingText, listSyntaxFaults } from './syntax.ts';
 import { formatThousands } from './format-thousands.ts';
 
@@ -147,13 +154,24 @@ export function locateOffset(origin: Origin, offset: number): Place {
   // scans the whole line.
   const next = origin.lines.lineStarts[line];
   const end = next === undefined ? origin.text.length : next - 1;
-  const excerpt = origin.text.slice(start, origin.text[end - 1] === '\r' ? end - 1 : end);
+  const quoted = toQuotableText(origin);
+  const excerpt = quoted.slice(start, quoted[end - 1] === '\r' ? end - 1 : end);
   return { file: origin.file, line: Math.max(1, line), column: Math.max(1, col), excerpt };
 }
 
 /** Reads one YAML document as plain data, with the rules and limits of a scenario. Throws ScenarioError. */
 export function readYaml(file: string, text: string): Data {
   return toData(readDocument(file, text));
+}
+
+/** Null if the text is not valid. */
+export function tryReadYaml(text: string): Data {
+  try {
+    return readYaml('', text);
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
 }
 
 /** Converts the document to plain data, aliases included. Throws a ScenarioError for values that it cannot hold. */

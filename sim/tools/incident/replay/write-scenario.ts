@@ -1,5 +1,5 @@
 /** Writes the scenario that repeats an incident, with the cluster's own queues, settings and timings. */
-import { type DataMap, isDataMap } from '../../../core/public/parsing.ts';
+import { type DataMap, isDataMap, redactScenarioText } from '../../../core/public/parsing.ts';
 import type { Logs } from '../logs/log-book.ts';
 import { chooseConsumerNodes, choosePublisherNodes } from './assumed-clients.ts';
 import { isSilent } from './beginnings.ts';
@@ -123,7 +123,7 @@ export function writeReplayScenario(request: ReplayRequest): ReplayScenario {
   const assumed = { nodes: [...new Set(publishers)], ratePerSecond: rate, queues: definitions.queues.length };
   const conflicts = [setup, ticktime, ofQueues].flatMap((part) => part.conflicts);
   return {
-    text: scenario,
+    text: clients === null ? scenario : redactScenarioText(scenario),
     clock,
     queues,
     assumed: clients === null ? assumed : null,

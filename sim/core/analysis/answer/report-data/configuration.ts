@@ -5,6 +5,7 @@
 import type { Scenario } from '../../../scenario/model.ts';
 import type { ConfigurationRow } from './format/run-report.ts';
 import { maskSetting } from '../../../scenario/redaction/passwords.ts';
+import { ReadHeaders } from '../../../scenario/redaction/read-headers.ts';
 
 /** Maximum number of rows. A scenario with many workloads would have more rows than anybody reads. */
 const ROWS_MAX = 600;
@@ -34,7 +35,9 @@ export function tabulateConfiguration(scenario: Scenario): ConfigurationRow[] {
   for (const queue of scenario.topology.queues) add(`queue ${queue.name}`, queue);
   for (const exchange of scenario.topology.exchanges) add(`exchange ${exchange.name}`, exchange);
   for (const proxy of scenario.proxies) add(`proxy ${proxy.name}`, proxy);
-  for (const workload of scenario.workloads) add(`workload ${workload.name}`, workload);
+  const { isSecret } = new ReadHeaders(scenario.source);
+  for (const [nth, workload] of scenario.workloads.entries())
+    add(`workload ${workload.name}`, maskSetting(`workloads.${nth}`, workload, isSecret));
   add('timings', timings);
   return rows.slice(0, ROWS_MAX);
 }

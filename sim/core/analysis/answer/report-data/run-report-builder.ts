@@ -42,7 +42,7 @@ import * as proxies from '../../../../model/world/records/proxies.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { resolveRuleId, rules } from '../../../../model/catalog/rules/registry.ts';
 import { getVersion } from '../../../../model/catalog/versions/versions.ts';
-import { redactSource } from '../../../scenario/redaction/scenario-text.ts';
+import { redactCell } from '../../../scenario/redaction/scenario-text.ts';
 import { maskPasswords } from '../../../scenario/redaction/passwords.ts';
 import { cutBursts } from '../../result/bursts.ts';
 import { listClusters } from '../../../scenario/clusters.ts';
@@ -104,7 +104,7 @@ export class RunReportBuilder {
     const { clientCuts, workloadCuts } = this.links.take(endUs);
     const drainFromUs = history.phaseFromUs('drain');
     const version = getVersion(scenario.rabbitmq).name;
-    const source = redactSource(scenario.source);
+    const source = redactCell(scenario);
     const faults = buildFaultSpans(history, endUs, parts.chaos);
     const clientLanes = this.clients.take(metrics, result, drainFromUs ?? endUs);
     const { timelines, listings } = tabulateOutcomes(metrics, (rule) => resolveRuleId(version, rule));

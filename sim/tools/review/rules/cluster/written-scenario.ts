@@ -2,7 +2,14 @@
  * Reads the definitions of a scenario or a derived scenario from its data, which also has the parts that are not
  * simulated.
  */
-import { type Data, type DataMap, type Path, toList, toMap } from '../../../../core/public/parsing.ts';
+import {
+  type Data,
+  type DataMap,
+  maskSetting,
+  type Path,
+  toList,
+  toMap,
+} from '../../../../core/public/parsing.ts';
 import type { Version } from '../../../../core/public/versions.ts';
 import {
   type ClusterDefinitions,
@@ -103,7 +110,7 @@ function listSettings({ data, locate }: WrittenScenario): readonly ClusterSettin
     );
     return Object.entries(toMap(section)).map(([key, value]) => ({
       key,
-      value: toText(value),
+      value: toText(maskSetting(key, value)),
       place: locate(...path, key),
     }));
   });

@@ -15,7 +15,7 @@ import type { ResourceSeries } from '../../../../../model/world/records/resource
 import type { CheckedExpectation } from '../../../result/checked-expectation.ts';
 import type { MessageOutcome, NodeState, QueueState, RunResult, SeriesKind } from '../../../result/result.ts';
 import type { JobOutcome } from '../../../result/job-outcomes.ts';
-import type { ScenarioSource } from '../../../../scenario/model.ts';
+import type { CellSource } from '../../../../scenario/model.ts';
 import type { QueueTypeName } from '../../../../../model/world/records/queue-types.ts';
 import type { OutcomeRange } from '../../../result/outcome-rows.ts';
 import type { RunLanes } from '../../../result/lanes.ts';
@@ -514,7 +514,7 @@ export interface RunReport {
   readonly scenarioPath: string;
   readonly scenarioSource: string;
   /** All data that is needed to read the scenario again. Absent in reports that were made without a file. */
-  readonly source?: ScenarioSource;
+  readonly source?: CellSource;
   /** Names of the nodes in the scenario's order. The lanes have the same order. */
   readonly nodes: readonly string[];
   /** The nodes of each cluster. Absent if there is only one. */

@@ -6,10 +6,15 @@
 
 /** The bucket of a key, from 0 to `buckets - 1`. An integer is its own hash. */
 export function chooseBucket(key: string | number, buckets: number): number {
-  const next = createGenerator(typeof key === 'number' ? key : hashBytes(new TextEncoder().encode(key)));
+  const next = createGenerator(typeof key === 'number' ? key : hashKey(key));
   let bucket = 0;
   for (let jump = 0; jump < buckets; jump = Math.trunc((bucket + 1) / next())) bucket = jump;
   return bucket;
+}
+
+/** The number that has the same bucket as this text. */
+export function hashKey(key: string): number {
+  return hashBytes(new TextEncoder().encode(key));
 }
 
 const GOLDEN_RATIO = 0x9e3779b9;
