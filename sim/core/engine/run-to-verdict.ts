@@ -61,9 +61,7 @@ export async function simulateInSlices(
   options: RunOptions,
   isInterrupted: () => Promise<boolean>,
 ): Promise<RunWithHistory> {
-  // A cluster that has not formed has no result to keep, so its formation is simply abandoned.
-  const forming = (hasLargeCluster(scenario) ? options.interruptibly : undefined) ?? ((work) => work());
-  const { guardStep = (work) => work() } = options;
+  const { guardStep = (work) => work(), checkpoint = isInterrupted } = options;
   let isTold = false;
   const pause = async (run: OpenRun): Promise<void> => {
     if (!(await isInterrupted()) || isTold) return;
@@ -71,10 +69,12 @@ export async function simulateInSlices(
     run.experiment.interrupt();
     options.onInterrupted?.(run.experiment.nowUs, run.messagesSoFar());
   };
-  const runs = generateAttempts(version, scenario, options);
+  const runs = generateAttempts(version, scenario, { ...options, formsInSlices: hasLargeCluster(scenario) });
   let last: OpenRun | undefined;
-  for (let next; (next = forming(() => guardStep(() => runs.next()))).done !== true;) {
+  for (let next; (next = guardStep(() => runs.next())).done !== true;) {
     const { experiment } = (last = next.value);
+    // A cluster that has not formed has no result to keep, so its formation is simply abandoned.
+    while (guardStep(() => experiment.formOn())) await checkpoint();
     while (guardStep(() => experiment.settleOn())) await pause(last);
   }
   const run = last!;
@@ -124,6 +124,7 @@ export class OpenRun {
       createCluster,
       fastForward: plan,
       onStage: options.onStage,
+      formsInSlices: options.formsInSlices === true,
       countsMetrics: options.countsMetrics === true,
       keepsResourceSeries: options.forReport === true || options.keepsResourceSeries === true,
       prepare: (simulation) => {

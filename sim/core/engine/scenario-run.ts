@@ -47,8 +47,10 @@ export interface RunOptions extends SimulateOptions {
   readonly onStage?: (timeUs: number) => void;
   /** For a run in slices: called once when it is interrupted, before the analysis, which can take seconds. */
   readonly onInterrupted?: (timeUs: number, messages: MessageMetrics) => void;
-  /** For a run in slices: does synchronous work that Ctrl-C abandons by throwing. */
-  readonly interruptibly?: <Result>(work: () => Result) => Result;
+  /** For a run in slices: awaited now and then while a large cluster forms. It rejects to abandon the run. */
+  readonly checkpoint?: () => Promise<unknown>;
+  /** The caller forms the cluster, with `formOn`. */
+  readonly formsInSlices?: boolean;
   /** Does each step of a run in slices, from forming the cluster to the analysis. It may abandon one and throw. */
   readonly guardStep?: <Result>(work: () => Result) => Result;
   /** Nodes count what their clients do, for their metrics. The run stays the same. */

@@ -1,5 +1,6 @@
 /** Runs batches of jobs, on several processes if that is worth their start. Outcomes come in the order of the jobs. */
 import { isSlowToAnalyse, countPlannedMessages } from '../scenario/queries/planned-size.ts';
+import type { Scenario } from '../scenario/model.ts';
 import { ScenarioError } from '../scenario/problem.ts';
 import type { SeededRunOptions, ScenarioRun, Simulate } from './engine-types.ts';
 import type { FeatureHost } from './host.ts';
@@ -143,6 +144,15 @@ export class Executor {
     }
   };
 
+  /** Makes a run in this process, and rejects before any of its slices if the signal has been aborted. */
+  readonly simulateInSlices = async (scenario: Scenario, options: SeededRunOptions): Promise<ScenarioRun> => {
+    await this.checkpoint();
+    const engine = await this.host.loadEngine();
+    const simulate = isSlowToAnalyse(scenario) ? guardEngine(engine, this.guarded) : engine;
+    const pause = (): Promise<boolean> => this.checkpoint().then(() => false);
+    return simulate.inSlices?.(scenario, options, pause) ?? simulate(scenario, options);
+  };
+
   close(): void {
     this.signal.removeEventListener('abort', this.abort);
     this.pool?.close();
@@ -181,7 +191,7 @@ export class Executor {
     try {
       // Once its cluster has formed, a run stops between two slices, so that it has a result up to that point.
       const run = await (job.probe === undefined
-        ? (simulate.inSlices?.(job.scenario, { interruptibly: this.guarded, ...options }, isAborted) ??
+        ? (simulate.inSlices?.(job.scenario, { checkpoint, ...options }, isAborted) ??
           simulate(job.scenario, options))
         : runProbe(job.probe, job.scenario, simulate, {
             checkpoint,

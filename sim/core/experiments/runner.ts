@@ -61,8 +61,11 @@ export interface Session {
   readonly parallelism: number;
   /** Lets the event loop run, and rejects if the feature is cancelled. */
   readonly checkpoint: () => Promise<void>;
-  /** For a short run that the feature has to observe in this process. */
-  readonly [ENGINE]: { readonly load: FeatureHost['loadEngine'] };
+  /** For a run that the feature has to observe in this process. Only a short one may call the engine directly. */
+  readonly [ENGINE]: {
+    readonly load: FeatureHost['loadEngine'];
+    readonly simulateInSlices: Executor['simulateInSlices'];
+  };
   readonly loadRules: FeatureOptions['loadRules'];
   /** The experiments that the budget allows, whether this share of its time is used up, and what is left of it. */
   readonly budget: {
@@ -145,7 +148,7 @@ class Runner implements Session {
     this.executor = new Executor(host, jobs ?? null, this.signal);
     this.checkpoint = this.executor.checkpoint;
     this.interruptibly = this.executor.interruptibly;
-    this[ENGINE] = { load: host.loadEngine };
+    this[ENGINE] = { load: host.loadEngine, simulateInSlices: this.executor.simulateInSlices };
     this.loadRules = options.loadRules;
     this.onProgress = onProgress;
     this.budgetMs = 'ms' in budget ? budget.ms : Infinity;

@@ -6,7 +6,8 @@ import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
 import type { Representatives } from './edits/representatives.ts';
 import { needsFix } from './measures/needs-fix.ts';
-import { toEffort } from './trials/trials.ts';
+import { awaitTrial } from './trials/perform-steps.ts';
+import { toEffort, type TriedRun } from './trials/trials.ts';
 import { addRemediesInSteps } from './with-remedies.ts';
 import type { FixSearchOptions } from './search-request.ts';
 
@@ -35,20 +36,24 @@ const remedyProbe = defineProbe<RemedyRequest, Answer>(
     if (hazard !== undefined && run.result.answer.hazard !== hazard)
       return { ...run.result.answer, do_this: null };
     const repeats = (PLANNED_SHARE * withinMs) / Math.max(1, context.nowMs() - startMs);
-    const { allowUnmodelled = false } = scenario.source;
+    const { source } = scenario;
+    const { allowUnmodelled = false } = source;
     const steps = addRemediesInSteps(scenario, run, {
       command: (changes, own = seed) =>
-        file === null ? '' : formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled }),
+        file === null ? '' : formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled, source }),
       variationsMax: needsFix(run.result) ? VARIATIONS_MAX : 0,
       goal: 'damage',
       effort: toEffort(repeats, run),
       ...options,
-      onProgress: context.onProgress,
     });
-    for (;;) {
-      const { done, value } = await context.interruptibly(() => steps.next());
+    for (let made: (TriedRun | null)[] = []; ;) {
+      const { done, value } = await context.interruptibly(() => steps.next(made));
       if (done === true) return value.result.answer;
-      if (context.nowMs() > endMs) return { ...run.result.answer, do_this: null };
+      made = [];
+      for (const changed of value?.scenarios ?? []) {
+        made.push(await awaitTrial(context.simulate(changed)));
+        if (context.nowMs() > endMs) return { ...run.result.answer, do_this: null };
+      }
     }
   },
 );

@@ -14,8 +14,6 @@ import { keepOneOfEachClass } from './large-clusters/groups.ts';
 export interface RemedyOptions extends FixSearchOptions {
   /** Returns the command that repeats the run with a change, for people to copy. */
   readonly command?: (reading: RereadOptions, seed?: number) => string;
-  /** Called now and then during each run, with its virtual time. */
-  readonly onProgress?: (timeUs: number) => void;
   /** Called before each trial with about the most runs that can follow it. */
   readonly onRunsLeft?: (runs: number) => void;
   /** Function that runs a scenario; `simulate` if absent. */
@@ -42,11 +40,11 @@ export function* addRemediesInSteps(
   run: ScenarioRun,
   options: RemedyOptions = {},
 ): Pausing<ScenarioRun> {
-  const { command = () => '', onProgress, runScenario = simulate } = options;
+  const { command = () => '', runScenario = simulate } = options;
   const { seed } = run.result;
   const createRunner = (searched: Scenario): ScenarioRunner => ({
     read: createReader(searched),
-    run: (changed, own = seed) => runScenario(changed, { seed: own, ...(onProgress && { onProgress }) }),
+    run: (changed, own = seed) => runScenario(changed, { seed: own }),
     command,
     onRunsLeft: options.onRunsLeft,
     representatives: options.representatives,

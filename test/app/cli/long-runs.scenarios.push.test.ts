@@ -1,7 +1,10 @@
 // Promise: users learn the size of a long run before it starts, see the time left, and can stop it at any moment.
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
+import { importEngine } from '../../../sim/core/experiments/engine.ts';
+import { loadFile } from '../../../sim/core/scenario/load.ts';
+import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { engine, fileWith, perform, terminalTo } from './captured.ts';
@@ -142,6 +145,57 @@ test('Ctrl-C in the middle of a trial abandons it, and the answer of the run is 
   expect(out).not.toContain('Do this');
 });
 
+test.each([
+  ['run', []],
+  ['find', ['--budget', '1', '--set', 'queues.orders.durable=false']],
+])('SIGTERM ends a trial of `%s` between two of its slices', async (command, options) => {
+  const file = publishing('rate: 5/s, stop: 5s', 'chaos: [{ at: 3s, power_off: rabbit1, for: 1s }]');
+  const real = await importEngine();
+  let terminate = (): void => undefined;
+  let isPending = false;
+  const trials = { begun: 0, ended: 0 };
+  // The search limits the events of its trials. Unlike Ctrl-C, SIGTERM only arrives when the event loop turns.
+  const noteTrial = ({ limits }: Scenario): boolean => {
+    const isTrial = limits.events < loadFile(file)[0]!.limits.events;
+    isPending ||= isTrial;
+    trials.begun += Number(isTrial);
+    return isTrial;
+  };
+  const whole: Simulate = (scenario, given) => {
+    trials.ended += Number(noteTrial(scenario));
+    return real(scenario, given);
+  };
+  const inSlices: Simulate['inSlices'] = async (scenario, ...given) => {
+    const isTrial = noteTrial(scenario);
+    const run = await real.inSlices!(scenario, ...given);
+    trials.ended += Number(isTrial);
+    return run;
+  };
+  const terminal: Terminal = {
+    ...terminalTo({ out: () => undefined, err: () => undefined }),
+    onInterrupt: (listener) => {
+      terminate = () => listener('SIGTERM');
+      return () => undefined;
+    },
+    breathe: () => Promise.resolve(isPending ? terminate() : undefined),
+  };
+  const load = () => Promise.resolve(Object.assign(whole, { inSlices }));
+  expect(await watership([command, file, ...options], terminal, { load, workers: null })).toBe(143);
+  expect(trials).toEqual({ begun: 1, ended: 0 });
+});
+
+test('the search after a sweep makes no run in one piece, which SIGTERM would have to wait for', async () => {
+  const file = publishing('rate: 5/s, stop: 5s', 'chaos: [{ at: 3s, power_off: rabbit1, for: 1s }]');
+  const real = await importEngine();
+  const whole = vi.fn<Simulate>(real);
+  const runner = Object.assign(whole, { inSlices: real.inSlices! });
+  const { out } = await perform(['run', file, '--seeds', '2', '--set', 'queues.orders.durable=false'], {
+    runner,
+  });
+  expect(out).toContain('Do this');
+  expect(whole).not.toHaveBeenCalled();
+});
+
 test('the progress line estimates the time left while queues are declared and drained', async () => {
   const queues = Array.from({ length: 250 }, (_, nth) => `{ name: q${nth} }`).join(', ');
   const file = fileWith(
@@ -189,14 +243,11 @@ test('Ctrl-C prints the counts so far at once, and the answer after the analysis
   expect(shown).toMatch(/^Stopping after 5 s of virtual time: \d\d messages published, [^]*\nINCONCLUSIVE /);
 });
 
-test('Ctrl-C abandons the formation of a large cluster', async () => {
+test('a signal abandons the formation of a large cluster', async () => {
   const queues = Array.from({ length: 250 }, (_, nth) => `{ name: q${nth} }`).join(', ');
   const file = fileWith('wide.yaml', `name: wide\nnodes: [rabbit1]\nqueues: [${queues}]\n`);
   const ended = await runWithCtrlC(['run', file, '--no-remedies'], (press) => ({
-    interruptibly: () => {
-      press();
-      throw new Error('Script execution was interrupted');
-    },
+    breathe: () => Promise.resolve(press()),
   }));
   expect(ended).toEqual({ code: 130, shown: 'watership: interrupted\n' });
 });

@@ -224,11 +224,10 @@ export class SetRunner {
     if (seed === null) return null;
     const known = this.answers.recall('fixed', plan, seed);
     if (known !== null) return known.result.answer;
-    const simulate = await this.session[ENGINE].load();
     const onProgress = this.session.trackProgress('Testing fixes', plan.scenario, seed);
-    const run = await this.session.interruptibly(() =>
-      dropHistory(simulate(plan.scenario, { seed, onProgress })),
-    );
+    const run = await this.session[ENGINE]
+      .simulateInSlices(plan.scenario, { seed, onProgress })
+      .then(dropHistory);
     const confirmed = yield* checkBlame(plan.scenario, plan.rejudge?.(run) ?? run);
     return (await this.searchFix(confirmed, plan)).result.answer;
   }

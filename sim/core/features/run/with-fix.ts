@@ -7,6 +7,7 @@ import type { Session } from '../../experiments/runner.ts';
 import { hasMoreToTry } from '../../fixes/measures/needs-fix.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
 import type { BrokenTrial } from './trial-command.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { selectCritical } from '../../experiments/setup-risks.ts';
 import type { FixSearchOptions } from '../../fixes/search-request.ts';
@@ -25,39 +26,44 @@ export async function addFix(
   const simulate = await engine.load();
   // Loaded on demand, because sweeps and passing tests do not need it.
   const { addRemediesInSteps } = await import('../../fixes/with-remedies.ts');
+  const { awaitTrial } = await import('../../fixes/trials/perform-steps.ts');
   const { offerFixedRun } = await import('./fixed-run.ts');
   const findRisks = hasMoreToTry(scenario, run) ? await loadRules?.() : undefined;
   const { seed } = run.result;
-  const { allowUnmodelled = false } = scenario.source;
+  const { source } = scenario;
+  const { allowUnmodelled = false } = source;
   let trials = 0;
+  const runHere = async (changed: Scenario): Promise<ScenarioRun> => {
+    const onProgress = trackProgress(`Testing fixes, trial ${++trials}`, changed, changed.seed);
+    const stagesUs: number[] = [];
+    const onStage = (timeUs: number): void => void stagesUs.push(timeUs);
+    try {
+      return await engine.simulateInSlices(changed, { seed: changed.seed, onProgress, onStage });
+    } catch (error) {
+      if (!(error instanceof ScenarioError) && !session.signal.aborted)
+        options.onBrokenTrial?.({ scenario: changed, stagesUs });
+      throw error;
+    }
+  };
+  const runBatch = async (batch: TrialBatch): Promise<BatchRuns> => {
+    session.announce({ unconfirmed: batch.change });
+    const runs = paysForWorkers(batch, session) ? [...(await runOnWorkers(batch, session))] : [];
+    trials += runs.length;
+    for (const changed of batch.scenarios.slice(runs.length)) runs.push(await awaitTrial(runHere(changed)));
+    return runs;
+  };
   const steps = addRemediesInSteps(scenario, run, {
     ...options,
     listFindings: findRisks && ((changed) => selectCritical(findRisks(changed))),
-    runScenario: (changed, { seed: own = seed }) => {
-      trials += 1;
-      const onProgress = trackProgress(`Testing fixes, trial ${trials}`, changed, own);
-      const stagesUs: number[] = [];
-      try {
-        return simulate(changed, { seed: own, onProgress, onStage: (timeUs) => void stagesUs.push(timeUs) });
-      } catch (error) {
-        if (!(error instanceof ScenarioError))
-          options.onBrokenTrial?.({ scenario: { ...changed, seed: own }, stagesUs });
-        throw error;
-      }
-    },
-    command: (changes, own = seed) => formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled }),
+    command: (changes, own = seed) =>
+      formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled, source }),
   });
   let made: BatchRuns | undefined;
   try {
     for (;;) {
       const { done, value } = await interruptibly(() => steps.next(made));
       if (done === true) return offerFixedRun(scenario, value, simulate);
-      if (value !== undefined) session.announce({ unconfirmed: value.change });
-      made =
-        value !== undefined && paysForWorkers(value, session)
-          ? await runOnWorkers(value, session)
-          : undefined;
-      trials += made?.length ?? 0;
+      made = value && (await runBatch(value));
     }
   } finally {
     session.announce({ unconfirmed: '' });
@@ -72,7 +78,7 @@ function paysForWorkers({ scenarios, events }: TrialBatch, { parallelism }: Sess
   return workers > 1 && events - events / workers > WORKER_START_EVENTS;
 }
 
-/** Ends before the first run without a result. The search repeats that one, and so meets its error itself. */
+/** Ends before the first run without a result. This process repeats that one, and so meets its error itself. */
 async function runOnWorkers({ scenarios }: TrialBatch, session: Session): Promise<BatchRuns> {
   const runs: (ScenarioRun | null)[] = [];
   await session.runRound({ scenarios, onRun: (_, run) => void runs.push(run as ScenarioRun | null) });

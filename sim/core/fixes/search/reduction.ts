@@ -15,8 +15,8 @@ import { listNamedQueues } from '../edits/declarations.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
 import { needsRecovery } from '../recovery/end-state.ts';
 import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
-import type { Pausing } from '../trials/perform-steps.ts';
-import { type ScenarioRunner, type TriedRun, toTriedRun } from '../trials/trials.ts';
+import { type Pausing, performBatch } from '../trials/perform-steps.ts';
+import type { ScenarioRunner, TriedRun } from '../trials/trials.ts';
 import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { findCauseKind, measureSizes } from './sizes.ts';
 import type { DamageLimit } from './goals.ts';
@@ -67,10 +67,8 @@ export function* reduceScenario(
     let found: ScenarioReduction | null = null;
     for (let more = 0; more < (nth === 0 ? SEEDS : 1); more += 1) {
       const seed = run.result.seed + more;
-      const small = toTriedRun(
-        tryIfValid(() => form.runner.run({ ...form.scenario, limits: { ...limits, events } }, seed)),
-      );
-      yield;
+      const scenarios = [{ ...form.scenario, seed, limits: { ...limits, events } }];
+      const [small = null] = yield* performBatch({ scenarios, change: '', events: 0 }, form.runner);
       // If this form hits its limit of events, the search for a form ends, because the later ones are larger.
       if (small?.result.verdict === 'unknown') return found ?? partial;
       if (small === null) break;

@@ -1,4 +1,5 @@
 /** Makes the runs that a search asks for. */
+import { ScenarioError } from '../../scenario/problem.ts';
 import { tryIfValid } from '../edits/change.ts';
 import {
   type BatchRuns,
@@ -6,6 +7,7 @@ import {
   type Steps,
   type TrialBatch,
   type Trials,
+  type TriedRun,
   toTriedRun,
 } from './trials.ts';
 
@@ -22,14 +24,30 @@ export function* performSteps<Result>(
 ): Pausing<Result> {
   let step = steps.next();
   while (step.done !== true) {
-    const { value: batch } = step;
     runner.onRunsLeft?.(trials.countRunsLeft());
-    const runs = [...((yield batch) ?? [])];
-    for (const changed of batch.scenarios.slice(runs.length)) {
-      runs.push(toTriedRun(tryIfValid(() => runner.run(changed, changed.seed))));
-      yield;
-    }
-    step = steps.next(runs);
+    step = steps.next(yield* performBatch(step.value, runner));
   }
   return step.value;
+}
+
+export function* performBatch(batch: TrialBatch, runner: ScenarioRunner): Pausing<BatchRuns> {
+  const runs = [...((yield batch) ?? [])];
+  for (const changed of batch.scenarios.slice(runs.length)) {
+    runs.push(toTriedRun(tryIfValid(() => runner.run(changed, changed.seed))));
+    yield;
+  }
+  return runs;
+}
+
+/**
+ * Awaits a run with which a caller answers a batch. Unlike a run that the search makes itself, it lets the event loop
+ * turn, which SIGTERM needs. Null if its cluster cannot form.
+ */
+export async function awaitTrial(run: Promise<TriedRun>): Promise<TriedRun | null> {
+  try {
+    return toTriedRun(await run);
+  } catch (error) {
+    if (error instanceof ScenarioError) return null;
+    throw error;
+  }
 }
