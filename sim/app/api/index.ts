@@ -35,3 +35,16 @@ export type { CommandOptions } from '../../core/experiments/runner.ts';
 export type { Finding } from '../../core/analysis/result/finding.ts';
 export type { GalleryRequest, GalleryResult } from '../../core/features/gallery/gallery.ts';
 export type { TestRequest, TestResult } from '../../core/features/test/test.ts';
+export type {
+  PublicRunRequest as RunRequest,
+  PublicSweepRequest as SweepRequest,
+  PublicCompareRequest as CompareRequest,
+  PublicRunsResult as RunsResult,
+  PublicCompareResult as CompareResult,
+  PublicFindResult as FindResult,
+  PublicAlertsResult as AlertsResult,
+  PublicAuditResult as AuditResult,
+  PublicCapacityResult as CapacityResult,
+  PublicIncidentResult as IncidentResult,
+  PublicUpgradeResult as UpgradeResult,
+} from './command-types.ts';

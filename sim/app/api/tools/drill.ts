@@ -2,10 +2,12 @@ import { type Published, publishAnswers } from '../../../core/document/json/writ
 import type { DrillResult } from '../../../tools/live/drill/drill.ts';
 import { drill as runDrill } from '../../../tools/live/drill/library.ts';
 
+export type PublicDrillResult = Published<DrillResult>;
+
 /**
  * Puts an application through all failovers. A function starts the application in this process, on virtual time. A
  * command, such as `['python3', 'service.py']`, starts it as a process.
  */
-export async function drill(...request: Parameters<typeof runDrill>): Promise<Published<DrillResult>> {
+export async function drill(...request: Parameters<typeof runDrill>): Promise<PublicDrillResult> {
   return publishAnswers(await runDrill(...request));
 }

@@ -15,3 +15,4 @@ export type { InitResult } from '../../../tools/review/init/init.ts';
 export type { UpgradeRequest } from '../../../tools/review/upgrade/upgrade.ts';
 export type { DrillBroker, DrillCallOptions } from '../../../tools/live/drill/library.ts';
 export type { RehearsalCluster, RehearseOptions } from '../../../tools/live/serve/rehearse.ts';
+export type { PublicDrillResult as DrillResult } from './drill.ts';
