@@ -6,6 +6,7 @@
 
 // Loading
 export { loadChosenCell, type PlayExperiment } from '../adapters/playground/experiment.ts';
+export { migrateExperiment } from '../adapters/playground/migrate-experiment.ts';
 
 // Editing
 export { explainKey, listKeysAt, listValuesAt } from '../adapters/playground/key-help.ts';

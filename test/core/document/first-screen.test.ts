@@ -161,7 +161,11 @@ test('an answer without advice has its seed, and one command for a worse run', (
 });
 
 test('a repair is not numbered among the steps that the table shows', () => {
-  const screen = show({ do_this: { ...advice, first_step: { sentence: 'Start mq1.', set: [] } } });
+  const sentence = 'Start mq1.';
+  const check = { done_when: 'it runs', check_commands: [], check_outcome: 'it runs' };
+  const steps = [{ move: 'start', sentence, notes: [], commands: [], ...check, is_irreversible: false }];
+  const plan = { sentence, set: [], command: '', lost: 0, steps, outcome: '', timings: 1 };
+  const screen = show({ do_this: { ...advice, first_step: plan } });
   expect(screen).toMatch(/Recover\n  Start mq1\.\n\nDo this\n  1\. Make/);
 });
 

@@ -6,6 +6,7 @@ import { readYaml } from '../../../sim/core/scenario/text/document.ts';
 import { formatCell } from '../../../sim/core/experiments/plan.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
 import { loadChosenCell } from '../../../sim/core/adapters/playground/experiment.ts';
+import { migrateExperiment } from '../../../sim/core/adapters/playground/migrate-experiment.ts';
 import { formatReplayCommand } from '../../../sim/core/engine/replay.ts';
 
 test.each([
@@ -116,7 +117,7 @@ test('the rerun command of a cell gets its cookie from the file', () => {
 
 test('a link that names its cell by a cookie still opens that cell', () => {
   const link = { file: 't.yaml', text: COOKIES, seed: 1, matrix: { 'nodes.b.cookie': 'hush' } };
-  expect(loadChosenCell(link).nodes[1]!.cookie).toBe('hush');
+  expect(loadChosenCell(migrateExperiment(link)).nodes[1]!.cookie).toBe('hush');
 });
 
 test('a redacted cookie beside a real one gets a warning', () => {

@@ -1,4 +1,4 @@
-/** Released commands that are now a flag of another command. They keep their options, output and exit codes. */
+/** Commands that stand for a flag of another command, with their own options, output and exit codes. */
 import type { Command } from '../command.ts';
 import { type DeclaredOptions, otherPath } from '../options.ts';
 import { explain } from './learn.ts';

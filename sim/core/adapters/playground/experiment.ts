@@ -5,7 +5,6 @@ import { type ReadDefinitions, redactDefinitions } from '../../scenario/imports/
 import { ScenarioError } from '../../scenario/problem.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { maskSetting } from '../../scenario/redaction/passwords.ts';
-import { concealCellCookies } from '../../scenario/redaction/cookies.ts';
 
 /** A scenario as text, with everything that is needed to read and run it without files. */
 export interface PlayExperiment {
@@ -65,8 +64,7 @@ export function loadChosenCell(
 }
 
 export function findChosenCell(scenarios: readonly Scenario[], { matrix = {} }: PlayExperiment): Scenario {
-  // Earlier releases named a cell after its Erlang cookie.
-  const wanted = JSON.stringify(concealCellCookies(matrix, scenarios[0]!.source));
+  const wanted = JSON.stringify(matrix);
   const find = (show: (cell: Scenario['matrix']) => unknown) =>
     scenarios.find((each) => JSON.stringify(show(each.matrix)) === wanted);
   // The links and recordings of earlier releases have stars in place of the passwords in their cell.

@@ -5,7 +5,7 @@
 import type { Chain } from './chain.ts';
 import type { Claim } from './claim.ts';
 import type { ExplainedColumn } from './column-cause.ts';
-import type { FirstStep } from './recovery.ts';
+import type { RecoveryPlan } from './recovery.ts';
 import type { StatedEffect } from './stated-effect.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
@@ -174,7 +174,7 @@ export interface Advice {
   /** What the search could not test, in a sentence each. */
   readonly caveats?: readonly string[];
   /** The tested way out, if the run ends badly. The `sentence` of a run's advice begins with it. */
-  readonly first_step?: FirstStep;
+  readonly first_step?: RecoveryPlan;
   /** With `first_step`: the part of `sentence` that is for next time. Empty if there is none. */
   readonly next_time?: string;
   /**

@@ -15,8 +15,8 @@ export interface ExplainedColumn {
 export interface ColumnCause {
   /** As in a link of a chain, such as `found_autoheal` or `wait_silence`; `rerun` if only its steps are known. */
   readonly kind: string;
-  /** Who acted, as in a link. Absent from results of earlier releases. */
-  readonly actor?: string;
+  /** Who acted, as in a link. */
+  readonly actor: string;
   /** The act that did the damage, as a sentence. */
   readonly text: string;
   /** In seconds. */

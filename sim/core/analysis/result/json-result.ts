@@ -11,7 +11,7 @@ import type { LengthMap } from './length-map.ts';
 import type { BadEnding, LongestOutage } from './measured-run.ts';
 import type { ProblemChange, RunProblem } from './problems.ts';
 import type { ProofGap } from './proof.ts';
-import type { FirstStep } from './recovery.ts';
+import type { RecoveryPlan } from './recovery.ts';
 import type { HeadlineKind, Rating, RunResult, Verdict } from './result.ts';
 import type { CountColumn } from './scorecard-columns.ts';
 import type { SeriesPoint } from './series.ts';
@@ -161,7 +161,7 @@ export interface JsonAdvice {
   /** The recovery and all steps in one text. */
   readonly sentence: string;
   /** The tested way out, if the run ends partitioned or down. */
-  readonly recovery?: FirstStep;
+  readonly recovery?: RecoveryPlan;
   readonly steps: readonly JsonStep[];
   /** What the terminal says around the steps, in a sentence each. */
   readonly remarks: readonly string[];

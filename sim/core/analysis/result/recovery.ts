@@ -11,15 +11,15 @@ export interface RecoveryStep {
   /** The name of the move in the catalog, such as `shovel`. */
   readonly move: string;
   readonly sentence: string;
-  /** What the commands need, such as a plugin, a login or a variable. Absent from results of earlier releases. */
-  readonly notes?: readonly string[];
+  /** What the commands need, such as a plugin, a login or a variable. */
+  readonly notes: readonly string[];
   /** Empty if no command of RabbitMQ does it, as for a step in an application or the network. */
   readonly commands: readonly RecoveryCommand[];
   /** How to see that the step has finished. It completes "Done when". */
   readonly done_when: string;
-  /** The parts of `done_when`: what to type, and what to look for. Absent from results of earlier releases. */
-  readonly check_commands?: readonly RecoveryCommand[];
-  readonly check_outcome?: string;
+  /** The parts of `done_when`: what to type, and what to look for. */
+  readonly check_commands: readonly RecoveryCommand[];
+  readonly check_outcome: string;
   readonly is_irreversible: boolean;
 }
 
@@ -61,6 +61,3 @@ export interface RecoveryPlan extends RehearsedPlan {
   /** The most tempting plan that does worse. */
   readonly avoid?: RehearsedPlan;
 }
-
-/** Results of earlier releases have only `sentence` and `set`. */
-export type FirstStep = Pick<RecoveryPlan, 'sentence' | 'set'> & Partial<RecoveryPlan>;

@@ -201,11 +201,11 @@ export interface NoteSummary {
   readonly sentence: string;
   /**
    * True if the note explains why the run has its headline. The note then says more than the cause, and names what to
-   * fix. Absent from stored results of earlier releases.
+   * fix.
    */
-  readonly is_reason?: boolean;
-  /** The advice, as a sentence; empty if there is nothing to do. Absent from stored results of earlier releases. */
-  readonly advice?: string;
+  readonly is_reason: boolean;
+  /** The advice, as a sentence; empty if there is nothing to do. */
+  readonly advice: string;
 }
 
 export type {
@@ -247,7 +247,7 @@ export interface RunResult {
   /** The figures that tables show and `expect` checks. */
   readonly scorecard: Scorecard;
   readonly proof: RunProof;
-  /** The steps that ran, in order. Absent from results of real clusters and of earlier releases. */
+  /** The steps that ran, in order. Absent from results of real clusters. */
   readonly steps?: readonly StepOutcome[];
   /** Virtual seconds up to the drain. */
   readonly duration: number;
@@ -255,18 +255,18 @@ export interface RunResult {
   readonly unsettled?: UnsettledEnd;
   /** Whether each message was processed by each of its subscribers, and how often. */
   readonly work: Work;
-  /** The service graph. Absent from results of real clusters and of earlier releases. */
+  /** The service graph. Absent from results of real clusters. */
   readonly services?: ServiceGraph;
   readonly messages: MessageMetrics;
   readonly series: RunSeries;
   readonly breakdown: OutcomeBreakdown;
-  /** The timeline of the first screen. Absent from results of real clusters and of earlier releases. */
+  /** The timeline of the first screen. Absent from results of real clusters. */
   readonly lanes?: RunLanes;
   /** Absent unless the run was made with `fast_forward`. */
   readonly fast_forward?: FastForwardSummary;
   /** Absent unless a split-brain ended in favour of a side that alone had some messages. */
   readonly at_stake?: readonly MessagesAtStake[];
-  /** Memory and disk, by node. Absent from results of real clusters and of earlier releases. */
+  /** Memory and disk, by node. Absent from results of real clusters. */
   readonly resources?: Readonly<Record<string, NodeResources>>;
   readonly availability: AvailabilityMetrics;
   readonly worst_clients: WorstClients;
@@ -274,7 +274,7 @@ export interface RunResult {
   readonly queue_waits?: readonly QueueWait[];
   /** Absent unless a message spent a second or more in an outbox. The longest comes first. */
   readonly outbox_waits?: readonly OutboxWait[];
-  /** By the name of each client. Absent from results of real clusters and of earlier releases. */
+  /** By the name of each client. Absent from results of real clusters. */
   readonly clients?: Readonly<Record<string, ClientEnding>>;
   /** The workloads whose waits depend on the default client's connection timeout. Absent if there are none. */
   readonly assumed_timeouts?: readonly string[];

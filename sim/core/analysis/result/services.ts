@@ -100,7 +100,7 @@ export interface ServiceNode {
   readonly confirmed: number;
   /** The messages that it published or tried to, without retries. */
   readonly published: number;
-  /** Its publishes that outlasted `confirm_timeout`, retries included. Absent from results of earlier releases. */
+  /** Its publishes that outlasted `confirm_timeout`, retries included. Absent if a saved result lacks it. */
   readonly confirm_timeouts?: number;
   /** How often its handlers finished any of it, repeats included. */
   readonly completions: number;

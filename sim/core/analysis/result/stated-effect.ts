@@ -16,7 +16,7 @@ export interface EffectMetrics {
 
 /** An effect as `answer.effects` has it. */
 export interface StatedEffect extends EffectMetrics {
-  /** The column of the scorecard that measures it. Absent if none does, and from results of earlier releases. */
+  /** The column of the scorecard that measures it. Absent if none does. */
   readonly column?: ScorecardColumn;
   /** For jobs: their state, and their reasons in `work.groups`. */
   readonly state?: JobState;

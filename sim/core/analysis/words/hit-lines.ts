@@ -11,7 +11,7 @@ const NAME_CHARACTERS_MAX = 32;
 export function listHitLines(sides: readonly HitServices[] = []): readonly string[] {
   return sides.map(({ runs, services }, nth) => {
     const side = sides.length > 1 ? `${'AB'[nth]}: ` : '';
-    if (services === null) return `${side}unknown, because an earlier release saved this result`;
+    if (services === null) return `${side}unknown, because this result has no service graph`;
     if (services.length === 0) return `${side}no service had substantial damage`;
     const entries = services.map(
       (each) =>

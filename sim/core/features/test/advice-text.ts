@@ -60,9 +60,7 @@ export function storeSteps(
   if (!advice?.step_table || leavesFailure(advice, failed)) return {};
   const worded = wordAdvice(advice, advice.step_table);
   const { first_step: plan } = advice;
-  const recovery = plan
-    ? [`To recover: ${plan.sentence}`, ...(plan.lost === 0 ? [] : [plan.outcome ?? ''])]
-    : [];
+  const recovery = plan ? [`To recover: ${plan.sentence}`, ...(plan.lost === 0 ? [] : [plan.outcome])] : [];
   const closing = [describeOwnChoice(advice), ...listAdviceCaveats(advice)].filter((text) => text !== '');
   return {
     advice: {

@@ -328,7 +328,7 @@ export class CaseTally {
     return formatAcceptance(this.planned.plan.scenario, { ...this.ofFile, flows: this.flows });
   }
 
-  /** The line is in the summary too, where released reports have it. */
+  /** The line is in the summary too, for the reporters that print only the summary. */
   addAcceptingLine({ accept: _earlier, ...report }: CaseReport): CaseReport {
     const accept = this.formatAcceptingLine();
     const { accept: _inSummary, accept_warning: _warning, ...summary } = report.story ?? ({} as RunSummary);
@@ -352,7 +352,7 @@ export class CaseTally {
     if (survival !== null && ofCell !== null) {
       const advice = yield* findGridFix(survival, { undo, findRisks: this.findRisks });
       return {
-        ...ofCell.answer!,
+        ...ofCell.answer,
         do_this: formatGridAdvice(advice),
         ...storeSteps(advice),
         ...classifyAdvice(advice),

@@ -210,7 +210,7 @@ function describeFailure(file: string, report: CaseReport, isAlone: boolean, bug
   );
 }
 
-export function describeAcceptance({ story: summary, accept = summary?.accept }: CaseReport): Blocks {
+export function describeAcceptance({ story: summary, accept }: CaseReport): Blocks {
   return accept !== undefined && [command('Accept', accept), field('Warning', summary?.accept_warning ?? '')];
 }
 

@@ -21,6 +21,8 @@ const formerSummary = z.looseObject({
   causes: z.array(z.string()),
   remarks: z.array(z.string()).optional(),
   why_remark: z.int().optional(),
+  lines: z.array(z.looseObject({})),
+  accept: z.string().optional(),
   answer: z
     .looseObject({ verdict: z.string(), label: z.string().optional(), in_short: z.string(), why: z.string() })
     .optional(),
@@ -53,6 +55,7 @@ function migrateCase({ headline, story, ...report }: z.infer<typeof formerCase>)
     report.flows_note ?? report.notes.findIndex((note) => note.startsWith('To check who gets what'));
   const { in_short: sentence, ...ofHeadline } = headline ?? {};
   return {
+    ...(story?.accept !== undefined && { accept: story.accept }),
     ...report,
     runs,
     story: story && migrateSummary(story, runs.find(({ seed }) => seed === story.seed)?.headline),
@@ -67,7 +70,7 @@ function migrateRun({ outcome, ...run }: z.infer<typeof formerRun>) {
 }
 
 function migrateSummary(
-  { answer, sentence, causes, ...summary }: z.infer<typeof formerSummary>,
+  { answer, sentence, causes, lines, ...summary }: z.infer<typeof formerSummary>,
   kind: (typeof headlineKinds)[number] = 'undecided',
 ): object {
   const {
@@ -92,6 +95,7 @@ function migrateSummary(
     -1;
   return {
     ...summary,
+    lines: lines.map(({ time, sentence: text, rule }) => ({ time, sentence: text, rule })),
     answer: { headline: { label: label ?? verdict, sentence: inShort, gravity: getRating(kind) }, ...rest },
     ...(whyRemark >= 0 && { why_remark: whyRemark }),
   };

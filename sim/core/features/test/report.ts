@@ -255,7 +255,7 @@ const runSummary = z.strictObject({
   /** The index of the remark that the answer gives as its reason. */
   why_remark: z.int().min(0).optional(),
   lines: z.array(
-    z.object({
+    z.strictObject({
       time: z.number(),
       sentence: z.string(),
       /** Rule that decided what happened to messages in this step; null if nothing happened to any. */

@@ -15,7 +15,7 @@ const STATUS_COMMANDS = {
 export function describeDoneWhen(
   condition: DoneWhen,
   state: EndState,
-): Required<Pick<RecoveryStep, 'done_when' | 'check_commands' | 'check_outcome'>> {
+): Pick<RecoveryStep, 'done_when' | 'check_commands' | 'check_outcome'> {
   const nodes = 'nodes' in condition ? condition.nodes : [];
   const show = (sight: string, ...lines: string[]) => {
     const places = 'node' in condition ? [condition.node] : nodes;

@@ -2,7 +2,7 @@
 export interface VerbTraits {
   /** `hosts` are nodes or proxies as a whole, `links` lie between them, and `clients` are applications. */
   readonly actsOn: 'hosts' | 'links' | 'clients' | 'other';
-  /** Its kind in released JSON. `nameFaultKind` has the word for people. */
+  /** Its kind in JSON. `nameFaultKind` has the word for people. */
   readonly noun: 'partition' | 'freeze' | 'outage' | 'downtime' | 'alarm' | 'fault';
   /** The failure that it can cause, against which fixes try the standard setup for failover. */
   readonly threat: 'partition' | 'node_failure' | null;

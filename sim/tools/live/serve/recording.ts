@@ -11,7 +11,7 @@ import process from 'node:process';
 import { pipeline } from 'node:stream/promises';
 import { createGzip, gunzipSync, type Gzip } from 'node:zlib';
 import { maskUrlPasswords } from '../../../core/public/parsing.ts';
-import { type PlayExperiment, redactSource } from '../../../core/public/playground.ts';
+import { migrateExperiment, type PlayExperiment, redactSource } from '../../../core/public/playground.ts';
 import { readNamedBytes } from '../../../core/public/files.ts';
 import type { Override } from '../../../core/public/language.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
@@ -37,7 +37,8 @@ interface StoredBeginning extends Omit<Beginning, 'seedsNemesisByLine'> {
 }
 
 /** Up to 2.2.0, the line of a `nemesis` step seeded its faults. A replay has to draw the same ones. */
-function migrateBeginning({ seedsNemesisByOrder, ...beginning }: StoredBeginning): Beginning {
+function migrateBeginning({ seedsNemesisByOrder, ...stored }: StoredBeginning): Beginning {
+  const beginning = { ...stored, experiment: migrateExperiment(stored.experiment, stored.overrides) };
   return seedsNemesisByOrder ? beginning : { ...beginning, seedsNemesisByLine: true };
 }
 

@@ -179,7 +179,7 @@ function isSettledByChain(
 /** The note that explains the run; undefined if there is none. Notes about wrong spelling come first. */
 function findExplainingNote({ notes }: AnswerFacts, chain: Chain | undefined): NoteSummary | undefined {
   const { misspelt, others } = sortNotes(notes);
-  return [...misspelt, ...others].find((note) => note.is_reason === true && !isDisproved(note, chain));
+  return [...misspelt, ...others].find((note) => note.is_reason && !isDisproved(note, chain));
 }
 
 const ADD_CLIENTS =

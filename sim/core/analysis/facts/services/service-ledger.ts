@@ -130,7 +130,7 @@ function hasDamageOnTheWay(
   );
 }
 
-/** The released `work.end_to_end.stages`. */
+/** The result's `work.end_to_end.stages`. */
 function listStages({ senders }: OpenGraph, order: readonly OpenSubscriber[]): readonly WorkStage[] {
   const edges = [...senders.values()].flatMap(({ workload, edges: own }) =>
     [...own].flatMap(([subscriber, { jobs }]) => (jobs > 0 ? { workload, subscriber } : [])),

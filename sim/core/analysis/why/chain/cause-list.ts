@@ -17,7 +17,7 @@ import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import { listGroupBursts } from '../message-fates/group-bursts.ts';
 import { formatBurstTimes } from '../../words/burst-times.ts';
 
-/** The `outcome` of a cause that explains a stall instead of the fate of messages. Released JSON has this value. */
+/** The `outcome` of a cause that explains a stall instead of the fate of messages. */
 const STALL_OUTCOME = 'stood_still';
 
 /** A cause as the user reads it, with the queues and clients concerned. */

@@ -1,6 +1,6 @@
 /** One run: what failed, the answer, how to repeat the run, and its details. */
 import { shortenTexts } from '../../../../../reports/data/short-names.ts';
-import type { FirstStep } from '../../../analysis/result/recovery.ts';
+import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { omitRecovery } from '../../../document/advice-steps.ts';
 import { describeLines } from '../../../document/tried-changes.ts';
@@ -43,7 +43,7 @@ export function describeRunHead(result: RunResult, file: string, setFailures: re
 }
 
 /** Follows the head directly, because it is known long before the fix. */
-export function describeRunRecovery(plan: FirstStep | undefined, { nodes }: RunResult): Blocks {
+export function describeRunRecovery(plan: RecoveryPlan | undefined, { nodes }: RunResult): Blocks {
   return plan && describeRecovery(shortenTexts(plan, Object.keys(nodes)));
 }
 

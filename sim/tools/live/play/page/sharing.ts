@@ -4,7 +4,7 @@
  */
 import { formatReplayCommand } from '../../../../core/public/wording.ts';
 import type { PlayExperiment } from '../../../../core/public/playground.ts';
-import { redactSource } from '../../../../core/public/playground.ts';
+import { migrateExperiment, redactSource } from '../../../../core/public/playground.ts';
 
 const MARK = 'play=';
 
@@ -27,7 +27,12 @@ export async function decodeExperiment(fragment: string): Promise<PlayExperiment
     const text = await new Response(packed.pipeThrough(new DecompressionStream('deflate-raw'))).text();
     const { file, text: scenario, seed, ...more } = JSON.parse(text) as PlayExperiment;
     if (typeof file !== 'string' || typeof scenario !== 'string') return null;
-    return { ...more, file, text: scenario, seed: Number.isSafeInteger(seed) ? seed : null };
+    return migrateExperiment({
+      ...more,
+      file,
+      text: scenario,
+      seed: Number.isSafeInteger(seed) ? seed : null,
+    });
   } catch {
     return null;
   }

@@ -91,6 +91,11 @@ describe('there is no blind spot', () => {
 });
 
 test('many blind spots are counted', () => {
-  const notes = ['a', 'b', 'c', 'd', 'e'].map((sentence) => ({ kind: 'policy_matches_nothing', sentence }));
+  const notes = ['a', 'b', 'c', 'd', 'e'].map((sentence) => ({
+    kind: 'policy_matches_nothing',
+    sentence,
+    is_reason: false,
+    advice: '',
+  }));
   expect(describeBlindSpots(notes)).toEqual(['a', 'b', 'c', expect.stringMatching(/^2 more /)]);
 });
