@@ -13,6 +13,7 @@ const SIGNATURES: Readonly<Record<string, RegExp>> = {
   svg: /^<svg [^]*>Simulated with Watership /,
   png: new RegExp(`^.PNG[^]{0,40}${PNG_SIGNATURE}`),
   json: /^\{"(?:watership_(?:test|find)":|answer":\{"verdict":)/,
+  runResult: /^\{"format":\d+,"(?:scenario|about)":.*"headline":\{"label":/,
   junit: /^<\?xml .*\n<testsuites name="watership[ "]/,
   sarif: /^\{\n "\$schema": ".*sarif[^]{0,200}"name": "watership/i,
   tap: /^TAP version 14\n1\.\.(?:0\b|\d+\n(?:not )?ok 1 - .*\.(?:ya?ml|json)\b)/,

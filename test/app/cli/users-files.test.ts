@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { readOrdinaryFile } from '../../../sim/core/scenario/files/ordinary-file.ts';
 import { trackFilesRead } from '../../../sim/core/scenario/files/files-read.ts';
 import { OutputFile, writeWhole } from '../../../sim/app/shared/output-file.ts';
+import { isResult } from '../../../sim/app/shared/result-signatures.ts';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';
 import { needPosix } from '../../posix.ts';
 
@@ -57,6 +58,11 @@ test('a private file stays private when it is replaced', () => {
   writeFileSync(file, 'old', { mode: 0o600 });
   writeWhole(file, 'result', 'new');
   expect(statSync(file).mode & 0o777).toBe(0o600);
+});
+
+test.each(['--json', '--answer=json'])('the saved output of run %s needs no backup', async (option) => {
+  const { out } = await perform(['run', importing, '--no-remedies', option]);
+  expect(isResult(Buffer.from(out))).toBe(true);
 });
 
 test('upgrade --report none writes no file', async () => {
