@@ -7,7 +7,7 @@
  * purge ended them, as their queues are configured to. `missed`: a consumer of a stream skipped them, although the
  * stream still has them or others have read them. `unroutable`: nobody had subscribed to any message of the run.
  */
-export type OutcomeKind =
+type OutcomeKind =
   | 'undecided'
   | 'confirmed_lost'
   | 'confirmed_unreachable'

@@ -27,7 +27,7 @@ import type { QueueRisks } from './queue-risks.ts';
 import type { ServiceGraph } from './services.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
-import type { Rating, HeadlineKind, OutcomeKind, StallKind } from './headline-kind.ts';
+import type { Rating, HeadlineKind, StallKind } from './headline-kind.ts';
 import type { RunSeries } from './series.ts';
 
 /** The verdict on the expectations. `unknown` means that the run reached a limit before the answer was known. */
@@ -314,7 +314,7 @@ export interface HandlerLogLine {
   readonly text: string;
 }
 
-export type { FastForwardSummary, Rating, HeadlineKind, OutcomeKind, RunSeries, StallKind };
+export type { FastForwardSummary, Rating, HeadlineKind, RunSeries, StallKind };
 export type { SeriesKind, SeriesPoint } from './series.ts';
 export type {
   NodeResources,

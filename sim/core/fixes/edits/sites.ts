@@ -87,7 +87,7 @@ export function toWrittenForm(scenario: Scenario): DataMap {
 }
 
 /** Imports come from the scenario's own copies, which have no passwords. */
-export function createCopyReader({ source: { files = {} } }: Scenario): ReadDefinitions {
+function createCopyReader({ source: { files = {} } }: Scenario): ReadDefinitions {
   return (_, name) => redactDefinitions(name, files[name] ?? '{}');
 }
 
