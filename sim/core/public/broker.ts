@@ -51,6 +51,7 @@ export { isComponent } from '../../model/world/rabbitmq/node/links/parameters.ts
 // Their answers
 export type { ListedQueue } from '../adapters/broker/queries.ts';
 export type { PermissionSpec } from '../../model/world/rabbitmq/broker/access/access.ts';
+export type { TrafficEvent } from '../adapters/broker/events.ts';
 export type { BindingRecord } from '../../model/world/rabbitmq/broker/routing/binding.ts';
 export type { ExchangeRecord } from '../../model/world/rabbitmq/broker/routing/exchange.ts';
 export type { TopicPermissionSpec } from '../../model/world/rabbitmq/broker/access/topic-access.ts';

@@ -11,7 +11,14 @@ import {
   nodeState,
   queuePromoted,
 } from '../../../model/world/records/cluster.ts';
-import { acked, delivered, published, rejectSent } from '../../../model/world/records/messages.ts';
+import {
+  acked,
+  delivered,
+  published,
+  rejectSent,
+  routed,
+  unroutable,
+} from '../../../model/world/records/messages.ts';
 import type { History } from '../../analysis/facts/index.ts';
 
 /** A change of the cluster. */
@@ -66,28 +73,27 @@ export function watchConnections(journal: Journal, emit: (event: ConnectionEvent
   );
 }
 
-/** Something that `client` does with the message `sequence` of `publisher`. `rejected`: without requeueing. */
-export type TrafficEvent = {
-  readonly client: string;
-  readonly publisher: string;
-  readonly sequence: number;
-} & (
-  | { readonly kind: 'published' | 'acked' | 'rejected' | 'requeued' }
-  | { readonly kind: 'delivered'; readonly queue: string }
+/** A step of the message `sequence` of `publisher`. `rejected`: without requeueing. */
+export type TrafficEvent = { readonly publisher: string; readonly sequence: number } & (
+  | { readonly kind: 'published' | 'unroutable' }
+  | { readonly kind: 'routed' | 'delivered' | 'acked' | 'rejected' | 'requeued'; readonly queue: string }
 );
 
 export function watchTraffic(journal: Journal, emit: (event: TrafficEvent) => void): void {
-  const readNames = (record: Readonly<Record<'workload' | 'publisher' | 'sequence', number>>) => ({
-    client: journal.text(record.workload),
+  const readMessage = (record: Readonly<Record<'publisher' | 'sequence', number>>) => ({
     publisher: journal.text(record.publisher),
     sequence: record.sequence,
   });
-  journal.on(published, (record) => emit({ ...readNames(record), kind: 'published' }));
-  journal.on(delivered, (record) =>
-    emit({ ...readNames(record), kind: 'delivered', queue: journal.text(record.queue) }),
-  );
-  journal.on(acked, (record) => emit({ ...readNames(record), kind: 'acked' }));
+  const readCopy = (record: Readonly<Record<'publisher' | 'sequence' | 'queue', number>>) => ({
+    ...readMessage(record),
+    queue: journal.text(record.queue),
+  });
+  journal.on(published, (record) => emit({ ...readMessage(record), kind: 'published' }));
+  journal.on(unroutable, (record) => emit({ ...readMessage(record), kind: 'unroutable' }));
+  journal.on(routed, (record) => emit({ ...readCopy(record), kind: 'routed' }));
+  journal.on(delivered, (record) => emit({ ...readCopy(record), kind: 'delivered' }));
+  journal.on(acked, (record) => emit({ ...readCopy(record), kind: 'acked' }));
   journal.on(rejectSent, (record) =>
-    emit({ ...readNames(record), kind: record.requeue ? 'requeued' : 'rejected' }),
+    emit({ ...readCopy(record), kind: record.requeue ? 'requeued' : 'rejected' }),
   );
 }

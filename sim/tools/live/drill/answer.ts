@@ -86,9 +86,10 @@ function describeFix({ failovers, consumes, publishes, mqtt }: DrillFacts): stri
     const resubscribe = mqtt.subscriptions === 0 ? '' : ', and subscribe again unless the session is present';
     return `Reconnect whenever the connection closes or a CONNECT is refused${resubscribe}.`;
   }
-  return consumes.length === 0
-    ? 'Reconnect and open a new channel whenever the connection or channel closes.'
-    : `Reconnect and resubscribe whenever the connection or channel closes, or the consumer is cancelled.${publishes ? ' Replace the publishing channel too.' : ''}`;
+  return consumes.length === 0 && publishes
+    ? 'Reconnect, open a new channel and redeclare what you use whenever the connection or channel closes.'
+    : 'Whenever the connection or channel closes, or the consumer is cancelled, repeat your whole setup: ' +
+        `queues, bindings, consumers and the state of their handlers.${publishes ? ' Replace the publishing channel too.' : ''}`;
 }
 
 function buildRow({

@@ -3,12 +3,13 @@ import type { DrillBaseline, FailoverResult } from './drill.ts';
 
 export function listCaveats(
   failovers: readonly FailoverResult[],
-  { library, work }: DrillBaseline,
+  { library, doubt }: DrillBaseline,
 ): readonly string[] {
-  const named = (outcome: FailoverResult['outcome']): string =>
-    failovers.flatMap((each) => (each.outcome === outcome ? [`"${each.name}"`] : [])).join(', ');
-  const skipped = named('skipped');
-  const inconclusive = named('inconclusive');
+  const named = (some: readonly FailoverResult[]): string => some.map(({ name }) => `"${name}"`).join(', ');
+  const skipped = named(failovers.filter(({ outcome }) => outcome === 'skipped'));
+  const inconclusive = named(
+    failovers.filter(({ outcome, rounds }) => outcome === 'inconclusive' && !rounds.at(-1)!.recovered),
+  );
   return [
     ...(skipped === ''
       ? []
@@ -16,13 +17,12 @@ export function listCaveats(
     ...(inconclusive === ''
       ? []
       : [`Inconclusive because the cluster itself did not recover: ${inconclusive}.`]),
-    ...(work.hasUncheckedOutput
-      ? [
-          work.publishes
-            ? 'Publishing was only partly checked: the application used an exchange or routing key after the first test message, but not after the second. The loss of that output may go unnoticed.'
-            : 'Publishing was not checked: the application published after the first test message, but not after the second.',
-        ]
-      : []),
+    ...(doubt === null
+      ? []
+      : [
+          `The drill cannot confirm that the application recovers, because ${doubt}. ` +
+            'Pass a --message that it processes every time.',
+        ]),
     ...listLibraryCaveats(library.name, failovers),
   ];
 }

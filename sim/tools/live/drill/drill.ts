@@ -14,19 +14,13 @@ import pMap, { pMapSkip } from 'p-map';
 import { buildDrillAnswer } from './answer.ts';
 import { identifyLibrary, type LiveCluster, MqttGateway } from '../serve/index.ts';
 import type { DrillApplication } from './application.ts';
+import { type LearnedWork, learnWork } from './baseline.ts';
 import { listCaveats } from './caveats.ts';
 import { DrilledCluster, type DrillMessage } from './drilled-cluster.ts';
 import type { Failover } from './failovers.ts';
 import { InvalidDrill } from './invalid-drill.ts';
-import {
-  awaitWork,
-  type Judged,
-  type ObservedWork,
-  observeResponse,
-  observeWork,
-  SUBSCRIPTIONS,
-} from './judge.ts';
-import { createIdleError, NotWorking, createStuckError } from './not-working.ts';
+import { awaitStart } from './judge.ts';
+import { NotWorking } from './not-working.ts';
 import { failAndWait } from './one-failover.ts';
 
 /** The behaviour of an application after a failover. */
@@ -34,7 +28,7 @@ export interface FailoverResult {
   /** The name of the failover: `node-killed`. Later releases may add failovers. */
   readonly name: string;
   readonly title: string;
-  /** `skipped`: the failover does not apply to the application. `inconclusive`: the cluster did not recover. */
+  /** `skipped`: the failover does not apply to the application. `inconclusive`: `reason` says why. */
   readonly outcome: 'recovered' | 'not_recovered' | 'skipped' | 'inconclusive';
   /** Seconds from the healthy cluster until the application worked again. Null: it did not. 0 if skipped. */
   readonly back_s: number | null;
@@ -124,12 +118,6 @@ export interface DrillOptions {
 }
 
 const READY_MS = 60_000;
-const BASELINE_MS = 20_000;
-
-const ANY_MESSAGE: DrillMessage = {
-  body: Buffer.from('{}'),
-  properties: { content_type: 'application/json', delivery_mode: 2 },
-};
 
 /** The parts of a drill. Each has a cluster and a start of the application of its own. */
 export interface DrillParts {
@@ -192,7 +180,7 @@ async function runFailovers(
     library: baseline.library,
     consumes: baseline.work.queues.map(({ name }) => name),
     publishes: baseline.work.publishes,
-    ...(baseline.speaksMqtt && { mqtt: { subscriptions: baseline.work.subscriptions } }),
+    ...(baseline.mqtt !== null && { mqtt: baseline.mqtt }),
     failovers,
   };
   return { ...facts, answer: buildDrillAnswer(facts) };
@@ -205,11 +193,9 @@ function decideVerdict(failovers: readonly FailoverResult[]): DrillResult['verdi
 }
 
 /** The work of the application without a failover. */
-export interface DrillBaseline {
-  readonly work: ObservedWork;
-  readonly messages: Judged['messages'];
+export interface DrillBaseline extends LearnedWork {
   readonly library: DrillResult['library'];
-  readonly speaksMqtt: boolean;
+  readonly mqtt: NonNullable<DrillResult['mqtt']> | null;
   /** The node that the application connects to. */
   readonly node: string;
 }
@@ -222,25 +208,19 @@ async function observeBaseline({
   signal,
 }: DrillOptions): Promise<DrillBaseline> {
   let baseline: DrillBaseline | undefined;
-  await onCluster(scenario, async (cluster, ...addresses) => {
+  // With another seed, random names differ from those in the failovers, as they do between real starts.
+  await onCluster({ ...scenario, seed: scenario.seed === 1 ? 2 : 1 }, async (cluster, ...addresses) => {
     const drilled = new DrilledCluster(cluster, signal);
     const application = make();
     try {
       await application.start(...addresses);
-      const work = await observeWork(drilled, application);
-      if (work === null) throw createIdleError(application, drilled);
-      const messages = new Map(
-        work.queues.map((queue) => [queue.name, message ?? drilled.copyFrom(queue) ?? ANY_MESSAGE]),
-      );
-      if (work.subscriptions > 0) messages.set(SUBSCRIPTIONS, message ?? ANY_MESSAGE);
-      const probed = await observeResponse(BASELINE_MS, { drilled, application, messages, work });
-      if (probed === null)
-        throw createStuckError(application, drilled, [...messages.values()][0] ?? ANY_MESSAGE);
+      const learned = await learnWork(drilled, application, message);
       const [first] = drilled.connections();
+      const devices = drilled.connections().filter((connection) => connection instanceof MqttGateway);
+      const subscriptions = devices.reduce((sum, { filters }) => sum + filters.size, 0);
       baseline = {
-        work: probed,
-        messages,
-        speaksMqtt: drilled.connections().some((connection) => connection instanceof MqttGateway),
+        ...learned,
+        mqtt: devices.length === 0 ? null : { subscriptions },
         node: first?.node ?? cluster.scenario.nodes[0]!.name,
         library: identifyLibrary(first?.clientProperties ?? {}),
       };
@@ -254,7 +234,7 @@ async function observeBaseline({
 async function drillOne(
   failover: Failover,
   options: DrillOptions,
-  { work, messages: understood, node, library }: DrillBaseline,
+  { work, messages: understood, doubt, node, library, mqtt }: DrillBaseline,
 ): Promise<FailoverResult> {
   const { name, title } = failover;
   const common = {
@@ -269,7 +249,11 @@ async function drillOne(
     rounds: [],
     nodes: [],
   };
-  if (failover.needsQueue === true && work.queues.length === 0)
+  const has = {
+    queue: work.queues.length > 0,
+    channel: work.queues.length > 0 || (mqtt === null && work.consumes > 0),
+  };
+  if (failover.needs !== undefined && !has[failover.needs])
     return { ...common, outcome: 'skipped', back_s: 0, reason: 'skipped: no shared queue' };
   const { scenario, application: make, onCluster, waitMs, signal } = options;
   let result: FailoverResult | undefined;
@@ -277,18 +261,20 @@ async function drillOne(
     const drilled = new DrilledCluster(cluster, signal);
     const application = make();
     const judged = { drilled, application, messages: understood, work };
+    await drilled.noteGivenBindings();
     if (failover.putsQueuesElsewhere === true)
       for (const queue of work.queues) await drilled.declare(queue, drilled.runningNode(node));
     try {
       await application.start(...addresses);
-      if ((await awaitWork(READY_MS, judged)) !== 'works')
+      const started = await awaitStart(READY_MS, judged);
+      if (started === null)
         throw new NotWorking(
           'stuck',
           `the application worked on its first start, but not when started again for failover "${name}"`,
           application.lastOutput(),
           'if it needs exclusive use of a port or database, pass --jobs 1 to run one instance at a time',
         );
-      const outcome = await failAndWait(failover, judged, waitMs, library.name);
+      const outcome = await failAndWait(failover, { ...judged, work: started }, waitMs, library.name);
       result = { ...common, ...outcome, nodes: drilled.nodes() };
     } finally {
       await application.stop();
@@ -298,6 +284,12 @@ async function drillOne(
     jobs.groups.reduce((sum, group) => sum + (matches(group) ? group.jobs : 0), 0);
   return {
     ...result!,
+    ...(doubt !== null &&
+      result!.outcome === 'recovered' && {
+        outcome: 'inconclusive',
+        back_s: null,
+        reason: `inconclusive: ${doubt}`,
+      }),
     twice: messages.duplicated,
     lost: Math.max(
       messages.confirmed_lost,

@@ -1,12 +1,12 @@
 /**
  * A live cluster with an application: the queues of the application, the messages of the drill, and the state of both.
  */
+import crypto from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BasicMessage } from '../../../core/public/amqp.ts';
-import type { ListedQueue } from '../../../core/public/broker.ts';
-import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
-import { getWorkloadClients } from '../../../core/public/scenario.ts';
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { BasicMessage, BasicPublish } from '../../../core/public/amqp.ts';
+import type { BindingRecord, ListedQueue, TrafficEvent } from '../../../core/public/broker.ts';
+import { toPlainName, toResourceName } from '../../../core/public/rabbitmq.ts';
 import {
   ClientContent,
   ClientWatch,
@@ -18,6 +18,7 @@ import {
   PluginClient,
 } from '../serve/index.ts';
 import type { FailoverResult } from './drill.ts';
+import { type Inlet, selectBindings } from './intake.ts';
 
 /** A message that the application understands. */
 export interface DrillMessage {
@@ -36,10 +37,15 @@ export interface DrillAddress {
   readonly routingKey: string;
 }
 
-/** An MQTT subscription, with an address that it matches. */
-export interface DrillSubscription {
-  readonly client: string;
-  readonly address: DrillAddress;
+/**
+ * Where a message of the application went: to an `exchange`, to one with a certain `key`, or into a `queue`. `reply`:
+ * it went to the exchange with a `reply_to` queue that the application consumes from.
+ */
+export interface DrillOutput {
+  readonly kind: 'exchange' | 'key' | 'queue' | 'reply';
+  /** The name of the exchange or the queue. */
+  readonly name: string;
+  readonly id: string;
 }
 
 export interface ConsumedQueueFacts extends QueueOfApplication {
@@ -54,14 +60,11 @@ const LOGIN = { user: 'guest', password: 'guest' };
 const ANSWER_MS = 3_000;
 /** The name under which clients get direct replies. No queue has it. */
 const REPLIES = 'amq.rabbitmq.reply-to';
-/** The topic level that the drill puts in the place of a wildcard. */
-const ANY_LEVEL = 'drill';
+/** Virtual time replaces this function. Its IDs would recur in each failover, and the application may remember them. */
+const { randomUUID } = crypto;
 
-function fillWildcards(bindingKey: string): string {
-  return bindingKey
-    .split('.')
-    .map((word) => (word === '*' || word === '#' ? ANY_LEVEL : word))
-    .join('.');
+function createOutput(kind: DrillOutput['kind'], name: string, key = ''): DrillOutput {
+  return { kind, name, id: JSON.stringify([kind, name, key]) };
 }
 
 export class DrilledCluster {
@@ -71,55 +74,87 @@ export class DrilledCluster {
   /** The number of messages of the drill that the application got, and that it put back into their queues. */
   taken = 0;
   requeued = 0;
-  /** For each message of the drill, the clients that have settled it: acknowledged, or rejected for good. */
-  private readonly settlers = new Map<number, Set<string>>();
+  /** The bindings of the cluster's file, which the application cannot be expected to restore. */
+  private givenBindings: readonly BindingRecord[] = [];
+  /** The messages of the drill by their numbers, with the answer of the application by the key of each queue. */
+  private readonly probes = new Map<
+    number,
+    { readonly address: DrillAddress; readonly answers: Map<string, 'acked' | 'rejected'> }
+  >();
   /** For each MQTT client, the value of `published` after its last publish. */
   private readonly lastMqttPublishes = new Map<string, number>();
-  /** The same for each exchange with a routing key. */
-  private readonly lastRoutePublishes = new Map<string, number>();
+  /** The same for each output, by its ID. */
+  private readonly lastOutputs = new Map<string, { readonly output: DrillOutput; readonly nth: number }>();
+  /** The outputs of each message of the application, which only count once an exchange has taken the message. */
+  private readonly written = new Map<
+    string,
+    { readonly outputs: readonly DrillOutput[]; readonly nth: number }
+  >();
   /** The last message of others in each queue, by the key of the queue. */
   private readonly lastMessages = new Map<string, BasicMessage>();
-  private lastSequence = 0;
-  private putting: Promise<number | null> = Promise.resolve(null);
+  /** The message of the drill that is being published. Its number is known once the node has it. */
+  private putting: { readonly address: DrillAddress; sequence: number | null } | null = null;
 
   constructor(
     readonly cluster: LiveCluster,
     private readonly signal?: AbortSignal,
   ) {
     this.clients = new ClientWatch(cluster);
-    const { broker, scenario } = cluster;
+    const { broker } = cluster;
     cluster.onDelivery = (queueKey, message) => {
       if (broker.getPublisher(message) !== DRILL) this.lastMessages.set(queueKey, message);
     };
-    cluster.onPublish = (connection, exchange, routingKey) => {
-      if (connection.name !== DRILL && this.connections().includes(connection))
-        this.lastRoutePublishes.set(JSON.stringify([exchange, routingKey]), this.published);
+    cluster.onPublish = (connection, message) => {
+      if (this.connections().includes(connection)) this.noteWritten(connection, message);
     };
-    const simulated = new Set(scenario.workloads.flatMap(getWorkloadClients).map(({ name }) => name));
-    broker.onTrafficEvent((event) => {
-      const { client, publisher, sequence } = event;
-      if (event.kind === 'published') return this.notePublish(client, sequence);
-      if (publisher !== DRILL || simulated.has(client)) return;
-      if (event.kind === 'delivered') {
-        this.taken += 1;
-        // With automatic acknowledgement, a message is settled when it is sent.
-        if (this.isAutomatic(event.queue)) this.noteSettled(client, sequence);
-      } else if (event.kind === 'requeued') this.requeued += 1;
-      else this.noteSettled(client, sequence);
-    });
+    broker.onTrafficEvent((event) =>
+      event.publisher === DRILL ? this.noteProbe(event) : this.noteOutput(event),
+    );
   }
 
-  private notePublish(client: string, sequence: number): void {
-    if (client === DRILL) this.lastSequence = sequence;
-    // Messages that an application publishes on a dead connection reach nobody.
-    const connection = this.connections().find(({ name }) => name === client);
-    if (client === DRILL || connection === undefined) return;
-    this.published += 1;
-    if (connection instanceof MqttGateway) this.lastMqttPublishes.set(client, this.published);
+  private noteWritten(
+    { name }: ClientGateway,
+    { exchange, routingKey, sequence, properties }: BasicPublish,
+  ): void {
+    const { content } = properties;
+    const replyTo = content instanceof ClientContent ? content.named()['reply_to'] : undefined;
+    const isAnswerable = replyTo !== undefined && this.consumed().some(({ queue }) => queue === replyTo);
+    const outputs = [
+      createOutput('exchange', exchange),
+      createOutput('key', exchange, routingKey),
+      ...(isAnswerable ? [createOutput('reply', exchange)] : []),
+    ];
+    this.written.set(`${sequence} ${name}`, { outputs, nth: this.published });
   }
 
-  private noteSettled(client: string, sequence: number): void {
-    getOrInsert(this.settlers, sequence, () => new Set()).add(client);
+  private noteOutput(event: TrafficEvent): void {
+    const { kind, publisher, sequence } = event;
+    if (kind === 'published') {
+      // Messages that an application publishes on a dead connection reach nobody.
+      const connection = this.connections().find(({ name }) => name === publisher);
+      if (connection !== undefined) this.published += 1;
+      if (connection instanceof MqttGateway) this.lastMqttPublishes.set(publisher, this.published);
+    }
+    const message = this.written.get(`${sequence} ${publisher}`);
+    if (message === undefined || (kind !== 'routed' && kind !== 'unroutable')) return;
+    const arrivals =
+      kind === 'routed' && !event.queue.includes(REPLIES) ? [createOutput('queue', event.queue)] : [];
+    for (const output of [...message.outputs, ...arrivals])
+      this.lastOutputs.set(output.id, { output, nth: message.nth });
+  }
+
+  private noteProbe(event: TrafficEvent): void {
+    const { kind, sequence } = event;
+    if (kind === 'published' && this.putting !== null) {
+      this.putting.sequence = sequence;
+      this.probes.set(sequence, { address: this.putting.address, answers: new Map() });
+    }
+    if (kind === 'delivered') this.taken += 1;
+    if (kind === 'requeued') this.requeued += 1;
+    const answers = this.probes.get(sequence)?.answers;
+    if (kind === 'acked' || kind === 'rejected') answers?.set(event.queue, kind);
+    // With automatic acknowledgement, a message is acknowledged when it is sent.
+    if (kind === 'delivered' && this.isAutomatic(event.queue)) answers?.set(event.queue, 'acked');
   }
 
   countMqttClients(): number {
@@ -131,9 +166,9 @@ export class DrilledCluster {
     return [...this.lastMqttPublishes.values()].filter((last) => last > publishedBefore).length;
   }
 
-  /** The routes to which the application has published since `published` had this value. */
-  listRoutes(publishedBefore: number): readonly string[] {
-    return [...this.lastRoutePublishes].flatMap(([route, last]) => (last > publishedBefore ? route : []));
+  /** The outputs of the application since `published` had this value. */
+  listOutputs(publishedBefore: number): readonly DrillOutput[] {
+    return [...this.lastOutputs.values()].flatMap(({ output, nth }) => (nth > publishedBefore ? output : []));
   }
 
   /** True if the application has connected at least once. */
@@ -190,27 +225,17 @@ export class DrilledCluster {
     );
   }
 
-  /** The MQTT subscriptions that the application has now. */
-  subscriptions(): readonly DrillSubscription[] {
-    return this.connections().flatMap((connection) => {
-      if (!(connection instanceof MqttGateway)) return [];
-      const { name: client, vhost, node, filters } = connection;
-      const { exchange } = this.cluster.broker.node(node).mqttSettings;
-      return [...filters].map((filter) => ({
-        client,
-        address: { vhost, exchange, routingKey: fillWildcards(filter) },
-      }));
-    });
-  }
-
   private isAutomatic(queueKey: string): boolean {
     return this.consumers().some((consumer) => consumer.noAck && consumer.queueKey === queueKey);
   }
 
-  /** The names of the queues that the application consumes from now, each once. */
-  consumed(): readonly string[] {
-    const names = this.consumers().map(({ queue, connection }) => `${connection.vhost} ${queue}`);
-    return [...new Set(names)].toSorted();
+  /** The queues that the application consumes from now, each once. `isSession`: the queue is an MQTT session's. */
+  consumed() {
+    const queues = this.consumers().map(({ queue, queueKey, noAck, connection }) => {
+      const isSession = connection instanceof MqttGateway;
+      return [queueKey, { vhost: connection.vhost, queue, queueKey, noAck, isSession }] as const;
+    });
+    return [...new Map(queues).values()];
   }
 
   /** The channels over which the application consumes. */
@@ -228,13 +253,14 @@ export class DrilledCluster {
 
   /** The queues that the application consumes from, with their properties. */
   async queues(): Promise<readonly ConsumedQueueFacts[]> {
-    const sessions = this.consumers().filter(({ connection }) => connection instanceof MqttGateway);
-    const consumed = new Set(this.consumed());
+    const consumed = this.consumed();
     const questions = new NodeQuestions(this.cluster, this.runningNode());
     const all = await questions.list('queues', await questions.vhosts());
-    return all
-      .filter(({ vhost, name }) => consumed.has(`${vhost} ${name}`))
-      .map(({ name, vhost, durable, autoDelete, exclusive, arguments: given, node }) => ({
+    return all.flatMap((listed) => {
+      const found = consumed.find(({ vhost, queue }) => vhost === listed.vhost && queue === listed.name);
+      const { name, vhost, durable, autoDelete, exclusive, arguments: given, node } = listed;
+      if (found === undefined) return [];
+      return {
         name,
         vhost,
         durable,
@@ -242,8 +268,32 @@ export class DrilledCluster {
         exclusive,
         arguments: given,
         node,
-        isSession: sessions.some(({ queue, connection }) => queue === name && connection.vhost === vhost),
-      }));
+        isSession: found.isSession,
+      };
+    });
+  }
+
+  /** Those of `queues` that others can reach by name. Auto-delete queues only count if there are no others. */
+  async listSharedQueues(): Promise<readonly QueueOfApplication[]> {
+    const named = (await this.queues()).filter(
+      ({ name, exclusive, isSession }) => !exclusive && !isSession && !name.startsWith('amq.'),
+    );
+    return named.every(({ autoDelete }) => autoDelete)
+      ? named
+      : named.filter(({ autoDelete }) => !autoDelete);
+  }
+
+  /** The bindings of these virtual hosts, without those of the default exchange. */
+  async listBindings(vhosts: readonly string[]): Promise<readonly BindingRecord[]> {
+    const bindings = await new NodeQuestions(this.cluster, this.runningNode()).list('bindings', vhosts);
+    return bindings.filter(({ source }) => toPlainName(source) !== '');
+  }
+
+  /** Notes the bindings for `declare`. It is called before the application starts. */
+  async noteGivenBindings(): Promise<void> {
+    this.givenBindings = await this.listBindings(
+      await new NodeQuestions(this.cluster, this.runningNode()).vhosts(),
+    );
   }
 
   /** A node that runs, if possible none of `without`. */
@@ -262,26 +312,27 @@ export class DrilledCluster {
     return alarms.length === 0;
   }
 
-  /** False if no application could work: no node runs, or one of these queues exists and is down. */
-  canServe(needed: readonly QueueOfApplication[]): boolean {
+  /** False if no application could work: no node runs, or a queue with one of these keys exists and is down. */
+  canServe(queueKeys: readonly string[]): boolean {
     const { nodes, queues } = this.cluster.broker.observe();
     return (
       Object.values(nodes).some(({ state }) => state === 'running') &&
-      needed.every(
-        ({ vhost, name }) => (queues[formatDisplayName(vhost, name)]?.state ?? 'running') === 'running',
-      )
+      queueKeys.every((key) => (queues[key]?.state ?? 'running') === 'running')
     );
   }
 
+  /** Declares a queue, with the bindings that the cluster's file gives it. */
   async declare({ name, vhost, ...queue }: QueueOfApplication, node: string): Promise<void> {
-    await PluginClient.use(this.cluster, { node, login: LOGIN, vhost }, (client) =>
-      client.call('queue.declare', {
-        queue: name,
-        durable: queue.durable,
-        autoDelete: queue.autoDelete,
-        arguments: queue.arguments,
-      }),
-    );
+    const { durable, autoDelete } = queue;
+    const bindings = selectBindings(this.givenBindings, 'queue', toResourceName(vhost, name));
+    await PluginClient.use(this.cluster, { node, login: LOGIN, vhost }, async (client) => {
+      await client.call('queue.declare', { queue: name, durable, autoDelete, arguments: queue.arguments });
+      // The node refuses a binding to an auto-delete exchange that has gone with the queue.
+      for (const { source, routingKey, arguments: given } of bindings)
+        await client
+          .call('queue.bind', { queue: name, exchange: toPlainName(source), routingKey, arguments: given })
+          .catch(() => {});
+    });
   }
 
   async delete({ name, vhost }: QueueOfApplication, node: string): Promise<void> {
@@ -290,36 +341,38 @@ export class DrilledCluster {
     );
   }
 
-  /** Publishes a message. Resolves with its number, or with null if no queue took it. */
-  put(address: DrillAddress, message: DrillMessage): Promise<number | null> {
-    // One message at a time: the number of the last published message is then the number of this one.
-    this.putting = this.putting.then(() => this.publish(address, message));
-    return this.putting;
-  }
-
-  private async publish(
-    { vhost, exchange, routingKey }: DrillAddress,
-    { properties, body }: DrillMessage,
-  ): Promise<number | null> {
-    const to = { node: this.runningNode(), login: LOGIN, vhost };
-    const sent = PluginClient.use(this.cluster, to, (client) =>
-      client.publish(exchange, routingKey, properties, body),
+  /** Publishes a message, one at a time. Resolves with its number, or with null if no queue took it. */
+  async put(address: DrillAddress, { properties, body }: DrillMessage): Promise<number | null> {
+    const { vhost, exchange, routingKey } = address;
+    const putting = { address, sequence: null };
+    this.putting = putting;
+    // An idempotent worker would skip a message whose ID it knows, and an RPC server only answers a request.
+    const id = randomUUID();
+    const unique = { message_id: id, correlation_id: id, reply_to: 'drill-replies', ...properties };
+    const sent = PluginClient.use(this.cluster, { node: this.runningNode(), login: LOGIN, vhost }, (client) =>
+      client.publish(exchange, routingKey, unique, body),
     );
     const isTaken = await Promise.race([sent.catch(() => false), sleep(ANSWER_MS).then(() => false)]);
-    return isTaken ? this.lastSequence : null;
+    return isTaken ? putting.sequence : null;
   }
 
-  /**
-   * A copy of the last message that the application got from this queue, if a real client had published the message.
-   */
-  copyFrom({ name, vhost }: Pick<QueueOfApplication, 'name' | 'vhost'>): DrillMessage | null {
-    const content = this.lastMessages.get(formatDisplayName(vhost, name))?.properties.content;
-    return content instanceof ClientContent ? { body: content.body, properties: content.named() } : null;
+  /** A copy of the last message that the application got from this queue, if a real client had published it. */
+  copyFrom(queueKey: string): DrillMessage | null {
+    const content = this.lastMessages.get(queueKey)?.properties.content;
+    if (!(content instanceof ClientContent)) return null;
+    const { message_id: _id, ...properties } = content.named();
+    return { body: content.body, properties };
   }
 
-  /** True if this client has settled the message. Without a client: if any has. */
-  isSettled(sequence: number, client: string | undefined): boolean {
-    const settlers = this.settlers.get(sequence);
-    return settlers !== undefined && (client === undefined || settlers.has(client));
+  /** How the application has settled the copy of a test message in a queue, if it has. */
+  findAnswer(sequence: number, queueKey: string): 'acked' | 'rejected' | undefined {
+    return this.probes.get(sequence)?.answers.get(queueKey);
+  }
+
+  /** True if the application has rejected a test message on this inlet. */
+  hasRejected({ address, queueKey }: Inlet): boolean {
+    return [...this.probes.values()].some(
+      (probe) => isDeepStrictEqual(probe.address, address) && probe.answers.get(queueKey) === 'rejected',
+    );
   }
 }

@@ -19,8 +19,8 @@ export interface FailoverContext {
 export interface Failover {
   readonly name: string;
   readonly title: string;
-  /** True if the failover concerns only applications that consume. */
-  readonly needsQueue?: true;
+  /** The failover only concerns applications that consume from a shared `queue`, or on an AMQP `channel`. */
+  readonly needs?: 'queue' | 'channel';
   /** True if the application's queues are on a different node from its connection. */
   readonly putsQueuesElsewhere?: true;
   /**
@@ -101,7 +101,7 @@ export const FAILOVERS: readonly (Failover & { readonly name: FailoverName })[] 
   {
     name: 'consumer-cancelled',
     title: 'queue deleted and redeclared',
-    needsQueue: true,
+    needs: 'queue',
     async run({ wait, drilled, node, queues }) {
       const other = drilled.runningNode(node);
       for (const queue of queues) await drilled.delete(queue, other);
@@ -112,7 +112,7 @@ export const FAILOVERS: readonly (Failover & { readonly name: FailoverName })[] 
   {
     name: 'queue-away',
     title: "queue's node stopped for maintenance",
-    needsQueue: true,
+    needs: 'queue',
     putsQueuesElsewhere: true,
     async run(scene) {
       const { wait } = scene;
@@ -126,7 +126,7 @@ export const FAILOVERS: readonly (Failover & { readonly name: FailoverName })[] 
   {
     name: 'queue-late',
     title: "two nodes restarted, queue's node last",
-    needsQueue: true,
+    needs: 'queue',
     putsQueuesElsewhere: true,
     async run(scene) {
       const { wait, drilled, node, queueNode } = scene;
@@ -143,7 +143,7 @@ export const FAILOVERS: readonly (Failover & { readonly name: FailoverName })[] 
   {
     name: 'channel-closed',
     title: 'acknowledgement timeout',
-    needsQueue: true,
+    needs: 'channel',
     async run({ wait, drilled }) {
       for (const { connection, channel } of drilled.consumingChannels())
         drilled.cluster.take({

@@ -68,7 +68,7 @@ function renderFailoverLanes(failovers: readonly FailoverResult[]): Html {
         ...(endS > healthyS
           ? [{ ...span(healthyS, endS), ...(recovered ? { ...failure, label: '' } : failure) }]
           : []),
-        ...(recovered && nth === rounds.length - 1
+        ...(outcome === 'recovered' && nth === rounds.length - 1
           ? [{ ...span(endS, endS), label: 'recovered', tone: 'good' } as const]
           : []),
       ];

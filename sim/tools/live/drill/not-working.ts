@@ -69,7 +69,7 @@ export function createIdleError(
   if (hasMetClients)
     return new NotWorking(
       'idle',
-      'the application connects, but neither consumes nor publishes',
+      'the application connects, but neither consumes from a queue that others can reach nor keeps publishing',
       lastOutput,
       'if it only publishes on request, pass --poke with a command that triggers a publish',
     );
@@ -104,6 +104,7 @@ export function createStuckError(
   const shown = text.length > BODY_CHARACTERS ? `${text.slice(0, BODY_CHARACTERS)}…` : text;
   const error = (what: string, hint: string): NotWorking =>
     new NotWorking('stuck', `the application ${what}: ${shown}`, application.lastOutput(), hint);
+  if (application.ends.length > 0 && taken > 0) return error('exits on the test message', UNDERSTOOD);
   if (requeued > 0) return error('keeps requeueing the test message', UNDERSTOOD);
   if (taken > 0)
     return error(

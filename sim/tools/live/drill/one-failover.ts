@@ -1,7 +1,8 @@
 /** Causes a failover, and waits for the application to recover. */
+import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import type { FailoverResult } from './drill.ts';
 import type { Failover } from './failovers.ts';
-import { awaitWork, type Judged, probe } from './judge.ts';
+import { awaitWork, confirmWork, type Judged, lookAtIntake, probe } from './judge.ts';
 import { findReason, findRemedy } from './reasons.ts';
 
 type AttemptResult = Pick<FailoverResult, 'outcome' | 'back_s' | 'reason' | 'remedy' | 'restarts' | 'rounds'>;
@@ -49,26 +50,27 @@ async function attemptOnce(
   const heartbeatS = Math.max(0, ...connections.map(({ heartbeatUs }) => heartbeatUs / 1_000_000));
   const ends = application.ends.length;
   // An application that needs time for a message has one in hand when the fault comes.
-  if (failover.needsIdleClient !== true) await probe(judged);
+  if (failover.needsIdleClient !== true) await probe(judged, (await lookAtIntake(judged)).inlets);
   const faultS = drilled.nowMs / 1_000;
   await failover.run({ drilled, wait: drilled.wait, node, queueNode, queues: work.queues });
   const limitMs = drilled.nowMs + HEALTHY_MS;
   while (!(await drilled.isHealthy().catch(() => false)) && drilled.nowMs < limitMs) await drilled.wait(100);
   const healthyMs = drilled.nowMs;
-  let state = await awaitWork(waitMs, judged);
+  let shortfall = await awaitWork(waitMs, judged);
   // A silent node is noticed after two heartbeats that are missing. The application may have asked for long ones.
   const noticeMs = 2_500 * heartbeatS;
   let waitedMs = waitMs;
   if (
-    state !== 'works' &&
+    shortfall !== null &&
     drilled.hasDeadConnection() &&
     heartbeatS <= MOST_HEARTBEAT_S &&
     noticeMs > waitMs
   ) {
-    state = await awaitWork(noticeMs, judged);
+    shortfall = await awaitWork(noticeMs, judged);
     waitedMs += noticeMs;
   }
-  const isBack = state === 'works';
+  const workedMs = drilled.nowMs;
+  shortfall ??= await confirmWork(waitMs, judged);
   const ended = application.ends.slice(ends);
   const restarts = application.isSupervised ? ended : [];
   const since = (ms: number): number => Math.round((ms - originMs) / 100) / 10;
@@ -76,17 +78,21 @@ async function attemptOnce(
     {
       fault_s: since(faultS * 1_000),
       healthy_s: since(healthyMs),
-      end_s: since(drilled.nowMs),
-      recovered: isBack,
+      end_s: since(shortfall === null ? workedMs : drilled.nowMs),
+      recovered: shortfall === null,
     },
   ];
-  if (isBack) {
-    const backS = Math.round((drilled.nowMs - healthyMs) / 100) / 10;
+  if (shortfall === null) {
+    const backS = Math.round((workedMs - healthyMs) / 100) / 10;
     return { outcome: 'recovered', back_s: backS, reason: null, remedy: null, restarts, rounds };
   }
   // A persistent session cannot be resumed while its queue is down. That of a clean session ends with its connection.
   const sessions = queues.filter(({ isSession, exclusive }) => isSession && !exclusive);
-  if (!drilled.canServe([...work.queues, ...sessions])) {
+  const needed = [
+    ...[...work.queues, ...sessions].map(({ vhost, name }) => formatDisplayName(vhost, name)),
+    ...work.outputs.named.flatMap(({ kind, name }) => (kind === 'queue' ? name : [])),
+  ];
+  if (!drilled.canServe(needed)) {
     const reason = 'inconclusive: the cluster did not recover';
     return { outcome: 'inconclusive', back_s: null, reason, remedy: null, restarts, rounds };
   }
@@ -95,15 +101,14 @@ async function attemptOnce(
     events: drilled.clients.events.filter(({ time_s: timeS }) => timeS >= faultS),
     connections: now.length,
     lacksMqttClient: drilled.countMqttClients() < work.mqttClients,
-    isSubscribed:
-      drilled.consumed().length >= work.consumes && drilled.subscriptions().length >= work.subscriptions,
+    isSubscribed: drilled.consumed().length >= work.consumes,
     hasDeadConnection: drilled.hasDeadConnection(),
     heartbeatS,
     waitedS: Math.round(waitedMs / 1_000),
     lastEnd: ended.at(-1),
     isSupervised: application.isSupervised,
     consumes: work.consumes > 0,
-    takesMessages: state === 'no_output',
+    shortfall,
   });
   return {
     outcome: 'not_recovered',

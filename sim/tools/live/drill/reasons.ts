@@ -1,5 +1,6 @@
 /** Explains why an application did not recover: the broker's last event, and how the application failed to react. */
 import { type ClientEvent, CLOSED_BY_APPLICATION } from '../serve/index.ts';
+import type { Shortfall } from './judge.ts';
 
 export type FailureKind =
   | 'ended'
@@ -8,6 +9,7 @@ export type FailureKind =
   | 'cancelled'
   | 'channel-closed'
   | 'not-subscribed'
+  | 'not-restored'
   | 'stuck'
   | 'does-not-publish';
 
@@ -37,8 +39,7 @@ export interface FinalState {
   /** True if the application is started again when it ends. */
   readonly isSupervised: boolean;
   readonly consumes: boolean;
-  /** True if it settles the messages of the drill. */
-  readonly takesMessages: boolean;
+  readonly shortfall: Shortfall;
 }
 
 export function findReason(state: FinalState): FailoverReason {
@@ -62,12 +63,7 @@ export function findReason(state: FinalState): FailoverReason {
   }
   if (connections > 0 && state.lacksMqttClient)
     return { because: 'not-connected', sentence: 'reconnected only some of its clients' };
-  if (consumes && state.takesMessages)
-    return { because: 'does-not-publish', sentence: 'consumes again, but no longer publishes its output' };
-  if (connections > 0 && isSubscribed)
-    return consumes
-      ? { because: 'stuck', sentence: 'resubscribed, but does not acknowledge messages' }
-      : { because: 'does-not-publish', sentence: 'reconnected, but does not publish' };
+  if (connections > 0 && isSubscribed) return explainShortfall(state.shortfall, consumes);
   if (connections === 0 && events.at(-1)?.event === 'connection_refused')
     return {
       because: 'not-connected',
@@ -94,6 +90,30 @@ export function findReason(state: FinalState): FailoverReason {
             sentence: `did not reconnect after losing the connection${formatError(first)}`,
           };
   }
+}
+
+/** The reason for an application that is connected, and has as many consumers as before. */
+function explainShortfall({ setup, intake, outputs }: Shortfall, consumes: boolean): FailoverReason {
+  if (setup !== undefined)
+    return { because: 'not-restored', sentence: `resubscribed, but did not restore ${setup}` };
+  if (intake === 'rejects')
+    return { because: 'stuck', sentence: 'resubscribed, but rejects messages that it acknowledged before' };
+  if (intake === 'silent')
+    return { because: 'stuck', sentence: 'resubscribed, but does not acknowledge messages' };
+  const [first] = outputs;
+  if (first !== undefined && outputs.every(({ kind }) => kind === 'queue' || kind === 'reply')) {
+    const fault =
+      first.kind === 'queue'
+        ? `no longer reach queue "${first.name}"`
+        : 'name a reply queue that it has lost';
+    return { because: 'not-restored', sentence: `publishes again, but its messages ${fault}` };
+  }
+  return {
+    because: 'does-not-publish',
+    sentence: consumes
+      ? 'consumes again, but no longer publishes its output'
+      : 'reconnected, but no longer publishes its output',
+  };
 }
 
 const ANSWERS: readonly ClientEvent['event'][] = ['connection_opened', 'consumer_started'];

@@ -82,18 +82,16 @@ test.each([{}, { delayMs: 2_000 }, { reportsStatus: true }])(
   },
 );
 
-test('a worker that ignores a repeated message is not blamed for it', async () => {
-  const { verdict, caveats } = await drillRelay({ reopens: 'at once', isIdempotent: true });
-  expect([verdict, caveats[0]]).toEqual(['recovered', expect.stringContaining('Publishing was not checked')]);
+test.each([
+  [{ isIdempotent: true }, 'unknown'],
+  [{ isIdempotent: true, reportsStatus: true }, 'unknown'],
+  [{ variesKey: true, reportsStatus: true }, 'not_recovered'],
+])('a worker with %j does not pass without its output', async (options, verdict) => {
+  expect((await drillRelay({ ...options, reopens: 'never' })).verdict).toBe(verdict);
 });
 
-test.each([
-  [{ isIdempotent: true }, true],
-  [{ variesKey: true }, true],
-  [{}, false],
-])('a worker with a status and %j gets a caveat about its output: %s', async (options, isUnchecked) => {
-  const { caveats } = await drillRelay({ ...options, reportsStatus: true, reopens: 'never' });
-  expect(caveats.some((each) => each.startsWith('Publishing was only partly checked'))).toBe(isUnchecked);
+test('a worker with a new routing key for each message recovers', async () => {
+  expect((await drillRelay({ variesKey: true, reopens: 'at once' })).verdict).toBe('recovered');
 });
 
 test('an uncaught error ends the application of a drill, and not the test', async () => {
@@ -124,7 +122,7 @@ test('a drill reports its progress, and the course of each failover', async () =
     [false],
   ]);
   const [round] = failovers[1]!.rounds;
-  expect(round!.end_s - round!.healthy_s).toBeCloseTo(30, 0);
+  expect(round!.end_s - round!.healthy_s).toBeCloseTo(30.5, 0);
 });
 
 test('a signal cancels a drill in the middle of a failover', async () => {

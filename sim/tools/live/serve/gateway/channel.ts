@@ -168,20 +168,19 @@ export class GatewayChannel {
       complaint ?? undefined,
     );
     const { exchange, routingKey, mandatory } = method;
-    this.connection.reportPublish(exchange, routingKey);
     const properties = { ...broker, content };
-    this.connection.toBroker(
-      new BasicPublish(
-        this.number,
-        exchange,
-        routingKey,
-        mandatory,
-        recorder.publisher,
-        message.sequence,
-        properties,
-        bodyBytes,
-      ),
+    const publish = new BasicPublish(
+      this.number,
+      exchange,
+      routingKey,
+      mandatory,
+      recorder.publisher,
+      message.sequence,
+      properties,
+      bodyBytes,
     );
+    this.connection.reportPublish(publish);
+    this.connection.toBroker(publish);
   }
 
   /** Handles methods on a channel that the server has closed. Only `close-ok` and `close` of the client count. */

@@ -1,5 +1,5 @@
 /** What the connections of real clients have in common, whatever their protocol. */
-import type { BasicMessage } from '../../../../core/public/amqp.ts';
+import type { BasicMessage, BasicPublish } from '../../../../core/public/amqp.ts';
 import type {
   BrokerCluster,
   ClientRecorder,
@@ -26,9 +26,7 @@ export interface GatewayHost extends NegotiationHost {
   /** Called with each message that a client gets, and the key of its queue. */
   readonly onDelivery: ((queueKey: string, message: BasicMessage) => void) | undefined;
   /** Called with each message that a client publishes over AMQP 0-9-1. */
-  readonly onPublish?:
-    | ((connection: ClientGateway, exchange: string, routingKey: string) => void)
-    | undefined;
+  readonly onPublish?: ((connection: ClientGateway, message: BasicPublish) => void) | undefined;
   /** Asks for a call of the connection's `flush` after this turn of the engine. */
   hasOutput(connection: ClientGateway): void;
   /** Forgets a connection that is over. Its last output is still flushed. */
@@ -148,8 +146,8 @@ export abstract class ClientGateway {
     return this.target.getQueueKey(this.vhost, queue);
   }
 
-  reportPublish(exchange: string, routingKey: string): void {
-    this.cluster.onPublish?.(this, exchange, routingKey);
+  reportPublish(message: BasicPublish): void {
+    this.cluster.onPublish?.(this, message);
   }
 
   delivers(queueKey: string, message: BasicMessage): void {
