@@ -19,6 +19,7 @@ export {
 // Any real release
 export { findApplyToRelease } from '../../model/catalog/versions/cli-commands.ts';
 export { FIRST_SERIES_TO_LOG } from '../../model/catalog/versions/log-lines.ts';
+export { lacksPage, listDetectedFeatures } from '../../model/catalog/versions/probe-effects.ts';
 export { ADVISED_SERIES, describeRelease } from '../../model/catalog/versions/releases.ts';
 
 // Feature flags and metadata stores

@@ -3,7 +3,7 @@
  * and `run` executes it by the same rows. They follow the modules of `rabbitmq_cli` and `rabbit_mgmt_dispatcher`.
  */
 import { CLI_COMMANDS, type CliTool } from './cli-commands.ts';
-import { isFromRelease } from './in-kubernetes.ts';
+import { hasClusterSizePage, isFromRelease } from './in-kubernetes.ts';
 import { findLacking } from './old-releases/additions.ts';
 
 /** `alarm` means an alarm on any node. `partition` means one that the probed node itself has noticed. */
@@ -153,4 +153,26 @@ export function findPageEffect(path: string, release: string): ProbeEffect & { r
   return row === undefined
     ? MISSING
     : { ...resolveRow({ since: HEALTH_CHECKS_SINCE, ...row }, release), argument };
+}
+
+/** Pages of the HTTP API that no probe asks, and that not every release has. */
+const NEWER_PAGES: Readonly<Record<string, string>> = {
+  '/api/queues/detailed': '3.13',
+  '/api/deprecated-features/used': '3.13',
+};
+
+/** True if the HTTP API of a patch release answers 404 for a path that other releases serve. */
+export function lacksPage(path: string, release: string): boolean {
+  const since = NEWER_PAGES[path];
+  if (since !== undefined) return isFromRelease(release, since) === false;
+  const { isMissing = false, countsMembers = false } = findPageEffect(path, release);
+  return isMissing || (countsMembers && hasClusterSizePage(release) === false);
+}
+
+/** The deprecated features whose use a release can detect: those with an `is_feature_used` callback. */
+export function listDetectedFeatures(
+  release: string,
+): readonly ('classic_queue_mirroring' | 'transient_nonexcl_queues')[] {
+  if (isFromRelease(release, '4.0') === false) return ['classic_queue_mirroring'];
+  return isFromRelease(release, '4.0.4') === false ? [] : ['transient_nonexcl_queues'];
 }

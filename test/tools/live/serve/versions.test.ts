@@ -67,3 +67,36 @@ test('a fault of type upgrade changes the version of a running cluster', async (
   await isUpgraded;
   expect(await versionForClient(urls[0]!)).toBe('4.2.9');
 });
+
+test.each([
+  ['3.12', [404, 404, 404, 200], undefined],
+  ['3.13', [200, 200, 404, 200], ['classic_queue_mirroring']],
+  ['4.1', [200, 200, 404, 404], ['transient_nonexcl_queues']],
+  ['4.2', [200, 200, 200, 404], ['transient_nonexcl_queues']],
+])('the HTTP API of RabbitMQ %s has the routes of that release', async (version, statuses, deprecated) => {
+  const mirrors =
+    version < '4' ? 'policies: [{ name: ha, pattern: none, definition: { ha-mode: all } }]' : '';
+  const queues = 'queues: [{ name: drafts, durable: false }, { name: letters }]';
+  const { cluster } = await serve(
+    '',
+    SPEED,
+    `name: one\nrabbitmq: "${version}"\nnodes: [rabbit1]\n${queues}\n${mirrors}`,
+  );
+  const api = (await openManagement(cluster, '127.0.0.1', 0))!;
+  onTestFinished(() => {
+    api.close();
+  });
+  const headers = { Authorization: `Basic ${btoa('guest:guest')}` };
+  const ask = (path: string) => fetch(`http://127.0.0.1:${api.ports[0]!.port}/api/${path}`, { headers });
+  const listNames = async (path: string) =>
+    ((await (await ask(path)).json()) as { name: string }[]).map(({ name }) => name);
+  const paths = [
+    'queues/detailed',
+    'deprecated-features/used',
+    'health/checks/reached-target-cluster-size',
+    'health/checks/node-is-mirror-sync-critical',
+  ];
+  expect(await Promise.all(paths.map(async (path) => (await ask(path)).status))).toEqual(statuses);
+  expect(await listNames('queues?sort_reverse=true')).toEqual(['letters', 'drafts']);
+  expect(deprecated && (await listNames('deprecated-features/used'))).toEqual(deprecated);
+});

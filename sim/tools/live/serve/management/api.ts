@@ -1,4 +1,5 @@
 /** RabbitMQ's HTTP API of one node: finds the route of a request, and checks the user's tags. */
+import { lacksPage } from '../../../../core/public/versions.ts';
 import type { LiveCluster } from '../live-cluster.ts';
 import { accessRoutes } from './access-routes.ts';
 import { type HttpResponse, badRequest, notAllowed, notAuthorised, notFound, Refused } from './answers.ts';
@@ -49,7 +50,8 @@ export async function answerRequest(
       const words = matchPath(route[1].split('/'), path);
       return words === null ? [] : [{ route, words }];
     });
-    if (matching.length === 0) return notFound;
+    if (matching.length === 0 || lacksPage(`/api/${path.join('/')}`, cluster.broker.node(node).release))
+      return notFound;
     const found = matching.find(
       ({ route: [method] }) => method === request.method || (request.method === 'HEAD' && method === 'GET'),
     );

@@ -1,6 +1,6 @@
 /** The cluster: its nodes, connections, channels, feature flags and definitions. */
 import { findTicktimeUs } from '../../../../core/public/scenario.ts';
-import { getVersion, parseMinorVersion } from '../../../../core/public/versions.ts';
+import { getVersion, listDetectedFeatures, parseMinorVersion } from '../../../../core/public/versions.ts';
 import { badRequest, noContent, notFound, ok } from './answers.ts';
 import { toPermissionRow, toTopicPermissionRow, toUserRow } from './access-routes.ts';
 import { buildChannelRows, listShownConnections } from './client-rows.ts';
@@ -200,6 +200,32 @@ const getFeatureFlags: RouteHandler = async ({ questions, query }) =>
     query,
   );
 
+const getUsedDeprecatedFeatures: RouteHandler = async ({ cluster, node, questions, query }) => {
+  const vhosts = await questions.vhosts();
+  const queues = await questions.list('queues', vhosts);
+  const policies = [
+    ...(await questions.list('policies', vhosts)),
+    ...(await questions.list('operatorPolicies', vhosts)),
+  ];
+  const { release } = cluster.broker.node(node);
+  const uses = {
+    classic_queue_mirroring: policies.some(({ definition }) => 'ha-mode' in definition),
+    transient_nonexcl_queues: queues.some(({ durable, exclusive }) => !durable && !exclusive),
+  };
+  const rows = listDetectedFeatures(release)
+    .filter((name) => uses[name])
+    .map((name) => {
+      const isDenied =
+        getVersion(parseMinorVersion(release)).defaults.deniedFeatures?.includes(name) === true;
+      return {
+        name,
+        deprecation_phase: isDenied ? 'denied_by_default' : 'permitted_by_default',
+        provided_by: 'rabbit',
+      };
+    });
+  return respondWithList(rows, query);
+};
+
 export const clusterRoutes: readonly HttpRoute[] = [
   ['GET', 'overview', 'management', getOverview],
   ['GET', 'cluster-name', 'management', ({ cluster }) => ok({ name: cluster.clusterName })],
@@ -212,5 +238,6 @@ export const clusterRoutes: readonly HttpRoute[] = [
   ['GET', 'vhosts/:vhost/channels', 'management', getChannels],
   ['GET', 'definitions/:vhost?', 'administrator', getDefinitions],
   ['POST', 'definitions/:vhost?', 'administrator', importDefinitions],
+  ['GET', 'deprecated-features/used', 'management', getUsedDeprecatedFeatures],
   ['GET', 'feature-flags', 'management', getFeatureFlags],
 ];

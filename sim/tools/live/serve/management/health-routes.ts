@@ -1,7 +1,6 @@
 /** Health checks, for load balancers and monitoring. */
 import { usesMqtt } from '../../../../core/public/scenario.ts';
 import { type HttpResponse, badRequest, notFound, ok } from './answers.ts';
-import type { Asked } from './request.ts';
 import type { RouteHandler, HttpRoute } from './routes.ts';
 
 function healthy(details: object = {}): HttpResponse {
@@ -46,12 +45,17 @@ const checkQuorumCritical: RouteHandler = async ({ questions }) => {
   });
 };
 
-/** True if the node has the checks of RabbitMQ 4. */
-function hasNewChecks({ cluster, node }: Asked): boolean {
-  return cluster.broker.node(node).version.toolWords === 4;
-}
-
-const checkIfSupported: RouteHandler = (asked) => (hasNewChecks(asked) ? checkResponsive(asked) : notFound);
+/** RabbitMQ counts the members of the cluster, whether they run or not (KB-44). */
+const checkClusterSize: RouteHandler = async ({ cluster, questions }) => {
+  const target = cluster.scenario.statefulSet?.template.targetClusterSizeHint ?? 1;
+  const { discNodes, ramNodes, runningNodes } = await questions.status();
+  if (discNodes.length + ramNodes.length >= target) return healthy();
+  const online = runningNodes.length;
+  return unhealthy(`target cluster size not reached: ${online} of ${target} nodes are online`, {
+    online,
+    target,
+  });
+};
 
 const PROTOCOLS: ReadonlyMap<string, readonly string[]> = new Map([
   ['amqp', ['amqp', 'amqp091', 'amqp0.9.1', 'amqp0-9-1', 'amqp/ssl', 'amqps']],
@@ -62,7 +66,8 @@ const MQTT_LISTENER = ['mqtt', ['mqtt', 'mqtt3.1', 'mqtt3.1.1', 'mqtt/ssl', 'mqt
 
 const checkProtocolListener: RouteHandler = (asked) => {
   const protocol = asked.word('protocol');
-  const wanted = hasNewChecks(asked) ? protocol.split(',') : [protocol];
+  const wanted =
+    asked.cluster.broker.node(asked.node).version.toolWords === 4 ? protocol.split(',') : [protocol];
   const listeners = new Map([...PROTOCOLS, ...(usesMqtt(asked.cluster.scenario) ? [MQTT_LISTENER] : [])]);
   const known = [...listeners.values()].flat();
   const missing = wanted.filter((each) => !known.includes(each.trim().toLowerCase()));
@@ -93,9 +98,10 @@ export const healthRoutes: readonly HttpRoute[] = [
   ['GET', 'health/checks/certificate-expiration/:within/:unit', 'management', checkResponsive],
   ['GET', 'health/checks/protocol-listener/:protocol', 'management', checkProtocolListener],
   ['GET', 'health/checks/port-listener/:port', 'management', checkPortListener],
-  ['GET', 'health/checks/ready-to-serve-clients', 'management', checkIfSupported],
-  ['GET', 'health/checks/is-in-service', 'management', checkIfSupported],
-  ['GET', 'health/checks/below-node-connection-limit', 'management', checkIfSupported],
-  ['GET', 'health/checks/metadata-store/initialized', 'management', checkIfSupported],
-  ['GET', 'health/checks/metadata-store/initialized/with-data', 'management', checkIfSupported],
+  ['GET', 'health/checks/reached-target-cluster-size', 'management', checkClusterSize],
+  ['GET', 'health/checks/ready-to-serve-clients', 'management', checkResponsive],
+  ['GET', 'health/checks/is-in-service', 'management', checkResponsive],
+  ['GET', 'health/checks/below-node-connection-limit', 'management', checkResponsive],
+  ['GET', 'health/checks/metadata-store/initialized', 'management', checkResponsive],
+  ['GET', 'health/checks/metadata-store/initialized/with-data', 'management', checkResponsive],
 ];

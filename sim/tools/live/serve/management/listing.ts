@@ -70,9 +70,11 @@ function sortRows(rows: readonly ApiObject[], query: URLSearchParams): readonly 
   const byName = rows.toSorted(
     (a, b) => compareValues(a['vhost'], b['vhost']) || compareValues(a['name'], b['name']),
   );
-  if (column === null) return byName;
-  const path = column.split('.');
-  const sorted = byName.toSorted((a, b) => compareValues(readValue(a, path), readValue(b, path)));
+  const path = column?.split('.') ?? [];
+  const sorted =
+    column === null
+      ? byName
+      : byName.toSorted((a, b) => compareValues(readValue(a, path), readValue(b, path)));
   return query.get('sort_reverse') === 'true' ? sorted.toReversed() : sorted;
 }
 

@@ -300,6 +300,7 @@ const getExchangeBindings =
   };
 
 export const topologyRoutes: readonly HttpRoute[] = [
+  ['GET', 'queues/detailed', 'management', getQueues],
   ['GET', 'queues/:vhost?/:queue?', 'management', getQueues],
   ['PUT', 'queues/:vhost/:queue', 'management', declareQueue],
   ['DELETE', 'queues/:vhost/:queue', 'management', deleteQueue],
