@@ -4,10 +4,10 @@ groups:
   - name: rabbitmq-silent-harms
     rules:
       - alert: RabbitMQNodeDoesNotAnswer
-        expr: up{job="rabbitmq"} == 0
+        expr: up{job="rabbitmq"} == 0 or absent(up{job="rabbitmq"})
         for: 1m
         annotations:
-          summary: '{{ $labels.instance }} is not responding: it is down, booting, or paused in a minority.'
+          summary: '{{ or $labels.instance "RabbitMQ" }} is not responding: it is down, booting, or paused in a minority.'
 
       - alert: RabbitMQPeersOutOfReach # RabbitMQ 3.12 and later
         expr: rabbitmq_unreachable_cluster_peers_count > 0

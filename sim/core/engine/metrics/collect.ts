@@ -11,6 +11,8 @@ export interface Scrape {
   readonly node: string;
   /** Null: the node did not answer, so `up` is 0. */
   readonly samples: readonly Sample[] | null;
+  /** True: the node's pod is gone, so Kubernetes discovery finds no target, and there is no `up` at all. */
+  readonly isGone?: boolean;
   /** The same samples apart, in the order of the requests. Empty: the node did not answer. */
   readonly answers: readonly (readonly Sample[])[];
 }
@@ -46,7 +48,12 @@ export function* collectInSteps(experiment: OpenExperiment, collection: Collecti
     if (experiment.nowUs < nextUs) return;
     for (const target of targets) {
       if (target.dueUs > nextUs) continue;
-      collection.onScrape({ timeUs: nextUs, ...scrapeAll(target.node, collection.requests) });
+      const isGone = experiment.lacksPod(target.node.name);
+      collection.onScrape({
+        timeUs: nextUs,
+        isGone,
+        ...scrapeAll(target.node, isGone ? [] : collection.requests),
+      });
       target.dueUs += intervalUs;
     }
   }

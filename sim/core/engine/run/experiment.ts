@@ -31,7 +31,7 @@ import { HandlerError } from './handler-module.ts';
 import { LinkFaults } from './link-faults.ts';
 import { createClusterLookup } from './link-settings.ts';
 import { observe, observeClients } from './observe.ts';
-import { startKubernetes } from './pods.ts';
+import { listPods, startKubernetes } from './pods.ts';
 import { RehearsalOperator } from './rehearsal/operator.ts';
 import type { RehearsalOutcome } from '../../scenario/rehearsal.ts';
 import { AlarmLog } from './resources/alarm-log.ts';
@@ -317,6 +317,15 @@ export class OpenExperiment {
   /** True while a rolling update of pods is under way. */
   get isUpdatingPods(): boolean {
     return this.kubernetes?.isUpdating === true;
+  }
+
+  /** True for a node of the StatefulSet whose pod does not exist or is not scheduled, and so has no address. */
+  lacksPod(node: string): boolean {
+    return (
+      this.kubernetes !== null &&
+      listPods(this.scenario).includes(node) &&
+      this.kubernetes.findWorkerNode(node) === null
+    );
   }
 
   /** Time at which the experiment ends, unless a later step moves the end. */

@@ -20,15 +20,18 @@ export interface PodParts {
   readonly markRule: (rule: Rule) => void;
 }
 
+/** The nodes of a scenario with a StatefulSet that are pods: those of its first cluster. */
+export function listPods({ nodes }: Scenario): readonly string[] {
+  return listClusters(nodes)[0]!.nodes.map(({ name }) => name);
+}
+
 export function startKubernetes(scenario: Scenario, parts: PodParts): Kubernetes | null {
-  const { statefulSet, nodes } = scenario;
+  const { statefulSet } = scenario;
   if (statefulSet === undefined) return null;
   const { simulation, internet, world, timings, markRule } = parts;
-  // The first cluster is that of the pods.
-  const [pods] = listClusters(nodes).map((cluster) => cluster.nodes.map(({ name }) => name));
   const release = findPodRelease(scenario);
   const containers = new Map(
-    pods!.map((name) => [
+    listPods(scenario).map((name) => [
       name,
       new PodContainer(simulation, internet, world.nodes.get(name)!, timings, markRule, release),
     ]),

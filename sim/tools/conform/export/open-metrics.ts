@@ -40,7 +40,8 @@ export function* writeOpenMetrics(
   yield* run.scrape({
     requests: [{ endpoint: 'aggregated' }, { endpoint: 'detailed' }],
     intervalUs,
-    onScrape: ({ timeUs, node, answers }) => {
+    onScrape: ({ timeUs, node, answers, isGone }) => {
+      if (isGone === true) return;
       const samples = JOBS.flatMap((job, index) => {
         const answer = answers[index];
         const up: Sample = { name: 'up', type: 'gauge', labels: {}, value: answer === undefined ? 0 : 1 };

@@ -150,7 +150,7 @@ const NAMED_MAX = 3;
 type AlertsVerdict = 'detected' | 'no_impact' | 'not_tested' | 'undetected' | 'inconclusive' | 'not_checked';
 type AlertsHeadline = ReturnType<typeof buildHeadline>;
 
-const PASSING: ReadonlySet<AlertsVerdict> = new Set(['detected', 'no_impact', 'not_tested']);
+const PASSING: ReadonlySet<AlertsVerdict> = new Set(['detected', 'no_impact']);
 
 function buildHeadline(kind: AlertsVerdict, gravity: Answer['gravity'], sentence: string, why = '') {
   return { ...nameVerdict(kind), gravity, sentence, why };

@@ -1,6 +1,4 @@
 /** Evaluates rules with promtool on the samples of one run. An error is never mistaken for a silent alert. */
-import { ScenarioError } from '../../../core/public/parsing.ts';
-import { toPrintable } from '../../../core/public/wording.ts';
 import { listCadences } from './cadence.ts';
 import {
   parseAlertSeries,
@@ -13,19 +11,18 @@ import {
 import { createDependencyLookup } from './recording-rules.ts';
 import type { PrometheusRule, RuleGroup } from './rule-file.ts';
 import type { Evaluation } from './tried-rules.ts';
-import type { PromtoolOutput, Promtool } from './promtool.ts';
+import { describeFailure, type Promtool, type PromtoolOutput } from './promtool.ts';
 
 const TEST_FILE = 'run.test.yml';
 const RULE_ERROR = /^\s*rule: (.*), time: \S+, err: (.*)$/gm;
 const QUESTION_ERROR = /^\s*expr: .*, time: \S+, err: (.*)$/m;
-const REFUSAL = /group "(\d+) (?:[^"\\]|\\.)*", rule (\d+), "(?:[^"\\]|\\.)*": (.*)/;
 
 /**
  * promtool stops at a rule that fails, while a Prometheus server goes on with the others. So the test is repeated
- * without such rules. Throws ScenarioError if Prometheus refuses to load a rule.
+ * without such rules.
  */
 export async function evaluate(
-  promtool: Pick<Promtool, 'test'>,
+  promtool: Pick<Promtool, 'run'>,
   groups: readonly RuleGroup[],
   samples: RunSamples,
 ): Promise<Evaluation> {
@@ -34,7 +31,7 @@ export async function evaluate(
   let aliases = new Map<PrometheusRule, string>();
   let isSplit = false;
   for (;;) {
-    const ended = await promtool.test(TEST_FILE, {
+    const ended = await promtool.run(['test', 'rules', TEST_FILE], {
       [RULES_FILE]: formatRules(groups, { without: failed, aliases, isSplit }),
       [TEST_FILE]: formatTest(groups, samples, isSplit),
     });
@@ -51,7 +48,7 @@ export async function evaluate(
     if (errors.size === 0)
       return hasStates(ended)
         ? parseEvaluation(text, samples.count, rules, failed)
-        : interpretFailure(ended, groups);
+        : toFailedEvaluation(describeFailure(ended));
     const suspects = rules.filter((rule) => !failed.has(rule) && errors.has(rule.name));
     if (suspects.length === 0) return toFailedEvaluation(`promtool failed: ${[...errors.values()][0]}`);
     if (aliases.size === 0 && suspects.length > new Set(suspects.map(({ name }) => name)).size) {
@@ -99,23 +96,4 @@ function parseEvaluation(
       return cadence ? { ...each, cadence } : each;
     });
   return { series, failed, error: null };
-}
-
-/** Throws ScenarioError, with the place in the user's file, if the output refuses a rule. */
-function interpretFailure(ended: PromtoolOutput | null, groups: readonly RuleGroup[]): Evaluation {
-  if (ended === null) return toFailedEvaluation('promtool could not be started');
-  if (ended.code === null) return toFailedEvaluation('promtool was killed');
-  const [, group, nth, reason = ''] = REFUSAL.exec(ended.text) ?? [];
-  const rule = groups[Number(group) - 1]?.rules[Number(nth) - 1];
-  if (rule !== undefined)
-    throw new ScenarioError([
-      {
-        kind: 'invalid',
-        ...rule.place,
-        message: `Prometheus rejects "${rule.name}": ${toPrintable(reason)}`,
-      },
-    ]);
-  const lines = ended.text.split('\n').map((line) => line.trim());
-  const message = lines.find((line) => line !== '' && !/^(?:Unit Testing:|FAILED:$)/.test(line));
-  return toFailedEvaluation(`promtool failed: ${message ?? `exit code ${ended.code}`}`);
 }

@@ -8,3 +8,4 @@ export { readRuleGroups, type RuleGroup } from './rule-file.ts';
 export { planTrial } from './trial.ts';
 export { tryAll } from './try-all.ts';
 export type { EvaluatedRun } from './tried-rules.ts';
+export { createLookBack } from './windows.ts';

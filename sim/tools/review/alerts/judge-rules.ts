@@ -3,18 +3,19 @@
  * judge.
  */
 import type { Labels } from '../../../core/public/measurements.ts';
+import { formatSeconds } from '../../../core/public/wording.ts';
 import { isOfKbudde, isWrittenForKbudde } from './metric-names.ts';
 import { type MetricLookup, type Missing, MetricNeeds } from './needs.ts';
 import { listSelectors } from './promql.ts';
 import { createDependencyLookup } from './recording-rules.ts';
 import type { PrometheusRule } from './rule-file.ts';
-import { findLongOffset, findShortWindow } from './short-windows.ts';
 import { type SeenNames, findUnmetLabel, findUnmetName } from './targets.ts';
+import { createLookBack, findShortWindow } from './windows.ts';
 
 /**
  * Why an alert has no verdict. `version`: this version lacks the metric. `metric`: it is not modelled. `exporter`: it
  * comes from kbudde's exporter. `assumed`: its values are made up. `absent`: no run produced it. `label`: no series
- * matches a selector. `window`: a range is too short, or an offset too long.
+ * matches a selector. `window`: a range is too short, or the rule looks too far back.
  */
 export type AlertGap = 'version' | 'metric' | 'exporter' | 'assumed' | 'absent' | 'label' | 'window';
 
@@ -45,6 +46,8 @@ export interface AlertContext {
   readonly isEndpointGiven: boolean;
   /** The metrics whose values the scenarios leave open, as far as that matters to an alert. */
   readonly assumedFor: (alert: number) => readonly string[];
+  /** The seconds of samples before the first fault of each run. */
+  readonly historyS: number;
   /** The numbers of the alerts that fired. */
   readonly fired: ReadonlySet<number>;
 }
@@ -63,6 +66,7 @@ export function judgeRules(
     name === 'up' && isUpOfExporter ? { name, why: 'unknown', replacedBy: null } : known(name);
   const needs = new MetricNeeds(rules, lookup);
   const behind = createDependencyLookup(rules);
+  const lookBack = createLookBack(rules);
   const findings = rules
     .filter(({ kind }) => kind === 'alert')
     .flatMap((rule, alert): readonly Unjudged[] => {
@@ -72,6 +76,7 @@ export function judgeRules(
       const finding =
         metric === undefined
           ? (findSelectorGap(behind(rule), around.fired.has(alert), around) ??
+            findHistoryGap(lookBack(rule), around) ??
             findPartialGap(behind(rule), lookup, around, around.assumedFor(alert)))
           : toMetricGap(metric, false);
       return finding === null ? [] : [{ alert, name: rule.name, ...finding }];
@@ -98,10 +103,17 @@ function findSelectorGap(
     const isProven = hasFired && !/\babsent/.test(rule.expr);
     const label = findUnmetLabel(rule, labels) ?? (isProven ? null : findUnmetName(rule, seen));
     if (label !== null) return { gap: 'label', missing: label, replacedBy: null, isPartial: false };
-    const window = hasFired ? null : (findShortWindow(rule.expr) ?? findLongOffset(rule.expr));
+    const window = hasFired ? null : findShortWindow(rule.expr);
     if (window !== null) return { gap: 'window', missing: window, replacedBy: null, isPartial: false };
   }
   return null;
+}
+
+/** Over a shorter history than it reads, a rule can fire too early as well as too late. */
+function findHistoryGap(neededS: number, { historyS }: AlertContext): RuleGap | null {
+  if (neededS <= historyS) return null;
+  const missing = `${formatSeconds(neededS)} of samples before the first fault, and gets ${formatSeconds(historyS)}`;
+  return { gap: 'window', missing, replacedBy: null, isPartial: false };
 }
 
 /** A metric that could make an alert fire on a real cluster, although the alert has a result without it. */

@@ -32,6 +32,15 @@ export interface PromtoolOutput {
   readonly code: number | null;
 }
 
+/** Says why a call has no result. */
+export function describeFailure(ended: PromtoolOutput | null): string {
+  if (ended === null) return 'promtool could not be started';
+  if (ended.code === null) return 'promtool was killed';
+  const lines = ended.text.split('\n').map((line) => line.trim());
+  const message = lines.find((line) => line !== '' && !/^(?:Unit Testing:|Checking |FAILED:$)/.test(line));
+  return `promtool failed: ${message ?? `exit code ${ended.code}`}`;
+}
+
 interface Started {
   /** Null if the program cannot be started. */
   readonly ended: Promise<PromtoolOutput | null>;
@@ -69,7 +78,7 @@ function writeTemporary(file: string, text: string): void {
   }
 }
 
-/** Runs tests with promtool until `close`. The signal stops the running tests, which then throw its reason. */
+/** Runs promtool until `close`. The signal stops the running calls, which then throw its reason. */
 export class Promtool {
   private readonly folder = mkdtempSync(path.join(tmpdir(), 'watership-alerts-'));
   private readonly running = new Set<Started>();
@@ -89,14 +98,17 @@ export class Promtool {
     if (this.stopped !== null) throw this.stopped.reason;
   }
 
-  /** Runs the file `test` among `files`, which are texts by their names. Null: promtool could not be started. */
-  async test(test: string, files: Readonly<Record<string, string>>): Promise<PromtoolOutput | null> {
+  /** Runs promtool in a folder with `files`, which are texts by their names. Null: it could not be started. */
+  async run(
+    words: readonly string[],
+    files: Readonly<Record<string, string>>,
+  ): Promise<PromtoolOutput | null> {
     this.throwIfStopped();
     const folder = mkdtempSync(path.join(this.folder, 'run-'));
     for (const [name, text] of Object.entries(files)) writeTemporary(path.join(folder, name), text);
     // promtool leaves its storage behind when it is killed, so that goes into this folder, too.
     const environment = { ...this.environment, TMPDIR: folder, TMP: folder };
-    const started = start(this.program, ['test', 'rules', test], folder, environment);
+    const started = start(this.program, words, folder, environment);
     this.running.add(started);
     const ended = await started.ended;
     this.running.delete(started);

@@ -31,6 +31,8 @@ export interface PrometheusRule {
   /** The labels of the rule, and those of its group. */
   readonly labels: Readonly<Record<string, string>>;
   readonly group: GroupSettings;
+  /** The rule as Prometheus would read it, with its annotations. */
+  readonly written: object;
   readonly place: Place;
 }
 
@@ -46,6 +48,15 @@ interface GroupSettings {
 export interface RuleGroup {
   readonly name: string;
   readonly rules: readonly PrometheusRule[];
+  /** Where and how the group is written. Absent: it is generated. */
+  readonly source?: GroupSource;
+}
+
+interface GroupSource {
+  /** Groups with the same value are loaded together. */
+  readonly file: object;
+  readonly place: Place;
+  readonly settings: object;
 }
 
 const RULES_MAX = 5_000;
@@ -76,6 +87,8 @@ const groupKeys = [
 /** Exports of Grafana, and the API of Prometheus. */
 const groupKeysOfOthers = ['orgId', 'folder', 'file', 'evaluationTime', 'lastEvaluation'];
 const ruleKeys = ['alert', 'record', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations'];
+/** The settings of a group that every promtool knows. The others are applied without it. */
+const checkedGroupKeys = ['interval', 'limit'];
 const ruleKeysOfOthers = ['debug', 'update_entries_limit'];
 
 /** The groups of a file, in order. Throws ScenarioError. */
@@ -110,9 +123,14 @@ class RuleReader {
       for (const found of searchRules(contents)) {
         if (seen.has(found.node)) continue;
         seen.add(found.node);
-        if (found.kind === 'groups') for (const item of found.node.items) this.group(item);
+        if (found.kind === 'groups') for (const item of found.node.items) this.group(item, found.node);
         else if (found.kind === 'rules')
-          this.addGroup({ name: 'rules', interval: null, queryOffset: null, limit: 0 }, {}, found.node);
+          this.addGroup(
+            { name: 'rules', interval: null, queryOffset: null, limit: 0 },
+            {},
+            found.node,
+            this.standAlone(found.node),
+          );
         else if (!this.isEmbedded) this.embeddedFile(found.node);
       }
   }
@@ -138,11 +156,15 @@ class RuleReader {
     this.rules = inner.rules;
     const outer = (place: Place): Place => locateInFile(this.origin, node, place);
     for (const problem of inner.problems) this.problems.push({ ...problem, ...outer(problem) });
-    for (const { name, rules } of inner.groups)
-      this.groups.push({ name, rules: rules.map((rule) => ({ ...rule, place: outer(rule.place) })) });
+    for (const { name, rules, source } of inner.groups)
+      this.groups.push({
+        name,
+        source: { ...source!, place: outer(source!.place) },
+        rules: rules.map((rule) => ({ ...rule, place: outer(rule.place) })),
+      });
   }
 
-  private group(node: unknown): void {
+  private group(node: unknown, file: object): void {
     if (!isMap(node)) {
       this.reportAt(node, 'a group must be a map with "name" and "rules"');
       return;
@@ -161,7 +183,15 @@ class RuleReader {
       queryOffset: this.groupDuration(offset),
       limit: this.limit(fields.get('limit')),
     };
-    this.addGroup(settings, readLabels(fields.get('labels')), rules);
+    const source = groupKeysOfOthers.some((key) => fields.has(key))
+      ? this.standAlone(node)
+      : { file, place: this.locate(node), settings: { name, ...pickKeys(node, checkedGroupKeys) } };
+    this.addGroup(settings, readLabels(fields.get('labels')), rules, source);
+  }
+
+  /** The source of a group that Prometheus does not load as it is written, such as one of Grafana. */
+  private standAlone(node: object): GroupSource {
+    return { file: node, place: this.locate(node), settings: { name: 'rules' } };
   }
 
   /** The APIs of Prometheus and Grafana give these durations as seconds. */
@@ -178,7 +208,12 @@ class RuleReader {
     return 0;
   }
 
-  private addGroup(group: GroupSettings, labels: PrometheusRule['labels'], rules: unknown): void {
+  private addGroup(
+    group: GroupSettings,
+    labels: PrometheusRule['labels'],
+    rules: unknown,
+    source: GroupSource,
+  ): void {
     const read = (isSeq(rules) ? rules.items : [])
       .flatMap((item) => this.rule(item) ?? [])
       .map((rule) => ({ ...rule, group, labels: { ...labels, ...rule.labels } }));
@@ -191,7 +226,7 @@ class RuleReader {
           message: `too many rules: at most ${formatNumber(RULES_MAX)} are supported`,
         },
       ]);
-    this.groups.push({ name: group.name, rules: read });
+    this.groups.push({ name: group.name, rules: read, source });
   }
 
   private rule(node: unknown): OwnFields | null {
@@ -218,6 +253,7 @@ class RuleReader {
       for: this.duration(fields.get('for')),
       keepFiringFor: this.duration(fields.get('keep_firing_for')),
       labels: readLabels(fields.get('labels')),
+      written: pickKeys(node, ruleKeys),
       place: this.locate(node),
     };
   }
@@ -238,6 +274,7 @@ class RuleReader {
         for: plain.for ?? null,
         keepFiringFor: plain.keep_firing_for ?? null,
         labels: Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, String(value)])),
+        written: { ...plain, labels: {} },
         place: this.locate(node),
       };
     } catch (error) {
@@ -329,6 +366,10 @@ function readFields(node: unknown): ReadonlyMap<string, unknown> {
   return new Map(isMap(node) ? node.items.map(({ key, value }) => [readScalar(key) ?? '', value]) : []);
 }
 
+function pickKeys(node: YAMLMap, keys: readonly string[]): object {
+  return Object.fromEntries(Object.entries(node.toJSON() as object).filter(([key]) => keys.includes(key)));
+}
+
 function readLabels(node: unknown): PrometheusRule['labels'] {
   return Object.fromEntries([...readFields(node)].map(([label, value]) => [label, readScalar(value) ?? '']));
 }
@@ -360,7 +401,7 @@ const OF_HELM =
 const OF_JINJA = /\{%-?\s*\w+/;
 const UNQUOTED = /^\s*(?:- )?[\w.-]+:\s+\{\{.*\}\}/m;
 
-function findTemplateHint(text: string): string | undefined {
+export function findTemplateHint(text: string): string | undefined {
   if (OF_HELM.test(text)) return 'this is a Helm template; render it first with helm template CHART';
   if (OF_JINJA.test(text)) return 'this is a Jinja template; render it first';
   return UNQUOTED.test(text) ? 'a YAML value that starts with {{ must be quoted' : undefined;

@@ -21,9 +21,10 @@ export class SeriesBook {
     private readonly stepUs: number,
   ) {}
 
-  add({ timeUs, node, samples }: Scrape): void {
+  add({ timeUs, node, samples, isGone }: Scrape): void {
     const at = Math.round(timeUs / this.stepUs);
     this.count = Math.max(this.count, at + 1);
+    if (isGone === true) return;
     const added = Object.entries(this.labels).map(
       ([label, of]) => [label, of.replaceAll(NODE_NAME, node)] as const,
     );

@@ -55,6 +55,8 @@ const OWN = new Set([
 ]);
 /** Labels of single queues. Sums of a node do not have them. */
 const OF_QUEUES = new Set(['queue', 'vhost']);
+/** The metrics that have those labels in `/metrics/per-object`. */
+const BY_QUEUE = /^rabbitmq_(?:queue|channel|consumer|exchange|raft|stream)_/;
 /** Labels whose values a deployment chooses, so that those of a scenario may differ. */
 const NAMING = [
   'queue',
@@ -229,7 +231,7 @@ export function planRequests(
 function needsPerQueueMetrics({ expression }: PrometheusRule): boolean {
   const sums = listSelectors(expression)
     .filter(isOfNodes)
-    .filter(({ name }) => /^rabbitmq_(?!detailed_|cluster_)/.test(name ?? ''));
+    .filter(({ name }) => BY_QUEUE.test(name ?? ''));
   return (
     sums.some(({ matchers }) => matchers.some(({ label }) => OF_QUEUES.has(label))) ||
     (sums.length > 0 && listGroupings(expression).some((label) => OF_QUEUES.has(label)))

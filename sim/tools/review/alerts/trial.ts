@@ -15,6 +15,7 @@ import { type AlertsAnswer, buildAlertsAnswer } from './answer.ts';
 import { listIntervalCaveats } from './cadence.ts';
 import { stripVhost } from './detection.ts';
 import { judgeRules, type AlertContext } from './judge-rules.ts';
+import { STEADY_US } from './long-run.ts';
 import { isWrittenForKbudde, createLookup, findNewestVersion } from './metric-names.ts';
 import { listAssumedMetrics, listSizeCaveats } from './node-sizes.ts';
 import type { Watch } from './observed-run.ts';
@@ -92,6 +93,7 @@ export function buildTrialAnswer(plan: TrialPlan, runs: readonly EvaluatedRun[])
         seen: collectSeenNames(runs),
         isEndpointGiven: options.endpoint !== null,
         assumedFor,
+        historyS: options.areBundled ? STEADY_S : measureHistoryS(runs),
         fired: new Set(fired.map(({ alert }) => alert)),
       }),
     );
@@ -118,6 +120,13 @@ export function buildTrialAnswer(plan: TrialPlan, runs: readonly EvaluatedRun[])
       ...(job === JOB ? [] : [`Replace job="${JOB}" in these rules with job="${job}".`]),
     ],
   });
+}
+
+const STEADY_S = STEADY_US / 1_000_000;
+
+/** The time before the earliest change of any run. `prolongRun` leaves at least half of the steady time. */
+function measureHistoryS(runs: readonly EvaluatedRun[]): number {
+  return Math.max(STEADY_S / 2, Math.min(...runs.map(({ stepS }) => stepS ?? STEADY_S)));
 }
 
 /** An alert about queues may be always on only because it was given the sums of each node. */

@@ -7,6 +7,7 @@ import {
   type Session,
 } from '../../../core/public/experiments.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
+import { checkRules } from './check-rules.ts';
 import { findFaultsWithImpact, listSearchedClusters } from './chosen-faults.ts';
 import { evaluate, toFailedEvaluation } from './evaluate.ts';
 import { observeInSteps, type Watch } from './observed-run.ts';
@@ -44,18 +45,18 @@ const scrapeProbe = defineProbe<Watch, ScrapedRun>(
 
 /** promtool evaluates finished runs while the others are simulated. If it is null, the tests are only written. */
 export async function* tryAll(
-  { options: { scenarios, areBundled }, groups, watch }: TrialPlan,
+  { options: { own, scenarios, areBundled }, groups, watch }: TrialPlan,
   promtool: Promtool | null,
   tests: TestSink | null,
   session: Session,
 ): AsyncFeature<readonly EvaluatedRun[]> {
+  const failure = promtool && (await checkRules(promtool, own));
   const pending: Promise<EvaluatedRun>[] = [];
-  const failures: unknown[] = [];
   const evaluateInTurn = async (name: string, { samples, ...facts }: ScrapedRun): Promise<EvaluatedRun> => {
     await pending.at(-session.parallelism);
     const evaluation =
-      promtool === null
-        ? toFailedEvaluation('promtool is missing')
+      promtool === null || failure !== null
+        ? toFailedEvaluation(failure ?? 'promtool is missing')
         : await evaluate(promtool, groups, samples);
     return { name, ...facts, ...evaluation };
   };
@@ -65,18 +66,15 @@ export async function* tryAll(
     session.announce({ status: 'testing the rules' });
     const cases = incidents.map((scenario) => ({ scenario, input: watch }));
     return measureAll(scrapeProbe, cases, (run, nth) => {
-      // A rule that Prometheus refuses is reported without waiting for the other runs.
-      if (failures.length > 0) throw failures[0];
       keep[nth]?.(formatTest(groups, run.samples));
       const tried = evaluateInTurn(names[nth]!, run);
-      tried.catch((error: unknown) => failures.push(error));
+      // The rejection is reported once all runs are awaited.
+      tried.catch(() => {});
       pending.push(tried);
     });
   };
   const runs = yield* scrapeAll(scenarios);
   const baselines = listSearchedClusters({ scenarios, areBundled }, runs);
-  // The search for faults takes long, so the rules are proven to load first.
-  if (baselines.length > 0) await pending[0];
   const found: Scenario[] = [];
   for (const baseline of baselines) found.push(...(yield* findFaultsWithImpact(baseline, session)));
   yield* scrapeAll(found);

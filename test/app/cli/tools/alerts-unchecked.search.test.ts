@@ -143,13 +143,20 @@ test.skipIf(!hasPromtool).each([
   expect((await judged(groupWith([rule], settings))).answer.kind).toBe(verdict);
 });
 
-test.skipIf(process.platform === 'win32')('a promtool that crashes is no silence', async () => {
-  const crashing = fileWith('promtool.sh', '#!/bin/sh\necho "promtool: out of memory"\nexit 2\n');
-  chmodSync(crashing, 0o755);
-  const { answer, code } = await judged(groupWith([NODE_DOWN]), '--promtool', crashing);
-  expect(answer).toMatchObject({ kind: 'not_checked', caveats: [expect.stringContaining('out of memory')] });
-  expect(code).toBe(2);
-});
+test.skipIf(process.platform === 'win32' || !hasPromtool).each(['check', 'test'])(
+  'a promtool that crashes in `%s` is no silence',
+  async (command) => {
+    const script = `#!/bin/sh\n[ "$1" = ${command} ] || exec promtool "$@"\necho "promtool: out of memory"\nexit 2\n`;
+    const crashing = fileWith(`promtool-${command}.sh`, script);
+    chmodSync(crashing, 0o755);
+    const { answer, code } = await judged(groupWith([NODE_DOWN]), '--promtool', crashing);
+    expect(answer).toMatchObject({
+      kind: 'not_checked',
+      caveats: [expect.stringContaining('out of memory')],
+    });
+    expect(code).toBe(2);
+  },
+);
 
 test('without promtool and without --out, the first lines say so and the exit code is 2', async () => {
   const here = process.cwd();
@@ -222,7 +229,7 @@ test.skipIf(!hasPromtool)('an outage that is too short to test a rule is reporte
   );
   const { code, out } = await perform(['alerts', plain, short, '--json']);
   const { answer } = JSON.parse(out);
-  expect(code).toBe(0);
+  expect(code).toBe(1);
   expect(answer).toMatchObject({ kind: 'not_tested', assumed: ['the shop'] });
   expect(answer.sentence).toContain('too short to test a rule');
 });

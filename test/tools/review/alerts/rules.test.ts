@@ -276,4 +276,7 @@ test('rules that select by queue read the metrics of each queue', () => {
   expect(endpointFor('sum(rabbitmq_queue_messages) > 1')).toBe('aggregated');
   expect(endpointFor('sum by (queue) (rabbitmq_queue_messages) > 1')).toBe('per-object');
   expect(endpointFor('rabbitmq_detailed_queue_messages{queue="a"} > 1')).toBe('aggregated');
+  const joined =
+    'sum by (queue) (rabbitmq_detailed_queue_consumers * on (instance) group_left rabbitmq_build_info)';
+  expect(endpointFor(joined)).toBe('aggregated');
 });

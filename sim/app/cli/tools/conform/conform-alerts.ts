@@ -25,6 +25,7 @@ import {
   findDifferingMetrics,
   type SeriesByKey,
 } from '../../../../tools/review/alerts/same-alerts.ts';
+import { checkRules } from '../../../../tools/review/alerts/check-rules.ts';
 import { formatAllSeries, type SeriesBook, parseValues } from '../../../../tools/review/alerts/series.ts';
 import { planRequests, chooseTargetLabels } from '../../../../tools/review/alerts/targets.ts';
 import type { Evaluation } from '../../../../tools/review/alerts/tried-rules.ts';
@@ -102,6 +103,8 @@ export class AlertsOfBoth {
     const release = this.terminal.onInterrupt((signal) => controller.abort(new Interrupted(signal)));
     const promtool = new Promtool(this.program, this.terminal.environment, controller.signal);
     try {
+      const failure = await checkRules(promtool, this.groups);
+      if (failure !== null) throw new UsageError(`the alerts were not compared: ${failure}`);
       const alerts = this.rules.filter(({ kind }) => kind === 'alert');
       const real = listRecordedSeries(recorded);
       const simulated = this.simulated.map((book) => book.values(this.count));

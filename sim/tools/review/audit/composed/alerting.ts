@@ -11,6 +11,7 @@ import {
   findPromtool,
   listFirings,
   planTrial,
+  createLookBack,
   prolongRun,
   Promtool,
   type PromtoolEnvironment,
@@ -122,14 +123,17 @@ async function* evaluateBatch(
     seed: null,
     triesThresholds: false,
   });
-  const names = own.flatMap(({ rules }) =>
-    rules.filter(({ kind }) => kind === 'alert').map(({ name }) => name),
-  );
+  const rules = own.flatMap((group) => group.rules);
+  const lookBack = createLookBack(rules);
+  // An alert that reads more history than a run has may fire only for that reason.
+  const names = rules
+    .filter(({ kind }) => kind === 'alert')
+    .map((rule) => (lookBack(rule) * 1_000_000 > STEADY_US ? [] : rule.name));
   const runs = yield* tryAll(plan, promtool, null, session);
   const error = runs.find((run) => run.error !== null)?.error;
   if (typeof error === 'string') throw new Error(error);
   batch.forEach(({ audit, finding, cut }, nth) => {
-    const alerts = [...new Set(listFiredDuring(cut, runs[nth]!).map((alert) => names[alert]!))];
+    const alerts = [...new Set(listFiredDuring(cut, runs[nth]!).flatMap((alert) => names[alert]!))];
     audit.replace(finding, {
       ...finding,
       proof: { ...finding.proof!, alerting: { noticed: alerts.length > 0, alerts } },
