@@ -43,6 +43,7 @@ export {
   isReceiver,
   isSubscriber,
   listOwnObjects,
+  listPossibleHeaders,
 } from '../scenario/workload-roles.ts';
 export { isMqtt } from '../../model/world/records/protocols.ts';
 export { PROTOCOL_PORTS, type ProtocolName } from '../../model/world/records/protocols.ts';

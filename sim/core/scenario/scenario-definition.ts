@@ -880,6 +880,8 @@ interface DefinedWorkloadsServicePublish {
   readonly own_connection?: boolean;
   /** the message size (default: 100B) */
   readonly body?: string;
+  /** headers to set on top of those of the incoming message, or a list of header maps to use in rotation */
+  readonly headers?: { readonly [key: string]: DefinedValue } | ReadonlyArray<{ readonly [key: string]: DefinedValue }>;
   /** publishes the outgoing message and acknowledges the incoming one in a single transaction (default: false) */
   readonly transaction?: boolean;
 }

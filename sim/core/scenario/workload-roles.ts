@@ -7,7 +7,7 @@ import type {
   ClientTopology,
   QueueDeclaration,
 } from '../../model/world/clients/workload-options.ts';
-import type { Duration } from './model-parts.ts';
+import type { Duration, FieldTable } from './model-parts.ts';
 import type { ConsumeSpec, PublishSpec, RpcSpec, ServiceSpec, Workload } from './workload-model.ts';
 
 /** Where a workload publishes, as far as the scenario shows. */
@@ -119,6 +119,27 @@ export function isSubscriber(workload: Workload): workload is Extract<Workload, 
 /** True for a subscriber that publishes a message for each one that it has handled. */
 export function isForwarder(workload: Workload): workload is Extract<Workload, ServiceSpec> {
   return isSubscriber(workload) && describeRole(workload).publishes !== null;
+}
+
+/** The headers that a workload sets itself, in turn. Those of a service override the headers of its input. */
+export function listOwnHeaders(workload: Workload): readonly FieldTable[] {
+  if (isPublisher(workload)) return workload.headers;
+  return isForwarder(workload) ? (workload.publish.headers ?? []) : [];
+}
+
+/** The headers that its messages may have. A service's input may come from any publisher or other service. */
+export function listPossibleHeaders(workload: Workload, all: readonly Workload[]): readonly FieldTable[] {
+  const addOwn = (inputs: readonly FieldTable[], each: Workload): readonly FieldTable[] =>
+    listOwnHeaders(each).flatMap((own) => inputs.map((input) => ({ ...input, ...own })));
+  const listSent = (inputs: readonly FieldTable[], each: Workload): readonly FieldTable[] =>
+    listOwnHeaders(each).length === 0 ? inputs : addOwn(inputs, each);
+  if (isPublisher(workload)) return listSent([{}], workload);
+  const published = all.filter(isPublisher).flatMap((each) => listSent([{}], each));
+  const originals = published.length === 0 ? [{}] : published;
+  const forwarded = all
+    .filter((each) => isForwarder(each) && each.name !== workload.name)
+    .flatMap((each) => addOwn(originals, each));
+  return listSent([...originals, ...forwarded], workload);
 }
 
 export function passesIdsOn(workload: Workload): boolean {

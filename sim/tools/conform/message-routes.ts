@@ -6,8 +6,8 @@ import {
   describeRole,
   type FieldTable,
   getWorkloadClients,
-  isPublisher,
   listClusters,
+  listPossibleHeaders,
   type Scenario,
   ScenarioQueueSettings,
   type Workload,
@@ -64,18 +64,14 @@ export class MessageRoutes {
     const { vhost = DEFAULT_VHOST } = spec;
     if (publishes === null) return originates ? [this.follow(vhost, '', requestQueue, {})] : [];
     const { exchange, routingKeys: keys } = publishes;
+    const headers = listPossibleHeaders(spec, this.scenario.workloads);
     if (originates) {
-      const headers = listHeaders(spec);
       return Array.from({ length: keys.length * headers.length }, (_, turn) =>
         this.follow(vhost, exchange, keys[turn % keys.length]!, headers[turn % headers.length]!),
       );
     }
-    // A service copies the headers of its input, which may be those of any publisher.
-    const possible = this.scenario.workloads.filter(isPublisher).flatMap(listHeaders);
     return keys.map((key) => {
-      const routes = (possible.length > 0 ? possible : [{}]).map((headers) =>
-        this.follow(vhost, exchange, key, headers),
-      );
+      const routes = headers.map((table) => this.follow(vhost, exchange, key, table));
       const certain = routes.reduce((common, route) => common.filter((queue) => route.includes(queue)));
       for (const queue of routes.flat()) if (!certain.includes(queue)) this.indirectTargets.add(queue);
       return certain;
@@ -106,10 +102,6 @@ export class MessageRoutes {
     const { queues } = this.graph.follow({ exchange: toResourceName(vhost, exchange), key, headers });
     return queues.map((queue) => toQueueKey('', queue));
   }
-}
-
-function listHeaders(spec: Workload): readonly FieldTable[] {
-  return isPublisher(spec) && spec.headers.length > 0 ? spec.headers : [{}];
 }
 
 function hasFixedRoutes({ nodes, topology, chaos }: Scenario): boolean {

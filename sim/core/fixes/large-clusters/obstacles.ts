@@ -8,6 +8,7 @@ import {
 import { listRoles } from '../../scenario/chaos/action-nodes.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import type { ChaosRow, FieldTable, Scenario } from '../../scenario/model.ts';
+import { listOwnHeaders } from '../../scenario/workload-roles.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 
 /** Completes "Queues are not grouped, because …"; null if they can be. */
@@ -63,9 +64,7 @@ const obstacles: readonly (readonly [reason: string, applies: (scenario: Scenari
     'topic permissions or CC headers affect routing',
     ({ topology: { topicPermissions = [] }, workloads }) =>
       topicPermissions.length > 0 ||
-      workloads.some(
-        (each) => 'headers' in each && each.headers.some((table) => 'CC' in table || 'BCC' in table),
-      ),
+      workloads.flatMap(listOwnHeaders).some((table) => 'CC' in table || 'BCC' in table),
   ],
   ['a step of the scenario may treat them differently', ({ chaos }) => !chaos.every(treatsAllAlike)],
   ['the scenario has a matrix', ({ matrix }) => Object.keys(matrix).length > 0],

@@ -3,7 +3,7 @@
  * how the message is settled and what it publishes. The consumer does the rest: concurrency, retries, confirms and
  * shutdown. Plain consumers, services, RPC servers and handler modules are all handlers.
  */
-import type { BasicMessage, BasicProperties } from '../rabbitmq/broker/amqp/basic-message.ts';
+import type { BasicMessage, BasicProperties, FieldTable } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { QueueDeclaration } from './workload-options.ts';
 
 export type Handler = (attempt: Attempt, context: HandlingContext) => Handling;
@@ -48,6 +48,8 @@ export interface Publication {
   /** Used in turn, by the number of the client's message. Never empty. */
   readonly routingKeys: readonly string[];
   readonly properties: BasicProperties;
+  /** Set on top of the headers in `properties`, and used in turn like `routingKeys`. */
+  readonly addedHeaders?: readonly FieldTable[] | undefined;
   readonly mandatory: boolean;
   readonly bodyBytes: number;
   /** Declares the queue that has the routing key as its name, and waits for the answer before publishing. */

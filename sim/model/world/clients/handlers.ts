@@ -7,9 +7,9 @@ export function createPlainHandler(drawDurationUs: () => number): Handler {
 }
 
 /**
- * A service in a chain. It publishes one message for each that it has handled, with the same headers, the same trace
- * and a new span. If an acknowledgement is lost, it publishes another message of the same trace, unless it has
- * `dedupe`.
+ * A service in a chain. It publishes one message for each that it has handled, with the input's headers and its own,
+ * the same trace and a new span. If an acknowledgement is lost, it publishes another message of the same trace, unless
+ * it has `dedupe`.
  */
 export function createServiceHandler(drawDurationUs: () => number, target: ServicePublish): Handler {
   const { exchange, routingKeys, persistent, mandatory, bodyBytes, queueDeclaration } = target;
@@ -20,6 +20,7 @@ export function createServiceHandler(drawDurationUs: () => number, target: Servi
       exchange,
       routingKeys,
       properties: { persistent, ...(headers !== undefined && { headers }) },
+      addedHeaders: target.headers,
       mandatory,
       bodyBytes,
       queueDeclaration,

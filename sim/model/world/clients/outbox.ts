@@ -243,7 +243,7 @@ export class Outbox {
     this.route.send({
       type: 'queue.declare',
       channel: this.channel.number,
-      queue: pickRoutingKey(publication, sequence),
+      queue: pickInTurn(publication.routingKeys, sequence),
       passive: false,
       ...publication.queueDeclaration!,
     });
@@ -282,7 +282,7 @@ export class Outbox {
     }
     recordPublished(journal, nameId, sequence, this.route.nodeId(), attempt);
     const { exchange, mandatory, bodyBytes } = publication;
-    const routingKey = pickRoutingKey(publication, sequence);
+    const routingKey = pickInTurn(publication.routingKeys, sequence);
     const own = completeProperties(publication, cause, nameId, sequence);
     const keepsId = publication.role === 'copy' ? cause.properties.keptId !== undefined : sender.keepsId;
     const properties = keepsId ? { ...own, keptId: passIdOn(cause) } : own;
@@ -349,19 +349,20 @@ function formatKey({ cause, publications }: Parcel, place: number): string {
   return `${formatId(cause)}/${place}/${publications[place]!.role}`;
 }
 
-function pickRoutingKey({ routingKeys }: Publication, sequence: number): string {
-  return routingKeys[(sequence - 1) % routingKeys.length]!;
+function pickInTurn<Item>(items: readonly Item[], sequence: number): Item {
+  return items[(sequence - 1) % items.length]!;
 }
 
 function completeProperties(
-  { role, properties }: Publication,
+  { role, properties, addedHeaders }: Publication,
   cause: BasicMessage,
   publisher: number,
   sequence: number,
 ): BasicProperties {
   if (role === 'copy')
     return { ...properties, headers: { ...properties.headers, [ORIGIN]: formatId(findOrigin(cause)) } };
-  const headers = removeJobHeaders(properties.headers);
+  const inherited = removeJobHeaders(properties.headers);
+  const headers = addedHeaders ? { ...inherited, ...pickInTurn(addedHeaders, sequence) } : inherited;
   if (role === 'traced_output')
     return { ...properties, headers: continueTrace(headers, publisher, sequence) };
   return headers === undefined ? properties : { ...properties, headers };

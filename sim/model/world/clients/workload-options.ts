@@ -273,4 +273,6 @@ export interface ServicePublish extends Pick<
   readonly transaction?: boolean;
   /** True if applications see the ID of its input on each output. */
   readonly keepsId?: true;
+  /** Set on top of the headers of the input, and used in turn. Absent: none. */
+  readonly headers?: readonly FieldTable[];
 }

@@ -5,6 +5,7 @@ import { compareVersions } from '../../../../model/catalog/versions/versions.ts'
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { listSeries } from '../../../scenario/series.ts';
+import { listOwnHeaders } from '../../../scenario/workload-roles.ts';
 import { list, formatNumber, chooseVerb } from '../../words/phrases.ts';
 
 const NAMED_MAX = 6;
@@ -22,8 +23,7 @@ export function listNewFeatureCaveats(
   scenario: Pick<Scenario, 'rabbitmq' | 'nodes' | 'chaos' | 'workloads'>,
 ): readonly string[] {
   const used = scenario.workloads.flatMap((workload) => {
-    const headers =
-      workload.kind === 'publish' ? workload.headers.flatMap((table) => Object.keys(table)) : [];
+    const headers = listOwnHeaders(workload).flatMap((table) => Object.keys(table));
     return [
       findNewFeature('protocol', workload.protocol?.name ?? ''),
       ...headers.map((name) => findNewFeature('header', name)),

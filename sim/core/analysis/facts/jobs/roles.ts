@@ -2,7 +2,7 @@
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
-import { describeRole, isForwarder, isSubscriber } from '../../../scenario/workload-roles.ts';
+import { describeRole, isForwarder, isSubscriber, listOwnHeaders } from '../../../scenario/workload-roles.ts';
 
 export interface ClientRole {
   /** The name of the client's workload; the client's own name if it has none. */
@@ -73,7 +73,7 @@ function countRoutes(spec: Workload): number | null {
   const { publishes, originates } = describeRole(spec);
   if (publishes === null) return null;
   const keys = publishes.routingKeys.length;
-  const headers = 'headers' in spec ? Math.max(1, spec.headers.length) : 1;
+  const headers = Math.max(1, listOwnHeaders(spec).length);
   let routes = keys;
   while (routes % headers !== 0) routes += keys;
   return originates || routes === 1 ? routes : null;

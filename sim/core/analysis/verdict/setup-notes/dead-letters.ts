@@ -12,7 +12,7 @@ import type { Scenario } from '../../../scenario/model.ts';
 import { BindingGraph, type RoutedMessage } from '../../../scenario/queries/binding-graph.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import { listClientSpecs } from '../../../scenario/workload-clients.ts';
-import { isPublisher } from '../../../scenario/workload-roles.ts';
+import { listPossibleHeaders } from '../../../scenario/workload-roles.ts';
 import { listPublishedFlows } from '../../facts/jobs/flows.ts';
 import { type RunFlows, toFlowId } from '../../result/flows.ts';
 import type { NoteOf } from './note.ts';
@@ -76,22 +76,17 @@ export function groupByQueue(
 export function listPublishedMessages({ workloads }: Scenario, flows?: RunFlows): readonly RoutedMessage[] {
   const ids = flows && new Set(flows.published.map(toFlowId));
   return workloads.flatMap(listClientSpecs).flatMap((spec) => {
-    const tables = isPublisher(spec) ? spec.headers : listForwardedHeaders(workloads);
+    const tables = listPossibleHeaders(spec, workloads);
     return listPublishedFlows(spec)
       .filter((flow) => ids?.has(toFlowId(flow)) ?? true)
       .flatMap(({ vhost = DEFAULT_VHOST, exchange, key }) =>
-        (tables.length === 0 ? [{}] : tables).map((headers) => ({
+        tables.map((headers) => ({
           exchange: toResourceName(vhost, exchange),
           key,
           headers,
         })),
       );
   });
-}
-
-/** A service passes on the headers of what it consumes. */
-function listForwardedHeaders(workloads: Scenario['workloads']) {
-  return workloads.filter(isPublisher).flatMap(({ headers }) => headers);
 }
 
 interface DeadLetterRoute {

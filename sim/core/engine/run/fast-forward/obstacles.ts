@@ -38,6 +38,7 @@ function findWorkloadObstacle(workload: Workload, workloads: readonly Workload[]
     return 'fails on some messages';
   if (workload.handlerModule !== undefined) return 'has a handler';
   if (passesIdsOn(workload)) return 'passes message IDs on';
+  if (isForwarder(workload) && workload.publish.headers !== undefined) return 'sets headers';
   if (workload.pollUs !== undefined) return 'polls';
   if (workload.ack === 'never') return 'never acknowledges';
   const longestUs = computeLongestUs(workload.processingTime);

@@ -6,7 +6,7 @@ import { isIdempotent } from '../../workload-roles.ts';
 import { isWritten } from '../../settings/alternatives.ts';
 import { fact, IN_CLIENT, IN_CLIENT_CODE, setting, type SettingContext } from '../../settings/setting.ts';
 import { application } from '../application.ts';
-import { flag, oneOrMore, shortText, size } from '../../values/values.ts';
+import { fieldTable, flag, oneOrMore, shortText, size } from '../../values/values.ts';
 import { ownQueue } from './client.ts';
 import { consumer } from './consume.ts';
 import { optionalFlag } from './protocol.ts';
@@ -94,6 +94,13 @@ export const service = z.strictObject({
         },
       ),
       body: fact(size.default(100).describe('the message size')),
+      headers: fact(
+        oneOrMore(fieldTable)
+          .optional()
+          .describe(
+            'headers to set on top of those of the incoming message, or a list of header maps to use in rotation',
+          ),
+      ),
       transaction: setting(
         flag(
           false,
