@@ -246,5 +246,13 @@ export const WITNESSES = {
   qos_0_publish: 'test/recordings/protocols/m15-sensors-kill-3.13.yaml',
   resent_by_mqtt: 'test/recordings/protocols/m08-quorum-partition-4.2.yaml',
   disk_full: 'test/core/analysis/why/message-fates/witnesses/disk-full.yaml',
+  delay_target_out_of_reach: 'scenarios/hazards/D-HAZ-01-due-while-the-queue-is-out-of-reach.yaml',
+  delay_unsynced: 'scenarios/hazards/D-HAZ-02-crash-undoes-the-latest-delayed-messages.yaml',
+  delay_replayed: 'scenarios/hazards/D-HAZ-03-crash-brings-back-delayed-messages.yaml',
+  delay_plugin_disabled: 'scenarios/hazards/D-HAZ-04-delayed-messages-go-with-their-node.yaml',
+  delay_table_migrated: 'scenarios/hazards/U-HAZ-10-khepri-deletes-delayed-messages.yaml',
+  delay_table_wiped: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
+  delay_node_away: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
+  late_by_delay: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
   dropped_mirror_promoted: 'scenarios/hazards/HAZ-88-dropped-mirror-is-promoted.yaml',
 };

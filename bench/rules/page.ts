@@ -34,6 +34,7 @@ const chapterNames: Readonly<Record<Rule['chapter'], string>> = {
   MQ: 'MQTT',
   MJ: 'MQTT.js',
   SP: 'STOMP',
+  DM: 'Delayed messages',
   A1: 'AMQP 1.0',
 };
 

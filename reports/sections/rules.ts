@@ -36,6 +36,7 @@ const CHAPTERS: Readonly<Record<Rule['chapter'], string>> = {
   MQ: 'MQTT',
   MJ: 'MQTT.js',
   SP: 'STOMP',
+  DM: 'Delayed messages',
   A1: 'AMQP 1.0',
   U: 'Upgrades',
 };

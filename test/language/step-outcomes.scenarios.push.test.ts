@@ -69,6 +69,12 @@ const examples: Record<ChaosVerb, Example> = {
   'rabbitmq-streams': { step: 'restart_stream log', miss: failing('restart_stream other') },
   'rabbitmq-upgrade': { step: 'drain', miss: failing('drain -n c') },
   'rabbitmq-diagnostics': { step: 'ping', miss: failing('ping -n c') },
+  'rabbitmq-plugins': {
+    step: 'disable rabbitmq_delayed_message_exchange',
+    beside:
+      '{ at: 5s, amqp: { exchange.declare: { exchange: later, type: x-delayed-message, arguments: { x-delayed-type: direct } } } }',
+    miss: idle('enable rabbitmq_delayed_message_exchange'),
+  },
   reset_client: { step: 'till', miss: idle('gone') },
   kill_client: { step: 'till', miss: idle('gone') },
   kill_handler: { step: 'till', miss: idle('gone') },

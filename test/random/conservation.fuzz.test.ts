@@ -95,6 +95,20 @@ test('drawn systems of services account for every message, and explain every los
   expect(findLeastImpact(randomSystem, promises, impacts, SURROUNDINGS_RUNS)).toBeGreaterThan(0);
 });
 
+/** Experiments whose exchange delays two of three messages, also if they come as dead letters. */
+const delayingScenario = randomScenario.map((scenario) => ({
+  ...scenario,
+  exchanges: [{ name: 'everywhere', type: 'x-delayed-message', arguments: { 'x-delayed-type': 'fanout' } }],
+  workloads: (scenario['workloads'] as readonly { readonly publish?: object }[]).map((each) => {
+    const headers = [{ 'x-delay': 4_000 }, { 'x-delay': 500 }, {}];
+    return { ...each, ...(each.publish && { publish: { ...each.publish, headers } }) };
+  }),
+}));
+
+test('random experiments with delayed messages explain every loss', () => {
+  expect(findLeastImpact(delayingScenario, [expectCauses], affected)).toBeGreaterThan(0);
+});
+
 interface Queue {
   readonly arguments: Readonly<Record<string, unknown>>;
 }

@@ -38,7 +38,11 @@ export { brings, findSettingChange, isShippedPlugin } from '../../model/catalog/
 export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/upgrade-path.ts';
 export { findPodRelease, findRelease, listSeries, listSeriesCaveats } from '../scenario/series.ts';
 export { describeSettingFix, findBootRefusals } from '../../model/catalog/versions/boot-refusals.ts';
-export { findPluginsInName, MESSAGE_PLUGINS } from '../../model/catalog/versions/plugins.ts';
+export {
+  DELAYS_ARE_UNKNOWN,
+  findPluginsInName,
+  MESSAGE_PLUGINS,
+} from '../../model/catalog/versions/plugins.ts';
 export { confRows } from '../../model/catalog/versions/settings/rows.ts';
 
 // Releases that are older than any model

@@ -18,6 +18,7 @@ const TOOL_NAMES: readonly ToolName[] = [
   'rabbitmq-streams',
   'rabbitmq-upgrade',
   'rabbitmq-diagnostics',
+  'rabbitmq-plugins',
 ];
 
 /** Commands that a chaos row may run. If the node's version does not have the command, it fails. */
@@ -42,9 +43,9 @@ export function isSimulatedTool(program: string): program is ToolName {
   return Object.hasOwn(simulatedCommands, program);
 }
 
-/** True if the model of this version has the command. */
+/** True if the model of this version has the command, whatever its arguments. `rabbitmq-plugins` knows one plugin. */
 export function simulatesCommand(version: Version, tool: CliTool, name: string): boolean {
-  return isSimulatedTool(tool) && getTools(version)[tool].has(name);
+  return tool !== 'rabbitmq-plugins' && getTools(version)[tool].has(name);
 }
 
 /** The commands that the real tool has in any version. */

@@ -167,7 +167,13 @@ export interface TopicPermission extends TopicPermissionSpec {
   readonly line: number;
 }
 
-export type ScenarioExchangeType = 'direct' | 'fanout' | 'topic' | 'headers' | 'x-consistent-hash';
+export type ScenarioExchangeType =
+  | 'direct'
+  | 'fanout'
+  | 'topic'
+  | 'headers'
+  | 'x-consistent-hash'
+  | 'x-delayed-message';
 
 export interface Exchange extends ExchangeDeclaration {
   /** Key of the exchange's cluster (`clusters.ts`); absent for the first cluster. */

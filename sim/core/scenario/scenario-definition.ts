@@ -386,8 +386,8 @@ interface DefinedExchanges {
   readonly name: string;
   /** the virtual host (default: /) */
   readonly vhost?: string;
-  /** the exchange type; with `x-consistent-hash`, binding keys are weights */
-  readonly type: 'direct' | 'fanout' | 'topic' | 'headers' | 'x-consistent-hash';
+  /** the exchange type; with `x-consistent-hash`, binding keys are weights, and `x-delayed-message` routes by its argument `x-delayed-type` */
+  readonly type: 'direct' | 'fanout' | 'topic' | 'headers' | 'x-consistent-hash' | 'x-delayed-message';
   /** whether it survives a restart (default: true) */
   readonly durable?: boolean;
   /** whether the exchange is deleted when its last binding is removed (default: false) */
@@ -1428,6 +1428,7 @@ interface DefinedChaos {
   readonly 'rabbitmq-streams'?: string;
   readonly 'rabbitmq-upgrade'?: string;
   readonly 'rabbitmq-diagnostics'?: string;
+  readonly 'rabbitmq-plugins'?: string;
   readonly reset_client?: string | ReadonlyArray<string>;
   readonly kill_client?: string | ReadonlyArray<string>;
   readonly kill_handler?: string | ReadonlyArray<string>;

@@ -11,6 +11,7 @@ import {
   isSubscriber,
   type LinkProperties,
   listWrittenRows,
+  refuseDelayedExchanges,
   requireAmqp091,
   type Scenario,
   computeScheduledEndUs,
@@ -29,6 +30,7 @@ const latencyUsMax = 1_000;
 /** Throws a ScenarioError that lists all problems. Nothing has started by then. */
 export function refuseUndoable(scenario: Scenario): void {
   requireAmqp091(scenario, 'the laboratory');
+  refuseDelayedExchanges(scenario, 'the laboratory');
   const found: { readonly line: number; readonly message: string }[] = [];
   const refuse = (line: number, message: string): void => void found.push({ line, message });
   refuseNodes(scenario, refuse);

@@ -66,7 +66,7 @@ test('definitions of 3.8 load, without an exchange of an unmodelled type and its
   expect(scenario.topology.queues.map(({ name }) => name)).toEqual(['orders', 'amq.gen-3vV9']);
   expect(scenario.topology.bindings).toEqual([]);
   expect(scenario.leftOut).toEqual([
-    { what: 'exchange shop/later', why: 'the exchange type x-delayed-message is not modelled' },
+    { what: 'exchange shop/later', why: expect.stringContaining('do not show how long') },
   ]);
   expect(simulate(scenario).result.verdict).toBe('passed');
 });

@@ -215,7 +215,7 @@ describe('bindings to parts that exports leave out', () => {
 /** A real export in which an exchange has a type of a plugin. */
 function writeExport(): void {
   const text = readFileSync(realExport, 'utf8');
-  write('real.json', text.replace('"fed.events","type":"fanout"', '"fed.events","type":"x-delayed-message"'));
+  write('real.json', text.replace('"fed.events","type":"fanout"', '"fed.events","type":"x-recent-history"'));
 }
 
 describe('parts of definitions without a model', () => {
@@ -223,7 +223,7 @@ describe('parts of definitions without a model', () => {
     writeExport();
     const { leftOut, topology } = only(scenario('', 'real.json'));
     expect(leftOut).toEqual([
-      { what: 'exchange fed.events', why: 'the exchange type x-delayed-message is not modelled' },
+      { what: 'exchange fed.events', why: 'the exchange type x-recent-history is not modelled' },
       { what: 'federation-upstream warehouse', why: 'nothing declares a node called "warehouse.example"' },
     ]);
     expect(topology.exchanges.map(({ name }) => name)).not.toContain('fed.events');
@@ -239,7 +239,7 @@ describe('parts of definitions without a model', () => {
     ).problems;
     expect(others).toEqual([]);
     expect(problem).toMatchObject({ line: 4, message: 'unknown exchange "fed.events"' });
-    expect(problem?.hint).toContain('skipped: the exchange type x-delayed-message is not modelled');
+    expect(problem?.hint).toContain('skipped: the exchange type x-recent-history is not modelled');
   });
 
   test('definitions that RabbitMQ would refuse are an error, after the errors of the scenario', () => {

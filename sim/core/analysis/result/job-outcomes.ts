@@ -58,7 +58,8 @@ const isUnconfirmed = ({ reason }: EndedJobs): boolean => reason === 'unconfirme
 const isNeverSent = ({ reason }: EndedJobs): boolean => reason === 'unsent';
 
 /** It still waits at the end, and nothing shows that a longer run would process it. */
-const isStuck = ({ state, reason }: EndedJobs): boolean => state === 'waiting' && reason !== 'draining';
+const isStuck = ({ state, reason }: EndedJobs): boolean =>
+  state === 'waiting' && reason !== 'draining' && reason !== 'not_due';
 
 /** It is kept in a queue that nobody consumes, although the scenario has consumers. */
 const isParked = ({ state, reason }: EndedJobs): boolean => state === 'parked' && reason !== 'stored';

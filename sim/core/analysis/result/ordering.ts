@@ -10,7 +10,7 @@ export function compareLevels(a: DamageLevel, b: DamageLevel): number {
 }
 
 export function isUnfinished({ state, reason }: JobGroup): boolean {
-  return state === 'waiting' && reason !== 'draining';
+  return state === 'waiting' && reason !== 'draining' && reason !== 'not_due';
 }
 
 function isUnprocessed({ state, reason, poison }: JobGroup): boolean {

@@ -15,10 +15,11 @@ export interface JobReasons {
    */
   readonly parked: 'set_aside' | 'no_consumer' | 'stored';
   /**
-   * Only `draining` jobs are known to be processed in a longer run. `circling`: every attempt has failed. `stalled`:
+   * Only `draining` and `not_due` jobs are in order. `circling`: every attempt has failed. `stalled`:
    * nothing takes messages from its queue. `unattended`: its consumers have stopped, as the scenario says. `delayed`:
    * it is in a delay queue that has not released a message yet. `growing`: messages arrive faster than they are
-   * processed. `unreachable`: its queue is unavailable. `no_reply`: it was processed, and its caller still waits.
+   * processed. `unreachable`: its queue, or the node that delays it, is unavailable. `no_reply`: it was processed, and
+   * its caller still waits. `not_due`: the delayed message plugin holds it as planned.
    */
   readonly waiting:
     | 'draining'
@@ -28,7 +29,8 @@ export interface JobReasons {
     | 'delayed'
     | 'growing'
     | 'unreachable'
-    | 'no_reply';
+    | 'no_reply'
+    | 'not_due';
   /**
    * `unsent`: the publisher could not take its turn. `blocked`: an alarm kept it unread in the connection.
    * `unconfirmed`: the publisher never got a confirm. `timed_out` and `call_failed` are for calls, of which

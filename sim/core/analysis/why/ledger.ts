@@ -20,6 +20,7 @@ import { Applications } from '../facts/messages/applications.ts';
 import { Availability, listClientNames } from '../facts/messages/availability.ts';
 import type { CauseIndex, IdRange } from './message-fates/cause-index.ts';
 import { type CauseGroup, CauseTally, compareByImpact } from './message-fates/cause-tally.ts';
+import { watchDelays } from '../facts/messages/delays.ts';
 import { watchDeliveries } from '../facts/messages/deliveries.ts';
 import { measureEndToEnd, type LatencyHistogram } from '../facts/messages/latency-histogram.ts';
 import { Disorder } from './message-fates/disorder.ts';
@@ -191,6 +192,7 @@ export class Ledger {
     watchReplicas(journal, this.accounts, this.history);
     this.atStake = watchStakes(journal, this.accounts, this.history);
     watchKeptLetters(journal, this.accounts, this.history);
+    watchDelays(journal, this.accounts, this.history);
     watchBulk(journal, this.accounts, this.availability, this.disorder, this.readers);
     const autoAcked = new Set(
       scenario.workloads

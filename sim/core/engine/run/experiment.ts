@@ -544,6 +544,7 @@ export class OpenExperiment {
     this.options.closing?.();
     const clientStates = this.clientStates();
     if (looksBeforeDrain(this.scenario)) this.observations.push(observe(world, clientStates, 'before_drain'));
+    for (const node of world.nodes.values()) node.endDelays();
     for (const client of clients) client.close();
     for (const node of world.nodes.values()) node.stopLinks();
     this.runUntil(this.nowUs + AFTER_CLOSING_US);

@@ -68,6 +68,14 @@ export class RabbitWorldNode implements WorldNode {
     this.host.application?.links?.end();
   }
 
+  endDelays(): void {
+    this.host.delayPlugin.endRun(this.host.outage);
+  }
+
+  listDelays(): ReturnType<WorldNode['listDelays']> {
+    return this.host.delayPlugin.listScheduled();
+  }
+
   get state(): ObservedNodeState {
     return this.host.state;
   }

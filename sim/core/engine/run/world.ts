@@ -33,6 +33,10 @@ export interface WorldNode {
   endWaits(): void;
   /** Ends shovels and federation links in order, at the end of the scenario. */
   stopLinks(): void;
+  /** Stops routing delayed messages at the end of the scenario, and records those that remain. */
+  endDelays(): void;
+  /** The delayed messages that this node is going to route. */
+  listDelays(): Iterable<{ readonly sinceUs: number; readonly delayUs: number }>;
 
   readonly state: ObservedNodeState;
   /** Partitions that `cluster_status` shows on this node; empty while the node's application is not running. */

@@ -7,6 +7,7 @@ import {
 } from '../../../model/catalog/versions/settings/rows.ts';
 import { listRoles } from '../../scenario/chaos/action-nodes.ts';
 import { listClusters } from '../../scenario/clusters.ts';
+import { usesDelayPlugin } from '../../scenario/delayed-exchanges.ts';
 import type { ChaosRow, FieldTable, Scenario } from '../../scenario/model.ts';
 import { listOwnHeaders } from '../../scenario/workload-roles.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -66,6 +67,7 @@ const obstacles: readonly (readonly [reason: string, applies: (scenario: Scenari
       topicPermissions.length > 0 ||
       workloads.flatMap(listOwnHeaders).some((table) => 'CC' in table || 'BCC' in table),
   ],
+  ['the delayed messages of a node share one table', usesDelayPlugin],
   ['a step of the scenario may treat them differently', ({ chaos }) => !chaos.every(treatsAllAlike)],
   ['the scenario has a matrix', ({ matrix }) => Object.keys(matrix).length > 0],
 ];

@@ -45,12 +45,17 @@ function redactWords([path = '', ...rest]: readonly string[]): readonly string[]
   if (program === 'exit')
     return [program, ...rest.slice(0, 1).map((word) => (/^\d{1,3}$/.test(word) ? word : ARGUMENT))];
   if (program === 'curl' || program === 'wget') return [program, ...findUrl(rest)];
-  if (isSimulatedTool(program)) return [program, ...redactToolWords(rest)];
+  if (isReadTool(program)) return [program, ...redactToolWords(rest)];
   const isNamed = /^(?:true|false|echo|nc|test|exec|if|then|else|fi|rabbitmq[a-z-]*|[a-z][a-z_-]*\.sh)$/.test(
     program,
   );
   const unnamed = healthScript.test(program) ? 'healthcheck' : OTHER_PROGRAM;
   return [isNamed ? program : unnamed, ...extractClues(rest)];
+}
+
+/** The arguments of `rabbitmq-plugins` are not kept, because a container's commands do not change the plugins. */
+function isReadTool(program: string): boolean {
+  return isSimulatedTool(program) && program !== 'rabbitmq-plugins';
 }
 
 function findUrl(words: readonly string[]): readonly string[] {
@@ -67,7 +72,9 @@ function findUrl(words: readonly string[]): readonly string[] {
   return [`http://localhost:${port}${redactPath(url)}`];
 }
 
-const commandNames: ReadonlySet<string> = new Set(Object.keys(simulatedCommands).flatMap(listCliCommands));
+const commandNames: ReadonlySet<string> = new Set(
+  Object.keys(simulatedCommands).filter(isReadTool).flatMap(listCliCommands),
+);
 
 const keyword = /^(?:all|even|quorum|classic|stream|amqps?|mqtt|stomp|http|rabbit@[\w.-]+|rabbit)$/;
 const sizeCheck = 'reached_target_cluster_size';
@@ -102,7 +109,7 @@ function extractClues(written: readonly string[]): readonly string[] {
     if (/https?:/.test(word) || page.test(word)) return findUrl([word]);
     if (healthScript.test(word)) return ['healthcheck'];
     const isName = (name: string): boolean =>
-      isSimulatedTool(name) ||
+      isReadTool(name) ||
       (name.includes('_') && commandNames.has(name)) ||
       /^(?:5672|5671|15672)$/.test(name);
     return word.split(/[^\w-]+/).filter(isName);

@@ -1,5 +1,13 @@
 /** Builds the declarations at time 0, and checks them as RabbitMQ does when it imports definitions. */
-import { CONSISTENT_HASH } from '../../../model/world/rabbitmq/broker/routing/exchange.ts';
+import { DELAY_PLUGIN, hasDelayPlugin } from '../../../model/catalog/versions/plugins.ts';
+import {
+  CONSISTENT_HASH,
+  DELAYED_MESSAGE,
+  DELAYED_TYPE,
+  getRoutingType,
+  isRoutingType,
+  ROUTING_TYPES,
+} from '../../../model/world/rabbitmq/broker/routing/exchange.ts';
 import { parseWeight } from '../../../model/world/rabbitmq/broker/routing/hash-ring.ts';
 import {
   DEFAULT_VHOST,
@@ -220,6 +228,21 @@ function checkExchange(at: Checker, row: WrittenExchange): void {
       ),
     );
   checkExchangeArguments(at.in('arguments'), row.arguments);
+  if (row.type === DELAYED_MESSAGE) checkDelayedExchange(at, row);
+}
+
+function checkDelayedExchange(at: Checker, { arguments: table }: WrittenExchange): void {
+  const { version } = at.file;
+  if (!hasDelayPlugin(version))
+    at.in('type').mistake(
+      `the plugin ${DELAY_PLUGIN} has no release for RabbitMQ ${version.name}`,
+      'replace the exchange with queues that have a message TTL and a dead-letter exchange',
+    );
+  if (!isRoutingType(table[DELAYED_TYPE]))
+    at.in('type').mistake(
+      `an exchange of this type needs the argument ${DELAYED_TYPE}, with one of ${ROUTING_TYPES.join(', ')}`,
+      `add arguments: { ${DELAYED_TYPE}: direct }`,
+    );
 }
 
 function buildQueue({ row, at, cluster }: Declared<WrittenQueue>, nodes: readonly NodeSpec[]): Queue {
@@ -297,7 +320,8 @@ function checkBindable(
       );
   if (isLate(source, 'exchange')) reportLate('source', source);
   if (isLate(destination, isToExchange ? 'exchange' : 'queue')) reportLate('destination', destination);
-  const type = ownExchanges.get(source) ?? exchanges.get(source)?.type;
+  const declared = exchanges.get(source);
+  const type = ownExchanges.get(source) ?? (declared && getRoutingType(declared));
   if (type === 'headers') checkMatch(at.in('arguments'), binding.arguments);
   if (type === CONSISTENT_HASH && parseWeight(binding.routing_key) === null)
     at.in('routing_key').problem(

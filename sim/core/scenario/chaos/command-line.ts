@@ -9,7 +9,6 @@ import {
   simulatedCommands,
   findCommandPurpose,
   isCliTool,
-  isSimulatedTool,
   listCliCommands,
 } from '../commands.ts';
 import { commandText, toShortNodeName } from '../values/values.ts';
@@ -27,6 +26,7 @@ import {
 } from './verb.ts';
 import { maskPasswords } from '../redaction/passwords.ts';
 import { type CliTool, PARTLY_MODELLED } from '../../../model/catalog/versions/cli-commands.ts';
+import { DELAY_PLUGIN } from '../../../model/catalog/versions/plugins.ts';
 import { toUnfinished } from '../../../model/world/records/step-report.ts';
 import { toCommandReport } from './reports.ts';
 import { checkToolWords } from './tool-words.ts';
@@ -102,7 +102,7 @@ function describeEffect(name: string, on: string): string | undefined {
 const CLOSING =
   'reset_client drops the connections of one workload, and "rabbitmqctl close_all_connections REASON" closes all those of a node';
 
-const PLUGINS = 'the plugins that are modelled are always enabled, so you can remove this step';
+const PLUGINS = `only ${DELAY_PLUGIN} can be switched. The other modelled plugins are always enabled, so you can remove this step`;
 const SERVICE = 'use the steps "rabbitmqctl: stop", "start" or "rolling_restart"';
 
 /** What a scenario can use in place of another program. */
@@ -157,8 +157,9 @@ export function checkToolCall(
   for (const warning of call.warnings) at.warn(warning);
   const given = replaceShutdown(moveCommandFirst(tool, call.words)).map((word) => removeDomain(word, at));
   const on = chooseNode(call, place);
-  checkName(at, tool, given[0] ?? (call.words.includes('--help') ? 'help' : ''));
-  if (!isSimulatedTool(tool) || !given[0]) return undefined;
+  const isModelled = tool !== 'rabbitmq-plugins' || namesOnlyDelayPlugin(given.slice(1));
+  checkName(at, tool, given[0] ?? (call.words.includes('--help') ? 'help' : ''), isModelled);
+  if (!isModelled || !given[0]) return undefined;
   const words = checkToolWords(at, tool, given, command);
   const file = tool === 'rabbitmqctl' ? findImportedFile(command) : null;
   const imports = file === null ? undefined : at.file.imports.get(file);
@@ -196,9 +197,14 @@ function chooseNode({ words, host }: ProgramCall, { row, at, beside: { on }, fir
   return node;
 }
 
-function checkName(at: Checker, tool: CliTool, name: string): void {
+function namesOnlyDelayPlugin(words: readonly string[]): boolean {
+  return words.includes(DELAY_PLUGIN) && words.every((word) => word === DELAY_PLUGIN || word.startsWith('-'));
+}
+
+/** `isModelled` is false if the arguments ask for something that the model lacks. */
+function checkName(at: Checker, tool: CliTool, name: string, isModelled: boolean): void {
   if (name === '') return at.problem('the command is empty');
-  if (isSimulatedTool(tool) && simulatedCommands[tool].includes(name)) {
+  if (isModelled && simulatedCommands[tool].includes(name)) {
     // A command that only another version has is accepted. It runs and fails, as on a real node.
     if (getTools(at.file.version)[tool].has(name) || !PARTLY_MODELLED[tool]?.includes(name))
       return at.uses(
@@ -239,5 +245,9 @@ export const toolVerbs = {
     value: 'check_running',
     beside: 'on: NODE',
     words: 'health',
+  }),
+  'rabbitmq-plugins': defineToolVerb('rabbitmq-plugins', {
+    value: `disable ${DELAY_PLUGIN}`,
+    beside: 'on: NODE',
   }),
 };

@@ -261,7 +261,7 @@ function mayBeAccepted(key: string, value: FieldValue): boolean {
   return Number.isInteger(value) && (key.startsWith('x-') || !Number.isSafeInteger(value));
 }
 
-export const exchangeArguments: readonly string[] = ['alternate-exchange', 'hash-header'];
+export const exchangeArguments: readonly string[] = ['alternate-exchange', 'hash-header', 'x-delayed-type'];
 const exchangeChecks = new Map(exchangeArguments.map((name) => [name, text]));
 
 export function checkExchangeArguments(at: Checker, table: FieldTable): void {

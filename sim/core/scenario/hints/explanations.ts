@@ -79,7 +79,6 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   },
   'workloads.rpc': { declare: 'an RPC workload does not declare its request queue: list it under "queues"' },
   chaos: {
-    rabbitmq_plugins: PLUGINS,
     'action type fault target':
       'the action is a key, and its target the value, as in { at: 20s, kill: NODE }',
     'start_client start_consumer add_consumer start_publisher stop_publisher slow_consumer slow_client':

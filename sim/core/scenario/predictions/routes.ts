@@ -8,6 +8,7 @@ import {
   toResourceName,
   getVhost,
 } from '../../../model/world/records/resource-name.ts';
+import { getRoutingType } from '../../../model/world/rabbitmq/broker/routing/exchange.ts';
 import { createBindingMatcher } from './binding-matcher.ts';
 import { describeRole } from '../workload-roles.ts';
 
@@ -91,7 +92,9 @@ export class Routes {
 
   private getType(exchange: string): string {
     if (toPlainName(exchange) === '') return 'direct';
-    return this.exchanges.get(exchange)?.type ?? /^amq\.(\w+)$/.exec(toPlainName(exchange))?.[1] ?? 'missing';
+    const declared = this.exchanges.get(exchange);
+    if (declared !== undefined) return getRoutingType(declared);
+    return /^amq\.(\w+)$/.exec(toPlainName(exchange))?.[1] ?? 'missing';
   }
 }
 

@@ -1,5 +1,10 @@
 /** Follows messages through the bindings of a scenario or a real cluster, including those between exchanges. */
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
+import {
+  DELAYED_MESSAGE,
+  DELAYED_TYPE,
+  getRoutingType,
+} from '../../../model/world/rabbitmq/broker/routing/exchange.ts';
 import { headersMatch, listRoutingKeys } from '../../../model/world/rabbitmq/broker/routing/headers-match.ts';
 import {
   DEFAULT_VHOST,
@@ -143,7 +148,11 @@ export class BindingGraph extends ExchangeGraph<GraphBinding> {
     const isOwn = (each: { readonly cluster?: string }): boolean =>
       cluster === undefined || (each.cluster ?? '') === cluster;
     super(
-      exchanges.filter(isOwn).map((each) => ({ ...each, alternates: listAlternates(scenario, each) })),
+      exchanges
+        .filter(isOwn)
+        // A framework redeclares a delayed exchange without its arguments.
+        .filter((each) => each.type !== DELAYED_MESSAGE || DELAYED_TYPE in each.arguments)
+        .map((each) => ({ ...each, type: getRoutingType(each), alternates: listAlternates(scenario, each) })),
       listBindings(scenario).filter(isOwn),
       new Set(queues.filter(isOwn).map(({ name }) => name)),
     );

@@ -1,9 +1,6 @@
 /** Puts a modelled exchange in the place of each one of a plugin, before the schema refuses its type. */
-import { DELAYED_TYPE, findPlugin } from '../../../model/catalog/versions/plugins.ts';
-import {
-  CONSISTENT_HASH,
-  isModelledExchangeType,
-} from '../../../model/world/rabbitmq/broker/routing/exchange.ts';
+import { findPlugin } from '../../../model/catalog/versions/plugins.ts';
+import { CONSISTENT_HASH } from '../../../model/world/rabbitmq/broker/routing/exchange.ts';
 import { type Data, type DataMap, isDataMap, type Path, readField } from '../text/document.ts';
 
 /** The binding key that gives each queue of a consistent-hash exchange the same share. */
@@ -26,8 +23,7 @@ export function replacePluginExchanges(data: Data): ReplacedExchanges {
     if (usual === undefined) return row;
     replaced.push({ path: ['exchanges', index, 'type'], type: row['type'] });
     if (usual === CONSISTENT_HASH) hashed.push(row);
-    const own = readField(row['arguments'], DELAYED_TYPE);
-    return { ...row, type: typeof own === 'string' && isModelledExchangeType(own) ? own : usual };
+    return { ...row, type: usual };
   });
   if (replaced.length === 0) return { data, replaced };
   const weigh = (binding: Data): Data =>

@@ -111,7 +111,9 @@ const exchange = z.strictObject({
   type: fact(
     z
       .enum(USER_EXCHANGE_TYPES)
-      .describe('the exchange type; with `x-consistent-hash`, binding keys are weights'),
+      .describe(
+        'the exchange type; with `x-consistent-hash`, binding keys are weights, and `x-delayed-message` routes by its argument `x-delayed-type`',
+      ),
   ),
   durable: setting(flag(true, 'whether it survives a restart'), {
     ...IN_DECLARATION,

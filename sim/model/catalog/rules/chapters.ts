@@ -32,7 +32,8 @@ export type Chapter =
   | 'MQ'
   | 'MJ'
   | 'SP'
-  | 'A1';
+  | 'A1'
+  | 'DM';
 
 /** Source of a statement: RabbitMQ's source, its documentation, reasoning, or a run of the real broker. */
 export type Confidence = 'read' | 'documented' | 'inferred' | 'observed';

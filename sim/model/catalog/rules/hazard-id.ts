@@ -16,6 +16,7 @@ const hazardFamilies = {
   'U-HAZ': { last: 39, unused: [8, 9, 11, 17, 18, 26, 33] },
   'KB-HAZ': { last: 25, unused: [] },
   'P-HAZ': { last: 10, unused: [] },
+  'D-HAZ': { last: 4, unused: [] },
 } as const;
 
 type Families = typeof hazardFamilies;

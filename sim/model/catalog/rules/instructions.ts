@@ -34,6 +34,8 @@ const after = (steps: readonly string[], text: string): CatalogInstructions =>
 export const REHEARSE_RESTART =
   'A restart discards the messages and changes that only its side has, so empty the classic queues there and rehearse it first: see the guide "Recover from a split-brain".';
 
+const REPLACE_DELAY_PLUGIN =
+  'Replace the delayed message exchange with a quorum queue for each delay, with a message TTL and at-least-once dead-lettering';
 const ACCEPT_DEAD_LETTERS =
   'Declare and bind a queue that accepts these dead letters, or give their exchange an alternate exchange';
 const SETTLE_EVERY_DELIVERY =
@@ -195,6 +197,9 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
     'Enable the feature flags only when every member of each quorum queue has run the new version for 30 s',
   ),
   'U-HAZ-7': always('Count attempts in a header of your own instead of `x-death`'),
+  'D-HAZ-1': always(REPLACE_DELAY_PLUGIN),
+  'D-HAZ-2': always(REPLACE_DELAY_PLUGIN),
+  'D-HAZ-4': always(REPLACE_DELAY_PLUGIN),
   'U-HAZ-10': always('Drain and disable the delayed message exchange plugin before you enable `khepri_db`'),
   'U-HAZ-12': always('Do not delete and redeclare a quorum queue during an upgrade'),
   'U-HAZ-13': always(

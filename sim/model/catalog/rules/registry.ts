@@ -6,6 +6,7 @@
 import { b4 } from './b4.ts';
 import { brk } from './brk.ts';
 import { c4 } from './c4.ts';
+import { hasDelayPlugin } from '../versions/plugins.ts';
 import { holdsIn, getVersion, versions, type BrokerVersion } from '../versions/versions.ts';
 import {
   type Chapter,
@@ -19,6 +20,7 @@ import {
 import { cli } from './cli.ts';
 import { clientLimits } from './client-limits.ts';
 import { clu } from './clu.ts';
+import { delayedMessages, delayHazards } from './delayed-messages.ts';
 import { differential } from './differential.ts';
 import { haz } from './haz.ts';
 import { haz4Q } from './haz4-q.ts';
@@ -75,6 +77,7 @@ const chapters = [
   v44,
   clientLimits,
   links,
+  delayedMessages,
 ];
 
 /** Every rule; `rules[r.index] === r`. */
@@ -85,7 +88,15 @@ export const rules: readonly Rule[] = sortRules(chapters.flatMap(parseRules)).ma
 const rulesById = new Map(rules.map((one) => [one.id, one]));
 
 /** Every hazard, chapter by chapter; `hazards[h.index] === h`. */
-export const hazards: readonly Hazard[] = [haz, haz4, haz4Q, hazardsOfUpgrades, kbHazards, protocolHazards]
+export const hazards: readonly Hazard[] = [
+  haz,
+  haz4,
+  haz4Q,
+  hazardsOfUpgrades,
+  kbHazards,
+  protocolHazards,
+  delayHazards,
+]
   .flatMap(parseHazards)
   .map((written, index) => ({ ...written, index }));
 const hazardsById = new Map<string, Hazard>(hazards.map((one) => [one.id, one]));
@@ -131,6 +142,7 @@ const OF_TIMED_QUEUES: readonly string[] = ['HAZ-34', 'HAZ-38'];
 export function findVersionHazard(version: BrokerVersion, id: string): Hazard | undefined {
   const found = hazardsById.get(id);
   const { mirrorsQueues, metadataStore, hasTimedQuorumQueues } = getVersion(version);
+  if (id.startsWith('D-HAZ') && !hasDelayPlugin(getVersion(version))) return undefined;
   if (found === undefined || mirrorsQueues) return found;
   const isOf40 = metadataStore === 'mnesia';
   if ((isOf40 ? goneIn40 : goneIn43).has(id)) return undefined;
@@ -148,6 +160,7 @@ const prefixes = [
   'KB-HAZ',
   'U-HAZ',
   'P-HAZ',
+  'D-HAZ',
   'HAZ4-Q',
   'HAZ4',
   'HAZ',

@@ -20,7 +20,6 @@ export const notModelled: ReadonlyMap<string, string> = new Map([
 /** Hazards without a scenario, with the reason. */
 export const notShown: ReadonlyMap<string, string> = new Map([
   ['U-HAZ-7', 'clients that republish a message with its headers are not modelled'],
-  ['U-HAZ-10', 'the delayed message exchange plugin is not modelled'],
   ['U-HAZ-14', 'Erlang versions are not modelled'],
   ['U-HAZ-19', 'these settings are not modelled'],
   ['U-HAZ-30', 'the model forgets channels only after a lost link (HAZ4-Q-41), not after a restart'],

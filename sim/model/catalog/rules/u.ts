@@ -94,7 +94,7 @@ U-HAZ-10 loss: A plugin keeps its own Mnesia tables
   When: "khepri_db" is enabled while the delayed message exchange plugin holds messages
   What: The plugin's tables are deleted, along with the messages
   Prevented by: draining and disabling the plugin first
-  Follows from: U-26
+  Follows from: U-26 DM-8
 U-HAZ-12 loss: A quorum queue is redeclared while a node is being upgraded
   When: During an upgrade to 4.2 or earlier, a quorum queue is deleted and redeclared under the same name
   What: The node comes back with the old queue's log, and old messages replace new, confirmed ones

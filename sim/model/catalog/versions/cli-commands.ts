@@ -88,6 +88,7 @@ export type CliTool = keyof typeof CLI_COMMANDS;
 export const PARTLY_MODELLED: Readonly<Partial<Record<CliTool, readonly string[]>>> = {
   rabbitmqctl: ['eval', 'rename_cluster_node'],
   'rabbitmq-queues': ['transfer_leadership'],
+  'rabbitmq-plugins': ['enable', 'disable'],
 };
 
 /** Commands of which the model prints only some sections. */

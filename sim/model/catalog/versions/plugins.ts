@@ -1,4 +1,19 @@
-/** Well-known plugins that are not modelled, and the names by which a topology or a configuration shows their use. */
+/**
+ * Well-known plugins that are not modelled, and the names by which a topology or a configuration shows their use. Also
+ * the versions for which the delayed message plugin exists.
+ */
+import { supportsStore } from './feature-flags.ts';
+import type { Version } from './version.ts';
+
+export const DELAY_PLUGIN = 'rabbitmq_delayed_message_exchange';
+
+/** Why an exchange of this plugin is not taken from definitions. Traffic without delays would hide all of its risks. */
+export const DELAYS_ARE_UNKNOWN = `definitions do not show how long the plugin ${DELAY_PLUGIN} delays messages`;
+
+/** The plugin keeps its messages in Mnesia, and has no release for the versions without it (DM-7). */
+export function hasDelayPlugin(version: Version): boolean {
+  return supportsStore(version, 'mnesia');
+}
 
 export type PluginPartKind =
   | 'queue argument'
@@ -15,22 +30,13 @@ export interface UnmodelledPlugin {
   readonly parts: Readonly<Partial<Record<PluginPartKind, readonly string[]>>>;
   /** What a run lacks without the plugin, as a clause. Absent if the plugin does not act on messages. */
   readonly lack?: string;
-  /** The modelled type that routes most like its exchanges. An exchange can name its own in `x-delayed-type`. */
+  /** The modelled type that routes most like its exchanges. */
   readonly routesLike?: 'direct' | 'fanout' | 'topic' | 'x-consistent-hash';
 }
-
-/** The argument that names the routing of a delayed-message exchange. */
-export const DELAYED_TYPE = 'x-delayed-type';
 
 const ONE_OF_THE_QUEUES = 'the routing key chooses one of the bound queues';
 
 const PLUGINS: readonly UnmodelledPlugin[] = [
-  {
-    name: 'rabbitmq_delayed_message_exchange',
-    parts: { 'exchange type': ['x-delayed-message'], 'exchange argument': [DELAYED_TYPE] },
-    lack: 'messages are routed at once. The real plugin keeps each delayed message on one node, without a replica',
-    routesLike: 'direct',
-  },
   {
     name: 'rabbitmq_message_deduplication',
     parts: {
@@ -102,8 +108,11 @@ export function findPlugin(kind: PluginPartKind, name: string): UnmodelledPlugin
   return PLUGINS.find(({ parts }) => parts[kind]?.some(isMeant));
 }
 
-/** The plugins that act on messages. */
-export const MESSAGE_PLUGINS = PLUGINS.filter(({ lack }) => lack !== undefined).map(({ name }) => name);
+/** The plugins that act on messages in ways that a cluster's files do not show, or that are not modelled. */
+export const MESSAGE_PLUGINS = [
+  DELAY_PLUGIN,
+  ...PLUGINS.filter(({ lack }) => lack !== undefined).map(({ name }) => name),
+];
 
 /** Those of them that a name such as `rabbitmq-delayed:3.13` alludes to. */
 export function findPluginsInName(text: string): readonly string[] {

@@ -1,4 +1,5 @@
 /** Looks up versions by the text in a scenario or by a feature. */
+import { hasDelayPlugin } from './plugins.ts';
 import { INHERITED } from './names.ts';
 import { PATCH_BUGS } from './patches.ts';
 import { table } from './table.ts';
@@ -111,6 +112,7 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['MQ', (version) => version.hasNativeMqtt],
   ['MJ', (version) => version.hasNativeMqtt],
   ['SP', () => true],
+  ['DM', hasDelayPlugin],
   ['A1', (version) => version.hasNativeAmqp10],
   ...['A1-4', 'A1-8', 'A1-13'].map((rule) => [rule, (version: Version) => version.modelsAmqp10] as const),
   ...['A1-10', 'A1-14', 'A1-15', 'A1-16', 'A1-17'].map(

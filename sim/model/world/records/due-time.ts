@@ -18,7 +18,7 @@ export class DueTime {
     readonly atUs: number,
     /** When it was first due: before any retry, and if no service on its way had been late. */
     readonly firstUs = atUs,
-    /** The countdown and the TTLs that `atUs` includes. Infinity after a failure, which nobody has planned. */
+    /** The countdown, TTLs and `x-delay` that `atUs` includes. Infinity after a failure, which nobody has planned. */
     readonly delayUs = 0,
   ) {}
 
@@ -30,9 +30,13 @@ export class DueTime {
   expire(queue: QueueId, nowUs: number): DueTime {
     let ttl = this.ttls;
     while (ttl !== null && ttl.queue !== queue) ttl = ttl.next;
-    const ttlUs = ttl?.ttlUs ?? nowUs - this.atUs;
-    const firstUs = this.firstUs + (this.delayUs === Infinity ? 0 : ttlUs);
-    return new DueTime(this.atUs + ttlUs, firstUs, this.delayUs + ttlUs);
+    return this.addDelay(ttl?.ttlUs ?? nowUs - this.atUs);
+  }
+
+  /** For a message that has waited as planned. */
+  addDelay(delayUs: number): DueTime {
+    const firstUs = this.firstUs + (this.delayUs === Infinity ? 0 : delayUs);
+    return new DueTime(this.atUs + delayUs, firstUs, this.delayUs + delayUs);
   }
 
   /** For a retry, and for any other dead letter. */

@@ -11,6 +11,7 @@ export interface PendingChange {
    * - `synchronisation`: a queue is synchronising its mirrors.
    * - `backlog`, `client_backlog`: a queue or a client holds messages that are still moving.
    * - `timeout`: a queue holds messages that a TTL or a consumer timeout will move.
+   * - `delay`: a node holds delayed messages that are not due yet.
    * - `cluster`: nodes or leaders have only just changed.
    */
   readonly kind:
@@ -26,6 +27,7 @@ export interface PendingChange {
     | 'backlog'
     | 'client_backlog'
     | 'timeout'
+    | 'delay'
     | 'cluster';
   /** The node, client or queue; empty for the cluster as a whole. */
   readonly subject: string;

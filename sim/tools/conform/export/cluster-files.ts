@@ -8,6 +8,7 @@ import {
   type NodeSpec,
   type Scenario,
   type ScenarioCluster,
+  refuseDelayedExchanges,
   requireAmqp091,
 } from '../../../core/public/scenario.ts';
 import {
@@ -31,6 +32,7 @@ export interface ClusterFile {
 /** Returns the files of all clusters. If there are several clusters, each one has a folder with its name. */
 export function exportClusterFiles(scenario: Scenario): readonly ClusterFile[] {
   requireAmqp091(scenario, 'the export of a cluster');
+  refuseDelayedExchanges(scenario, 'the export of a cluster');
   const clusters = listClusters(scenario.nodes);
   return clusters.flatMap((cluster) => {
     const folder = clusters.length > 1 ? `${cluster.name}/` : '';

@@ -3,7 +3,13 @@ import { requireHeap } from '../../../core/public/experiments.ts';
 import { loadFile, loadText, type TextLoadOptions } from '../../../core/public/files.ts';
 import { parseQuantity, readScenarioYaml, time } from '../../../core/public/language.ts';
 import { type Data, didYouMean, isDataMap } from '../../../core/public/parsing.ts';
-import { enableMqtt, type Scenario, usesMqtt, computeStepEndUs } from '../../../core/public/scenario.ts';
+import {
+  enableMqtt,
+  refuseDelayedExchanges,
+  type Scenario,
+  usesMqtt,
+  computeStepEndUs,
+} from '../../../core/public/scenario.ts';
 import { getVersion, listSeries, listSeriesCaveats } from '../../../core/public/versions.ts';
 import { type Failover, FAILOVERS } from './failovers.ts';
 import { InvalidDrill } from './invalid-drill.ts';
@@ -113,6 +119,7 @@ function loadCluster(
           file,
           loadFile(file, { ...options, overrides: [['config.heartbeat', '5'], ...overrides] }),
         );
+  refuseDelayedExchanges(scenario, 'drill');
   const bare = {
     ...(mqtt || usesMqtt(scenario) ? enableMqtt(scenario) : scenario),
     workloads: [],

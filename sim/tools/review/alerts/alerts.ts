@@ -18,7 +18,7 @@ import {
 import type { Labels } from '../../../core/public/measurements.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { Answer, Finding } from '../../../core/public/results.ts';
-import { requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
+import { refuseDelayedExchanges, requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
 import type { AlertsAnswer } from './answer.ts';
 import { buildAlertsData } from './data.ts';
 import { prolongRun } from './long-run.ts';
@@ -79,7 +79,10 @@ async function* tryRules(request: AlertsRequest, session: Session): AsyncFeature
   if (rules.length === 0) throw new UsageError('no Prometheus rule file was given');
   const own = rules.flatMap((file) => readRuleGroups(file, readText(file, RULE_BYTES_MAX)));
   const scenarios = loadScenarios(files, request);
-  for (const scenario of scenarios) requireAmqp091(scenario, 'alerts');
+  for (const scenario of scenarios) {
+    requireAmqp091(scenario, 'alerts');
+    refuseDelayedExchanges(scenario, 'alerts');
+  }
   const plan = planTrial({
     own,
     bundledText: readBundledRules(),

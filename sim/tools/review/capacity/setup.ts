@@ -16,6 +16,7 @@ import {
   listDeclaredTargets,
   type Scenario,
   type Workload,
+  refuseDelayedExchanges,
   requireAmqp091,
 } from '../../../core/public/scenario.ts';
 import { groupBy, SECOND_US } from '../../../core/public/utilities.ts';
@@ -56,6 +57,7 @@ export function buildSetup(cluster: ModelledCluster, question: CapacityQuestion)
   const isQueueAssumed = source === 'files' && assumes(model, 'queues');
   const given = isQueueAssumed ? renameAssumedQueue(model.load()) : model.load();
   requireAmqp091(given, 'capacity');
+  refuseDelayedExchanges(given, 'capacity');
   if (listClusters(given.nodes).length > 1)
     throw new UsageError(
       'capacity examines one cluster, but this scenario has several',

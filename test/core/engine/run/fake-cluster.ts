@@ -114,6 +114,7 @@ function fakeNode(
     config: {},
     removeMirroring: unused,
     closeConnections: unused,
+    switchDelayPlugin: unused,
     featureFlags: { list: unused, enable: unused },
     vmState: () => (state === 'down' ? 'down' : 'running'),
     isAppRunning: () => state === 'running',
@@ -234,6 +235,8 @@ function fakeNode(
       oomKills: 0,
     },
     stopLinks: () => {},
+    endDelays: () => {},
+    listDelays: () => [],
     get state() {
       return state;
     },

@@ -22,7 +22,7 @@ const NOT_A_RULE = 'OVR-7';
 function isOld({ id }: { readonly id: string }): boolean {
   const chapter = id.replace(/-.*/, '');
   return (
-    !['HAZ4', 'U', 'KB', 'MEM', 'DSK', 'P'].includes(chapter) &&
+    !['HAZ4', 'U', 'KB', 'MEM', 'DSK', 'P', 'D'].includes(chapter) &&
     !versions.some((version) => holdsIn(version, { id, chapter }))
   );
 }
@@ -62,7 +62,7 @@ describe('the registry is consistent with itself', () => {
         continue;
       }
       const [, chapter = '', number] =
-        /^(K|BRK|CLU|PAR|QQ|[BCQS]4|V4[04]|HAZ4|HAZ4-Q|U|U-HAZ|KB|KB-HAZ|MEM|DSK|MQ|MJ|SP|A1|P-HAZ)-([1-9]\d*)$/.exec(
+        /^(K|BRK|CLU|PAR|QQ|[BCQS]4|V4[04]|HAZ4|HAZ4-Q|U|U-HAZ|KB|KB-HAZ|MEM|DSK|MQ|MJ|SP|A1|P-HAZ|DM|D-HAZ)-([1-9]\d*)$/.exec(
           id,
         ) ?? [];
       expect(Number(number)).toBeGreaterThan(last.chapter === chapter ? last.number : 0);

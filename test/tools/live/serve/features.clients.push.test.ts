@@ -51,6 +51,28 @@ test('an alarm blocks a publishing client until the alarm is over', async () => 
   await connection.close();
 });
 
+test('a client can delay a message if the scenario declares a delayed exchange', async () => {
+  const { urls, end } = await serve(
+    'exchanges: [{ name: later, type: x-delayed-message, arguments: { x-delayed-type: fanout } }]',
+    1,
+    'name: cluster\nrabbitmq: "4.2"\nnodes: [rabbit1]\n',
+  );
+  const connection = await connect(urls[0]!);
+  const channel = await connection.createConfirmChannel();
+  await channel.assertQueue('jobs');
+  await channel.bindQueue('jobs', 'later', '');
+  for (const delayMs of [3_600_000, 300])
+    channel.publish('later', '', Buffer.from('x'), { headers: { 'x-delay': delayMs } });
+  await channel.waitForConfirms();
+  const first = await new Promise<ConsumeMessage | null>((resolve) => void channel.consume('jobs', resolve));
+  expect(first!.properties.headers).toEqual({ 'x-delay': -300 });
+  channel.ack(first!);
+  await channel.close();
+  await connection.close();
+  const { work } = (await end()).result;
+  expect(work).toMatchObject({ processed_once: 1, gone: 0, groups: [{ reason: 'not_due', jobs: 1 }] });
+});
+
 test('an exchange of an unknown type closes its channel with 406, and the connection stays open', async () => {
   const { urls } = await serve();
   const connection = await connect(urls[0]!);

@@ -237,3 +237,9 @@ export function describeProcessorLoad({ scenario, metrics }: GapFacts): readonly
     `Not modelled: the brokers' CPU. At up to ${formatNumber(Math.round(rate))} messages a second, a real cluster can fall behind and time out.`,
   ];
 }
+
+export function describeDelayMemory({ rules }: GapFacts): readonly string[] {
+  return rules.includes('DM-2')
+    ? ['The memory and disk space that delayed messages take are not modelled, so they raised no alarm.']
+    : [];
+}

@@ -108,6 +108,7 @@ export const KNOWN_GAPS = {
   },
   flag_pause: { describe: cluster.describeFlagPause, topic: 'the pause for feature flags' },
   mailbox_memory: { describe: cluster.describeMailboxMemory, topic: 'the memory of waiting publishes' },
+  delay_memory: { describe: cluster.describeDelayMemory, topic: 'the memory of delayed messages' },
   library_buffer: { describe: connections.describeLibraryBuffers, topic: "a killed publisher's buffer" },
   reads_after_close: { describe: connections.describeReadsAfterClose, topic: 'duplicates after an alarm' },
   qos0_at_crash: { describe: connections.describeQos0AtCrash, topic: 'QoS 0 during a crash' },

@@ -1,5 +1,6 @@
 /** The conditions and notes of the known gaps in what a lost or removed node does to queues and bindings. */
 import { SECOND_US } from '../../../../model/time.ts';
+import { getRoutingType } from '../../../scenario/delayed-exchanges.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { formatNounWithNames } from '../../words/phrases.ts';
@@ -19,7 +20,7 @@ export function describeBindingCleanupRace({
   const isIndexed = (exchange: string): boolean =>
     exchange === 'amq.topic' ||
     scenario.topology.exchanges.some(
-      ({ name, type }) => name === exchange && (type === 'topic' || type === 'x-consistent-hash'),
+      (each) => each.name === exchange && ['topic', 'x-consistent-hash'].includes(getRoutingType(each)),
     );
   const wasRedeclared = (name: string): boolean => {
     const { deletions, leaderships } = history.queue(name);
@@ -89,7 +90,7 @@ export function describeForgottenBuckets({
   const binding = topology.bindings.find(
     ({ source, destination }) =>
       history.queues.find(destination)?.deletions.some(({ why }) => why === 'forget_cluster_node') === true &&
-      topology.exchanges.some(({ name, type }) => name === source && type === 'x-consistent-hash'),
+      topology.exchanges.some((each) => each.name === source && getRoutingType(each) === 'x-consistent-hash'),
   );
   if (binding === undefined) return [];
   return [

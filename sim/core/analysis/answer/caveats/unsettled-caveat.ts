@@ -24,6 +24,7 @@ const CLAUSES: Readonly<Record<PendingChange['kind'], (names: readonly string[])
   client_backlog: (names) => `${formatNounWithNames('client', names)} still had messages in flight`,
   timeout: (names) =>
     `messages in ${formatNounWithNames('queue', names)} had not reached their TTL or timeout`,
+  delay: (nodes) => `delayed messages on ${listFew(nodes, 'nodes')} were not due yet`,
   cluster: () => 'nodes or queue leaders were still changing',
 };
 
@@ -44,7 +45,7 @@ export function describeUnsettled(
 /** What outlasts the cap is mostly a loop or a deadlock. Only a timer is sure to end in a longer run. */
 function suggestSettle({ ended_by: endedBy, pending }: UnsettledEnd): string {
   if (endedBy === 'settle') return ' Increase "settle", or remove it to run until it is quiet.';
-  return pending.some(({ kind }) => kind === 'timeout')
+  return pending.some(({ kind }) => kind === 'timeout' || kind === 'delay')
     ? ' To wait for that, add a "settle" time that covers it.'
     : '';
 }

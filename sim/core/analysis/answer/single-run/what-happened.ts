@@ -253,10 +253,12 @@ function describeSuccess({ work, messages }: SummaryFacts): string {
     if (parked === total)
       return `${isFanOut ? `All ${noun}s` : all} ${total === 1 ? 'is' : 'are'} still queued.`;
   }
-  const queued = waiting + parked;
+  const notDue = work.groups.reduce((sum, { reason, jobs }) => sum + (reason === 'not_due' ? jobs : 0), 0);
+  const queued = waiting + parked - notDue;
   const parts = [
     processed > 0 && `${formatNumber(processed)} ${processed === 1 ? 'was' : 'were'} processed once`,
     queued > 0 && `${formatNumber(queued)} ${queued === 1 ? 'is' : 'are'} still queued`,
+    notDue > 0 && `${formatNumber(notDue)} ${notDue === 1 ? 'is' : 'are'} not due yet`,
     intended > 0 && `${formatNumber(intended)} went unprocessed, as intended`,
   ].filter((part) => part !== false);
   return `Of ${formatCounted(total + intended, noun)}${isFanOut ? ' across all subscribers' : ''}, ${list(parts)}.`;

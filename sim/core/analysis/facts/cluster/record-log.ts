@@ -7,6 +7,7 @@ import type { Heard } from '../../../../model/kernel/heard-record.ts';
 import type { Journal, RecordType } from '../../../../model/kernel/journal.ts';
 import * as applications from '../../../../model/world/records/applications.ts';
 import * as cluster from '../../../../model/world/records/cluster.ts';
+import { delayStranded } from '../../../../model/world/records/delays.ts';
 import * as links from '../../../../model/world/records/links.ts';
 import * as messages from '../../../../model/world/records/messages.ts';
 import * as pods from '../../../../model/world/records/pods.ts';
@@ -70,6 +71,7 @@ const SERIES_TYPES: readonly RecordType[] = [
   messages.deadLetterKept,
   messages.deadLetterRouted,
   messages.deadLetterUnrouted,
+  delayStranded,
   messages.deliveriesLeftOver,
   messages.nacked,
   messages.publishDropped,

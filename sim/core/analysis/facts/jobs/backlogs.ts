@@ -35,7 +35,7 @@ export function judgeBacklogs(
   groups: readonly OpenGroup[],
   workloads: readonly Workload[],
   endUs: number,
-  accounts: Pick<JobAccounts, 'measureFlow' | 'expiryRoutes' | 'hasActed'>,
+  accounts: Pick<JobAccounts, 'measureFlow' | 'expiryRoutes' | 'hasActed' | 'accounts'>,
 ): number {
   const byName = new Map(workloads.map((workload) => [workload.name, workload]));
   const waiting = groups.filter(({ state }) => state === 'waiting');
@@ -75,7 +75,8 @@ export function judgeBacklogs(
       return workload === undefined || (isOriginator(workload) ? [workload] : workloads).some(isPublishing);
     });
   const wasDelayed = ({ queue }: OpenGroup): boolean =>
-    [...accounts.expiryRoutes.values()].some((targets) => targets.has(queue));
+    [...accounts.expiryRoutes.values()].some((targets) => targets.has(queue)) ||
+    accounts.accounts.queues.some(({ name, hasDelayedMessages }) => hasDelayedMessages && name === queue);
   // The age up to which a backlog is young. It is lower in a short run, where none can be old.
   const youngUs = Math.min(LONG_WAIT_US, Math.max(SECOND_US, endUs / 4));
   let longestUs = 0;

@@ -59,7 +59,14 @@ export const CallFlag = { made: 1, answered: 2, timedOut: 4, failed: 8 } as cons
 
 /** The last thing that happened to a copy, other than a success. All copies of a queue and bin share a mark. */
 export interface JobMark {
-  readonly reason: JobReasons['gone'] | 'dead_lettered' | 'republished' | 'failed' | 'repeated';
+  readonly reason:
+    | JobReasons['gone']
+    | 'dead_lettered'
+    | 'republished'
+    | 'failed'
+    | 'repeated'
+    | 'not_due'
+    | 'unreachable';
   readonly timeUs: number;
   /** The number of the first such record in the journal. */
   readonly record: number;

@@ -33,6 +33,7 @@ import { Subscribers } from './subscribers.ts';
 import type { TracedJob } from './job-state.ts';
 import { Unsent, type UnsentBatch } from './unsent.ts';
 import { watchJobs, watchMoves } from './watch-jobs.ts';
+import { watchDelayedJobs } from './watch-delayed-jobs.ts';
 import type { JobGroup, Work, WorkSeriesKind } from '../../result/work.ts';
 import { Inboxes } from './inboxes.ts';
 import { ProcessedSeries } from './processed-series.ts';
@@ -108,6 +109,7 @@ export class JobLedger {
     this.processed = new ProcessedSeries(this.jobs, this.roles, scenario.workloads);
     this.unsent = new Unsent(journal, accounts, this.roles);
     watchMoves(journal, this.jobs, this.roles, history);
+    watchDelayedJobs(journal, this.jobs, history);
   }
 
   watch(): void {

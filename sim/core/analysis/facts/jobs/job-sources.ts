@@ -11,6 +11,7 @@ import type { UnsentBatch } from './unsent.ts';
 export const WITHOUT_LEDGER_CAUSE: ReadonlySet<JobReason> = new Set([
   'draining',
   'delayed',
+  'not_due',
   'circling',
   'no_consumer',
   'set_aside',

@@ -108,6 +108,9 @@ export function decideState(
       subscription: isDelay && !hasLink ? null : jobs.getCopyJobs(active.copies).subscription,
     };
   }
+  const delayed = holding.find(({ held }) => held === 'not_due');
+  if (delayed !== undefined)
+    return { ...job, carrier, state: 'waiting', reason: 'not_due', queue: delayed.queue };
   const kept = holding.find(({ held }) => held === 'queued');
   if (kept !== undefined) {
     const isRetry = kept.isSetAside && home.attempts > 0;
@@ -160,5 +163,5 @@ export function nameLoss(mark: JobMark | null): JobReason {
   const reason = mark?.reason ?? 'lost';
   const isNoEnd =
     reason === 'dead_lettered' || reason === 'republished' || reason === 'failed' || reason === 'repeated';
-  return isNoEnd ? 'lost' : reason;
+  return isNoEnd || reason === 'not_due' || reason === 'unreachable' ? 'lost' : reason;
 }

@@ -234,7 +234,8 @@ export class JobTally implements JobSink {
       );
       if (kind === 'gone') this.bins.gone_published.add(publishedUs, cellKey, jobs, describe);
     };
-    const isMissed = reason !== 'processed' && reason !== 'no_consumer' && reason !== 'delayed';
+    const isMissed =
+      reason !== 'processed' && reason !== 'no_consumer' && reason !== 'delayed' && reason !== 'not_due';
     let missed: MissedJobs | undefined;
     return {
       add: (publisher, from, to) => {

@@ -55,8 +55,8 @@ export class Stop {
   received = NO_DELIVERIES;
   isRecognised = false;
   isPoison = false;
-  /** `queued` includes messages that a consumer is working on. */
-  held: 'queued' | 'unreachable' | null = null;
+  /** `queued` includes messages that a consumer is working on. `not_due`: a delayed exchange holds it. */
+  held: 'queued' | 'unreachable' | 'not_due' | null = null;
   mark: JobMark | null = null;
   repeatedUs: number | undefined;
   /** It came by dead-lettering or republishing. */
@@ -158,7 +158,9 @@ function addInstance(
   stop.isPoison ||= (word & JobFlag.poison) !== 0;
   stop.isSetAside ||= (copy & CopyFlag.deadLetter) !== 0;
   stop.isKept ||= (word & JobFlag.kept) !== 0;
-  stop.held ??= mark?.isAfterEnd === true ? 'queued' : findHeld(context, copies, sequence, word);
+  if (mark?.reason === 'not_due' || mark?.reason === 'unreachable')
+    stop.held ??= findHeld(context, copies, sequence, word) ?? mark.reason;
+  else stop.held ??= mark?.isAfterEnd === true ? 'queued' : findHeld(context, copies, sequence, word);
   if (mark?.isAfterEnd === false) stop.mark = pickLater(stop.mark, mark);
 }
 

@@ -130,6 +130,7 @@ function judgeReading(
     return { ...job, state: successes > 1 ? 'processed_repeatedly' : 'processed_once', reason: 'processed' };
   if (stream.held === null)
     return { ...job, state: 'gone', reason: nameLoss(stream.mark), mark: stream.mark };
+  if (stream.held === 'not_due') return { ...job, state: 'waiting', reason: 'not_due' };
   if (own?.reason === 'discarded') return { ...job, state: 'gone', reason: 'discarded' };
   const resumption = book?.resumptions.find(({ highestPassed }) => sequence <= highestPassed);
   const isAbandoned = resumption !== undefined && (word & JobFlag.inHand) === 0;

@@ -133,7 +133,7 @@ export function traceInput(
   const pending = stops.find(
     (stop) => stop.held !== null && (stop === home || context.subscribers.get(stop.queue).isDelay),
   );
-  if (pending !== undefined) return pending.held!;
+  if (pending !== undefined) return pending.held === 'unreachable' ? 'unreachable' : 'queued';
   if (stops.some((stop) => stop !== home && (stop.held !== null || stop.successes > 0))) return 'set_aside';
   return home.isRecognised ? 'deduplicated' : 'gone';
 }

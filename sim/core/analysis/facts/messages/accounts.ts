@@ -79,6 +79,8 @@ export class QueueAccount {
   readonly leavingAges = new Map<string, LatencyHistogram>();
   /** Number of dead letters that came to the queue. */
   deadLetters = 0;
+  /** The delayed message plugin has routed messages to the queue. */
+  hasDelayedMessages = false;
   /** Number of messages that a client has acknowledged, and that waited again when the workloads had ended. */
   ackedYetWaiting = 0;
   /** Names of the nodes that ever held a replica, by slot. */

@@ -24,6 +24,8 @@ export function countConfirmedLostSoFar(
     walkCopies([ids, ...copyAccounts.map(({ flags }) => flags)], copyAccounts, (from, to, flags) => {
       const [id = 0, ...copies] = flags;
       if ((id & IdFlag.confirmed) === 0 || (id & SETTLED_ID) !== 0) return;
+      const isHeld = (id & (IdFlag.delayed | IdFlag.unroutable)) === IdFlag.delayed;
+      if (isHeld && copies.every((copy) => copy === 0)) return;
       const isGone = copies.every(
         (copy, index) => copy === 0 || isLost(from, copy, copyAccounts[index]!, queues[index]!),
       );

@@ -8,9 +8,17 @@ import type { QueueEnd } from './queue-end.ts';
 /**
  * `handed`: delivered to a workload. `drained`: taken out by the drain. `ended`: expired, dropped, rejected or purged.
  * `passed_on`: dead-lettered, or taken and published elsewhere by a link. `waiting`: in a queue that clients could
- * read. `unreachable`: in a queue that no client could read. `lost`: gone.
+ * read. `unreachable`: in a queue that no client could read. `delayed`: not due yet. `lost`: gone.
  */
-export type CopyFate = 'handed' | 'drained' | 'ended' | 'passed_on' | 'waiting' | 'unreachable' | 'lost';
+export type CopyFate =
+  | 'handed'
+  | 'drained'
+  | 'ended'
+  | 'passed_on'
+  | 'waiting'
+  | 'unreachable'
+  | 'delayed'
+  | 'lost';
 
 /**
  * The fate of the copies of messages [from, to), whose bits of `CopyFlag` are `word`. `end` is null for a queue that

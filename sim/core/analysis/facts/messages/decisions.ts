@@ -36,6 +36,10 @@ export type DecisionKind =
   | 'held_up'
   | 'letter_sent'
   | 'locked_up'
+  | 'delay_ended'
+  | 'delay_lost'
+  | 'delay_pending'
+  | 'delay_stranded'
   | 'jumped';
 
 /** The names that only some kinds of decisions have. They are empty in the others. */
@@ -45,7 +49,10 @@ interface DecisionDetails {
   /** `forwarded`: the link, and its acknowledgement mode. */
   readonly link: string;
   readonly ackMode: string;
-  /** `unroutable`: the exchange, empty for the default one, and the deleted exchange to which a hash ring led. */
+  /**
+   * `unroutable`: the exchange, empty for the default one, and the deleted exchange to which a hash ring led. For a
+   * delay: the exchange that delayed the message.
+   */
   readonly exchange: string;
   readonly deletedExchange: string;
   /** `jumped`: the consumer, and the `x-stream-offset` with which it has subscribed. */
@@ -108,6 +115,8 @@ const NAME_THEIR_CAUSE: ReadonlySet<DecisionKind> = new Set([
   'nacked',
   'held_up',
   'locked_up',
+  'delay_lost',
+  'delay_stranded',
 ]);
 
 /** Maximum number of distinct entries. Further records share entries whatever their time and cause. */

@@ -118,8 +118,12 @@ class Deliveries {
     const deliveries = word & CopyFlag.deliveries;
     this.accounts.workload(client).counts.delivered += 1;
     copies.queue.counts.delivered += 1;
-    // Dead letters are often meant to come late.
-    if (copies.queue.isQuiet(timeUs) && (word & CopyFlag.deadLetter) === 0)
+    // Delayed messages are meant to come late, and dead letters often are.
+    if (
+      copies.queue.isQuiet(timeUs) &&
+      (word & CopyFlag.deadLetter) === 0 &&
+      (copies.publisher.ids.get(sequence) & IdFlag.delayed) === 0
+    )
       copies.queue.sentAt(findFirstPublishUs(copies.publisher, sequence));
     if (copies.queue.hasPaused(timeUs))
       copies.queue.endPause(timeUs, word, findFirstPublishUs(copies.publisher, sequence));

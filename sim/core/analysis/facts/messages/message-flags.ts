@@ -36,6 +36,10 @@ export const IdFlag = {
   repeatedNeedlessly: 1 << 17,
   /** A consumer received the message and gave it up unhandled, so that it no longer counts as `delivered`. */
   abandoned: 1 << 18,
+  /** The delayed message plugin has taken the message. */
+  delayed: 1 << 19,
+  /** Stands in for `returned` if the message is delayed, because that return says nothing about its fate (DM-3). */
+  returnedDelayed: 1 << 20,
 } as const;
 
 /** Bits of a copy. */

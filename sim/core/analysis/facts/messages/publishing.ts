@@ -209,8 +209,11 @@ function watchAnswers(
   journal.on(returned, ({ publisher: name, sequence }) => {
     const publisher = accounts.publisher(name, sequence, 'returned');
     const word = requireKnown(publisher, sequence, 'returned');
-    if ((word & IdFlag.returned) !== 0) return;
-    publisher.ids.set(sequence, word | IdFlag.returned);
+    if ((word & (IdFlag.returned | IdFlag.returnedDelayed)) !== 0) return;
+    publisher.ids.set(
+      sequence,
+      word | ((word & IdFlag.delayed) === 0 ? IdFlag.returned : IdFlag.returnedDelayed),
+    );
     publisher.workload.counts.returned += 1;
   });
 

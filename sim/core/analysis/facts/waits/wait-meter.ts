@@ -19,6 +19,7 @@ import {
 } from '../../../../model/world/records/applications.ts';
 import { bulkDelivered } from '../../../../model/world/records/bulk.ts';
 import { faultBegan } from '../../../../model/world/records/cluster.ts';
+import { delayBegan, delayEnded, delayLost, delayStranded } from '../../../../model/world/records/delays.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import {
   copyDestroyed,
@@ -57,7 +58,7 @@ export class WaitMeter {
   private readonly readers = new Map<QueueAccount, ReadonlyMap<string, SubscriberLog>>();
   /** For queues that the broker has named, by the interned name of the client. */
   private readonly privateLogs = new Map<number, SubscriberLog>();
-  /** For copies that come from a delay queue: the least time that one took. Infinity for other dead letters. */
+  /** For copies from a delay queue or a delayed exchange: the least time that one took. Infinity for dead letters. */
   private readonly detoursUs = new Map<CopyAccount, number>();
 
   /** Subscribe after the other watchers of the ledger. */
@@ -73,6 +74,7 @@ export class WaitMeter {
     this.watchLostWork();
     this.watchFailedAttempts();
     this.watchQueues();
+    this.watchDelays();
   }
 
   listSubscribers(): readonly SubscriberLog[] {
@@ -345,6 +347,22 @@ export class WaitMeter {
         ? Infinity
         : timeUs - this.estimatePublishUs(source.publisher, sequence);
     this.detoursUs.set(target, Math.min(this.detoursUs.get(target) ?? Infinity, detourUs));
+  }
+
+  /** Notes the least `x-delay` of a publisher, for the queues that its delayed messages are meant for. */
+  private watchDelays(): void {
+    const { journal, detoursUs } = this;
+    const leastUs = new Map<number, number>();
+    journal.on(delayBegan, ({ publisher, delayUs }) =>
+      leastUs.set(publisher, Math.min(leastUs.get(publisher) ?? Infinity, delayUs)),
+    );
+    const addDetour = (record: CopyEvent): void => {
+      if (journal.text(record.queue) === '') return;
+      const copies = this.findCopies(record);
+      if (detoursUs.get(copies) !== Infinity) detoursUs.set(copies, leastUs.get(record.publisher)!);
+    };
+    journal.on(delayEnded, addDetour);
+    for (const type of [delayLost, delayStranded]) journal.on(type, addDetour);
   }
 
   private findCopies({ publisher, sequence, queue }: CopyEvent): CopyAccount {

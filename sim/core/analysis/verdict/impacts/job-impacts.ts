@@ -1,5 +1,6 @@
 /** What became of jobs, in sentences that name who suffered and how. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { delayStranded } from '../../../../model/world/records/delays.ts';
 import type { LateBacklog } from '../../../../model/world/records/pending-change.ts';
 import type { HeadlineKind } from '../../result/result.ts';
 import { findGroupColumn } from '../scorecard/scorecard.ts';
@@ -46,7 +47,7 @@ export interface JobFacts
 }
 
 type Phrases = ReturnType<typeof createPhrases>;
-type AdverseReason = Exclude<JobReason, 'draining' | 'stored'>;
+type AdverseReason = Exclude<JobReason, 'draining' | 'not_due' | 'stored'>;
 
 /** The kind of an impact is that of its reason, or else that of its state. */
 const KINDS: Readonly<Partial<Record<JobReason | JobGroup['state'], HeadlineKind>>> = {
@@ -87,7 +88,8 @@ const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>
     hasLink
       ? `${share} in ${queues} ${were} skipped before ${consumers} processed ${them}.`
       : `${share} in ${queues} ${were} skipped by ${consumers}.`,
-  unreachable: ({ share, are, queues }) => `${share} ${are} stranded in unavailable ${queues}.`,
+  unreachable: ({ share, are, queues, isDelayed }) =>
+    `${share} ${are} stranded ${isDelayed ? 'on their way to' : 'in unavailable'} ${queues}.`,
   circling: ({ share, are, queues, consumers, isCutOff }) =>
     isCutOff
       ? `The run ended before ${consumers} had finished retrying ${share} of ${queues}.`
@@ -350,6 +352,9 @@ function createPhrases(
     // The accounts do not say which of the competing consumers of a queue repeated a job.
     isShared: groups.some((group) => group.consumers.length > 1 && group.by === undefined),
     isOfStreams: queues.every((queue) => facts.explainer?.history.queue(queue).type === 'stream'),
+    isDelayed: queues.some(
+      (queue) => facts.explainer?.history.records.selectSeries(delayStranded, { queue }).length,
+    ),
     hasLink: groups.some(({ queue }) => facts.explainer?.history.queue(queue).link),
     size: formatDuplicateSize(findMostProcessed(groups), count),
     isCutOff: groups.every((group) => group.cut_off),

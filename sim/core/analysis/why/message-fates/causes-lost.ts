@@ -39,12 +39,14 @@ import {
 } from './lost-case.ts';
 import { asDeadLetters, asUnstoredLetters, beforeQueues } from './lost-between-queues.ts';
 import { onTheWay } from './lost-on-the-way.ts';
+import { whileDelayed } from './lost-while-delayed.ts';
 
 /**
  * Rows run from the particular to the general: commands of operators, partition strategies, promotions, content in the
  * memory of a VM that died, messages on a lost connection.
  */
 const table: LossCauseRows = [
+  ...whileDelayed,
   ...asDeadLetters,
   ...beforeQueues,
   ...inMqtt,
@@ -202,8 +204,9 @@ export class LossCauses {
    * `copy_destroyed`. A copy that no queue stored was lost with the connection of its publisher or link: `onItsWay`.
    */
   private lastDecision(copy: RangeCopies, range: MessageRange, onItsWay: number): number {
-    // A dead letter that was sent and has arrived did not end by being sent.
-    const hasArrived = isStored(copy) && this.decisions.at(copy.endDecision)?.kind === 'letter_sent';
+    // A dead letter or a delayed message that was sent and has arrived did not end by being sent.
+    const kind = this.decisions.at(copy.endDecision)?.kind;
+    const hasArrived = isStored(copy) && (kind === 'letter_sent' || kind === 'delay_ended');
     if (copy.endDecision !== 0 && !hasArrived) return copy.endDecision;
     if (
       !isStored(copy) &&

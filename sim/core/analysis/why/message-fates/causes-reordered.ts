@@ -109,6 +109,14 @@ const now = ({ timeUs }: ReorderedCase): DecisionMoment => ({ timeUs, because: 0
 
 const laterThanOthers: ReorderingCauses = [
   {
+    kind: 'late_by_delay',
+    identity: ['queue'],
+    when: (message) => (message.id & IdFlag.delayed) !== 0 && !putBack(message) && !message.severalConsumers,
+    hazard: 'HAZ-44',
+    rule: 'DM-4',
+    text: ({ queue }) => `Delayed messages reach ${queue} in the order in which their nodes find them due`,
+  },
+  {
     kind: 'late_after_retained',
     identity: ['queue'],
     when: ({ isLaterRetained }) => isLaterRetained === true,

@@ -200,8 +200,19 @@ const dateRepublish = (message: RepeatedCase): DecisionMoment => ({
   because: (message.republished?.basis ? message.republished.record : message.republished?.because) ?? 0,
 });
 
-/** Rows for dead letters that the source queue sent again, to a classic queue or a quorum queue. */
+const delayReplayed: CauseRow<RepeatedCase> = {
+  kind: 'delay_replayed',
+  identity: ['queue'],
+  when: putBackBy('DM-5'),
+  at: (message) => getBasis(message)!,
+  hazard: 'D-HAZ-3',
+  rule: 'DM-5',
+  text: ({ queue }) =>
+    `The delayed message plugin had not yet recorded on disk that it had routed these messages, so it sent them to ${queue} again after the boot`,
+};
+/** Rows for messages that a queue or the delayed message plugin sent again, to a classic queue or a quorum queue. */
 const sentAgain: DuplicateCauses = [
+  delayReplayed,
   {
     kind: 'dead_letter_replayed',
     identity: ['queue', 'source'],
@@ -462,6 +473,11 @@ const ofStream: DuplicateCauses = [
   },
   ...refusedElsewhere,
   ...publishedAgain,
+  {
+    ...delayReplayed,
+    when: ({ id, copy }) => (id & IdFlag.delayed) !== 0 && (copy & CopyFlag.requeued) !== 0,
+    at: dateRedelivery,
+  },
   {
     kind: 'stored_again_after_resend',
     identity: ['queue'],

@@ -19,6 +19,7 @@ import {
   publishDropped,
   unroutable,
 } from '../../../../model/world/records/messages.ts';
+import { delayEnded } from '../../../../model/world/records/delays.ts';
 import type { IdRange } from './cause-index.ts';
 import type { CauseGroup, DatedRange } from './cause-tally.ts';
 import { findRedeliveryCause } from './causes-redelivered.ts';
@@ -104,6 +105,7 @@ export class MessageSeries {
     // A dead letter whose target is down or missing was safe until it left its queue.
     journal.on(deadLetterRouted, discard);
     journal.on(deadLetterUnrouted, discard);
+    journal.on(delayEnded, discard);
   }
 
   redelivered(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {

@@ -20,6 +20,7 @@ import {
 } from './causes-stuck.ts';
 import { type Cause, UNEXPLAINED } from './cause.ts';
 import { LossClock } from '../../facts/jobs/loss-clock.ts';
+import { findStrandingCause } from './lost-while-delayed.ts';
 import { LossCauses } from './causes-lost.ts';
 import type { UnroutableSummary } from '../../result/result.ts';
 import type { Accounts, CopyAccount, PublisherAccount } from '../../facts/messages/accounts.ts';
@@ -149,7 +150,8 @@ export class Outcomes {
   private settleMessages(stretch: MessageRange, fates: readonly CopyFate[]): void {
     const { publisher, flags, count, isConfirmed, copies } = stretch;
     const { counts } = publisher.workload;
-    if ((flags & SAFE) !== 0 || fates.includes('waiting')) return this.countLostFromQueues(stretch, fates);
+    const isWaiting = fates.includes('waiting') || fates.includes('delayed');
+    if ((flags & SAFE) !== 0 || isWaiting) return this.countLostFromQueues(stretch, fates);
     if (this.end.brokenOff && this.isUnderWay(stretch)) return;
     if (this.wasForNobody(stretch)) return this.countForNobody(stretch);
     if (copies.length > 0 && copies.every((copy) => this.cameAfterLastUser(copy, stretch))) return;
@@ -235,10 +237,11 @@ export class Outcomes {
     const { name } = account.queue;
     const queue = history.queue(name);
     const erased = this.accounts.decisions.at(endDecision);
-    const cause =
+    const findQueueCause = (): Cause =>
       this.queueEnds.get(account)?.heldUp === true
         ? findSynchronisingCause(queue, history, endUs)
         : findWaitingCause(queue, erased, history, endUs);
+    const cause = erased?.kind === 'delay_stranded' ? findStrandingCause(erased, history) : findQueueCause();
     range.publisher.workload.counts.unreachable += range.count;
     const group = this.groups.add(cause, name, range, range.isConfirmed);
     this.series.settleLoss(group, cause, range, range.isConfirmed);
@@ -307,7 +310,7 @@ export class Outcomes {
     return copies.every(({ endDecision }) => {
       const decision = this.accounts.decisions.at(endDecision);
       if (decision === null || decision.kind === 'finished' || decision.kind === 'forwarded') return true;
-      return decision.kind === 'letter_sent' && decision.because === 0;
+      return (decision.kind === 'letter_sent' || decision.kind === 'delay_ended') && decision.because === 0;
     });
   }
 
@@ -350,14 +353,22 @@ export class Outcomes {
     const own = found === 'lost' && this.wasQueuedAtEnd(copy) ? 'waiting' : found;
     // A dead letter is not lost while its source queue keeps it to send it again.
     const isKept = (range.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.deadLetter) !== 0;
-    const fate = own === 'lost' && isKept ? 'passed_on' : own;
-    countCopies(copy, fate, range);
+    const delayed = own === 'lost' ? this.findDelayedFate(copy) : undefined;
+    const fate = delayed ?? (own === 'lost' && isKept ? 'passed_on' : own);
+    countCopies(copy, fate, range, delayed === undefined);
     if ((flags & CopyFlag.deliveries) >= 2) this.countRepeat(copy, range);
     // The copy counts as delivered. Its job is lost only if the consumer then fails to process it.
     const isUnanswered = (flags & CopyFlag.deliveries) !== 0 && (flags & HANDLED) === 0;
     if (isUnanswered && this.accounts.decisions.at(copy.endDecision)?.kind === 'finished')
       this.index.add(this.losses.judgeCopy(copy, range, range.publishEnd).cause, account.queue.name, range);
     return fate;
+  }
+
+  /** The fate of a copy that the delayed message plugin still has at the end. */
+  private findDelayedFate({ endDecision }: RangeCopies): CopyFate | undefined {
+    const kind = this.accounts.decisions.at(endDecision)?.kind;
+    if (kind === 'delay_pending') return 'delayed';
+    return kind === 'delay_stranded' ? 'unreachable' : undefined;
   }
 
   /** True if the copy went with a temporary queue only because the run closed its clients. */
@@ -490,28 +501,31 @@ function countLateArrivals({ cameAfterEnd }: RangeCopies['account'], { from, cou
   return late;
 }
 
-/** Adds copies to the metrics of their queue, with the answers that the publisher received for them. */
-function countCopies(copy: RangeCopies, fate: CopyFate, range: MessageRange): void {
+/**
+ * Adds copies to the metrics of their queue, with the answers that the publisher received for them. Without `wasSent`,
+ * the delayed message plugin still has them, so they are no backlog of the queue.
+ */
+function countCopies(copy: RangeCopies, fate: CopyFate, range: MessageRange, wasSent: boolean): void {
   const { queue, highestDelivered, highestForwarded } = copy.account;
   const { from, count, isConfirmed } = range;
   const { counts, isStream } = queue;
   if (isConfirmed) counts.confirmed += count;
   if ((range.flags & IdFlag.nacked) !== 0) counts.nacked += count;
-  if ((range.flags & IdFlag.returned) !== 0) counts.returned += count;
+  if ((range.flags & (IdFlag.returned | IdFlag.returnedDelayed)) !== 0) counts.returned += count;
   const isOnlyDrained = fate === 'drained' && (copy.flags & CopyFlag.deliveries) === 0;
   if (isOnlyDrained) counts.drained += count;
   else if (fate === 'drained' && !isStream) queue.returned += count;
   if (fate === 'unreachable') counts.unreachable += count;
   if (!isStream && (copy.flags & SPINNING) === CopyFlag.deliveries) queue.spinning += count;
   if (isCircling(copy, range)) queue.circling += count;
-  if (isStream && from > highestForwarded && fate !== 'lost' && fate !== 'ended') {
+  if (wasSent && isStream && from > highestForwarded && fate !== 'lost' && fate !== 'ended') {
     const { unforwarded } = queue;
     unforwarded.messages += count - countLateArrivals(copy.account, range);
     unforwarded.oldestUs = Math.min(unforwarded.oldestUs, range.publisher.times.about(from));
   }
   // Nobody waits for messages of a stream that its consumers have skipped.
   const isPassedOver = isStream && from < highestDelivered;
-  if (!isPassedOver && (fate === 'waiting' || fate === 'unreachable' || isOnlyDrained)) {
+  if (wasSent && !isPassedOver && (fate === 'waiting' || fate === 'unreachable' || isOnlyDrained)) {
     queue.left += count - countLateArrivals(copy.account, range);
     if (isStream && from <= highestForwarded) queue.leftByLink += count;
   }

@@ -4,6 +4,7 @@
  */
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { isForwarder, isPublisher, isSubscriber, passesIdsOn } from '../../../scenario/workload-roles.ts';
+import { listDelayedExchanges } from '../../../scenario/delayed-exchanges.ts';
 import { getLibrary } from '../../../../model/world/clients/library.ts';
 import type { Observation } from '../../../../model/world/records/observation.ts';
 import { computeLongestUs } from './consumer-load.ts';
@@ -16,9 +17,12 @@ const NODES_MAX = 12;
 const AWAITED_TTL_US = 120_000_000;
 
 /** What keeps the whole run exact; null if nothing does. */
-export function findScenarioObstacle({ nodes, links, clientLinks, workloads }: Scenario): string | null {
+export function findScenarioObstacle(scenario: Scenario): string | null {
+  const { nodes, links, clientLinks, workloads } = scenario;
   if (nodes.length > NODES_MAX) return `there are more than ${NODES_MAX} nodes`;
   if ([...links, ...clientLinks].some(({ loss = 0 }) => loss > 0)) return 'links lose packets';
+  const [delaying] = listDelayedExchanges(scenario);
+  if (delaying !== undefined) return `exchange "${delaying.name}" delays messages`;
   for (const workload of workloads) {
     const obstacle = findWorkloadObstacle(workload, workloads);
     if (obstacle !== null) return `workload "${workload.name}" ${obstacle}`;

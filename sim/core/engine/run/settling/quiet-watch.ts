@@ -142,6 +142,7 @@ export class QuietWatch {
         .map(([name]) => ({ kind: 'synchronisation', subject: name, untilUs: nowUs + 1 }) as const),
       ...syncs.map(({ queue }) => ({ kind: 'synchronisation', subject: queue, untilUs: nowUs + 1 }) as const),
       ...this.backlogs.sample(observation, nowUs, Math.max(changedUs, retriedUs, this.synchronisingUs)),
+      ...this.listDelays(nowUs, changedUs),
       { kind: 'cluster', subject: '', untilUs: changedUs + LOOK_INTERVAL_US },
     ];
     return awaited.filter(({ untilUs }) => untilUs > nowUs);
@@ -176,6 +177,20 @@ export class QuietWatch {
       if (state === 'paused') return [{ kind: 'pause', subject, untilUs: changedUs + RESUME_US }];
       if (partitions.length === 0) return [];
       return [{ kind: 'autoheal', subject: '', untilUs: this.autohealedUs + AUTOHEAL_US }];
+    });
+  }
+
+  /**
+   * When the next delayed message of each node is due. Endless traffic always has some, so then only those count that
+   * were published until the cluster had come to rest.
+   */
+  private listDelays(nowUs: number, changedUs: number): readonly AwaitedChange[] {
+    const lastUs = this.hasEndlessTraffic ? this.originUs + changedUs + LOOK_INTERVAL_US : Infinity;
+    return [...this.world.nodes].flatMap(([subject, node]) => {
+      let dueUs = Infinity;
+      for (const { sinceUs, delayUs } of node.listDelays())
+        if (sinceUs <= lastUs) dueUs = Math.min(dueUs, sinceUs + delayUs - this.originUs);
+      return dueUs === Infinity ? [] : { kind: 'delay', subject, untilUs: Math.max(dueUs, nowUs + 1) };
     });
   }
 

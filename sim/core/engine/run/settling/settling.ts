@@ -58,7 +58,9 @@ export class Settling {
     );
     const capUs = busyUs + SETTLE_CAP_US + (this.watch.hasEndlessTraffic ? 0 : findLongTaskUs(scenario));
     const isOpen = scenario.settlesUntilQuiet === true;
-    const isWorthWaiting = awaited.some(({ kind, untilUs }) => kind !== 'timeout' || untilUs <= capUs);
+    const isWorthWaiting = awaited.some(
+      ({ kind, untilUs }) => (kind !== 'timeout' && kind !== 'delay') || untilUs <= capUs,
+    );
     if (isOpen && isWorthWaiting && hasRoom && nowUs < capUs)
       return schedule.extendTo(nowUs + LOOK_INTERVAL_US);
     this.pendingWork = this.watch.describeWork(awaited, nowUs);

@@ -12,6 +12,7 @@ import type { BrokerConfig } from './broker-config.ts';
 import type { NodeCounters } from './counters.ts';
 import type { EffectivePolicy } from './queue-record.ts';
 import type { QueueType } from './queue-type.ts';
+import type { DelayPluginPort } from './routing/delayed-exchange.ts';
 import type { Router } from './routing/router.ts';
 import type { MissingTopology } from './routing/missing-topology.ts';
 import type { NodeName, QueueId } from '../../records/names.ts';
@@ -67,6 +68,8 @@ export interface NodeContext {
   consumerStateChanged?(leader: ErlangProcess, queue: string, run: boolean): void;
   /** Absent: the plugin is not enabled. */
   federation?: FederationEvents;
+  /** Absent: the plugin is not installed. */
+  readonly delayedMessages?: DelayPluginPort;
   /** The journal's number for a queue. The journal knows queues by their `toQueueKey`. */
   queueId(queue: string): QueueId;
 }

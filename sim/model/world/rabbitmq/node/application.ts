@@ -18,6 +18,7 @@ import { perform, wait, type Task } from '../../../kernel/task.ts';
 import { ErlangProcess } from '../../erlang/erlang-process.ts';
 import type { HostResources } from '../../erlang/resources.ts';
 import type { Vm } from '../../erlang/vm.ts';
+import type { DelayPlugin } from './delays/delay-plugin.ts';
 import { NodeLinks } from './links/links.ts';
 import { CONNECTION_COUNTER, type ConnectionCounter } from '../metadata/partitions/autoheal-actions.ts';
 import { RABBIT, type MonitorPort, type RabbitApplication } from '../metadata/partitions/port.ts';
@@ -42,6 +43,7 @@ export interface ApplicationOwner extends StoreOwner {
   readonly resources: HostResources;
   readonly resourceGuard: { explainAlarm(resource: Resource): number };
   readonly flags: ReadonlySet<string>;
+  readonly delayPlugin: DelayPlugin;
   /** True: this start converts the classic queues, and their journals are lost (U-41). */
   readonly losesJournals: boolean;
   /** The partition strategies stop and start the application through these methods. */
@@ -94,6 +96,7 @@ export class ApplicationMaster {
       router: new Router(vm, database, queueId, owner.settings.missingTopology.formerRoutes),
       serials: owner.settings.serials,
       missingTopology: owner.settings.missingTopology,
+      ...(owner.settings.usesDelayPlugin && { delayedMessages: owner.delayPlugin }),
       ...(owner.settings.mayUpgrade && { featureFlags: owner.flags }),
       ...(owner.losesJournals && { losesJournals: true }),
       ...(owner.settings.countsMetrics === true && {
@@ -156,6 +159,7 @@ export class ApplicationMaster {
     yield* wait((recovered) => this.store.recover(context, steps, recovered));
     for (const type of this.queueTypes) type.virtualHostUp(context);
     this.store.monitor!.announce();
+    this.owner.delayPlugin.start(this.broker);
     yield* wait((rested) => steps.sleep(timings.listenersUs(), rested));
     this.listener.open();
     this.isUp = true;
@@ -247,6 +251,7 @@ export class ApplicationMaster {
     listener.close();
     yield* wait((closed) => listener.closeAllConnections(closed));
     for (const protocol of this.protocols) protocol.stop?.();
+    this.owner.delayPlugin.stop(vm.why.now.outage);
     yield* wait((ended) => this.stopQueueTypes(steps, ended));
     yield* wait((rested) => steps.sleep(stopUs - queuesEndUs, rested));
     this.resourceMonitors.stop();

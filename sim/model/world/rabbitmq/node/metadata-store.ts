@@ -64,7 +64,7 @@ export interface StoreOwner {
   /** True: the node needs Khepri, so its boot moves the whole cluster from Mnesia (U-29). */
   readonly needsKhepri: boolean;
   /** Called when the metadata of the cluster have moved from Mnesia to Khepri. */
-  movedToKhepri(): void;
+  movedToKhepri(because: number): void;
 }
 
 /** The store while one application runs. */

@@ -42,6 +42,8 @@ const NODES_MISSING = 'khepri_mnesia_migration_ex,all_mnesia_nodes_must_run';
 interface Migration {
   readonly steps: TaskProcess;
   readonly members: readonly string[];
+  /** The record of the step that asked for it, or of the restart that needs it. */
+  readonly because: number;
   /** Called if a member misses a step. No other step follows. */
   readonly giveUp: () => void;
 }
@@ -118,7 +120,7 @@ export class OpenMovingStore implements OpenStore {
   // --- the migration ---------------------------------------------------------------------------------------
 
   /** Moves the whole cluster to Khepri. `done` gets the reason if the cluster stays with Mnesia. */
-  move(steps: TaskProcess, done: (error: string | null) => void): void {
+  move(steps: TaskProcess, because: number, done: (error: string | null) => void): void {
     const { vm } = this;
     vm.markRule(U_26);
     const members = this.database.members();
@@ -128,7 +130,7 @@ export class OpenMovingStore implements OpenStore {
         vm.remoteCall(node, () => this.findStore(node)?.abandon(), { reply: () => {}, failed: () => {} });
       done(NODES_MISSING);
     };
-    perform(this.migrate({ steps, members, giveUp }), () => done(null));
+    perform(this.migrate({ steps, members, because, giveUp }), () => done(null));
   }
 
   private *migrate(migration: Migration): Task {
@@ -160,7 +162,7 @@ export class OpenMovingStore implements OpenStore {
       if (answers.every(Boolean)) break;
       yield* steps.pause(LOOK_AGAIN_US);
     }
-    yield* this.onEach(migration, (member) => member.follow(running));
+    yield* this.onEach(migration, (member) => member.follow(running, migration.because));
   }
 
   /** Runs `act` on every member and returns the answers. */
@@ -198,7 +200,7 @@ export class OpenMovingStore implements OpenStore {
   }
 
   /** Goes on with Khepri, which has the metadata by now. `running`: the nodes whose application runs. */
-  follow(running: readonly string[]): void {
+  follow(running: readonly string[], because: number): void {
     const { khepri, database, port } = this;
     if (khepri === null || this.disk.kind === 'khepri') return;
     const { mnesia, vm } = this;
@@ -212,7 +214,7 @@ export class OpenMovingStore implements OpenStore {
       khepri.open.startMonitor(port);
     }
     database.release();
-    this.owner.movedToKhepri();
+    this.owner.movedToKhepri(because);
     // The other nodes may still use Mnesia for some milliseconds.
     vm.simulation.after(MNESIA_STOPS_US, Priority.timer, () => {
       mnesia.stopServing('shutdown');
@@ -237,7 +239,7 @@ export class OpenMovingStore implements OpenStore {
     const loaded = (): void => {
       if (this.disk.kind === 'khepri' || !this.owner.needsKhepri) ready();
       else
-        this.move(steps, (error) => {
+        this.move(steps, this.vm.why.now.outage, (error) => {
           if (error === null) return ready();
           this.vm.simulation.journal.record(bootRefused, { node: this.vm.node, reason: error, rule: U_28 });
           failed(error);

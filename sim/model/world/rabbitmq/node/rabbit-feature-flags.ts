@@ -66,7 +66,7 @@ export class RabbitFeatureFlags extends ApplicationCommands {
     if (hasMirrorPolicy(this.node)) return done('classic_queue_mirroring is in use');
     if (store.members().some(({ type }) => type === 'ram')) return done('ram_node_type is in use');
     const steps = new TaskProcess(vm, 'rabbit_ff_controller');
-    open.move(steps, (error) => {
+    open.move(steps, this.because, (error) => {
       steps.finish();
       done(error);
     });

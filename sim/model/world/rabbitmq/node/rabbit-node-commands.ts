@@ -128,6 +128,15 @@ export class RabbitNodeCommands extends ApplicationCommands {
     done(application === null ? { reason: 'nodedown' } : null);
   }
 
+  /** Enables or disables the delayed message plugin. Returns false if that changes nothing. */
+  switchDelayPlugin(isEnabled: boolean): boolean {
+    const { delayPlugin, application } = this.node;
+    if (delayPlugin.isEnabled === isEnabled) return false;
+    if (isEnabled) delayPlugin.enable(application?.isUp === true ? application.broker : null);
+    else delayPlugin.disable(this.because);
+    return true;
+  }
+
   /** The answer is the number of connections. */
   closeConnections(request: ClosingRequest, done: Answered<number>): void {
     this.ask(done, 0, (context, steps, answer) => closeListedConnections(context, steps, request, answer));

@@ -27,6 +27,7 @@ import type { Version } from '../../../catalog/versions/versions.ts';
 import { ApplicationMaster, type ApplicationOwner } from './application.ts';
 import { checkBoot, type VersionedNode } from './boot-gate.ts';
 import type { CreateStore, MemberNode, MetadataStore } from './metadata-store.ts';
+import { DelayPlugin } from './delays/delay-plugin.ts';
 import { NodeOutages } from './outages.ts';
 import { ResourceGuard } from './resource-guard.ts';
 import type { BootTimings, NodeSettings } from './settings.ts';
@@ -76,6 +77,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   readonly resources: HostResources;
   readonly resourceGuard: ResourceGuard;
   readonly store: MetadataStore;
+  readonly delayPlugin: DelayPlugin;
   /** The Erlang cookie for the next start of the VM. */
   cookie: string;
   /** The `fault_began` record of the step of `chaos` that last changed this node. 0: the node acted by itself. */
@@ -110,6 +112,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.resources = new HostResources(scheduler.simulation, settings.resources, settings.cluster);
     this.resourceGuard = new ResourceGuard(this, markRule);
     this.disk = new Disk(scheduler.simulation, settings.fsyncUs, this.name);
+    this.delayPlugin = new DelayPlugin(scheduler.simulation, this.name, () => this.settings.version);
     this.store = createStore(settings, this);
     this.hasKhepriOf3 = !this.hasRunAs4 && (this.store.kind === 'khepri' || this.flags.has(KHEPRI));
   }
@@ -120,6 +123,11 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
 
   get journal(): Journal {
     return this.simulation.journal;
+  }
+
+  /** The record of the node's present outage; 0 if it has none. */
+  get outage(): number {
+    return this.internet.host(this.name).circumstances.outage;
   }
 
   get state(): ObservedNodeState {
@@ -199,7 +207,8 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     return this.hasChangedVersion && listOwnFlags(this.settings.version).includes(KHEPRI);
   }
 
-  movedToKhepri(): void {
+  movedToKhepri(because: number): void {
+    this.delayPlugin.loseMnesia(because);
     this.flags.add(KHEPRI);
     this.hasKhepriOf3 ||= this.settings.version.configKeys === 3;
     this.settings = this.settings.inVersion(this.settings.version.name, 'khepri');
@@ -259,6 +268,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.application?.abandon();
     if (this.vm === null) this.internet.host(this.name).powerOff();
     else this.vm.powerOff();
+    this.delayPlugin.crash(true, this.outage);
     this.die('power_off', this.simulation.because);
   }
 
@@ -267,6 +277,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.because = because;
     this.markRule(NET_9);
     this.simulation.cancel(this.vmBoot);
+    this.delayPlugin.crash(false, this.outage);
     this.vm = null;
     this.application = null;
     this.incarnation = new Incarnation();
@@ -450,7 +461,8 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   wipe(kind: 'reset' | 'joined' | 'disk_lost', decidedBy: Rule, because = 0): void {
     this.because = because;
     this.outages.begin(kind, because);
-    this.eraseQueues(decidedBy, this.internet.host(this.name).circumstances.outage);
+    this.eraseQueues(decidedBy, this.outage);
+    this.delayPlugin.wipe(this.outage);
     for (const path of this.disk.list('')) this.disk.remove(path);
     this.resources.wiped();
     this.store.forget();

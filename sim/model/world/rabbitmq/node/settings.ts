@@ -44,6 +44,8 @@ export interface NodeSettings {
   readonly inVersion: (name: BrokerVersion, store: Version['metadataStore']) => NodeSettings;
   /** True: a step of the scenario can change the version of a node, or the nodes start with different versions. */
   readonly mayUpgrade: boolean;
+  /** Absent: the delayed message plugin is not installed. */
+  readonly usesDelayPlugin?: true;
   /** The feature flags that are enabled at the first start. */
   readonly featureFlags: readonly string[];
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Explains the inflow of each queue by routes: an exchange and an envelope, with a rate. */
-import { isModelledExchangeType } from '../../../../core/public/rabbitmq.ts';
+import { isRoutingType } from '../../../../core/public/rabbitmq.ts';
 import type { ExchangeFacts, QueueFacts } from './facts.ts';
 import type { Envelope, Routing } from './routing.ts';
 
@@ -51,7 +51,7 @@ export function inferFlows({
   };
 
   const busy = exchanges
-    .filter(({ name, type, rateIn }) => name !== '' && rateIn > 0 && isModelledExchangeType(type))
+    .filter(({ name, type, rateIn }) => name !== '' && rateIn > 0 && isRoutingType(type))
     .map((exchange) => ({
       exchange,
       candidates: routing === null ? [] : listCandidates(routing, vhost, exchange.name, byName),

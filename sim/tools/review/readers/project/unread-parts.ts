@@ -54,7 +54,7 @@ const SIGNS: readonly (readonly [UnreadPart['kind'], RegExp, describe: (word: st
   [
     'enabled_plugin',
     new RegExp(`\\b(${MESSAGE_PLUGINS.join('|')})\\b`, 'g'),
-    (word) => `the unmodelled plugin ${word}`,
+    (word) => `the use of the plugin ${word}`,
   ],
   [
     'enabled_plugin',

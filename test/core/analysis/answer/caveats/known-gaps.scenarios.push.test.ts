@@ -320,6 +320,18 @@ workloads:
 chaos: [{ at: 2s, freeze: b, for: 2s }]`,
     miss: ['500', '5'],
   },
+  delay_memory: {
+    scenario: `
+rabbitmq: "4.2"
+nodes: [a]
+exchanges: [{ name: later, type: x-delayed-message, arguments: { x-delayed-type: fanout } }]
+queues: [{ name: jobs }]
+bindings: [{ source: later, destination: jobs }]
+workloads:
+  - { name: shop, publish: { exchange: later, messages: 5, confirms: true, headers: { x-delay: 1000 } } }
+  - { name: worker, consume: { queue: jobs } }`,
+    miss: ['1000', '0'],
+  },
   library_buffer: {
     scenario: `
 nodes: [a]

@@ -62,7 +62,7 @@ chaos: [{ at: 2s, kill: ${node}, for: 15s }]`).answer.caveats.some((text) => tex
 describe('a part of a plugin', () => {
   test.each([
     ['queues: [{ name: q, arguments: { x-message-deduplication: true } }]', 'message_deduplication'],
-    ['exchanges: [{ name: e, type: x-delayed-message }]', 'delayed_message_exchange'],
+    ['exchanges: [{ name: e, type: x-recent-history }]', 'recent_history_exchange'],
     ['policies: [{ name: p, pattern: e, definition: { shards-per-node: 2 } }]', 'sharding'],
   ])('is refused by name, and accepted with a caveat: %s', (line, plugin) => {
     const named = expect.stringContaining(`plugin rabbitmq_${plugin}`);
@@ -85,7 +85,7 @@ describe('a part of a plugin', () => {
   });
 
   test.each([
-    ['x-delayed-message, arguments: { x-delayed-type: topic }', '"order.*"'],
+    ['x-jms-topic', '"order.*"'],
     ['x-random', 'any'],
   ])('that is an exchange still routes: %s', (type, key) => {
     const { work } = run(`

@@ -13,6 +13,7 @@ import {
 } from '../../../../../model/world/records/applications.ts';
 import { bulkPublished, bulkStored } from '../../../../../model/world/records/bulk.ts';
 import { deadLetterCycle } from '../../../../../model/world/records/cluster.ts';
+import * as delays from '../../../../../model/world/records/delays.ts';
 import { forwarded } from '../../../../../model/world/records/links.ts';
 import * as records from '../../../../../model/world/records/messages.ts';
 import { rules } from '../../../../../model/catalog/rules/registry.ts';
@@ -21,6 +22,8 @@ import { formatCounted } from '../../../words/phrases.ts';
 import { AMQP_091_WORDS, type Vocabulary } from '../../../words/vocabulary.ts';
 import { findClientWords } from '../../../why/phrases/client-words.ts';
 import type { StepPeer } from '../format/run-report.ts';
+
+const DELAY_PLUGIN = 'delayed message plugin';
 
 /** Fields of a record by name, as text. */
 type StepFields = Readonly<Record<string, string>>;
@@ -206,6 +209,11 @@ const steps: readonly StepWording[] = [
     ({ kept }) =>
       `${kept === '1' ? 'keeps' : 'drops'} it, because dead-lettering it to "{queue}" would close a cycle`,
   ],
+  [delays.delayBegan, DELAY_PLUGIN, 'holds it for exchange "{exchange}" until it is due'],
+  [delays.delayEnded, DELAY_PLUGIN, 'finds it due, and sends it to "{queue}" without a confirm'],
+  [delays.delayLost, DELAY_PLUGIN, 'loses it before it is due'],
+  [delays.delayPending, DELAY_PLUGIN, 'still holds it, because it is not due yet'],
+  [delays.delayStranded, DELAY_PLUGIN, 'has it on disk, but is not running'],
   [forwarded, '{link}', 'forwards it from "{queue}" over "{link}"'],
   [
     records.delegated,

@@ -84,7 +84,6 @@ export class Publishing {
     }
     if (method.properties.replyTo === DIRECT_REPLY_TO && !channel.replies.isOpen)
       return this.refuse(method, NO_REPLY_CONSUMER);
-    const confirmNumber = this.isConfirming || transaction !== null ? ++this.lastNumber : 0;
     const message = new BasicMessage(
       publisher,
       sequence,
@@ -97,6 +96,12 @@ export class Publishing {
       0,
       method.due,
     );
+    if (route.delayedExchanges !== undefined) {
+      const source = method.sourceQueueId === -1 ? null : { from: method.sourceQueueId };
+      const failure = context.delayedMessages!.take(route.delayedExchanges, message, headers, source);
+      if (failure !== null) return this.refuse(method, failure);
+    }
+    const confirmNumber = this.isConfirming || transaction !== null ? ++this.lastNumber : 0;
     if (method.sourceQueueId !== -1)
       for (const queueId of route.nameIds)
         channel.vm.simulation.journal.record(linkRouted, {

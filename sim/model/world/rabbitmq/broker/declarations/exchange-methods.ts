@@ -28,9 +28,12 @@ import {
 import { checkExchangeLimit } from '../access/admission.ts';
 import { checkExchangeEquivalence } from './equivalence.ts';
 import * as errors from '../errors.ts';
+import type { NodeContext } from '../node-context.ts';
 import {
   ALTERNATE_EXCHANGE,
   CONSISTENT_HASH,
+  DELAYED_MESSAGE,
+  getRoutingType,
   isExchangeType,
   isNameless,
   isReserved,
@@ -38,6 +41,7 @@ import {
   writeExchange,
   type ExchangeRecord,
 } from '../routing/exchange.ts';
+import { checkDelayedType } from '../routing/delayed-exchange.ts';
 import { checkHashArguments, checkWeight } from '../routing/hash-ring.ts';
 import { checkMatchArguments } from '../routing/headers-match.ts';
 import type { Operation } from './operation.ts';
@@ -60,9 +64,9 @@ export function declareExchange(operation: Operation, method: ExchangeDeclare): 
   const { exchange: name, exchangeType } = method;
   const declared = (): void => operation.finish({ type: 'exchange.declare-ok', channel });
   const found = context.database.read(rabbitExchange, name);
-  if (!method.passive && !isExchangeType(exchangeType)) {
-    const { unknownExchangeTypeCode: code } = context.config;
-    operation.refuse({ code, text: `unknown exchange type '${exchangeType}'` });
+  const unusable = method.passive ? null : checkType(context, exchangeType);
+  if (unusable !== null) {
+    operation.refuse({ code: context.config.unknownExchangeTypeCode, text: unusable });
   } else if (isNameless(name)) operation.refuse(DEFAULT_EXCHANGE_REFUSED);
   else if (method.passive) {
     if (found === undefined) operation.refuse(errors.exchangeNotFound(name));
@@ -77,7 +81,10 @@ export function declareExchange(operation: Operation, method: ExchangeDeclare): 
     const complaint =
       checkExchangeName(errors.formatExchange(name), method.arguments, ALTERNATE_EXCHANGE) ??
       full ??
-      (exchangeType === CONSISTENT_HASH ? checkHashArguments(method.arguments) : null);
+      (exchangeType === DELAYED_MESSAGE ? checkDelayedType(method.arguments) : null) ??
+      (getRoutingType({ ...method, type: exchangeType }) === CONSISTENT_HASH
+        ? checkHashArguments(method.arguments)
+        : null);
     if (complaint !== null) return operation.refuse(complaint);
     context.vm.markRule(BRK_12);
     const { durable, autoDelete, internal } = method;
@@ -170,7 +177,8 @@ export function changeBinding(operation: Operation, method: BindingMethod): void
   if (!isNew) missingTopology?.formerRoutes.removeBinding(binding);
   const done = (): void => {
     const source = database.read(rabbitExchange, binding.source);
-    if (isNew && source !== undefined) missingTopology?.formerRoutes.addBinding(binding, source.type);
+    if (isNew && source !== undefined)
+      missingTopology?.formerRoutes.addBinding(binding, getRoutingType(source));
     const known = missingTopology?.exchanges.get(binding.source);
     if (known !== undefined && binding.destinationKind === 'queue')
       known.lastBoundQueue = binding.destination;
@@ -205,7 +213,15 @@ function checkNewBinding(
   return ends.refusal ?? checkBinding(ends.source, binding);
 }
 
-function checkBinding({ type }: ExchangeRecord, binding: BindingRecord): errors.ChannelError | null {
+/** Why no exchange of this type can be declared; null if one can. A node remembers the type of a disabled plugin. */
+function checkType({ delayedMessages: plugin }: NodeContext, type: string): string | null {
+  if (!isExchangeType(type) || (type === DELAYED_MESSAGE && plugin === undefined))
+    return `unknown exchange type '${type}'`;
+  return type === DELAYED_MESSAGE && plugin?.isLoaded === false ? `invalid exchange type '${type}'` : null;
+}
+
+function checkBinding(source: ExchangeRecord, binding: BindingRecord): errors.ChannelError | null {
+  const type = getRoutingType(source);
   if (type === CONSISTENT_HASH) return checkWeight(binding.routingKey);
   return type === 'headers' ? checkMatchArguments(binding.arguments) : null;
 }

@@ -19,6 +19,7 @@ import {
 import { purgeDeadQueues } from './dead-queues.ts';
 import {
   CONSISTENT_HASH,
+  getRoutingType,
   PREDECLARED_EXCHANGES,
   rabbitDurableExchange,
   rabbitExchange,
@@ -176,8 +177,8 @@ function recoverBindings(
         else addToRing(transaction, binding);
       }
       for (const binding of ofRecovered.toSorted(compareAsStored)) {
-        if (transaction.read(rabbitExchange, binding.source)?.type === CONSISTENT_HASH)
-          context.vm.markRule(BRK_76);
+        const source = transaction.read(rabbitExchange, binding.source);
+        if (source !== undefined && getRoutingType(source) === CONSISTENT_HASH) context.vm.markRule(BRK_76);
         addToRing(transaction, binding);
       }
     },

@@ -54,8 +54,8 @@ export function publishDeadLetter(
 ): void {
   context.vm.markRule(BRK_40);
   const letter = createDeadLetter(context, message, reason, target, queue);
-  const found = routeDeadLetter(context, letter, target);
-  if (found.length === 0) noteUnrouted(context, letter, target, queue, 'dropped');
+  const { found, isDelayed } = routeDeadLetter(context, letter, target, queue, reason);
+  if (found.length === 0 && !isDelayed) noteUnrouted(context, letter, target, queue, 'dropped');
   const queues = dropCycles(found, letter, reason);
   noteCycles(context, letter, queue, found, queues, 'dropped');
   sendDeadLetter(context, letter, reason, queue, queues, (group) =>
@@ -75,7 +75,8 @@ export const repeatDeadLetter: typeof publishDeadLetter = (
   const { vm, node } = context;
   vm.markRule(QQ_47);
   const letter = createDeadLetter(context, message, reason, target, queue);
-  const queues = dropCycles(routeDeadLetter(context, letter, target), letter, reason);
+  const { found } = routeDeadLetter(context, letter, target, queue, reason);
+  const queues = dropCycles(found, letter, reason);
   sendDeadLetter(context, letter, reason, queue, queues, (group) =>
     getQueueType(context, group[0]!).deliverUntracked(context, process, group, letter),
   );
@@ -130,18 +131,30 @@ export function noteUnrouted(
   });
 }
 
-/** The queues to which a dead letter is routed now, grouped by type. Empty if the exchange is missing. */
+/**
+ * Routes a dead letter of `from`. `found` has its queues, grouped by type, and is empty if the exchange is missing.
+ * `isDelayed`: the delayed message plugin has taken it.
+ */
 export function routeDeadLetter(
   context: NodeContext,
   letter: BasicMessage,
   { exchange }: DeadLetterTarget,
-): readonly QueueRecord[] {
+  from: string,
+  reason: DeathReason,
+): { readonly found: readonly QueueRecord[]; readonly isDelayed: boolean } {
   const { headers = NO_HEADERS, senderKeys } = letter.properties;
   if (senderKeys !== undefined) context.vm.markRule(BRK_63);
   // The router takes further keys from the headers, but here only the keys that the broker has kept count.
   const routedBy = senderKeys === undefined ? headers : { ...omitKey(headers, 'CC'), BCC: senderKeys.active };
   const route = context.router.route(exchange, letter.routingKey, routedBy);
-  return route?.groups.flatMap(({ queues }) => queues) ?? [];
+  const failure =
+    route?.delayedExchanges &&
+    context.delayedMessages!.take(route.delayedExchanges, letter, routedBy, {
+      from: context.queueId(from),
+      reason,
+    });
+  if (route === undefined || failure) return { found: [], isDelayed: false };
+  return { found: route.groups.flatMap(({ queues }) => queues), isDelayed: route.isDelayed === true };
 }
 
 /** Removes the queues in which the dead letter would go round for ever. */

@@ -8,13 +8,18 @@ import { defineTable, type Transaction } from '../../metadata/database.ts';
 import type { EffectivePolicy } from '../queue-record.ts';
 
 export const CONSISTENT_HASH = 'x-consistent-hash';
+export const DELAYED_MESSAGE = 'x-delayed-message';
+/** The argument that says how an exchange of type `x-delayed-message` routes. */
+export const DELAYED_TYPE = 'x-delayed-type';
 
+/** The types that users declare and that route by themselves. */
+export const ROUTING_TYPES = ['direct', 'fanout', 'topic', 'headers', CONSISTENT_HASH] as const;
 /** The types of exchanges that users declare. */
-export const USER_EXCHANGE_TYPES = ['direct', 'fanout', 'topic', 'headers', CONSISTENT_HASH] as const;
+export const USER_EXCHANGE_TYPES = [...ROUTING_TYPES, DELAYED_MESSAGE] as const;
 
-/** True if users can declare exchanges of this type in a simulation. */
-export function isModelledExchangeType(type: string): boolean {
-  return (USER_EXCHANGE_TYPES as readonly string[]).includes(type);
+/** True if definitions show all that an exchange of this type does, and the model has it. */
+export function isRoutingType(type: unknown): boolean {
+  return (ROUTING_TYPES as readonly unknown[]).includes(type);
 }
 
 /** All types. `x-federation-upstream` routes the messages that a federation link may carry (BRK-54). */
@@ -23,6 +28,17 @@ export type ExchangeType = (typeof TYPES)[number];
 
 export function isExchangeType(text: string): text is ExchangeType {
   return (TYPES as readonly string[]).includes(text);
+}
+
+export type RoutingType = Exclude<ExchangeType, typeof DELAYED_MESSAGE>;
+
+/** The type by which an exchange matches its bindings (DM-1). */
+export function getRoutingType<Type extends string>(exchange: {
+  readonly type: Type;
+  readonly arguments: FieldTable;
+}): Exclude<Type, typeof DELAYED_MESSAGE> {
+  const type = exchange.type === DELAYED_MESSAGE ? exchange.arguments[DELAYED_TYPE] : exchange.type;
+  return type as Exclude<Type, typeof DELAYED_MESSAGE>;
 }
 
 export interface ExchangeRecord {

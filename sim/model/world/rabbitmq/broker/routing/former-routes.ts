@@ -6,7 +6,7 @@ import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import { getVhost, toResourceName } from '../../../records/resource-name.ts';
 import type { FieldTable } from '../amqp/basic-message.ts';
 import { type BindingRecord, toBindingKey } from './binding.ts';
-import { CONSISTENT_HASH, type ExchangeType, isNameless } from './exchange.ts';
+import { CONSISTENT_HASH, type RoutingType, isNameless } from './exchange.ts';
 import { hasTravelled } from './federation-upstream.ts';
 import { headersMatch } from './headers-match.ts';
 import { TopicTrie } from './topic-trie.ts';
@@ -18,7 +18,7 @@ export const MOST_KEYS = 10_000;
 type KeyBindings = Map<string, BindingRecord>;
 
 interface BoundExchange {
-  readonly type: ExchangeType;
+  readonly type: RoutingType;
   readonly byKey: Map<string, KeyBindings>;
   readonly trie: TopicTrie<KeyBindings>;
 }
@@ -35,7 +35,7 @@ export class FormerRoutes {
     if (queues.size < MOST_KEYS) queues.set(routingKey, queue);
   }
 
-  addBinding(binding: BindingRecord, type: ExchangeType): void {
+  addBinding(binding: BindingRecord, type: RoutingType): void {
     const { source, routingKey } = binding;
     if (this.bound.get(source)?.type !== type)
       this.bound.set(source, { type, byKey: new Map(), trie: new TopicTrie() });

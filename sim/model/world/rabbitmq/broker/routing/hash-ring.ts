@@ -7,6 +7,7 @@ import type { FieldTable } from '../amqp/basic-message.ts';
 import { preconditionFailed, type ChannelError } from '../errors.ts';
 import {
   CONSISTENT_HASH,
+  getRoutingType,
   rabbitExchange,
   writeExchange,
   type ExchangeRecord,
@@ -47,7 +48,7 @@ export function checkHashArguments(args: FieldTable): ChannelError | null {
 /** Appends the buckets of a new binding. A destination that is in the ring already keeps its first weight. */
 export function addToRing(transaction: Transaction, binding: RingBinding): void {
   const exchange = transaction.read(rabbitExchange, binding.source);
-  if (exchange?.type !== CONSISTENT_HASH) return;
+  if (exchange === undefined || getRoutingType(exchange) !== CONSISTENT_HASH) return;
   const { ring = [] } = exchange;
   if (ring.some((entry) => isSame(entry, binding))) return;
   const { destinationKind, destination, routingKey } = binding;

@@ -15,12 +15,16 @@ import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import type { QueueId } from '../../../records/names.ts';
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import { rabbitRoute, staleTopicRoute, type BindingRecord } from './binding.ts';
+import { readDelayMs } from './delayed-exchange.ts';
 import {
   findAlternateExchange,
   CONSISTENT_HASH,
+  DELAYED_MESSAGE,
+  getRoutingType,
   isNameless,
   rabbitExchange,
   type ExchangeRecord,
+  type RoutingType,
 } from './exchange.ts';
 import { hasTravelled, mayLeave } from './federation-upstream.ts';
 import { type FormerRoutes, MOST_KEYS } from './former-routes.ts';
@@ -49,13 +53,21 @@ export interface Route {
   readonly groups: readonly RouteGroup[];
   /** The deleted exchange to which a hash ring led the message (B4-18). For records only. */
   readonly deletedExchange?: string;
+  /** The exchanges of the delayed message plugin on the way. Absent: there are none. */
+  readonly delayedExchanges?: readonly string[];
+  /** True if those exchanges keep the message, so that `names` lacks the queues behind them (DM-3). */
+  readonly isDelayed?: boolean;
 }
+
+/** What a message meets on its way, apart from queues. */
+type RouteDetails = Pick<Route, 'deletedExchange' | 'delayedExchanges' | 'isDelayed'>;
 
 type BindingDestination = Pick<BindingRecord, 'destinationKind' | 'destination'>;
 
 /** The bindings of one exchange, indexed for fast lookup. */
 interface Source {
   readonly exchange: ExchangeRecord;
+  readonly type: RoutingType;
   readonly all: BindingRecord[];
   readonly byKey: Map<string, BindingRecord[]>;
   readonly trie: TopicTrie<BindingRecord>;
@@ -77,6 +89,7 @@ export class Router {
   private ahead: Router | undefined;
   private hasHeadersExchange = false;
   private hasFederatedExchange = false;
+  private hasDelayedExchange = false;
 
   /** `queueId` returns the journal's number for a queue, as in `NodeContext`. */
   constructor(
@@ -116,6 +129,7 @@ export class Router {
   private haveASay(headers: FieldTable): boolean {
     if (hasSenderSelectedKeys(headers)) return true;
     this.sources ??= this.readSources();
+    if (this.hasDelayedExchange && readDelayMs(headers) > 0) return true;
     return this.hasHeadersExchange || (this.hasFederatedExchange && hasTravelled(headers));
   }
 
@@ -154,19 +168,20 @@ export class Router {
 
   private compute(exchange: ExchangeRecord, keys: readonly string[], headers: FieldTable): Route {
     const names = new Set<string>();
-    let deletedExchange: string | undefined;
+    let details: RouteDetails | undefined;
     if (isNameless(exchange.name)) {
       this.vm.markRule(BRK_1);
       const vhost = getVhost(exchange.name);
       for (const key of keys) names.add(toResourceName(vhost, key));
-    } else deletedExchange = this.visit(exchange.name, keys, headers, names);
+    } else details = this.visit(exchange.name, keys, headers, names);
     const route = this.to([...names].toSorted(), exchange.internal);
-    return deletedExchange === undefined ? route : { deletedExchange, ...route };
+    return details === undefined ? route : { ...details, ...route };
   }
 
   /** Updates a route: queues that have been deleted since are left out, and those declared since are added. */
   renewed(route: Route): Route {
-    return this.to(route.wantedNames, route.internal);
+    const renewed = this.to(route.wantedNames, route.internal);
+    return route.isDelayed === true ? { ...renewed, isDelayed: true } : renewed;
   }
 
   private to(names: readonly string[], internal: boolean): Route {
@@ -187,35 +202,41 @@ export class Router {
 
   /**
    * Follows the bindings from an exchange to the queues. Each exchange is visited once, so loops end (BRK-5). Returns
-   * the deleted exchange to which a hash ring led, if there is one.
+   * what else the message meets, if anything.
    */
   private visit(
     start: string,
     keys: readonly string[],
     headers: FieldTable,
     queues: Set<string>,
-  ): string | undefined {
+  ): RouteDetails | undefined {
     let deletedExchange: string | undefined;
+    const delayedExchanges: string[] = [];
+    const isDelayed = readDelayMs(headers) > 0;
     const sources = (this.sources ??= this.readSources());
     const exchanges = new Set([start]);
     for (const name of exchanges) {
       const source = sources.get(name);
       if (source === undefined) continue;
       // A consistent-hash exchange ignores the further keys in CC and BCC.
-      const ownKeys = source.exchange.type === CONSISTENT_HASH ? keys.slice(0, 1) : keys;
-      const matching = ownKeys.flatMap((key) => this.matching(source, key, headers));
+      const ownKeys = source.type === CONSISTENT_HASH ? keys.slice(0, 1) : keys;
+      const mayDelay = source.exchange.type === DELAYED_MESSAGE;
+      if (mayDelay) delayedExchanges.push(name);
+      const matching =
+        mayDelay && isDelayed ? [] : ownKeys.flatMap((key) => this.matching(source, key, headers));
       for (const binding of matching) {
         if (binding.destinationKind === 'exchange') {
           this.vm.markRule(BRK_5);
           exchanges.add(binding.destination);
-          if (source.exchange.type === CONSISTENT_HASH && !sources.has(binding.destination))
+          if (source.type === CONSISTENT_HASH && !sources.has(binding.destination))
             deletedExchange = binding.destination;
         } else queues.add(binding.destination);
       }
       if (matching.length === 0) this.visitAlternate(source.exchange, exchanges);
     }
     if (deletedExchange !== undefined) this.vm.markRule(B4_18);
-    return deletedExchange;
+    const stale = deletedExchange === undefined ? undefined : { deletedExchange };
+    return delayedExchanges.length === 0 ? stale : { ...stale, delayedExchanges, isDelayed };
   }
 
   /** Adds the alternate exchange for messages that no binding of the exchange matches (BRK-6). */
@@ -227,7 +248,7 @@ export class Router {
   }
 
   private matching(source: Source, routingKey: string, headers: FieldTable): readonly BindingDestination[] {
-    switch (source.exchange.type) {
+    switch (source.type) {
       case 'direct':
         this.vm.markRule(BRK_2);
         return source.byKey.get(routingKey) ?? [];
@@ -254,10 +275,12 @@ export class Router {
     const sources = new Map<string, Source>();
     this.hasHeadersExchange = false;
     this.hasFederatedExchange = false;
+    this.hasDelayedExchange = false;
     for (const [name, exchange] of this.database.entries(rabbitExchange)) {
-      sources.set(name, { exchange, all: [], byKey: new Map(), trie: new TopicTrie() });
-      if (exchange.type === CONSISTENT_HASH && HASH_HEADER in exchange.arguments)
-        this.hasHeadersExchange = true;
+      const type = getRoutingType(exchange);
+      sources.set(name, { exchange, type, all: [], byKey: new Map(), trie: new TopicTrie() });
+      if (exchange.type === DELAYED_MESSAGE) this.hasDelayedExchange = true;
+      if (type === CONSISTENT_HASH && HASH_HEADER in exchange.arguments) this.hasHeadersExchange = true;
     }
     for (const [, binding] of this.database.entries(rabbitRoute)) {
       const source = sources.get(binding.source);
@@ -265,9 +288,9 @@ export class Router {
       source.all.push(binding);
       // Only headers exchanges with bindings count, because every virtual host has two headers exchanges that are often
       // unused.
-      if (source.exchange.type === 'headers') this.hasHeadersExchange = true;
-      if (source.exchange.type === 'x-federation-upstream') this.hasFederatedExchange = true;
-      if (source.exchange.type === 'topic') source.trie.add(binding.routingKey, binding);
+      if (source.type === 'headers') this.hasHeadersExchange = true;
+      if (source.type === 'x-federation-upstream') this.hasFederatedExchange = true;
+      if (source.type === 'topic') source.trie.add(binding.routingKey, binding);
       getOrInsert(source.byKey, binding.routingKey, () => []).push(binding);
     }
     for (const [, binding] of this.database.entries(staleTopicRoute))

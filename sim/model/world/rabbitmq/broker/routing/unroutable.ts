@@ -9,7 +9,7 @@ import type { BrokerNode } from '../broker-node.ts';
 import type { NodeContext } from '../node-context.ts';
 import type { Route } from './router.ts';
 
-const { K_6, K_32, B4_18 } = rulesByName;
+const { K_6, K_32, B4_18, DM_3 } = rulesByName;
 
 export class UnroutableRecords {
   /** The latest separation from newer metadata that was recorded. */
@@ -17,9 +17,10 @@ export class UnroutableRecords {
 
   constructor(private readonly node: BrokerNode) {}
 
-  /** `usual` is the protocol's rule for a message without a route. */
+  /** `usual` is the protocol's rule for a message without a route. A delayed message only seems to have none. */
   record(vhost: string, route: Route, message: BasicMessage, usual: Rule): void {
     const { context, nodeId } = this.node;
+    if (route.isDelayed === true) return context.vm.markRule(DM_3);
     // These rules are about routes that still exist.
     const hiddenBy = this.ruleOfStaleBucket(route) ?? this.ruleOfOldMetadata(vhost, message);
     const rule = hiddenBy ?? usual;

@@ -1,4 +1,5 @@
 /** RabbitMQ's command line tools, with the commands that each version has. */
+import { hasDelayPlugin } from '../../../../catalog/versions/plugins.ts';
 import type { Version } from '../../../../catalog/versions/versions.ts';
 import { clusterCommands, khepriCommands, mnesiaCommands } from './cluster-commands.ts';
 import { defineClusterStatus } from './cluster-status.ts';
@@ -17,6 +18,7 @@ import { featureFlagCommands, listDeprecatedFeatures } from './feature-commands.
 import { importDefinitions } from './import-definitions.ts';
 import { limitCommands } from './limit-commands.ts';
 import { parameterCommands } from './parameter-commands.ts';
+import { pluginCommands } from './plugin-commands.ts';
 import { definePolicyCommands, removeMirroring } from './policy-commands.ts';
 import { listQueues, mirrorCommands, queueCommands } from './queue-commands.ts';
 import { getQueueTexts } from './queue-texts.ts';
@@ -39,6 +41,7 @@ export type ToolName =
   | 'rabbitmq-queues'
   | 'rabbitmq-streams'
   | 'rabbitmq-upgrade'
+  | 'rabbitmq-plugins'
   | 'rabbitmq-diagnostics';
 
 export type Tools = Readonly<Record<ToolName, ReadonlyMap<string, ToolCommand>>> & {
@@ -92,6 +95,7 @@ function defineTools3(version: Version): Readonly<Record<ToolName, readonly Tool
     'rabbitmq-queues': [...defineRabbitmqQueues(texts), mirrorSyncCheck],
     'rabbitmq-streams': defineRabbitmqStreams(version),
     'rabbitmq-upgrade': defineRabbitmqUpgrade(version, texts),
+    'rabbitmq-plugins': pluginCommands,
     'rabbitmq-diagnostics': [...defineQueueChecks(texts), mirrorSyncCheck],
   };
 }
@@ -114,6 +118,7 @@ function defineTools4(version: Version): Readonly<Record<ToolName, readonly Tool
     ],
     'rabbitmq-streams': defineRabbitmqStreams(version),
     'rabbitmq-upgrade': defineRabbitmqUpgrade(version, texts),
+    'rabbitmq-plugins': hasDelayPlugin(version) ? pluginCommands : [],
     'rabbitmq-diagnostics': [
       ...defineQueueChecks(texts),
       ...diagnosticsOf4,
@@ -133,6 +138,7 @@ function buildTools(version: Version): Tools {
     'rabbitmq-queues': indexByName(tools['rabbitmq-queues']),
     'rabbitmq-streams': indexByName(tools['rabbitmq-streams']),
     'rabbitmq-upgrade': indexByName(tools['rabbitmq-upgrade']),
+    'rabbitmq-plugins': indexByName(tools['rabbitmq-plugins']),
     'rabbitmq-diagnostics': indexByName([
       ...rabbitmqDiagnostics,
       defineLocalAlarmsCheck(version),

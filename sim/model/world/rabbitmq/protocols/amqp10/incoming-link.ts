@@ -58,6 +58,10 @@ export class IncomingLink {
     const refusal = session.topics?.findRefusal('write', source, routingKey) ?? null;
     if (refusal !== null) return void session.drop(transfer.message, A1_6, session.detach(refusal, 'END'));
     const message = transfer.message.copyForBroker(exchange, context.serials.next());
+    const failure =
+      route.delayedExchanges &&
+      context.delayedMessages!.take(route.delayedExchanges, message, properties.headers, null);
+    if (failure) return void session.drop(transfer.message, A1_6, session.detach(failure, 'END'));
     if (route.names.length === 0) {
       this.unroutable.record(vhost, route, message, A1_2);
       this.answer(transfer.id, 'released');

@@ -207,7 +207,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     const number = this.nextNumber;
     this.nextNumber += 1;
     const letter = createDeadLetter(context, queued.message, reason, target, this.queue);
-    const found = routeDeadLetter(context, letter, target);
+    const { found } = routeDeadLetter(context, letter, target, this.queue, reason);
     if (found.length === 0) noteUnrouted(context, letter, target, this.queue, 'kept');
     const queues = dropCycles(found, letter, reason);
     noteCycles(context, letter, this.queue, found, queues, 'kept');
@@ -259,7 +259,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     const { context } = this;
     context.vm.markRule(QQ_25);
     const letter = readdressDeadLetter(context, pending.letter, target);
-    const routed = routeDeadLetter(context, letter, target);
+    const { found: routed } = routeDeadLetter(context, letter, target, this.queue, pending.reason);
     const { unsettled, settled } = pending;
     if (routed.length === 0 && settled.size > 0) return this.finish(number, pending);
     const open = routed.filter(({ name }) => !settled.has(name));

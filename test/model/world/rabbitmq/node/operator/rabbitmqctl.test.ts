@@ -21,6 +21,7 @@ class FakeNode implements NodeCommands {
   readonly config = {};
   readonly featureFlags = { list: () => [], enable: () => undefined };
   readonly closeConnections = (): void => undefined;
+  readonly switchDelayPlugin = (): boolean => false;
   readonly removeMirroring = (): void => undefined;
   readonly name = 'rabbit1';
   readonly calls: unknown[][] = [];

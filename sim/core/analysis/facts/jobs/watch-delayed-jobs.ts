@@ -1,0 +1,24 @@
+/** Marks the jobs of messages that the delayed message plugin has lost, or still holds at the end. */
+import type { Journal } from '../../../../model/kernel/journal.ts';
+import { delayLost, delayPending, delayStranded } from '../../../../model/world/records/delays.ts';
+import type { HeardRecord } from '../../../../model/world/records/record.ts';
+import type { History } from '../cluster/history.ts';
+import { isFinished, type JobAccounts, type JobMark } from './job-accounts.ts';
+
+/** Subscribe before the other watchers of the ledger: a move must be seen before its new copy exists. */
+export function watchDelayedJobs(journal: Journal, jobs: JobAccounts, { records }: History): void {
+  const { accounts } = jobs;
+  const mark = (record: HeardRecord<'message queue from'>, reason: JobMark['reason'], because = 0): void => {
+    const { timeUs, publisher, sequence, queue, from } = record;
+    if (journal.text(queue) === '') return;
+    const copies = accounts.routedTo(accounts.publisher(publisher, sequence, 'a delay'), queue);
+    if (journal.text(from) === '') jobs.entryQueues.add(queue);
+    else jobs.addMove(accounts.copies(publisher, sequence, from, 'a move'), copies, sequence);
+    const { flags, marks } = jobs.getCopyJobs(copies);
+    if (!isFinished(flags.get(sequence)) && jobs.getMark(marks.get(sequence))?.reason !== 'not_due')
+      marks.set(sequence, jobs.addMark(reason, queue, timeUs, records.get(because)));
+  };
+  journal.on(delayLost, (record) => mark(record, 'lost', record.because));
+  journal.on(delayStranded, (record) => mark(record, 'unreachable', record.because));
+  journal.on(delayPending, (record) => mark(record, 'not_due'));
+}
