@@ -254,5 +254,6 @@ export const WITNESSES = {
   delay_table_wiped: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
   delay_node_away: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
   late_by_delay: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
+  link_joined_routes: 'scenarios/hazards/HAZ-100-two-routes-lead-to-one-queue.yaml',
   dropped_mirror_promoted: 'scenarios/hazards/HAZ-88-dropped-mirror-is-promoted.yaml',
 };

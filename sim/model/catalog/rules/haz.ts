@@ -495,4 +495,9 @@ HAZ-99 loss: A promoted mirror deletes its queue
   What: The mirror is promoted first. It then takes the request for one from a rival leader, and deletes the queue with its messages
   Prevented by: {quorum_queue}; {upgrade}
   Follows from: MIR-61 MIR-11
+HAZ-100 duplicate: Two routes lead to one queue
+  When: A message is routed to two queues, and a shovel or federation link moves one of the copies to the other queue, as when bindings overlap during a migration
+  What: That queue delivers both copies, and marks neither as redelivered
+  Prevented by: {idempotent_consumer}; pausing the publishers while a binding moves
+  Follows from: BRK-5 BRK-53
 `;

@@ -7,7 +7,7 @@ type UpTo<Last extends number, Seen extends readonly number[] = []> = Seen['leng
 
 /** The highest number of each family of hazards, and the numbers below it that are not assigned. */
 const hazardFamilies = {
-  HAZ: { last: 99, unused: [] },
+  HAZ: { last: 100, unused: [] },
   HAZ4: { last: 29, unused: [] },
   'HAZ4-Q': {
     last: 60,

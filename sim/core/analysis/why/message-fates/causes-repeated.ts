@@ -248,6 +248,17 @@ const forwardedAgain: DuplicateCauses = [
       `${capitalise(link)} got messages from ${source} again, and forwarded them to ${queue} again`,
   },
 ];
+/** The last row of a table: a link brought the message once, nothing was put back, and its publisher sent it once. */
+const joinedByLink: CauseRow<RepeatedCase> = {
+  kind: 'link_joined_routes',
+  identity: ['link', 'queue', 'source'],
+  when: (message) => message.forwarded !== null && message.queues > 1 && arrivedAgain(message),
+  at: ({ forwarded }) => ({ timeUs: forwarded!.timeUs, because: 0 }),
+  hazard: 'HAZ-100',
+  rule: 'BRK-53',
+  text: ({ link, source, queue }) =>
+    `${capitalise(link)} forwarded messages from ${source} to ${queue}, which also got them by another route`,
+};
 const refusedElsewhere: DuplicateCauses = [
   {
     kind: 'refused_by_another_queue',
@@ -393,6 +404,7 @@ const ofClassic: DuplicateCauses = [
     at: dateRedelivery,
   },
   ...publishedAgain,
+  joinedByLink,
 ];
 
 const ofQuorum: DuplicateCauses = [
@@ -450,6 +462,7 @@ const ofQuorum: DuplicateCauses = [
     text: ({ queue }) =>
       `${capitalise(queue)} was declared anew, but a member of the former queue replayed its log into it, including messages that had been consumed`,
   },
+  joinedByLink,
 ];
 
 const findRenumbering = (message: RepeatedCase): DecisionMoment | undefined =>
