@@ -25,7 +25,6 @@ function losing(): { readonly runner: Simulate; readonly runs: string[] } {
     const cause = {
       kind: 'autoheal',
       key: 'autoheal',
-      afterOutages: null,
       sentence,
       plainSentence: 'Autoheal threw them away.',
       text: 'Autoheal threw them away',

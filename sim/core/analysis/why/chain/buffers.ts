@@ -5,10 +5,10 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { createConclusion } from './conclusions.ts';
+import { type Conclusion, createConclusion } from './conclusions.ts';
 
 const CLAUSES: Readonly<
-  Record<BufferDropReason, (publisher: string) => Pick<Explanation, 'sentence' | 'rule'> & { key?: string }>
+  Record<BufferDropReason, (publisher: string) => Pick<Conclusion, 'sentence' | 'rule'> & { key?: string }>
 > = {
   overflow: (publisher) => ({
     sentence: `The buffer of publisher "${publisher}" was full, so it dropped new messages`,

@@ -19,13 +19,15 @@ import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { Clause } from '../clauses/clause.ts';
+import { describeExplanation, findLinkRule } from '../clauses/describe-reason.ts';
 import { describeRecord } from '../clauses/record-clauses.ts';
 import type { PartitionAct } from './partition-course.ts';
 import { shortenChain } from './shorten.ts';
 import type { StepDescriber } from './steps.ts';
 import { type Explanation, getCauses } from '../evidence/explanation.ts';
-import { listAncestors, listMainLine, nameKind } from '../evidence/trace.ts';
-import { statements } from '../evidence/statements.ts';
+import { listAncestors, listMainLine, nameKind, nameLinkKind } from '../evidence/trace.ts';
+import { type ChainEvent, isRecordOfEvent, toOutageEvent } from '../evidence/chain-event.ts';
+import { findCoveredEvent, listOutages } from '../evidence/explanation-source.ts';
 import { isCrash } from '../message-fates/causes-of-shortages.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
 import { SECOND_US } from '../../../../model/time.ts';
@@ -49,9 +51,10 @@ export interface ChainContext {
 interface DraftLink extends Omit<ChainLink, 'because' | 'time'> {
   readonly timeUs: number;
   readonly isOrigin: boolean;
-  /** The identity of its clause, and those of the earlier clauses that its text includes. */
-  readonly identity?: string | undefined;
-  readonly restates?: readonly string[];
+  /** True for the plain clause of a record, which a later link can make redundant. */
+  readonly isPlain?: boolean;
+  /** The earlier events that an end tells of. */
+  readonly covered?: readonly ChainEvent[];
   /** Equal for links that state the same fact at different times. */
   readonly fact: string;
   readonly causes: readonly LoggedRecord[];
@@ -75,7 +78,7 @@ export function buildChain(
   const hasFault = ancestors.some(({ type }) => type === faultBegan);
   const drafts: readonly DraftLink[] = [
     ...ancestors
-      .flatMap((record) => draftRecord(record, ends[0]?.restates, context) ?? [])
+      .flatMap((record) => draftRecord(record, ends[0] && findCoveredEvent(ends[0].source), context) ?? [])
       // Of a side branch, "Why" names only the fault and conditions, or its origin if no fault is involved. A fault
       // that only shaped the course of a partition is not behind the impact.
       .map((draft) =>
@@ -101,7 +104,7 @@ export function buildChain(
       }))
       .toSorted((a, b) => Number(b.role === 'condition') - Number(a.role === 'condition')),
   ];
-  const links = linkDrafts(sortByTime(drafts));
+  const links = linkDrafts(sortByTime(drafts), context.history);
   const isRooted = drafts.some(({ fault, isOrigin }) => fault !== undefined || isOrigin);
   const firstUs = Math.min(...drafts.map(({ timeUs }) => timeUs));
   return {
@@ -118,7 +121,7 @@ function applyAct(draft: DraftLink, act: PartitionAct | undefined, { locate }: C
     ...draft,
     role,
     key: true,
-    ...(text !== undefined && { text: `${text}.`, identity: undefined, fact: `${role} ${draft.fact}` }),
+    ...(text !== undefined && { text: `${text}.`, isPlain: false, fact: `${role} ${draft.fact}` }),
     settings: [...settings.map(locate), ...draft.settings],
   };
 }
@@ -144,7 +147,7 @@ function chooseTimeUs(
   return Math.max(causeUs, record !== null && record.count > 1 ? record.untilUs : 0);
 }
 
-function linkDrafts(drafts: readonly DraftLink[]): readonly ChainLink[] {
+function linkDrafts(drafts: readonly DraftLink[], history: History): readonly ChainLink[] {
   const indexes = new Map(drafts.map(({ record }, index) => [record, index]));
   const findLinks = (causes: readonly LoggedRecord[], seen = new Set<LoggedRecord>()): readonly number[] =>
     causes.flatMap((cause) => {
@@ -156,7 +159,7 @@ function linkDrafts(drafts: readonly DraftLink[]): readonly ChainLink[] {
   const said = new Set<string>();
   return drafts.map((draft, index) => {
     const { timeUs, kind, role, actor, text, fact, rule, fault, settings, causes, key } = draft;
-    const isRepeated = said.has(fact) || (fault === undefined && isRestated(draft, drafts.slice(index + 1)));
+    const isRepeated = said.has(fact) || isCovered(draft, drafts.slice(index + 1), history);
     if (key) said.add(fact);
     // A wait also collects the events that only prolonged it.
     const isLaterDetail = (cause: number): boolean => drafts[cause]!.timeUs > timeUs && !drafts[cause]!.key;
@@ -187,13 +190,14 @@ function listNamedCauses(drafts: readonly DraftLink[]): ReadonlySet<LoggedRecord
   return named;
 }
 
-function isRestated({ identity }: DraftLink, later: readonly DraftLink[]): boolean {
-  return identity !== undefined && later.some(({ key, restates = [] }) => key && restates.includes(identity));
+function isCovered({ isPlain, record }: DraftLink, later: readonly DraftLink[], history: History): boolean {
+  const events = isPlain ? later.flatMap(({ key, covered = [] }) => (key ? covered : [])) : [];
+  return events.some((event) => isRecordOfEvent(record!, event, history));
 }
 
 function draftRecord(
   record: LoggedRecord,
-  restated: string | undefined,
+  covered: ChainEvent | undefined,
   context: ChainContext,
 ): DraftLink | null {
   const { history, steps } = context;
@@ -230,11 +234,11 @@ function draftRecord(
     timeUs: clause.timeUs ?? record.timeUs,
     actor: clause.actor,
     text: fuller ?? `${clause.text}.`,
-    identity: clause.identity,
+    isPlain: true,
     ...(clause.isCondition === true && { role: 'condition' }),
     fact: identifyClause(base.kind, clause),
     rule: clause.rule ?? '',
-    key: fuller !== null || isNews(record, clause, context) || isOpening(clause, record, restated),
+    key: fuller !== null || isNews(record, clause, context) || isOpening(clause, record, covered),
     isOrigin: clause.isOrigin === true,
   };
 }
@@ -243,17 +247,13 @@ function identifyClause(kind: string, { actor, identity, rule }: Clause): string
   return JSON.stringify([kind, actor, identity, rule]);
 }
 
-/** True if the record is an origin of the chain, and the chain's end does not restate its setting. */
+/** True if the record is an origin of the chain, and the chain's end does not tell of its setting. */
 function isOpening(
   { isOrigin }: Clause,
   { causes, settings }: LoggedRecord,
-  restated: string | undefined,
+  covered: ChainEvent | undefined,
 ): boolean {
-  return (
-    isOrigin === true &&
-    causes.length === 0 &&
-    !settings.some(({ key }) => statements.setting(key) === restated)
-  );
+  return isOrigin === true && causes.length === 0 && !settings.some(({ key }) => key === covered?.kind);
 }
 
 /** False for details, and for what the clause of the cause says already. */
@@ -268,21 +268,23 @@ function isNews(record: LoggedRecord, clause: Clause, { history, steps, elaborat
 }
 
 function draftEnd(end: Explanation, context: ChainContext): DraftLink {
-  const { timeUs, actor, record, written } = end;
-  const { kind, sentence, rule } = end.asLink ?? end;
+  const { history } = context;
+  const { source, timeUs, actor, record, written } = end;
+  const kind = nameLinkKind(end, history);
+  const rule = findLinkRule(history, end);
   const causes = getCauses(end);
-  const outages = end.afterOutages?.outages ?? [];
-  const clause = record && describeRecord(record, context.history);
+  const outages = end.areOutagesLinked ? [] : listOutages(source);
+  const clause = record && describeRecord(record, history);
   const isSaid =
-    restatesShortage(end) && listAncestors(causes).some((cause) => context.elaborate(cause) !== null);
-  const isRecord = record !== null && nameKind(record, context.history) === kind && clause?.actor === actor;
+    onlyNamesShortage(kind, end) && listAncestors(causes).some((cause) => context.elaborate(cause) !== null);
+  const isRecord = record !== null && nameKind(record, history) === kind && clause?.actor === actor;
   return {
     kind: isRecord ? kind : `found_${kind}`,
     timeUs,
     actor,
-    text: (record && context.elaborate(record)) ?? `${sentence}.`,
-    fact: isRecord && end.asLink ? identifyClause(kind, clause) : `found ${kind} ${actor}`,
-    restates: [...outages.map(statements.outage), ...(end.restates === undefined ? [] : [end.restates])],
+    text: (record && context.elaborate(record)) ?? `${describeExplanation(history, end)}.`,
+    fact: isRecord && source.type === 'record' ? identifyClause(kind, clause) : `found ${kind} ${actor}`,
+    covered: outages.map(toOutageEvent).concat(findCoveredEvent(source) ?? []),
     rule,
     record,
     causes,
@@ -311,8 +313,7 @@ function bearsOn(rule: string, { key }: SettingCitation, { type }: LoggedRecord)
 }
 
 /** True if it says no more than that a shortage raised an alarm or crashed a node. */
-function restatesShortage(end: Explanation): boolean {
-  const { kind } = end.asLink ?? end;
+function onlyNamesShortage(kind: string, end: Explanation): boolean {
   return kind === 'alarm_set' || end.chain?.onlySays === 'alarm' || isCrash(kind);
 }
 

@@ -4,7 +4,9 @@ import type { CauseShare } from '../message-fates/cause-index.ts';
 import { compareByImpact, type CauseGroup } from '../message-fates/cause-tally.ts';
 import { countUnconfirmed } from '../message-fates/unconfirmed.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
-import type { AfterOutages, Explanation, Reason } from '../evidence/explanation.ts';
+import type { Explanation, Reason } from '../evidence/explanation.ts';
+import { addRemark } from '../evidence/wait-reason.ts';
+import { describeRemark } from '../clauses/describe-reason.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import { type Cause, type CauseDecision, UNEXPLAINED } from '../message-fates/cause.ts';
 import { compareKinds } from '../../result/headlines.ts';
@@ -33,8 +35,6 @@ export interface DescribedCause {
   readonly plainSentence: string;
   /** The cause alone, without numbers, references and full stop: `Autoheal restarted rabbit1`. */
   readonly text: string;
-  /** The parts of `text` if it begins with outages of nodes; otherwise null. */
-  readonly afterOutages: AfterOutages | null;
   /** The hazard, such as `HAZ-8`; empty if the registry has none for the cause. */
   readonly hazard: CitedHazard;
   /** The rule, such as `PAR-26`; empty if none is known. */
@@ -109,21 +109,17 @@ export function listCauseSentences(...facts: Parameters<typeof describeCauses>):
 }
 
 function traceGroup(group: CauseAcrossQueues): TracedCause {
-  const described = describeGroup(group);
-  // The `sentence` of an explanation is the cause alone, which a described cause has as `text`.
-  const { text: sentence, afterOutages } = described;
-  return { ...described, explanation: { ...group.cause, sentence, afterOutages: afterOutages ?? undefined } };
+  return { ...describeGroup(group), explanation: widenToQueues(group.cause, group.queues) };
 }
 
-/** Follows a sentence that names only the first of these queues. */
-export function formatOtherQueues({ length }: readonly string[]): string {
-  return length <= 1 ? '' : ` (likewise in ${formatCounted(length - 1, 'other queue')})`;
+/** The cause, which names only the first of these queues, for all of them. */
+export function widenToQueues(cause: Cause, queues: readonly string[]): Explanation {
+  return addRemark(cause, { kind: 'likewise', queues });
 }
 
 function describeGroup(group: CauseAcrossQueues): DescribedCause {
-  const { kind, key, ofAnyQueue, hazard, rule, outcome, afterOutages, decision } = group.cause;
-  const elsewhere = formatOtherQueues(group.queues);
-  const sentence = `${group.cause.sentence}${elsewhere}`;
+  const { kind, key, ofAnyQueue, hazard, rule, outcome, decision } = group.cause;
+  const sentence = group.cause.sentence + describeRemark({ kind: 'likewise', queues: group.queues });
   const times = formatBurstTimes(listGroupBursts(group), formatCitedTime);
   const withImpact = `${sentence}: ${describeImpact(group)}`;
   return {
@@ -133,7 +129,6 @@ function describeGroup(group: CauseAcrossQueues): DescribedCause {
     sentence: `${withImpact} ${formatCitation(hazard === UNEXPLAINED ? 'no known hazard' : hazard, rule, times)}.`,
     plainSentence: `${withImpact}.`,
     text: sentence,
-    afterOutages: afterOutages ? { ...afterOutages, rest: `${afterOutages.rest}${elsewhere}` } : null,
     hazard,
     rule,
     fault: group.cause.fault,
@@ -156,7 +151,6 @@ export function describeStallCause(stall: Stall, reason: Reason): DescribedCause
     sentence: `${cause} ${formatCitation(hazard, rule, `at ${formatCitedTime(reason.timeUs || from * 1_000_000)}`)}.`,
     plainSentence: `${cause}.`,
     text: cause,
-    afterOutages: reason.afterOutages ?? null,
     hazard,
     rule,
     fault: fault === undefined ? null : { line: fault.line, timeUs: Math.round(fault.time * 1_000_000) },

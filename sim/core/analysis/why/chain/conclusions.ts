@@ -4,11 +4,17 @@ import type { SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { Explanation } from '../evidence/explanation.ts';
 
-type Conclusion = Pick<Explanation, 'kind' | 'timeUs' | 'actor' | 'sentence'> & Partial<Explanation>;
+export interface Conclusion extends Partial<Explanation> {
+  readonly kind: string;
+  readonly timeUs: number;
+  readonly actor: string;
+  /** Without its full stop. */
+  readonly sentence: string;
+}
 
 /** Returns an explanation without a record of its own. It has no rule and no causes unless they are given. */
-export function createConclusion(conclusion: Conclusion): Explanation {
-  return { rule: '', record: null, causes: [], ...conclusion };
+export function createConclusion({ sentence, ...conclusion }: Conclusion): Explanation {
+  return { source: { type: 'conclusion', sentence }, rule: '', record: null, causes: [], ...conclusion };
 }
 
 /** Returns a conclusion about a lasting state, such as a shared connection, that made an impact possible. */

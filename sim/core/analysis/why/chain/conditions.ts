@@ -15,10 +15,11 @@ import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import type { ImpactPeriod } from './partition-course.ts';
 import { listOutageConditions } from './past-outages.ts';
 import { QueueObstacles } from '../stalls/obstacles/queue-obstacles.ts';
+import { addRemark } from '../evidence/wait-reason.ts';
 import { describeReason, explainSaturation } from '../clauses/describe-reason.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import type { ReasonKind } from '../evidence/reason-statement.ts';
-import { findRecords, listAncestors } from '../evidence/trace.ts';
+import { findRecords, listAncestors, nameLinkKind } from '../evidence/trace.ts';
 import type { Identity } from '../stalls/obstacles/identity.ts';
 import { createCondition, listKeys } from './conclusions.ts';
 
@@ -82,8 +83,7 @@ export class Conditions {
       ['prefetch', 'global_prefetch'],
     );
     if (unlimited.length === 0) return { ...end, sizedBy };
-    const lack = `${formatSubject('consumer', unlimited)} ${chooseVerb(unlimited, 'has', 'have')} no prefetch limit`;
-    return { ...end, sentence: `${end.sentence}. ${lack}` };
+    return addRemark(end, { kind: 'no_prefetch_limit', consumers: unlimited });
   }
 
   private findFailedBatch(known: readonly LoggedRecord[]): readonly Explanation[] {
@@ -299,7 +299,7 @@ export class Conditions {
     const { history } = this;
     if (impact === undefined || known.some(({ type }) => type === faultBegan)) return [];
     const peerLoss = known.findLast(({ number }) => history.at(number)?.kind === 'lost_peer');
-    if (peerLoss === undefined && !lacksLeader(impact)) return [];
+    if (peerLoss === undefined && !lacksLeader(impact, history)) return [];
     const { timeUs } = peerLoss ?? impact;
     const timeouts = history.peers.all.filter(
       ({ reason, number }) => reason === 'net_tick_timeout' && history.behind(number, 'step') === null,
@@ -311,8 +311,7 @@ export class Conditions {
       ({ loss, fromUs }) => loss !== undefined && fromUs <= timeUs,
     );
     if (saturation === undefined) return [];
-    const effect = `${lost.node} declared ${lost.peer} down`;
-    return [{ ...explainSaturation(saturation, history, effect), rule: 'NET-26' }];
+    return [explainSaturation(saturation, history, lost)];
   }
 
   /** The saturations between two nodes that began before one of them gave the other up. */
@@ -343,15 +342,14 @@ export class Conditions {
     known: readonly LoggedRecord[],
   ): readonly Explanation[] {
     const { history } = this;
-    const { kind } = impact!.asLink ?? impact!;
-    const isOffline = kind === 'wait_server';
+    const isOffline = nameLinkKind(impact!, history) === 'wait_server';
     if (queue === undefined || history.queue(queue).type !== 'quorum') return [];
     const { timeUs, chain } = impact!;
     const outage =
       chain?.condition === 'earlier_lost_quorum'
         ? history.queue(queue).outages.findLast(({ untilUs }) => untilUs < timeUs)
         : undefined;
-    if (!isOffline && outage === undefined && !lacksLeader(impact!)) return [];
+    if (!isOffline && outage === undefined && !lacksLeader(impact!, history)) return [];
     const moment = outage ?? { fromUs: timeUs - 1, untilUs: timeUs };
     const period = { ...moment, queue, workloads: [], wants: 'confirm', isLasting: false } as const;
     return new QueueObstacles(history)
@@ -428,8 +426,8 @@ export class Conditions {
 }
 
 /** True if a channel may have failed to find the leader of a quorum queue. */
-function lacksLeader(impact: Explanation): boolean {
-  const { kind } = impact.asLink ?? impact;
+function lacksLeader(impact: Explanation, history: History): boolean {
+  const kind = nameLinkKind(impact, history);
   return impact.chain?.condition === 'lost_quorum' || kind === 'publish_dropped' || kind === 'nacked';
 }
 

@@ -12,7 +12,7 @@ import { listShownSettings, listKeyFaults } from '../../words/why-lines.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type CauseShare, countDistinct, type IdRange } from '../message-fates/cause-index.ts';
 import type { Cause } from '../message-fates/cause.ts';
-import { describeShares, formatOtherQueues } from './cause-list.ts';
+import { describeShares, widenToQueues } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import {
   type TracedImpact,
@@ -229,7 +229,7 @@ export function traceRedeliveries(
   const alike = cells.filter((cell) => cell.cause?.ofAnyQueue === cause.ofAnyQueue);
   const all = listQueues([largest[0]!, ...alike]);
   const queues = all.length > QUEUES_NAMED_MAX ? all : all.slice(0, 1);
-  const explanation = { ...cause, sentence: cause.sentence + formatOtherQueues(queues) };
+  const explanation = widenToQueues(cause, queues);
   return { cause, chain: explainer.explainCause({ explanation, queues, messages: sumCounts(alike) }) };
 }
 

@@ -27,6 +27,7 @@ import { explainLineageBreak } from './lineage-breaks.ts';
 import { type ImpactPeriod, PartitionTracer } from './partition-course.ts';
 import { type PerformedChaos, StepDescriber } from './steps.ts';
 import { type Explanation, getCauses, listEntryRecords, type Reason } from '../evidence/explanation.ts';
+import { listOutages } from '../evidence/explanation-source.ts';
 import { findRecords, findStep, listAncestors } from '../evidence/trace.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { findRefusedSubscription } from './refused-subscriber.ts';
@@ -400,7 +401,10 @@ export class Explainer {
   }
 
   private build(explanations: readonly Explanation[], impact: ImpactPeriod): Chain {
-    const ends = explanations.map((end) => omitLinkedOutages(end, this.history));
+    const ends = explanations.map((end) => ({
+      ...end,
+      areOutagesLinked: areOutagesLinked(end, this.history),
+    }));
     for (const end of ends) this.backlogs?.extend(end);
     const { acts, findings } = this.partitions.trace(ends, impact);
     const chain = buildChain(
@@ -412,18 +416,18 @@ export class Explainer {
   }
 }
 
-/** The end without the outages with which its sentence begins, if the chain has them as links of their own. */
-function omitLinkedOutages(end: Explanation, history: History): Explanation {
-  if (end.afterOutages === undefined) return end;
+/** True if the end begins with outages, and the records behind it have all of them. */
+function areOutagesLinked(end: Explanation, history: History): boolean {
+  const outages = listOutages(end.source);
+  if (outages.length === 0) return false;
   const facts = listAncestors(getCauses(end)).map(({ number }) => history.at(number));
-  const isLinked = end.afterOutages.outages.every(({ node, how }) =>
+  return outages.every(({ node, how }) =>
     facts.some((fact) =>
       how === 'cut_off'
         ? fact?.kind === 'step'
         : fact?.kind === 'outage' && fact.node === node && fact.how === how,
     ),
   );
-  return isLinked ? { ...end, sentence: end.afterOutages.rest, afterOutages: undefined } : end;
 }
 
 function citeDependency(end: Explanation, publishers: readonly string[], queue = ''): Explanation {

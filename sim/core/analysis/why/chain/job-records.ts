@@ -13,8 +13,8 @@ import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import { listOwnRecords } from '../evidence/own-records.ts';
 import { explainRecord } from '../clauses/describe-reason.ts';
 import { findWorkloadName } from '../../words/names.ts';
-import { formatSubject } from '../../words/phrases.ts';
 import type { JobGroup } from '../../result/work.ts';
+import type { RecordSequel } from '../evidence/explanation-source.ts';
 import { type Explanation, getCauses } from '../evidence/explanation.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
@@ -32,38 +32,34 @@ export class JobRecords {
 
   /** A consumer with an error queue only rejects a message for good if it cannot store it there. */
   traceRejection(): Explanation | null {
-    const end = this.endWith(this.findDiscard());
-    const rejection = this.find([messages.rejectSent], matchWorkloads(this.group.consumers));
+    const { consumers, from } = this.group;
+    const rejection = this.find([messages.rejectSent], matchWorkloads(consumers));
     const isUnstored = rejection?.settings.some(({ key }) => key === 'error_queue_needs_dependency');
-    if (end === null || isUnstored !== true) return end;
-    const failure = `${formatSubject('consumer', this.group.consumers)} could not store the failed messages in an error queue that was down too, and rejected them when they were redelivered`;
+    if (isUnstored !== true) return this.endWith(this.findDiscard());
+    const end = this.endWith(this.findDiscard(), { kind: 'unstored', consumers });
     // The end is not dated before the group, because the record also counts rejections before a retry.
-    const timeUs = Math.max(end.timeUs, Math.round(this.group.from * SECOND_US));
-    return { ...reword(end, (text) => `${failure}. ${text}`), timeUs };
+    return end && { ...end, timeUs: Math.max(end.timeUs, Math.round(from * SECOND_US)) };
   }
 
   traceRetries(): Explanation | null {
     const { queue } = this.group;
-    const end = this.endWith(this.findFailure(['uncounted', 'retried', 'republished']) ?? this.findRequeue());
+    const record = this.findFailure(['uncounted', 'retried', 'republished']) ?? this.findRequeue();
     const back = this.find([messages.deadLetterRouted], (fields) => fields['queue'] === queue);
-    if (end?.record?.type !== messages.rejectSent || back === undefined) return end;
+    if (record?.type !== messages.rejectSent || back === undefined) return this.endWith(record);
     const { from } = this.history.records.read(back, messages.deadLetterRouted);
     const away = this.find(
       [messages.deadLetterRouted],
       (fields) => fields['queue'] === from && fields['from'] === queue,
     );
-    return away === undefined
-      ? end
-      : reword(end, (text) => `${text}, and queue "${from}" dead-lettered them back to "${queue}"`);
+    return this.endWith(record, away && { kind: 'dead_lettered_back', from, queue });
   }
 
   tracePurge(cause: LoggedRecord | undefined): Explanation | null {
-    const end = this.endWith(this.findDiscard());
-    if (end === null) return null;
-    const traced = cause === undefined ? end : { ...end, causes: [cause] };
-    return this.history.queue(this.group.queue).findDeletionAt(end.timeUs)
-      ? reword(traced, () => `The messages in queue "${this.group.queue}" were deleted with it`)
-      : traced;
+    const { queue } = this.group;
+    const discard = this.findDiscard();
+    const isDeleted = discard && this.history.queue(queue).findDeletionAt(discard.timeUs);
+    const end = this.endWith(discard, isDeleted ? { kind: 'deleted_with_queue', queue } : undefined);
+    return end && cause ? { ...end, causes: [cause] } : end;
   }
 
   /** The dead letters left their queue for one reason, and found no other queue for another. */
@@ -99,8 +95,8 @@ export class JobRecords {
     return followsStep ? { ...end, timeUs: fromUs } : end;
   }
 
-  endWith(record: LoggedRecord | undefined): Explanation | null {
-    return record === undefined ? null : explainRecord(this.history, record);
+  endWith(record: LoggedRecord | undefined, sequel?: RecordSequel): Explanation | null {
+    return record === undefined ? null : explainRecord(this.history, record, sequel);
   }
 
   findDiscard(): LoggedRecord | undefined {
@@ -150,11 +146,6 @@ export class JobRecords {
   ): LoggedRecord | undefined {
     return listOwnRecords(this.history.records, this.affected, { types, isMeant, untilUs })[0];
   }
-}
-
-/** Changes the sentence that a chain shows for the explanation of a record. */
-function reword(end: Explanation, change: (sentence: string) => string): Explanation {
-  return { ...end, asLink: { ...end.asLink!, sentence: change(end.asLink!.sentence) } };
 }
 
 /** Selects the records of these workloads and their instances. */

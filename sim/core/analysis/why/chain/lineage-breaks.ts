@@ -4,7 +4,7 @@ import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { formatNounWithNames, formatSubject } from '../../words/phrases.ts';
 import type { LineageBreak } from '../../facts/jobs/lineage.ts';
-import { createConclusion, listKeys } from './conclusions.ts';
+import { type Conclusion, createConclusion, listKeys } from './conclusions.ts';
 
 /** `before` explains the last thing that a record shows of the jobs. */
 export function explainLineageBreak(
@@ -24,7 +24,7 @@ export function explainLineageBreak(
 function describeBreak(
   { queue, consumers }: JobGroup,
   found: LineageBreak,
-): Pick<Explanation, 'sentence' | 'written'> {
+): Pick<Conclusion, 'sentence' | 'written'> {
   const ofConsumers = formatNounWithNames('consumer', consumers);
   switch (found.kind) {
     case 'misrouted':

@@ -5,7 +5,7 @@ import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { LaneWait } from '../../result/lanes.ts';
 import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
 import { describeWaitEnding } from '../clauses/wait-endings.ts';
-import { createEnding, extendEnding, type WaitEnding } from '../evidence/wait-ending.ts';
+import { createEnding, extendEnding, identifyEnding, type WaitEnding } from '../evidence/wait-ending.ts';
 import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
 import type { DescribedPiece } from '../clauses/wait-explainer.ts';
 
@@ -91,8 +91,7 @@ function endPieces(pieces: readonly DescribedPiece[], end: LaneWait['end']): rea
 function findEnding({ reason, ending }: DescribedPiece, end: LaneWait['end']): WaitEnding {
   if (reason === null) return createEnding('unknown', []);
   // The earlier reason is added, because the freeze does not say what the work had waited for until then.
-  if (ending?.kind === 'client_frozen')
-    return extendEnding(ending, { before: reason.clauses?.[1] ?? reason.sentence });
+  if (ending?.kind === 'client_frozen') return extendEnding(ending, { before: reason });
   if (end === 'recovered') return ending ?? createEnding('unknown', []);
   if (end === 'cut_short') return createEnding('traffic_ended', []);
   const disabled =
@@ -105,7 +104,7 @@ function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
   const runs: EndedPiece[][] = [];
   for (const piece of pieces) {
     const last = runs.at(-1);
-    if (last && describeWaitEnding(last[0]!.ending) === describeWaitEnding(piece.ending)) last.push(piece);
+    if (last && identifyEnding(last[0]!.ending) === identifyEnding(piece.ending)) last.push(piece);
     else runs.push([piece]);
   }
   return runs.map((run) => {

@@ -5,15 +5,13 @@ import * as pods from '../../../../model/world/records/pods.ts';
 import { alarmCause, resourceExhausted } from '../../../../model/world/records/resources.ts';
 import type { LostPeer } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import { statements } from '../evidence/statements.ts';
+import { classifyDeletion, toOutageEvent } from '../evidence/chain-event.ts';
 import { nameQueue } from '../../words/names.ts';
 import { describeOutage } from '../../words/outages.ts';
 import { capitalise, listFew } from '../../words/phrases.ts';
 import { describeUnroutedLetters } from '../phrases/missing-route.ts';
 import { describeAutohealObstacle, describeStrategyOutage } from './strategy-clauses.ts';
 import { type Clause, row } from './clause.ts';
-
-const GONE_WITH_NODE: ReadonlySet<string> = new Set(['node_down', 'shutdown', 'vm_died']);
 
 const DELETIONS: Readonly<Record<string, string>> = {
   auto_delete: ' when its last consumer left',
@@ -45,7 +43,7 @@ export const BROKER_CLAUSES = [
     const ofStrategy = describeStrategyOutage(fact, history, cited('cluster_partition_handling'));
     if (ofStrategy !== null) return { actor: node, ...ofStrategy };
     const outage = { node, how: kind as cluster.OutageKind };
-    return { actor: node, text: describeOutage(outage), identity: statements.outage(outage) };
+    return { actor: node, text: describeOutage(outage), identity: toOutageEvent(outage).kind };
   }),
   row(cluster.nodedown, ({ node, peer, reason }, { record, history }) => {
     const lost = history.behind(record.number, 'lost_peer');
@@ -105,7 +103,7 @@ export const BROKER_CLAUSES = [
   row(pods.probeFailed, ({ node, probe }) => ({
     actor: node,
     text: `The ${probe} probe of ${node} failed, so the kubelet restarted its container`,
-    identity: statements.failedProbe(node, probe),
+    identity: probe,
     isCondition: true,
   })),
   row(pods.podState, ({ node, state }) => ({
@@ -141,7 +139,7 @@ export const BROKER_CLAUSES = [
     return {
       actor: node,
       text: `${node} became the leader of ${name}`,
-      identity: statements.promotion(node, name),
+      identity: queue,
     };
   }),
   row(cluster.queueRecovered, ({ queue, node }) => ({
@@ -167,19 +165,17 @@ export const BROKER_CLAUSES = [
       }),
   })),
   row(cluster.queueDeleted, ({ queue, why }, { history }) =>
-    !history.queue(queue).durable && GONE_WITH_NODE.has(why)
+    classifyDeletion(queue, why, history) === 'deletion_with_node'
       ? {
           actor: queue,
           text: `Queue "${queue}" is not durable, so it was deleted with its node`,
-          identity: statements.deletionWithNode(nameQueue(queue)),
+          identity: 'with_node',
           hazard: 'HAZ-25',
         }
       : {
           actor: queue,
           text: `Queue "${queue}" was deleted${DELETIONS[why] ?? ''}`,
-          identity: DELETIONS[why] === undefined ? statements.deletion(nameQueue(queue)) : why,
-          ...(why === 'expired' && { identity: statements.expiry(nameQueue(queue)) }),
-          ...(DELETIONS[why] !== undefined && { hazard: 'HAZ-24' }),
+          ...(DELETIONS[why] !== undefined && { identity: why, hazard: 'HAZ-24' }),
         },
   ),
   row(cluster.exchangeLost, ({ exchange, node }, { cited }) => ({
@@ -288,7 +284,6 @@ function describeFullQueue(queue: string): Clause {
   return {
     actor: queue,
     text: `Queue "${queue}" reached its length limit and rejected new messages`,
-    identity: statements.lengthLimit(nameQueue(queue)),
     hazard: 'HAZ-66',
     isOrigin: true,
   };

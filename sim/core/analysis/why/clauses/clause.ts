@@ -9,7 +9,7 @@ export interface Clause {
   readonly actor: string;
   /** A sentence without its full stop. */
   readonly text: string;
-  /** Distinguishes clauses of the same kind and actor. One of `statements` if a conclusion can restate it. */
+  /** Distinguishes clauses of the same kind and actor. */
   readonly identity?: string;
   readonly hazard?: CitedHazard;
   readonly rule?: string;

@@ -1,8 +1,10 @@
 /** Words the stalls of a run, which `stalls/` finds as data. */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { getCauses } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
+import type { WaitReason } from '../evidence/wait-reason.ts';
 import type { StallDraft } from '../stalls/facts.ts';
 import type { Reasons } from '../stalls/reasons.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
@@ -21,14 +23,21 @@ export function describeStalls(drafts: readonly StallDraft[], reasons: Reasons):
 type DescribedDraft = Omit<StallDraft, 'reason' | 'ownReasons'> &
   Pick<FoundStall, 'reason' | 'client_causes'>;
 
-/** A client gets a sentence of its own unless that would repeat the stall's. */
 function describeReasons({ ownReasons = [], ...draft }: StallDraft, history: History): DescribedDraft {
   const reason = draft.reason && describeReason(history, draft.reason);
-  const own = ownReasons.flatMap(([client, each]) => {
-    const { course } = describeReason(history, each);
-    return course && course !== reason?.sentence ? [[client, course] as const] : [];
-  });
+  const own = ownReasons.flatMap(([client, { course }]) =>
+    course ? [[client, describeCourse(course, history)] as const] : [],
+  );
   return { ...draft, reason, ...(own.length > 0 && { client_causes: Object.fromEntries(own) }) };
+}
+
+/** A reason that returns is stated once, unless a remark sets it apart. */
+function describeCourse(course: readonly WaitReason[], history: History): string {
+  const alike = groupBy(
+    course.map((each) => describeReason(history, each)),
+    ({ key, remarks = [] }) => JSON.stringify([key, remarks.filter(({ kind }) => kind !== 'length')]),
+  );
+  return [...alike.values()].map(([first]) => first!.sentence).join('. ');
 }
 
 function finishStall(draft: DescribedDraft, { backlogs, history }: Reasons): FoundStall {

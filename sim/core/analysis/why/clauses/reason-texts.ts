@@ -1,7 +1,6 @@
 /** Sentences that explain stalls, each with its hazard and rule. */
 import { formatMissingRoute, missingRouteTexts } from '../phrases/missing-route.ts';
-import { statements } from '../evidence/statements.ts';
-import type { AfterOutages } from '../evidence/explanation.ts';
+import type { NodeOutage } from '../../result/outage.ts';
 import type {
   Citation,
   MissingPlace,
@@ -10,7 +9,6 @@ import type {
   ReasonStatement,
   ReasonSubjects,
 } from '../evidence/reason-statement.ts';
-import type { RouteFailure } from '../evidence/missing-route.ts';
 import { nameLink, nameQueue } from '../../words/names.ts';
 import { describeOutage } from '../../words/outages.ts';
 import { capitalise, formatCounted, list, listFew, formatSubject, chooseVerb } from '../../words/phrases.ts';
@@ -25,9 +23,6 @@ interface CitedText {
   readonly hazard: CitedHazard;
   readonly rule: string;
   readonly text: string;
-  readonly afterOutages?: AfterOutages;
-  /** One of `statements`, if the text includes what an earlier link of the chain says. */
-  readonly restates?: string;
   /** Replaces the subjects in the key, if the sentence does not tell all of them apart. */
   readonly identity?: readonly string[];
 }
@@ -108,9 +103,17 @@ function describeBootWait(nodes: readonly string[], awaited: string, failure: st
     : `${list(nodes)} gave up waiting for ${awaited}, and failed to boot (${failure})`;
 }
 
-function describeHeldLetters(route: RouteFailure | null, text: string): CitedText {
-  const restates = route && { restates: statements.deletion(nameQueue(route.queue.name)) };
-  return { ...cited('HAZ-27', 'QQ-25', text), ...restates };
+/** A paused or frozen node needs no restart. */
+function listStopped(outages: readonly NodeOutage[]): readonly string[] {
+  return outages.flatMap(({ node, how }) => (how === 'paused' || how === 'frozen' ? [] : node));
+}
+
+/** The statement `notStarted`, for a reader who knows of the outages. */
+export function describeLastingOutages(outages: readonly NodeOutage[]): string {
+  const stopped = listStopped(outages);
+  return stopped.length === 0
+    ? `${list(outages.map(({ node }) => node))} never resumed`
+    : `${list(stopped)} ${chooseVerb(stopped, 'was', 'were')} never restarted`;
 }
 
 const TEXTS: { readonly [Kind in ReasonKind]: (...subjects: ReasonSubjects[Kind]) => CitedText } = {
@@ -129,16 +132,11 @@ const TEXTS: { readonly [Kind in ReasonKind]: (...subjects: ReasonSubjects[Kind]
         : `${list(nodes)} cannot see ${nameNeededPeers(strategy)}, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can`,
     ),
   notStarted: (outages) => {
-    // A paused or frozen node needs no restart.
-    const down = outages.flatMap(({ node, how }) => (how === 'paused' || how === 'frozen' ? [] : node));
-    const rest =
-      down.length === 0
-        ? `${list(outages.map(({ node }) => node))} never resumed`
-        : `${list(down)} ${chooseVerb(down, 'was', 'were')} never restarted`;
-    const ofAll = `${outages.length === 1 ? ' and was' : ', and they were'} never restarted`;
-    const text =
-      list(outages.map(describeOutage)) + (down.length === outages.length ? ofAll : `, and ${rest}`);
-    return { hazard: '', rule: '', text, afterOutages: { outages, rest } };
+    const sequel =
+      listStopped(outages).length === outages.length
+        ? `${outages.length === 1 ? ' and was' : ', and they were'} never restarted`
+        : `, and ${describeLastingOutages(outages)}`;
+    return cited('', '', list(outages.map(describeOutage)) + sequel);
   },
   healing: (nodes) =>
     cited(
@@ -162,7 +160,6 @@ const TEXTS: { readonly [Kind in ReasonKind]: (...subjects: ReasonSubjects[Kind]
     hazard: 'HAZ-76',
     rule: 'CLU-4',
     text: `${peer} was reset, but ${node} still lists it as a cluster member and cannot boot (${failure})`,
-    restates: statements.outage({ node: peer, how: 'reset' }),
   }),
   emptiedStarts: (node) =>
     cited(
@@ -242,13 +239,15 @@ const TEXTS: { readonly [Kind in ReasonKind]: (...subjects: ReasonSubjects[Kind]
       `Queue "${queue}" cannot dead-letter these messages because that would form a cycle: they have already been in "${before}", and no consumer has rejected them since`,
     ),
   lettersUnwanted: (queue, route) =>
-    describeHeldLetters(
-      route,
+    cited(
+      'HAZ-27',
+      'QQ-25',
       `${route === null ? 'No' : `${formatMissingRoute(route)}, so no`} queue accepts some of the messages dead-lettered from "${queue}". At-least-once dead-lettering retries them forever, which holds up the ones behind them`,
     ),
   lettersHeldUp: (queue, route) =>
-    describeHeldLetters(
-      route,
+    cited(
+      'HAZ-27',
+      'QQ-25',
       `${route === null ? '' : `${formatMissingRoute(route)}. `}Queue "${queue}" uses at-least-once dead-lettering, so dead letters that no queue had accepted yet held up the ones behind them`,
     ),
   servesOn: (strategy, wasFrozen) =>
@@ -304,7 +303,6 @@ const TEXTS: { readonly [Kind in ReasonKind]: (...subjects: ReasonSubjects[Kind]
     hazard: '',
     rule: 'PAR-5',
     text: `Queue "${queue}" was deleted on one side of a network partition, but the other side still lists it`,
-    restates: statements.deletion(nameQueue(queue)),
   }),
   targetUnavailable: (client, queue, closedBy) =>
     cited(

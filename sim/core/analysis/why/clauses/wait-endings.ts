@@ -134,5 +134,5 @@ export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<strin
           ending,
         );
   if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;
-  return before === undefined ? text : `${text}. Before that: ${before}`;
+  return before === undefined ? text : `${text}. Before that: ${before.clauses?.[1] ?? before.sentence}`;
 }

@@ -4,7 +4,7 @@ import type { LinkRole } from '../../result/chain.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
-import type { NodeOutage } from '../../result/outage.ts';
+import type { ExplanationRemark, ExplanationSource } from './explanation-source.ts';
 
 /** What a chain adds to the records of a cause. */
 export interface PlaceInChain {
@@ -20,28 +20,12 @@ export interface PlaceInChain {
   readonly onlySays?: 'run_ended' | 'alarm';
 }
 
-/**
- * The parts of a cause that begins with outages of nodes. If the step of the scenario already describes these outages,
- * the answer continues with `rest`.
- */
-export interface AfterOutages {
-  readonly outages: readonly NodeOutage[];
-  /** The remainder of the cause, as a sentence of its own without a full stop. */
-  readonly rest: string;
-}
-
 /** Something that happened, and the records behind it. A chain can end with any explanation. */
 export interface Explanation {
   /** The kind of a cause or a reason, or else the type of the record, such as `alarm_set`. */
   readonly kind: string;
-  /** Without its full stop. */
-  readonly sentence: string;
-  /** The parts of `sentence`, if it begins with the clause of its cause. */
-  readonly clauses?: readonly [cause: string, own: string] | undefined;
-  /** The parts of the sentence if it begins with outages of nodes. */
-  readonly afterOutages?: AfterOutages | undefined;
-  /** The identity of an earlier event that the sentence includes, from `statements`. */
-  readonly restates?: string | undefined;
+  readonly source: ExplanationSource;
+  readonly remarks?: readonly ExplanationRemark[] | undefined;
   /** The rule, such as `PAR-26`; empty if none is known. */
   readonly rule: string;
   readonly timeUs: number;
@@ -67,17 +51,18 @@ export interface Explanation {
   readonly condition?: Explanation;
   readonly role?: LinkRole;
   readonly chain?: PlaceInChain;
-  /**
-   * How a chain shows it, if that differs. A record that stands alone borrows a clause and a rule from its causes,
-   * which in a chain have links of their own.
-   */
-  readonly asLink?: Pick<Explanation, 'kind' | 'sentence' | 'rule'>;
+  /** True if the chain has links for all outages with which the source begins. */
+  readonly areOutagesLinked?: boolean;
   /** The messages that it is about, if they are known. */
   readonly affected?: MessageSet | undefined;
 }
 
 /** An explanation under which impacts are grouped and reported. */
 export interface Reason extends Explanation {
+  /** How it reads outside a chain, without its full stop. */
+  readonly sentence: string;
+  /** The parts of `sentence`, if it begins with the clause of its cause. */
+  readonly clauses?: readonly [cause: string, own: string];
   /** The hazard, such as `HAZ-62`; empty if the registry has none. */
   readonly hazard: CitedHazard;
   /** The kind and the names that identify it. Reasons with the same key are grouped. */
@@ -92,8 +77,6 @@ export interface Reason extends Explanation {
   readonly isUnavailable?: true;
   /** For a stall: what explains the parts that this reason does not cover. */
   readonly further?: readonly Reason[];
-  /** For a stall: the sentences of this reason and the further ones, in the order in which they held. */
-  readonly course?: string;
   /** For a stall: present if neither the clients nor their queue recorded it, but something further along the path. */
   readonly isIndirect?: true;
 }

@@ -4,6 +4,7 @@ import type { StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
+import type { Explanation } from './explanation.ts';
 
 /** A chain has at most this many records. A crash loop can have thousands. */
 const RECORDS_MAX = 60;
@@ -54,6 +55,12 @@ export function findRecords(history: History, ...numbers: readonly (number | und
 export function nameKind(record: LoggedRecord, history: History): string {
   if (record.type !== waitBegan) return record.type?.name ?? '';
   return `wait_${history.records.read(record, waitBegan).kind}`;
+}
+
+/** The kind of an explanation as a chain names it. That of a record stays, however a statement interprets it. */
+export function nameLinkKind({ source, kind }: Explanation, history: History): string {
+  if (source.type === 'record') return nameKind(source.record, history);
+  return source.type === 'saturation' ? 'saturated_link' : kind;
 }
 
 /** True for a record in which a broker closes a channel or a connection because of an error. */

@@ -4,6 +4,7 @@ import type { SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { SystemGroup } from '../../../../model/world/records/measured-waits.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
+import type { Reason } from './explanation.ts';
 
 export type UnreadyPodState = Exclude<PodPeriod['state'], 'ready'>;
 
@@ -50,7 +51,7 @@ export interface EndingSubjects {
   election_ended: [group: QueueWithType | SystemGroup];
   quorum_back: [queue: QueueWithType];
   queue_back: [queue: QueueWithType];
-  split_brain_ended: [queue: QueueWithType];
+  split_brain_ended: [];
   sync_ended: [queue: QueueWithType];
   refusals_ended: [queue: QueueWithType];
   consumer_released: [queue: QueueWithType];
@@ -108,7 +109,7 @@ export interface WaitEnding {
   /** The number of rounds, such as attempts to connect, if this ends the last of several. */
   readonly rounds?: number;
   /** For `client_frozen`: what the work had waited for until then. */
-  readonly before?: string;
+  readonly before?: Reason;
   /** The setting of the timer that ran out, as the record of the wait cites it. */
   readonly settings: readonly SettingCitation[];
   /** When that timer ran, if not for the whole piece. */
@@ -130,6 +131,18 @@ export function createClientEnding(
   other = '',
 ): WaitEnding {
   return { kind, subjects: [other], client, settings };
+}
+
+/** Equal for endings that are the same event, or rounds of the same one. */
+export function identifyEnding({
+  kind,
+  subjects,
+  client,
+  alarm,
+  isPlanned = false,
+  before,
+}: WaitEnding): string {
+  return JSON.stringify([kind, subjects, client, alarm && identifyEnding(alarm), isPlanned, before?.key]);
 }
 
 /** The same ending with a further detail. Its settings are dropped, because no single timer decides such a part. */

@@ -1,56 +1,16 @@
 /** Why work had to wait, as data. `clauses/describe-reason.ts` words it. */
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
-import type { LinkSaturation } from '../../../../model/world/records/link-saturation.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
+import type { ExplanationRemark, ObstacleSource } from './explanation-source.ts';
 import type { Reason } from './explanation.ts';
 import type { ReasonKind, ReasonStatement } from './reason-statement.ts';
 import { findRecords, nameKind } from './trace.ts';
 
-/** A fault that made the handlers of a workload fail. */
-export interface FailingHandlers {
-  readonly workload: string;
-  readonly retries: boolean;
-  readonly record: LoggedRecord;
-}
-
-export interface SaturationSource {
-  readonly type: 'saturation';
-  readonly saturation: LinkSaturation;
-  /** The queue that sent its messages to a mirror over this link, if there is one. */
-  readonly synchronised: string | undefined;
-}
-
-/** What a reason says. */
-export type ReasonSource =
-  | { readonly type: 'statement'; readonly statement: ReasonStatement }
-  /** Without a statement, the record speaks for itself. */
-  | {
-      readonly type: 'record';
-      readonly record: LoggedRecord;
-      readonly statement: ReasonStatement | undefined;
-    }
-  /** A row of the tables in `message-fates/`. */
-  | { readonly type: 'cause'; readonly cause: Reason }
-  | SaturationSource
-  /** `obstacle` is the failure that held up the work, and identifies the reason. `first` may be an earlier one. */
-  | { readonly type: 'failing_handlers'; readonly first: FailingHandlers; readonly obstacle: LoggedRecord };
-
-/** Something that qualifies a reason. */
-export type ReasonRemark =
-  /** All hosts of the client belong to this cluster, which was down. */
-  | { readonly kind: 'only_cluster'; readonly cluster: string }
-  | { readonly kind: 'all_hosts_away'; readonly havePaused: boolean }
-  /** How long the client could not connect. */
-  | { readonly kind: 'length'; readonly lengthUs: number }
-  | { readonly kind: 'outputs_unconfirmed'; readonly service: string }
-  /** The obstacle ended, although the wait never did. */
-  | { readonly kind: 'ended'; readonly endedUs: number; readonly hasWaitGoneOn: boolean }
-  | { readonly kind: 'partial' };
-
 /** The fields that it shares with its wording. */
 type SharedField =
   | 'kind'
+  | 'remarks'
   | 'timeUs'
   | 'endedUs'
   | 'record'
@@ -63,10 +23,10 @@ type SharedField =
   | 'isIndirect';
 
 export interface WaitReason extends Pick<Reason, SharedField> {
-  readonly source: ReasonSource;
+  /** A `cause` comes from the tables in `message-fates/`. */
+  readonly source: ObstacleSource | { readonly type: 'cause'; readonly cause: Reason };
   /** Replaces the hazard of the source. */
   readonly hazard?: CitedHazard;
-  readonly remarks?: readonly ReasonRemark[];
   /** What explains the parts of the wait that this reason does not cover. */
   readonly further?: readonly WaitReason[];
   /** This reason and the further ones, in the order in which they held. */
@@ -128,6 +88,9 @@ export function citeCause(cause: Reason): WaitReason {
   };
 }
 
-export function addRemark(reason: WaitReason, remark: ReasonRemark): WaitReason {
+export function addRemark<Given extends Pick<Reason, 'remarks'>>(
+  reason: Given,
+  remark: ExplanationRemark,
+): Given {
   return { ...reason, remarks: [...(reason.remarks ?? []), remark] };
 }

@@ -7,6 +7,7 @@
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { findRecords, findStep } from '../evidence/trace.ts';
+import type { ChainEvent } from '../evidence/chain-event.ts';
 import type { PlaceInChain, Reason } from '../evidence/explanation.ts';
 import type { MessageOutcome } from '../../result/result.ts';
 import { nameLink, nameQueue } from '../../words/names.ts';
@@ -104,8 +105,8 @@ export interface CauseWords {
   readonly text: (names: CauseNames) => string;
   /** For a `text` that tells of that outage in its own words: what is left to say if the outage is stated elsewhere. */
   readonly rest?: ((names: CauseNames) => string) | undefined;
-  /** One of `statements`, if `text` includes what an earlier link of the chain says. */
-  readonly restates?: ((names: CauseNames) => string) | undefined;
+  /** An earlier event that `text` tells of, at its `leader` or else its `node`, and at its `queue` or its `target`. */
+  readonly covers?: ChainEvent['kind'] | 'target_deletion' | undefined;
 }
 
 /** The words of several kinds, each under its kind. */
@@ -196,7 +197,7 @@ export function lookUpCause<Case>(table: readonly CauseRow<Case>[], about: CaseO
 export function createCause(
   history: History,
   outcome: MessageOutcome,
-  { kind, variant, identity, chain, hazard, rule, after, text, rest: describeRest, restates }: CauseWords,
+  { kind, variant, identity, chain, hazard, rule, after, text, rest, covers }: CauseWords,
   about: Partial<CauseNames>,
   { timeUs, because, rule: cited, record = 0, recordedBecause, provokedBy = 0 }: CitingMoment,
 ): Cause {
@@ -208,8 +209,12 @@ export function createCause(
     link: nameLink(names.link),
     consumerWords: findConsumerWords(history, names.queue),
   };
-  const own = text(phrases);
   const outage = after && { node: names.node, how: after };
+  const describe = (isOutageKnown: boolean): string => {
+    if (outage === undefined) return text(phrases);
+    if (isOutageKnown) return (rest ?? text)(phrases);
+    return rest === undefined ? `${describeOutage(outage)}. ${text(phrases)}` : text(phrases);
+  };
   // The outage names its node, whatever the kind.
   const keyNames = [...identity, ...(outage ? (['node'] as const) : [])];
   const join = (values: CauseNames): string =>
@@ -225,9 +230,8 @@ export function createCause(
     hazard,
     rule: rule ?? cited ?? '',
     timeUs,
-    sentence: outage && describeRest === undefined ? `${describeOutage(outage)}. ${own}` : own,
-    afterOutages: outage && { outages: [outage], rest: describeRest?.(phrases) ?? own },
-    restates: restates?.(phrases),
+    source: { type: 'row', outage, event: covers && toEvent(covers, names), describe },
+    sentence: describe(false),
     key: join(names),
     ofAnyQueue: join({ ...names, queue: '' }),
     words: names.words,
@@ -239,4 +243,9 @@ export function createCause(
     fault: step && { line: step.line, timeUs: step.timeUs, ...(!step.isDrawn && { label: step.label }) },
     ...(shortage && { shortage }),
   };
+}
+
+function toEvent(kind: NonNullable<CauseWords['covers']>, names: CauseNames): ChainEvent {
+  if (kind === 'target_deletion') return { kind: 'deletion', queue: names.target };
+  return { kind, node: (kind === 'promotion' && names.leader) || names.node, queue: names.queue };
 }

@@ -4,7 +4,6 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { PodHistory } from '../../facts/cluster/pod-history.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
-import { statements } from '../evidence/statements.ts';
 import { findCrashCause } from './causes-of-shortages.ts';
 import { type Cause, type CauseWords, createCause, indexByKind } from './cause.ts';
 
@@ -62,7 +61,7 @@ const words = indexByKind({
     hazard: 'KB-HAZ-6',
     rule: 'KB-44',
     text: ({ node }) => `The startup probe of ${node} failed, so the kubelet restarted its container`,
-    restates: ({ node }) => statements.failedProbe(node, 'startup'),
+    covers: 'failed_startup_probe',
   },
   no_room_for_pod: {
     identity: ['node'],
@@ -87,7 +86,7 @@ const words = indexByKind({
     hazard: 'KB-HAZ-5',
     rule: 'KB-20',
     text: ({ node }) => `The liveness probe of ${node} failed, so the kubelet restarted its container`,
-    restates: ({ node }) => statements.failedProbe(node, 'liveness'),
+    covers: 'failed_liveness_probe',
   },
   alarm_closes_service: {
     identity: ['node'],

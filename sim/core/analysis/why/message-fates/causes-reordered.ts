@@ -9,7 +9,6 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import { capitalise } from '../../words/phrases.ts';
-import { statements } from '../evidence/statements.ts';
 import type { Vocabulary } from '../../words/vocabulary.ts';
 
 export interface ReorderedCase {
@@ -63,7 +62,7 @@ const shared = indexByKind({
     rule: 'MIR-33',
     text: ({ node, queue, words }) =>
       `${node} became the leader of ${queue}, and a failover does not preserve the order between ${words.channel}s`,
-    restates: ({ node, queue }) => statements.promotion(node, queue),
+    covers: 'promotion',
   },
   late_by_return: {
     identity: ['queue'],

@@ -20,7 +20,6 @@ import type { Followed } from '../../facts/messages/stays.ts';
 import { capitalise, list } from '../../words/phrases.ts';
 import type { ProtocolName } from '../../../../model/world/records/protocols.ts';
 import { chooseVocabulary } from '../../words/vocabulary.ts';
-import { statements } from '../evidence/statements.ts';
 import { addProtocolRows } from './repeated-in-protocols.ts';
 import { requestRefused } from '../../../../model/world/records/cluster.ts';
 
@@ -82,7 +81,7 @@ const words = indexByKind({
       refusedBy === ''
         ? `A consumer of ${queue} rejected messages and requeued them`
         : `Queue "${refusedBy}" did not accept a service's output, so the service requeued its input in ${queue}`,
-    restates: () => statements.setting('requeue'),
+    covers: 'requeue',
   },
   dead_letter_returned: {
     identity: ['queue'],
@@ -105,7 +104,7 @@ const words = indexByKind({
     rule: 'MIR-33',
     text: ({ node, queue }) =>
       `${node} became the leader of ${queue} and redelivered messages for which it had no acknowledgement`,
-    restates: ({ node, queue }) => statements.promotion(node, queue),
+    covers: 'promotion',
   },
 });
 
@@ -282,7 +281,7 @@ const givenUpByBroker: DuplicateCauses = [
     rule: 'BRK-35',
     text: ({ other, queue, consumerWords }) =>
       `A consumer of ${queue} did not acknowledge its deliveries within consumer_timeout, so ${other} closed the ${consumerWords.channel} and the messages were redelivered`,
-    restates: () => statements.setting('consumer_timeout'),
+    covers: 'consumer_timeout',
   },
   {
     kind: 'consumer_taken_for_dead',
@@ -342,7 +341,7 @@ const ofClassic: DuplicateCauses = [
     rule: 'MIR-38',
     text: ({ node, queue }) =>
       `${node} became the leader of ${queue} without knowing that these messages had already been consumed`,
-    restates: ({ node, queue }) => statements.promotion(node, queue),
+    covers: 'promotion',
   },
   {
     ...publishedAfterTimeout,

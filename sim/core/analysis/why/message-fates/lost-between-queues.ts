@@ -2,7 +2,6 @@
 import { DIRECT_REPLY_TO } from '../../../../model/world/rabbitmq/broker/amqp/methods.ts';
 import { IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
-import { nameQueue } from '../../words/names.ts';
 import {
   type LostCase,
   type LossCauseRows,
@@ -22,7 +21,6 @@ import {
   UNFLUSHED,
 } from './lost-case.ts';
 import { capitalise } from '../../words/phrases.ts';
-import { statements } from '../evidence/statements.ts';
 
 /** A link does not notice that its destination queue is down. Otherwise the messages went with its connection. */
 const atLossBehindLink = ({ decision, history }: LostCase): DecisionMoment => {
@@ -126,7 +124,7 @@ export const asDeadLetters: LossCauseRows = [
       missingRoute === ''
         ? `Messages dead-lettered from ${queue} are not routed to any queue`
         : `${missingRoute}, so messages dead-lettered from ${queue} were dropped`,
-    restates: ({ target }) => statements.deletion(nameQueue(target)),
+    covers: 'target_deletion',
   },
 ];
 

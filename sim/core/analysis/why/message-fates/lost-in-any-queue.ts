@@ -11,7 +11,6 @@ import {
   type LossCauseRows,
   wasStored,
 } from './lost-case.ts';
-import { statements } from '../evidence/statements.ts';
 
 /** The deletion of the queue with its forgotten node, unless the messages were gone before. */
 const findForgottenHome = ({ queue, decision }: LostCase): QueueGone | undefined =>
@@ -32,7 +31,7 @@ export const inAnyQueue: LossCauseRows = [
     hazard: 'HAZ-17',
     text: ({ node, queue }) =>
       `${node} joined another cluster, which wiped the messages it held for ${queue}`,
-    restates: ({ node }) => statements.outage({ node, how: 'joined' }),
+    covers: 'joined',
   },
   {
     kind: 'metadata_taken',
@@ -72,7 +71,7 @@ export const inAnyQueue: LossCauseRows = [
     identity: ['queue'],
     when: (message) => wasStored(message) && findForgottenHome(message) !== undefined,
     at: (message) => gone(findForgottenHome(message)!)!,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
     hazard: 'HAZ-18',
     rule: 'CLU-19',
     text: ({ queue }) => `Removing its node from the cluster deleted ${queue} and its messages`,

@@ -23,7 +23,6 @@ import {
   wasDeleted,
 } from './lost-case.ts';
 import { unnoticedDeletions } from './lost-unroutable.ts';
-import { statements } from '../evidence/statements.ts';
 import {
   atSuccession,
   inOutage,
@@ -100,7 +99,7 @@ const promotedWhileEmptied: CauseRow<LostCase> = {
   rule: 'MIR-29',
   text: ({ queue, leader }) =>
     `${leader} became the leader of ${queue} before its mirror had finished resynchronising`,
-  restates: ({ leader, queue }) => statements.promotion(leader, queue),
+  covers: 'promotion',
 };
 
 /** Rows for classic queues, from the particular to the general. */
@@ -134,7 +133,7 @@ export const inClassicQueues: LossCauseRows = [
     rule: 'C4-13',
     text: ({ queue, home }) =>
       `${capitalise(queue)} was deleted while its only node, ${home}, was unavailable`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'record_without_process',
@@ -169,7 +168,7 @@ export const inClassicQueues: LossCauseRows = [
     rule: 'MIR-61',
     text: ({ queue }) =>
       `The new leader of ${queue} deleted it on a late synchronisation request from the old leader`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'leader_moved',
@@ -207,7 +206,7 @@ export const inClassicQueues: LossCauseRows = [
     rule: 'MIR-21',
     text: ({ queue, leader, synchronised }) =>
       `${leader} became the leader of ${queue} with an unsynchronised mirror${describeDespite(synchronised)}`,
-    restates: ({ leader, queue }) => statements.promotion(leader, queue),
+    covers: 'promotion',
   },
   {
     kind: 'promoted_in_spite',
@@ -219,7 +218,7 @@ export const inClassicQueues: LossCauseRows = [
     rule: 'MIR-17',
     text: ({ queue, leader, synchronised }) =>
       `${leader} became the leader of ${queue} with an unsynchronised mirror${describeDespite(synchronised)}`,
-    restates: ({ leader, queue }) => statements.promotion(leader, queue),
+    covers: 'promotion',
   },
   {
     kind: 'promoted_unsynchronised',
@@ -230,7 +229,7 @@ export const inClassicQueues: LossCauseRows = [
     hazard: 'HAZ-3',
     rule: 'MIR-18',
     text: ({ queue, leader }) => `${leader} became the leader of ${queue} with an unsynchronised mirror`,
-    restates: ({ leader, queue }) => statements.promotion(leader, queue),
+    covers: 'promotion',
   },
   {
     kind: 'emptied_for_synchronisation',
@@ -354,7 +353,7 @@ export const inClassicQueues: LossCauseRows = [
     hazard: 'HAZ-29',
     rule: citedOr('BRK-52'),
     text: ({ queue }) => `${capitalise(queue)} was deleted or purged before these messages were processed`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'transient_in_process',

@@ -1,7 +1,6 @@
 /** Causes of losses that follow from MQTT: from its QoS, its sessions and wills, and from MQTT.js. */
 import { IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
-import { statements } from '../evidence/statements.ts';
 import { capitalise } from '../../words/phrases.ts';
 import {
   all,
@@ -95,7 +94,7 @@ const ofPublishers: LossCauseRows = [
     rule: 'MQ-6',
     text: ({ queue }) =>
       `${capitalise(queue)} reached its length limit. MQTT 3.1.1 cannot refuse a message, so the publisher got no PUBACK`,
-    restates: ({ queue }) => statements.lengthLimit(queue),
+    covers: 'length_limit',
   },
   {
     kind: 'full_with_error_puback',
@@ -104,7 +103,7 @@ const ofPublishers: LossCauseRows = [
     hazard: 'HAZ-66',
     rule: 'MQ-6',
     text: ({ queue }) => `${capitalise(queue)} reached its length limit, so their PUBACKs had an error code`,
-    restates: ({ queue }) => statements.lengthLimit(queue),
+    covers: 'length_limit',
   },
   {
     kind: 'puback_withheld',
@@ -168,7 +167,7 @@ const ofSubscribers: LossCauseRows = [
     hazard: 'P-HAZ-6',
     rule: 'MQ-4',
     text: ({ client }) => `The session of subscriber "${client}" expired with its subscriptions and messages`,
-    restates: ({ queue }) => statements.expiry(queue),
+    covers: 'expiry',
   },
   {
     kind: 'clean_session_ended',

@@ -17,7 +17,6 @@ import {
   type Test,
   wasDeleted,
 } from './lost-case.ts';
-import { statements } from '../evidence/statements.ts';
 
 export const inOutage =
   (...kinds: readonly OutageKind[]): Test =>
@@ -85,7 +84,7 @@ export const inPartitions: LossCauseRows = [
     rule: 'MIR-54',
     text: ({ queue, leader, other }) =>
       `${leader} became the leader of ${queue} with an outdated mirror that the old leader had dropped, after the up-to-date mirror on ${other} crashed`,
-    restates: ({ leader, queue }) => statements.promotion(leader, queue),
+    covers: 'promotion',
   },
   {
     kind: 'autoheal',

@@ -27,7 +27,6 @@ import {
   whileLeaderWasLost,
 } from './lost-case.ts';
 import { capitalise } from '../../words/phrases.ts';
-import { statements } from '../evidence/statements.ts';
 
 /** True if a channel refused the publish because no member answered. */
 const foundNoLeader = cites('QQ-10');
@@ -58,7 +57,7 @@ export const quorumWords = indexByKind({
     hazard: 'HAZ-29',
     rule: 'BRK-52',
     text: ({ queue }) => `${capitalise(queue)} was deleted before these messages were processed`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   last_member_removed: {
     identity: ['node', 'queue'],
@@ -128,7 +127,7 @@ export const inQuorumQueues: LossCauseRows = [
     rule: 'QQ-46',
     text: ({ queue }) =>
       `The new leader found ${queue} unused for too long, counting the time without a leader, and deleted it with its messages`,
-    restates: ({ queue }) => statements.expiry(queue),
+    covers: 'expiry',
   },
   {
     ...classicWords.expired_with_queue,
@@ -189,7 +188,7 @@ export const inQuorumQueues: LossCauseRows = [
     rule: 'Q4-40',
     text: ({ queue }) =>
       `${capitalise(queue)} was deleted and redeclared, but one node missed the deletion and replaced the new messages with its old ones`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'member_astray',
@@ -218,7 +217,7 @@ export const inQuorumQueues: LossCauseRows = [
     ...quorumWords.deleted_while_published,
     when: all(isQuorum, confirmed, not(isDeadLetter), not(wasStored)),
     text: ({ queue }) => `${capitalise(queue)} never stored these confirmed messages`,
-    restates: undefined,
+    covers: undefined,
     at: atDeletionIfHeldUp,
   },
   {

@@ -2,7 +2,6 @@
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import type { ClientProtocol } from '../../facts/cluster/protocol-history.ts';
 import { capitalise } from '../../words/phrases.ts';
-import { statements } from '../evidence/statements.ts';
 import {
   all,
   atEnd,
@@ -56,7 +55,7 @@ export const inStompAndAmqp10: LossCauseRows = [
     hazard: '',
     rule: 'SP-11',
     text: ({ queue }) => `${capitalise(queue)} was deleted with its messages`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'settled_when_sent',

@@ -24,7 +24,6 @@ import {
   wasStored,
   whileLeaderWasLost,
 } from './lost-case.ts';
-import { statements } from '../evidence/statements.ts';
 import { capitalise } from '../../words/phrases.ts';
 
 const isStream: Test = ({ queue }) => queue?.type === 'stream';
@@ -82,7 +81,7 @@ export const inStreams: LossCauseRows = [
     rule: 'S4-38',
     text: ({ queue }) =>
       `${capitalise(queue)} was redeclared before a channel had heard of its deletion, which waits for every replica. The channel kept publishing to the deleted leader`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     ...quorumWords.deleted_while_published,

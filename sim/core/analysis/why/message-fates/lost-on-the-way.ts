@@ -26,7 +26,6 @@ import {
 } from './lost-case.ts';
 import { asUnroutable } from './lost-unroutable.ts';
 import { capitalise } from '../../words/phrases.ts';
-import { statements } from '../evidence/statements.ts';
 
 /** The moment of the decision or, if the decision names no cause, at which the queue's leader came to lead. */
 const underLeader = ({ decision, queue }: LostCase): DecisionMoment => {
@@ -134,7 +133,7 @@ export const onTheWay: LossCauseRows = [
     rule: 'BRK-41',
     text: ({ queue, words }) =>
       `${capitalise(queue)} reached its length limit and rejected new messages without ${words.aNack}`,
-    restates: ({ queue }) => statements.lengthLimit(queue),
+    covers: 'length_limit',
   },
   {
     kind: 'full',
@@ -316,7 +315,7 @@ export const onTheWay: LossCauseRows = [
     rule: 'BRK-16',
     text: ({ queue, node, words }) =>
       `${capitalise(queue)} was deleted, and ${node} ${words.nacked} the messages in flight to it`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'queue_went_with_node',
@@ -326,7 +325,7 @@ export const onTheWay: LossCauseRows = [
     rule: 'MIR-30',
     text: ({ queue, node, words }) =>
       `${capitalise(queue)} went down with its node, and ${node} ${words.nacked} the messages in flight to it`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'no_mirror_after_shutdown',

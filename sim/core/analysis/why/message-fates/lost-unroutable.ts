@@ -12,7 +12,6 @@ import {
 } from './lost-case.ts';
 import { indexByKind } from './cause.ts';
 import { missingRouteTexts } from '../phrases/missing-route.ts';
-import { statements } from '../evidence/statements.ts';
 import { findRecords, listMainLine } from '../evidence/trace.ts';
 import { linkCleanedUp } from '../../../../model/world/records/links.ts';
 
@@ -82,7 +81,7 @@ export const unnoticedDeletions = indexByKind({
     rule: 'K-40',
     text: ({ queue }) =>
       `The non-durable ${queue} had been deleted, because its node did not answer the check that follows each new connection between nodes`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   deleted_by_late_removal: {
     identity: ['queue'],
@@ -90,7 +89,7 @@ export const unnoticedDeletions = indexByKind({
     rule: 'K-39',
     text: ({ queue }) =>
       `${capitalise(queue)} had been redeclared while a node was still trying to delete the old queue, and that node deleted the new one`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
 });
 
@@ -158,7 +157,7 @@ export const asUnroutable: LossCauseRows = [
     rule: 'BRK-54',
     text: ({ node, queue }) =>
       `Without the federation link's ${queue}, ${node} dropped new messages as unroutable`,
-    restates: ({ queue }) => statements.deletion(queue),
+    covers: 'deletion',
   },
   {
     kind: 'queue_expired',
@@ -168,7 +167,7 @@ export const asUnroutable: LossCauseRows = [
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
       `${capitalise(queue)} went unused and expired, so ${node} dropped new messages as unroutable`,
-    restates: ({ queue }) => statements.expiry(queue),
+    covers: 'expiry',
   },
   {
     kind: 'stream_without_record',
@@ -219,7 +218,7 @@ export const asUnroutable: LossCauseRows = [
     rule: citedOr('BRK-10'),
     text: ({ node, queue }) =>
       `${capitalise(queue)} is not durable, so it was deleted with its node, and ${node} dropped later messages as unroutable`,
-    restates: ({ queue }) => statements.deletionWithNode(queue),
+    covers: 'deletion_with_node',
   },
   {
     kind: 'queue_gone',

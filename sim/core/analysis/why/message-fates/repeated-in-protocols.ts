@@ -15,23 +15,23 @@ const retainedAgain: RepeatRow = {
     `Each SUBSCRIBE gets the retained message, even if the subscriber of ${queue} also receives it in another way`,
 };
 
-function reword(row: RepeatRow): readonly RepeatRow[] {
-  if (row.kind === 'published_again')
-    return [
-      {
-        ...row,
-        kind: 'resent_by_mqtt',
-        identity: ['queue'],
-        when: (message) => isMqtt(message.publisherProtocol) && row.when(message),
-        rule: 'MQ-7',
-        text: ({ queue }) =>
-          `An MQTT publisher had resent messages for which it had no PUBACK, and ${queue} delivered each copy. QoS 1 allows duplicates`,
-      },
-    ];
-  return [];
+/** The special case of the row `published_again`. */
+function narrowToMqtt(row: RepeatRow): RepeatRow {
+  return {
+    ...row,
+    kind: 'resent_by_mqtt',
+    identity: ['queue'],
+    when: (message) => isMqtt(message.publisherProtocol) && row.when(message),
+    rule: 'MQ-7',
+    text: ({ queue }) =>
+      `An MQTT publisher had resent messages for which it had no PUBACK, and ${queue} delivered each copy. QoS 1 allows duplicates`,
+  };
 }
 
 /** Puts `retainedAgain` first, and each MQTT row before the general row of which it is a special case. */
 export function addProtocolRows(table: readonly RepeatRow[]): readonly RepeatRow[] {
-  return [retainedAgain, ...table.flatMap((row) => [...reword(row), row])];
+  return [
+    retainedAgain,
+    ...table.flatMap((row) => (row.kind === 'published_again' ? [narrowToMqtt(row), row] : row)),
+  ];
 }

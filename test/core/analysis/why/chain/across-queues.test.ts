@@ -12,6 +12,7 @@ import { readVocabulary } from '../../../../../sim/core/analysis/words/vocabular
 function wiped(queues: number): CauseGroup[] {
   return Array.from({ length: queues }, (_, index) => {
     const queue = `orders.${index}`;
+    const sentence = `rabbit1 paused; what ${queue} had taken there was thrown away`;
     return {
       cause: {
         kind: 'paused_unconfirmed',
@@ -20,7 +21,8 @@ function wiped(queues: number): CauseGroup[] {
         rule: 'PAR-10',
         actor: 'rabbit1',
         timeUs: 9_000_000 + index,
-        sentence: `rabbit1 paused; what ${queue} had taken there was thrown away`,
+        source: { type: 'conclusion', sentence },
+        sentence,
         key: `paused_unconfirmed rabbit1 ${queue}`,
         ofAnyQueue: 'paused_unconfirmed rabbit1',
         fault: null,

@@ -21,13 +21,8 @@ import {
   type WaitObstacle,
 } from './obstacle.ts';
 import { findStep, isRefusal } from '../../evidence/trace.ts';
-import {
-  addRemark,
-  citeCause,
-  citeRecord,
-  type ReasonRemark,
-  type WaitReason,
-} from '../../evidence/wait-reason.ts';
+import { addRemark, citeCause, citeRecord, type WaitReason } from '../../evidence/wait-reason.ts';
+import type { ExplanationRemark } from '../../evidence/explanation-source.ts';
 import type { RecordedWaitKind } from '../../../../../model/world/records/reasons.ts';
 
 /** The waits in which a node holds a client of MQTT, STOMP or AMQP 1.0, and records why. */
@@ -167,7 +162,7 @@ export class ClientObstacles {
   }
 
   /** The record of a wait names one host. This is the remark if the client's other hosts were no use either. */
-  private findOtherHosts(workload: Workload, wait: RecordedWait): ReasonRemark | undefined {
+  private findOtherHosts(workload: Workload, wait: RecordedWait): ExplanationRemark | undefined {
     const cluster = this.findOnlyCluster(workload, wait);
     if (cluster !== undefined) return { kind: 'only_cluster', cluster };
     const { via } = workload;

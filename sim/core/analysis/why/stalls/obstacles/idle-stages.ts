@@ -7,7 +7,8 @@ import type { History } from '../../../facts/cluster/history.ts';
 import { listClientNames } from '../../../facts/messages/availability.ts';
 import { listHandovers } from '../../../facts/waits/handovers.ts';
 import { createClientEnding, createEnding } from '../../evidence/wait-ending.ts';
-import { citeRecord, createReason, type FailingHandlers } from '../../evidence/wait-reason.ts';
+import type { FailingHandlers } from '../../evidence/explanation-source.ts';
+import { citeRecord, createReason } from '../../evidence/wait-reason.ts';
 import { state } from '../../evidence/reason-statement.ts';
 import { during, type WaitObstacle } from './obstacle.ts';
 

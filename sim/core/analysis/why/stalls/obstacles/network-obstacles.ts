@@ -209,7 +209,9 @@ export class NetworkObstacles {
       history.sessions
         .listMarkedDown(proxy, peer)
         .some((mark) => mark.fromUs >= fromUs && mark.fromUs < untilUs);
-    return createClientEnding(isKept ? 'session_kept' : 'heartbeat_timeout', client, settings, proxy);
+    return isKept
+      ? createClientEnding('session_kept', client, settings, proxy)
+      : createClientEnding('heartbeat_timeout', client, settings);
   }
 
   /** Undefined unless this record is the decision of a proxy to close a session. */

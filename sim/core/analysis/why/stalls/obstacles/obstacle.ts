@@ -4,7 +4,8 @@ import type { DecisionMoment } from '../../../facts/cluster/fact.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import type { WaitEnding } from '../../evidence/wait-ending.ts';
-import type { ReasonRemark, WaitReason } from '../../evidence/wait-reason.ts';
+import type { ExplanationRemark } from '../../evidence/explanation-source.ts';
+import type { WaitReason } from '../../evidence/wait-reason.ts';
 
 /** A period in which work did not go on. */
 export interface HeldPeriod extends Readonly<Span> {
@@ -41,7 +42,7 @@ export interface WaitObstacle {
   /** Present if this obstacle stops the work altogether. It is the ending for the piece that it interrupts. */
   readonly beginning?: WaitEnding | undefined;
   /** Adds to the reason that the obstacles behind it give. */
-  readonly remark?: ReasonRemark;
+  readonly remark?: ExplanationRemark;
   /** Present if it held up a workload further upstream, for whose messages the client waited. */
   readonly upstream?: string;
 }

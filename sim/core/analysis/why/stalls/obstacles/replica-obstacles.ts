@@ -299,7 +299,7 @@ export class ReplicaObstacles {
         .at(-1)!
         .leaders.map((leader) => history.node(leader).outages.at(untilUs)[0] ?? null);
       const [ofStrategy] = stops.flatMap((outage) => describeStrategyStop(history, outage) ?? []);
-      return ofStrategy ?? createEnding('split_brain_ended', [this.queues.identify(name)]);
+      return ofStrategy ?? createEnding('split_brain_ended', []);
     };
     return [
       {

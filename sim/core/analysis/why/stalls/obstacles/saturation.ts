@@ -3,7 +3,8 @@ import type { LinkSaturation } from '../../../../../model/world/records/link-sat
 import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs } from '../../../facts/cluster/spans.ts';
 import { findRecords } from '../../evidence/trace.ts';
-import type { SaturationSource, WaitReason } from '../../evidence/wait-reason.ts';
+import type { SaturationSource } from '../../evidence/explanation-source.ts';
+import type { WaitReason } from '../../evidence/wait-reason.ts';
 
 export function citeSaturation(
   saturation: LinkSaturation,
