@@ -5,21 +5,6 @@ import path from 'node:path';
 
 const NOT_A_VERB = /Of$|^(?:of|with|without)[A-Z]/;
 
-/** Methods of JavaScript, and those of the analysis that are older than this rule. */
-const FIXED_METHODS = new Set([
-  'indexOf',
-  'valueOf',
-  'workloadOf',
-  'serverOf',
-  'lastEndOf',
-  'earlierEndOf',
-  'nextEndOf',
-  'lastOf',
-  'rivalsOf',
-  'takeoverOf',
-  'secondsOf',
-]);
-
 /** Makes the lint rule. */
 export function functionsAreVerbs() {
   return {
@@ -32,18 +17,15 @@ export function functionsAreVerbs() {
           message: `name '${node.name}' after what it does, as in findLeader, formatDuration or toSeconds`,
         });
       };
-      const checkMethod = ({ key }) => {
-        if (!FIXED_METHODS.has(key.name)) check(key);
-      };
       return {
         FunctionDeclaration: ({ id }) => check(id),
         VariableDeclarator({ id, init }) {
           if (init?.type.endsWith('FunctionExpression')) check(id);
         },
-        MethodDefinition(node) {
-          if (node.kind === 'method') checkMethod(node);
+        MethodDefinition({ kind, key }) {
+          if (kind === 'method') check(key);
         },
-        TSMethodSignature: checkMethod,
+        TSMethodSignature: ({ key }) => check(key),
       };
     },
   };

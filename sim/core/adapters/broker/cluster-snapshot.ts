@@ -18,7 +18,7 @@ export function takeSnapshot({ experiment, history }: OpenRun, { workloads }: Sc
   const observation = experiment.observe();
   const nodes = Object.keys(observation.nodes);
   const listSides = (queue: string): readonly ObservedQueue[] =>
-    history.queues.rivalsOf(queue).flatMap((leader) => observation.seenBy[leader]?.[queue] ?? []);
+    history.queues.listRivalLeaders(queue).flatMap((leader) => observation.seenBy[leader]?.[queue] ?? []);
   const listNodes = (workload: string): readonly string[] => {
     const connections = history.clients.get(workload).connections.lasting();
     return [...new Set(connections.map(({ node }) => node))];

@@ -183,7 +183,7 @@ function listLockouts({ history }: ServiceFacts): readonly ServiceEffect[] {
 /** Queues that work at the end, with fewer replicas that could take over than they once had. */
 function listLostRedundancy({ history, observation }: ServiceFacts): readonly ServiceEffect[] {
   const reduced = Object.entries(observation.queues).flatMap(([name, queue]) => {
-    if (queue.state !== 'running' || history.queues.rivalsOf(name).length > 0) return [];
+    if (queue.state !== 'running' || history.queues.listRivalLeaders(name).length > 0) return [];
     const [left, full] = countReplicas(queue, history.queue(name).replicas.mirrors.at(0).length);
     return left < full ? [{ name, left, full }] : [];
   });

@@ -156,7 +156,7 @@ export class History extends FactLog {
   }
 
   /** The history of a client's workload. The clients of a workload `shop` are `shop.1`, `shop.2` and so on. */
-  workloadOf(client: string): ClientHistory {
+  getWorkload(client: string): ClientHistory {
     const own = this.client(client);
     return own.connections.latest === undefined ? this.client(client.replace(/\.\d+$/, '')) : own;
   }
@@ -173,7 +173,7 @@ export class History extends FactLog {
 
   /** The alarm that blocks this client now, and since when this alarm has blocked it; null if not blocked. */
   blockedSince(client: string): DecisionMoment | null {
-    const block = this.workloadOf(client).blocks().find(isLasting);
+    const block = this.getWorkload(client).blocks().find(isLasting);
     if (block === undefined) return null;
     // The alarm that began the block may have cleared while another one keeps it up.
     const first = this.behind(block.because, 'alarm');
@@ -188,7 +188,7 @@ export class History extends FactLog {
   }
 
   /** The node that served this client at this time, behind a proxy if need be; null if it was not connected. */
-  serverOf(workload: string, client: string, timeUs: number): string | null {
+  findClientServer(workload: string, client: string, timeUs: number): string | null {
     const node = this.client(workload).nodeAt(timeUs);
     return node === null ? null : this.findServer(node, client, timeUs);
   }

@@ -84,18 +84,13 @@ export class LinkHistories {
     return this.outages.get(link)?.all ?? [];
   }
 
-  /** The last end of this link; null if it never ended. */
-  lastEndOf(link: string): OtherFact | null {
-    return this.ends.get(link)?.at(-1) ?? null;
-  }
-
   /** The last end of this link until `untilUs`; null if there is none. */
-  earlierEndOf(link: string, untilUs: number): OtherFact | null {
+  findLastEnd(link: string, untilUs = Infinity): OtherFact | null {
     return this.ends.get(link)?.findLast((end) => end.timeUs <= untilUs) ?? null;
   }
 
   /** The first end of this link at `sinceUs` or later; null if there is none. */
-  nextEndOf(link: string, sinceUs: number): OtherFact | null {
+  findNextEnd(link: string, sinceUs: number): OtherFact | null {
     return this.ends.get(link)?.find((end) => end.timeUs >= sinceUs) ?? null;
   }
 

@@ -83,7 +83,7 @@ export class LostPeers {
   }
 
   /** The last loss of a peer by this node; null if there is none. */
-  lastOf(node: string): LostPeer | null {
+  findLast(node: string): LostPeer | null {
     return this.byNode.get(node)?.at(-1) ?? null;
   }
 
@@ -110,13 +110,13 @@ export class LostPeers {
    * otherwise 0. Data that was under way to the peer was lost, too.
    */
   since(node: number, sinceUs: number): number {
-    const lost = this.lastOf(this.journal.text(node));
+    const lost = this.findLast(this.journal.text(node));
     return lost !== null && sinceUs >= 0 && lost.timeUs >= sinceUs ? lost.number : 0;
   }
 
   /** The number of the loss that still separates this node (an interned name) from a peer; 0 if there is none. */
   lasting(node: number): number {
-    const lost = this.lastOf(this.journal.text(node));
+    const lost = this.findLast(this.journal.text(node));
     return lost?.untilUs === Infinity ? lost.number : 0;
   }
 }

@@ -99,7 +99,7 @@ export class QueueHistories implements QueueLookup {
   };
 
   /** The nodes that lead a classic queue now, if there are several, as after a partition. Otherwise empty. */
-  rivalsOf(name: string): readonly string[] {
+  listRivalLeaders(name: string): readonly string[] {
     const { type, replicas } = this.get(name);
     const leaders = type === 'classic' ? replicas.leading() : [];
     return leaders.length > 1 ? leaders : [];
@@ -128,7 +128,7 @@ export class QueueHistories implements QueueLookup {
    * The number of the record by which this node took over the queue (both are interned names); 0 if the node has led
    * the queue since its declaration, or never led it.
    */
-  takeoverOf(queue: number, node: number): number {
+  findTakeover(queue: number, node: number): number {
     const leadership = this.byName.get(this.journal.text(queue))?.leaderships.get(this.journal.text(node));
     return leadership === undefined || leadership.how === 'declared' ? 0 : leadership.number;
   }
@@ -161,7 +161,7 @@ export class QueueHistories implements QueueLookup {
    * member stopped. A loss that is over counts only if there is no other.
    */
   lastMemberLost({ leader, memberStopped, replicas }: QueueHistory): Fact | null {
-    const lost = this.peers.lastOf(leader ?? '');
+    const lost = this.peers.findLast(leader ?? '');
     const outages = replicas.membersAway.map((node) => this.nodes.get(node).outage);
     const lasting = [lost?.untilUs === Infinity ? lost : null, memberStopped, ...outages];
     return findLatest(lasting) ?? lost;

@@ -491,7 +491,7 @@ class PublisherSettlement {
   private findFirstBlocked(): number {
     const { history, endUs, jobs } = this.context;
     const { name, connectionsLost } = this.publisher;
-    const blocks = history.workloadOf(name).blocks();
+    const blocks = history.getWorkload(name).blocks();
     if (!blocks.some(({ fromUs, untilUs }) => fromUs <= endUs && untilUs >= endUs)) return Infinity;
     const lost = connectionsLost.findLast(
       ({ decision }) => jobs.accounts.decisions.at(decision)!.timeUs <= endUs,

@@ -62,7 +62,7 @@ export interface OneSidedMessages {
 export function listMessagesOnOneSide(accounts: Accounts, history: History): readonly OneSidedMessages[] {
   const found: OneSidedMessages[] = [];
   for (const queue of accounts.queues) {
-    const leaders = history.queues.rivalsOf(queue.name);
+    const leaders = history.queues.listRivalLeaders(queue.name);
     if (leaders.length < 2) continue;
     const slots = leaders.map((node) => ({ node, bit: 1 << queue.nodes.indexOf(node) }));
     for (const publisher of accounts.publishers) {

@@ -18,7 +18,7 @@ export function watchStakes(
     if (journal.text(kind) === 'paused') return;
     const loser = journal.text(node);
     const kept = listMessagesOnOneSide(accounts, history).filter(
-      (each) => each.node !== loser && history.queues.rivalsOf(each.queue).includes(loser),
+      (each) => each.node !== loser && history.queues.listRivalLeaders(each.queue).includes(loser),
     );
     for (const [queue, own] of groupBy(kept, (each) => each.queue))
       stakes.push({ queue, node: own[0]!.node, messages: own.reduce((sum, { count }) => sum + count, 0) });

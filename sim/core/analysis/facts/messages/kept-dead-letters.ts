@@ -81,7 +81,7 @@ export function watchKeptLetters(journal: Journal, accounts: Accounts, history: 
 
   function noteSentAgain({ timeUs, publisher, sequence, queue, from, node }: SentLetter, rule: Rule): void {
     const copies = accounts.copies(publisher, sequence, queue, 'dead_letter_routed');
-    const because = history.queues.takeoverOf(from, node) || history.queues.lastGoneBy(queue);
+    const because = history.queues.findTakeover(from, node) || history.queues.lastGoneBy(queue);
     const again = accounts.decisions.add('sent_again', {
       timeUs,
       node,

@@ -206,7 +206,7 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
     const word = copies.routed(sequence, 'forwarded');
     const { ids } = copies.publisher;
     const again = wasForwarded(copies, sequence) ? IdFlag.forwardedAgain : 0;
-    const linkEnd = history.links.lastEndOf(journal.text(link))?.number ?? 0;
+    const linkEnd = history.links.findLastEnd(journal.text(link))?.number ?? 0;
     // A link that resumes after a freeze forwards what its successor has already forwarded, for the same reason.
     const earlier = again === 0 ? 0 : decisions.at(copies.endDecisions.get(sequence))!.because;
     const back = decisions.at(copies.returnDecisions.get(sequence))?.because || linkEnd || earlier;

@@ -179,7 +179,7 @@ function createMissFinder(
     const clients = 'workloads' in action && verb.kind === 'fault' ? action.workloads : [];
     const wasConnected = (client: string): boolean =>
       history
-        .workloadOf(client)
+        .getWorkload(client)
         .connections.all.some((each) => each.fromUs <= untilUs && each.untilUs >= fromUs);
     return clients.length === 0 || clients.some(wasConnected) ? null : { why: 'not_connected', clients };
   };

@@ -169,7 +169,7 @@ export class Conditions {
           .filter((wait) => wait.fromUs < untilUs && wait.untilUs > promotion.timeUs)
           .filter(({ record }) => listAncestors(record.causes).some((each) => known.includes(each)))
           .filter(({ fromUs }) =>
-            publishers.some(({ name }) => history.serverOf(name, name, fromUs) === node),
+            publishers.some(({ name }) => history.findClientServer(name, name, fromUs) === node),
           )
           .map(({ fromUs, on, record }) =>
             createCondition({

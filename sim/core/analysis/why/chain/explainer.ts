@@ -124,7 +124,7 @@ export class Explainer {
     const { queues: all } = this.history;
     const split =
       kind === 'cluster_split' || kind === 'partitioned'
-        ? all.all.map(({ name }) => name).filter((name) => all.rivalsOf(name).length > 0)
+        ? all.all.map(({ name }) => name).filter((name) => all.listRivalLeaders(name).length > 0)
         : [];
     // What happens after a lasting stall has set in does not explain it.
     const records = listAncestors(ends.flatMap(getCauses));

@@ -193,7 +193,7 @@ export class LossCauses {
     if (queue.findDeletionAt(sentUs) !== undefined) return undefined;
     const home = queue.replicas.claimants.at(sentUs)[0]?.node;
     if (home === undefined) return queue.findAbsence(sentUs, 0)?.gone;
-    const entry = history.workloadOf(publisher.name).nodeAt(sentUs) ?? '';
+    const entry = history.getWorkload(publisher.name).nodeAt(sentUs) ?? '';
     return (
       history.peers.behindSend(home, history.findServer(entry, publisher.name, sentUs), sentUs) ?? undefined
     );
@@ -237,7 +237,7 @@ export class LossCauses {
   private judgeUnread(range: MessageRange): Cause {
     const { history, endUs } = this;
     const { name } = range.publisher;
-    const node = history.findServer(history.workloadOf(name).nodeAt(endUs - 1) ?? '', name, endUs - 1);
+    const node = history.findServer(history.getWorkload(name).nodeAt(endUs - 1) ?? '', name, endUs - 1);
     const waiting = this.awaitedBy(range, node);
     const isServed = node !== '' && !history.node(node).outage && history.blockedSince(name) === null;
     if (!isServed || waiting.awaited === null) return findUnsentCause(name, waiting.awaited, history, endUs);
@@ -263,7 +263,7 @@ export class LossCauses {
     if (away !== undefined) return { awaited: away.queue, isAwaitedQueueUp: false };
     // A channel also waits for a leader that stepped down and never committed its publishes, and for a stream that
     // forgot the channel when its node lost a peer.
-    const lostPeer = this.history.peers.lastOf(node) !== null;
+    const lostPeer = this.history.peers.findLast(node) !== null;
     const silent = queues.find(
       ({ queue }) => queue.steppedDown !== null || (queue.type === 'stream' && lostPeer),
     );
@@ -386,7 +386,7 @@ function findFollowed({ history, decision }: KnownCase): Fact | null {
 
 /** The error with which the broker closed the publisher's channel around this time; empty if none is known. */
 function findCloseReply(publisher: string, timeUs: number, history: History): string {
-  const errors = history.workloadOf(publisher).troubles.all.filter(({ code }) => code >= 400);
+  const errors = history.getWorkload(publisher).troubles.all.filter(({ code }) => code >= 400);
   const error = errors.find(({ lastUs }) => lastUs >= timeUs) ?? errors.at(-1);
   return error === undefined ? '' : formatBrokerError(error.code, error.text);
 }

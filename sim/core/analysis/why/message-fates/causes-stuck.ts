@@ -381,7 +381,7 @@ export function findUnsentCause(
 ): Cause {
   const names = { client, words: findClientWords(history, client) };
   // A client of a node that fell silent goes on sending until its heartbeats are missed.
-  const server = history.node(history.workloadOf(client).nodeAt(endUs) ?? '');
+  const server = history.node(history.getWorkload(client).nodeAt(endUs) ?? '');
   const moment =
     away === null
       ? { timeUs: endUs, because: server.outage?.number ?? 0 }

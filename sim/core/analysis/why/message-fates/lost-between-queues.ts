@@ -29,7 +29,7 @@ const atLossBehindLink = ({ decision, history }: LostCase): DecisionMoment => {
     .filter(({ linkSources }) => linkSources.has(history.queue(queue)))
     .flatMap(({ outages }) => outages)
     .find(({ fromUs, untilUs }) => fromUs <= timeUs && timeUs < untilUs);
-  return gone(outage?.gone ?? null) ?? history.links.nextEndOf(link, timeUs) ?? decision!;
+  return gone(outage?.gone ?? null) ?? history.links.findNextEnd(link, timeUs) ?? decision!;
 };
 
 /** The moment at which the node that sent a dead letter lost the node of the target queue. */

@@ -55,7 +55,7 @@ const whileHomeWasDown = (message: LostCase): DecisionMoment => {
   const { decision, queue, history, publisher } = message;
   if (decision?.kind !== 'connection_lost') return whileAway(message);
   const { timeUs } = decision;
-  const connection = history.workloadOf(publisher).connections.all.findLast(({ fromUs }) => fromUs < timeUs);
+  const connection = history.getWorkload(publisher).connections.all.findLast(({ fromUs }) => fromUs < timeUs);
   const outages = queue!.outages.filter(
     ({ fromUs, untilUs }) => fromUs < timeUs && untilUs > (connection?.fromUs ?? timeUs),
   );
@@ -85,7 +85,7 @@ const heldUpToTheEnd: Test = (message) =>
 const whenHeldUp = (message: LostCase): DecisionMoment => {
   const queue = holdingUp(message)!;
   const end = queue.gone ?? queue.steppedDown;
-  const reason = end?.because === 0 ? message.history.peers.lastOf(message.decision!.node) : null;
+  const reason = end?.because === 0 ? message.history.peers.findLast(message.decision!.node) : null;
   return reason ?? gone(end) ?? message.history.queues.lastMemberLost(queue) ?? atEnd(message);
 };
 
@@ -93,7 +93,7 @@ const whenHeldUp = (message: LostCase): DecisionMoment => {
 const findRenumbering = (message: LostCase): DecisionMoment | undefined =>
   holdingUp(message)!.renumberings.findLast(({ node }) => node === message.decision!.node);
 const whenPeerLost = ({ decision, history }: LostCase): DecisionMoment | null =>
-  history.peers.lastOf(decision!.node);
+  history.peers.findLast(decision!.node);
 
 /** The moment of the drop. If the publisher gave up on a frozen node before, a later stop found the connection dead. */
 const whenConnectionEnded = ({ decision, history, publisher }: LostCase): DecisionMoment => {
@@ -463,7 +463,7 @@ function findMissedClose({ decision, history, publisher }: LostCase) {
   const { timeUs } = decision!;
   return history.records.selectSeries(closeMissed, { client: publisher }).findLast((entry) => {
     if (entry.timeUs > timeUs) return false;
-    const { connections } = history.workloadOf(publisher);
+    const { connections } = history.getWorkload(publisher);
     return !connections.all.some(({ fromUs }) => entry.timeUs < fromUs && fromUs <= timeUs);
   });
 }

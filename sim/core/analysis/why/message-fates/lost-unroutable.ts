@@ -143,7 +143,7 @@ export const asUnroutable: LossCauseRows = [
     identity: ['link', 'node', 'queue'],
     when: all(wasMissed, wasOfShovel),
     at: ({ history, decision }) =>
-      history.links.earlierEndOf(history.queue(decision!.queue).link!, decision!.timeUs) ?? decision!,
+      history.links.findLastEnd(history.queue(decision!.queue).link!, decision!.timeUs) ?? decision!,
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
     text: ({ node, queue, link }) =>

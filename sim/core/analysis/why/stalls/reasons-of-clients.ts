@@ -85,7 +85,9 @@ export class ReasonsOfClients {
     const isApart = nodes.every((node) => running[node]?.includes(home) === false);
     const [node = ''] = nodes;
     const outage = this.history.node(node).outages.all.findLast(({ untilUs }) => untilUs !== Infinity);
-    const lost = outage ? { timeUs: outage.untilUs, number: outage.number } : this.history.peers.lastOf(node);
+    const lost = outage
+      ? { timeUs: outage.untilUs, number: outage.number }
+      : this.history.peers.findLast(node);
     const statement = isApart ? state('notRejoined', nodes, home) : state('lostSight', nodes, home);
     // A restart alone keeps no node away. What separated it from the queue's node is the second cause.
     const separation = isApart ? this.history.peers.findLatest(node, home, outage?.fromUs ?? 0) : null;

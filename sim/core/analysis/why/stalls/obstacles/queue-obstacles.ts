@@ -228,7 +228,7 @@ export class QueueObstacles {
       if (Number(rule) !== QQ_10.index) return [];
       const refused = publishers.filter((each) =>
         getWorkloadClients(each).some(
-          ({ name }) => history.serverOf(each.name, name, record.timeUs) === node,
+          ({ name }) => history.findClientServer(each.name, name, record.timeUs) === node,
         ),
       );
       if (refused.length === 0) return [];
