@@ -99,8 +99,8 @@ const upgrade: Command = {
   epilogue:
     "Lists what blocks the upgrade, the steps to take, and their impact under the scenario's load. Instead of FILE, it also takes a folder, a URL or your cluster's files, as init does.",
   exitCodes: {
-    0: 'the upgrade works without changes',
-    1: 'something must change first, or the recommended path loses messages',
+    0: 'the upgrade works without changes; with --no-rehearsal: nothing blocks it',
+    1: 'something must change first, the recommended path fails, or a part was not checked or rehearsed',
   },
   options: {
     to: text('The target version: --to 4.3'),
@@ -166,8 +166,8 @@ const alerts: Command = {
     'Shows which failures your rules detect, and how quickly. RULES is a Prometheus rule file, or - for standard input: kubectl get prometheusrule -A -o yaml | watership alerts -\n\n' +
     'FILE is one of your scenarios; without it, the built-in incidents run. The rules are evaluated by promtool, which ships with Prometheus.',
   exitCodes: {
-    0: 'every failure is detected, or --out saved the tests to run elsewhere',
-    1: 'a failure fires no alert, or could not be judged',
+    0: 'every failure is detected, no run had an impact, or --out saved the tests to run elsewhere',
+    1: 'a failure fires no alert or could not be judged, or the faults were too mild to test the rules',
     2: 'invalid command line or input, or no rule could be evaluated',
   },
   options: {
