@@ -12,8 +12,11 @@ export interface Proof {
   readonly cost_with_fix: Cost | null;
   /** A scenario file that reproduces the cost. */
   readonly scenario: string;
-  /** Whether the team's alert rules fire during that scenario; null if they were not evaluated. */
-  readonly alerting: { readonly noticed: boolean; readonly alerts: readonly string[] } | null;
+  /**
+   * The team's alerts that fire during that scenario; null if they were not evaluated. `noticed` is null if the answer
+   * depends on a rule that reads more history than the run has.
+   */
+  readonly alerting: { readonly noticed: boolean | null; readonly alerts: readonly string[] } | null;
 }
 
 /** A problem of one cluster. `message` explains it, and `fix` says what to change. */

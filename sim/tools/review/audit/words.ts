@@ -99,6 +99,10 @@ export function describeGain({ proof }: AuditFinding): string {
 
 function describeAlerting({ alerting }: Proof): string {
   if (alerting === null) return '';
+  if (alerting.noticed === null)
+    return alerting.alerts.length > 0
+      ? `${quoteFew(alerting.alerts, 'alerts')} fired, but on less history than required, so the result may differ in production.`
+      : 'Whether an alert fires is unknown: at least one rule reads more history than the run has.';
   return alerting.noticed
     ? `Noticed by ${quoteFew(alerting.alerts, 'alerts')}.`
     : 'None of your alert rules fires.';

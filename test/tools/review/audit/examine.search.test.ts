@@ -105,3 +105,20 @@ test.skipIf(!hasPromtool)('each proof says which alerts fire because of its fail
   });
   expect(getOnlyFinding(examination, 'auto_ack').proof!.alerting).toEqual({ noticed: false, alerts: [] });
 });
+
+test.skipIf(!hasPromtool)('an alert that reads more history than the run has decides nothing', async () => {
+  const rules = inFolder('long-rules.yml');
+  writeFileSync(
+    rules,
+    `groups:
+  - name: rabbitmq
+    rules:
+      - { alert: RestartedToday, expr: "resets(rabbitmq_erlang_uptime_seconds[1d]) > 0" }`,
+  );
+  const examination = await examined(twoMistakes, { alertRules: [rules] });
+  expect(getOnlyFinding(examination, 'no_confirms').proof!.alerting).toEqual({
+    noticed: null,
+    alerts: ['RestartedToday'],
+  });
+  expect(getOnlyFinding(examination, 'auto_ack').proof!.alerting).toEqual({ noticed: null, alerts: [] });
+});

@@ -125,19 +125,20 @@ async function* evaluateBatch(
   });
   const rules = own.flatMap((group) => group.rules);
   const lookBack = createLookBack(rules);
-  // An alert that reads more history than a run has may fire only for that reason.
-  const names = rules
-    .filter(({ kind }) => kind === 'alert')
-    .map((rule) => (lookBack(rule) * 1_000_000 > STEADY_US ? [] : rule.name));
+  const alerts = rules.filter(({ kind }) => kind === 'alert');
+  // An alert that reads more history than a run has may fire, or stay silent, only for that reason.
+  const undecided = new Set(alerts.filter((rule) => lookBack(rule) * SECOND_US > STEADY_US));
   const runs = yield* tryAll(plan, promtool, null, session);
   const error = runs.find((run) => run.error !== null)?.error;
   if (typeof error === 'string') throw new Error(error);
   batch.forEach(({ audit, finding, cut }, nth) => {
-    const alerts = [...new Set(listFiredDuring(cut, runs[nth]!).flatMap((alert) => names[alert]!))];
-    audit.replace(finding, {
-      ...finding,
-      proof: { ...finding.proof!, alerting: { noticed: alerts.length > 0, alerts } },
-    });
+    const fired = listFiredDuring(cut, runs[nth]!).map((alert) => alerts[alert]!);
+    const isNoticed = fired.some((rule) => !undecided.has(rule));
+    const alerting = {
+      noticed: !isNoticed && undecided.size > 0 ? null : isNoticed,
+      alerts: [...new Set(fired.map(({ name }) => name))],
+    };
+    audit.replace(finding, { ...finding, proof: { ...finding.proof!, alerting } });
   });
 }
 
