@@ -278,7 +278,15 @@ class ReplacedFile implements OutputSink {
 /** True if every user may read the file. Access for a group does not count, because a copy may get another group. */
 function isPublic(file: string): boolean {
   const stats = file === '-' ? undefined : statSync(file, { throwIfNoEntry: false });
-  return stats !== undefined && (stats.mode & constants.S_IROTH) !== 0;
+  if (stats === undefined || (stats.mode & constants.S_IROTH) === 0) return false;
+  return isOpenToAll(path.dirname(resolveRealPath(file)));
+}
+
+/** True if every user may enter the folder, and all folders above it. */
+function isOpenToAll(folder: string): boolean {
+  const { mode = 0 } = statSync(folder, { throwIfNoEntry: false }) ?? {};
+  const parent = path.dirname(folder);
+  return (mode & constants.S_IXOTH) !== 0 && (parent === folder || isOpenToAll(parent));
 }
 
 function copy(from: number, to: number): void {

@@ -1,10 +1,20 @@
 // Plants a secret in each key of a scenario that can hold one, and searches every output of every command for them.
-import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { inspect } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { spawnSync } from '../../../bench/shared/processes.ts';
 import { commands } from '../../../sim/app/cli/commands.ts';
 import { aliases } from '../../../sim/app/cli/commands/aliases.ts';
@@ -151,10 +161,17 @@ parameters:
 workloads: [{ name: shop, publish: { routing_key: orders, rate: 1/s, stop: 3s, confirms: true } }]
 chaos: [{ at: 4s, kill: mq1, for: 1s }]
 `;
-  const writeSource = (mode: number): string => {
+  /** `topMode` is that of the folder two levels up. The usual folder of a test will not do, because it is private. */
+  const writeSource = (mode: number, topMode = 0o755): string => {
     needPosix('file modes');
-    const file = fileWith(`source-${mode}.yaml`, text);
+    const top = mkdtempSync('/tmp/watership-source-');
+    onTestFinished(() => rmSync(top, { recursive: true }));
+    const file = path.join(top, 'scenarios/source.yaml');
+    mkdirSync(path.dirname(file));
+    writeFileSync(file, text);
     chmodSync(file, mode);
+    chmodSync(path.dirname(file), 0o755);
+    chmodSync(top, topMode);
     return file;
   };
 
@@ -171,6 +188,21 @@ chaos: [{ at: 4s, kill: mq1, for: 1s }]
     expect(readFileSync(definitions, 'utf8')).toContain('PLANTED-uri');
     expect(err).toContain('definitions.json contains passwords');
     expect(readMode(definitions)).toBe(expected);
+  });
+
+  test.each([
+    ['700', 0o600],
+    ['750', 0o600],
+    ['711', usualMode],
+  ])('exported from below a folder of mode %s, also through a public link', async (mode, expected) => {
+    const source = writeSource(0o644, Number.parseInt(mode, 8));
+    const link = path.join(path.dirname(writeSource(0o644)), 'link.yaml');
+    symlinkSync(source, link);
+    for (const file of [source, link]) {
+      const folder = inFolder(`below-${mode}-${path.basename(file)}`);
+      await perform(['export', file, '--format', 'conf', '--out', folder]);
+      expect(readMode(path.join(folder, 'definitions.json'))).toBe(expected);
+    }
   });
 
   test('a patch is as private as its scenario, even in place of a public file', async () => {
