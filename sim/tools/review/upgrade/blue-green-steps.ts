@@ -14,7 +14,7 @@ import {
   PASSWORD,
   planBridgeUser,
 } from './bridge.ts';
-import { describeSecondSet, formatDeleteCommand } from './pods.ts';
+import { describeSecondSet, formatDeleteCommand, typeInPods } from './pods.ts';
 import {
   COMMAND_US,
   formatCommands,
@@ -84,7 +84,11 @@ export function planBlueGreenSteps(
   const removals = [...federation, ...shovels, ...leftovers]
     .toReversed()
     .map(({ clear }) => toCommandRow(clear, fresh));
-  return [
+  const copy =
+    set === undefined
+      ? [`# copy it to the new cluster as new.json${edits.length > 0 ? ', and edit it:' : ''}`]
+      : ['cp old.json new.json', ...(edits.length > 0 ? ['# edit new.json:'] : [])];
+  const steps: readonly PlannedStep[] = [
     {
       to,
       title: `Start a new ${to} cluster with the same plugins and definitions`,
@@ -99,13 +103,19 @@ export function planBlueGreenSteps(
                 (node) =>
                   `rabbitmq-plugins enable ${plugins.join(' ')}${node === fresh ? '' : `  # on ${node}`}`,
               )
-            : [describeSecondSet(set, to, plugins.join(' and '))]),
+            : describeSecondSet(set, to, plugins.join(' and '))),
           `rabbitmqctl export_definitions old.json  # on ${old}`,
+          ...copy,
           ...edits,
           ...describeOwnFederation([...federated], baseline),
           'rabbitmqctl import_definitions new.json',
           '# the import goes on in the background: wait until the log says that it has finished',
           `# from here on, replace ${PASSWORD} with a new password of letters and digits`,
+          ...(set === undefined
+            ? []
+            : [
+                `# in the URIs, replace the host ${set.name} if the Service of the old pods has another name`,
+              ]),
         ],
       ),
       why: 'The old cluster keeps running unchanged until the new one has taken over.',
@@ -169,4 +179,5 @@ export function planBlueGreenSteps(
       trial: [...checks, toWaitRow(COMMAND_US)],
     },
   ];
+  return set === undefined ? steps : typeInPods(set, [...olds, ...news], steps);
 }

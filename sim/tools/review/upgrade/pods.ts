@@ -4,7 +4,7 @@ import { SECOND_US } from '../../../core/public/utilities.ts';
 import { quoteShellWord } from '../../../core/public/wording.ts';
 import { splitImage } from '../readers/project/image.ts';
 import type { Cluster } from '../rules/index.ts';
-import { COMMAND_US, type PlannedStep, type RehearsalRow, toRemark } from './steps.ts';
+import { COMMAND_US, type PlannedStep, type RehearsalRow, splitCommand, toRemark } from './steps.ts';
 
 /** Time planned for one pod: its hook, the wait before its start, its boot, and the probes. */
 const POD_US = 120 * SECOND_US;
@@ -61,14 +61,36 @@ function formatKubectl({ namespace }: Pods, command: string): string {
   return `kubectl ${command} -n ${namespace === null ? '"${NAMESPACE:?}"' : quoteShellWord(namespace)}`;
 }
 
-/** The steps with RabbitMQ's commands typed in the broker's container, and their files kept outside of it. */
-export function typeInPods(pods: Pods, steps: readonly PlannedStep[]): readonly PlannedStep[] {
-  const exec = formatKubectl(pods, `exec ${pods.workload} -c ${quoteShellWord(pods.container)}`);
-  const toExec = (line: string): string =>
-    line.startsWith('rabbitmq') && !line.includes('  # on ')
-      ? `${exec} -- ${line.replace(' export_definitions ', ' export_definitions - > ')}`
-      : line;
-  return steps.map((step) => ({ ...step, commands: step.commands.map(toExec) }));
+/**
+ * The steps with RabbitMQ's commands typed in the broker's container, and their files kept outside of it. `names` are
+ * the nodes that are pods. A command for any node goes to whichever pod kubectl picks.
+ */
+export function typeInPods(
+  pods: Pods,
+  names: readonly string[],
+  steps: readonly PlannedStep[],
+): readonly PlannedStep[] {
+  const toExec = (text: string, usual: string | undefined): string => {
+    const { line, on = usual } = splitCommand(text);
+    if (!line.startsWith('rabbitmq') || (on !== undefined && !names.includes(on))) return text;
+    const command = line
+      .replace(/^rabbitmqctl export_definitions /, '$&- > ')
+      .replace(/^rabbitmqctl import_definitions /, '$&< ');
+    const exec = command.startsWith('rabbitmqctl import_definitions ') ? 'exec -i' : 'exec';
+    return `${formatKubectl(pods, `${exec} ${addressPod(pods, on)} -c ${quoteShellWord(pods.container)}`)} -- ${command}`;
+  };
+  return steps.map((step) => {
+    const pod = names.find((name) => name === step.on);
+    const commands = step.commands.map((text) => toExec(text, pod));
+    return { ...step, on: pod === undefined ? step.on : 'kubectl', commands };
+  });
+}
+
+/** The pods of a Deployment have random names, so only those of a StatefulSet can be addressed one by one. */
+function addressPod(pods: Pods, node: string | undefined): string {
+  if (node === undefined) return pods.workload;
+  const isNamed = pods.workload.startsWith('statefulset/') || node.startsWith(`${nameOfSecondSet(pods)}-`);
+  return isNamed ? node : pods.workload;
 }
 
 /** A rolling update to the image of a version. `remarks` are changes that belong into the same manifest. */
@@ -137,20 +159,22 @@ function getResourceName(setName: string): string {
 
 /** Name of a second set beside this one. */
 export function nameOfSecondSet({ name, owner }: Pods): string {
-  return owner === 'operator' ? name.replace(/(?:-server)?$/, '-new$&') : `${name}-new`;
+  return owner === 'operator' ? `${getResourceName(name)}-new-server` : `${name}-new`;
 }
 
-/** The instruction to create the second set. Plugins belong into its manifest: a new container forgets others. */
-export function describeSecondSet(pods: Pods, to: string, plugin: string): string {
+/** The lines that create the second set. Plugins belong into its manifest: a new container forgets others. */
+export function describeSecondSet(pods: Pods, to: string, plugin: string): readonly string[] {
   const name = nameOfSecondSet(pods);
   const { image, tag } = upgradeImage(pods, to);
-  return toRemark(
-    {
-      operator: `apply a RabbitmqCluster ${getResourceName(name)} with the image ${image} and ${plugin} in additionalPlugins`,
-      chart: `helm install a second release of the chart, with image.tag: "${tag}", and ${plugin} in extraPlugins`,
-      manifest: `apply a StatefulSet ${name} with its own Services, the image ${image}, and ${plugin} in enabled_plugins`,
-    }[pods.owner],
-  );
+  const instruction = {
+    operator: `apply a RabbitmqCluster ${getResourceName(name)} with the image ${image} and ${plugin} in additionalPlugins`,
+    chart: `helm install a second release of the chart, with fullnameOverride: ${name}, image.tag: "${tag}", and ${plugin} in extraPlugins`,
+    manifest: `apply a StatefulSet ${name} with its own Services, the image ${image} in the container ${pods.container}, and ${plugin} in enabled_plugins`,
+  }[pods.owner];
+  return [
+    toRemark(`in the same namespace, ${instruction}`),
+    formatWait({ ...pods, workload: `statefulset/${name}` }),
+  ];
 }
 
 /** The command that removes the set. */

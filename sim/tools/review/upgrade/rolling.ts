@@ -111,7 +111,7 @@ export function planRollingSteps(subject: UpgradeSubject, options: RollingOption
     ]),
     ...(isSingleNode(first.scenario) ? [] : [planRebalance(last, subject)]),
   ];
-  return subject.pods === undefined ? steps : typeInPods(subject.pods, steps);
+  return subject.pods === undefined ? steps : typeInPods(subject.pods, subject.order, steps);
 }
 
 function planReplacements(

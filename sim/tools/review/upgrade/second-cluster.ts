@@ -71,15 +71,14 @@ function describeEdits(baseline: Scenario, draft: DataMap): readonly string[] {
       .filter((key) => !isKeptKey(key)),
   );
   const dropped = oldArguments.filter((key) => queues.some((queue) => key in queue.arguments));
-  const edits = [
+  return [
     keys.size > 0 && `remove ${[...keys].join(', ')} from all policies, and the policies that are then empty`,
     dropped.length > 0 && `remove ${dropped.join(', ')} from all queues`,
     converted.length > 0 &&
       `give ${quoteQueues(converted)} the argument x-queue-type: quorum, and no x-max-priority`,
-  ].filter((edit) => edit !== false);
-  return [`copy it to the new cluster as new.json${edits.length > 0 ? ', and edit it:' : ''}`, ...edits].map(
-    toRemark,
-  );
+  ]
+    .filter((edit) => edit !== false)
+    .map(toRemark);
 }
 
 function loadBothClusters(

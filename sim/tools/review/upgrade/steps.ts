@@ -72,6 +72,12 @@ export function formatCommands(rows: readonly RehearsalRow[], usual: string): re
     .map(({ line, on }) => (on === usual ? line : `${line}  # on ${on}`));
 }
 
+/** Takes a line of `formatCommands` apart. `on` is undefined if the line names no node. */
+export function splitCommand(text: string): { readonly line: string; readonly on: string | undefined } {
+  const [, line = text, on] = /^(.*) {2}# on ([^\s']+)$/s.exec(text) ?? [];
+  return { line, on };
+}
+
 /** The rows of a step and their command lines, after any `remarks`. */
 export function planCommands(
   trial: readonly RehearsalRow[],

@@ -69,6 +69,45 @@ describe('the commands for pods', () => {
   });
 });
 
+describe('a blue-green plan for pods', () => {
+  const lines = `queues: [{ name: letters, type: quorum }]
+workloads: [{ name: clerk, consume: { queue: letters, prefetch: 10 } }]`;
+  const planBlueGreen = (nodes: string) =>
+    upgraded(lines, '4.1', '4.2', [], nodes).plan.strategies.filter(isBlueGreen);
+  const formatExec = (target: string): string => `kubectl exec ${target} -c rabbitmq -n "\${NAMESPACE:?}" --`;
+
+  test.each([
+    ['name: post', 'post-0', 'post-new-0'],
+    ['name: post-server, operator: "2.9"', 'post-server-0', 'post-new-server-0'],
+  ])('with %s types each command in its pod, and carries the definitions over', (keys, old, fresh) => {
+    const strategies = planBlueGreen(`{ kind: StatefulSet, ${keys} }`);
+    expect(strategies).toHaveLength(2);
+    for (const { steps } of strategies) {
+      const typed = steps.flatMap(({ commands }) => commands).filter((line) => !line.startsWith('#'));
+      expect(typed.filter((line) => line.includes('.json'))).toEqual([
+        `${formatExec(old)} rabbitmqctl export_definitions - > old.json`,
+        'cp old.json new.json',
+        `${formatExec(`-i ${fresh}`)} rabbitmqctl import_definitions < new.json`,
+      ]);
+      expect(typed.filter((line) => !/^(?:kubectl|cp) /.test(line) || line.includes('# on'))).toEqual([]);
+      const listPods = (command: RegExp) =>
+        new Set(typed.filter((line) => command.test(line)).map((line) => line.split(' ')[2]));
+      expect(listPods(/ (?:add_user|set_permissions|list_\w+)\b/)).toEqual(new Set([old]));
+      expect(listPods(/ (?:set|clear)_(?:parameter|policy) /)).toEqual(new Set([fresh]));
+    }
+  });
+
+  test('reaches the old pod of a Deployment without its random name', async () => {
+    const container = 'env: [{ name: RABBITMQ_FEATURE_FLAGS, value: khepri_db }]';
+    const manifest = describeWorkload('rabbitmq:3.13', { kind: 'Deployment', container });
+    const { commands } = await planFrom(manifest, '3.13', '4.2');
+    expect(commands.filter((line) => line.includes('port_definitions'))).toEqual([
+      'kubectl exec deployment/post -c mq -n sorting -- rabbitmqctl export_definitions - > old.json',
+      'kubectl exec -i post-new-0 -c mq -n sorting -- rabbitmqctl import_definitions < new.json',
+    ]);
+  });
+});
+
 describe('the feature flags of plugins', () => {
   test('block the series that first requires them, if the API reports them as disabled', () => {
     const cluster = describeScenario(
