@@ -360,7 +360,7 @@ export class DrilledCluster {
   copyFrom(queueKey: string): DrillMessage | null {
     const content = this.lastMessages.get(queueKey)?.properties.content;
     if (!(content instanceof ClientContent)) return null;
-    const { message_id: _id, ...properties } = content.named();
+    const { message_id: _messageId, correlation_id: _correlationId, ...properties } = content.named();
     return { body: content.body, properties };
   }
 

@@ -268,6 +268,22 @@ test('a slow worker with several bindings that skips known message IDs recovers'
   });
 });
 
+test('each copy of a message of the application gets a new correlation ID', async () => {
+  const copies: unknown[] = [];
+  const start = reconnectWith(async ({ channel, consume }) => {
+    await channel.assertQueue('berths');
+    await consume('berths', (message) => {
+      const { type, messageId, correlationId } = message.properties as Options.Publish;
+      if (type === 'arrival' && messageId !== 'own') copies.push(correlationId);
+      channel.ack(message);
+    });
+    channel.sendToQueue('berths', BODY, { type: 'arrival', messageId: 'own', correlationId: 'own' });
+  });
+  await drill(start, { only: ['connection-closed'] });
+  expect(copies.length).toBeGreaterThan(1);
+  expect(new Set(copies).size).toBe(copies.length);
+});
+
 test('a listener that the test message crashes is not judged by its restarts', async () => {
   const start = async ({ url }: DrillBroker): Promise<void> => {
     const channel = await (await connect(url)).createChannel();
