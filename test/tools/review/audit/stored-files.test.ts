@@ -2,8 +2,13 @@
 import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import type { AuditFinding } from '../../../../sim/tools/review/audit/audit-finding.ts';
 import { readAcceptedRisks } from '../../../../sim/tools/review/audit/gate/accepted-risks.ts';
-import { formatAuditBaseline, readAuditBaseline } from '../../../../sim/tools/review/audit/gate/baseline.ts';
+import {
+  formatAuditBaseline,
+  isKnown,
+  readAuditBaseline,
+} from '../../../../sim/tools/review/audit/gate/baseline.ts';
 import { auditStatically } from '../readers/application/audited.ts';
 import { repository } from '../readers/project/repository.ts';
 
@@ -37,6 +42,30 @@ test('what version 1 did not record stays unknown, also after its entries were w
     findings: [{ ...entry, kind: 'two_nodes', key: undefined, clients: undefined }],
   });
   expect(readAuditBaseline(store(formatAuditBaseline(read.findings))).findings).toStrictEqual(read.findings);
+});
+
+test('a mistake whose queues rule set 1 did not record stays known after an incomplete update', () => {
+  const entry = {
+    cluster: 'mq',
+    kind: 'auto_ack',
+    key: null,
+    severity: 'warning',
+    proven: false,
+    vhost: '/',
+    nodes: [],
+  } as const;
+  const findings = [{ ...entry, queues: [], clients: ['mail.js'] }];
+  const carried = readAuditBaseline(
+    store(JSON.stringify({ watership_audit_baseline: 2, findings })),
+  ).findings;
+  const examined = { ...entry, queues: ['bills'], clients: ['billing.js'] };
+  const updated = readAuditBaseline(store(formatAuditBaseline([examined, ...carried]))).findings;
+  const isKnownIn = (client: string): boolean => {
+    const finding = { ...entry, queues: ['letters'], clients: [client] } as unknown as AuditFinding;
+    return isKnown(finding, updated, [finding], new Set(['mail.js', 'billing.js']));
+  };
+  expect(isKnownIn('mail.js')).toBe(true);
+  expect(isKnownIn('billing.js')).toBe(false);
 });
 
 test('an accepted risk gets the present name of its kind', () => {

@@ -16,7 +16,7 @@ const known = z.strictObject({
   severity: z.enum(['critical', 'warning', 'info']),
   proven: z.boolean(),
   vhost: z.string().nullable(),
-  queues: names,
+  queues: names.optional(),
   clients: names,
   nodes: names,
 });
@@ -58,7 +58,7 @@ export function formatAuditBaseline(
     .map((each) =>
       each.in_code ? { ...each, cluster: APPLICATION, severity: 'warning', proven: false } : each,
     )
-    .map(({ cluster, kind, key, severity, proven, vhost, queues = [], clients = [], nodes }) =>
+    .map(({ cluster, kind, key, severity, proven, vhost, queues, clients = [], nodes }) =>
       JSON.stringify({
         cluster,
         kind,
@@ -66,7 +66,8 @@ export function formatAuditBaseline(
         severity,
         proven,
         vhost,
-        queues: queues.toSorted(),
+        // An entry that is carried over may not record its queues, which is different from having none.
+        queues: queues?.toSorted(),
         clients: clients.toSorted(),
         nodes: nodes.toSorted(),
       }),
@@ -141,5 +142,10 @@ export function isKnown(
   );
   // The name of a pod changes with each rollout.
   const hasNewClient = listNew('clients', toApplicationName).length > (isInCode ? gone.size : 0);
-  return listNew('queues').length === 0 && !hasNewClient;
+  // An entry without a record of its queues covers all queues of its clients, whatever the entries beside it record.
+  const coversQueues = earlier.some(
+    ({ queues, clients = [] }) =>
+      queues === undefined && clients.some((name) => finding.clients.includes(name)),
+  );
+  return (coversQueues || listNew('queues').length === 0) && !hasNewClient;
 }

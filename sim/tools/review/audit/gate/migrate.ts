@@ -12,7 +12,7 @@ export function migrateBaseline({ rule_set: ruleSet = 1, findings }: StoredAudit
       kind: RENAMED_KINDS.get(kind) ?? kind,
       key,
       // The first rule set named only the client of a mistake in code, unless its queue was declared in full.
-      queues: ruleSet === 1 && queues.length === 0 && clients.length > 0 ? undefined : queues,
+      queues: ruleSet === 1 && queues?.length === 0 && clients.length > 0 ? undefined : queues,
       // Version 1 stored no key, and no clients from files. An incomplete update carries its entries into version 2.
       clients: key === undefined && clients.length === 0 ? undefined : clients,
     })),
