@@ -112,6 +112,30 @@ test.concurrent('a Node.js program that ends with each error is restarted on vir
   expect(result.failovers.map(({ restarts }) => restarts.length > 0)).toEqual([true, true, true]);
 });
 
+test.concurrent.each([
+  { code: 1, lifetimeMs: 3_600_000, time: 'virtual', verdict: 'recovered' },
+  { code: 0, lifetimeMs: 3_600_000, time: 'virtual', verdict: 'unknown' },
+  { code: 0, lifetimeMs: 3_600_000, time: 'real', verdict: 'unknown' },
+  { code: 0, lifetimeMs: 12_000, time: 'virtual', verdict: 'recovered' },
+])(
+  'a program that exits with $code on a lost connection or after $lifetimeMs ms is $verdict in $time time',
+  async ({ code, lifetimeMs, time, verdict }) => {
+    const source = `import { connect } from 'amqplib';
+      import { spawn } from 'node:child_process';
+      ${time === 'real' ? "spawn('true');" : ''}
+      const exit = () => process.exit(${code});
+      setTimeout(exit, ${lifetimeMs});
+      const connection = await connect(process.env.AMQP_URL);
+      const channel = await connection.on('error', exit).on('close', exit).createChannel();
+      await channel.assertQueue('orders');
+      await channel.consume('orders', (order) => channel.ack(order));`;
+    const folder = folderWith({ 'service.mjs': source });
+    const result = await drilled([process.execPath, path.join(folder, 'service.mjs')], 'connection-closed');
+    expect(result).toMatchObject({ verdict, time });
+    expect(result.caveats.join(' ').includes('Restart=on-failure')).toBe(verdict === 'unknown');
+  },
+);
+
 test.concurrent('a Node.js program that starts a process runs in real time, and the answer gives the reason', async () => {
   const start = `import { spawn } from 'node:child_process'; spawn('true');\n`;
   const source = start + readFileSync('docs/examples/drill/amqplib.mjs', 'utf8');

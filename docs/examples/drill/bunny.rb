@@ -9,5 +9,6 @@ channel.queue("orders", durable: true).subscribe(manual_ack: true) do |delivery,
 end
 
 # Bunny does not resubscribe if the broker cancels the consumer or closes the channel.
-# If the process exits instead, a supervisor restarts it.
+# If the process exits with a failure code instead, a supervisor restarts it.
 sleep # fix: sleep 1 while channel.open? && channel.any_consumers?
+abort "the consumer has ended"

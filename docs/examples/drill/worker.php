@@ -15,3 +15,5 @@ while ($channel->is_consuming()) {
     // Heartbeats are not checked while wait() blocks.
     $channel->wait(); // fix: try { $channel->wait(null, false, 5); } catch (AMQPTimeoutException) { $connection->checkHeartBeat(); }
 }
+// The broker has cancelled the consumer. Not every supervisor restarts a process that exits with 0.
+exit(1);

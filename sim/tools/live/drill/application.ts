@@ -13,6 +13,11 @@ export interface DrillApplication {
   stop(): Promise<void> | void;
   /** How the application has ended by itself, each time: `exit code 1`. */
   readonly ends: readonly string[];
+  /**
+   * The number of those ends that count as a success, after which only some supervisors restart a program. Absent if
+   * the user has said whether the application is restarted.
+   */
+  readonly cleanEnds?: number;
   /** True if the command that starts the application does not exist. */
   readonly isMissing?: boolean;
   /** True if the application is started again when it ends, as by a supervisor. */

@@ -16,6 +16,7 @@ import {
   STABLE_MS,
 } from './judge.ts';
 import { createIdleError, createStuckError } from './not-working.ts';
+import { learnVolume } from './output-volume.ts';
 
 export interface LearnedWork extends Pick<Judged, 'work' | 'messages'> {
   /** Why the test messages cannot show that the application has recovered, as a clause. Null: they can. */
@@ -90,6 +91,7 @@ async function observeWork(
     acknowledging: [],
     publishes: drilled.published > publishedBefore,
     outputs: NOTHING,
+    volume: new Map(),
     mqttPublishers: drilled.countMqttPublishers(publishedBefore),
     mqttClients: drilled.countMqttClients(),
     answerMs: 0,
@@ -148,16 +150,20 @@ async function observeResponse(judged: Judged): Promise<Omit<LearnedWork, 'messa
     inlets.length > 0 && (hasOneOff || (publishesOnce && unprompted.length === 0))
       ? 'only the first test message causes its output'
       : null;
+  const learned = {
+    ...work,
+    setup: { named: setup, count: setup.length },
+    acknowledging: rejecting.size === 0 ? null : inlets.map(identifyInlet).filter((id) => !rejecting.has(id)),
+    publishes: work.publishes || recurring.length > 0 || later.every(({ publishes }) => publishes),
+    outputs: { named: recurring, count: recurring.length },
+    answerMs: Math.max(...rounds.map(({ answerMs }) => answerMs)),
+  };
+  const volume =
+    inlets.length === 0
+      ? work.volume
+      : await learnVolume(ANSWER_MS * inlets.length, { ...judged, work: learned });
   return {
-    work: {
-      ...work,
-      setup: { named: setup, count: setup.length },
-      acknowledging:
-        rejecting.size === 0 ? null : inlets.map(identifyInlet).filter((id) => !rejecting.has(id)),
-      publishes: work.publishes || recurring.length > 0 || later.every(({ publishes }) => publishes),
-      outputs: { named: recurring, count: recurring.length },
-      answerMs: Math.max(...rounds.map(({ answerMs }) => answerMs)),
-    },
+    work: { ...learned, volume },
     doubt:
       refused === undefined
         ? outputDoubt

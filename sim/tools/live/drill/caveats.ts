@@ -10,6 +10,12 @@ export function listCaveats(
   const inconclusive = named(
     failovers.filter(({ outcome, rounds }) => outcome === 'inconclusive' && !rounds.at(-1)!.recovered),
   );
+  // The doubt of the baseline comes first. Without one, only a clean exit leaves a working application in doubt.
+  const exitedCleanly = named(
+    failovers.filter(
+      ({ outcome, rounds }) => doubt === null && outcome === 'inconclusive' && rounds.at(-1)!.recovered,
+    ),
+  );
   return [
     ...(skipped === ''
       ? []
@@ -17,6 +23,12 @@ export function listCaveats(
     ...(inconclusive === ''
       ? []
       : [`Inconclusive because the cluster itself did not recover: ${inconclusive}.`]),
+    ...(exitedCleanly === ''
+      ? []
+      : [
+          `The application exited without a failure code in ${exitedCleanly}, and only worked again because the drill restarted it. ` +
+            'Restart=on-failure would not. Reconnect, or exit with a code other than 0.',
+        ]),
     ...(doubt === null
       ? []
       : [

@@ -22,8 +22,12 @@ const CONTAINER_GRACE_MS = 12_000;
 
 const POKE_MS = 5_000;
 
+/** For systemd, these signals end a service as cleanly as exit code 0 does. */
+const CLEAN_SIGNALS: ReadonlySet<string | null> = new Set(['SIGHUP', 'SIGINT', 'SIGTERM', 'SIGPIPE']);
+
 export class CommandApplication implements DrillApplication {
   readonly ends: string[] = [];
+  cleanEnds = 0;
   readonly isSupervised = true;
   isMissing = false;
   private output = new Output();
@@ -79,7 +83,7 @@ export class CommandApplication implements DrillApplication {
     this.output = output;
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk: Buffer) => output.add(chunk));
-    const ended = (how: string): void => {
+    const ended = (how: string, isClean = false): void => {
       release();
       signalTree(child, 'SIGKILL');
       // A daemon that has left the group may hold the pipes for ever.
@@ -87,6 +91,7 @@ export class CommandApplication implements DrillApplication {
       child.stderr.destroy();
       if (!this.isWanted) return;
       this.ends.push(how);
+      if (isClean) this.cleanEnds += 1;
       setTimeout(() => {
         if (this.isWanted) this.begin();
       }, RESTART_MS);
@@ -95,7 +100,9 @@ export class CommandApplication implements DrillApplication {
       this.isMissing = error.code === 'ENOENT';
       ended(this.isMissing ? `command not found: ${name}` : error.message);
     });
-    child.once('exit', (code, signal) => ended(signal ?? `exit code ${code}`));
+    child.once('exit', (code, signal) =>
+      ended(signal ?? `exit code ${code}`, code === 0 || CLEAN_SIGNALS.has(signal)),
+    );
   }
 
   async stop(): Promise<void> {

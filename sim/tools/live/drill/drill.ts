@@ -198,6 +198,8 @@ export interface DrillBaseline extends LearnedWork {
   readonly mqtt: NonNullable<DrillResult['mqtt']> | null;
   /** The node that the application connects to. */
   readonly node: string;
+  /** True if it exits with success even without a fault, so that its supervisor has to restart it after any exit. */
+  readonly isShortLived: boolean;
 }
 
 async function observeBaseline({
@@ -222,6 +224,7 @@ async function observeBaseline({
         ...learned,
         mqtt: devices.length === 0 ? null : { subscriptions },
         node: first?.node ?? cluster.scenario.nodes[0]!.name,
+        isShortLived: (application.cleanEnds ?? 0) > 0,
         library: identifyLibrary(first?.clientProperties ?? {}),
       };
     } finally {
@@ -234,7 +237,7 @@ async function observeBaseline({
 async function drillOne(
   failover: Failover,
   options: DrillOptions,
-  { work, messages: understood, doubt, node, library, mqtt }: DrillBaseline,
+  { work, messages: understood, doubt: baselineDoubt, node, library, mqtt, isShortLived }: DrillBaseline,
 ): Promise<FailoverResult> {
   const { name, title } = failover;
   const common = {
@@ -257,6 +260,7 @@ async function drillOne(
     return { ...common, outcome: 'skipped', back_s: 0, reason: 'skipped: no shared queue' };
   const { scenario, application: make, onCluster, waitMs, signal } = options;
   let result: FailoverResult | undefined;
+  let doubt = baselineDoubt;
   const { messages, work: jobs } = await onCluster(scenario, async (cluster, ...addresses) => {
     const drilled = new DrilledCluster(cluster, signal);
     const application = make();
@@ -276,6 +280,8 @@ async function drillOne(
         );
       const outcome = await failAndWait(failover, { ...judged, work: started }, waitMs, library.name);
       result = { ...common, ...outcome, nodes: drilled.nodes() };
+      if (!isShortLived && (application.cleanEnds ?? 0) > 0)
+        doubt ??= 'it exited as if it had succeeded, so a supervisor may not restart it';
     } finally {
       await application.stop();
     }

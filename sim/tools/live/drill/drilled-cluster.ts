@@ -71,6 +71,8 @@ export class DrilledCluster {
   readonly clients: ClientWatch;
   /** The number of messages that the application has published. */
   published = 0;
+  /** The number of those that an exchange has taken, by the ID of each output except queues. */
+  readonly outputCounts = new Map<string, number>();
   /** The number of messages of the drill that the application got, and that it put back into their queues. */
   taken = 0;
   requeued = 0;
@@ -88,7 +90,7 @@ export class DrilledCluster {
   /** The outputs of each message of the application, which only count once an exchange has taken the message. */
   private readonly written = new Map<
     string,
-    { readonly outputs: readonly DrillOutput[]; readonly nth: number }
+    { readonly outputs: readonly DrillOutput[]; readonly nth: number; isCounted: boolean }
   >();
   /** The last message of others in each queue, by the key of the queue. */
   private readonly lastMessages = new Map<string, BasicMessage>();
@@ -124,7 +126,7 @@ export class DrilledCluster {
       createOutput('key', exchange, routingKey),
       ...(isAnswerable ? [createOutput('reply', exchange)] : []),
     ];
-    this.written.set(`${sequence} ${name}`, { outputs, nth: this.published });
+    this.written.set(`${sequence} ${name}`, { outputs, nth: this.published, isCounted: false });
   }
 
   private noteOutput(event: TrafficEvent): void {
@@ -141,6 +143,10 @@ export class DrilledCluster {
       kind === 'routed' && !event.queue.includes(REPLIES) ? [createOutput('queue', event.queue)] : [];
     for (const output of [...message.outputs, ...arrivals])
       this.lastOutputs.set(output.id, { output, nth: message.nth });
+    // A message has an event for each queue that it reaches.
+    if (message.isCounted) return;
+    message.isCounted = true;
+    for (const { id } of message.outputs) this.outputCounts.set(id, (this.outputCounts.get(id) ?? 0) + 1);
   }
 
   private noteProbe(event: TrafficEvent): void {

@@ -26,6 +26,8 @@ export interface ObservedWork {
   readonly acknowledging: readonly string[] | null;
   readonly publishes: boolean;
   readonly outputs: Recurring<DrillOutput>;
+  /** The most messages that it publishes after one test message on each inlet, by the ID of their output. */
+  readonly volume: ReadonlyMap<string, number>;
   /** The number of its MQTT clients that publish. Their IDs may differ from one start to the next. */
   readonly mqttPublishers: number;
   /** The number of its MQTT connections, since a device may publish too seldom to be observed. */
@@ -62,6 +64,8 @@ export interface Shortfall {
   /** How it treats a message that it acknowledged before. Null: it acknowledges all. */
   readonly intake: 'rejects' | 'silent' | null;
   readonly outputs: readonly DrillOutput[];
+  /** How many messages the same test messages cause, if that number has grown. */
+  readonly surplus?: { readonly before: number; readonly now: number };
 }
 
 /** Two starts of the application agree in this ID, unless the address has a generated name. */

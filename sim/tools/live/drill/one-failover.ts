@@ -3,6 +3,7 @@ import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import type { FailoverResult } from './drill.ts';
 import type { Failover } from './failovers.ts';
 import { awaitWork, confirmWork, type Judged, lookAtIntake, probe } from './judge.ts';
+import { confirmVolume } from './output-volume.ts';
 import { findReason, findRemedy } from './reasons.ts';
 
 type AttemptResult = Pick<FailoverResult, 'outcome' | 'back_s' | 'reason' | 'remedy' | 'restarts' | 'rounds'>;
@@ -71,6 +72,7 @@ async function attemptOnce(
   }
   const workedMs = drilled.nowMs;
   shortfall ??= await confirmWork(waitMs, judged);
+  shortfall ??= await confirmVolume(waitMs, judged);
   const ended = application.ends.slice(ends);
   const restarts = application.isSupervised ? ended : [];
   const since = (ms: number): number => Math.round((ms - originMs) / 100) / 10;

@@ -11,6 +11,7 @@ export type FailureKind =
   | 'not-subscribed'
   | 'not-restored'
   | 'stuck'
+  | 'multiplies-output'
   | 'does-not-publish';
 
 export interface FailoverReason {
@@ -93,7 +94,12 @@ export function findReason(state: FinalState): FailoverReason {
 }
 
 /** The reason for an application that is connected, and has as many consumers as before. */
-function explainShortfall({ setup, intake, outputs }: Shortfall, consumes: boolean): FailoverReason {
+function explainShortfall({ setup, intake, outputs, surplus }: Shortfall, consumes: boolean): FailoverReason {
+  if (surplus !== undefined)
+    return {
+      because: 'multiplies-output',
+      sentence: `keeps publishing ${surplus.now} messages for input that caused ${surplus.before} before, as if a handler were registered again`,
+    };
   if (setup !== undefined)
     return { because: 'not-restored', sentence: `resubscribed, but did not restore ${setup}` };
   if (intake === 'rejects')
@@ -132,9 +138,9 @@ function formatError(event: ClientEvent | undefined): string {
 type Remedies = Partial<Record<FailureKind, string>>;
 
 const BUNNY =
-  'exit when channel.open? or channel.any_consumers? is false, so that the supervisor restarts the process';
+  'exit with a failure code when channel.open? or channel.any_consumers? is false, so that the supervisor restarts the process';
 const JAVA =
-  'exit when channel.consumerCount(queue) is 0 or throws, so that the supervisor restarts the process';
+  'exit with a failure code when channel.consumerCount(queue) is 0 or throws, so that the supervisor restarts the process';
 
 /**
  * Fixes by library. Each one was tested: with it, the application recovered in the drill. Some of the fixes that
@@ -143,6 +149,7 @@ const JAVA =
 const REMEDIES: Readonly<Record<string, Remedies>> = {
   amqplib: {
     'does-not-publish': 'create the publishing channel again after each reconnect',
+    'multiplies-output': 'register each handler once, not again after each reconnect',
     cancelled: 'when the consume() callback receives null, close the connection and reconnect',
     'not-connected': "reconnect and open a new channel in connection.on('close', ...)",
   },

@@ -219,6 +219,60 @@ test.each(MISTAKES)('an application that %s', async (_, reason, setUp) => {
   expect(sound.verdict).toBe('recovered');
 });
 
+/** Publishes `countInvoices()` messages for each order. `onConnect` is called on each connection. */
+const invoiceWith =
+  (countInvoices: () => number, onConnect: (attempt: Attempt) => unknown): SetUp =>
+  async (attempt) => {
+    const { channel, consume } = attempt;
+    onConnect(attempt);
+    await consume((await channel.assertQueue('berths')).queue, (message) => {
+      for (let left = countInvoices(); left > 0; left -= 1) channel.publish('amq.topic', 'invoice', BODY);
+      channel.ack(message);
+    });
+  };
+
+test('a handler that is registered again on each reconnect is found beside the output of a timer', async () => {
+  const start = (isFaulty: boolean) => (broker: DrillBroker) => {
+    let handlers = 0;
+    const setUp = invoiceWith(
+      () => handlers,
+      ({ channel, errs, repeat }) => {
+        if (errs || handlers === 0) handlers += 1;
+        repeat(300, () => channel.publish('amq.topic', 'alive', BODY));
+      },
+    );
+    return reconnectWith(setUp, isFaulty)(broker);
+  };
+  const only = ['connection-closed'] as const;
+  expect((await drill(start(true), { only })).failovers).toMatchObject([
+    {
+      outcome: 'not_recovered',
+      reason: expect.stringContaining('2 messages for input that caused 1') as string,
+    },
+  ]);
+  expect((await drill(start(false), { only })).verdict).toBe('recovered');
+});
+
+test.each<readonly [string, (ordersSinceReconnect: number) => number, number]>([
+  ['duplicates that end', (orders) => (orders < 8 ? 2 : 1), 10_000],
+  ['output of varying size', (orders) => (orders % 6 === 0 ? 1 : 3), 10_000],
+  ['a faster timer', () => 1, 200],
+])('more output after a reconnect passes if it is %s', async (_, countInvoices, periodMs) => {
+  const start = (broker: DrillBroker) => {
+    let orders: number | null = null;
+    const setUp = invoiceWith(
+      () => (orders === null ? 1 : countInvoices((orders += 1))),
+      ({ channel, errs, repeat }) => {
+        if (!errs) return;
+        orders = 0;
+        repeat(periodMs, () => channel.publish('amq.topic', 'invoice', BODY));
+      },
+    );
+    return reconnectWith(setUp, true)(broker);
+  };
+  expect((await drill(start, { only: ['node-stopped'] })).verdict).toBe('recovered');
+});
+
 test('a deleted queue gets back the bindings of the cluster file, but not those of the application', async () => {
   const file = fileWith(
     'bound.yaml',

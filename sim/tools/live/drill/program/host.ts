@@ -52,12 +52,14 @@ async function perform({ files, message, waitMs, failover }: PartOrder): Promise
 
 class ProgramApplication implements DrillApplication {
   readonly ends: string[] = [];
+  cleanEnds = 0;
   readonly isSupervised = true;
 
   start(urls: readonly string[], authority: string | null, mqttUrls: readonly string[]): void {
     Object.assign(process.env, buildBrokerVariables(urls), buildMqttVariables(mqttUrls), { PORT: '8080' });
-    const started = new VirtualProcess('program', (how) => {
+    const started = new VirtualProcess('program', (how, exitCode) => {
       this.ends.push(how);
+      if (exitCode === 0) this.cleanEnds += 1;
       setTimeout(() => this.start(urls, authority, mqttUrls), RESTART_MS);
     });
     if (this.ends.length > 0) forgetModules(this.ends.length);

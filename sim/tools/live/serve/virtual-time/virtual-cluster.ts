@@ -193,7 +193,8 @@ export class VirtualCluster {
   /** Ends a program that has nothing to wait for. Returns false if there is none. */
   private endProcess(): boolean {
     const ended = [...this.processes].find(({ isAtItsEnd }) => isAtItsEnd);
-    ended?.end(`exit code ${process.exitCode ?? 0}`);
+    const exitCode = Number(process.exitCode ?? 0);
+    ended?.end(`exit code ${exitCode}`, exitCode);
     return ended !== undefined;
   }
 

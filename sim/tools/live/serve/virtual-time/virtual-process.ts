@@ -40,7 +40,7 @@ export class VirtualProcess {
    */
   constructor(
     readonly kind: 'program' | 'function',
-    private readonly ended: (how: string) => void,
+    private readonly ended: (how: string, exitCode: number) => void,
   ) {
     this.isLoading = kind === 'program';
   }
@@ -82,17 +82,17 @@ export class VirtualProcess {
   }
 
   exit(code: number): never {
-    this.end(`exit code ${code}`);
+    this.end(`exit code ${code}`, code);
     throw new Exited();
   }
 
-  end(how: string): void {
+  end(how: string, exitCode = 1): void {
     if (this.isOver) return;
     this.isOver = true;
     this.isLoading = false;
     for (const handle of this.handles) handle.release();
     this.handles.clear();
-    this.starter.runInAsyncScope(this.ended, undefined, how);
+    this.starter.runInAsyncScope(this.ended, undefined, how, exitCode);
   }
 }
 
