@@ -31,13 +31,12 @@ const LAYERS = [
   'why/ledger.ts', // collects the facts of a run, and gives each message and stall its cause
   'why/chain', // the chain behind "Why"
   'why/factors', // the settings that let those events do damage
-  'why/explain-run.ts',
+  'why/settle-facts.ts',
 
   // How bad is it, and does it pass?
   'verdict/scorecard', // a run as one row of figures, and the comparison of such rows
-  'verdict/problems', // the comparison of two runs by each service's own figures
   'verdict/expectations', // `expect` and strict checks
-  'verdict/impacts', // the one list of what went wrong, which answers and features read
+  'verdict/problems', // the one list of what went wrong, which answers and features read, and its comparison
   'verdict/sweep', // statistics of many runs
   'verdict/setup-notes', // surprises in the setup, and what a scenario did not test: strict checks judge by it
   'verdict/reach-verdict.ts',

@@ -144,7 +144,9 @@ const RUN_BY_PAGES = [
   'sim/core/analysis/result/',
   'sim/core/analysis/words/',
   'sim/core/analysis/verdict/scorecard/',
-  'sim/core/analysis/verdict/problems/',
+  'sim/core/analysis/verdict/problems/main-cause.ts',
+  'sim/core/analysis/verdict/problems/compare-problems.ts',
+  'sim/core/analysis/verdict/problems/problem-column.ts',
   'sim/core/analysis/verdict/setup-notes/note-texts.ts',
 ];
 

@@ -5,7 +5,6 @@
  * it makes the difference beside some subset of the other steps. Removing a step also shifts later random choices, so a
  * step that makes no difference with this seed gets other seeds before it is reported.
  */
-import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
 import { confirmBlame } from '../../sim/core/experiments/confirm-blame.ts';
 import type { CauseSummary, RunResult, Stall } from '../../sim/core/analysis/result/result.ts';
@@ -94,7 +93,7 @@ function blameOfHeadline(result: RunResult, line: number, recording: RunRecordin
   if (entry !== null)
     return 'outcome' in entry ? blameOfCause(entry, line, recording) : blameStall(entry, line, recording);
   // `check-work.ts` vouches for the groups.
-  const reasons = findExplainedEffect(result.answer)?.reasons ?? [];
+  const reasons = [...new Set(result.answer.lead?.groups?.map(({ reason }) => reason))];
   const measure = ({ run }: RunRecording): number =>
     run.result.work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
   return { effect: `jobs (${reasons.join(', ')})`, line, measure, size: measure(recording) };

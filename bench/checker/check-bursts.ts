@@ -32,7 +32,7 @@ export function checkBursts(
 
 function* checkPublishes({ timeline }: RunResult, { messages }: RunRecording): Generator<Violation> {
   const losses = timeline.filter(({ event }) => event === 'message_lost');
-  const lostUs = new Map(losses.map((event) => [event['id'], toUs(event.time)]));
+  const lostUs = new Map(losses.map((event) => [event['id'], toUs(Number(event['until']))]));
   for (const { client, sequence, publishedUs } of lostUs.size > 0 ? messages : []) {
     const claim = `${client}-${sequence}`;
     const us = lostUs.get(claim) ?? Infinity;

@@ -3,8 +3,7 @@ import type { Chain, ChainLink } from '../../sim/core/analysis/result/chain.ts';
 import type { JournalEvent, RunRecording } from './recording.ts';
 import type { Violation } from './violation.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
-import { sumCounts } from '../../sim/core/analysis/result/damage-cause.ts';
+import { sumCounts } from '../../sim/core/analysis/result/damage-shares.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
@@ -39,11 +38,9 @@ export function checkChain({ links }: Chain, recording: RunRecording): readonly 
 /** The last line of "Why" counts a part of the very messages that its headline counts. */
 export function checkShare(answer: Answer, services?: ServiceGraph): readonly Violation[] {
   const share = answer.chain?.share;
-  const effect = findExplainedEffect(answer);
-  const whole =
-    effect?.column === 'lost'
-      ? answer.columns?.find(({ column }) => column === 'lost')?.count
-      : effect?.count;
+  const effect = answer.lead;
+  // A headline of loss counts all lost messages, whether or not they were confirmed.
+  const whole = effect?.column === 'lost' ? (readHeadlineCount(answer) ?? effect.count) : effect?.count;
   const count =
     isSystem(services) && effect
       ? (readHeadlineCount(answer) ?? findRowCount(services, share?.of) ?? whole)

@@ -1,7 +1,7 @@
 /** Checks that an answer omits no impact, and that it begins with the worst. */
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { StatedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import type { StallKind } from '../../sim/core/analysis/result/result.ts';
+import type { JobGroup } from '../../sim/core/analysis/result/work.ts';
 import { countJobs } from './check-work.ts';
 import type { RunRecording } from './recording.ts';
 import { type UncertainSpan, spansOf } from './spans.ts';
@@ -12,11 +12,19 @@ const OUTAGE_US = 10_000_000;
 /** An outage is serious if it lasts this long, or never ends. */
 const SERIOUS_US = 60_000_000;
 
+/** What a problem that can be a headline says. */
+interface StatedDamage {
+  readonly key: string;
+  readonly kinds: readonly string[];
+  readonly groups: readonly JobGroup[];
+  readonly hasStall: boolean;
+}
+
 interface ProvenImpact {
   readonly kind: string;
   readonly text: string;
   readonly isSerious?: boolean;
-  readonly isStatedBy: (effect: StatedEffect) => boolean;
+  readonly isStatedBy: (effect: StatedDamage) => boolean;
 }
 
 /** A cluster or queue that is down implies that its clients wait. */
@@ -35,7 +43,8 @@ function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
     alsoBy = '',
   ): readonly ProvenImpact[] => {
     const count = countJobs(recording, state).min - (state === 'gone' ? work.intended : 0);
-    const isStatedBy = (effect: StatedEffect): boolean => effect.state === state || effect.kind === alsoBy;
+    const isStatedBy = ({ groups, kinds }: StatedDamage): boolean =>
+      groups.some((group) => group.state === state) || kinds.includes(alsoBy);
     return count > 0 ? [{ kind: `jobs ${state}`, text: `${count} jobs ${state}`, isStatedBy }] : [];
   };
   const listClientImpacts = (
@@ -56,9 +65,10 @@ function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
         text,
         isSerious: worst.isOpen || worst.certainUs >= SERIOUS_US,
         isStatedBy: (effect) =>
-          [...OUTAGES, ...kinds].includes(effect.kind) ||
+          [...OUTAGES, ...kinds].some((each) => effect.kinds.includes(each)) ||
           (worst.isUnrouted === true &&
-            (effect.kind === 'partitioned' || effect.reasons?.includes('unroutable') === true)),
+            (effect.kinds.includes('partitioned') ||
+              effect.groups.some(({ reason }) => reason === 'unroutable'))),
       },
     ];
   };
@@ -84,8 +94,17 @@ function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
   ];
 }
 
+function listStatedDamage({ problems = [] }: Answer, { run }: RunRecording): readonly StatedDamage[] {
+  return run.problems.flatMap(({ key, evidence: { groups, stalls } }) => {
+    const { headline } = problems.find((each) => each.key === key) ?? {};
+    const kinds = [headline?.kind ?? '', ...stalls.map(({ kind }) => kind)];
+    return headline ? { key, kinds, groups, hasStall: stalls.length > 0 } : [];
+  });
+}
+
 export function checkImpact(answer: Answer, recording: RunRecording): readonly Violation[] {
-  const { effects = [], gravity: rating, label, sentence: headline } = answer;
+  const { gravity: rating, label, sentence: headline, statements = [] } = answer;
+  const effects = listStatedDamage(answer, recording);
   const impacts = listImpacts(recording);
   const claim = `${label}: ${headline}`;
   const violation = (what: string, { kind, text }: Pick<ProvenImpact, 'kind' | 'text'>): Violation => ({
@@ -108,13 +127,10 @@ export function checkImpact(answer: Answer, recording: RunRecording): readonly V
   const [worst] = impacts;
   const isLossFirst =
     worst?.kind !== 'jobs gone' || (effects[0] !== undefined && worst.isStatedBy(effects[0]));
-  // The sentence of the worst stall is reworded for the headline, and others may lose a count that it has already.
-  const inHeadline = effects.filter(
-    ({ sentence }, index) => index === 0 || headline.includes(sentence.split('. ')[0]!),
-  );
+  const inHeadline = effects.filter(({ key }) => statements.some(({ problem }) => problem === key));
   const below = effects.filter((effect) => !inHeadline.includes(effect));
   // A stall with the same cause as the headline's, or a fourth effect, may stand below.
-  const hasRoom = inHeadline.length < 3 && inHeadline.every(({ stall }) => stall === undefined);
+  const hasRoom = inHeadline.length < 3 && inHeadline.every(({ hasStall }) => !hasStall);
   return [
     ...(isLossFirst ? [] : [violation('not the headline', worst)]),
     ...impacts.flatMap((impact) => {

@@ -78,11 +78,13 @@ function hasMoved({ message }: CheckedJob, { attempts }: RunRecording): boolean 
   );
 }
 
-/** Each effect on jobs counts the messages of its groups, and together they leave out none that the journal has. */
-export function checkJobEffects({ effects = [] }: Answer, recording: RunRecording): readonly Violation[] {
+/** A headline about messages counts those of its groups. */
+export function checkJobEffects({ lead, sentence }: Answer, recording: RunRecording): readonly Violation[] {
   const { work, messages } = recording.run.result;
-  return effects.flatMap(({ state, reasons = [], count = 0, of = count, sentence }) => {
+  return [lead ?? []].flat().flatMap(({ groups: stated = [], count = 0, of = count }) => {
+    const { state } = stated[0] ?? {};
     if (state === undefined) return [];
+    const reasons = stated.map(({ reason }) => reason);
     const groups = work.groups.filter((group) => group.state === state && reasons.includes(group.reason));
     // A message that two queues have dropped for different reasons is among the `messages` of only one group.
     const elsewhere = work.groups

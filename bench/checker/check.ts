@@ -14,6 +14,7 @@ import { checkClaims } from './check-claims.ts';
 import { checkCounts } from './check-counts.ts';
 import { checkFlow } from './check-flow.ts';
 import { checkImpact } from './check-impact.ts';
+import { checkLead } from './check-lead.ts';
 import { checkNames } from './check-names.ts';
 import { listScreenFaults } from './check-screen.ts';
 import { checkSizes } from './check-sizes.ts';
@@ -57,6 +58,7 @@ export function checkRun(
     ...checkSum(recording),
     ...listScreenFaults(run.result).map((problem) => ({ kind: 'false timeline', claim: 'lanes', problem })),
     ...checkAnswer(run.result.answer, recording),
+    ...checkLead(run.result),
     ...checkBursts(recording, report),
     ...(report ? checkPage(report) : []),
     ...drawn.map((violation) => ({ kind: 'false picture', ...violation })),
@@ -78,17 +80,23 @@ export function checkAdvised(result: RunResult, recording: RunRecording): readon
 
 /** Checks the numbers, times and names of an answer, and that it omits no impact. Makes no further run. */
 export function checkAnswer(answer: Answer, recording: RunRecording): readonly Violation[] {
-  const { chain, effects } = answer;
+  const { chain, problems = [], statements = [] } = answer;
   const why = chain?.links.filter((link) => !isRecorded(link, recording)).map(({ text }) => text) ?? [
     answer.why,
   ];
   // What the answer says about jobs is checked by its fields.
-  const ofJobs = (effects ?? []).flatMap(({ state, sentence }) => (state === undefined ? [] : [sentence]));
+  const ofMessages = recording.run.problems
+    .filter(({ evidence }) => evidence.groups.length > 0)
+    .map(({ key }) => key);
+  const ofJobs = [
+    ...problems.flatMap(({ key, headline: own }) => (own && ofMessages.includes(key) ? own.sentence : [])),
+    ...statements.slice(1).flatMap(({ problem = '', text }) => (ofMessages.includes(problem) ? text : [])),
+  ];
   // The journal has no IDs as applications see them, so it cannot confirm a doubt about those.
   const ofDoubts = listDoubts(recording.run.result.services)
     .filter(isSameWorkDoubt)
     .map(describeSameWorkDoubt);
-  const headline = effects?.length === 0 ? [] : [answer.sentence];
+  const headline = answer.problems?.every((problem) => !problem.headline) ? [] : [answer.sentence];
   const others = headline.map((text) =>
     [...ofJobs, ...ofDoubts].reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
   );

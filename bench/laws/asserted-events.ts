@@ -104,7 +104,7 @@ export function* checkAssertedEvents(recording: RunRecording): Generator<Violati
   const { answer, standstills: stalls, causes } = recording.run.result;
   const stated: readonly StatedCause[] = [
     ...(answer.chain?.links ?? []),
-    ...(answer.columns?.flatMap(({ cause }) => cause ?? []) ?? []),
+    ...(answer.problems ?? []).flatMap((problem) => problem.causes),
     ...stalls,
     ...causes,
   ];

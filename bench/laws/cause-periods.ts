@@ -1,5 +1,4 @@
 /** Part of Sound: a cause holds during the effect that it is given for. */
-import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerTrial } from './trial.ts';
 
@@ -9,7 +8,7 @@ const LEAD_SECONDS_MAX = 10;
 /** A stall that has ended cannot be due only to steps that came when it was well under way. */
 export function* checkStallBeginning({ result }: AnswerTrial): Generator<Violation> {
   const { answer, standstills: stalls } = result;
-  const stall = stalls[findExplainedEffect(answer)?.stall ?? -1];
+  const stall = stalls[answer.lead?.stall ?? -1];
   const first = answer.chain?.links.find(({ key }) => key)?.fault;
   if (stall === undefined || stall.until === null || first === undefined) return;
   const isRepeated = answer.chain!.links.some((link) => link.repeated_at !== undefined);
@@ -23,8 +22,8 @@ export function* checkStallBeginning({ result }: AnswerTrial): Generator<Violati
 
 /** Messages that are put down to a deleted queue were routed before it was declared again. */
 export function* checkDeletedQueue({ result, recording }: AnswerTrial): Generator<Violation> {
-  const cause = result.answer.columns?.find(({ column }) => column === 'lost')?.cause;
-  if (cause?.kind !== 'found_queue_gone' || cause.messages === null) return;
+  const cause = result.answer.problems?.find(({ kind }) => kind === 'lost')?.causes[0];
+  if (cause?.kind !== 'found_queue_gone' || cause.count === undefined) return;
   const changes = recording.events('queue_declared', 'queue_deleted');
   const unrouted = recording.messages.flatMap(({ unroutable }) => unroutable ?? []);
   const late = unrouted.filter(({ queue, timeUs }) => {
@@ -36,10 +35,10 @@ export function* checkDeletedQueue({ result, recording }: AnswerTrial): Generato
         .join() === 'queue_deleted,queue_declared'
     );
   });
-  if (late.length > 0 && cause.messages > unrouted.length - late.length)
+  if (late.length > 0 && cause.count > unrouted.length - late.length)
     yield {
       kind: 'loss outlasts its cause',
-      claim: `${cause.messages} lost for want of their queue`,
+      claim: `${cause.count} lost for want of their queue`,
       problem: `it was back for ${late.length} of ${unrouted.length}`,
     };
 }

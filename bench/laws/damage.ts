@@ -1,10 +1,10 @@
 /** The damage that an answer explains, and the steps that it could be due to. */
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import { getVerb } from '../../sim/core/scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../sim/core/scenario/model.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { listMainCauses } from '../checker/main-causes.ts';
 
 export interface ExplainedDamage {
   readonly column: ScorecardColumn;
@@ -22,8 +22,8 @@ export interface ExplainedDamage {
 export function listDamage(result: RunResult): readonly ExplainedDamage[] {
   const { answer } = result;
   const links = answer.chain?.links.filter(({ key }) => key) ?? [];
-  return (answer.columns ?? []).map(({ column, cause }) => {
-    const isOfHeadline = answer.chain !== undefined && findExplainedEffect(answer)?.column === column;
+  return listMainCauses(result).map(({ column, cause }) => {
+    const isOfHeadline = answer.chain !== undefined && answer.lead?.column === column;
     const measure = ({ scorecard }: RunResult): number => {
       if (column === 'ends') return Number(scorecard.ends.includes(result.scorecard.ends[0]!));
       return column === 'outage' ? scorecard.outage.seconds : scorecard[column];
@@ -31,7 +31,7 @@ export function listDamage(result: RunResult): readonly ExplainedDamage[] {
     return {
       column,
       measure,
-      explainedSize: cause?.messages ?? measure(result),
+      explainedSize: (isOfHeadline ? answer.chain?.share?.messages : cause?.count) ?? measure(result),
       lines: isOfHeadline ? listChainLines(result) : (cause?.faults.map(({ line }) => line) ?? []),
       actors: [cause, ...(isOfHeadline ? links : [])].flatMap((each) => each?.actor || []),
       isOfHeadline,

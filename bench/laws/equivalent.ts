@@ -1,6 +1,7 @@
 /** Equivalent: another spelling of a scenario, or a bystander, changes the answer no more than another seed does. */
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { countColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
+import { listMainCauses } from '../checker/main-causes.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { IncidentData } from './incidents/incident.ts';
 import { type AnswerLaw, joinLaws } from './law.ts';
@@ -81,8 +82,8 @@ function compareRuns(name: string, ...sides: readonly (readonly RunResult[])[]):
 }
 
 /** A bystander may end down or disconnected, but it costs no message and holds up nobody. */
-function checkBystanders(name: string, { answer }: RunResult): readonly Violation[] {
-  return (answer.columns ?? [])
+function checkBystanders(name: string, result: RunResult): readonly Violation[] {
+  return listMainCauses(result)
     .filter(({ column }) => column !== 'ends' && column !== 'not_recovered')
     .filter(({ cause }) => cause?.actor?.startsWith(BYSTANDER))
     .map(({ column, cause }) => ({
@@ -118,7 +119,7 @@ const checkDecoy: AnswerLaw = (trial) => {
   if (!isHarmless) return null;
   const named = [
     ...(changed.answer.chain?.links.flatMap(({ key, fault }) => (key && fault) || []) ?? []),
-    ...(changed.answer.columns?.flatMap(({ cause }) => cause?.faults ?? []) ?? []),
+    ...listMainCauses(changed).flatMap(({ cause }) => cause?.faults ?? []),
   ];
   if (!named.some(({ time }) => Math.round(time * 1000) === atMs)) return [];
   return [

@@ -1,9 +1,11 @@
 /** Observed: the counts of the result are those of the clients' own histories, and every surface repeats them. */
 import { countJobOutcomes, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { sumMessages } from '../../sim/core/analysis/why/chain/impact-tracer.ts';
 import { splitLoss } from '../../sim/core/analysis/words/delivery-counts.ts';
 import { hasFanOut } from '../../sim/core/analysis/words/job-table.ts';
 import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
+import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
 import { checkBursts } from '../checker/check-bursts.ts';
 import { checkSum } from '../checker/check-sum.ts';
 import { checkJobEffects, checkWork } from '../checker/check-work.ts';
@@ -27,7 +29,7 @@ export function checkObservedCounts({
     ...checkBursts(recording, { ...report, story: [] }),
     ...checkParts(report),
     ...checkLossSplit(result, recording),
-    ...listDifferences([...compareHeadline(result), ...compareSurfaces(report)]),
+    ...listDifferences([...compareProblems(recording.run), ...compareSurfaces(report)]),
   ];
 }
 
@@ -68,19 +70,13 @@ function compareMetrics(
   return observed.map(([metric, { length }]) => [`messages.${metric}`, stated[metric], length]);
 }
 
-function compareHeadline(result: RunResult): readonly ComparedCount[] {
-  const {
-    answer: { effects = [] },
-    scorecard,
-  } = result;
-  const duplicates = sum(effects.filter(({ state }) => state === 'processed_repeatedly'));
+/** The problems together have the messages of the scorecard. */
+function compareProblems({ result: { scorecard }, problems }: ScenarioRun): readonly ComparedCount[] {
+  const groups = [...new Set(problems.flatMap(({ evidence }) => evidence.groups))];
+  const count = (wanted: string): number => sumMessages(groups.filter(({ state }) => state === wanted));
   return [
-    [
-      'gone in the scorecard',
-      scorecard.lost + scorecard.dropped,
-      sum(effects.filter(({ state }) => state === 'gone')),
-    ],
-    ['duplicates in the scorecard', scorecard.duplicates, duplicates],
+    ['gone in the scorecard', scorecard.lost + scorecard.dropped, count('gone')],
+    ['duplicates in the scorecard', scorecard.duplicates, count('processed_repeatedly')],
   ];
 }
 

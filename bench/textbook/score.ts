@@ -1,5 +1,4 @@
 /** Judges the answer to one textbook scenario. Each check reads the result, and none the code that words the answer. */
-import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import type { ChainLink } from '../../sim/core/analysis/result/chain.ts';
 import type { RunResult, TimelineEvent } from '../../sim/core/analysis/result/result.ts';
 
@@ -17,7 +16,7 @@ export function checkWhy(result: RunResult): readonly TextbookFlaw[] {
 
 function listMissingParts(result: RunResult): readonly string[] {
   const { answer, standstills: stalls, timeline } = result;
-  const effect = findExplainedEffect(answer);
+  const effect = answer.lead;
   if (effect === undefined) return answer.why === '' ? ['the fault that it survived'] : [];
   const all = answer.chain?.links ?? [];
   const links = all.filter(({ key }) => key);

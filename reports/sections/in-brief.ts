@@ -1,8 +1,8 @@
 /** The causes and the fix's first step, a line each, because the picture pushes "Why" off the first screen. */
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { DamageFault } from '../../sim/core/analysis/result/damage-cause.ts';
+import type { DamageFault } from '../../sim/core/analysis/result/damage-shares.ts';
 import { needsAttention, type ProblemKind } from '../../sim/core/analysis/result/problems.ts';
-import { findExplainedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
+import { findMainCause } from '../../sim/core/analysis/verdict/problems/main-cause.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
 import { type Blocks, countRest, field } from '../../sim/core/document/blocks.ts';
@@ -45,8 +45,8 @@ function isSameStep(a: DamageFault | undefined, b: DamageFault): boolean {
 
 /** The fault, the state that it left, and the act that did the damage. Null if no record shows it. */
 function findLeadingCause(answer: Answer): CauseLine | null {
-  const explained = findExplainedEffect(answer)?.column;
-  const cause = answer.columns?.find(({ column }) => column === explained)?.cause;
+  const column = answer.lead?.column;
+  const cause = column && findMainCause(answer, column);
   if (!cause || answer.is_uneventful) return null;
   const links = cause.in_chain ? (answer.chain?.links ?? []) : [];
   const conditions = links.filter(({ role, key }) => key && role === 'condition');

@@ -1,4 +1,6 @@
 /** The key metrics of one run, each with the note that reconciles it with the headline and the lanes. */
+import type { AnswerLead } from '../../sim/core/analysis/result/answer.ts';
+import { hasBacklog } from '../../sim/core/analysis/result/problems.ts';
 import {
   isNoticeable,
   type KeyMetrics,
@@ -11,7 +13,6 @@ import { formatMoment, formatNumber } from '../../sim/core/analysis/words/phrase
 import { classifyGroup, type JobOutcome, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
 import { findPublisherWords, storeVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
-import { isBacklog, type StatedEffect } from '../../sim/core/analysis/result/stated-effect.ts';
 import { formatScorecardCell } from '../../sim/core/analysis/verdict/index.ts';
 import { COLUMN_TONES } from '../../sim/core/document/tone.ts';
 import { findPeakDepth } from '../views/chart-data.ts';
@@ -46,21 +47,22 @@ export function listRunFigures(report: RunReport, written = report): readonly Ke
 /** If no figure measures what the headline states, the first one that is not zero stands in. */
 function nameHeadlineFigure(report: RunReport): string {
   const { answer } = report.result;
-  const effect = answer.effects?.[answer.statements?.[0]?.effect ?? 0];
+
   const present = [...listUsualFigures(report), ...listOtherFigures(report)]
     .filter(({ isZero }) => !isZero)
     .map(({ name }) => name);
-  const stated = effect ? listMeasures(effect, report.result) : [];
+  const stated = answer.lead ? listMeasures(answer.lead, report.result) : [];
   return stated.find((name) => present.includes(name)) ?? present[0] ?? 'lost';
 }
 
-/** The names of the figures that may measure an effect, the closest first. */
-function listMeasures(effect: StatedEffect, { work, messages }: RunResult): readonly string[] {
-  if (isBacklog(effect)) return ['backlog'];
-  const outcomes = work.groups
-    .filter(({ state, reason }) => state === effect.state && effect.reasons?.includes(reason))
-    .flatMap((group) => classifyGroup(group, messages) ?? []);
-  return [effect.column ?? '', ...outcomes.map(nameFigure), 'outage', 'ends'];
+/** The names of the figures that may measure what the headline states, the closest first. */
+function listMeasures(
+  { problem, column, groups = [] }: AnswerLead,
+  { answer, messages }: RunResult,
+): readonly string[] {
+  if (answer.problems?.some(({ key, kind }) => key === problem && kind === 'late')) return ['backlog'];
+  const outcomes = groups.flatMap((group) => classifyGroup(group, messages) ?? []);
+  return [column ?? '', ...outcomes.map(nameFigure), 'outage', 'ends'];
 }
 
 function nameFigure(outcome: JobOutcome): string {
@@ -97,7 +99,7 @@ function listOtherFigures(report: RunReport): readonly KeyFigure[] {
       label: 'Backlog',
       tone: 'stalled',
       value: formatNumber(Math.max(0, ...depth.map(findPeakDepth))),
-      isZero: !answer.effects?.some(isBacklog),
+      isZero: !hasBacklog(answer),
       note: 'the longest queue',
     },
   ];

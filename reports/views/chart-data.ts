@@ -1,4 +1,5 @@
 /** The part of a report from which charts are drawn. Pages carry it, so that their script can zoom and filter. */
+import { hasBacklog } from '../../sim/core/analysis/result/problems.ts';
 import { hasInherited, listSourceQueues } from '../../sim/core/analysis/result/services.ts';
 import {
   type DepthSeries,
@@ -11,7 +12,6 @@ import {
   type TimelineStep,
   describeFates,
 } from '../../sim/core/analysis/answer/index.ts';
-import { isBacklog } from '../../sim/core/analysis/result/stated-effect.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { listNodeConditions } from '../replay/node-conditions.ts';
 import { covers, findPeriods } from '../replay/periods.ts';
@@ -122,7 +122,7 @@ const DEPTHS_MAX = 4;
 /** `before` is the run to compare with. */
 export function buildChartData(report: RunReport, before: RunReport | null = null): ChartData {
   const { nodes, endUs, settleFromUs, drainFromUs, perSecond, confirmLatency, timelines } = report;
-  const { chain, effects = [], service_effects: ofService = [] } = report.result.answer;
+  const { chain, service_effects: ofService = [] } = report.result.answer;
   const words = storeVocabulary(findPublisherWords(report.result));
   const stalls = chartStalls(report);
   const affected = new Set([
@@ -150,7 +150,7 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
     queueLanes: buildQueueLanes(report.queueLanes, affected),
     queues: report.queueLanes.map(({ queue }) => queue),
     clients: report.clientLanes.map(({ name }) => name),
-    hasBacklog: effects.some(isBacklog) || ofService.some(({ kind }) => kind === 'backlog'),
+    hasBacklog: hasBacklog(report.result.answer) || ofService.some(({ kind }) => kind === 'backlog'),
     depth: selectDeepest(report.depth),
     usage: chartUsage(report.result.resources, report.resourceSeries),
     fastForwarded: (report.result.fast_forward?.periods ?? []).map(({ from, until }) => ({

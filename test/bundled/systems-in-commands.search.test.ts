@@ -110,7 +110,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
     const { better, answer } = comparisons[0]!;
     // The sound pipeline waits for about 1 s, which is within the noise of timing.
     const isSound = name === 'sound-order-pipeline.yaml';
-    expect([better, answer!.label]).toEqual(isSound ? [null, 'Different'] : ['b', 'B is better']);
+    expect([better, answer!.label]).toEqual(isSound ? [null, 'Neither is better'] : ['b', 'B is better']);
     expect(JSON.stringify(answer)).not.toContain('less work');
   });
 

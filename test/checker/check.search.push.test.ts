@@ -207,7 +207,7 @@ workloads:
 `);
 
   test('one consumer of a stream is refused while another reads everything', () => {
-    const { problems } = noLocalReplica().run.result.answer;
+    const { problems, statements } = noLocalReplica().run.result.answer;
     expect(listViolationKinds(noLocalReplica(), { ...green, problems })).toEqual([
       'green headline: consumer starved',
     ]);
@@ -215,6 +215,7 @@ workloads:
       listViolationKinds(noLocalReplica(), {
         sentence: 'Consumer "far" gets nothing from "events".',
         problems,
+        statements,
       }),
     ).toEqual([]);
   });
@@ -245,23 +246,24 @@ chaos: [{ at: 10.5s, kill: mq1 }, { at: 20s, start: mq1 }]
 
   test('a loss and a consumer that never recovers both belong in the headline', () => {
     const { answer } = homeNodeDown().run.result;
-    const [loss, starved] = answer.effects!;
+    const loss = answer.problems!.filter(({ kind }) => kind === 'lost');
     const check = (fields: Partial<Answer>) => kinds(checkImpact({ ...answer, ...fields }, homeNodeDown()));
     expect(check({})).toEqual([]);
     expect(
       check({
-        sentence: loss!.sentence,
+        statements: answer.statements!.slice(0, 1),
       }),
     ).toEqual(['below the headline: consumer starved']);
-    expect(check({ effects: [loss!] })).toContain('omitted: consumer starved');
-    expect(check({ effects: [starved!, loss!] })).toContain('not the headline: jobs gone');
+    expect(check({ problems: loss })).toContain('omitted: consumer starved');
+    expect(check({ problems: answer.problems!.filter(({ kind }) => kind !== 'lost') })).toContain(
+      'not the headline: jobs gone',
+    );
   });
 
-  test('an effect cannot count more messages than its jobs have', () => {
+  test('a headline cannot count more messages than its jobs have', () => {
     const { answer } = homeNodeDown().run.result;
-    const loss = answer.effects![0]!;
-    const effects = [{ ...loss, count: loss.count! + 1 }];
-    expect(kinds(checkJobEffects({ ...answer, effects }, homeNodeDown()))).toEqual(['wrong count: gone']);
+    const lead = { ...answer.lead!, count: answer.lead!.count! + 1 };
+    expect(kinds(checkJobEffects({ ...answer, lead }, homeNodeDown()))).toEqual(['wrong count: gone']);
   });
 });
 

@@ -104,7 +104,6 @@ test.each([
     const fault = { line, time: 0, text: '' };
     return {
       chain: { ...answer.chain!, links: [{ ...answer.chain!.links[0]!, key: true, fault }] },
-      columns: answer.columns!.map((each) => ({ ...each, cause: { ...each.cause!, faults: [fault] } })),
     };
   });
   expect(violations).toHaveLength(failures);

@@ -46,7 +46,7 @@ chaos: [{ at: 3s, kill: mq1 }]
 describe.each(Object.entries(LOSSES))('the page of %s', (_, text) => {
   const report = simulateReport(text);
   const { answer, messages } = report.result;
-  const lost = answer.effects![0]!.count!;
+  const lost = answer.lead!.count!;
   const shown = formatNumber(lost);
   const read = async (pattern: RegExp): Promise<string | undefined> =>
     pattern.exec(await renderReport(report, 'static'))?.[1];

@@ -6,6 +6,7 @@ import { listNodeConditions } from '../../reports/replay/node-conditions.ts';
 import { renderClusterSection } from '../../reports/sections/cluster.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
 import { checkWitnessed } from '../../bench/laws/witnessed.ts';
+import { findMainCause } from '../../sim/core/analysis/verdict/problems/main-cause.ts';
 
 function simulateWitnessed(text: string) {
   const trial = new AnswerTrial(`name: shop\nrabbitmq: "3.13"\nnodes: [a, b, c]\nsettle: 10s\n${text}`);
@@ -173,8 +174,8 @@ chaos: [{ at: 5s, kill: c, for: 10s }, { at: 8s, amqp: { queue.unbind: { queue: 
 test('an outage is not put down to what happened at its very end', () => {
   const { result } = new AnswerTrial(`name: shop\nrabbitmq: "4.3"\nnodes: [a, b, c]\n${QUORUM}
 chaos: [{ at: 2s, kill: [a, b, c] }, { at: 10s, start: c }]`).report;
-  const { cause } = result.answer.columns!.find(({ column }) => column === 'outage')!;
-  expect(cause?.time ?? 0).toBeLessThan(result.duration / 2);
+  const times = findMainCause(result.answer, 'outage')?.faults.map(({ time }) => time) ?? [];
+  expect(Math.max(0, ...times)).toBeLessThan(10);
 });
 
 test('a replica of a stream catches up after a restart', () => {

@@ -50,8 +50,8 @@ const imports: readonly Fixture[] = [
   importing('sim/core/analysis', BROKER, 'nothing else'),
   importing(`${ANALYSIS}/facts/jobs`, `${ANALYSIS}/result`),
   importing(`${ANALYSIS}/why/chain`, `${ANALYSIS}/facts/cluster`),
-  importing(`${ANALYSIS}/verdict/impacts`, `${ANALYSIS}/why/chain`),
-  importing(`${ANALYSIS}/answer/single-run`, `${ANALYSIS}/verdict/impacts`),
+  importing(`${ANALYSIS}/verdict/problems`, `${ANALYSIS}/why/chain`),
+  importing(`${ANALYSIS}/answer/single-run`, `${ANALYSIS}/verdict/problems`),
   importing(`${ANALYSIS}/words`, `${ANALYSIS}/facts/cluster`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/facts/cluster`, `${ANALYSIS}/why/message-fates`, 'nothing else'),
   importing(`${ANALYSIS}/facts/jobs`, `${ANALYSIS}/why/clauses`, 'higher layer of the analysis'),
@@ -67,7 +67,7 @@ const imports: readonly Fixture[] = [
   importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/phrases`, 'word it later'),
   importing(`${ANALYSIS}/why/message-fates`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),
-  ...['facts/cluster', 'why/chain', 'verdict/impacts', 'answer/caveats'].map((folder) =>
+  ...['facts/cluster', 'why/chain', 'verdict/problems', 'answer/caveats'].map((folder) =>
     importing('sim/core/fixes', `${ANALYSIS}/${folder}`, 'internal to its stage'),
   ),
   allowed('sim/core/fixes/uses-stage.ts', "export { answerRun } from '../analysis/answer/index.ts';"),

@@ -1,6 +1,5 @@
 /** Part of Live: a broker state that "Why" gives as a cause is in the running model at the stated time. */
 import type { RunResult, Stall } from '../../../sim/core/analysis/result/result.ts';
-import { findExplainedEffect } from '../../../sim/core/analysis/result/stated-effect.ts';
 import { findWorkloadName } from '../../../sim/core/analysis/words/names.ts';
 import { createCluster } from '../../../sim/core/engine/run/create-cluster.ts';
 import { OpenExperiment } from '../../../sim/core/engine/run/experiment.ts';
@@ -82,7 +81,7 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
       Object.entries(clients).some(
         ([name, ending]) => ending === 'not_recovered' && names.includes(findWorkloadName(name)),
       ));
-  const effect = findExplainedEffect(answer);
+  const effect = answer.lead;
   const stall = stalls[effect?.stall ?? -1];
   const links = chain?.links.filter(({ key }) => key) ?? [];
   const isAboutEnd = stall ? isEndState(stall) : effect?.column === 'stuck';
@@ -108,11 +107,15 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
           return { ...stated, ...dateEnd(cause) };
         if (problem.kind === 'late') return { ...stated, ...before(duration) };
         if (problem.kind !== 'wait') return [];
-        const { workloads = [] } = result.services?.nodes.find(({ name }) => name === problem.service) ?? {};
+        const { workloads = [], wait } =
+          result.services?.nodes.find(({ name }) => name === problem.service) ?? {};
         const waits = stalls.filter((each) =>
           each.clients.some((name) => workloads.includes(findWorkloadName(name))),
         );
-        const momentsUs = waits.flatMap(({ from, until }) => spread(from, until ?? duration));
+        // A wait can be too short for a stall.
+        const momentsUs = [...waits, ...(wait ? [wait] : [])].flatMap(({ from, until }) =>
+          spread(from, until ?? duration),
+        );
         return { ...stated, momentsUs, when: 'during the wait' };
       }),
     ),

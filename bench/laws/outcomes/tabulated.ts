@@ -69,7 +69,9 @@ function listHeadlineMetrics(
   const stalled = stalls.flatMap(({ kind, clients }) => (kind === 'not_published' ? clients : []));
   const ofOthers = rows.filter(({ publisher }) => !stalled.includes(publisher));
   const outsideStalls = omitStalledQueues(rows, stalls);
-  return (answer.effects ?? []).flatMap(({ state, reasons = [], count }): readonly RecountedMetric[] => {
+  return [answer.lead ?? []].flat().flatMap(({ groups: stated = [], count }): readonly RecountedMetric[] => {
+    const { state } = stated[0] ?? {};
+    const reasons = stated.map(({ reason }) => reason);
     const groups = work.groups.filter((group) => group.state === state && reasons.includes(group.reason));
     const outcomes = new Set(groups.flatMap((group) => classifyGroup(group, messages) ?? []));
     if (count === undefined || outcomes.size === 0) return [];
@@ -82,7 +84,7 @@ function listHeadlineMetrics(
     const counts = parts.map((part) => countMessages(part, [...outcomes].map(toRowOutcome)));
     const isDivided =
       work.groups.some((group) => outcomes.has(classifyGroup(group, messages)!) && !groups.includes(group)) ||
-      answer.effects!.filter((each) => each.reasons?.some((reason) => reasons.includes(reason))).length > 1;
+      groups.length > stated.length;
     if (counts.includes(count) || (isDivided && count < counts[0]!)) return [];
     return [[`${[...outcomes].join()} in the headline`, count, counts[0]!]];
   });

@@ -63,11 +63,10 @@ export function describeConclusion(result: RunResult): Blocks {
 }
 
 export function describeHeadline({ answer, headline }: Pick<RunResult, 'answer' | 'headline'>): VerdictBlock {
-  const effect = answer.statements?.[0]?.effect ?? 0;
-  const isLoss = effect === 0 && answer.tone === 'lost';
+  const kind = answer.lead?.kind ?? headline.kind;
   return describeVerdict(
     answer,
-    isLoss ? 'lost' : chooseTone(answer.effects?.[effect]?.kind ?? headline.kind),
+    kind === headline.kind && answer.tone === 'lost' ? 'lost' : chooseTone(kind),
   );
 }
 

@@ -12,7 +12,7 @@ import { watchPhases } from './run-phases.ts';
 import type { RunOptions, RunWithHistory } from './scenario-run.ts';
 import { JournalListeners } from './journal-listeners.ts';
 import { computeTraceHash } from './trace-hash.ts';
-import { explainRun, listSubscriberWaits } from '../analysis/why/index.ts';
+import { listSubscriberWaits, settleFacts } from '../analysis/why/index.ts';
 import { reachVerdict } from '../analysis/verdict/index.ts';
 import { answerRun } from '../analysis/answer/index.ts';
 
@@ -172,19 +172,19 @@ export class OpenRun {
   /** The same, with pauses between the parts of the analysis that are slow for a large cluster. */
   *closeInSteps(again = createRerun(this.scenario, this.seed, this.plan)): Generator<void, RunWithHistory> {
     const { listeners } = this;
-    const facts = gatherFacts(this.end(), listeners);
+    const recorded = gatherFacts(this.end(), listeners);
     yield;
-    const why = explainRun(facts, listeners);
+    const facts = settleFacts(recorded, listeners);
     yield;
-    const verdict = reachVerdict(facts, why, listeners);
-    const answer = yield* answerRun(facts, why, verdict, listeners, {
+    const verdict = reachVerdict(facts, listeners);
+    const answer = yield* answerRun(facts, verdict, listeners, {
       version: this.version,
       isChanged: this.options.isChanged === true,
       rerun: (listen, onProgress) => again(listen, onProgress).simulation.journal,
     });
     const { flows, events, history, resourceSeries } = facts;
     const { judgement, coverage } = verdict;
-    const { outcomes, outcomeSeries } = why.metrics;
+    const { outcomes, outcomeSeries } = facts.metrics;
     return {
       ...answer,
       flows,

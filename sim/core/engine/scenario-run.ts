@@ -5,7 +5,7 @@ import type { History } from '../analysis/facts/index.ts';
 import type { RehearsalOutcome } from '../scenario/rehearsal.ts';
 import type { Journal } from '../../model/kernel/journal.ts';
 import type { ResourceSeries } from '../../model/world/records/resource-metrics.ts';
-import type { Impact, Judgement } from '../analysis/verdict/index.ts';
+import type { Judgement, RecordedProblem } from '../analysis/verdict/index.ts';
 import type { ClientOutage, MessageMetrics, RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause, SubscriberWait } from '../analysis/why/index.ts';
 import type { FixedRunReport, RunReport, TimelineStep } from '../analysis/answer/index.ts';
@@ -68,7 +68,7 @@ export interface ScenarioRun {
   /** Causes with the queues and clients that each one concerns, for the search for remedies. */
   readonly causes: readonly DescribedCause[];
   /** What went wrong, worst first. The answer, the search for fixes and `find` all read this list. */
-  readonly impacts: readonly Impact[];
+  readonly problems: readonly RecordedProblem[];
   /** The steps of `chaos` that have happened and can be blamed, for the reruns that confirm the blame. */
   readonly faults?: readonly ChainLink[];
   /** The waits of consumers, stalls or not, so that a rerun can tell a shorter wait from none. */

@@ -1,9 +1,9 @@
 /** Finds out by reruns which steps a column of the scorecard is due to. */
 import { groupBy } from '../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../model/time.ts';
-import type { ExplainedColumn } from '../analysis/result/column-cause.ts';
 import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
 import type { RunResult } from '../analysis/result/result.ts';
+import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
 import type { ChaosRow } from '../scenario/model.ts';
 import type { Reruns } from './reruns.ts';
 import type { Rounds } from './rounds.ts';
@@ -26,7 +26,7 @@ export class ColumnSteps {
     private readonly reruns: Reruns,
     private readonly rows: readonly ChaosRow[],
     private readonly result: RunResult,
-    private readonly column: ExplainedColumn,
+    private readonly column: ScorecardColumn,
   ) {
     const alike = groupBy(rows, ({ action, forUs }) => JSON.stringify([action, forUs]));
     this.steps = [...alike.values()].map((each) => [...new Set(each.map(({ line }) => line))]);
@@ -63,7 +63,7 @@ export class ColumnSteps {
   private *needs(without: readonly number[]): Rounds<boolean> {
     const { reruns, size } = this;
     // "Why" has no line for a short wait.
-    if (this.column.column === 'outage' && size < LONG_DELAY_US / SECOND_US) return false;
+    if (this.column === 'outage' && size < LONG_DELAY_US / SECOND_US) return false;
     for (const seed of [this.result.seed, ...reruns.otherSeeds]) {
       const rest = yield* reruns.run({ without, seed });
       if (rest === null || this.measure(rest) > size * REST_SHARE_MAX) return false;
@@ -87,12 +87,12 @@ export class ColumnSteps {
     const { seed } = this.result;
     const before = yield* this.reruns.run({ without: absent, seed });
     const after = yield* this.reruns.run({ without: [...absent, ...step], seed });
-    const explained = this.column.cause?.messages ?? this.size;
+    const explained = Math.min(this.result.answer.chain?.share?.messages ?? Infinity, this.size);
     return before && after && this.measure(before) - this.measure(after) >= explained * KEPT_SHARE_MIN;
   }
 
   private measure({ scorecard }: RunResult): number {
-    const { column } = this.column;
+    const { column } = this;
     if (column === 'ends') return Number(scorecard.ends.includes(this.result.scorecard.ends[0]!));
     return column === 'outage' ? scorecard.outage.seconds : scorecard[column];
   }

@@ -6,17 +6,12 @@
  * is only cleared if it makes no difference beside fewer faults, or with other seeds, either. A fault is only added if
  * it makes the difference with other seeds too.
  */
-import type { ExplainedColumn } from '../analysis/result/column-cause.ts';
 import { SECOND_US } from '../../model/time.ts';
 import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
-import { findExplainedEffect } from '../analysis/result/stated-effect.ts';
-import {
-  assignBlame,
-  attributeColumn,
-  type BlameClaim,
-  listClaims,
-  type RerunFinding,
-} from '../analysis/why/index.ts';
+import type { RunResult } from '../analysis/result/result.ts';
+import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import { hasImpact } from '../analysis/verdict/index.ts';
+import { assignBlame, type BlameClaim, listClaims, type RerunFinding } from '../analysis/why/index.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { ColumnSteps } from './column-steps.ts';
 import type { ScenarioRun } from './engine-types.ts';
@@ -30,13 +25,13 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   const claims = listClaims(result, scenario.workloads);
   const lines = [...new Set(faults.map(({ fault }) => fault!.line))];
   // With a single step, a run that only has a short wait leaves nothing to choose between.
-  const hasChoice = result.answer.effects?.length !== 0 || lines.length > 1;
+  const hasChoice = result.answer.lead !== undefined || lines.length > 1;
   if ((claims.length === 0 && !hasChoice) || result.verdict === 'unknown' || lines.length === 0) return run;
   const reruns = new Reruns(scenario, run);
   const rows = lines.flatMap((line) =>
     scenario.chaos.filter((row) => row.line === line && !isStaging(row.action)),
   );
-  const examine = (column: ExplainedColumn): ColumnSteps => new ColumnSteps(reruns, rows, result, column);
+
   const { seed } = result;
   const removal = (line: number, others: readonly number[] = []): VariantPair => [
     { without: others, seed },
@@ -79,7 +74,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   }
   /** The first fault of a stall stays its cause if its own part is a stall too, however much later faults add. */
   function beginsStall(line: number, claim: BlameClaim): boolean {
-    const isOutage = claim.isOfHeadline && findExplainedEffect(result.answer)?.column === 'outage';
+    const isOutage = claim.isOfHeadline && result.answer.lead?.column === 'outage';
     if (!isOutage || line !== blamed.find((each) => claim.lines.includes(each))) return false;
     const rest = reruns.getResult({ without: [line], seed })!.scorecard.outage;
     return result.scorecard.outage.seconds - rest.seconds >= LONG_DELAY_US / SECOND_US;
@@ -137,45 +132,38 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   if (finding?.cause === 'step') needed.set(ofHeadline!, [...finding.lines]);
 
   // The headline's column needs further steps than its chain has if, say, a restart discards what a partition stranded.
-  const { chain, columns = [] } = result.answer;
+  const { chain, lead } = result.answer;
   const main = claims.find(({ isOfHeadline }) => isOfHeadline);
-  const mainColumn = columns.find(
-    ({ column }) => column === (chain?.column ?? findExplainedEffect(result.answer)?.column),
-  );
-  if (main !== undefined && mainColumn !== undefined) {
+  const column = chain?.column ?? lead?.column;
+  if (main !== undefined && column !== undefined && isMeasured(result, column)) {
+    const steps = new ColumnSteps(reruns, rows, result, column);
     const shown = chain!.links.flatMap(({ key, fault }) => (key && fault?.line) || []);
     const known = needed.get(main)!;
-    const corrected = yield* examine(mainColumn).correct(
+    const corrected = yield* steps.correct(
       finding?.cause === 'step' ? known : known.filter((line) => shown.includes(line)),
     );
     needed.set(main, [...corrected]);
     if (corrected.some((line) => !shown.includes(line))) finding = { cause: 'step', lines: corrected };
     else if (corrected.length > 0) finding = undefined;
-    else if ((yield* examine(mainColumn).findContributing()).length > 0)
-      finding = { cause: 'several_steps', lines };
+    else if ((yield* steps.findContributing()).length > 0) finding = { cause: 'several_steps', lines };
     else if (known.length > 0) finding = { cause: 'unknown', lines };
   }
 
-  const assigned = assignBlame(result, faults, needed, {
+  const confirmed = assignBlame(result, faults, needed, {
     confirmed: !reruns.isExhausted,
     needsFault,
     finding,
     findChainWithout: (line) => reruns.getResult({ without: [line], seed })?.answer.chain,
   });
-  const tested: ExplainedColumn[] = [];
-  for (const column of assigned.answer.columns ?? []) {
-    const steps = examine(column);
-    const corrected = yield* steps.correct(column.cause?.faults.map(({ line }) => line) ?? []);
-    // The chain has said what is known about its own column.
-    const isSettled = corrected.length > 0 || (main !== undefined && column.column === mainColumn?.column);
-    const due = isSettled ? corrected : yield* steps.findContributing();
-    tested.push(attributeColumn(column, due, faults, assigned.answer.chain));
-  }
-  const confirmed = { ...assigned, answer: { ...assigned.answer, columns: tested } };
+
   const { report } = run;
   return {
     ...run,
     result: confirmed,
     report: report && ((...given) => ({ ...report(...given), result: confirmed })),
   };
+}
+
+function isMeasured({ scorecard }: RunResult, column: ScorecardColumn): boolean {
+  return column === 'outage' ? scorecard.outage.seconds > 0 : hasImpact(scorecard, column);
 }

@@ -38,7 +38,7 @@ export { rateGroup } from '../analysis/result/ordering.ts';
 export { computeShareInterval, type Interval } from '../analysis/verdict/index.ts';
 
 // Impacts
-export { type Impact, listCauses } from '../analysis/verdict/index.ts';
+export { listCauses, type RecordedProblem } from '../analysis/verdict/index.ts';
 export { formatOutage, isNoticeable, pickLongerOutage } from '../analysis/words/key-metrics.ts';
 export { listLongestWaits, omitQueueWaits } from '../analysis/result/waits.ts';
 

@@ -2,17 +2,16 @@
  * Helpers for tests of the command line: a terminal that keeps its output, a folder for files, and an engine with
  * prepared answers.
  */
+import { answerProblems } from '../../../sim/core/analysis/answer/single-run/answer-problems.ts';
 import { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
+import { fail } from '../../../sim/model/kernel/invariant.ts';
 import { Journal } from '../../../sim/model/kernel/journal.ts';
 import { writeFileSync } from 'node:fs';
 import type { SeededRunOptions, Simulate, ScenarioRun } from '../../../sim/core/experiments/engine-types.ts';
 import type { RunWithHistory } from '../../../sim/core/engine/scenario-run.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
-import { buildRunAnswer } from '../../../sim/core/analysis/answer/single-run/answer-of-run.ts';
-import { countJobs } from '../../../sim/core/analysis/verdict/impacts/job-impacts.ts';
-import { createHeadline } from '../../../sim/core/analysis/answer/single-run/create-headline.ts';
-import { rankImpacts } from '../../../sim/core/analysis/verdict/impacts/rank-impacts.ts';
+import { countJobs } from '../../../sim/core/analysis/answer/single-run/message-sentences.ts';
 import { inventWork } from '../../core/analysis/facts/jobs/sample-work.ts';
 import type { MessageMetrics, RunResult } from '../../../sim/core/analysis/result/result.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
@@ -115,12 +114,11 @@ function fakeRun(
 ): RunWithHistory {
   const { verdict = 'passed', failures = [], messages = {}, run = {} } = planned;
   const zero = Object.fromEntries(messageMetrics.map((metric) => [metric, 0])) as unknown as MessageMetrics;
-  const sentence = 'A sentence about the outcome.';
+
   const isDecided = verdict !== 'unknown';
   const counts = { ...zero, ...messages };
   const work = inventWork(counts);
   const facts = {
-    undecided: isDecided ? undefined : { sentence },
     work,
     messages: counts,
     stalls: [],
@@ -131,20 +129,30 @@ function fakeRun(
     unroutable: [],
     causes: run.causes ?? [],
   };
-  const impacts = rankImpacts(facts).filter(({ isImplied }) => isImplied !== true);
-  const headline = createHeadline(impacts, counts);
-  const answer = buildRunAnswer({
-    ...facts,
-    headline,
-    impacts,
-    outage: sample.result.scorecard.outage,
-    availability: sample.result.availability,
-    chaos: scenario.chaos,
-    steps: [],
-    hasClients: true,
-    byQueue: new Map(),
-    notes: [],
-  });
+  const { problems, headline, answer } = answerProblems(
+    {
+      ...facts,
+      services: { bin_seconds: 1, nodes: [], queues: [] },
+      damagedWork: new Map(),
+      interruptions: new Map(),
+      seriesCells: [],
+      clients: {},
+      scorecard: { unroutable: 0, ends: [] },
+      waits: [],
+      faults: [],
+      checked: [],
+      judged: [],
+      traceOutage: () => undefined,
+      explainUnroutable: () => fail('an invented run has no unroutable messages'),
+      outage: sample.result.scorecard.outage,
+      availability: sample.result.availability,
+      chaos: scenario.chaos,
+      steps: [],
+      hasClients: true,
+      byQueue: new Map(),
+    },
+    () => ({ notes: [] }),
+  );
   // A failed expectation belongs to the metric at its beginning.
   const checked = failures.map((failure) => ({
     ...failure,
@@ -175,7 +183,7 @@ function fakeRun(
       },
     },
     verdictSentence: 'A sentence about the verdict.',
-    impacts,
+    problems,
     causeSentences: [],
     outcomes: Object.assign([], { series: {}, waits: [] }),
     causes: [],

@@ -38,8 +38,10 @@ describe('find', () => {
     );
     expect(out).toMatch(/Tested<\/bold>\n {2}2 of \d+ single faults\./);
     expect(out).not.toMatch(/green|NOTHING FOUND/);
-    const { answer, complete } = JSON.parse((await perform(['find', sound, '--budget', '1', '--json'])).out);
-    expect([answer.gravity, complete]).toEqual(['unsure', false]);
+    const { headline, complete } = JSON.parse(
+      (await perform(['find', sound, '--budget', '1', '--json'])).out,
+    );
+    expect([headline.gravity, complete]).toEqual(['unsure', false]);
   });
 
   test('`find` ends with 1 if it finds a weakness, and suggests a remedy', async () => {

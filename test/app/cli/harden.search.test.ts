@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { JsonResult } from '../../../sim/core/analysis/result/json-result.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';
@@ -24,14 +24,14 @@ chaos: [{ at: 6s, kill: rabbit1, for: 1s }]
 );
 
 async function listRows(...flags: readonly string[]) {
-  const { answer } = JSON.parse((await perform(['run', file, '--json', ...flags])).out) as RunResult;
-  return answer.do_this!.step_table!.rows.map(({ role, changes }) => ({ role, changes }));
+  const { answer } = JSON.parse((await perform(['run', file, '--json', ...flags])).out) as JsonResult;
+  return answer.do_this!.steps.map(({ is_optional: isOptional, changes }) => ({ isOptional, changes }));
 }
 
 test('JSON has the optional steps unless --no-harden is given, after the same cure', async () => {
   const [cure, ...others] = await listRows();
-  expect(cure).toEqual({ role: 'cure', changes: ['workloads.shop.publish.persistent=true'] });
-  expect(new Set(others.map(({ role }) => role))).toEqual(new Set(['optional']));
+  expect(cure).toEqual({ isOptional: false, changes: ['workloads.shop.publish.persistent=true'] });
+  expect(new Set(others.map(({ isOptional }) => isOptional))).toEqual(new Set([true]));
   expect(await listRows('--no-harden')).toEqual([cure]);
 });
 

@@ -64,7 +64,12 @@ chaos:
       {
         answer: {
           ...answer,
-          effects: [{ ...answer.effects![0]!, sentence: `2 of ${work.total} were lost.` }],
+          problems: [
+            {
+              ...answer.problems![0]!,
+              headline: { kind: 'confirmed_lost', sentence: `2 of ${work.total} were lost.` },
+            },
+          ],
         },
       },
     ],

@@ -1,5 +1,5 @@
 import type { Answer } from '../../../sim/core/analysis/result/answer.ts';
-import type { ProblemCause, ProblemKind } from '../../../sim/core/analysis/result/problems.ts';
+import type { ProblemCause, ProblemKind, RunProblem } from '../../../sim/core/analysis/result/problems.ts';
 
 type PlacedCause = ProblemCause & { readonly outcome: ProblemKind; readonly service: string };
 
@@ -11,4 +11,15 @@ export function listCauses(
   return problems
     .filter(({ kind }) => only === undefined || kind === only)
     .flatMap(({ kind, service, causes }) => causes.map((cause) => ({ ...cause, outcome: kind, service })));
+}
+
+/** What a headline could say about the problems, in their order. */
+export function listHeadlines({
+  problems = [],
+}: Pick<Answer, 'problems'>): readonly NonNullable<RunProblem['headline']>[] {
+  return [
+    ...new Map(
+      problems.flatMap(({ headline }) => (headline ? [[headline.sentence, headline]] : [])),
+    ).values(),
+  ];
 }

@@ -4,6 +4,7 @@ import { describeOutcome } from '../../../sim/core/document/run-answer.ts';
 import { listLimits } from '../../../sim/core/document/run-notes.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 import { simulateResult } from '../../language/one-run.ts';
+import { listHeadlines } from '../analysis/problem-causes.ts';
 
 function print(
   queue: string,
@@ -61,7 +62,7 @@ workloads:
   - { name: worker, consume: { queue: jobs, via: [oak, elm], prefetch: 10, arguments: { x-stream-offset: first } } }
 rabbitmq: "4.2"
 chaos: [{ at: 30s, kill: oak, for: 20s }]`);
-  expect(result.answer.effects?.map(({ kind }) => kind)).toEqual(['duplicated', 'refused']);
+  expect(listHeadlines(result.answer).map(({ kind }) => kind)).toEqual(['duplicated', 'refused']);
 });
 
 test("the loss of a stream's follower is not said to meet no traffic", () => {

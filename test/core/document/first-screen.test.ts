@@ -84,7 +84,7 @@ function createRun(fields: Partial<Answer> = {}) {
     sentence: '120 of 1,000 confirmed messages were lost.',
     why: 'Autoheal restarted mq1.',
     caveats: ['The rate is a guess.'],
-    effects: [{ kind: 'confirmed_lost', level: 'gone', sentence: '120 messages were lost.' }],
+
     variations: vary(before),
     do_this: advice,
     ...fields,

@@ -45,7 +45,7 @@ test('the trials of a run with many messages are fast-forwarded', () => {
   expect(ofOwnFault.filter(({ fastForward }) => fastForward).length).toBeGreaterThan(5);
   // The whole fix is confirmed as written.
   expect(ofOwnFault.filter(({ fastForward }) => !fastForward)).toHaveLength(1);
-  expect(advice?.coverage).toMatch(/^The search ran with fast-forward/);
+  expect(advice?.gain).toMatch(/with fast-forward/);
 });
 
 test('duplicates that need busy handlers are searched at a lower rate with slower handlers', () => {
@@ -56,9 +56,9 @@ workloads:
   - { name: till, consume: { queue: orders, concurrency: 20, prefetch: 20, processing_time: 50ms } }
 chaos: [{ at: 5.2s, reset: till }]
 `;
-  const { coverage, step_table: table } = searched(text, { events: 300_000 }).advice!;
+  const { gain, step_table: table } = searched(text, { events: 300_000 }).advice!;
   const { as_written: before, rows } = table!;
-  expect(coverage).toMatch(/^The search ran at 25 messages\/s, with slower handlers/);
+  expect(gain).toMatch(/at 25 messages\/s, with slower handlers/);
   expect(before.scorecard.duplicates).toBeGreaterThanOrEqual(9);
   expect(rows.at(-1)!.run!.scorecard.duplicates).toBe(0);
 });
@@ -103,7 +103,7 @@ chaos: [{ at: 3s, kill: rabbit1 }, { at: 8s, start: rabbit1 }]
   const { trials, advice } = searched(text, { events: 300_000 });
   expect(trials.filter(({ workloads }) => workloads[0]!.count === 60)).toHaveLength(1);
   expect(advice?.gain).toMatch(/^At full size: nacked 60 → 0/);
-  expect(advice?.coverage).toMatch(/^The search ran on \d of 60 queues/);
+  expect(advice?.gain).toMatch(/on \d of 60 queues/);
 });
 
 test('a backlog in a green run is only searched if the run is small', () => {

@@ -1,11 +1,13 @@
 /** Puts the columns in which a cell failed under the names that `audit` reports. */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
+import type { Stall } from '../../analysis/result/result.ts';
 import { listLongestWaits, measureWait } from '../../analysis/result/waits.ts';
 import {
   findEnding,
-  type Impact,
   type Scorecard,
   type ScorecardColumn,
+  listCauses,
+  selectColumn,
 } from '../../analysis/verdict/index.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AuditCell } from '../../faults/selections/audit-cells.ts';
@@ -43,7 +45,7 @@ export interface CellDamage {
   readonly cause: string;
 }
 
-type NamedImpact = Omit<CellDamage, 'unavoidable' | 'workloads'> & Pick<Impact, 'clients'>;
+type NamedDamage = Omit<CellDamage, 'unavoidable' | 'workloads'> & { readonly clients: readonly string[] };
 
 export function describeCellRun(
   { workloads }: Scenario,
@@ -63,7 +65,9 @@ export function describeCellRun(
     (each) => !isExcused(each),
   );
   const named = [
-    ...run.impacts.flatMap((impact) => [...nameLosses(impact), ...nameStall(impact, isPublishing)]),
+    ...nameLosses(run, 'lost'),
+    ...nameLosses(run, 'stuck'),
+    ...run.result.standstills.flatMap((stall) => nameStall(stall, isPublishing)),
     ...nameMissingFailover(run, failures.find(({ lacksFailover }) => lacksFailover)?.cause),
   ];
   const damage = named
@@ -82,9 +86,8 @@ export function describeCellRun(
 }
 
 /** Messages in a queue that stays unavailable count as lost. */
-function nameLosses({ column, groups, causes }: Impact): readonly NamedImpact[] {
-  if (groups === undefined || (column !== 'lost' && column !== 'stuck')) return [];
-  return causes
+function nameLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readonly NamedDamage[] {
+  return listCauses(selectColumn(problems, column))
     .flatMap((cause) => cause.parts ?? cause)
     .filter(
       ({ outcome, effect }) => outcome === column && (column === 'lost' || effect !== 'unconfirmed_lost'),
@@ -99,8 +102,8 @@ function nameLosses({ column, groups, causes }: Impact): readonly NamedImpact[] 
     }));
 }
 
-function nameStall({ stall }: Impact, isPublishing: (client: string) => boolean): readonly NamedImpact[] {
-  if (stall?.until !== null) return [];
+function nameStall(stall: Stall, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
+  if (stall.until !== null) return [];
   const { hazard, queues, clients, cause } = stall;
   const found = { hazard, queues, clients, cause };
   const ending = findEnding(stall);
@@ -114,7 +117,7 @@ function nameStall({ stall }: Impact, isPublishing: (client: string) => boolean)
 }
 
 /** A wait that never ends is named by its stall. */
-function nameMissingFailover({ result }: ScenarioRun, cause = ''): readonly NamedImpact[] {
+function nameMissingFailover({ result }: ScenarioRun, cause = ''): readonly NamedDamage[] {
   if (result.scorecard.outage.end === 'never') return [];
   const longest = listLongestWaits(result)
     .toSorted((a, b) => measureWait(b) - measureWait(a))

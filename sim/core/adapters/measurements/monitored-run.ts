@@ -1,7 +1,7 @@
 /** Runs a scenario while Prometheus scrapes its nodes. */
-import type { Impact } from '../../analysis/verdict/index.ts';
 import { DropClock } from '../../analysis/facts/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import type { RecordedProblem } from '../../analysis/verdict/index.ts';
 import { collectInSteps, type Collection } from '../../engine/metrics/collect.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import type { SimulateOptions } from '../../engine/scenario-run.ts';
@@ -11,7 +11,7 @@ import { requireHeap } from '../../engine/heap-check.ts';
 
 export interface ClosedRun {
   readonly result: RunResult;
-  readonly impacts: readonly Impact[];
+  readonly problems: readonly RecordedProblem[];
   readonly drops: Pick<DropClock, 'findSpan'>;
 }
 
@@ -44,7 +44,7 @@ export class MonitoredRun {
 
   /** Ends the run and judges it. `drops` knows when queues dropped messages, and when messages were unroutable. */
   close(): ClosedRun {
-    const { result, impacts } = this.run.close();
-    return { result, impacts, drops: this.dropClock! };
+    const { result, problems } = this.run.close();
+    return { result, problems, drops: this.dropClock! };
   }
 }

@@ -27,11 +27,11 @@ export class PlayRunner {
   run(experiment: PlayExperiment): PlayedRun {
     const scenarios = loadAllCells(experiment);
     const scenario = findChosenCell(scenarios, experiment);
-    const { result, causes, impacts, events, report } = this.simulate(scenario, experiment, true);
+    const { result, causes, problems, events, report } = this.simulate(scenario, experiment, true);
     const cells = scenarios.map(({ matrix }) => matrix);
     return new PlayedRun(scenario, cells, {
       experiment,
-      run: { result, causes, impacts, events },
+      run: { result, causes, problems, events },
       report: report!(''),
       runVariant: (variant, seed = result.seed) => this.simulate(variant, { ...experiment, seed }, false),
     });

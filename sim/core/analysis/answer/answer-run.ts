@@ -1,7 +1,7 @@
 /** The last stage of the analysis: builds the result, the answer and the report data of a run. */
-import { describeUnboundKey } from '../verdict/setup-notes/of-file.ts';
-import { addColumnCauses } from '../verdict/expectations/strict.ts';
+import type { RecordedProblem } from '../verdict/problems/problem.ts';
 import { type Ledger, type LedgerMetrics, listShownGroups } from '../why/ledger.ts';
+import type { SettledFacts } from '../why/settle-facts.ts';
 import { haveLives, traceLives } from './report-data/steps/lives.ts';
 import { buildMessageFlow, type FlowSources } from './report-data/steps/message-flow.ts';
 import type { HandlerLogLine, RunResult } from '../result/result.ts';
@@ -21,18 +21,9 @@ import { LONG_WAIT_US } from '../facts/messages/accounts.ts';
 import { listClientNames } from '../facts/messages/availability.ts';
 import { invariant } from '../../../model/kernel/invariant.ts';
 import type { Journal } from '../../../model/kernel/journal.ts';
-import { explainColumns } from '../verdict/impacts/column-causes.ts';
 import { NOTHING_SEEN, type RunFacts } from '../facts/gather-facts.ts';
-import type { RunCauses } from '../why/explain-run.ts';
 import type { RunVerdict } from '../verdict/reach-verdict.ts';
-import type { Impact } from '../verdict/impacts/impact.ts';
 import type { ChainLink } from '../result/chain.ts';
-import { addFactors } from './single-run/add-factors.ts';
-import { findUnstatedFailure } from './single-run/failed-check.ts';
-import { traceDelays } from './single-run/trace-delays.ts';
-import { listProblems } from './single-run/list-problems.ts';
-import { citeTimers } from '../why/chain/timers.ts';
-import { explainRedeliveries, traceDamage } from './single-run/trace-damage.ts';
 import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
 import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';
@@ -62,7 +53,7 @@ interface AnsweredRun {
   readonly verdictSentence: string;
   readonly causeSentences: readonly string[];
   readonly causes: readonly DescribedCause[];
-  readonly impacts: readonly Impact[];
+  readonly problems: readonly RecordedProblem[];
   readonly faults: readonly ChainLink[];
   readonly deliveryWaits: LedgerMetrics['deliveryWaits'];
   readonly story: readonly TimelineStep[];
@@ -72,20 +63,16 @@ interface AnsweredRun {
 /** Most message histories to show for each group with the same fate and cause. */
 const livesOfGroup = 200;
 
-/** The answer lists at most this many faults, because a link can flap thousands of times. */
-const FAULTS_MAX = 100;
-
 /** Pauses once, because both the result and the key events are slow for a large cluster. */
 export function* answerRun(
-  facts: RunFacts,
-  why: RunCauses,
+  facts: SettledFacts,
   verdict: RunVerdict,
   listeners: AnswerListeners,
   { version, isChanged, rerun }: RunAnswerOptions,
 ): Generator<void, AnsweredRun> {
-  const { metrics, causes } = why;
+  const { metrics, causes } = facts;
   const { ledger, reportBuilder, stepLog } = listeners;
-  const { result, impacts } = buildExplainedResult(facts, why, verdict, listeners, isChanged);
+  const { result, problems } = buildDrawnResult(facts, verdict, listeners, isChanged);
   yield;
   const groups = listShownGroups(metrics);
   const keyEvents = buildTimeline(
@@ -101,12 +88,18 @@ export function* answerRun(
     verdictSentence: result.answer.sentence,
     causeSentences: causes.map(({ sentence }) => sentence),
     causes: [...described.values()],
-    impacts: impacts.map(({ stall, ...impact }) => ({
-      ...impact,
-      ...(stall && { stall: stripInternals(stall) }),
-      causes: impact.causes.map((cause) => described.get(cause)!),
+    problems: problems.map(({ evidence, ...problem }) => ({
+      ...problem,
+      evidence: {
+        ...evidence,
+        stalls: evidence.stalls.map((stall) => ({
+          ...stripInternals(stall),
+          reasonKind: stall.reason?.kind,
+        })),
+        causes: evidence.causes.map((cause) => described.get(cause)!),
+      },
     })),
-    faults: why.explainer.listFaults(),
+    faults: facts.explainer.listFaults(),
     deliveryWaits: metrics.deliveryWaits,
     story: keyEvents,
     report:
@@ -135,19 +128,16 @@ export function* answerRun(
   };
 }
 
-/** The result, with its timeline, its final state, and a cause for each column of its scorecard. */
-function buildExplainedResult(
-  facts: RunFacts,
-  why: RunCauses,
+/** The result, with the lanes and the final state that the first screen draws beside its answer. */
+function buildDrawnResult(
+  facts: SettledFacts,
   verdict: RunVerdict,
   { timeline, handlerLog, ledger }: AnswerListeners,
   isChanged: boolean,
 ): ReturnType<typeof buildRunResult> {
-  const { scenario } = facts;
-  const { metrics, causes, explainer } = why;
-  const { result, impacts } = buildRunResult({
+  const { scenario, metrics } = facts;
+  const { result, problems } = buildRunResult({
     ...facts,
-    ...why,
     ...verdict,
     scenario: facts.performed,
     observation: facts.atEnd ?? facts.observations.at(-1) ?? NOTHING_SEEN,
@@ -157,46 +147,11 @@ function buildExplainedResult(
     handlerLog,
     isChanged,
   });
-
-  const damageFacts = { ...metrics, causes, explainer };
-  const withColumns = explainColumns(
-    result,
-    impacts,
-    { ...damageFacts, describeUnboundKey: () => describeUnboundKey(scenario) },
-    findUnstatedFailure(verdict.judgement.checked, impacts, causes),
-  );
-  const explained = explainRedeliveries(withColumns, damageFacts);
   const atEnd = listFinalConditions(result, facts);
-  const { checked } = verdict.judgement;
-  const damages = traceDamage(explained, impacts, damageFacts, checked);
-  const delays = traceDelays(explained, impacts, damageFacts, checked);
-  const waits = explainer.divideWaits(metrics);
-  const { explains = 0 } = explained.answer;
-  const faults = explainer.listFaults().map(({ fault, text }) => ({ ...fault!, text }));
-  const problems = listProblems(explained, {
-    faults,
-    lead: explains === null ? undefined : impacts[explains],
-    damages: damages,
-    delays: delays,
-    waits,
-    checked,
-    declarers: scenario.workloads.flatMap(({ kind, name }) => (kind === 'declare' ? name : [])),
-  });
-  const answer = { ...explained.answer, problems };
-  const drawn = {
-    ...explained,
-    answer: {
-      ...citeTimers(addFactors(answer, impacts, scenario, damageFacts, damages), waits),
-      ...(waits.length > 0 && { waits }),
-      ...(atEnd.length > 0 && { at_end: atEnd }),
-      faults: faults.slice(0, FAULTS_MAX),
-    },
-    lanes: buildRunLanes(facts, metrics, { ...result, answer }, ledger.traffic),
-  };
-
+  const answer = { ...result.answer, ...(atEnd.length > 0 && { at_end: atEnd }) };
   return {
-    result: scenario.expect?.strictness ? addColumnCauses(drawn, verdict.judgement.checked) : drawn,
-    impacts,
+    result: { ...result, answer, lanes: buildRunLanes(facts, metrics, result, ledger.traffic) },
+    problems,
   };
 }
 

@@ -72,7 +72,6 @@ export {
 export { RunReportBuilder } from './report-data/run-report-builder.ts';
 export { logBeginnings, logSteps } from './report-data/steps/lives.ts';
 export { StepLog } from './report-data/steps/step-log.ts';
-export { listImpactColumns } from './single-run/failed-check.ts';
 export {
   hasSequence,
   LISTED_RANGES_MAX,
@@ -86,3 +85,6 @@ export {
   groupByCause,
   spanCells,
 } from './report-data/key-events/fate-events.ts';
+export { countJobs } from './single-run/message-sentences.ts';
+export { describeJobs } from './single-run/message-sentences.ts';
+export { joinSentence } from './single-run/problem-sentences.ts';

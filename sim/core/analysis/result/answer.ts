@@ -4,20 +4,19 @@
  */
 import type { Chain } from './chain.ts';
 import type { Claim } from './claim.ts';
-import type { ExplainedColumn } from './column-cause.ts';
 import type { RecoveryPlan } from './recovery.ts';
-import type { StatedEffect } from './stated-effect.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
 import type { DividedWait } from './wait-parts.ts';
-import type { Rating } from './headline-kind.ts';
+import type { Rating, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { StepTable } from './advice-steps.ts';
 import type { OtherRuns, WorseRun } from './other-runs.ts';
 import type { HitServices } from './hit-services.ts';
-import type { DamageFault } from './damage-cause.ts';
+import type { DamageFault } from './damage-shares.ts';
 import type { RunProblem } from './problems.ts';
+import type { JobGroup } from './work.ts';
 
 /** What happened, why, and what to do. */
 export interface Answer {
@@ -32,13 +31,8 @@ export interface Answer {
   readonly gravity: Rating;
   /** For one run: `sentence` in parts. The first is the headline. */
   readonly statements?: readonly AnswerStatement[];
-  /** For one run: everything that went wrong, the worst first.  */
-  readonly effects?: readonly StatedEffect[];
-  /**
-   * The index of the effect that the headline and `why` are about, if that is not the first. Null if `why` is
-   * about a metric that is no effect, such as redeliveries.
-   */
-  readonly explains?: number | null;
+  /** For one run: the messages or the stall that `why` is about. Absent if it is about neither, as for redeliveries. */
+  readonly lead?: AnswerLead;
   /** Effects on the service that the sentences above do not state. Absent if there are none. */
   readonly service_effects?: readonly ServiceEffect[];
   /** For a system of several subscribers: who was hit over all seeds, or on each side of `compare`. */
@@ -55,8 +49,7 @@ export interface Answer {
   readonly problems?: readonly RunProblem[];
   /** With `problems`: the first 100 steps of `chaos` that did something other than a repair. */
   readonly faults?: readonly DamageFault[];
-  /** For one run: each column of its scorecard that is not zero, with its main cause. */
-  readonly columns?: readonly ExplainedColumn[];
+
   /** For one run: the longest wait of each service in its parts, the longest first. Absent if none waited for long. */
   readonly waits?: readonly DividedWait[];
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
@@ -122,8 +115,25 @@ export interface AnswerStatement {
   readonly beside_lanes?: string;
   /** For a cause in several sentences, any of which "Why" may state too. */
   readonly cause_sentences?: readonly string[];
-  /** The index in `effects` of the effect that the statement is about. */
-  readonly effect?: number;
+  /** The key of the problem that the statement is about. */
+  readonly problem?: string;
+}
+
+export interface AnswerLead {
+  /** The key of its problem. */
+  readonly problem: string;
+  readonly kind: HeadlineKind;
+  /** Absent for what the scorecard leaves out, such as a backlog that drains late. */
+  readonly column?: ScorecardColumn;
+  /** For a stall: its index in `standstills`. */
+  readonly stall?: number;
+  /** For messages: their entries in `work.groups`. */
+  readonly groups?: readonly JobGroup[];
+  /** The number of messages in the headline, and the number that it compares them with. */
+  readonly count?: number;
+  readonly of?: number;
+  /** Present if they have broken the limit of a workload. The same damage elsewhere is not meant. */
+  readonly fails_workload?: true;
 }
 
 export interface ServiceEffect {

@@ -1,5 +1,4 @@
 /** The causal chain behind the worst impact of a run, as `answer.chain` has it. Types only. */
-import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { JobReason } from './work.ts';
 
 export interface Chain {
@@ -16,8 +15,8 @@ export interface Chain {
   /** For a wait that is over: when it ended, in seconds. */
   readonly wait_ended?: number;
   readonly factors?: readonly ChainFactor[];
-  /** Present if the chain explains a column that failed an expectation, and that no effect states. */
-  readonly column?: ScorecardColumn;
+  /** Present if the chain explains an outage that failed an expectation, although it is too short for a headline. */
+  readonly column?: 'outage';
   /** Present if a repeated fault lost or duplicated messages in several bursts, of which the links explain one. */
   readonly bursts?: readonly { readonly from: number; readonly until: number; readonly count: number }[];
 }

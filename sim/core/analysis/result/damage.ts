@@ -49,17 +49,21 @@ export interface Damage {
 /** Timing changes the early acknowledgements of the same setup by about this share. */
 const NOISE = 0.1;
 
-type WorkDone = Pick<Damage, 'jobs' | 'acknowledgedEarly' | 'discarded' | 'backlog'>;
+type WorkDone = Pick<Damage, 'jobs' | 'gone' | 'unfinished' | 'acknowledgedEarly' | 'discarded' | 'backlog'>;
 
 /** The jobs that `a` keeps from the failure by not having them, acknowledging them early or discarding them. */
 export function countEvaded(a: WorkDone, b: WorkDone): number {
   // Timing changes both metrics a little: a turn more or less, a redelivery.
   const slack = Math.ceil(Math.max(a.jobs, b.jobs) / 100);
   const fewer = b.jobs - a.jobs;
+  // The same consumers also acknowledge early what only `a` delivers to them.
+  const undelivered = b.gone + b.unfinished;
+  const earlyShare = Math.min(1, b.acknowledgedEarly / Math.max(1, b.jobs - undelivered));
+  const expected = b.acknowledgedEarly + earlyShare * Math.max(0, undelivered - a.gone - a.unfinished);
   const earlier =
     b.acknowledgedEarly === 0
       ? a.acknowledgedEarly
-      : a.acknowledgedEarly - b.acknowledgedEarly * (1 + NOISE) - Math.max(0, -fewer) - (b.backlog ?? 0);
+      : a.acknowledgedEarly - expected * (1 + NOISE) - Math.max(0, -fewer) - (b.backlog ?? 0);
   return (
     (fewer > slack ? fewer : 0) + Math.max(0, earlier) + Math.max(0, (a.discarded ?? 0) - (b.discarded ?? 0))
   );

@@ -5,7 +5,7 @@
 import type { ApplicationMetric } from '../../scenario/results.ts';
 import type { AdviceDiff, AdviceLine, AnswerTable } from './answer.ts';
 import type { ChainSetting } from './chain.ts';
-import type { DamageFault } from './damage-cause.ts';
+import type { DamageFault } from './damage-shares.ts';
 import type { HitServices } from './hit-services.ts';
 import type { LengthMap } from './length-map.ts';
 import type { BadEnding, LongestOutage } from './measured-run.ts';

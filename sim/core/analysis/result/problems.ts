@@ -1,19 +1,21 @@
 /** The problems of a run, as `answer.problems` has them: each kind of damage at the service where it begins. */
 import type { ChainLink } from './chain.ts';
-import type { DamageCause, DamageFault } from './damage-cause.ts';
+import type { DamageFault } from './damage-shares.ts';
+import type { HeadlineKind } from './headline-kind.ts';
 import type { DividedWait, WaitPart } from './wait-parts.ts';
 
 /** Worst first. */
 export const problemKinds = [
+  'incomplete',
   'lost',
   'dropped',
   'cluster_down',
   'queue_down',
   'stuck',
   'circling',
+  'not_recovered',
   'partitioned',
   'node_down',
-  'not_recovered',
   'unconfirmed',
   'parked',
   'diverted',
@@ -25,9 +27,11 @@ export const problemKinds = [
   'blocked',
   'never sent',
   'confirm_timeouts',
-  'late',
   'unroutable',
   'duplicates',
+  'queued_twice',
+  'late',
+  'shortage',
   'interrupted',
   'redelivered',
 ] as const;
@@ -60,7 +64,8 @@ export interface ProblemMetrics extends ProblemSize {
   readonly follows?: string;
 }
 
-export interface RunProblem extends ProblemMetrics, Pick<DividedWait, 'recurrence'> {
+/** A problem as the facts of its run show it. */
+export interface MeasuredProblem extends ProblemMetrics, Pick<DividedWait, 'recurrence'> {
   /** For a wait: its parts, each with the step that held up the work. Absent unless it was long enough to divide. */
   readonly parts?: readonly (WaitPart & { readonly fault?: DamageFault })[];
   /** The services that inherit it. Absent if there are none. */
@@ -71,17 +76,32 @@ export interface RunProblem extends ProblemMetrics, Pick<DividedWait, 'recurrenc
   readonly subjects?: readonly string[];
   /** Present if an expectation fails on it. */
   readonly fails?: true;
+}
+
+/** A problem with its causes, as an answer has it. */
+export interface RunProblem extends MeasuredProblem {
+  /** The headline if it is about this problem. Absent if it is too small for one. */
+  readonly headline?: { readonly kind: HeadlineKind; readonly sentence: string };
   /** Present if the chain of "Why" explains it, or a part of it. */
   readonly in_chain?: true;
   /** The largest first. Empty if none was traced, as for most waits, whose `parts` explain them. */
   readonly causes: readonly ProblemCause[];
 }
 
-export interface ProblemCause
-  extends
-    Pick<ChainLink, 'kind' | 'text' | 'settings'>,
-    Pick<DamageCause, 'decided_by' | 'ended_at' | 'is_mixed' | 'without_confirms' | 'processed_max'>,
-    Partial<Pick<DamageCause, 'actor' | 'hazard' | 'rule' | 'queues'>> {
+/** `kind` and `text` are empty if no record shows a cause. */
+export interface ProblemCause extends Pick<ChainLink, 'kind' | 'text' | 'settings' | 'timers' | 'ended_at'> {
+  readonly actor?: string;
+  /** The earlier link without which `text` would not be understood, such as the error that closed a channel. */
+  readonly decided_by?: Pick<ChainLink, 'text' | 'settings'>;
+  /** Present if this is only the most frequent cause of these messages. */
+  readonly is_mixed?: true;
+  /** Present for lost messages whose publishers asked for no confirms. */
+  readonly without_confirms?: true;
+  /** For duplicates: how often one of them was processed at most. Absent if the records do not tell them apart. */
+  readonly processed_max?: number;
+  readonly hazard?: string;
+  readonly rule?: string;
+  readonly queues?: readonly string[];
   /** The messages that have this cause. Absent for a wait, and if the records do not tell them apart. */
   readonly count?: number;
   /** With several subscribers: equal for causes that differ only in their queue. */
@@ -119,11 +139,14 @@ export function isBadEnding(kind: ProblemKind): boolean {
   return ENDINGS.has(kind);
 }
 
-/**
- * False for redeliveries and interrupted handlers, because any duplicate or loss after them is a problem of its own.
- */
+/** False for redeliveries, interrupted handlers and warnings: any duplicate or loss after them is a problem of its own. */
 export function doesDamage(kind: ProblemKind): boolean {
-  return kind !== 'redelivered' && kind !== 'interrupted';
+  return kind !== 'redelivered' && kind !== 'interrupted' && !isWarning(kind);
+}
+
+/** True for a run that was cut short, and for what may do damage after its end. */
+export function isWarning(kind: ProblemKind): boolean {
+  return kind === 'incomplete' || kind === 'queued_twice' || kind === 'shortage';
 }
 
 export function isDuration(kind: ProblemKind): boolean {
@@ -132,7 +155,7 @@ export function isDuration(kind: ProblemKind): boolean {
 
 /** True if the size counts messages or publishes, and so grows with the traffic. */
 export function dependsOnTraffic(kind: ProblemKind): boolean {
-  return !isBadEnding(kind) && !isDuration(kind) && kind !== 'not_recovered';
+  return !isBadEnding(kind) && !isDuration(kind) && !isWarning(kind) && kind !== 'not_recovered';
 }
 
 /** Infinity for a wait that never ends. */
@@ -147,5 +170,10 @@ export function rankProblem({ kind, end }: Pick<ProblemMetrics, 'kind' | 'end'>)
 
 /** True for a problem that needs a cause and a cure of its own. */
 export function needsAttention({ substantial, follows, kind }: ProblemMetrics): boolean {
-  return substantial && follows === undefined && kind !== 'redelivered';
+  return substantial && follows === undefined && kind !== 'redelivered' && !isWarning(kind);
+}
+
+/** True if a consumer keeps working, but is so far behind that a headline could say so. */
+export function hasBacklog({ problems = [] }: { readonly problems?: readonly RunProblem[] }): boolean {
+  return problems.some(({ kind, headline }) => kind === 'late' && headline !== undefined);
 }

@@ -18,16 +18,15 @@ export { judgeSeeds, keepForSeeds, NOT_JUDGED, type SeedsExpectation } from './e
 export { Overlooked } from './expectations/overlooked.ts';
 export { keepStrictLimits, listForbiddenGaps } from './expectations/strict.ts';
 export { listStandingAlarms, Timeline } from './expectations/timeline.ts';
-export { formatImpact, type Impact, listCauses } from './impacts/impact.ts';
-export { countJobs, describeJobs } from './impacts/job-impacts.ts';
+export { listCauses, type RecordedProblem, selectAdverse, selectColumn } from './problems/problem.ts';
 export {
   adviseOnHazard,
   describeWayOut,
   findColumnHazards,
   findHazardsOfColumns,
   unavoidableHazards,
-} from './impacts/unavoidable-hazards.ts';
-export { findUnawarePublishers } from './impacts/unaware-publishers.ts';
+} from './problems/unavoidable-hazards.ts';
+export { findUnawarePublishers } from './problems/unaware-publishers.ts';
 export { reachVerdict } from './reach-verdict.ts';
 export { createClaim, findWorseClaim, findWorseKind, readMeasure } from './scorecard/claims.ts';
 export {
@@ -140,7 +139,7 @@ export {
   weighStake,
   toContender,
 } from './sweep/measures.ts';
-export { compareRuns, countLeads, type RankedRun, rankRun } from './sweep/ranked-run.ts';
+export { compareRuns, type RankedRun, rankRun } from './sweep/ranked-run.ts';
 export {
   describeFurtherLead,
   describeLead,
@@ -175,3 +174,5 @@ export type {
   WrittenFault,
 } from './sweep/sweep.ts';
 export { tabulateOtherRuns } from './scorecard/other-runs-table.ts';
+export { findGroupColumn } from './scorecard/scorecard.ts';
+export { findMainCause, formatMainCause } from './problems/main-cause.ts';

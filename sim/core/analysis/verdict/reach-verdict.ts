@@ -1,4 +1,5 @@
 /** The third stage of the analysis: decides whether a run passes, and what it proves. */
+import type { SettledFacts } from '../why/settle-facts.ts';
 import { collectEvidence } from './expectations/evidence.ts';
 import { measureCoverage } from './setup-notes/setup-coverage.ts';
 import { measureProof } from './setup-notes/proof.ts';
@@ -15,7 +16,6 @@ import type { ChaosTime } from '../../scenario/chaos/row-model.ts';
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';
 import { describeStep } from '../../scenario/chaos/step-text.ts';
 import { listExercisedRules, NOTHING_SEEN, type RunFacts } from '../facts/gather-facts.ts';
-import type { RunCauses } from '../why/explain-run.ts';
 import type { RunProof } from '../result/proof.ts';
 import type { SetupCoverage } from '../result/flows.ts';
 import { listFailovers } from './setup-notes/failovers.ts';
@@ -34,11 +34,10 @@ export interface RunVerdict {
 }
 
 export function reachVerdict(
-  facts: RunFacts,
-  { metrics }: RunCauses,
+  facts: SettledFacts,
   { timeline, noteMoments }: { readonly timeline: Timeline; readonly noteMoments: NoteMoments },
 ): RunVerdict {
-  const { scenario, performed, history, atEnd, flows } = facts;
+  const { metrics, scenario, performed, history, atEnd, flows } = facts;
   timeline.addMessages(metrics.groups);
   const notes = listRunNotes(performed, metrics, history, noteMoments, atEnd, facts);
   const proof = measureProof(performed, metrics, history, notes, atEnd && facts);

@@ -18,8 +18,7 @@ export function listNewConditions(
   { answer, services, standstills: stalls }: Pick<RunResult, 'answer' | 'services' | 'standstills'>,
   stated: readonly RunProblem[],
 ): readonly FinalCondition[] {
-  const { at_end: conditions = [], statements = [], effects = [] } = answer;
-  const lead = effects[statements[0]?.effect ?? -1];
+  const { at_end: conditions = [], lead } = answer;
   const stall = stalls[lead?.stall ?? -1];
   // The sentence of a stall with several clients need not name them all.
   const stalled = stall?.until === null && stall.clients.length === 1 ? stall.clients : [];
@@ -40,11 +39,7 @@ export function listNewConditions(
     if (kind === 'partitioned' && sumStated(kind) > 0) return false;
     const down = kind === 'queue' ? listSubjects('queue_down') : listSubjects('node_down', 'cluster_down');
     if ((kind === 'queue' || kind === 'node') && subjects.every((name) => down.includes(name))) return false;
-    if (count !== undefined)
-      return (
-        lead?.column !== kind ||
-        (lead.count !== count && effects.some((each) => each !== lead && each.column === kind))
-      );
+    if (count !== undefined) return lead?.column !== kind || (lead.count ?? 0) < count;
     if (stall?.until !== null || STATED_BY[stall.kind] !== kind) return true;
     return (
       kind !== 'partitioned' && !subjects.every((name) => [...stall.nodes, ...stall.queues].includes(name))

@@ -1,6 +1,6 @@
 /** Makes sure that "Why" names each fault behind a problem, and names it once. */
 import type { Chain } from '../result/chain.ts';
-import type { DamageFault } from '../result/damage-cause.ts';
+import type { DamageFault } from '../result/damage-shares.ts';
 import type { ProblemCause } from '../result/problems.ts';
 
 export class NamedFaults {

@@ -158,6 +158,21 @@ const SENTENCES: Readonly<Record<Exclude<ProblemKind, keyof typeof ENDINGS>, Pro
     changes: (p) => `${p.size} deliveries are redeliveries`,
     label: () => 'redeliveries',
   },
+  incomplete: {
+    happened: () => 'A limit ended the run',
+    changes: () => 'a limit ends the run',
+    label: () => 'incomplete run',
+  },
+  queued_twice: {
+    happened: (p) => `${countMessages(p)} ${p.counted('is', 'are')} queued more than once`,
+    changes: (p) => `${p.size} messages are queued more than once`,
+    label: () => 'messages queued more than once',
+  },
+  shortage: {
+    happened: () => 'A node ran short of memory or disk space',
+    changes: () => 'a node runs short of memory or disk space',
+    label: () => 'shortage of memory or disk space',
+  },
 };
 
 const PLANNED_DOWNTIME: ProblemSentences = {
@@ -220,7 +235,8 @@ function findSentences({ kind, planned }: ProblemName): ProblemSentences {
 function collectParts(alike: readonly ProblemName[], size: string, words: Vocabulary): ProblemParts {
   const { queue, is_output: isOutput } = alike[0]!;
   const names = alike.map((each) => each.queue ?? each.service);
-  const who = queue === undefined ? quoteFew(names, 'services') : formatNounWithNames('queue', names);
+  const ofServices = names.includes('') ? 'the cluster' : quoteFew(names, 'services');
+  const who = queue === undefined ? ofServices : formatNounWithNames('queue', names);
   const ofService = isOutput ? 'from' : 'for';
   return {
     who,

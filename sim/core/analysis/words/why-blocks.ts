@@ -2,7 +2,7 @@
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Answer } from '../result/answer.ts';
 import type { ChainShare } from '../result/chain.ts';
-import type { DamageFault } from '../result/damage-cause.ts';
+import type { DamageFault } from '../result/damage-shares.ts';
 import {
   measureProblem,
   needsAttention,

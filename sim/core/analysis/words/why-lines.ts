@@ -2,12 +2,10 @@
 
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Attribution, Chain, ChainLink, ChainSetting } from '../result/chain.ts';
-import type { Answer } from '../result/answer.ts';
-import type { ExplainedColumn } from '../result/column-cause.ts';
-import { findExplainedEffect } from '../result/stated-effect.ts';
+import type { ProblemCause } from '../result/problems.ts';
 import { isImplied } from './brief.ts';
 import { formatMoment, formatNumber, list } from './phrases.ts';
-import type { DamageCause, DamageFault } from '../result/damage-cause.ts';
+import type { DamageFault } from '../result/damage-shares.ts';
 
 export interface WhyLine {
   /** Such as `0:14`; empty for a remark on the chain. */
@@ -18,7 +16,7 @@ export interface WhyLine {
 const SETTINGS_MAX = 2;
 const MOMENTS_MAX = 3;
 
-const NO_LINKS = 'No record shows the cause.';
+export const NO_LINKS = 'No record shows the cause.';
 
 const isNote = ({ kind }: ChainLink): boolean => kind.startsWith('note_');
 const identifySetting = ({ path, key }: ChainSetting): string => path ?? key;
@@ -90,24 +88,8 @@ export function listShownSettings(link: ChainLink, links: readonly ChainLink[]):
   return [...own, ...chooseInherited(collectSettings(link, links))];
 }
 
-/** The cause of one column on its own, for a reader who sees no "Why". */
-export function formatColumnCause(
-  answer: Pick<Answer, 'columns' | 'chain' | 'effects' | 'explains'>,
-  name: ExplainedColumn['column'],
-): string {
-  const { columns = [], chain } = answer;
-  const cause = columns.find(({ column }) => column === name)?.cause ?? null;
-  if (cause === null)
-    return chain?.attribution && findExplainedEffect(answer)?.column === name ? formatWhy(chain) : NO_LINKS;
-  const lines =
-    cause.in_chain && chain
-      ? listWhyLines(chain)
-      : [...cause.faults, { text: appendSettings(cause, cause.settings) }];
-  return lines.map(({ text }) => text).join(' ');
-}
-
 /** Words a cause, preceded by the event that decided it if that reads differently. */
-export function formatCause(cause: Pick<DamageCause, 'text' | 'settings' | 'decided_by'>): string {
+export function formatCause(cause: Pick<ProblemCause, 'text' | 'settings' | 'decided_by'>): string {
   const sentences = [cause.decided_by ?? [], cause]
     .flat()
     .map((each) => (each.text === '' ? NO_LINKS : appendSettings(each, each.settings)));
@@ -115,7 +97,7 @@ export function formatCause(cause: Pick<DamageCause, 'text' | 'settings' | 'deci
 }
 
 /** Such as `(prefetch: 10, concurrency: 2, line 8)`. Only the scenario's own file gives a setting a line. */
-function appendSettings({ text }: Pick<ChainLink, 'text'>, settings: readonly ChainSetting[]): string {
+export function appendSettings({ text }: Pick<ChainLink, 'text'>, settings: readonly ChainSetting[]): string {
   // The sentence names the node of a client without a `via`, and the type of a queue without a `type`.
   const cited = settings.filter(({ key, file }) => (key !== 'via' && key !== 'type') || file !== null);
   const distinct = [...groupBy(cited, (each) => `${formatSetting(each)} ${each.line}`).values()].slice(
@@ -163,10 +145,6 @@ function describeAttribution({ links, complete, attribution }: Chain): readonly 
     case 'unknown':
       return lack;
   }
-}
-
-export function describeDependency(steps: Attribution['steps']): string {
-  return `This depends on ${nameSteps(steps)}.`;
 }
 
 function nameSteps(steps: Attribution['steps']): string {

@@ -69,12 +69,15 @@ export function writeAnswer(answer: Answer, notes: readonly string[] = []): Json
 export function writeProblems({
   problems = [],
   chain,
-}: Pick<Answer, 'problems' | 'chain'>): readonly JsonProblem[] {
-  const explained = problems.findIndex((problem) => problem.in_chain);
+  lead,
+}: Pick<Answer, 'problems' | 'chain' | 'lead'>): readonly JsonProblem[] {
+  const explained = problems.findIndex(({ key, in_chain: inChain }) =>
+    lead ? key === lead.problem : inChain,
+  );
   const links = chain?.links.flatMap(({ key, time, kind, text, settings }) =>
     key ? { time, kind, text, settings } : [],
   );
-  return problems.map(({ in_chain: _inChain, causes, ...problem }, nth) => ({
+  return problems.map(({ in_chain: _inChain, headline: _headline, causes, ...problem }, nth) => ({
     ...problem,
     causes: causes.map(writeCause),
     ...(nth === explained && links && { chain: links }),

@@ -6,7 +6,7 @@ import type {
   JsonWorkload,
   OutcomeCounts,
 } from '../../analysis/result/json-result.ts';
-import { sumCounts } from '../../analysis/result/damage-cause.ts';
+import { sumCounts } from '../../analysis/result/damage-shares.ts';
 import type { OutcomesOverTime, OutcomeTotals } from '../../analysis/result/outcome-breakdown.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';

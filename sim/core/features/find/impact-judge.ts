@@ -27,10 +27,12 @@ import { listLongestWaits, measureWait } from '../../analysis/result/waits.ts';
 import {
   findTier,
   findUnawarePublishers,
-  type Impact,
   judgeDamage,
   listCauses,
   type ScorecardColumn,
+  type RecordedProblem,
+  findGroupColumn,
+  selectColumn,
 } from '../../analysis/verdict/index.ts';
 import type { DescribedCause } from '../../analysis/why/index.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
@@ -158,10 +160,8 @@ export class ImpactJudge {
       outage: maxOutage ?? Infinity,
       duplicates: duplicates ? 0 : Infinity,
     });
-    // No limit allows a stall without end, whichever column measures it.
-    const all = run.impacts.filter(
-      ({ column, stall }) => stall?.until === null || (column && damaged.includes(column)),
-    );
+
+    const all = damaged.flatMap((column) => selectColumn(run.problems, column));
     const mustRecover = !overlap(placed) && placed.every(({ fault }) => fault.isPermanent !== true);
     const explained = [
       ...this.judgeMessages(all, result, mustRecover),
@@ -170,8 +170,8 @@ export class ImpactJudge {
       ...(damaged.includes('outage') ? describeOutages(result, maxOutage!) : []),
     ];
     const mustFinish = mustRecover && placed.every(({ fault }) => fault.gone.length === 0);
-    const others = all
-      .flatMap(({ groups = [] }) => groups)
+    const others = result.work.groups
+      .filter((group) => damaged.some((column) => column === findGroupColumn(group, result.messages)))
       .filter((group) =>
         group.state === 'waiting'
           ? mustFinish && this.isUnexplainedBacklog(group, result)
@@ -200,12 +200,12 @@ export class ImpactJudge {
 
   /** One weakness for each cause. A publisher with confirms knows which of its messages failed. */
   private judgeMessages(
-    all: readonly Impact[],
+    all: readonly RecordedProblem[],
     result: RunResult,
     mustRecover: boolean,
   ): readonly JudgedImpact[] {
     const judge = (column: ScorecardColumn, outcome: DescribedCause['outcome']) =>
-      this.separated(listCauses(all.filter((impact) => impact.groups && impact.column === column)))
+      this.separated(listCauses(selectColumn(all, column)))
         .filter((cause) => cause.outcome === outcome)
         .flatMap((cause) => {
           const kind = this.classifyCause(cause);
@@ -282,7 +282,7 @@ export class ImpactJudge {
 
   /** Stalls that last to the end of the run. If a fault removed nodes for good, their own clients may stay stalled. */
   private judgeStalls(
-    all: readonly Impact[],
+    all: readonly RecordedProblem[],
     result: RunResult,
     placed: readonly TimedFault[],
   ): readonly JudgedImpact[] {
@@ -290,8 +290,9 @@ export class ImpactJudge {
     const stuck = listCauses(all).filter(({ outcome }) => outcome === 'stuck');
     const reported = new Set(stuck.flatMap(({ queues }) => queues));
     const frozen = new Set(placed.flatMap(({ fault }) => (fault.isStalled ? fault.nodes : [])));
-    return all
-      .flatMap(({ stall }) => (stall?.until === null && !this.isUsual(stall) ? [stall] : []))
+    // No limit allows a stall without end, whichever column measures it.
+    return result.standstills
+      .filter((stall) => stall.until === null && !this.isUsual(stall))
       .filter(({ kind, hazard, nodes, queues }) => {
         switch (kind) {
           case 'queue_down':

@@ -1,5 +1,5 @@
 /** Weaknesses that only the jobs of a run show: a message can be delivered, and still never be processed. */
-import { countJobs, describeJobs, formatImpact } from '../../analysis/verdict/index.ts';
+import { countJobs, describeJobs, joinSentence } from '../../analysis/answer/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { classifyGroup, type JobOutcome } from '../../analysis/result/job-outcomes.ts';
 import { rateGroup } from '../../analysis/result/ordering.ts';
@@ -23,12 +23,12 @@ export function listJobImpacts(
   result: RunResult,
   classify: (queues: readonly string[]) => readonly string[],
 ): readonly JudgedImpact[] {
-  const { work, messages, by_workload: byWorkload, duration } = result;
+  const { work, messages, by_workload: byWorkload } = result;
   const facts = {
     work,
     messages,
     byWorkload: new Map(Object.entries(byWorkload)),
-    durationUs: duration * 1_000_000,
+
     countMessages: countMessagesOfQueue,
   };
   // Poison belongs in a dead-letter queue, and a queue without consumers has none by design.
@@ -41,7 +41,7 @@ export function listJobImpacts(
     return {
       kind,
       subjects: classify(queues),
-      sentence: formatImpact(describeJobs(own, facts)[0]!),
+      sentence: joinSentence(describeJobs(own, facts)[0]!),
       hazard: '',
       messages: countJobs(own),
       queues,

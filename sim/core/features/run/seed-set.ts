@@ -2,7 +2,6 @@
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import {
   compareRuns,
-  countLeads,
   DrawableRuns,
   type Judgement,
   judgeSeeds,
@@ -117,10 +116,6 @@ export class SeedSet {
 
   get worstSeed(): number | null {
     return this.worstRun?.seed ?? null;
-  }
-
-  get leads(): ReadonlyMap<HeadlineKind, number> {
-    return countLeads(this.runs);
   }
 
   get worstOutcome(): HeadlineKind | null {

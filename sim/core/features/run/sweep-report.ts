@@ -1,7 +1,6 @@
 /** Builds the answer and the report of a sweep from the metrics that its sets have kept. */
 import {
   compareRuns,
-  countLeads,
   computeQuantile,
   type ConfigurationTraits,
   computeQuantileInterval,
@@ -90,7 +89,6 @@ function answerSweep(
     outcomes,
     mapped,
     worst: set?.worstAnswer ?? null,
-    leads: { counts: countLeads(sets.flatMap(({ runs }) => runs)), ofWorst: set?.worstRun?.leadKind },
   });
   // The map says enough about the configurations that lost.
   const beaten = mapped && dependsOnLength(mapped.map) ? recommendations.flatMap(({ losers }) => losers) : [];

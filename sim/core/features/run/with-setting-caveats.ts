@@ -20,7 +20,7 @@ export async function addSettingCaveats(
   { loadRules }: Session,
 ): Promise<ScenarioRun> {
   // Where a run did damage, its own causes say more.
-  if (run.impacts.length > 0 || !loadRules || !mayLeaveRecommendedRange(scenario)) return run;
+  if (run.result.headline.level !== 'none' || !loadRules || !mayLeaveRecommendedRange(scenario)) return run;
   const findRisks = await loadRules();
   const { answer } = run.result;
   const caveats = findRisks(scenario)

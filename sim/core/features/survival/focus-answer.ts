@@ -1,12 +1,15 @@
-/** A run's answer opens with its worst impact, which the check may allow. That of a cell opens with what failed it. */
-import { listImpactColumns } from '../../analysis/answer/index.ts';
+/** A run's answer opens with its worst problem, which the check may allow. That of a cell opens with what failed it. */
 import type { Answer } from '../../analysis/result/answer.ts';
 import { getHeadlineLabel } from '../../analysis/result/headlines.ts';
-import type { RunProblem } from '../../analysis/result/problems.ts';
-import { findProblemColumn, type ScorecardColumn } from '../../analysis/verdict/index.ts';
+import { type RunProblem, isBadEnding } from '../../analysis/result/problems.ts';
+import {
+  findProblemColumn,
+  type ScorecardColumn,
+  findMainCause,
+  formatMainCause,
+} from '../../analysis/verdict/index.ts';
 import { stateAll } from '../../analysis/words/headline.ts';
 import { capitalise } from '../../analysis/words/phrases.ts';
-import { formatColumnCause } from '../../analysis/words/why-lines.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { takesClientsDown } from './failover.ts';
@@ -14,23 +17,20 @@ import { describeCellDamage } from './failures.ts';
 import type { CellFailure } from './judge-cell.ts';
 
 export function focusAnswer(
-  { result, impacts }: ScenarioRun,
+  { result }: ScenarioRun,
   added: AddedFault,
   failure: CellFailure | undefined,
 ): Answer {
   // The run itself leads with the damage that has broken the limit of a workload.
   if (!failure?.column || failure.service) return result.answer;
   const { column, isBeyondExpect, cause = '' } = failure;
-  // The answer's effects are the impacts that no other one implies.
-  const rank = impacts
-    .filter(({ isImplied }) => isImplied !== true)
-    .findIndex((impact) => listImpactColumns(impact).includes(column));
-  const answer = explainColumn(result.answer, column, rank);
-  if (rank === 0 && !isBeyondExpect) return answer;
-  // The run's own sentence about a wait also covers the clients that went down with their zone.
-  const effect = isBeyondExpect ? undefined : answer.effects?.[rank];
+  const problem = findColumnProblem(result.answer, column);
+  const answer = explainColumn(result.answer, column, problem);
   const { statements = [], why } = answer;
-  const stated = statements.filter((each) => effect !== undefined && each.effect === rank);
+  if (problem !== undefined && problem.key === statements[0]?.problem && !isBeyondExpect) return answer;
+  // The run's own sentence about a wait also covers the clients that went down with their zone.
+  const effect = isBeyondExpect ? undefined : problem?.headline;
+  const stated = statements.filter((each) => effect !== undefined && each.problem === problem?.key);
   const opening =
     stated.length > 0 ? stated : [{ text: effect?.sentence ?? `${describeCellDamage(added, failure)}.` }];
   const { chain: _chain, ...withoutChain } = answer;
@@ -46,22 +46,27 @@ export function focusAnswer(
   };
 }
 
-/** `rank` is the index of the column's impact, or -1. */
-function explainColumn(answer: Answer, column: ScorecardColumn, rank: number): Answer {
-  const { chain: _chain, columns = [], explains = 0, ...rest } = answer;
-  const cause = columns.find((each) => each.column === column)?.cause;
-  if (!cause || cause.in_chain || explains === rank) return answer;
+/** The first problem of the column that can be a headline. A bad ending stands for all that it holds up. */
+function findColumnProblem({ problems = [] }: Answer, column: ScorecardColumn): RunProblem | undefined {
+  const stated = problems.filter(({ headline }) => headline !== undefined);
+  const own = stated.find(({ kind }) => findProblemColumn(kind) === column);
+  const isLasting = column === 'stuck' || column === 'not_recovered' || column === 'outage';
+  return (
+    own ?? (isLasting ? stated.find(({ kind, end }) => end === 'never' || isBadEnding(kind)) : undefined)
+  );
+}
+
+function explainColumn(answer: Answer, column: ScorecardColumn, problem: RunProblem | undefined): Answer {
+  const { chain: _chain, lead, ...rest } = answer;
+  const cause = findMainCause(answer, column);
+  if (!cause || cause.in_chain || (problem !== undefined && lead?.problem === problem.key)) return answer;
   return {
     ...rest,
-    explains: rank < 0 ? null : rank,
-    why: formatColumnCause(answer, column),
+    ...(problem && { lead: { problem: problem.key, kind: problem.headline!.kind, column } }),
+    why: formatMainCause(answer, column),
     ...(answer.problems && { problems: markExplained(answer.problems, column, cause.kind) }),
-    hazard: cause.hazard,
-    rule: cause.rule,
-    columns: columns.map((each) => ({
-      ...each,
-      cause: each.cause && { ...each.cause, in_chain: each.column === column },
-    })),
+    hazard: cause.hazard ?? '',
+    rule: cause.rule ?? '',
   };
 }
 

@@ -1,12 +1,17 @@
 /** The runs of one added fault, over all seeds. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import { mergeScorecards, type Scorecard, type ScorecardColumn } from '../../analysis/verdict/index.ts';
+import {
+  mergeScorecards,
+  type Scorecard,
+  type ScorecardColumn,
+  findMainCause,
+  formatMainCause,
+} from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault, GridPlace } from '../../faults/selections/survives.ts';
 import { type CellState, cellStates } from './cell-state.ts';
 import type { CellFailure, JudgedCellRun } from './judge-cell.ts';
-import { formatColumnCause } from '../../analysis/words/why-lines.ts';
 import { takesClientsDown } from './failover.ts';
 import { compareFailures, findWorstFailure } from './failure-order.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
@@ -110,8 +115,8 @@ export class GridCell {
     const isLongest = scorecard.outage.seconds > (this.scorecard?.outage.seconds ?? -1);
     if (worst === undefined ? isLongest : failures.includes(worst)) this.shownRun = { seed, trace_hash };
     if (isLongest && !takesClientsDown(this.added)) {
-      const isTraced = answer.columns?.some(({ column, cause }) => column === 'outage' && cause !== null);
-      this.outageCause = isTraced ? formatColumnCause(answer, 'outage') : null;
+      const isTraced = findMainCause(answer, 'outage') !== undefined;
+      this.outageCause = isTraced ? formatMainCause(answer, 'outage') : null;
     }
     for (const name of withoutFailover) this.withoutFailover.add(name);
     for (const column of acceptedColumns) this.acceptedColumns.add(column);

@@ -8,6 +8,7 @@ import {
   judgeDamage,
   type Scorecard,
   type ScorecardColumn,
+  findMainCause,
 } from '../../analysis/verdict/index.ts';
 import { formatSeconds } from '../../analysis/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -172,7 +173,7 @@ function listBrokenLimits(
       const lacksFailover = findCellLimit(scenario, kind, column).demandsFailover === true;
       // The failure is dropped if it is about a consumer that the scenario has stopped, which cannot fail over.
       if (lacksFailover && check.brokenMetrics?.includes('unattended') === true) return [];
-      const cause = result.answer.columns?.find((each) => each.column === column)?.cause?.text ?? check.cause;
+      const cause = findMainCause(result.answer, column)?.text ?? check.cause;
       return {
         ...failure,
         column,
@@ -193,7 +194,7 @@ function checkFailover(
   { result }: ScenarioRun,
   { scorecard, outages }: Pick<JudgedCellRun, 'scorecard' | 'outages'>,
 ): readonly CellProblem[] {
-  const traced = result.answer.columns?.find(({ column }) => column === 'outage')?.cause?.text;
+  const traced = findMainCause(result.answer, 'outage')?.text;
   const cause = explainMissingFailover(scenario, added, failover, traced);
   const limit = findBrokenOutageLimit(scenario, added, scorecard);
   const observed = `an outage of ${formatSeconds(scorecard.outage.seconds)}`;

@@ -1,5 +1,5 @@
 /** The risks with which a failure opens, because they are what the user can change. */
-import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
+import { type ScorecardColumn, findMainCause } from '../../analysis/verdict/index.ts';
 import type { Block } from '../../document/document.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { SetupRisk } from '../../experiments/setup-risks.ts';
@@ -51,13 +51,8 @@ export function toLeadingRisk({ gaps, title, message, kind, location }: SetupRis
 }
 
 function canCause({ hazard, damages, queues }: SetupRisk, { run, columns }: FailedColumns): boolean {
-  const hazards = (run.result.answer.columns ?? []).flatMap(({ column, cause }) =>
-    cause && columns.includes(column) ? cause.hazard : [],
-  );
-  const affected = run.impacts.flatMap(({ groups = [], stall }) => [
-    ...groups.map(({ queue }) => queue),
-    ...(stall?.queues ?? []),
-  ]);
+  const hazards = columns.map((column) => findMainCause(run.result.answer, column)?.hazard);
+  const affected = run.problems.flatMap(({ evidence }) => evidence.queues);
   const isOfKind =
     (hazard !== null && hazards.includes(hazard)) || damages.some((each) => columns.includes(each));
   return isOfKind && (queues.length === 0 || queues.some((queue) => affected.includes(queue)));

@@ -20,8 +20,9 @@ import {
   toStrictRun,
 } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import type { Expectations } from '../../scenario/expect-model.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
-import type { Expectations, Scenario } from '../../scenario/model.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { formatReplayCommand, type Replayable } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { formatCellValues, type PlannedSet } from '../../experiments/plan.ts';
@@ -275,7 +276,7 @@ export class CaseTally {
     const shown = ofCell && survival?.shown;
     const guesses = listLeadingGuesses(
       planned.plan.scenario,
-      (shown ?? failed)?.run.impacts ?? [],
+      (shown ?? failed)?.run.problems ?? [],
       shown?.cell.outcome.failedColumns ?? this.listFailedColumns(),
     );
     return {

@@ -6,8 +6,8 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
+  formatMainCause,
 } from '../../analysis/verdict/index.ts';
-import { formatColumnCause } from '../../analysis/words/why-lines.ts';
 import type { CaseReport } from './report.ts';
 
 type WorstCause = NonNullable<CaseReport['column_causes']>[number];
@@ -19,7 +19,7 @@ export class ColumnCauses {
     for (const column of scorecardColumns) {
       const size = measureColumn(scorecard, column);
       if (hasImpact(scorecard, column) && size > (this.worst.get(column)?.size ?? 0))
-        this.worst.set(column, { size, cause: { column, seed, text: formatColumnCause(answer, column) } });
+        this.worst.set(column, { size, cause: { column, seed, text: formatMainCause(answer, column) } });
     }
   }
 

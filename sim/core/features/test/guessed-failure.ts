@@ -1,5 +1,5 @@
 /** The guesses of a scenario that can account for a failure. */
-import type { Impact, ScorecardColumn } from '../../analysis/verdict/index.ts';
+import { type ScorecardColumn, type RecordedProblem, selectColumn } from '../../analysis/verdict/index.ts';
 import { findClientQueue, listClientGuesses, listQueueGuesses } from '../../scenario/build/assumed.ts';
 import type { Scenario } from '../../scenario/model.ts';
 
@@ -13,22 +13,17 @@ const RECOVERY_COLUMNS: ReadonlySet<ScorecardColumn> = new Set([
 /** Empty if any damage in the failed `columns` concerns a part that is not a guess. */
 export function listLeadingGuesses(
   scenario: Scenario,
-  impacts: readonly Pick<Impact, 'column' | 'queues' | 'clients'>[],
+  problems: readonly RecordedProblem[],
   columns: readonly ScorecardColumn[],
 ): readonly string[] {
   const explain = (column: ScorecardColumn): readonly string[] =>
-    explainAll(
-      impacts.filter((impact) => impact.column === column),
-      ({ queues, clients }) => [
-        // An outage names only the clients that waited.
-        ...explainAll(queues.length > 0 ? queues : clients.map(findClientQueue), (name) =>
-          listQueueGuesses(scenario, name),
-        ),
-        ...explainAll(RECOVERY_COLUMNS.has(column) ? clients : [], (name) =>
-          listClientGuesses(scenario, name),
-        ),
-      ],
-    );
+    explainAll(selectColumn(problems, column), ({ evidence: { queues, clients } }) => [
+      // An outage names only the clients that waited.
+      ...explainAll(queues.length > 0 ? queues : clients.map(findClientQueue), (name) =>
+        listQueueGuesses(scenario, name),
+      ),
+      ...explainAll(RECOVERY_COLUMNS.has(column) ? clients : [], (name) => listClientGuesses(scenario, name)),
+    ]);
   return explainAll(columns, explain);
 }
 

@@ -88,7 +88,7 @@ export function listProblemCosts(
       const { kind, service, queue, before, after } = cost.change;
       const column = findTotal(kind);
       const isTraded =
-        (allowances.endsBetter && rankChange(cost) > rankProblem({ kind: 'node_down' })) ||
+        (allowances.endsBetter && rankChange(cost) > rankProblem({ kind: 'circling' })) ||
         gains.some((gain) => outweighs(gain, cost, services));
       const canTrade = column !== 'dropped' && column !== 'unroutable';
       const excuse = cost.allowance ?? (isTraded && canTrade && 'trade');

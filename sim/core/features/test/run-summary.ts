@@ -30,10 +30,9 @@ function storeHits(hits: RunHits | undefined): Pick<RunSummary, 'hit_services'> 
 
 /** A cell shows no headline, so in a system its "Why" has to say whose messages it is about. */
 export function nameWhySubject(run: ScenarioRun): ScenarioRun {
-  const { result, impacts } = run;
-  const { explains = 0, why } = result.answer;
-  if (!isSystem(result.services) || explains === null || why === '') return run;
-  const { groups = [] } = impacts.filter(({ isImplied }) => isImplied !== true)[explains] ?? {};
+  const { result } = run;
+  const { lead: { groups = [] } = {}, why } = result.answer;
+  if (!isSystem(result.services) || why === '') return run;
   const role = groups.some(({ state, consumers }) => state === 'refused' || consumers.length === 0)
     ? 'publisher'
     : 'consumer';

@@ -1,8 +1,9 @@
 /** The problems of a run and its services, as test reports and baselines store them. */
 import * as z from 'zod';
-import { isBadEnding, isDuration, problemKinds } from '../../analysis/result/problems.ts';
+import { isBadEnding, isDuration, problemKinds, isWarning } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import type { Scenario, Workload } from '../../scenario/model.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { Workload } from '../../scenario/workload-model.ts';
 import { describeRole } from '../../scenario/workload-roles.ts';
 import { roundSeconds } from './stored-scorecard.ts';
 
@@ -48,13 +49,13 @@ export function identifyProblem({
 }
 
 /**
- * Returns the `problems` field of a run, or no field if a limit ended it. Bad endings and redeliveries are left out,
- * because the scorecard and the metrics have them.
+ * Returns the `problems` field of a run, or no field if a limit ended it. Bad endings, warnings and redeliveries are
+ * left out, because the scorecard and the metrics have them.
  */
 export function buildProblemsField({ answer, verdict }: RunResult): { problems?: readonly StoredProblem[] } {
   if (answer.problems === undefined || verdict === 'unknown') return {};
   const problems = answer.problems
-    .filter(({ kind }) => kind !== 'redelivered' && !isBadEnding(kind))
+    .filter(({ kind }) => kind !== 'redelivered' && !isBadEnding(kind) && !isWarning(kind))
     .map(({ kind, service, queue, size, end, substantial, follows }): StoredProblem => ({
       kind,
       ...(service !== '' && { service }),

@@ -3,7 +3,6 @@ import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { practices } from '../../../model/catalog/rules/practices.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { FixCase } from '../search/fix-case.ts';
@@ -169,7 +168,7 @@ function* describeFix(
 /** The damage that the fix is for: the headline's if a step addresses it, or else the first step's. */
 function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): DamageLimit | undefined {
   const measures = steps.flatMap(({ need }) => need?.measure ?? []);
-  const explained = findExplainedEffect(answer)?.column;
+  const explained = answer.lead?.column;
   const main =
     measures.find((measure) => explained && toScorecardColumn(measure) === explained) ?? measures[0];
   return limits.find(({ measure }) => measure === main);

@@ -12,6 +12,7 @@ import {
   findColumnHazards,
   nameAmount,
   readMeasure,
+  findMainCause,
 } from '../../analysis/verdict/index.ts';
 import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
 import { mayRepeat, onlyContains } from '../edits/edit.ts';
@@ -130,13 +131,13 @@ function exceeds(fixed: Scorecard, written: Scorecard, measure: ClaimedMeasure):
 function findWayOut(run: TriedRun, measure: ClaimedMeasure): string {
   if (measure === 'at_stake') return '';
   const ofHazards = findColumnHazards(run, measure).map((name) => describeWayOut(name, run.result.rabbitmq));
-  const kind = run.result.answer.columns?.find(({ column }) => column === measure)?.cause?.kind;
+  const kind = findMainCause(run.result.answer, measure)?.kind;
   return ofHazards.join(' ') || (remainingCauses[kind ?? ''] ?? '');
 }
 
 /** The recorded cause, if it takes one short sentence. */
 function quoteCause({ result }: TriedRun, measure: ClaimedMeasure): string {
-  const { text = '' } = result.answer.columns?.find(({ column }) => column === measure)?.cause ?? {};
+  const { text = '' } = (measure === 'at_stake' ? undefined : findMainCause(result.answer, measure)) ?? {};
   return text.length <= CAUSE_CHARACTERS_MAX ? text : '';
 }
 

@@ -11,7 +11,6 @@ import { findUpgradePath } from '../../../model/catalog/versions/upgrade-path.ts
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { findImpactLink } from '../../analysis/why/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
 import { list } from '../../analysis/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listPreventions } from '../candidates/own-preventions.ts';
@@ -33,17 +32,19 @@ export function describeUntested({ untested: all, trials }: FixSearcher, patch: 
   return trials.hasSkippedRuns ? 'The search ran out of its budget, so further changes may help.' : '';
 }
 
-/** Finds the hazard that "Why" explains. If a setting dropped the messages, only the impact has it. */
-export function findExplainedHazard({ result: { answer }, impacts }: TriedRun): string {
-  const { hazard, explains = 0 } = answer;
-  return hazard === '' && explains !== null ? (impacts[explains]?.hazard ?? '') : hazard;
+/** Finds the hazard that "Why" explains. If a setting dropped the messages, only the problem has it. */
+export function findExplainedHazard({ result: { answer }, problems }: TriedRun): string {
+  const lead = problems.find(({ key }) => key === answer.lead?.problem);
+  return answer.hazard || (lead?.evidence.hazard ?? '');
 }
 
-/** The reason and the scorecard column of the impact that "Why" explains. */
-function listExplainedOutcomes({ result: { answer }, impacts }: TriedRun): readonly string[] {
-  const { explains = 0 } = answer;
-  const impact = explains === null ? undefined : impacts[explains];
-  return [impact?.groups?.[0]?.reason, impact?.column].filter((outcome) => outcome !== undefined);
+/** The reason and the scorecard column of the problem that "Why" explains. */
+function listExplainedOutcomes({
+  result: {
+    answer: { lead },
+  },
+}: TriedRun): readonly string[] {
+  return [lead?.groups?.[0]?.reason, lead?.column].filter((outcome) => outcome !== undefined);
 }
 
 /** The instruction for the link with which "Why" reaches the impact, marked as untested. Empty if none applies. */
@@ -69,7 +70,7 @@ export function describeOpenFactor(before: RunResult, after = before): string {
     (kind === 'shutdown' &&
       after.answer.problems?.some((problem) => problem.kind === 'interrupted') === true);
   // A graceful shutdown is not advised against a wait. Handlers that finish on SIGTERM save work, but shorten no wait.
-  const isAboutWait = findExplainedEffect(before.answer)?.column === 'outage';
+  const isAboutWait = before.answer.lead?.column === 'outage';
   const factor = before.answer.chain?.factors?.find(
     ({ kind }) => kind in factorInstructions && isOpen(kind) && !(kind === 'shutdown' && isAboutWait),
   );

@@ -63,7 +63,8 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const others = offers.filter(({ place }) => place < 0);
   const edits = [...cited, ...others].filter(({ isFirstChoice }) => isFirstChoice).map(({ edit }) => edit);
   // More capacity is not offered against a leak or a purge, where it would only hide the problem.
-  const mayNeedRoom = !hasLeak(run.result) && !run.result.answer.effects?.[0]?.reasons?.includes('purged');
+  const mayNeedRoom =
+    !hasLeak(run.result) && !run.result.answer.lead?.groups?.some(({ reason }) => reason === 'purged');
   const isRemedy = ([edit]: Edits): boolean =>
     (mayNeedRoom || edit!.purpose !== 'room') && !isBypass(scenario, run, edit!);
   return {

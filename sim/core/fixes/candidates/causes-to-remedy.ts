@@ -1,7 +1,8 @@
-/** Lists the causes of a run for which fixes are searched, in the order of its impacts. */
+/** Lists the causes of a run for which fixes are searched, in the order of its problems. */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
+import { dependsOnTraffic } from '../../analysis/result/problems.ts';
+import type { RecordedProblem } from '../../analysis/verdict/index.ts';
 import type { DescribedCause } from '../../analysis/why/index.ts';
-import type { Impact } from '../../analysis/verdict/index.ts';
 import type { TriedRun } from '../trials/trials.ts';
 
 export interface CauseToRemedy {
@@ -14,21 +15,29 @@ export interface CauseToRemedy {
   readonly place: number | null;
 }
 
-/** The causes that had no impact come last. An expectation can still fail on them, as on redeliveries. */
-export function listCausesToRemedy({ impacts, causes }: TriedRun): readonly CauseToRemedy[] {
-  const ofImpacts = impacts.flatMap((impact): readonly (DescribedCause | Impact)[] =>
-    impact.causes.length === 0 && impact.hazard !== '' ? [impact] : impact.causes,
-  );
-  return [...new Set([...ofImpacts, ...causes])].map((each) => {
-    const { hazard, sentence } = each;
-    return 'outcome' in each
-      ? { fate: each.outcome, hazard, sentence, messages: each.messages, place: causes.indexOf(each) }
-      : {
-          fate: each.groups?.[0]?.reason ?? each.kind,
-          hazard,
-          sentence,
-          messages: each.count ?? 0,
-          place: null,
-        };
+/** The causes of no problem come last. An expectation can still fail on them, as on a change of order. */
+export function listCausesToRemedy({ result, problems, causes }: TriedRun): readonly CauseToRemedy[] {
+  const ofProblems = problems
+    .filter(({ evidence }) => evidence.weight !== 'slight')
+    .flatMap((problem): readonly (DescribedCause | RecordedProblem)[] =>
+      problem.evidence.causes.length === 0 && problem.evidence.hazard !== ''
+        ? [problem]
+        : problem.evidence.causes,
+    );
+  return [...new Set([...ofProblems, ...causes])].map((each) => {
+    if ('outcome' in each) {
+      const { outcome: fate, hazard, sentence, messages } = each;
+      return { fate, hazard, sentence, messages, place: causes.indexOf(each) };
+    }
+    const { key, kind, size, evidence } = each;
+    const { sentence = '' } = result.answer.problems?.find((stated) => stated.key === key)?.headline ?? {};
+    const messages = dependsOnTraffic(kind) ? size : 0;
+    return {
+      fate: evidence.groups[0]?.reason ?? kind,
+      hazard: evidence.hazard,
+      sentence,
+      messages,
+      place: null,
+    };
   });
 }

@@ -1,18 +1,28 @@
 /** Reads the settings, link kinds and outcomes that a run's recorded causes point to, those of "Why" first. */
 import { beyondSettings, leaks } from '../../../model/catalog/rules/cause-traits.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
 import type { ChainLink } from '../../analysis/result/chain.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
-import { isSerious, measureScorecard } from '../../analysis/verdict/index.ts';
+import { type ProblemCause, dependsOnTraffic, doesDamage } from '../../analysis/result/problems.ts';
+import { scorecardColumns } from '../../analysis/result/scorecard-columns.ts';
+import { isSerious, measureScorecard, findMainCause } from '../../analysis/verdict/index.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { measureLatency } from '../measures/run-metrics.ts';
 
-/** The nearest to the worst impact first. */
-function listLinks({
-  answer: { chain, columns = [] },
-}: RunResult): readonly Pick<ChainLink, 'kind' | 'settings' | 'timers'>[] {
-  return [...(chain?.links ?? []).toReversed(), ...columns.flatMap(({ cause }) => cause ?? [])];
+/** The nearest to the worst problem first. */
+function listLinks({ answer }: RunResult): readonly Pick<ChainLink, 'kind' | 'settings' | 'timers'>[] {
+  return [...(answer.chain?.links ?? []).toReversed(), ...listProblemCauses(answer)];
+}
+
+/** The main cause of each column, and the further causes of damage to messages. */
+export function listProblemCauses(answer: Answer): readonly ProblemCause[] {
+  const further = (answer.problems ?? []).filter(({ kind }) => dependsOnTraffic(kind) && doesDamage(kind));
+  return [
+    ...scorecardColumns.flatMap((column) => findMainCause(answer, column) ?? []),
+    ...further.flatMap(({ causes }) => causes),
+  ];
 }
 
 export function listCitedPaths(result: RunResult): readonly string[] {

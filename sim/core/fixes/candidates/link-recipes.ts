@@ -39,9 +39,11 @@ export function liftDeliveryLimits(scenario: Scenario, { work }: RunResult): Edi
 }
 
 /** Replicates the upstream queue in which a federated exchange buffers. By default it has no replicas. */
-export function replicateUpstreamQueues(scenario: Scenario, { impacts }: TriedRun): Edits {
+export function replicateUpstreamQueues(scenario: Scenario, { problems }: TriedRun): Edits {
   const { nodes, topology, rabbitmq } = scenario;
-  const queue = impacts.flatMap(({ queues }) => queues).find((name) => name.includes(FEDERATION_PREFIX));
+  const queue = problems
+    .flatMap(({ evidence }) => evidence.queues)
+    .find((name) => name.includes(FEDERATION_PREFIX));
   if (queue === undefined) return [];
   return topology.parameters.flatMap(({ component, name, value }) => {
     const { uri, 'queue-type': type } = toMap(value);

@@ -9,7 +9,7 @@ import {
 } from '../../../model/catalog/rules/practices.ts';
 import { type Repair, repairs } from '../../../model/catalog/rules/repairs.ts';
 import { endsInSetting } from '../../../model/catalog/rules/setting-purposes.ts';
-import { listLinkKinds, listOutcomes } from './causes.ts';
+import { listLinkKinds, listOutcomes, listProblemCauses } from './causes.ts';
 import { findVersionHazard, hazards, listValidVersions } from '../../../model/catalog/rules/registry.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -25,8 +25,10 @@ const HAZARDS_MAX = 3;
 /** The hazards behind the headline, and then behind the other causes and stalls. */
 function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
   const { answer, standstills: stalls } = run.result;
-  const ofColumns = (answer.columns ?? []).flatMap(({ cause }) => cause ?? []);
-  const cited = [answer, ...listCausesToRemedy(run), ...stalls, ...ofColumns].map(({ hazard }) => hazard);
+
+  const cited = [answer, ...listCausesToRemedy(run), ...stalls, ...listProblemCauses(answer)].map(
+    ({ hazard = '' }) => hazard,
+  );
   return [...new Set(cited)].filter((id) => listPreventions(scenario, id).length > 0).slice(0, HAZARDS_MAX);
 }
 

@@ -1,4 +1,5 @@
 /** Reduces a large scenario to one queue of each class, so that a search needs few runs at full size. */
+import { selectAdverse } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { keepOneOfEachClass } from './groups.ts';
 import { isLargeRun } from '../measures/needs-fix.ts';
@@ -13,7 +14,7 @@ export function reduceLargeRun(scenario: Scenario, run: TriedRun): Scenario | nu
   const { headline, verdict } = run.result;
   if (!isLargeRun(run) || headline.gravity === 'good' || verdict === 'unknown') return null;
   if (Object.keys(scenario.matrix).length > 0) return null;
-  const damaged = run.impacts.flatMap(({ level, queues }) => (level === 'contained' ? [] : queues));
+  const damaged = selectAdverse(run.problems).flatMap(({ evidence }) => evidence.queues);
   return keepOneOfEachClass(
     scenario,
     new Set(damaged),

@@ -6,7 +6,7 @@ import {
 } from '../../../model/catalog/rules/practices.ts';
 import { endsInSetting, isDeadline } from '../../../model/catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { findExplainedEffect } from '../../analysis/result/stated-effect.ts';
+import { findProblemColumn, listCauses, selectColumn, findMainCause } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import type { Plan } from '../candidates/complete.ts';
@@ -38,7 +38,6 @@ import type { FixSearcher } from './searcher.ts';
 import { type DamageSigns, readSigns } from './signs.ts';
 import { toScorecardColumn } from './sizes.ts';
 import { admitMove } from './vetoes.ts';
-import { dependsOnTraffic } from '../../analysis/result/problems.ts';
 
 export interface FixOffer {
   readonly move: Edits;
@@ -138,9 +137,10 @@ export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLi
 }
 
 /** For a failed expectation of a workload, returns the damage that made it fail, so that offers address that. */
-function findBrokenMeasure(measure: GoalMeasure, { impacts }: TriedRun): GoalMeasure {
+function findBrokenMeasure(measure: GoalMeasure, { problems }: TriedRun): GoalMeasure {
   if (measure !== 'expectations') return measure;
-  const { column } = impacts.find(({ failsWorkload }) => failsWorkload) ?? {};
+  const broken = problems.find(({ evidence }) => evidence.failsWorkload);
+  const column = broken && findProblemColumn(broken.kind);
   return goalMeasures.find((each) => each === column) ?? measure;
 }
 
@@ -183,11 +183,11 @@ export function isAdvisable(edit: Edit): boolean {
   );
 }
 
-/** For failed expectations, keeps only the impacts that broke a workload's limit, if there are any. */
+/** For failed expectations, keeps only the problems that broke a workload's limit, if there are any. */
 function focusOnLimit(trial: Trial, { measure }: DamageLimit): Trial {
-  const impacts = trial.run.impacts.filter(({ failsWorkload }) => failsWorkload);
-  return measure === 'expectations' && impacts.length > 0
-    ? { ...trial, run: { ...trial.run, impacts } }
+  const problems = trial.run.problems.filter(({ evidence }) => evidence.failsWorkload);
+  return measure === 'expectations' && problems.length > 0
+    ? { ...trial, run: { ...trial.run, problems } }
     : trial;
 }
 
@@ -196,33 +196,22 @@ function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
   const column = toScorecardColumn(measure);
   if (column === undefined) return run;
   const { result } = run;
-  const { chain: _, ...unexplained } = result.answer;
-  const isExplained = findExplainedEffect(result.answer)?.column === column;
-  const impacts = run.impacts.filter((impact) => impact.column === column);
-  const main = result.answer.columns?.find((each) => each.column === column);
-  const further = (result.answer.problems ?? []).flatMap(({ kind, causes }) =>
-    kind === measure && dependsOnTraffic(kind) ? causes : [],
-  );
+  const { chain: _chain, lead: _lead, ...unexplained } = result.answer;
+  const problems = selectColumn(run.problems, column);
+  const main = findMainCause(result.answer, column);
+  const own = (result.answer.problems ?? []).filter(({ kind }) => findProblemColumn(kind) === column);
   const answer = {
-    ...(isExplained ? result.answer : { ...unexplained, hazard: '' }),
-    columns: main
-      ? [
-          main,
-          ...further.map(({ kind, settings, hazard = '' }) => ({
-            ...main,
-            cause: main.cause && { ...main.cause, kind, settings, hazard },
-          })),
-        ]
-      : [],
+    ...(result.answer.lead?.column === column ? result.answer : { ...unexplained, hazard: '' }),
+    // A wait that the chain explains has no cause of its own.
+    problems: own.map((problem) =>
+      main && problem.causes.length === 0 ? { ...problem, causes: [main] } : problem,
+    ),
   };
   return {
     ...run,
-    impacts,
-    causes: [
-      ...impacts.flatMap(({ causes }) => causes),
-      ...run.causes.filter(({ outcome }) => outcome === column),
-    ],
-    result: { ...result, answer, standstills: impacts.flatMap(({ stall }) => stall ?? []) },
+    problems,
+    causes: [...listCauses(problems), ...run.causes.filter(({ outcome }) => outcome === column)],
+    result: { ...result, answer, standstills: problems.flatMap(({ evidence }) => evidence.stalls) },
   };
 }
 

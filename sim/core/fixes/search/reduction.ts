@@ -6,6 +6,7 @@ import { SECOND_US } from '../../../model/time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
+import { selectAdverse } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
 import { listTotalRates, lowerRates, slowDown } from '../../experiments/lower-rates.ts';
@@ -96,7 +97,7 @@ function listForms(
   { createRunner, keepQueues }: ReductionTools,
 ): readonly Omit<ScenarioReduction, 'run'>[] {
   const { duration, messages, fast_forward: computed } = run.result;
-  const damaged = run.impacts.flatMap(({ level, queues }) => (level === 'contained' ? [] : queues));
+  const damaged = selectAdverse(run.problems).flatMap(({ evidence }) => evidence.queues);
   const base =
     (Object.keys(whole.matrix).length === 0 ? keepQueues?.(whole, new Set(damaged)) : null) ?? whole;
   const runner = createRunner(base);

@@ -2,6 +2,7 @@
 import type { DamageSign } from '../../../model/catalog/rules/practices.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
+import { findProblemColumn } from '../../analysis/verdict/index.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { isSilentFault } from '../../scenario/chaos/traits.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -23,14 +24,16 @@ export function readSigns(
   { scenario, run }: Pick<Trial, 'scenario' | 'run'>,
   damage: DamageGoal,
 ): DamageSigns {
-  const { result, impacts } = run;
+  const { result, problems } = run;
   const { measure } = damage;
   // `expectations` matches every sign, because a guarantee can fail on any of them.
   const is = (...measures: readonly GoalMeasure[]): boolean =>
     [...measures, 'expectations'].includes(measure);
-  const groups = impacts
-    .filter(({ column }) => measure === 'expectations' || column === toScorecardColumn(measure))
-    .flatMap((impact) => impact.groups ?? []);
+  const groups = problems
+    .filter(
+      ({ kind }) => measure === 'expectations' || findProblemColumn(kind) === toScorecardColumn(measure),
+    )
+    .flatMap(({ evidence }) => evidence.groups);
   const listPublishers = (test: (group: JobGroup) => boolean): readonly string[] =>
     groups.filter(test).flatMap(({ publishers }) => publishers);
   // A client's scripted downtime is not treated as a failover, because no setup shortens it.

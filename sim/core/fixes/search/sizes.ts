@@ -2,7 +2,7 @@
 import { measureProblem, type ProblemSize } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { ServiceNode } from '../../analysis/result/services.ts';
-import { type ScorecardColumn, impactOrder } from '../../analysis/verdict/index.ts';
+import { type ScorecardColumn, impactOrder, findMainCause } from '../../analysis/verdict/index.ts';
 import { countJobs, measureLatency } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { DamageSizes, GoalMeasure } from './compare.ts';
@@ -96,5 +96,6 @@ export function toScorecardColumn(measure: GoalMeasure): ScorecardColumn | undef
 
 /** The kind of the main cause of a damage; undefined if no record shows one. */
 export function findCauseKind({ answer }: RunResult, measure: GoalMeasure): string | undefined {
-  return answer.columns?.find(({ column }) => column === toScorecardColumn(measure))?.cause?.kind;
+  const column = toScorecardColumn(measure);
+  return column && findMainCause(answer, column)?.kind;
 }

@@ -1,22 +1,24 @@
 /** Finds the parts of a scenario that the damage of a run involves: queues, clients, nodes and resources. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { compilePattern } from '../../../model/world/rabbitmq/broker/amqp/pattern.ts';
-import type { Scenario, Workload } from '../../scenario/model.ts';
+import { selectAdverse } from '../../analysis/verdict/index.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import type { SettingContext } from '../../scenario/settings/setting.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
+import type { Workload } from '../../scenario/workload-model.ts';
 import { listNamedQueues, type NamedQueue } from '../edits/declarations.ts';
 import type { TriedRun } from './trials.ts';
 
 /** The names of the affected and like queues, and of their workloads, policies, exchanges, links and proxies. */
 export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<string> {
   const { workloads, topology, proxies, nodes } = scenario;
-  const impacts = run.impacts.filter(({ level }) => level !== 'contained');
+
   // Results put the cluster or virtual host before the name of a queue.
   const named = new Set([
-    ...impacts
-      .flatMap(({ queues, clients }) => [...queues, ...clients])
+    ...selectAdverse(run.problems)
+      .flatMap(({ evidence: { queues, clients } }) => [...queues, ...clients])
       .flatMap((name) => [name, name.replace(/^.*[/:]/, '')]),
     ...(run.result.answer.chain?.links ?? []).map(({ actor }) => actor),
   ]);

@@ -4,8 +4,8 @@
  */
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import type { RecordedProblem } from '../../analysis/verdict/index.ts';
 import type { DescribedCause } from '../../analysis/why/index.ts';
-import type { Impact } from '../../analysis/verdict/index.ts';
 import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
 import { RATE_PER_SECOND_MIN, lowerRates } from '../../experiments/lower-rates.ts';
 import type { Rounds } from '../../experiments/rounds.ts';
@@ -29,7 +29,7 @@ import type { ScenarioRun } from '../../experiments/engine-types.ts';
 export interface TriedRun {
   readonly result: RunResult;
   readonly causes: readonly DescribedCause[];
-  readonly impacts: readonly Impact[];
+  readonly problems: readonly RecordedProblem[];
   readonly events: number;
   readonly rehearsal?: RehearsalOutcome;
 }
@@ -40,7 +40,7 @@ export function toTriedRun(run: TriedRun | null): TriedRun | null {
     run && {
       result: run.result,
       causes: run.causes,
-      impacts: run.impacts,
+      problems: run.problems,
       events: run.events,
       ...(run.rehearsal && { rehearsal: run.rehearsal }),
     }

@@ -2,7 +2,7 @@
 import type { ClosedRun } from '../../../core/public/measurements.ts';
 import {
   type HeadlineKind,
-  type Impact,
+  type RecordedProblem,
   type JobReason,
   listLongestWaits,
 } from '../../../core/public/results.ts';
@@ -27,18 +27,25 @@ const SAME_FAILURE_S = 60;
 
 /** In order of their start. */
 export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readonly AlertableImpact[] {
-  const worstFirst = run.impacts.flatMap((impact) => {
-    const { sentence, queues, stall, groups } = impact;
-    const period = findPeriod(impact, run, scenario);
-    const kind = groups?.[0]?.reason === 'rejected' ? 'refused' : impact.kind;
-    return period === null ? [] : [{ kind, sentence: stall?.sentence ?? sentence, queues, ...period }];
+  const worstFirst = run.problems.flatMap((problem, nth) => {
+    const { groups, queues, stalls } = problem.evidence;
+    const ofStalls = stalls
+      .filter(({ from, until }) => (until ?? Infinity) - from >= ALERTABLE_STALL_S)
+      .map((stall) => ({
+        kind: stall.kind,
+        sentence: stall.sentence,
+        queues: stall.queues,
+        ...findStallPeriod(stall),
+      }));
+    const { headline } = run.result.answer.problems![nth]!;
+    const period = headline && stalls.length === 0 ? findPeriod(problem, headline.kind, run, scenario) : null;
+    if (!headline || period === null) return ofStalls;
+    const kind = groups[0]?.reason === 'rejected' ? 'refused' : headline.kind;
+    return [{ kind, sentence: headline.sentence, queues, ...period }];
   });
   const alertable = [...worstFirst, ...listUnroutable(run)];
   // A stall that is too short to need an alert may still be how a failure began.
-  const periods = [
-    ...alertable,
-    ...run.impacts.flatMap(({ stall }) => (stall ? findStallPeriod(stall) : [])),
-  ];
+  const periods = [...alertable, ...run.result.standstills.map(findStallPeriod)];
   return keepWorstOfEachFailure(alertable, periods).toSorted((a, b) => a.fromS - b.fromS);
 }
 
@@ -61,10 +68,15 @@ function keepWorstOfEachFailure(
 }
 
 /** A run accepts messages to which nobody subscribes. But a lost binding looks the same, and needs an alert. */
-function listUnroutable({ result, impacts, drops }: ClosedRun): readonly AlertableImpact[] {
+function listUnroutable({ result, problems, drops }: ClosedRun): readonly AlertableImpact[] {
   const count = result.unroutable.reduce((sum, each) => sum + (each.exchange === '' ? 0 : each.messages), 0);
   const span = drops.findSpan('unroutable');
-  if (count === 0 || span === null || impacts.some(({ kind }) => kind === 'unroutable')) return [];
+  if (
+    count === 0 ||
+    span === null ||
+    problems.some(({ kind, evidence }) => kind === 'unroutable' && evidence.weight !== 'slight')
+  )
+    return [];
   const sentence = `The broker discarded ${formatCounted(count, 'unroutable message')}.`;
   return [{ kind: 'unroutable', sentence, queues: [], ...toPeriod(span) }];
 }
@@ -85,20 +97,28 @@ type Period = Pick<AlertableImpact, 'fromS' | 'untilS'>;
 const DROPS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_delivery_limit', 'rejected'];
 
 /** Null if the impact needs no alert. A publisher that was refused knows it, and can republish. */
-function findPeriod(impact: Impact, { result, drops }: ClosedRun, { chaos }: Scenario): Period | null {
-  const { kind, column, stall, groups: [group] = [], isImplied = false } = impact;
-  if (stall !== undefined)
-    return (stall.until ?? Infinity) - stall.from < ALERTABLE_STALL_S ? null : findStallPeriod(stall);
-  if (column === 'lost') return findLossPeriod(impact, result) ?? findFaultPeriod(chaos);
-  if (!isImplied && (kind === 'held_back' || kind === 'confirmed_unreachable'))
+function findPeriod(
+  problem: RecordedProblem,
+  kind: HeadlineKind,
+  { result, drops }: ClosedRun,
+  { chaos }: Scenario,
+): Period | null {
+  if (problem.kind === 'lost') return findLossPeriod(problem, result) ?? findFaultPeriod(chaos);
+  if (kind === 'held_back' || kind === 'confirmed_unreachable')
     return { fromS: listLongestWaits(result).at(-1)?.from ?? result.duration, untilS: null };
-  const reason = kind === 'unroutable' ? kind : DROPS.find((each) => each === group?.reason);
+  const reason =
+    kind === 'unroutable'
+      ? kind
+      : DROPS.find((each) => problem.evidence.groups.some((group) => group.reason === each));
   const span = reason === undefined ? null : drops.findSpan(reason);
   return span && toPeriod(span);
 }
 
 /** Null if the timeline lacks the losses: it has events only for the first few thousand messages. */
-function findLossPeriod({ causes }: Impact, { timeline }: ClosedRun['result']): Period | null {
+function findLossPeriod(
+  { evidence: { causes } }: RecordedProblem,
+  { timeline }: ClosedRun['result'],
+): Period | null {
   const losses = timeline.filter(
     (each) => each.event === 'message_lost' && causes.some(({ hazard }) => hazard === each['hazard']),
   );
@@ -119,7 +139,7 @@ function findFaultPeriod(chaos: Scenario['chaos']): Period {
     : { fromS: Math.min(...times), untilS: Math.max(...times) };
 }
 
-function findStallPeriod({ from, until, fault }: NonNullable<Impact['stall']>): Period {
+function findStallPeriod({ from, until, fault }: ClosedRun['result']['standstills'][number]): Period {
   // The first client notices the fault only with its next message.
   const faultS = fault?.time ?? from;
   return { fromS: faultS < from && from - faultS < SAME_FAILURE_S ? faultS : from, untilS: until };

@@ -193,9 +193,14 @@ function chooseHeadline(
 /** For runs in which nothing needs an alert. That tests no rule, but does not mean that nothing happened. */
 function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
   const measureWaitS = ({ result }: TriedIncident): number =>
-    Math.max(0, ...(result.answer.effects ?? []).map(({ seconds = 0 }) => seconds));
+    Math.max(
+      0,
+      ...result.standstills.map(({ from, until, longest_wait: longest }) =>
+        until === null ? 0 : (longest ?? until - from),
+      ),
+    );
   const [worst] = runs
-    .filter(({ result }) => (result.answer.effects ?? []).length > 0)
+    .filter(({ result }) => result.headline.level !== 'none')
     .toSorted((a, b) => measureWaitS(b) - measureWaitS(a));
   if (worst === undefined)
     return buildHeadline(

@@ -10,7 +10,6 @@ import { measureUptimes, type NodeUptime } from '../../../core/public/measuremen
 import {
   type Scorecard,
   type Headline,
-  type Impact,
   type JobGroup,
   type JobReason,
   listCauses,
@@ -144,7 +143,7 @@ export function prepareRehearsal(baseline: Scenario, strategy: UpgradeStrategy):
 
 export function measureRehearsal(
   { baseline, strategy, cluster, draft, beginsUs, overUs }: PreparedRehearsal,
-  { result, impacts, causeSentences }: ScenarioRun,
+  { result, problems, causeSentences }: ScenarioRun,
   uptimes: readonly NodeUptime[],
   control: RunResult | null = null,
 ): Rehearsal {
@@ -173,7 +172,7 @@ export function measureRehearsal(
   ];
   const parked = affected.filter(({ state }) => state === 'parked');
   const duplicated = affected.filter(({ state }) => state === 'processed_repeatedly');
-  const losses = listCauses(impacts).filter(({ outcome }) => outcome === 'lost');
+  const losses = listCauses(problems).filter(({ outcome }) => outcome === 'lost');
   const temporary = findTemporaryQueues(cluster.workloads);
   // Jobs that reached no queue have none to judge by, but their causes name the queue that was missing.
   const isOnlyTemporary =
@@ -181,7 +180,7 @@ export function measureRehearsal(
   const endsWithClient = ({ queue, state }: JobGroup): boolean =>
     state === 'gone' && (queue === '' ? isOnlyTemporary : temporary.has(queue));
   const failedUs =
-    refusals[0]?.timeUs ?? findStalledSinceUs(impacts, beginsUs) ?? findUnfinishedUs(affected, beginsUs);
+    refusals[0]?.timeUs ?? findStalledSinceUs(result, beginsUs) ?? findUnfinishedUs(affected, beginsUs);
   return {
     kind,
     name,
@@ -247,9 +246,9 @@ function listNodeVersions({ nodes, rabbitmq = DEFAULT_VERSION }: Scenario) {
 }
 
 /** When the first permanent stall began; null if there is none. Stalls from before `beginsUs` are not the upgrade's. */
-function findStalledSinceUs(impacts: readonly Impact[], beginsUs: number): number | null {
-  const since = impacts
-    .flatMap(({ stall }) => (stall?.until === null ? [stall.from * SECOND_US] : []))
+function findStalledSinceUs({ standstills: stalls }: RunResult, beginsUs: number): number | null {
+  const since = stalls
+    .flatMap(({ from, until }) => (until === null ? [from * SECOND_US] : []))
     .filter((us) => us >= beginsUs);
   return since.length === 0 ? null : Math.min(...since);
 }

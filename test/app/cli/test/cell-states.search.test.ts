@@ -190,10 +190,7 @@ describe('a failed check', () => {
 
   test('gets no change of a setting for an unavoidable hazard', async () => {
     const { do_this: advice } = (await verify(writeDepot(single), { seeds: 1 })).answer;
-    expect([advice!.set, advice!.sentence]).toEqual([
-      undefined,
-      expect.stringContaining('accept: [too_few_nodes]'),
-    ]);
+    expect([advice!.set, advice!.sentence]).toEqual([[], expect.stringContaining('accept: [too_few_nodes]')]);
   });
 
   test('gets the fix that holds in every failed cell', async () => {

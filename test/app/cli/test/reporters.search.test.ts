@@ -103,7 +103,7 @@ describe('the reporter json', () => {
       matrix: { net_ticktime: '8s' },
       status: 'failed',
       seeds: { first: 1, count: 4 },
-      story: { seed: 2, sentence: '6 confirmed messages are gone.' },
+      story: { seed: 2, answer: { headline: { label: 'Lost' } } },
     });
     expect(first!.runs).toHaveLength(4);
     expect(first!.runs[1]).toMatchObject({
@@ -220,7 +220,7 @@ describe('the reporter tap', () => {
         file: "bad.yaml"
         line: 4
         column: 15
-        story: "6 confirmed messages are gone."
+        story: "1 of 100 confirmed messages was lost."
         replay: "npx watership run bad.yaml --seed 1"
         ...
       # lost confirmed messages

@@ -29,7 +29,8 @@ const groupWith = (rules: readonly string[], settings = ''): string =>
 const plain = fileWith('plain.yml', groupWith([NODE_DOWN]));
 
 interface Judged {
-  readonly answer: { readonly kind: string; readonly caveats: readonly string[] };
+  readonly headline: { readonly kind: string };
+  readonly answer: { readonly caveats: readonly string[] };
   readonly incidents: readonly {
     readonly status: string;
     readonly alerts: readonly { readonly name: string }[];
@@ -52,10 +53,10 @@ afterEach(() => void vi.unstubAllEnvs());
 
 describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
   test("rules for kbudde's exporter cannot be judged, and neither can its `up`", async () => {
-    const { answer, never, findings, code } = await judged(
+    const { headline, answer, never, findings, code } = await judged(
       groupWith([alertOn('rabbitmq_running == 0'), NODE_DOWN]),
     );
-    expect([answer.kind, never, code]).toEqual(['inconclusive', [], 1]);
+    expect([headline.kind, never, code]).toEqual(['inconclusive', [], 1]);
     expect(findings.map(({ status }) => status)).toEqual(['skipped', 'skipped', 'skipped']);
     expect(findings.at(-1)).toMatchObject({ kind: 'not_modelled', location: { line: 1 } });
     expect(answer.caveats[0]).toMatch(/^2 of 2 alerts could not be checked\..*kbudde's exporter/);
@@ -84,7 +85,7 @@ describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
     );
     expect(result.not_modelled.map(({ name }) => name)).toEqual(Object.keys(unchecked));
     expect(result).toMatchObject({
-      answer: { kind: 'inconclusive' },
+      headline: { kind: 'inconclusive' },
       incidents: [{ status: 'unknown' }],
       always: [],
       never: [],
@@ -108,18 +109,18 @@ describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
   });
 
   test('an alert that is still pending when the run ends is not silent', async () => {
-    const { answer } = await judged(
+    const { headline, answer } = await judged(
       groupWith(['{ alert: Patient, expr: up == 0, for: 2h }']),
       '--set',
       'chaos=[{ at: 310s, kill: rabbit1 }]',
     );
-    expect(answer.kind).toBe('inconclusive');
+    expect(headline.kind).toBe('inconclusive');
     expect(answer.caveats).toEqual([expect.stringContaining('"Patient" still pending')]);
   });
 
   test('a rule that fails does not take its namesake with it, but the alerts that read it', async () => {
     const failing = 'up * on (job) up';
-    const { answer, incidents, always, code } = await judged(
+    const { headline, answer, incidents, always, code } = await judged(
       groupWith([
         alertOn(`${failing} == 0`, 'NodeDown'),
         NODE_DOWN,
@@ -131,7 +132,7 @@ describe.skipIf(!hasPromtool)('alerts that cannot be checked', () => {
     expect(answer.caveats).toEqual([
       expect.stringMatching(/^promtool could not evaluate 2 rules\. "NodeDown"/),
     ]);
-    expect([answer.kind, always, code]).toEqual(['detected', [], 0]);
+    expect([headline.kind, always, code]).toEqual(['detected', [], 0]);
   });
 });
 
@@ -140,7 +141,7 @@ test.skipIf(!hasPromtool).each([
   ['limit: 1,', alertOn('up >= 0 and on () min(up) == 0'), 'undetected'],
   ['limit: 2,', alertOn('up >= 0 and on () min(up) == 0'), 'detected'],
 ])('the group setting `%s` applies', async (settings, rule, verdict) => {
-  expect((await judged(groupWith([rule], settings))).answer.kind).toBe(verdict);
+  expect((await judged(groupWith([rule], settings))).headline.kind).toBe(verdict);
 });
 
 test.skipIf(process.platform === 'win32' || !hasPromtool).each(['check', 'test'])(
@@ -228,8 +229,8 @@ test.skipIf(!hasPromtool)('an outage that is too short to test a rule is reporte
     `${readFileSync(outage, 'utf8').replace('550s', '370s')}assumed: [the shop]\n`,
   );
   const { code, out } = await perform(['alerts', plain, short, '--json']);
-  const { answer } = JSON.parse(out);
+  const { headline, answer } = JSON.parse(out);
   expect(code).toBe(1);
-  expect(answer).toMatchObject({ kind: 'not_tested', assumed: ['the shop'] });
-  expect(answer.sentence).toContain('too short to test a rule');
+  expect([headline.kind, answer.caveats[0]]).toEqual(['not_tested', expect.stringContaining('the shop')]);
+  expect(headline.sentence).toContain('too short to test a rule');
 });

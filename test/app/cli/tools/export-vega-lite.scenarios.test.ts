@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { parse, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
+import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
 import { fileWith, perform, scenarioText } from '../captured.ts';
 
 /** A power failure loses messages that are not on disk yet, and the consumer repeats the others that it held. */
@@ -48,17 +48,17 @@ async function draw(file: string) {
 
 test('the export has the counts of the run and its faults, on one time scale', async () => {
   const { spec, compiled, svg, warnings } = await draw(lossy);
-  const { work, messages } = JSON.parse(
+  const { scorecard } = JSON.parse(
     (await perform(['run', lossy, '--json', '--no-remedies'])).out,
-  ) as RunResult;
+  ) as JsonResult;
   const totals = ['lost', 'duplicated', 'redelivered'].map((wanted) =>
     spec.datasets.events.reduce((sum, { series, count }) => sum + (series === wanted ? count : 0), 0),
   );
-  expect(totals).toEqual([work.gone, work.processed_repeatedly, messages.redelivered]);
+  expect(totals).toEqual([scorecard.lost, scorecard.duplicates, scorecard.redelivered]);
   expect(totals).not.toContain(0);
   expect(spec.datasets.faults.map(({ from }) => from)).toEqual([3, 5]);
   expect(compiled.scales!.map(({ name }) => name).filter((name) => /(?:^|_)x$/.test(name))).toEqual(['x']);
-  expect(svg).toContain(`Lost: ${work.gone}`);
+  expect(svg).toContain(`Lost: ${scorecard.lost}`);
   expect(warnings).toEqual([]);
 
   const schemaFile = new URL(

@@ -37,7 +37,7 @@ workloads:
   - { name: till, publish: { routing_key: orders, rate: 2/s, stop: 30s, confirms: true } }
   - { name: clerk, consume: { queue: orders, poison: 30% } }
 chaos: [{ at: 5.2s, crash: till, for: 6s }]`);
-  expect(answer.effects!.map(({ state }) => state)).toContain('parked');
+  expect(answer.problems!.map(({ kind }) => kind)).toContain('parked');
   expect(scorecard.refused).toBeGreaterThan(0);
   expect(answer.statements![0]!.text).not.toContain('In all');
 });

@@ -17,7 +17,8 @@ test('each kind of problem has sentences of its own, with its figures', () => {
     const change = createChange(kind, 'till', 0, 77);
     const problem = { ...change, size: 77, substantial: true, causes: [], subjects: ['oak'] };
     const texts = [...list(createEffect([change])), ...stateProblems([problem])];
-    expect(texts.map((text) => text.includes('77'))).toEqual([!isBadEnding(kind), !isBadEnding(kind)]);
+    const hasSize = !isBadEnding(kind) && kind !== 'incomplete' && kind !== 'shortage';
+    expect(texts.map((text) => text.includes('77'))).toEqual([hasSize, hasSize]);
     return [...texts, labelProblems([change])];
   });
   expect(new Set(all).size).toBe(3 * problemKinds.length);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { RESULT_SCHEMA } from '../../../../bench/docs/result-schema.ts';
-import { sumCounts } from '../../../../sim/core/analysis/result/damage-cause.ts';
+import { sumCounts } from '../../../../sim/core/analysis/result/damage-shares.ts';
 import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
 import { countColumns } from '../../../../sim/core/analysis/result/scorecard-columns.ts';
 

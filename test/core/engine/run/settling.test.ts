@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { listHeadlines } from '../../analysis/problem-causes.ts';
 
 function run(text: string, release = '3.13') {
   const [scenario] = loadText('orders.yaml', `name: orders\nrabbitmq: "${release}"\n${text}`);
@@ -29,7 +30,7 @@ describe('a run without settle', () => {
   test('waits for a backlog, and still reports that it drained late', () => {
     const { work, answer } = runOnOneNode('messages: 100', 'prefetch: 1, processing_time: 1s');
     expect(work.processed_once).toBe(100);
-    expect(answer.effects).toMatchObject([{ kind: 'long_wait' }]);
+    expect(answer.lead).toMatchObject({ kind: 'long_wait' });
   });
 
   test('says what was still changing at its cap', () => {
@@ -47,7 +48,7 @@ queues: [{ name: orders, type: quorum }]
 workloads:
   - { name: till, publish: { routing_key: orders, rate: 10/s, confirms: true } }
   - { name: packer, consume: { queue: orders } }`);
-    expect(answer.effects).toEqual([]);
+    expect(listHeadlines(answer)).toEqual([]);
     expect(messages.unconfirmed_lost).toBe(0);
   });
 });

@@ -60,7 +60,8 @@ test.each([
     for (const { out } of searches)
       expect(JSON.parse(out)).toMatchObject({
         complete: false,
-        answer: { sentence, do_this: null },
+        headline: { sentence },
+        answer: { do_this: null },
         covered: expect.arrayContaining([expect.objectContaining({ tried: 3 - errors, errors })]) as unknown,
       });
   },

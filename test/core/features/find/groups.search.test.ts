@@ -199,7 +199,7 @@ test('a fix that was tested on representatives prevents the loss in the whole ru
   }).result.answer;
   expect(sizes.filter((size) => size !== 2)).toEqual([whole.workloads.length]);
   expect(whatHappened).toBe(run.result.answer.sentence);
-  expect(advice?.step_table?.title).toContain('1 of 18 queues');
+  expect(advice?.gain).toContain('1 of 18 queues');
   const overrides = advice!.set!.map((set) => [set.split('=')[0]!, set.slice(set.indexOf('=') + 1)] as const);
   const fixed = simulate(loadText('many.yaml', whole.source.text, { overrides })[0]!);
   expect(run.result.headline.gravity).not.toBe('good');

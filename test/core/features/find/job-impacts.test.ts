@@ -40,8 +40,12 @@ describe('the weaknesses of a run', () => {
     const impacts = judge.listImpacts(
       {
         ...tried,
-        impacts: [{ ...tried.impacts[0]!, groups }],
-        result: { ...result, work: { ...result.work, groups } },
+
+        result: {
+          ...result,
+          scorecard: { ...result.scorecard, lost: 1, stuck: 1 },
+          work: { ...result.work, groups },
+        },
       },
       [],
     );

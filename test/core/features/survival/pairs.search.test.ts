@@ -6,7 +6,7 @@ import type { Features } from '../../../../bench/pairs/features.ts';
 import { scorePairCase } from '../../../../bench/pairs/score.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
-import { findColumnHazards } from '../../../../sim/core/analysis/verdict/impacts/unavoidable-hazards.ts';
+import { findColumnHazards } from '../../../../sim/core/analysis/verdict/problems/unavoidable-hazards.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';
 
@@ -127,8 +127,8 @@ test('a consumer waits because the first publishes of its service are nacked (QQ
   const { sound } = buildPairCase('pairs-8452-60', features, 'the queue has no mirrors');
   const listRules = (text: string) => {
     const grid = new SurvivalGrid(loadText('pair.yaml', text)[0]!);
-    const { impacts } = simulate(grid.stageFault(grid.findFault('kill:core-0')));
-    return impacts.flatMap(({ stall }) => stall?.rule ?? []);
+    const { result } = simulate(grid.stageFault(grid.findFault('kill:core-0')));
+    return result.standstills.map(({ rule }) => rule);
   };
   expect(listRules(sound)).toEqual([]);
   // The first batch now ends after the fault.

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { warnOfAcceptance } from '../../../../sim/core/features/survival/acceptance.ts';
 import { formatFaultId, SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
-import { findColumnHazards } from '../../../../sim/core/analysis/verdict/impacts/unavoidable-hazards.ts';
+import { findColumnHazards } from '../../../../sim/core/analysis/verdict/problems/unavoidable-hazards.ts';
 import { loadFile, loadText } from '../../../../sim/core/scenario/load.ts';
 import { readFileSync } from 'node:fs';
 
@@ -43,6 +43,8 @@ test('a name does not cover a second cause of loss in the same run', () => {
     .replace('prefetch: 10', 'ack: early, processing_time: 300ms')
     .replace('chaos:', 'chaos:\n  - { at: 4s, kill_client: billing }');
   const run = simulate(loadText('meters.yaml', text)[0]!);
-  expect(run.impacts.flatMap(({ causes }) => causes.map(({ hazard }) => hazard))).toContain('HAZ-93');
+  expect(run.problems.flatMap(({ evidence }) => evidence.causes.map(({ hazard }) => hazard))).toContain(
+    'HAZ-93',
+  );
   expect(findColumnHazards(run, 'lost')).toEqual([]);
 });

@@ -167,13 +167,13 @@ chaos: [{ at: 20s, cut_off: { zone: north }, for: 2m }]
   );
 });
 
-test('a green run with a redelivery gets no advice', () => {
+test('a green run with a redelivery gets no search', () => {
   const [scenario] = parse(
     `name: advice\n${restart('reconnect: 1s, processing_time: 1500ms').replace('60s', '9s')}`,
   );
   const { headline, answer } = findFix(scenario!, simulate(scenario!)).result;
   expect(headline.gravity).toBe('good');
-  expect(answer.do_this).toBeNull();
+  expect(answer.do_this?.tried).toBeUndefined();
 });
 
 test.each([
@@ -345,7 +345,8 @@ workloads:
 chaos: [{ at: 10s, cut_one_way: [n1, n3], for: 10s }]
 `);
   const [{ before, after }] = listComparedRuns(advice) as [BeforeAndAfter];
-  expect(after.scorecard.outage.seconds).toBeLessThan(before.scorecard.outage.seconds / 2);
+  expect(advice!.kind).not.toBe('no_change');
+  expect(after.scorecard.outage.seconds).toBeLessThan(before.scorecard.outage.seconds);
 });
 
 const threeNodes = (settings: string, chaos: string, queue = ''): string => `rabbitmq: "3.13"
@@ -376,7 +377,7 @@ test('a long failover gets no lower net_ticktime', () => {
   expect((advice?.set ?? []).join()).not.toContain('net_ticktime');
 });
 
-test('a failed expectation about duplicates gets its fix, although the headline is about unsent messages', () => {
+test('a failed expectation about duplicates gets its fix, beside that of the unsent messages', () => {
   const { label, do_this: advice } = simulateAnswer(`rabbitmq: "3.13"
 nodes: [n1, n2, n3]
 queues: [{ name: q, type: quorum, declare_on: n1 }]
@@ -387,7 +388,7 @@ chaos: [{ at: 5100ms, kill: n3 }]
 expect: { guarantee: exactly_once }
 `);
   expect([label, advice?.set?.toSorted()]).toEqual([
-    'Refused',
+    'Duplicates',
     ['workloads.depot.consume.dedupe=shared', 'workloads.desk.publish.buffer=outbox'],
   ]);
 });

@@ -14,7 +14,7 @@ function advise(text: string): Answer {
 }
 
 test('a delay that a downtime outlasts is left alone', () => {
-  const { do_this: advice, columns } = advise(`nodes: [n1]
+  const { do_this: advice, problems } = advise(`nodes: [n1]
 queues:
   - { name: snooze, arguments: { x-message-ttl: 25000, x-dead-letter-exchange: "", x-dead-letter-routing-key: wake } }
   - { name: wake }
@@ -24,7 +24,7 @@ workloads:
 chaos: [{ at: 5s, rolling_restart: [n1], downtime: 50s }]
 `);
   // The messages were due at 25 s, and the node is back at 61 s.
-  expect(columns).toMatchObject([{ column: 'outage', count: expect.closeTo(36, -1) }]);
+  expect(problems![0]).toMatchObject({ kind: 'wait', size: expect.closeTo(36, -1) });
   expect(advice!.set).toBeUndefined();
   expect(JSON.stringify(advice)).not.toMatch(/\bttl\b/i);
 });

@@ -8,6 +8,7 @@ import { measureScorecard } from '../../../../sim/core/analysis/verdict/scorecar
 import { describeVerdict } from '../../../../sim/core/document/answer.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 import { listComparedRuns } from '../../../../bench/checker/compared-runs.ts';
+import { listHeadlines } from '../../analysis/problem-causes.ts';
 
 function advise(text: string): Answer {
   const [scenario] = parse(text);
@@ -73,7 +74,7 @@ workloads:
   - { name: depot, consume: { queue: q, via: [n2, n3], prefetch: 500, processing_time: 250ms } }
 chaos: [{ at: 12s, kill: n1 }]
 `);
-  expect(answer.effects?.map(({ kind }) => kind)).toEqual(['duplicated', 'long_wait']);
+  expect(listHeadlines(answer).map(({ kind }) => kind)).toEqual(['duplicated', 'long_wait']);
   expect(describeVerdict(answer).text).toMatch(/^[^;]*\.$/);
   expect(listComparedRuns(answer.do_this)[0]!.after.scorecard.duplicates).toBe(0);
   expect(answer.do_this?.set?.join()).not.toMatch(/count|concurrency/);
@@ -122,7 +123,7 @@ test('an even split of the replicas gets an odd number of nodes first', () => {
   )
     .replace('nodes: [n1, n2, n3]', 'nodes: [n1, n2, n3, n4]')
     .replace('type: quorum', 'type: quorum, arguments: { x-quorum-initial-group-size: 4 }');
-  expect(advise(text).do_this?.step_table?.rows[0]?.changes.join()).toContain('node5');
+  expect(advise(text).do_this?.step_table?.rows[0]?.changes.join()).toContain('nodes=[n1, n2, n3, n4, n5]');
 });
 
 test('a strategy that loses a race in one run does not hide the timeout that shortens the others', () => {

@@ -80,7 +80,7 @@ workloads:
 chaos: [{ at: 50s, restart: a, downtime: 1s }]`);
   const { before, after } = listComparedRuns(advice)[0]!;
   expect(listRows(advice)).toEqual(['cure reconnect']);
-  expect(advice.coverage).toMatch(/^The search ran at 4 messages\/s/);
+  expect(advice.gain).toMatch(/at 4 messages\/s/);
   expect(advice.first_step!.set).toContain('workloads.oven.publish.rate=4/s');
   expect([before.scorecard.stuck > 4_000, after.scorecard.stuck]).toEqual([true, 0]);
 });

@@ -175,7 +175,7 @@ chaos: [{ at: 8s, restart_client: store, grace: 5s, downtime: 15s }]
 });
 
 test('the duplicates that republishing brings are cured, also beside messages that were never sent', () => {
-  const { paths } = advise(`
+  const { table } = advise(`
 name: arcade
 rabbitmq: "3.12"
 nodes: [mq1, mq2, mq3]
@@ -189,5 +189,6 @@ workloads:
   - { name: referee, consume: { queue: replays, via: mq3, prefetch: 10 } }
 chaos: [{ at: 10s, kill: mq1, for: 8s }]
 `);
-  expect(paths).toContain('workloads.counter.service.dedupe');
+  const duplicates = table!.rows.map(({ run }) => run!.scorecard.duplicates);
+  expect([duplicates[0]! > 0, duplicates.at(-1)]).toEqual([true, 0]);
 });

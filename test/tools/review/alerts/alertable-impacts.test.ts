@@ -1,7 +1,7 @@
 // Which impacts of a run an alert has to detect.
 import { expect, test } from 'vitest';
 import { observe } from '../../../../sim/tools/review/alerts/observed-run.ts';
-import { parseScenario } from '../../../core/analysis/verdict/impacts/sample-runs.ts';
+import { parseScenario } from '../../../core/analysis/verdict/problems/sample-runs.ts';
 
 const alertable = (text: string) =>
   observe(parseScenario(text), { requests: [], labels: {}, names: null, seed: 1 }).impacts;

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import type { RecordedProblem } from '../../../../sim/core/analysis/verdict/index.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { init } from '../../../../sim/tools/review/init/init.ts';
 import { FACTS_FILE, QUEUE_TYPES } from '../../../../sim/tools/review/readers/cluster-answers.ts';
@@ -317,12 +318,14 @@ test.each([
   'a failure names only the guesses of init that concern all of it: %#',
   async (files, column, queues, words) => {
     const { scenario } = await init(repository({ ...deploy(), ...files }));
-    const impact = {
-      column,
+    const kinds: Record<string, string> = { outage: 'wait', ends: 'queue_down' };
+    const evidence = {
+      weight: 'adverse',
       queues: column === 'outage' ? [] : queues,
       clients: queues.map((queue) => `${queue}-publisher`),
     };
-    expect(listLeadingGuesses(loadText('mill.yaml', scenario)[0]!, [impact], [column])).toEqual(
+    const problem = { kind: kinds[column] ?? column, evidence } as unknown as RecordedProblem;
+    expect(listLeadingGuesses(loadText('mill.yaml', scenario)[0]!, [problem], [column])).toEqual(
       words.map((word) => expect.stringContaining(word)),
     );
   },

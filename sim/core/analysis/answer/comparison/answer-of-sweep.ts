@@ -51,11 +51,7 @@ export interface SweepFacts {
   readonly recommendations: readonly Recommendation[];
   /** Number of runs with each outcome, over all configurations. */
   readonly outcomes: ReadonlyMap<HeadlineKind, number>;
-  /** The runs by the headline that each shows, and the worst run's headline if it is not its outcome. */
-  readonly leads?: {
-    readonly counts: ReadonlyMap<HeadlineKind, number>;
-    readonly ofWorst: HeadlineKind | undefined;
-  };
+
   /** The answer of the worst run, which explains why; null if no run ended. */
   readonly worst: Answer | null;
   /** Absent if only the written faults were run. */
@@ -279,7 +275,7 @@ function listUncomparedCaveats(cells: readonly SweepCell[]): readonly string[] {
 }
 
 /** The answer of runs between which there is nothing to choose. */
-function buildRunsAnswer({ cells, outcomes, leads, worst, mapped }: SweepFacts): Answer {
+function buildRunsAnswer({ cells, outcomes, worst, mapped }: SweepFacts): Answer {
   const seen = findWorstKind(outcomes.keys()) ?? 'nothing_published';
   const kind =
     cells.some((cell) => countUnfinishedRuns(cell) > 0) && getRating(seen) === 'good' ? 'undecided' : seen;
@@ -294,15 +290,14 @@ function buildRunsAnswer({ cells, outcomes, leads, worst, mapped }: SweepFacts):
         lost + dropped + stuck + unconfirmed === 0 && !isIncomplete,
     ),
   );
-  const counts = leads?.counts ?? outcomes;
-  const lead = leads?.ofWorst ?? findWorstKind(counts.keys()) ?? seen;
+
   const loss =
-    isLossless && lead !== 'duplicated' && getRating(seen) !== 'good' && !outcomes.has('nothing_lost')
+    isLossless && seen !== 'duplicated' && getRating(seen) !== 'good' && !outcomes.has('nothing_lost')
       ? '; no message was lost'
       : '';
-  const sentence = `${describeOutcomes(counts, 'run', lead)}${where}${loss}.`;
+  const sentence = `${describeOutcomes(outcomes, 'run', seen)}${where}${loss}.`;
   return createAnswer({
-    label: getHeadlineLabel(lead === seen ? kind : lead),
+    label: getHeadlineLabel(kind),
     gravity: getRating(kind),
     ...(getRating(kind) === 'good' && findWarning(worst)),
     sentence,

@@ -2,27 +2,23 @@
 import type { Scenario } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
-import type { Answer } from '../../result/answer.ts';
-import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import type { Chain } from '../../result/chain.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { listFactors } from '../../why/factors/list-factors.ts';
-import { narrowToRow } from './explained-row.ts';
+import type { StatedProblem } from './problem-sentences.ts';
 import type { TracedDamage } from './trace-damage.ts';
 
 export function addFactors(
-  answer: Answer,
-  impacts: readonly FoundImpact[],
+  chain: Chain,
+  lead: StatedProblem | undefined,
   scenario: Scenario,
   facts: DamageFacts,
   damages: readonly TracedDamage[],
-): Answer {
-  const { chain, explains = 0 } = answer;
-  if (chain === undefined) return answer;
-  const lead = explains === null ? undefined : narrowToRow(impacts[explains], impacts, facts);
+): Chain {
   const { groups: all = [], stall, row } = lead ?? {};
   // Only the queues that the chain explains count. The headline may be about further ones.
   const explained = damages
-    .flatMap(({ entry }) => (entry.in_chain ? entry.queues : []))
+    .flatMap(({ part, inChain }) => (inChain ? part.queues : []))
     .filter((queue) => !row || all.some((group) => group.queue === '' || group.queue === queue));
   const groups = all.filter(({ queue }) => queue === '' || explained.includes(queue));
   const consumed = scenario.workloads
@@ -38,5 +34,5 @@ export function addFactors(
     queues,
     isLoop: stall?.isLoop === true,
   });
-  return factors.length === 0 ? answer : { ...answer, chain: { ...chain, factors } };
+  return factors.length === 0 ? chain : { ...chain, factors };
 }

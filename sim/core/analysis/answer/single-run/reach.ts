@@ -3,16 +3,16 @@ import { isSystem, wasHit } from '../../result/service-tree.ts';
 import { countUnprocessed, listSubscribers, type ServiceGraph } from '../../result/services.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import type { JobGroup } from '../../result/work.ts';
-import type { ImpactedRow } from '../../verdict/impacts/impact-rows.ts';
-import type { FoundImpact } from '../../verdict/impacts/impact.ts';
-import { countJobs } from '../../verdict/impacts/job-impacts.ts';
+import type { StatedProblem } from './problem-sentences.ts';
+import type { ImpactedRow } from './sentence-rows.ts';
+import { countJobs } from './message-sentences.ts';
 import { formatCounted, formatNumber, formatSubject, quote } from '../../words/phrases.ts';
 
 /** A total that exceeds the headline's count by less than this share would only distract from it. */
 const FURTHER_SHARE_MIN = 0.1;
 
 export function describeReach(
-  { row, sharingRows = [], count, level, stall, groups }: FoundImpact,
+  { row, sharingRows = [], count, level, stall, groups }: StatedProblem,
   graph: ServiceGraph | undefined,
   allGroups: readonly JobGroup[],
 ): { readonly total?: readonly string[]; readonly others?: readonly string[] } {

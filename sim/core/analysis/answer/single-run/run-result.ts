@@ -3,8 +3,10 @@ import type { Observation } from '../../../../model/world/records/observation.ts
 import type { LateBacklog, UnsettledEnd } from '../../../../model/world/records/pending-change.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
 import { getVersion } from '../../../../model/catalog/versions/versions.ts';
-import type { FieldValue, Scenario } from '../../../scenario/model.ts';
+import type { Scenario, FieldValue } from '../../../scenario/model.ts';
 import { countExpectations, type Judgement } from '../../verdict/expectations/expectations.ts';
+import type { FoundProblem } from '../../verdict/problems/problem.ts';
+import { describeUnboundKey } from '../../verdict/setup-notes/of-file.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
@@ -23,6 +25,7 @@ import type {
   Scalar,
   Stall,
   Verdict,
+  Headline,
 } from '../../result/result.ts';
 import type { Timeline } from '../../verdict/expectations/timeline.ts';
 import { describeHealedFailures, listLuckCaveats } from '../caveats/luck-caveats.ts';
@@ -30,10 +33,8 @@ import { listPasswordCaveats } from '../caveats/password-caveats.ts';
 import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
 import { listSourceCaveats } from '../caveats/library-gaps.ts';
 import type { MetQuestion } from '../../../../model/catalog/clients/handling-questions.ts';
-import { buildRunAnswer } from './answer-of-run.ts';
-import { rankImpacts } from '../../verdict/impacts/rank-impacts.ts';
-import type { FoundImpact } from '../../verdict/impacts/impact.ts';
-import { createHeadline } from './create-headline.ts';
+import { answerProblems } from './answer-problems.ts';
+import { addFailureCauses } from '../../verdict/problems/main-cause.ts';
 import { listServiceEffects } from './service-effects.ts';
 import {
   listIgnoredSettingsCaveats,
@@ -64,8 +65,10 @@ import { fitAnswer, fitToRelease } from '../../../../model/catalog/versions/old-
 import { findRelease, listSeries, listSeriesAssumptions } from '../../../scenario/series.ts';
 import { markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { weighLateness } from '../../why/stalls/service-waits.ts';
-import { findCheckedDamage } from '../../verdict/impacts/checked-damage.ts';
+import { findCheckedDamage } from '../../verdict/problems/checked-damage.ts';
 import type { BrokenOff } from '../../result/broken-off.ts';
+import { findWorstShortage } from './shortages.ts';
+import { explainUnroutable, traceOutage } from './trace-run-wide.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -122,10 +125,13 @@ export interface ResultParts {
 const SURVIVAL_CAVEAT =
   'This run has only the written steps. The faults of "survives" are runs of their own.';
 
-/** The result, and the list of impacts from which its answer is made. */
+/** The answer lists at most this many faults, because a link can flap thousands of times. */
+const FAULTS_MAX = 100;
+
+/** The result, and the problems from which its answer is made. */
 export function buildRunResult(parts: ResultParts): {
   readonly result: RunResult;
-  readonly impacts: readonly FoundImpact[];
+  readonly problems: readonly FoundProblem[];
 } {
   const { scenario, metrics, observation, judgement } = parts;
   const failures = [...judgement.failures, ...parts.moreFailures].toSorted((a, b) => a.line - b.line);
@@ -136,103 +142,77 @@ export function buildRunResult(parts: ResultParts): {
   const { stalls, worstClients } = metrics;
   const checked = parts.isChanged ? [] : judgement.checked;
   const stopsUs = scenario.workloads.map((each) => (each.kind === 'publish' ? (each.stopUs ?? Infinity) : 0));
-  const impactFacts = {
-    ...metrics,
-    ...protocols,
-    causes: parts.causes,
-    explainer: parts.explainer,
-    brokenOff: parts.brokenOff,
-    boundExchanges: new Set(
-      scenario.topology.bindings.map(({ vhost, source }) => formatDisplayName(vhost, source)),
-    ),
-    durationUs: parts.durationUs,
-    lateBacklog: parts.lateBacklog,
-    publishingUs: Math.min(parts.durationUs, Math.max(0, ...stopsUs) || Infinity),
-    checkedDamage: findCheckedDamage(checked, metrics),
-  };
-  const impacts = rankImpacts(impactFacts);
-  const stated = impacts.filter(({ isImplied }) => isImplied !== true);
-  const headline = createHeadline(stated, metrics.messages);
   const scorecard = measureLedger(metrics, observation, parts.durationUs, verdict, protocols);
-  const timeline = parts.timeline.toJson();
-  const effect = describeEffect(headline.kind, metrics, stated[0]?.groups ?? []);
-  const notes = fitToRelease(
-    parts.notes.map((note) => summariseNote(note, isReason(note, effect))),
-    findRelease(scenario),
-  );
+  const services = weighLateness(metrics.services, judgement.checked);
   const usedRules = listExercisedRules(getVersion(scenario.rabbitmq).name, parts.exercised, metrics.causes);
+  const { explainer, causes, resources } = parts;
+  const tracing = { ...metrics, services, causes, explainer };
+  const waited = { worst_clients: worstClients, queue_waits: metrics.queueWaits, standstills: stalls };
+  const ofShortages = resources && { scenario, resources, shortages: metrics.shortages ?? [] };
+  const waits = explainer?.divideWaits(metrics) ?? [];
+  const faults = explainer?.listFaults().map(({ fault, text }) => ({ ...fault!, text })) ?? [];
+  const describeRun = ({ kind }: Headline, groups: readonly JobGroup[]) => {
+    const effect = describeEffect(kind, metrics, groups);
+    const notes = parts.notes.map((note) => summariseNote(note, isReason(note, effect)));
+    return {
+      notes: fitToRelease(notes, findRelease(scenario)),
+      caveats: listCaveats(parts, kind, usedRules),
+    };
+  };
+  const { problems, headline, notes, answer } = answerProblems(
+    {
+      ...tracing,
+      ...protocols,
+      scorecard,
+      waits,
+      faults,
+      brokenOff: parts.brokenOff,
+      boundExchanges: new Set(
+        scenario.topology.bindings.map(({ vhost, source }) => formatDisplayName(vhost, source)),
+      ),
+      durationUs: parts.durationUs,
+      lateBacklog: parts.lateBacklog,
+      publishingUs: Math.min(parts.durationUs, Math.max(0, ...stopsUs) || Infinity),
+      checked: judgement.checked,
+      judged: checked,
+      checkedDamage: findCheckedDamage(checked, metrics),
+      shortage: ofShortages && findWorstShortage(ofShortages),
+      ofShortages,
+      outage: scorecard.outage,
+      traceOutage: () =>
+        traceOutage({ ...waited, scorecard, duration: parts.durationUs / 1_000_000 }, tracing),
+      explainUnroutable: () =>
+        explainUnroutable(tracing, explainer && describeUnboundKey(explainer.scenario)),
+      records: explainer && { scenario: explainer.scenario, damage: { ...tracing, explainer } },
+      serviceEffects: parts.explainer
+        ? listServiceEffects({
+            history: parts.explainer.history,
+            observation,
+            workloads: scenario.workloads,
+            byWorkload: metrics.byWorkload,
+            endUs: parts.durationUs,
+            words: findPublisherWords(protocols),
+            confirmLatencyP99: metrics.availability.confirm_latency_p99 ?? 0,
+            outboxWaits: metrics.outboxWaits,
+            longestWait: measureLongestWait(waited),
+          })
+        : [],
+      assumed: scenario.assumed,
+      seriesAssumptions: listSeriesAssumptions(listSeries(scenario)),
+      chaos: scenario.chaos,
+      steps: parts.steps ?? [],
+      stepCaveats: listStepCaveats(scenario, parts.steps),
+      rabbitmq: scenario.rabbitmq,
+      hasClients: metrics.byWorkload.size > 0,
+    },
+    describeRun,
+  );
   const result: RunResult = {
-    answer: fitAnswer(
-      findRelease(scenario),
-      buildRunAnswer({
-        ...impactFacts,
-        headline,
-        impacts: stated,
-        outage: scorecard.outage,
-        checked,
-        serviceEffects: parts.explainer
-          ? listServiceEffects({
-              history: parts.explainer.history,
-              observation,
-              workloads: scenario.workloads,
-              byWorkload: metrics.byWorkload,
-              endUs: parts.durationUs,
-              words: findPublisherWords(protocols),
-              confirmLatencyP99: metrics.availability.confirm_latency_p99 ?? 0,
-              outboxWaits: metrics.outboxWaits,
-              longestWait: measureLongestWait({
-                worst_clients: worstClients,
-                queue_waits: metrics.queueWaits,
-                standstills: stalls,
-              }),
-            })
-          : [],
-        assumed: scenario.assumed,
-        seriesAssumptions: listSeriesAssumptions(listSeries(scenario)),
-        chaos: scenario.chaos,
-        steps: parts.steps ?? [],
-        stepCaveats: listStepCaveats(scenario, parts.steps),
-        rabbitmq: scenario.rabbitmq,
-        hasClients: metrics.byWorkload.size > 0,
-        notes,
-        ofShortages: parts.resources && {
-          scenario,
-          resources: parts.resources,
-          shortages: metrics.shortages ?? [],
-        },
-        caveats: [
-          ...(hasSurvival ? [SURVIVAL_CAVEAT] : []),
-          ...listPasswordCaveats(scenario),
-          ...describeUnsettled(parts.unsettled, parts.durationUs),
-          ...(scenario.lacking ?? []),
-          ...listScenarioVersionCaveats(scenario, usedRules),
-          ...markAsLimits(
-            `known bugs of ${findRelease(scenario)}`,
-            listKnownBugCaveats(scenario, observation, parts.explainer?.history),
-          ),
-          ...(scenario.bootCaveats ?? []),
-          ...listPluginCaveats(scenario),
-          ...listNewFeatureCaveats(scenario),
-          ...markAsLimits('settings that are not modelled', listIgnoredSettingsCaveats(scenario)),
-          ...listSourceCaveats(scenario.workloads, parts.metQuestions),
-          ...markAsLimits('parts of the client framework', listFrameworkCaveats(scenario)),
-          ...(parts.explainer
-            ? listGapCaveats({
-                scenario,
-                metrics,
-                explainer: parts.explainer,
-                resources: parts.resources,
-                rules: usedRules,
-              })
-            : []),
-          ...parts.unsent,
-          ...listTimingCaveats(parts, headline.kind),
-          ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
-          ...listResourceCaveats(scenario, parts.resources),
-          ...markAsLimits('single messages during fast-forward', listFastForwardCaveats(parts.fastForward)),
-        ],
-      }),
-    ),
+    answer: {
+      ...fitAnswer(findRelease(scenario), answer),
+      ...(waits.length > 0 && { waits }),
+      faults: faults.slice(0, FAULTS_MAX),
+    },
     scenario: scenario.name,
     rabbitmq: getVersion(scenario.rabbitmq).name,
     ...describeOldRelease(scenario, observation, parts.explainer?.history),
@@ -244,7 +224,7 @@ export function buildRunResult(parts: ResultParts): {
       ]),
     ),
     verdict,
-    failures,
+    failures: scenario.expect?.strictness ? addFailureCauses(failures, judgement.checked, answer) : failures,
     headline,
     expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
     scorecard,
@@ -253,7 +233,7 @@ export function buildRunResult(parts: ResultParts): {
     duration: parts.durationUs / 1_000_000,
     ...(parts.unsettled && { unsettled: parts.unsettled }),
     work: metrics.work,
-    services: weighLateness(metrics.services, judgement.checked),
+    services,
     messages: { ...metrics.messages },
     series: metrics.series,
     breakdown: metrics.breakdown,
@@ -279,11 +259,50 @@ export function buildRunResult(parts: ResultParts): {
     nodes: observation.nodes,
     queues: observation.queues,
     views: findDifferingViews(observation),
-    timeline,
+    timeline: parts.timeline.toJson(),
     rules: usedRules,
     trace_hash: parts.traceHash,
   };
-  return { result, impacts };
+  return { result, problems };
+}
+
+function listCaveats(
+  parts: ResultParts,
+  kind: HeadlineKind,
+  usedRules: readonly string[],
+): readonly RunCaveat[] {
+  const { scenario, metrics, observation } = parts;
+  return [
+    ...(scenario.expect?.survival ? [SURVIVAL_CAVEAT] : []),
+    ...listPasswordCaveats(scenario),
+    ...describeUnsettled(parts.unsettled, parts.durationUs),
+    ...(scenario.lacking ?? []),
+    ...listScenarioVersionCaveats(scenario, usedRules),
+    ...markAsLimits(
+      `known bugs of ${findRelease(scenario)}`,
+      listKnownBugCaveats(scenario, observation, parts.explainer?.history),
+    ),
+    ...(scenario.bootCaveats ?? []),
+    ...listPluginCaveats(scenario),
+    ...listNewFeatureCaveats(scenario),
+    ...markAsLimits('settings that are not modelled', listIgnoredSettingsCaveats(scenario)),
+    ...listSourceCaveats(scenario.workloads, parts.metQuestions),
+    ...markAsLimits('parts of the client framework', listFrameworkCaveats(scenario)),
+    ...(parts.explainer
+      ? listGapCaveats({
+          scenario,
+          metrics,
+          explainer: parts.explainer,
+          resources: parts.resources,
+          rules: usedRules,
+        })
+      : []),
+    ...parts.unsent,
+    ...listTimingCaveats(parts, kind),
+    ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
+    ...listResourceCaveats(scenario, parts.resources),
+    ...markAsLimits('single messages during fast-forward', listFastForwardCaveats(parts.fastForward)),
+  ];
 }
 
 /** Only the journal knows the protocols of real clients. */

@@ -75,7 +75,7 @@ function openWith(answer: Answer, label: string, sentence: string): Partial<Answ
 }
 
 /** The first shortage beyond a limit, or else that of the longest alarm. */
-function findWorstShortage(facts: ShortageFacts): Shortage | undefined {
+export function findWorstShortage(facts: ShortageFacts): Shortage | undefined {
   const measureAlarm = (shortage: Shortage): number => {
     const alarm = findAlarm(shortage, facts);
     return alarm === undefined ? 0 : (alarm.until ?? Number.MAX_SAFE_INTEGER) - alarm.from;

@@ -4,7 +4,6 @@ import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import type { ProblemCause } from '../../result/problems.ts';
 import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
-import type { RunResult } from '../../result/result.ts';
 import { isSystem } from '../../result/service-tree.ts';
 import {
   isServiceDamage,
@@ -12,10 +11,8 @@ import {
   type ServiceNode,
   type ServiceSource,
 } from '../../result/services.ts';
-import { isBacklog } from '../../result/stated-effect.ts';
 import { isSubstantial } from '../../result/substantial.ts';
-import { measureWait } from '../../result/waits.ts';
-import type { FoundImpact } from '../../verdict/impacts/impact.ts';
+import { findLatenessOrigin, listLateSources } from '../../verdict/problems/lateness-origin.ts';
 import type { DamageFacts } from '../../why/chain/damage-parts.ts';
 import { traceImpact } from '../../why/chain/impact-tracer.ts';
 import { findDecidingLink, findOutageCondition, findStatedLink } from '../../why/chain/shorten.ts';
@@ -23,7 +20,8 @@ import { createLatestLookup } from '../../why/chain/late-services.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { listShownSettings, listKeyFaults } from '../../words/why-lines.ts';
-import { failsOnLatency, failsOnWait, listFailedWorkloads } from './failed-check.ts';
+import { failsOnLatency, failsOnWait, listFailedWorkloads } from '../../verdict/problems/failed-checks.ts';
+import { type StatedProblem, isBacklog } from './problem-sentences.ts';
 
 /** The most delays whose causes are traced. Each needs a chain, and thousands of clients can wait. */
 const TRACED_MAX = 5;
@@ -38,33 +36,32 @@ interface Delay {
   readonly trace: () => Chain | undefined;
 }
 
-export interface TracedDelay extends Omit<Delay, 'trace'> {
+export interface TracedDelay extends Pick<Delay, 'outcome' | 'clients'> {
   readonly cause: ProblemCause;
 }
 
 export function traceDelays(
-  result: RunResult,
-  impacts: readonly FoundImpact[],
+  sentences: readonly StatedProblem[],
+  { chain, lead }: { readonly chain: Chain | undefined; readonly lead: StatedProblem | undefined },
   facts: DamageFacts,
   checked: readonly CheckedExpectation[],
 ): readonly TracedDelay[] {
-  const { explains = 0, chain } = result.answer;
-  const lead = explains === null ? undefined : impacts[explains];
-  const stalls = impacts.flatMap(({ stall, isImplied }) =>
-    stall && stall !== lead?.stall && !isImplied && stall.clients.length > 0 ? stall : [],
+  const { services } = facts;
+  const stalls = sentences.flatMap(({ stall }) =>
+    stall && stall !== lead?.stall && stall.clients.length > 0 ? stall : [],
   );
   const isEndless = (stall: FoundStall): boolean => outlastsClients(stall, stall.until === null);
-  const inSystem = isSystem(result.services);
+  const inSystem = isSystem(services);
   // The cause of a service's own damage is usually that of its wait too.
   const damaged = new Set(
-    result.services?.nodes.flatMap((node) =>
+    services.nodes.flatMap((node) =>
       node.own.some(({ outcome, count }) => isServiceDamage({ outcome }) && isSubstantial('dropped', count))
         ? node.workloads
         : [],
     ),
   );
   const failedWaits = listFailedWorkloads(checked, failsOnWait);
-  const isInherited = createInheritanceCheck(result.services);
+  const isInherited = createInheritanceCheck(services);
   const needsCause = (stall: FoundStall): boolean =>
     failedWaits.size > 0 ||
     (inSystem && !stall.clients.some((name) => damaged.has(name)) && !isInherited(stall));
@@ -80,7 +77,7 @@ export function traceDelays(
     }));
   const byOutcome = [
     toDelays('not_recovered', stalls.filter(isEndless)),
-    listLateness(result, lead, facts, listFailedWorkloads(checked, failsOnLatency)),
+    listLateness(lead, facts, listFailedWorkloads(checked, failsOnLatency)),
     toDelays('waited', ended),
   ];
   const traced = byOutcome.flatMap((own) =>
@@ -93,8 +90,7 @@ export function traceDelays(
 }
 
 /** True for subscribers that had no trouble of their own, and only waited while one of their sources did. */
-function createInheritanceCheck(graph: ServiceGraph | undefined): (stall: FoundStall) => boolean {
-  const nodes = graph?.nodes ?? [];
+function createInheritanceCheck({ nodes }: ServiceGraph): (stall: FoundStall) => boolean {
   const waits = new Map(nodes.map(({ name, wait }) => [name, wait]));
   const sources = new Map(
     nodes.flatMap((node) => node.workloads.map((name) => [name, node.sources] as const)),
@@ -111,12 +107,12 @@ function createInheritanceCheck(graph: ServiceGraph | undefined): (stall: FoundS
 
 /** Lists lateness only at the service where it began, because all services after it inherit it. */
 function listLateness(
-  { services }: RunResult,
-  lead: FoundImpact | undefined,
+  lead: StatedProblem | undefined,
   facts: DamageFacts,
   failed: ReadonlySet<string | undefined>,
 ): readonly Delay[] {
-  const nodes = new Map(services?.nodes.map((node) => [node.name, node]));
+  const { services } = facts;
+  const nodes = new Map(services.nodes.map((node) => [node.name, node]));
   const late = [...nodes.values()]
     .filter(({ lateness }) => lateness !== null && (lateness.substantial || failed.size > 0))
     .toSorted((a, b) => b.lateness!.seconds - a.lateness!.seconds);
@@ -130,7 +126,11 @@ function listLateness(
     .filter((node) => listOrigins(node).length === 0 && (failed.size > 0 || !followsWait(node)))
     .flatMap((node): Delay | [] => {
       const latest = findLatest(node);
-      if (latest === undefined || (lead && isBacklog(lead) && lead.queues.includes(latest.queue))) return [];
+      if (
+        latest === undefined ||
+        (lead && isBacklog(lead) && lead.problem.evidence.queues.includes(latest.queue))
+      )
+        return [];
       return {
         outcome: 'late',
         clients: listLateWorkloads(node, latest, facts),
@@ -138,36 +138,6 @@ function listLateness(
         trace: () => facts.explainer.explainLateness(latest, facts.busy, countEarlierRepeats(node, facts)),
       };
     });
-}
-
-type NodesByName = ReadonlyMap<string, ServiceNode>;
-
-/** The longest wait or lateness, of the service or of a source, that accounts for most of its lateness. */
-export function findLatenessOrigin(
-  node: ServiceNode,
-  nodes: NodesByName,
-): { readonly kind: 'late' | 'wait'; readonly node: ServiceNode } | undefined {
-  const waits = [node, ...listUpstream(node, nodes)].map(
-    (each) => ({ kind: 'wait', node: each, seconds: measureWait(each.wait) }) as const,
-  );
-  const late = listLateSources(node, nodes).map(
-    (each) => ({ kind: 'late', node: each, seconds: each.lateness!.seconds }) as const,
-  );
-  return [...waits, ...late]
-    .filter(({ seconds }) => accountsFor(node, seconds))
-    .toSorted((a, b) => Math.round(b.seconds) - Math.round(a.seconds))[0];
-}
-
-function listUpstream({ sources, workloads }: ServiceNode, nodes: NodesByName): readonly ServiceNode[] {
-  return sources.flatMap(({ name }) => (workloads.includes(name) ? [] : (nodes.get(name) ?? [])));
-}
-
-function listLateSources(node: ServiceNode, nodes: NodesByName): readonly ServiceNode[] {
-  return listUpstream(node, nodes).filter(({ lateness }) => accountsFor(node, lateness?.seconds));
-}
-
-function accountsFor({ lateness }: ServiceNode, seconds = 0): boolean {
-  return seconds > lateness!.seconds / 2;
 }
 
 /** The repeats of a service, unless its first duplicate came after its greatest lateness. */
@@ -203,7 +173,8 @@ function listLateWorkloads(
 }
 
 /** The end of the chain and the link that led to it, as far as "Why" has not `shown` them. */
-function stateDelay({ trace, ...delay }: Delay, shown: readonly ChainLink[]): TracedDelay | [] {
+function stateDelay({ trace, outcome, clients }: Delay, shown: readonly ChainLink[]): TracedDelay | [] {
+  const delay = { outcome, clients };
   const links = trace()?.links ?? [];
   const last = findStatedLink(links);
   const unknown = { kind: '', text: '', settings: [] };
@@ -218,6 +189,7 @@ function stateDelay({ trace, ...delay }: Delay, shown: readonly ChainLink[]): Tr
     ...delay,
     cause: {
       kind: last.kind,
+      actor: last.actor,
       text: last.text,
       settings,
       ...(before && !before.fault && { decided_by: { text: before.text, settings: [] } }),

@@ -1,4 +1,4 @@
-/** The first lines of an answer: the worst impact of a run, and those that are too serious to leave out. */
+/** The first lines of an answer: the worst problem of a run, and those that are too serious to leave out. */
 import type { ChaosRow } from '../../../scenario/model.ts';
 import { isCrash } from '../../why/message-fates/causes-of-shortages.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../../result/headlines.ts';
@@ -17,31 +17,30 @@ import {
   list,
 } from '../../words/phrases.ts';
 import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts';
-import type { Explainer } from '../../why/chain/explainer.ts';
 import type { LongestOutage } from '../../result/measured-run.ts';
-import { findLargerEffect, isBacklog } from '../../result/stated-effect.ts';
 import { FEW_SHARE } from '../../words/brief.ts';
 import { describeUnroutable } from '../../words/unroutable.ts';
 import { compareLevels, LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
 import type { JobGroup, JobReason, Work } from '../../result/work.ts';
 import type { Answer, ServiceEffect, AnswerStatement } from '../../result/answer.ts';
-import { type FoundImpact, formatImpact } from '../../verdict/impacts/impact.ts';
-import { type ImpactFacts, isUnsent } from '../../verdict/impacts/rank-impacts.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import { stateAll } from '../../words/headline.ts';
 import { hasFanOut } from '../../words/job-table.ts';
-import { describeWholeLoss } from '../../verdict/impacts/job-impacts.ts';
+import { describeWholeLoss } from './message-sentences.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
-import { listImpactRows, listSharingRows } from '../../verdict/impacts/impact-rows.ts';
+import { type SentenceFacts, type StatedProblem, isBacklog, joinSentence } from './problem-sentences.ts';
+import { listImpactRows, listSharingRows } from './sentence-rows.ts';
 import { listDoubts } from '../../result/services.ts';
 import { describeSameWorkDoubt, isSameWorkDoubt } from '../../verdict/expectations/doubts.ts';
 import { describeDoubts, describeReach } from './reach.ts';
 
-export interface SummaryFacts extends ImpactFacts {
+export interface SummaryFacts extends SentenceFacts {
+  /** When the last publisher stops, or else the end of the run. */
+  readonly publishingUs: number;
   readonly headline: Headline;
-  readonly impacts: readonly FoundImpact[];
+  readonly sentences: readonly StatedProblem[];
   readonly outage: LongestOutage;
-  readonly explainer?: Explainer | undefined;
+
   readonly availability: AvailabilityMetrics;
   readonly chaos: readonly ChaosRow[];
   readonly serviceEffects?: readonly ServiceEffect[];
@@ -55,38 +54,37 @@ type AnswerSummary = Pick<Answer, 'sentence' | 'statements' | 'tone'> & {
   /** True if the sentence says that a node ran out of memory or disk space. */
   readonly statesCrash?: boolean;
   /** The impacts that the sentence leaves out. */
-  readonly minor?: readonly FoundImpact[];
+  readonly minor?: readonly StatedProblem[];
 };
 
 /** More impacts than this beside the headline would bury "Why". */
 const SERIOUS_MAX = 2;
 
 /** `explained` is the impact that "Why" is about, which is the headline however small it is. */
-export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerSummary {
-  const lead = explained ?? facts.impacts[0];
+export function summarise(facts: SummaryFacts, explained?: StatedProblem): AnswerSummary {
+  const lead = explained ?? facts.sentences[0];
   if (lead === undefined) return summariseSuccess(facts);
-  const wholeLoss = findWholeLoss(lead, facts.impacts);
-  const others = facts.impacts.filter(
+  const wholeLoss = findWholeLoss(lead, facts.sentences);
+  const others = facts.sentences.filter(
     (impact) => impact !== lead && !(wholeLoss && impact.column === 'lost'),
   );
-  const needed = new Set([facts.impacts[0], findLargerEffect(facts.impacts)]);
+  const needed = new Set([facts.sentences[0], findLargerEffect(facts.sentences)]);
   const serious = others
     .filter((impact) => needed.has(impact) || isSerious(impact, lead))
     .filter((impact, _, all) => needed.has(impact) || all.find(({ kind }) => kind === impact.kind) === impact)
     .filter((impact, index) => needed.has(impact) || index < SERIOUS_MAX);
   const minor = others.filter((impact) => !serious.includes(impact));
   const ownReason = findOwnReason(serious[0]?.stall, lead);
-  const state = (impact: FoundImpact, texts: readonly (string | undefined)[]): readonly AnswerStatement[] =>
-    texts.flatMap((text) => (text ? { text, effect: facts.impacts.indexOf(impact) } : []));
+  const state = (impact: StatedProblem, texts: readonly (string | undefined)[]): readonly AnswerStatement[] =>
+    texts.flatMap((text) => (text ? { text, problem: impact.problem.key } : []));
   const more = serious.flatMap((impact, index) => {
     const consequence = describeAsConsequence(impact.stall, lead);
     if (consequence !== undefined) return state(impact, [consequence]);
-    const cause =
-      index === 0 && ownReason !== null ? [stateReason(ownReason, facts.impacts.indexOf(impact))] : [];
+    const cause = index === 0 && ownReason !== null ? [stateReason(ownReason, impact.problem.key)] : [];
     return [...state(impact, [impact.sentence, impact.detail]), ...cause];
   });
   const doubt = listDoubts(facts.services).find(isSameWorkDoubt);
-  const [label, first, ...details] = (lead === facts.impacts[0] && doubt === undefined
+  const [label, first, ...details] = (lead === facts.sentences[0] && doubt === undefined
     ? describeCoping(lead, facts)
     : undefined) ?? [
     chooseLabel(lead, facts),
@@ -98,7 +96,7 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
   const ofDoubt = doubt ? [describeSameWorkDoubt(doubt)] : [];
   const [headline, ...opening] = state(lead, [[first, ...total, ...hit, ...ofDoubt].join(' '), ...details]);
   const besideLanes = hit.length > 0 && { beside_lanes: [first, ...total, ...ofDoubt].join(' ') };
-  const { level, column, count = 0 } = facts.impacts[0]!;
+  const { level, column, count = 0 } = facts.sentences[0]!;
   return {
     label,
     ...stateAll([
@@ -118,10 +116,10 @@ export function summarise(facts: SummaryFacts, explained?: FoundImpact): AnswerS
 
 /** The groups of all lost messages, if `lead` has only some of them. */
 export function findWholeLoss(
-  lead: FoundImpact,
-  impacts: readonly FoundImpact[],
+  lead: StatedProblem,
+  sentences: readonly StatedProblem[],
 ): readonly JobGroup[] | undefined {
-  const losses = impacts.filter(({ column }) => column === 'lost');
+  const losses = sentences.filter(({ column }) => column === 'lost');
   if (losses.some(({ failsWorkload }) => failsWorkload !== lead.failsWorkload)) return undefined;
   return losses.length > 1 && losses.includes(lead) ? losses.flatMap(({ groups = [] }) => groups) : undefined;
 }
@@ -129,7 +127,11 @@ export function findWholeLoss(
 export type JobRowFacts = Partial<ServiceMetrics> & Pick<SummaryFacts, 'countMessages'>;
 
 /** Widens the impact to all these groups of lost messages, for a headline that counts them together. */
-export function widenToLoss(lead: FoundImpact, groups: readonly JobGroup[], facts: JobRowFacts): FoundImpact {
+export function widenToLoss(
+  lead: StatedProblem,
+  groups: readonly JobGroup[],
+  facts: JobRowFacts,
+): StatedProblem {
   const { row: _, ...impact } = lead;
   const rows = listImpactRows(groups, facts, false);
   const count = facts.countMessages(groups);
@@ -142,17 +144,17 @@ export function widenToLoss(lead: FoundImpact, groups: readonly JobGroup[], fact
   };
 }
 
-function stateReason({ sentence, clauses }: Reason, effect: number): AnswerStatement {
+function stateReason({ sentence, clauses }: Reason, problem: string): AnswerStatement {
   return {
     text: `${sentence}.`,
-    effect,
+    problem,
     ...(clauses && { cause_sentences: clauses.map((clause) => `${clause}.`) }),
   };
 }
 
 /** The clients that have not recovered, unless the sentence of an impact that is stated anyway names them. */
 function describeUnrecovered(
-  stated: readonly FoundImpact[],
+  stated: readonly StatedProblem[],
   { stalls }: SummaryFacts,
 ): readonly AnswerStatement[] {
   const isLasting = (stall: FoundStall): boolean => outlastsClients(stall, stall.until === null);
@@ -167,8 +169,11 @@ function describeUnrecovered(
 }
 
 /** The label and the opening if even the worst impact shows a setup that works: parked poison, or a quick failover. */
-function describeCoping(worst: FoundImpact, facts: SummaryFacts): readonly [string, ...string[]] | undefined {
-  const { impacts, work, outage, chaos, explainer, durationUs, publishingUs } = facts;
+function describeCoping(
+  worst: StatedProblem,
+  facts: SummaryFacts,
+): readonly [string, ...string[]] | undefined {
+  const { sentences, work, outage, chaos, explainer, durationUs, publishingUs } = facts;
   if (
     worst.level === 'contained' &&
     work.groups.every(({ poison }) => poison) &&
@@ -176,7 +181,10 @@ function describeCoping(worst: FoundImpact, facts: SummaryFacts): readonly [stri
     work.processed_once > 0
   )
     return [SPECIFIC_LABELS.contained, joinClauses('Every healthy message was processed.', worst.sentence)];
-  const isGap = isUnsent(worst) && impacts.every((each) => each === worst || each.kind === 'duplicated');
+  const isGap =
+    worst.problem.kind === 'never sent' &&
+    worst.stall === undefined &&
+    sentences.every((each) => each === worst || each.kind === 'duplicated');
   if (!isGap || outage.end !== 'recovered' || chaos.length === 0 || !explainer) return undefined;
   const { clients } = explainer.history;
   const gaps = clients.connected().flatMap((name) => clients.get(name).troubles.all);
@@ -188,11 +196,11 @@ function describeCoping(worst: FoundImpact, facts: SummaryFacts): readonly [stri
   if (gapUs === 0 || share > FEW_SHARE || Math.max(gapUs, share * publishingUs) >= LONG_DELAY_US)
     return undefined;
   const longest = formatSeconds(Math.max(outage.seconds, gapUs / 1_000_000));
-  return [SPECIFIC_LABELS.recovered, `Clients were back at work within ${longest}.`, formatImpact(worst)];
+  return [SPECIFIC_LABELS.recovered, `Clients were back at work within ${longest}.`, joinSentence(worst)];
 }
 
 /** Consumers that wait for the very messages of the worst impact need neither a count nor a cause of their own. */
-function describeAsConsequence(stall: FoundStall | undefined, worst: FoundImpact): string | undefined {
+function describeAsConsequence(stall: FoundStall | undefined, worst: StatedProblem): string | undefined {
   if (stall === undefined) return undefined;
   const areStranded =
     worst.kind === 'confirmed_unreachable' &&
@@ -202,7 +210,7 @@ function describeAsConsequence(stall: FoundStall | undefined, worst: FoundImpact
 }
 
 /** A client that never recovers needs its cause even beside a worse impact, since "Why" is about that one. */
-function findOwnReason(stall: FoundStall | undefined, worst: FoundImpact): Reason | null {
+function findOwnReason(stall: FoundStall | undefined, worst: StatedProblem): Reason | null {
   const isStuckClient = stall?.until === null && stall.clients.length > 0 && !stall.withoutBroker;
   if (!isStuckClient || stall.cause === '' || stall.cause === worst.stall?.cause) return null;
   if (worst.kind === 'queue_down' && stall.queues.some((name) => worst.stall?.queues.includes(name)))
@@ -296,11 +304,11 @@ const PUBLISHER_LABELS: Readonly<Partial<Record<JobReason, string>>> = {
 };
 
 /** True if the impact is that an alarm blocked publishers. */
-export function isBlocked({ kind, stall, groups: [group] = [] }: FoundImpact): boolean {
+export function isBlocked({ kind, stall, groups: [group] = [] }: StatedProblem): boolean {
   return group?.reason === 'blocked' || (stall?.reason?.kind === 'alarm_set' && kind !== 'not_consumed');
 }
 
-function chooseLabel(impact: FoundImpact, facts: WordedResult): string {
+function chooseLabel(impact: StatedProblem, facts: WordedResult): string {
   if (isBlocked(impact)) return SPECIFIC_LABELS.blocked;
   if (impact.stall?.withoutBroker) return SPECIFIC_LABELS.outage;
   if (isBacklog(impact)) return SPECIFIC_LABELS.backlog;
@@ -314,7 +322,7 @@ function chooseLabel(impact: FoundImpact, facts: WordedResult): string {
 }
 
 /** False for what merely follows from the worst impact, and for a handful of messages that no promise covered. */
-function isSerious({ level, stall, share = 1 }: FoundImpact, worst: FoundImpact): boolean {
+function isSerious({ level, stall, share = 1 }: StatedProblem, worst: StatedProblem): boolean {
   if (level === 'contained') return false;
   if (stall === undefined) return compareLevels(level, 'unfinished') <= 0 || share >= MINOR_SHARE;
   if (worst.kind === 'cluster_down' && stall.clients.length > 0 && stall.messages === 0) return false;
@@ -329,7 +337,7 @@ function isSerious({ level, stall, share = 1 }: FoundImpact, worst: FoundImpact)
 
 /** In the headline, the sentence of a stall includes the messages that it leaves waiting. */
 function describeWorst(
-  { stall, sentence, detail = '' }: FoundImpact,
+  { stall, sentence, detail = '' }: StatedProblem,
   { work, countMessages }: SummaryFacts,
 ): readonly string[] {
   if (stall === undefined) return [sentence, detail];
@@ -349,4 +357,15 @@ function describeWorst(
     return opening === undefined ? [sentence, detail] : [opening];
   const waiting = `${formatCounted(messages, 'message')} ${messages === 1 ? 'is' : 'are'} waiting there.`;
   return [joinClauses(opening ?? sentence, waiting)];
+}
+
+/** A sentence dwarfs another if it concerns more than this many times the messages. */
+const MANY_MORE = 10;
+
+/** Finds what ranks below the first, although it keeps many more messages from being processed. */
+function findLargerEffect([worst, ...others]: readonly StatedProblem[]): StatedProblem | undefined {
+  return others.find(
+    ({ level, count = 0 }) =>
+      ['gone', 'unfinished', 'unprocessed'].includes(level) && count > (worst!.count ?? Infinity) * MANY_MORE,
+  );
 }

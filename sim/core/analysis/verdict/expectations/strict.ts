@@ -3,7 +3,6 @@ import type { ColumnExpectation, Expectations } from '../../../scenario/expect-m
 import { type ProofGapKind, proofGapKinds } from '../../../scenario/results.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { ProofGap } from '../../result/proof.ts';
-import type { RunResult } from '../../result/result.ts';
 import { type Scorecard, type ScorecardColumn, scorecardColumns } from '../scorecard/scorecard.ts';
 import { checkColumns, isUpperLimit } from './expect-columns.ts';
 
@@ -83,16 +82,4 @@ export function keepStrictLimits({
   if (strictness === undefined) return {};
   const exact = scorecard.filter((each) => !isUpperLimit(each)).map(({ column }) => column);
   return { strictness, openColumns: [...openColumns, ...exact], allowedGaps: proofGapKinds };
-}
-
-/** A strict check often fails in several columns at once, and "Why" explains only one of them. */
-export function addColumnCauses(result: RunResult, checked: readonly CheckedExpectation[]): RunResult {
-  const failures = result.failures.map((failure) => {
-    const check = checked.find(
-      ({ expected, path }) => expected === failure.expected && path.at(-1) !== 'guarantee',
-    );
-    const cause = result.answer.columns?.find(({ column }) => column === check?.column)?.cause;
-    return cause?.in_chain === false ? { ...failure, cause: cause.text } : failure;
-  });
-  return { ...result, failures };
 }

@@ -157,7 +157,14 @@ export function isEvading(own: Contender, rival: Contender): boolean {
         ? Math.max(damage[key].mean, other.damage[key].mean)
         : damage[key].mean;
     const [jobs, acknowledgedEarly] = [settle('jobs'), settle('acknowledgedEarly')];
-    return { jobs, acknowledgedEarly, discarded: settle('discarded') };
+    const { gone, unfinished } = damage;
+    return {
+      jobs,
+      gone: gone.mean,
+      unfinished: unfinished.mean,
+      acknowledgedEarly,
+      discarded: settle('discarded'),
+    };
   };
   const evaded = countEvaded(toWork(own, rival), toWork(rival, own));
   if (evaded === 0 || lead === 'ends' || lead === 'outage' || lead === 'latency') return evaded > 0;

@@ -1,7 +1,7 @@
 /** What a comparison keeps of each run, and the order in which runs are worse than others. */
 import { compareKinds } from '../../result/headlines.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
-import { isGrave, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
+import { measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import { type KeyMetrics, measureKeyMetrics } from '../../words/key-metrics.ts';
 import { classifyHeadline } from '../../words/outcome-words.ts';
 import type { HeadlineKind, RunResult, Verdict } from '../../result/result.ts';
@@ -10,15 +10,13 @@ import { measureDamage } from '../../result/ordering.ts';
 import type { Damage } from '../../result/damage.ts';
 import { findPublisherWords, storeVocabulary, type StoredVocabulary } from '../../words/vocabulary.ts';
 import { measureLongestWait, findConfirmWait, findDeliveryWait, measureWait } from '../../result/waits.ts';
-import { findExplainedEffect } from '../../result/stated-effect.ts';
 import { findRunHits, type RunHits } from '../../result/hit-services.ts';
 
 export interface RankedRun extends StoredVocabulary {
   readonly seed: number;
   readonly verdict: Verdict;
   readonly kind: HeadlineKind;
-  /** The kind under which tallies count the run, if its headline shows another and hides nothing grave. */
-  readonly leadKind?: HeadlineKind;
+
   readonly damage: Damage;
   readonly jobs: JobOutcomeCounts;
   readonly metrics: KeyMetrics;
@@ -39,16 +37,12 @@ export interface RankedRun extends StoredVocabulary {
 
 export function rankRun(result: RunResult): RankedRun {
   const { seed, verdict, headline, answer, expectations } = result;
-  const lead =
-    answer.explains &&
-    !isGrave(result.scorecard) &&
-    result.scorecard.dropped === 0 &&
-    findExplainedEffect(answer);
+
   return {
     seed,
     verdict,
     kind: classifyHeadline(headline),
-    ...(lead && { leadKind: classifyHeadline(lead) }),
+
     damage: measureDamage(result),
     jobs: countJobOutcomes(result),
     metrics: measureKeyMetrics(result),
@@ -63,13 +57,6 @@ export function rankRun(result: RunResult): RankedRun {
     hits: findRunHits(result.services),
     ...storeVocabulary(findPublisherWords(result)),
   };
-}
-
-/** The number of runs by the kind of headline that each shows. */
-export function countLeads(runs: readonly RankedRun[]): ReadonlyMap<HeadlineKind, number> {
-  const counts = new Map<HeadlineKind, number>();
-  for (const { kind, leadKind = kind } of runs) counts.set(leadKind, (counts.get(leadKind) ?? 0) + 1);
-  return counts;
 }
 
 /** Negative if `a` is worse. The scorecards decide, and the other fields only break ties. */

@@ -1,10 +1,8 @@
 /** What a result blames on faults, how large each of these impacts is in a rerun, and the result after the reruns. */
-import type { Workload } from '../../../scenario/model.ts';
-import { findExplainedEffect } from '../../result/stated-effect.ts';
+import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution, Chain, ChainLink } from '../../result/chain.ts';
-import type { ExplainedColumn } from '../../result/column-cause.ts';
 import type { CauseSummary, ClientOutage, RunResult, Stall } from '../../result/result.ts';
-import { formatWhy, listShownSettings } from '../../words/why-lines.ts';
+import { formatWhy } from '../../words/why-lines.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { attribute } from './attribution.ts';
 import { DECIDED_BY_LEDGER } from './jobs.ts';
@@ -48,11 +46,11 @@ export function listClaims(result: RunResult, workloads: readonly Workload[]): r
 
 /** The stall or the cause that the headline is about; null if it is about jobs for which the ledger has no cause. */
 export function findHeadlineEntry({ answer, causes, standstills: stalls }: RunResult): BlameClaim['entry'] {
-  const { stall, scope, reasons = [] } = findExplainedEffect(answer) ?? {};
+  const { stall, groups = [], fails_workload: failsWorkload } = answer.lead ?? {};
   if (stall !== undefined) return stalls[stall]!;
-  // An effect of one workload has no entry, because a cause counts the messages of all services.
-  if (scope !== undefined) return null;
-  if (answer.chain?.column !== undefined || !reasons.every((reason) => DECIDED_BY_LEDGER.has(reason)))
+  // The damage of one workload has no entry, because a cause counts the messages of all services.
+  if (failsWorkload) return null;
+  if (answer.chain?.column !== undefined || !groups.every(({ reason }) => DECIDED_BY_LEDGER.has(reason)))
     return null;
   return causes.find(({ hazard, rule }) => hazard === answer.hazard && rule === answer.rule) ?? null;
 }
@@ -62,15 +60,18 @@ function chooseMeasures(
   original: RunResult,
   workloads: readonly Workload[],
 ): Pick<BlameClaim, 'measure' | 'measureAlike'> {
-  const { reasons = [], scope } = findExplainedEffect(original.answer) ?? {};
+  const { lead, chain } = original.answer;
+  const { groups = [], fails_workload: failsWorkload } = lead ?? {};
   const isInScope = ({ queue, publishers }: JobGroup): boolean =>
-    scope === undefined ||
-    (scope.queues.includes(queue) && publishers.some((name) => scope.publishers.includes(name)));
-  const column = original.answer.chain?.column;
-  if (entry === null && column !== undefined) return measureColumn(column);
-  if (entry === null && original.answer.explains === null)
+    !failsWorkload ||
+    (groups.some((group) => group.queue === queue) &&
+      groups.some((group) => publishers.some((name) => group.publishers.includes(name))));
+  if (entry === null && chain?.column !== undefined)
+    return { measure: measureOutage, measureAlike: measureOutage };
+  if (entry === null && lead === undefined)
     return { measure: countRedeliveries, measureAlike: countRedeliveries };
-  if (entry === null) return measureJobs((group) => reasons.includes(group.reason) && isInScope(group));
+  if (entry === null)
+    return measureJobs((group) => groups.some(({ reason }) => reason === group.reason) && isInScope(group));
   if ('outcome' in entry)
     return {
       measure: (result) =>
@@ -115,16 +116,10 @@ function isAsBad(a: CauseSummary['outcome'], b: CauseSummary['outcome']): boolea
   return a === b || [a, b].every((outcome) => outcome === 'stuck' || outcome === 'lost');
 }
 
-/** A chain that is about no effect, column or cause explains redeliveries. */
-const countRedeliveries: ImpactMeasure = ({ messages }) => messages.redelivered;
+const measureOutage: ImpactMeasure = ({ scorecard }) => scorecard.outage.seconds;
 
-function measureColumn(column: ExplainedColumn['column']): Pick<BlameClaim, 'measure' | 'measureAlike'> {
-  const measure = ({ scorecard }: RunResult): number => {
-    if (column === 'ends') return scorecard.ends.length;
-    return column === 'outage' ? scorecard.outage.seconds : scorecard[column];
-  };
-  return { measure, measureAlike: measure };
-}
+/** A chain that is about no messages, wait or cause explains redeliveries. */
+const countRedeliveries: ImpactMeasure = ({ messages }) => messages.redelivered;
 
 function measureJobs(isMeant: (group: JobGroup) => boolean): Pick<BlameClaim, 'measure' | 'measureAlike'> {
   const measure = ({ work }: RunResult): number =>
@@ -220,35 +215,10 @@ export function assignBlame(
   const chain = cleared && finding ? attribute(cleared, finding.cause, inQuestion) : cleared;
   return {
     ...result,
-    answer:
-      chain === undefined
-        ? answer
-        : { ...answer, why: formatWhy(chain), chain, columns: narrowColumns(answer, chain) },
+    answer: chain === undefined ? answer : { ...answer, why: formatWhy(chain), chain },
     causes: result.causes.map(blame),
     standstills: result.standstills.map(blame),
   };
-}
-
-/** The columns that the chain explains name the same faults as it does, and follow its impact if that has moved. */
-function narrowColumns(
-  { columns = [], chain }: RunResult['answer'],
-  { links }: Chain,
-): readonly ExplainedColumn[] {
-  const [former, impact] = [findImpactLink(chain!.links), findImpactLink(links)];
-  const hasMoved = former?.time !== impact?.time;
-  return columns.map((column) => {
-    const { cause } = column;
-    if (cause?.in_chain !== true) return column;
-    const faults = [
-      ...links.flatMap(({ basis, fault, text }) => (basis === 'rerun' ? { ...fault!, text } : [])),
-      ...cause.faults.filter(({ line }) => links.some(({ fault }) => fault?.line === line)),
-    ].toSorted((a, b) => a.time - b.time);
-    if (impact === undefined || !hasMoved || cause.kind !== former?.kind || cause.actor !== former.actor)
-      return { ...column, cause: { ...cause, faults } };
-    const { kind, actor, text, time, rule } = impact;
-    const settings = listShownSettings(impact, links);
-    return { ...column, cause: { ...cause, kind, actor, text, time, rule, hazard: '', settings, faults } };
-  });
 }
 
 /** If the impact precedes all remaining faults, their first effect becomes the chain's impact instead. */

@@ -2,9 +2,9 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { callTimedOut } from '../../../../model/world/records/applications.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
-import { type DamageCause, sumCounts } from '../../result/damage-cause.ts';
+import { sumCounts, type DamageOutcome } from '../../result/damage-shares.ts';
 import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
-import { isSystem } from '../../result/service-tree.ts';
+import type { ProblemCause } from '../../result/problems.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { findMostProcessed } from '../../words/duplicate-size.ts';
 import { formatSubject, formatNounWithNames, QUEUES_NAMED_MAX } from '../../words/phrases.ts';
@@ -23,29 +23,27 @@ import {
   sumMessages,
 } from './impact-tracer.ts';
 import { findDecidingLink, findOutageCondition, findStatedLink } from './shorten.ts';
-import type { DamagedService } from '../../result/damage-cause.ts';
+import type { DamagedService } from '../../result/damage-shares.ts';
 
 export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
-type StatedCause = Pick<
-  DamageCause,
-  | 'kind'
-  | 'actor'
-  | 'text'
-  | 'settings'
-  | 'hazard'
-  | 'rule'
-  | 'is_mixed'
-  | 'decided_by'
-  | 'ended_at'
-  | 'faults'
->;
+export type StatedCause = Required<
+  Pick<ProblemCause, 'kind' | 'actor' | 'text' | 'settings' | 'hazard' | 'rule'>
+> &
+  Partial<Pick<ProblemCause, 'is_mixed' | 'decided_by' | 'ended_at' | 'faults'>>;
 
 interface DamageOrigin {
   readonly cause: Cause | null;
   readonly count: number;
 }
 
-export interface DamagePart extends Omit<DamageCause, keyof StatedCause | 'in_chain'> {
+/** Messages with one outcome and one cause. A message counts under the cause of each of its subscribers. */
+export interface DamagePart extends Pick<ProblemCause, 'without_confirms' | 'processed_max' | 'number'> {
+  readonly outcome: DamageOutcome;
+  /** Messages. For `redelivered` it is deliveries, and for `interrupted` handlers. */
+  readonly count: number;
+  /** For duplicates: the redeliveries with the same cause, which have no part of their own. */
+  readonly redeliveries?: number;
+  readonly queues: readonly string[];
   /** The services at which it began. Empty if it is all inherited; absent if it has no service. */
   readonly services?: readonly DamagedService[];
   readonly groups: readonly JobGroup[];
@@ -147,10 +145,7 @@ function lacksConfirms(groups: readonly JobGroup[], { byWorkload }: DamageFacts)
   return groups.every(({ publishers }) => publishers.every((name) => byWorkload.get(name)?.confirmed === 0));
 }
 
-/**
- * Splits unsent messages by publisher, and by whether it was disconnected. A disconnection is only traced
- * further in a system of services, where the chain is often about another publisher.
- */
+/** Splits unsent messages by publisher, and by whether it was disconnected. */
 function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly DamagePart[] {
   const { explainer, unsentByWorkload } = facts;
   return [...unsentByWorkload].flatMap(([publisher, batches]) => {
@@ -169,14 +164,14 @@ function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly 
       const text = `${formatSubject('publisher', [publisher])} had no connection.`;
       const state = (): StatedCause => {
         const plain = { ...NO_CAUSE, kind: 'no_connection', actor: publisher, text };
-        if (wasOffline && !isSystem(facts.services)) return plain;
+
         const traced = explainer.explainUnsent(
           { ...alone, messages: count },
           some,
           facts.queuesByPublisher.get(publisher),
         );
         const cause = stateCause(traced);
-        if (wasOffline && (traced.messages < count || cause.text === '')) return plain;
+        if (wasOffline && (2 * traced.messages < count || cause.text === '')) return plain;
         return { ...cause, ...(traced.messages < count && { is_mixed: true }) };
       };
       return { outcome: 'never sent', count, groups: own, queues: [], publisher, state };

@@ -1,7 +1,7 @@
 /** Shares out the damage that began at each service among its causes, so that "Why" counts as the service graph does. */
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { DamagedWork, ServiceMetrics } from '../../facts/services/close-graph.ts';
-import { type DamagedService, sumCounts } from '../../result/damage-cause.ts';
+import { type DamagedService, sumCounts } from '../../result/damage-shares.ts';
 import { jobOutcomes } from '../../result/job-outcomes.ts';
 import { type ServiceNode, sumDamage } from '../../result/services.ts';
 import { countDistinct, type IdRange, subtractRanges } from '../message-fates/cause-index.ts';
@@ -52,7 +52,7 @@ export function addServices(
     const isUnowned = part.groups.some((group) => unowned.has(group));
     if (!services.has(part) && (!OF_SERVICES.has(part.outcome) || isUnowned)) return { ...part, isUnowned };
     const number = getOrInsert(numbers, part.origins?.[0]?.cause?.ofAnyQueue ?? part, () => numbers.size + 1);
-    return { ...part, isUnowned, services: services.get(part) ?? [], cause_number: number };
+    return { ...part, isUnowned, services: services.get(part) ?? [], number };
   });
 }
 

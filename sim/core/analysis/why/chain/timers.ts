@@ -2,7 +2,6 @@
  * A record of a wait cites the timers that were running, but the wait may have ended for another reason. So a link
  * holds them in `timers`, and they only join its `settings` if they have ended a part of a wait.
  */
-import type { Answer } from '../../result/answer.ts';
 import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
 import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
 
@@ -36,22 +35,11 @@ export function withholdTimers(chain: Chain): Chain {
 }
 
 /** Moves the timers that ended a part of these waits from `timers` to `settings`, so that "Why" cites them. */
-export function citeTimers(answer: Answer, waits: readonly DividedWait[]): Answer {
-  const { chain, columns } = answer;
+export function citeTimers(chain: Chain, waits: readonly DividedWait[]): Chain {
   const parts = waits.flatMap((wait) => wait.parts);
+  if (parts.length === 0) return chain;
   const paths = parts.flatMap(({ settings }) => settings.flatMap(({ path }) => path ?? []));
-  if (parts.length === 0) return answer;
-  return {
-    ...answer,
-    ...(chain && {
-      chain: { ...chain, links: omitIdleDetection(chain, parts).map((link) => blameTimers(link, paths)) },
-    }),
-    ...(columns && {
-      columns: columns.map((each) =>
-        each.cause ? { ...each, cause: blameTimers(each.cause, paths) } : each,
-      ),
-    }),
-  };
+  return { ...chain, links: omitIdleDetection(chain, parts).map((link) => blameTimers(link, paths)) };
 }
 
 /** Leaves a `nodedown` out of "Why" if something else ended the wait. */
@@ -68,10 +56,7 @@ function omitIdleDetection(
   );
 }
 
-function blameTimers<Link extends Pick<ChainLink, 'settings' | 'timers'>>(
-  link: Link,
-  paths: readonly string[],
-): Link {
+function blameTimers(link: ChainLink, paths: readonly string[]): ChainLink {
   const { timers = [], settings } = link;
   const blamed = timers.filter(({ path }) => paths.includes(path ?? ''));
   if (blamed.length === 0) return link;

@@ -3,7 +3,7 @@ import { createSettingLocator } from '../../../scenario/queries/setting-places.t
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { ChainFactor } from '../../result/chain.ts';
-import type { DamageCause } from '../../result/damage-cause.ts';
+import type { ProblemCause } from '../../result/problems.ts';
 import { findImpactLink } from '../chain/shorten.ts';
 import type { FactorCase } from './factor.ts';
 import { brokerFactors } from './of-brokers.ts';
@@ -45,10 +45,10 @@ export function listFactors(
 
 /** A nack alone loses no output of a service, so a cause outside the chain also says what ended the retries. */
 export function addDroppedInput(
-  { kind, text, settings }: Pick<DamageCause, 'kind' | 'text' | 'settings'>,
+  { kind, text, settings }: Pick<ProblemCause, 'kind' | 'text' | 'settings'>,
   { groups, queues }: Pick<FactorCase, 'groups' | 'queues'>,
   { scenario, history }: Pick<FactorCase, 'scenario' | 'history'>,
-): Pick<DamageCause, 'text' | 'settings'> {
+): Pick<ProblemCause, 'text' | 'settings'> {
   const senders = scenario.workloads
     .filter(isForwarder)
     .filter(({ name }) => groups.some(({ publishers }) => publishers.includes(name)));

@@ -56,7 +56,7 @@ export function describeSeeds(set: SeedSet, rerun: RerunSeed): Blocks {
       '  ',
       markExpectations(set),
     ]),
-    paragraph(`${describeOutcomes(set.leads, 'seed')}.`),
+    paragraph(`${describeOutcomes(set.outcomes, 'seed')}.`),
     paragraph(toExcerpt(set.shownRun?.causeSentences[0] ?? '', SENTENCE_CHARACTERS_MAX)),
     group(numberTable(['', 'min', 'median', 'max'], rows)),
     listProblems(set, rerun).map((problem) => group(problem)),
@@ -71,7 +71,7 @@ export function describeSet(set: SeedSet, sets: readonly SeedSet[], rerun: Rerun
     { ...column('text'), characters: Math.max(...sets.map((each) => measureText(nameSet(each)))) },
     column('text'),
   ];
-  const outcomes = set.plan.seeds > 1 ? describeOutcomes(set.leads, 'seed') : formatCounts(set);
+  const outcomes = set.plan.seeds > 1 ? describeOutcomes(set.outcomes, 'seed') : formatCounts(set);
   const row = [
     kind === null ? '' : [markOutcome(kind)],
     nameSet(set),

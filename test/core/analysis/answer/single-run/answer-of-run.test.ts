@@ -17,11 +17,11 @@ test('rejected messages are reported as discarded, unless a dead-letter exchange
   const file = `${hazard}68-refused-without-a-dead-letter-exchange`;
   expect(simulateAnswer(file)).toMatchObject({
     label: 'Dropped',
-    effects: [{ state: 'gone', reasons: ['rejected'], count: 50, of: 50 }],
+    lead: { groups: [{ state: 'gone', reason: 'rejected' }], count: 50, of: 50 },
   });
   expect(simulateAnswer(file, 1)).toMatchObject({
     label: 'Parked',
-    effects: [{ state: 'parked', reasons: ['set_aside'], count: 50 }],
+    lead: { groups: [{ state: 'parked', reason: 'set_aside' }], count: 50 },
   });
 });
 
@@ -63,7 +63,7 @@ test.each([
 });
 
 test('messages that expire in one of two queues are dropped, unless they are dead-lettered', () => {
-  const effects = (archive: string): Answer['effects'] =>
+  const findLead = (archive: string): Answer['lead'] =>
     simulateResult(`nodes: [rabbit1]
 exchanges: [{ name: all, type: fanout }]
 queues: [{ name: orders }, { name: audit, arguments: { x-message-ttl: 100${archive} } }, { name: old }]
@@ -72,11 +72,12 @@ workloads:
   - { name: shop, publish: { exchange: all, routing_key: k, messages: 20, rate: 10/s, confirms: true } }
   - { name: worker, consume: { queue: orders } }
 settle: 5s
-`).answer.effects;
-  expect(effects('')).toMatchObject([{ state: 'gone', reasons: ['expired'], count: 20 }]);
-  expect(effects(', x-dead-letter-exchange: "", x-dead-letter-routing-key: old')).toMatchObject([
-    { state: 'parked', count: 20 },
-  ]);
+`).answer.lead;
+  expect(findLead('')).toMatchObject({ column: 'dropped', groups: [{ reason: 'expired' }], count: 20 });
+  expect(findLead(', x-dead-letter-exchange: "", x-dead-letter-routing-key: old')).toMatchObject({
+    column: 'parked',
+    count: 20,
+  });
 });
 
 test.each([

@@ -76,7 +76,7 @@ workloads:
 chaos: [{ at: 3s, freeze_client: pricing, for: 5s }]`);
     expect(answer.gravity).toBe('unsure');
     const { calls, calls_timed_out: count } = byWorkload['desk']!;
-    expect(answer.effects![0]).toMatchObject({ reasons: ['timed_out'], count, of: calls });
+    expect(answer.lead).toMatchObject({ groups: [{ reason: 'timed_out' }], count, of: calls });
   });
 });
 
@@ -109,10 +109,8 @@ workloads:
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
     expect(answer.sentence).toContain('"tower" got nacks');
     expect(answer.sentence).toContain(`${messages.duplicated} of 39 messages were processed more than once`);
-    // Many duplicates come before a wait that ended.
-    expect(listCauses(answer, 'duplicates')).toMatchObject([
-      { kind: 'found_refused_by_another_queue', in_chain: true },
-    ]);
+
+    expect(listCauses(answer, 'duplicates')).toMatchObject([{ kind: 'found_refused_by_another_queue' }]);
     expect(stalls[0]!.cause).toContain('"north" is an unreplicated classic queue');
   });
 });

@@ -35,7 +35,7 @@ chaos: [${chaos}]`;
 
 test('unsent messages come before a consumer for which nothing waits', () => {
   const { answer, headline, scorecard } = run(QUORUM, 'confirms: true', '', '{ at: 8.1s, kill: oak }');
-  expect(answer.effects![0]).toMatchObject({ kind: 'not_published', count: scorecard.refused });
+  expect(answer.lead).toMatchObject({ kind: 'not_published', count: scorecard.refused });
   expect(headline).toMatch(new RegExp(`"site" and "clerk" .*reconnect.* ${scorecard.refused} of`));
   expect(JSON.stringify(listWhyLines(answer.chain!))).not.toContain('via');
 });
@@ -162,6 +162,6 @@ ${more}`,
     ).run.result;
   const { headline, answer } = simulateKeys('');
   expect(headline).toMatchObject({ kind: 'unroutable', gravity: 'unsure' });
-  expect(answer.effects).toMatchObject([{ column: 'unroutable', count: 5, of: 10 }]);
+  expect(answer.lead).toMatchObject({ column: 'unroutable', count: 5, of: 10 });
   expect(simulateKeys('intended_loss: { amq.topic: unroutable }').headline.kind).toBe('nothing_lost');
 });

@@ -6,6 +6,7 @@ import { explainDeliveryCounts } from '../../../../../sim/core/analysis/words/de
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { listHeadlines } from '../../problem-causes.ts';
 
 const MIRRORED = `rabbitmq: "3.13"
 nodes: [oak, elm, ash]
@@ -25,7 +26,7 @@ test('a run that survives a full partition names it', () => {
 queues: [{ name: tickets, type: quorum, declare_on: oak }]
 ${clients('oak', 'oak')}
 chaos: [{ at: 2s, partition: [ash], for: 10s }]`);
-  expect(answer.effects).toEqual([]);
+  expect(listHeadlines(answer)).toEqual([]);
   expect(answer.why).toContain('A network partition isolated ash for 10 s.');
 });
 
@@ -85,7 +86,9 @@ ${QUEUE}
 workloads:
   - { name: kiosk, publish: { routing_key: tickets, rate: 2/s, stop: 20s } }
   - { name: printer, consume: { queue: tickets, ${consume} } }`);
-  const sentences = [...answer.effects!, ...(answer.service_effects ?? [])].map(({ sentence }) => sentence);
+  const sentences = [...listHeadlines(answer), ...(answer.service_effects ?? [])].map(
+    ({ sentence }) => sentence,
+  );
   expect(sentences.filter((text) => text.includes('fell behind'))).toHaveLength(mentions);
 });
 

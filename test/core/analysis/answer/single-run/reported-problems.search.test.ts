@@ -412,7 +412,7 @@ test('retries through a waiting queue never end if no consumer can handle the me
   expect(headline).toMatch(
     /^Consumer "worker" is stuck in a redelivery loop: queue "work" keeps delivering the same \d+ messages/,
   );
-  expect(findDamageLeft()).toMatchObject({ gone: 0, unfinished: 0 });
+  expect(findDamageLeft()).toMatchObject({ lost: 0, dropped: 0, stuck: 0 });
 });
 
 test('retries through a waiting queue that succeed in the end are processed once', () => {

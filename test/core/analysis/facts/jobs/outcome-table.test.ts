@@ -1,5 +1,6 @@
 // The table of outcomes judges each subscriber alone, and the answer selects from it.
 import { expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import { formatOutcomeLine } from '../../../../../sim/core/analysis/words/outcome-csv.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
@@ -85,7 +86,7 @@ workloads:
   expect(rows[0]).toMatchObject({ consumers: ['pricer'], outcome: 'duplicate', processed: 3 });
 });
 
-test('duplicates come before a written downtime, and lead back to the queue that refused them', () => {
+test('duplicates lead back to the queue that refused them', () => {
   const { answer } = tabulate(`
 exchanges: [{ name: sales, type: fanout }]
 queues: [{ name: mail }, { name: log, arguments: { x-max-length: 5, x-overflow: reject-publish } }]
@@ -95,10 +96,7 @@ workloads:
   - { name: mailer, consume: { queue: mail } }
   - { name: logger, consume: { queue: log } }
 chaos: [{ at: 5s, restart_client: logger, downtime: 20s }]`).result;
-  expect(answer.effects![answer.explains!]!.column).toBe('duplicates');
-  expect(answer.chain!.links).toContainEqual(
-    expect.objectContaining({ kind: 'publish_refused', actor: 'log', key: true }),
-  );
+  expect(findMainCause(answer, 'duplicates')!.text).toContain('"log"');
 });
 
 test.each(['promotion', 'recovery'])('redeliveries that a %s flagged have that cause', (event) => {

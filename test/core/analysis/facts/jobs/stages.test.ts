@@ -30,7 +30,7 @@ describe('a service that cannot publish its output', () => {
     (clerk) => {
       const result = runChain({ clerk, chaos, persistent: false });
       expect(listCounts(result)).toEqual(['clerk 8/10', 'books 8/8', 'post 8/8']);
-      expect(result.answer.effects![0]).toMatchObject({ column: 'lost', count: 2, of: 10 });
+      expect(result.answer.lead).toMatchObject({ column: 'lost', count: 2, of: 10 });
       expect(result.services!.nodes.at(-1)).toMatchObject({
         due: 10,
         inherited: [{ outcome: 'lost', count: 2, origin: 'clerk' }],
@@ -68,7 +68,7 @@ test('a healthy chain states the messages that entered it, and no sum', () => {
 test('an effect on several stages is a share of all their messages', () => {
   const { answer, work } = runChain({ clerk: 'poison: 30%', books: 'poison: 50%' });
   expect(work.groups).toHaveLength(2);
-  expect(answer.effects![0]).toMatchObject({ count: work.gone, of: 10 + work.by_consumer['books']!.total });
+  expect(answer.lead).toMatchObject({ count: work.gone, of: 10 + work.by_consumer['books']!.total });
 });
 
 test('repeated outputs count once at every later stage', () => {
@@ -93,6 +93,6 @@ workloads:
   - { name: till, publish: { routing_key: orders, messages: 5, confirms: true, persistent: false } }
   - { name: clerk, consume: { queue: orders, fail_first: 1, confirm_copies: true, retry: { mode: delay_queue, delay: 5s } } }
 chaos: [{ at: 2s, kill: oak, for: 1s }]`);
-  expect(answer.effects![0]).toMatchObject({ count: 5, of: 5 });
+  expect(answer.lead).toMatchObject({ count: 5, of: 5 });
   expect(work.end_to_end).toBeUndefined();
 });

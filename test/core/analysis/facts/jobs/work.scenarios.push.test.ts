@@ -1,6 +1,7 @@
 // Every job ends in the state that the application would report. The independent checker recounts each run.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+import { listHeadlines } from '../../problem-causes.ts';
 import { run } from './run-jobs.ts';
 
 const shop =
@@ -313,10 +314,11 @@ workloads:
   - { name: hung, consume: { queue: b, ack: never } }
 settle: 30s
 expect: { guarantee: at_least_once }`);
-  expect(answer.effects?.map(({ reasons, count }) => [reasons, count])).toEqual([
-    [['unattended'], 5],
-    [['stalled'], 5],
-  ]);
+  expect(
+    listHeadlines(answer)
+      .map(({ sentence }) => /^5 of .* (left|stuck) in/.exec(sentence)?.[1] ?? '')
+      .toSorted(),
+  ).toEqual(['left', 'stuck']);
 });
 
 test('a guarantee does not hold while an alarm blocks what was published', () => {
@@ -339,5 +341,5 @@ workloads:
   - { name: shop, publish: { exchange: all, via: mq3, rate: 2/s } }
   - { name: poll, get: { queue: brief, every: 300ms } }
 chaos: [{ at: 9.35s, reset: [mq1, mq2] }]`);
-  expect(answer.effects?.[0]).toMatchObject({ state: 'gone', count: messages.published });
+  expect(answer.lead).toMatchObject({ column: 'lost', count: messages.published });
 });

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runSystem } from '../../../../../bench/systems/check-due.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+import { listHeadlines } from '../../problem-causes.ts';
 
 const serve = (name: string, queue: string, key: unknown, keys: object = {}, output: object = {}) => ({
   name,
@@ -264,7 +265,7 @@ describe('two versions of a service that pass one ID to a consumer without "dedu
 
   test('keep their doubt in the headline of a fault', () => {
     const { answer } = runVersions('4s', {}, true, [{ at: '9.2s', kill: 'mq', for: '1s' }]);
-    expect(answer.effects).not.toEqual([]);
+    expect(listHeadlines(answer)).not.toEqual([]);
     expect(answer.statements![0]!.text).toContain('Consumer "clerk" processed 4 messages with an ID');
   });
 

@@ -72,7 +72,7 @@ test('the answer is about the inherited damage, and not about a larger loss besi
     load('workloads: { ledger: { unprocessed: 0, duplicates: 0 } }'),
   ).result;
   expect(failures).toMatchObject([{ observed: 4, cause: 'This began at "biller".' }]);
-  expect(answer.effects![answer.explains!]).toMatchObject({ count: 4, scope: { queues: ['orders'] } });
+  expect(answer.lead).toMatchObject({ count: 4, fails_workload: true, groups: [{ queue: 'orders' }] });
   expect(answer.why).toContain('"biller"');
   expect(scorecard.lost).toBe(12);
 });

@@ -8,6 +8,7 @@ import {
 } from '../../../../../sim/core/adapters/playground/summary.ts';
 import { comparePair } from '../../../../../sim/core/analysis/answer/comparison/answer-of-pair.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+import { findProblemColumn } from '../../../../../sim/core/analysis/verdict/problems/problem-column.ts';
 import { compareScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';
 import {
   compareRunsByImpact,
@@ -79,7 +80,7 @@ test('the runs go wrong in many ways', () => {
 
 test('the impacts of a run account for its serious columns, and find ranks its weaknesses as they do', () => {
   for (const { scenario, run } of simulated) {
-    const columns = run.impacts.flatMap(({ column }) => column ?? []);
+    const columns = run.problems.map(({ kind }) => findProblemColumn(kind));
     for (const column of ['lost', 'dropped', 'unconfirmed', 'refused', 'duplicates', 'ends'] as const)
       expect(columns.includes(column)).toBe(hasImpact(run.result.scorecard, column));
     const tiers = new ImpactJudge(scenario, { maxOutage: null, duplicates: false })

@@ -1,5 +1,6 @@
 // An outage is ongoing only if something still holds its clients up when the run ends.
 import { expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import { formatOutage, measureKeyMetrics } from '../../../../../sim/core/analysis/words/key-metrics.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 
@@ -33,7 +34,7 @@ workloads:
 chaos: [${step}]
 settle: 60s`);
   expect(formatOutage(measureKeyMetrics(result).outage)).toBe(outage);
-  expect(result.answer.columns?.find(({ column }) => column === 'outage')?.cause).toBeTruthy();
+  expect(findMainCause(result.answer, 'outage')).toBeTruthy();
 });
 
 test('a publisher without confirms that cannot connect has an outage', () => {

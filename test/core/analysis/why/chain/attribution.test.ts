@@ -1,9 +1,13 @@
 // Promise: where the records lead to no fault, reruns say which step the impact needs, or that it needs none.
 import { expect, test } from 'vitest';
+import {
+  findMainCause,
+  formatMainCause,
+} from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { Chain } from '../../../../../sim/core/analysis/result/chain.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { listSuspects } from '../../../../../sim/core/analysis/why/chain/attribution.ts';
-import { formatColumnCause, formatWhy } from '../../../../../sim/core/analysis/words/why-lines.ts';
+import { formatWhy } from '../../../../../sim/core/analysis/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
@@ -44,9 +48,9 @@ test('the step without which the impact disappears joins the chain, and a bystan
     { basis: 'rerun', key: true, fault: { line: 8 } },
     { role: 'impact', because: [0] },
   ]);
-  expect(answer.columns![0]!.cause!.faults).toMatchObject([{ line: 8 }]);
+  expect(findMainCause(answer, 'dropped')!.faults).toMatchObject([{ line: 8 }]);
   expect(answer.why).toContain(links[0]!.text);
-  expect(formatColumnCause(answer, 'dropped')).toContain(links[0]!.text);
+  expect(formatMainCause(answer, 'dropped')).toContain(links[0]!.text);
 });
 
 test('an impact that stays without any step is due to the setup', () => {

@@ -195,13 +195,8 @@ test('a mirror that crashes over the separation of two other nodes is traced to 
 });
 
 test('messages that are parked for two reasons are not all blamed on one', () => {
-  const { columns } = new RunRecording(loadFile('scenarios/broker/dead-letter-reasons.yaml')[0]!).run.result
-    .answer;
-  expect(columns).toContainEqual(
-    expect.objectContaining({
-      column: 'parked',
-      count: 60,
-      cause: expect.objectContaining({ messages: 50 }),
-    }),
-  );
+  const { answer } = new RunRecording(loadFile('scenarios/broker/dead-letter-reasons.yaml')[0]!).run.result;
+  expect(answer.problems!.find(({ kind, causes }) => kind === 'parked' && causes.length > 1)).toMatchObject({
+    causes: [{ count: 50 }, { count: 10 }],
+  });
 });

@@ -94,7 +94,7 @@ workloads:
 chaos: [{ at: 8.01s, kill: elm }]`,
     );
     expect(scorecard.refused).toBeGreaterThan(scorecard.duplicates);
-    expect(answer.effects![answer.explains!]!.column).toBe('duplicates');
+    expect(answer.lead!.column).toBe('duplicates');
   });
 
   test('of dead letters name the consumer that processed them', () => {
@@ -198,7 +198,7 @@ workloads: [${TILL}, { name: clerk, consume: { queue: jobs, poison: 10% } }]
 chaos: [{ at: 10s, dependency_down: clerk, for: 5s }]`,
     );
     expect(listLinks(answer).map(({ time }) => Math.floor(time))).toEqual([10, 10, 10]);
-    expect(answer.statements![0]!.text).toContain(`${scorecard.parked - answer.effects![0]!.count!} poison`);
+    expect(answer.statements![0]!.text).toContain(`${scorecard.parked - answer.lead!.count!} poison`);
   });
 });
 
@@ -220,6 +220,7 @@ chaos: [{ at: 8s, kill: oak, for: 2s }]`,
       "found_unbound",
       "found_expired_at_election",
       "found_dead_letter_home_out_of_reach",
+      "queue_deleted",
     ]
   `);
 });

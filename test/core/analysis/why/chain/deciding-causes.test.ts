@@ -1,5 +1,6 @@
 // Promise: "Why" leads from the fault to the headline's figure, and a caveat names what the model leaves out.
 import { describe, expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
@@ -66,9 +67,7 @@ chaos: [${steps}]`,
     ['auto_delete: true', DEPLOYMENT],
     ['', '{ at: 5s, amqp: { exchange.delete: { exchange: events } } }'],
   ])('a deleted exchange: %s %s', (settings, step) => {
-    const { cause } = route(settings, settings, step).answer.columns!.find(
-      ({ column }) => column === 'unconfirmed',
-    )!;
+    const cause = findMainCause(route(settings, settings, step).answer, 'unconfirmed');
     expect(cause!.faults).toMatchObject([{ time: 5 }]);
   });
 });
@@ -104,7 +103,7 @@ chaos: [{ at: 5s, partition: [a], for: 70s }]`,
 
   test('is not put down to the reconnect delay that follows it', () => {
     const { answer } = isolate('3.13', 'classic', '');
-    const { cause } = answer.columns!.find(({ column }) => column === 'outage')!;
+    const cause = findMainCause(answer, 'outage');
     expect(cause!.kind).toBe('wait_silence');
   });
 });
@@ -231,7 +230,5 @@ queues: [{ name: jobs, declare_on: a }]
 policies: [{ name: ha, pattern: jobs, definition: { ha-mode: nodes, ha-params: [rabbit@a, rabbit@b] } }]
 workloads: [{ name: web, publish: { routing_key: jobs, via: c, rate: 2/s, stop: 30s, confirms: true } }]
 chaos: [{ at: 5s, rabbitmqctl: stop, on: a }, { at: 15s, rabbitmqctl: stop, on: b }]`);
-  expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.text).toMatch(
-    /^Mirrored queue "jobs" had no leader, so c nacked/,
-  );
+  expect(findMainCause(answer, 'refused')!.text).toMatch(/^Mirrored queue "jobs" had no leader, so c nacked/);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 
 import { AnswerTrial } from '../../../../../bench/laws/trial.ts';
@@ -101,9 +102,7 @@ describe('without a rerun, "Why" names both steps', () => {
 test('returned messages lead back to the deleted binding', () => {
   const steps = ['at: 5s, amqp: { queue.unbind: { queue: mails, exchange: amq.fanout } }'];
   const { answer } = createTrial({ publish: 'mandatory: true', steps }).recording.run.result;
-  expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.faults).toMatchObject([
-    { time: 5 },
-  ]);
+  expect(findMainCause(answer, 'refused')!.faults).toMatchObject([{ time: 5 }]);
 });
 
 test('once a deleted queue is declared again, messages are lost for want of its binding', () => {
@@ -112,10 +111,7 @@ test('once a deleted queue is declared again, messages are lost for want of its 
     'at: 10s, amqp: { queue.declare: { queue: mails, durable: true } }',
   ];
   const { answer } = createTrial({ type: 'classic', steps }).recording.run.result;
-  expect(answer.columns![0]).toMatchObject({
-    column: 'lost',
-    cause: { kind: 'found_unbound', faults: [{ time: 5 }] },
-  });
+  expect(findMainCause(answer, 'lost')).toMatchObject({ kind: 'found_unbound', faults: [{ time: 5 }] });
 });
 
 test('reruns add a step that made the damage possible, although no record leads to it', () => {

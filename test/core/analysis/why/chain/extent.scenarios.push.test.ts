@@ -40,8 +40,8 @@ async function confirm(setup: PostSetup): Promise<Answer> {
   }
 }
 
-const listBlamed = ({ chain, columns = [] }: Answer) =>
-  [...chain!.links, ...columns.flatMap(({ cause }) => cause ?? [])].flatMap(({ settings }) =>
+const listBlamed = ({ chain, problems = [] }: Answer) =>
+  [...chain!.links, ...problems.flatMap(({ causes }) => causes)].flatMap(({ settings }) =>
     settings.map(({ key }) => key),
   );
 const listKinds = ({ chain }: Answer) => chain!.links.flatMap(({ key, kind }) => (key ? kind : []));
@@ -175,8 +175,10 @@ test('competing consumers are not all said to have repeated a message', () => {
     chaos: '{ at: 10s, kill: a }',
   }).source;
   const [scenario] = loadText('post.yaml', text.replace('chaos:', `  - ${rival}\nchaos:`));
-  const { effects } = simulate(scenario!).result.answer;
-  expect(effects!.find(({ column }) => column === 'duplicates')!.sentence).not.toMatch(/"mailer"|"spare"/);
+  const { problems } = simulate(scenario!).result.answer;
+  expect(problems!.find(({ kind }) => kind === 'duplicates')!.headline!.sentence).not.toMatch(
+    /"mailer"|"spare"/,
+  );
 });
 
 test('a caller that waits for a reply before its next call stalls for lack of a server', () => {

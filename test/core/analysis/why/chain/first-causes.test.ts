@@ -1,16 +1,18 @@
 // Promise: "Why" names what began a harm, and not what merely happened while it lasted.
 import { expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
 import { assignBlame, listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+import { findImpactLink } from '../../../../../sim/core/analysis/why/chain/shorten.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case\nnodes: [mq1, mq2, mq3]${text}`)[0]!;
 const run = (text: string): RunResult => simulate(load(text)).result;
 const listKeyLinks = ({ answer }: RunResult) => answer.chain!.links.filter(({ key }) => key);
-const findCause = ({ answer }: RunResult, name: string) =>
-  answer.columns!.find(({ column }) => column === name)!.cause!;
-const listFaults = (result: RunResult, column: string) =>
+const findCause = ({ answer }: RunResult, name: ScorecardColumn) => findMainCause(answer, name)!;
+const listFaults = (result: RunResult, column: ScorecardColumn) =>
   findCause(result, column).faults.map(({ text }) => text);
 
 test('publishes that a reset lost are due to it, even while the node monitor waits for a silent node', () => {
@@ -21,7 +23,7 @@ workloads:
   - { name: web, publish: { routing_key: jobs, via: mq3, rate: 50/s, messages: 60, start: 1s, confirms: true, confirm_timeout: never } }
 chaos: [{ at: 1932ms, power_off: mq2 }, { at: 2010ms, reset: [mq1, mq3] }]
 settle: 90s`);
-  for (const column of ['unconfirmed', 'outage'])
+  for (const column of ['unconfirmed', 'outage'] as const)
     expect(listFaults(result, column)).toEqual(['The connection between mq1 and mq3 was reset.']);
 });
 
@@ -68,11 +70,11 @@ chaos:
   - { at: 5s, kill: mq1, for: 25s }
   - { at: 29s, fill_disk: mq2, for: 25s }`);
   const { result, faults = [] } = simulate(scenario);
-  expect(findCause(result, 'outage').time).toBeLessThan(29);
+  expect(findImpactLink(result.answer.chain!.links)!.time).toBeLessThan(29);
   const needed = new Map(listClaims(result, scenario.workloads).map((claim) => [claim, [7]]));
   const blamed = assignBlame(result, faults, needed, { confirmed: true, findChainWithout: () => undefined });
   const cause = findCause(blamed, 'outage');
   expect(cause.faults.map(({ line }) => line)).toEqual([7]);
-  expect(cause.time).toBeGreaterThanOrEqual(29);
+  expect(findImpactLink(blamed.answer.chain!.links)!.time).toBeGreaterThanOrEqual(29);
   expect(listKeyLinks(blamed).find(({ role }) => role === 'impact')?.text).toBe(cause.text);
 });

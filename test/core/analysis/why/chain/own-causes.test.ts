@@ -1,14 +1,16 @@
 // Promise: a figure gets the cause of its own clients, in the state that they were in, and hides no subscriber.
 import { describe, expect, test } from 'vitest';
+import { listMainCauses } from '../../../../../bench/checker/main-causes.ts';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
 import { explainDeliveryCounts } from '../../../../../sim/core/analysis/words/delivery-counts.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 
 const run = (text: string): RunResult =>
   simulate(loadText('case.yaml', `name: case\nrabbitmq: "3.10"${text}`)[0]!).result;
-const findCause = ({ answer }: RunResult, name: string) =>
-  answer.columns!.find(({ column }) => column === name)!.cause!;
+const findCause = ({ answer }: RunResult, name: ScorecardColumn) => findMainCause(answer, name)!;
 
 test.each([
   ['25s', false],
@@ -113,7 +115,7 @@ workloads:
   - { name: worker, consume: { queue: [a, b, c], via: mq2, prefetch: 10, processing_time: 1s } }
 chaos: [{ at: 1s, power_off: mq3 }]`);
   expect(result.work.processed_once).toBe(90);
-  expect(result.answer.columns).toEqual([]);
+  expect(listMainCauses(result)).toEqual([]);
 });
 
 test('a client does not stay connected to a node that has paused', () => {

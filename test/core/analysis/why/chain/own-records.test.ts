@@ -72,7 +72,7 @@ workloads:
 
   test('have a backlog if they finish some', () => {
     const result = work('2m');
-    expect(result.answer.effects![0]!.sentence).toMatch(/^Consumer "encoder" fell behind/);
+    expect(result.answer.sentence).toMatch(/^Consumer "encoder" fell behind/);
     expect(result.work.unfinished).toBe(0);
     expect(listKeyLinks(result).map(({ kind }) => kind)).toEqual(['found_draining']);
     expect(result.standstills.map(({ kind }) => kind)).not.toContain('not_consumed');

@@ -3,8 +3,10 @@ import { drawTextbookCase } from '../../../../../bench/textbook/draw.ts';
 import { checkWhy } from '../../../../../bench/textbook/score.ts';
 import { checkSettled } from '../../../../../bench/laws/settled.ts';
 import { AnswerTrial } from '../../../../../bench/laws/trial.ts';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { listHeadlines } from '../../problem-causes.ts';
 
 const run = (text: string) => simulate(loadText('orders.yaml', `name: orders\n${text}`)[0]!).result;
 
@@ -86,7 +88,7 @@ nodes: [oak, ash, elm]
 queues: [{ name: orders, type: quorum, declare_on: oak }]
 workloads: [{ name: till, publish: { routing_key: orders, via: ash, rate: 2/s, stop: 25s, confirms: true } }]
 chaos: [{ at: 5s, power_off: oak }]`);
-  const { cause } = answer.columns!.find(({ column }) => column === 'outage')!;
+  const cause = findMainCause(answer, 'outage');
   expect(cause).toMatchObject({ kind: 'wait_silence', settings: [] });
 });
 
@@ -185,12 +187,12 @@ chaos: [{ at: 5100ms, kill: oak }, { at: 44100ms, start: oak }]
 ${more}`).answer;
 
 test('a long stall outranks a short reconnect', () => {
-  expect(restart('via: oak').effects!.map(({ kind }) => kind)).toEqual(['long_wait', 'refused']);
+  expect(listHeadlines(restart('via: oak')).map(({ kind }) => kind)).toEqual(['long_wait', 'refused']);
 });
 
 test('a failed expectation decides what "Why" explains', () => {
-  const { effects, explains } = restart('via: oak', 'expect: { work: { refused: 0 } }');
-  expect(effects![explains!]).toMatchObject({ state: 'refused' });
+  const { lead } = restart('via: oak', 'expect: { work: { refused: 0 } }');
+  expect(lead).toMatchObject({ column: 'refused' });
 });
 
 test.each([0, 1, 2, 3])('textbook scenario %i has a lasting answer and a complete "Why"', (number) => {

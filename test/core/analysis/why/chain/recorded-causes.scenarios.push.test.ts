@@ -1,7 +1,10 @@
 // Promise: "Why" states what the records show, without reruns, and gives each column of the scorecard its own cause.
 import { describe, expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 
+import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
+import { findImpactLink } from '../../../../../sim/core/analysis/why/chain/shorten.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { compileHandler } from '../../../../../sim/core/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
@@ -12,8 +15,7 @@ const listKeyLinks = ({ answer }: RunResult) => answer.chain!.links.filter(({ ke
 const listFaults = (result: RunResult) =>
   listKeyLinks(result).flatMap(({ fault, text }) => (fault ? text : []));
 const listKinds = (result: RunResult) => listKeyLinks(result).map(({ kind }) => kind);
-const findCause = ({ answer }: RunResult, name: string) =>
-  answer.columns!.find(({ column }) => column === name)!.cause!;
+const findCause = ({ answer }: RunResult, name: ScorecardColumn) => findMainCause(answer, name)!;
 
 const THREE_NODES = `
 rabbitmq: "3.13"
@@ -54,7 +56,7 @@ workloads:
   - { name: worker, consume: { queue: jobs, via: [mq1, mq3, mq2], processing_time: 200ms, reconnect: 100ms } }
 chaos: [{ at: 5s, kill: mq1 }, { at: 5700ms, kill: mq3 }, { at: 8s, start: mq1 }]`);
     expect(listFaults(result)).toEqual(['mq1 was killed.']);
-    expect(findCause(result, 'lost').time).toBeLessThan(5.7);
+    expect(findImpactLink(result.answer.chain!.links)!.time).toBeLessThan(5.7);
   });
 
   test('for a declaration that the broker refuses', () => {
@@ -134,8 +136,7 @@ chaos:
 
   test('the column that is not in the chain has its own cause, and unsent messages are dated when they were due', () => {
     const { answer, work } = run(text);
-    expect(answer.columns!.find(({ column }) => column === 'duplicates')!.cause).toMatchObject({
-      in_chain: false,
+    expect(findMainCause(answer, 'duplicates')).toMatchObject({
       settings: [{ key: 'prefetch', value: '50' }],
     });
     const later = work.series.refused.filter(({ at }) => at > 30).map(({ at }) => at);

@@ -1,6 +1,8 @@
 // Promise: each line of "Why" is true of the run, and the chain begins with every fault that the impact needed.
 import { describe, expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
+import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { compileHandler } from '../../../../../sim/core/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
@@ -9,8 +11,7 @@ const run = (text: string): RunResult => simulate(loadText('case.yaml', `name: c
 const listLinks = ({ answer }: RunResult) => answer.chain!.links.filter(({ key }) => key);
 const listKinds = (result: RunResult) => listLinks(result).map(({ kind }) => kind);
 const listFaultTimes = (result: RunResult) => listLinks(result).flatMap(({ fault }) => fault?.time ?? []);
-const findCause = ({ answer }: RunResult, name: string) =>
-  answer.columns!.find(({ column }) => column === name)!.cause!;
+const findCause = ({ answer }: RunResult, name: ScorecardColumn) => findMainCause(answer, name)!;
 
 test('messages that a publisher could not send have the cause of that period, not of the whole stall', () => {
   const result = run(`

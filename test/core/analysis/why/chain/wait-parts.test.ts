@@ -1,5 +1,6 @@
 /** Promise: a long wait is shown in consecutive parts, each with what ended it, from records alone. */
 import { describe, expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import type { DividedWait } from '../../../../../sim/core/analysis/result/wait-parts.ts';
 import { describeWaitParts } from '../../../../../sim/core/analysis/words/wait-lines.ts';
@@ -171,7 +172,7 @@ workloads:
   - { name: till, publish: { routing_key: orders, via: [ash, oak], rate: 1/s, stop: 40s, confirms: true, republish_unconfirmed: true } }
   - { name: packer, consume: { queue: orders, via: oak } }
 chaos: [{ at: 9s, slow_disk: { node: oak, fsync: 2s }, for: 20s }, { at: 20s, rolling_restart: [ash] }]`);
-  const { cause } = result.answer.columns!.find(({ column }) => column === 'refused')!;
+  const cause = findMainCause(result.answer, 'refused');
   expect(cause!.faults).toMatchObject([{ time: 20 }]);
 });
 
@@ -179,7 +180,7 @@ test('a fault between the refusals of a client is not why it waits', () => {
   const { answer } = run('{ at: 5s, rabbitmqctl: delete_queue orders }, { at: 15s, kill_client: packer }', {
     type: 'classic',
   });
-  const { cause } = answer.columns!.find(({ column }) => column === 'outage')!;
+  const cause = findMainCause(answer, 'outage');
   expect(cause!.faults).toMatchObject([{ time: 5 }]);
 });
 
@@ -192,8 +193,7 @@ workloads:
   - { name: till, publish: { routing_key: orders, via: ash, rate: 1/s, stop: 30s, confirms: true } }
   - { name: packer, consume: { queue: orders, via: elm, prefetch: 20, processing_time: 2s, concurrency: 20, poison: 30%, batch: { size: 3 } } }
 chaos: [{ at: 28s, delay: { between: [oak, elm], latency: 20ms }, for: 22s }]`);
-  const outage = answer.columns!.find(({ column }) => column === 'outage')!;
-  expect(outage.cause?.faults ?? []).toEqual([]);
+  expect(findMainCause(answer, 'outage')?.faults ?? []).toEqual([]);
 });
 
 test('an alarm is why a publisher could not send while its watchdog reconnected', () => {
@@ -201,7 +201,7 @@ test('an alarm is why a publisher could not send while its watchdog reconnected'
 queues: [{ name: orders }]
 workloads: [{ name: till, publish: { routing_key: orders, rate: 2/s, stop: 50s, confirms: true, watchdog: 10s } }]
 chaos: [{ at: 5s, fill_memory: oak, for: 30s }]`);
-  const { cause } = result.answer.columns!.find(({ column }) => column === 'refused')!;
+  const cause = findMainCause(result.answer, 'refused');
   expect(cause!.faults).toMatchObject([{ time: 5 }]);
 });
 

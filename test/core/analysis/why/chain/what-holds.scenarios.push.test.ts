@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkAnswer } from '../../../../../bench/checker/check.ts';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import { describeOutcome } from '../../../../../sim/core/document/run-answer.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
@@ -103,8 +104,8 @@ queues: [{ name: scans, declare_on: oak, backlog: 20 }]
 workloads:
   - { name: gate, publish: { routing_key: scans, via: elm, rate: 2/s, stop: 40s, confirms: true } }
   - { name: tally, consume: { queue: scans, via: elm, start: 45s } }
-chaos: [{ at: 1s, rabbitmqctl: 'set_policy ha scans ''${policy}''' }, { at: 5s, ${fault} }]`);
-    expect(why).toMatch(/had no synchronised mirror.*had no leader, so elm nacked/);
+chaos: [{ at: 1s, rabbitmqctl: 'set_policy ha scans ''${policy}''' }, { at: 5s, ${fault} }]
+expect: { refused: 0 }`); expect(why).toMatch(/had no synchronised mirror.*had no leader, so elm nacked/);
   });
 
   test('the 404 that closed the channel of a consumer', () => {
@@ -205,7 +206,7 @@ chaos: [{ at: 10s, kill: door, for: 12s }, { at: 30s, power_off: oak, for: 30s }
 });
 
 test('messages are stuck because their consumer gave up, whatever a partition did afterwards', () => {
-  const { columns, causes } = explain(`rabbitmq: "3.13"
+  const { causes, ...answer } = explain(`rabbitmq: "3.13"
 nodes: [oak, elm, ash]
 net_ticktime: 8s
 cluster_partition_handling: pause_minority
@@ -217,10 +218,7 @@ workloads:
 chaos: [{ at: 5s, partition: [oak], for: 40s }]`);
   const gaveUp = { kind: 'client_stopped', actor: 'tally' };
   expect(causes.find(({ outcome }) => outcome === 'stuck')).toMatchObject(gaveUp);
-  expect(columns!.filter(({ column }) => column !== 'lost')).toMatchObject([
-    { column: 'stuck', cause: gaveUp },
-    { column: 'outage', cause: gaveUp },
-  ]);
+  expect([findMainCause(answer, 'stuck'), findMainCause(answer, 'outage')]).toMatchObject([gaveUp, gaveUp]);
 });
 
 test.each(['quorum', 'classic'])('a full %s queue leads back to the consumer that froze', (type) => {

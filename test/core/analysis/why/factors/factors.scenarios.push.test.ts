@@ -90,7 +90,10 @@ const CASES: readonly (readonly [kinds: string, parts: Partial<typeof DEFAULTS>]
     { clerk: `${DEPLOY}, shutdown: finish_running, shutdown_timeout: 1s`, step: 'restart_client: clerk' },
   ],
   ['', { clerk: DEPLOY, step: 'crash: clerk' }],
-  ['timeout_in_buffer', { top: 'config: { consumer_timeout: 60000 }', clerk: 'processing_time: 4s' }],
+  [
+    'timeout_in_buffer',
+    { top: 'config: { consumer_timeout: 60000 }\nexpect: { duplicates: 0 }', clerk: 'processing_time: 4s' },
+  ],
   ['backlog_in_client', { clerk: `ack: auto, ${SLOW}`, step: 'crash: clerk' }],
   ['', { clerk: 'ack: auto, processing_time: 400ms', step: 'crash: clerk' }],
   [
@@ -173,6 +176,9 @@ workloads:
   - { name: chart, consume: { protocol: mqtt, topic: heat, clean_session: ${isClean} } }
 chaos: [{ at: 3s, restart_client: chart }]`);
   const [clean, persistent] = [restart(true), restart(false)];
-  expect(listCauses(clean.answer).map(({ kind }) => kind)).toEqual(['found_unroutable', 'found_lost']);
+  expect(listCauses(clean.answer, 'lost').map(({ kind }) => kind)).toEqual([
+    'found_unroutable',
+    'found_lost',
+  ]);
   expect(persistent.scorecard).toMatchObject({ lost: 0, unroutable: clean.scorecard.unroutable });
 });

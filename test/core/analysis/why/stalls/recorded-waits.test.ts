@@ -1,5 +1,6 @@
 /** Promise: a wait lasts as long as a client waited, and has no cause that the records do not tie to it. */
 import { expect, test } from 'vitest';
+import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import { listLongestWaits } from '../../../../../sim/core/analysis/result/waits.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 
@@ -39,7 +40,7 @@ workloads:
 settle: 60s`);
 
 test('a starting backlog is no traffic', () => {
-  expect(runWithBacklog('2s').answer.effects![0]!.sentence).toContain('(1/s published, 0.5/s processed)');
+  expect(runWithBacklog('2s').answer.sentence).toContain('(1/s published, 0.5/s processed)');
   expect(runWithBacklog('500ms').work.time_to_drain).toBeCloseTo(340, -2);
 });
 
@@ -52,7 +53,7 @@ workloads:
   - { name: clerk, service: { queue: orders, via: [oak, ash], prefetch: 20, concurrency: 20, processing_time: 150ms, error_queue: failed, publish: { routing_key: bills } } }
   - { name: books, consume: { queue: bills, via: elm } }
 chaos: [{ at: 1s, dependency_down: clerk, for: 500ms }, { at: 6s, kill: oak, for: 10s }]`);
-  expect(answer.columns!.find(({ column }) => column === 'outage')!.cause).toMatchObject({ actor: 'clerk' });
+  expect(findMainCause(answer, 'outage')).toMatchObject({ actor: 'clerk' });
 });
 
 test('a node has not founded a cluster because another one failed to join it', () => {
@@ -130,9 +131,7 @@ chaos:
   - { at: 20s, kill_handler: shop }
   - { at: 32s, kill: [ mq1 ], for: 8s }`);
   expect(messages).toMatchObject({ published: 60, confirmed: 9, nacked: 51 });
-  expect(answer.columns!.find(({ column }) => column === 'refused')!.cause!.faults).toMatchObject([
-    { time: 9 },
-  ]);
+  expect(findMainCause(answer, 'refused')!.faults).toMatchObject([{ time: 9 }]);
 });
 
 test('only the instance whose new subscription hangs has not recovered', () => {

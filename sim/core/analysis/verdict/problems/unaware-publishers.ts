@@ -1,6 +1,6 @@
 /** The publishers for which a loss is silent. */
-import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import type { Workload } from '../../../scenario/workload-model.ts';
 import { isFireAndForget } from '../../../scenario/workload-roles.ts';
 
 /** The names of all clients that cannot detect a loss. */

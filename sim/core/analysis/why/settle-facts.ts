@@ -1,4 +1,4 @@
-/** The second stage of the analysis: finds the causes of what happened in a run. */
+/** The second stage of the analysis: settles what became of each message, and how long each client waited. */
 import type { Ledger, LedgerMetrics } from './ledger.ts';
 import { describeCauses, type TracedCause } from './chain/cause-list.ts';
 import { Explainer } from './chain/explainer.ts';
@@ -6,16 +6,16 @@ import { explainShortage } from './chain/explain-shortage.ts';
 import type { RunFacts } from '../facts/gather-facts.ts';
 import { weighLatenessByCause } from './chain/late-services.ts';
 
-export interface RunCauses {
+export interface SettledFacts extends RunFacts {
   /** The settled accounts: each message with its fate, and each stall with its reason. */
   readonly metrics: LedgerMetrics;
-  /** The worst first. */
+  /** The causes that the records name, the worst first. */
   readonly causes: readonly TracedCause[];
   /** Builds causal chains on demand, because an answer shows only a few. */
   readonly explainer: Explainer;
 }
 
-export function explainRun(facts: RunFacts, { ledger }: { readonly ledger: Ledger }): RunCauses {
+export function settleFacts(facts: RunFacts, { ledger }: { readonly ledger: Ledger }): SettledFacts {
   const { scenario, history, resources } = facts;
   const metrics = ledger.close({
     version: facts.model,
@@ -34,6 +34,7 @@ export function explainRun(facts: RunFacts, { ledger }: { readonly ledger: Ledge
     (publisher) => metrics.byWorkload.get(publisher)?.confirm_latency_p50,
   );
   return {
+    ...facts,
     metrics: { ...metrics, services: weighLatenessByCause(metrics, explainer) },
     causes: describeCauses(metrics.groups, metrics.stalls, metrics.work.groups),
     explainer,

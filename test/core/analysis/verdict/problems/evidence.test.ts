@@ -6,24 +6,17 @@ import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { listCausesToRemedy } from '../../../../../sim/core/fixes/candidates/causes-to-remedy.ts';
 import { parseScenario } from './sample-runs.ts';
 
-test('a loss has its column, queue, publisher and cause', () => {
+test('a loss has its size, queue, publisher and cause', () => {
   const scenario = parseScenario(`
 nodes: [rabbit1]
 queues: [{ name: orders }]
 workloads: [{ name: shop, publish: { routing_key: orders, confirms: true, persistent: false, messages: 5 } }]
 chaos: [{ at: 4s, kill: rabbit1 }, { at: 6s, start: rabbit1 }]`);
-  const { impacts, causes } = simulate(scenario);
-  expect(impacts).toMatchObject([
-    {
-      kind: 'confirmed_lost',
-      column: 'lost',
-      count: 5,
-      queues: ['orders'],
-      clients: ['shop'],
-      hazard: 'HAZ-2',
-    },
+  const { problems, causes } = simulate(scenario);
+  expect(problems).toMatchObject([
+    { kind: 'lost', size: 5, evidence: { queues: ['orders'], clients: ['shop'], hazard: 'HAZ-2' } },
   ]);
-  expect(impacts[0]!.causes[0]).toBe(causes[0]);
+  expect(problems[0]!.evidence.causes[0]).toBe(causes[0]);
 });
 
 test('dead letters of one queue do not hide the drops of another', () => {
@@ -38,7 +31,7 @@ workloads:
   - { name: mailer, publish: { routing_key: mails, messages: 10 } }`);
   const run = simulate(scenario);
   expect([countDropped(run.result.messages), run.result.messages.dead_lettered]).toEqual([3, 9]);
-  expect(run.impacts[0]).toMatchObject({ column: 'dropped', count: 3, queues: ['orders'] });
+  expect(run.problems[0]).toMatchObject({ kind: 'dropped', size: 3, evidence: { queues: ['orders'] } });
   expect(listCausesToRemedy(run)).toMatchObject([
     { fate: 'dropped_by_limit', hazard: 'HAZ-26', messages: 3 },
   ]);

@@ -2,22 +2,29 @@
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import { findStableSeries, KHEPRI } from '../../../../model/catalog/versions/feature-flags.ts';
 import { compareVersions, getVersion } from '../../../../model/catalog/versions/versions.ts';
-import { type Impact, listCauses } from './impact.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
-import type { RunResult } from '../../result/result.ts';
+import type { RunResult, Stall } from '../../result/result.ts';
 import { type UnavoidableHazardName, unavoidableHazardNames } from '../../../scenario/results.ts';
+import { type RecordedProblem, listCauses, selectColumn } from './problem.ts';
 
-interface RunWithImpacts {
+interface RunWithProblems {
   readonly result: RunResult;
-  readonly impacts: readonly Impact[];
+  readonly problems: readonly RecordedProblem[];
+}
+
+/** A stall, or the messages of a problem, with the kinds of their recorded causes. */
+interface LastingDamage {
+  readonly stall?: Stall;
+  readonly causeKinds: readonly string[];
+  readonly isStuck?: boolean;
 }
 
 interface UnavoidableHazard {
   readonly description: string;
   /** What a user can do about it. It may depend on the release. */
   readonly wayOut: string | ((rabbitmq: string | undefined) => string);
-  readonly explains?: (impact: Impact, run: RunWithImpacts) => boolean;
+  readonly explains?: (damage: LastingDamage, run: RunWithProblems) => boolean;
   /** The cause of the losses that accepting this hazard allows. If absent, no loss is allowed. */
   readonly lossCause?: CitedHazard;
 }
@@ -27,19 +34,19 @@ export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, Unavoida
     description:
       'With Mnesia, a node that returns from a freeze or a partition may stay partitioned under any strategy.',
     wayOut: (rabbitmq) => `Alert on partitions and rehearse the recovery, or ${adviseKhepri(rabbitmq)}.`,
-    explains: (impact, run) => isUnhandledSplit(impact) || isStrandedBySplit(impact, run),
+    explains: (damage, run) => isUnhandledSplit(damage) || isStrandedBySplit(damage, run),
   },
   stalled_quorum_consumer: {
     description:
       'A consumer of a quorum queue may get no further deliveries after its node lost the connection to the leader. That was simulated, but never seen on a real cluster.',
     wayOut: 'Try a prefetch of at most 32.',
-    explains: (impact) => hasOnlyCauses(impact, ['deliveriesLost']),
+    explains: (damage) => hasOnlyCauses(damage, ['deliveriesLost']),
   },
   stalled_stream_client: {
     description:
       'After two nodes were disconnected, a stream may stop delivering or confirming to their clients, including shovels.',
     wayOut: 'Reconnect a client that makes no progress.',
-    explains: (impact) => hasOnlyCauses(impact, ['forgottenByStream', 'writerMoved', 'writer_of_the_past']),
+    explains: (damage) => hasOnlyCauses(damage, ['forgottenByStream', 'writerMoved', 'writer_of_the_past']),
   },
   too_few_nodes: {
     description: 'With fewer than three nodes, no majority is left to take over.',
@@ -79,40 +86,40 @@ export function adviseOnHazard(name: UnavoidableHazardName, rabbitmq: string | u
 /** The races that a pausing strategy or autoheal can lose. `ignore` does not try, so it is not among them. */
 const SPLIT_RACES: readonly CitedHazard[] = ['HAZ-60', 'HAZ-61', 'HAZ-64', 'HAZ-78'];
 
-function isUnhandledSplit({ stall }: Impact): boolean {
+function isUnhandledSplit({ stall }: LastingDamage): boolean {
   return (
     (stall?.kind === 'partitioned' || stall?.kind === 'cluster_split') && SPLIT_RACES.includes(stall.hazard)
   );
 }
 
 /** The clients of a mirrored queue wait for the other side of such a split. */
-function isStrandedBySplit(impact: Impact, { impacts }: RunWithImpacts): boolean {
-  const splits = impacts.filter(isUnhandledSplit);
-  const ofSplits = impact.column === 'stuck' ? listCauses(splits).map(({ kind }) => kind) : [];
-  return splits.length > 0 && hasOnlyCauses(impact, ['onOtherSide', 'mirrorNeverConfirms', ...ofSplits]);
+function isStrandedBySplit(damage: LastingDamage, { problems }: RunWithProblems): boolean {
+  const splits = listStalls(selectColumn(problems, 'ends')).filter(isUnhandledSplit);
+  const ofSplits = damage.isStuck ? splits.flatMap(({ causeKinds }) => causeKinds) : [];
+  return splits.length > 0 && hasOnlyCauses(damage, ['onOtherSide', 'mirrorNeverConfirms', ...ofSplits]);
 }
 
-function hasOnlyCauses({ causes }: Impact, kinds: readonly string[]): boolean {
-  return causes.length > 0 && causes.every(({ kind }) => kinds.includes(kind));
+function hasOnlyCauses({ causeKinds }: LastingDamage, kinds: readonly string[]): boolean {
+  return causeKinds.length > 0 && causeKinds.every((kind) => kinds.includes(kind));
 }
 
 /** The hazards that together explain all of a column. Empty if any part of it has another cause. */
 export function findColumnHazards(
-  run: RunWithImpacts,
+  run: RunWithProblems,
   column: ScorecardColumn,
 ): readonly UnavoidableHazardName[] {
   const names =
     column === 'lost'
       ? nameLosses(run)
-      : listLastingImpacts(run, column).map((impact) =>
-          unavoidableHazardNames.find((name) => unavoidableHazards[name].explains?.(impact, run)),
+      : listLastingDamage(run, column).map((damage) =>
+          unavoidableHazardNames.find((name) => unavoidableHazards[name].explains?.(damage, run)),
         );
   return names.every((name) => name !== undefined) ? [...new Set(names)] : [];
 }
 
 /** Empty unless hazards explain each of the columns. */
 export function findHazardsOfColumns(
-  run: RunWithImpacts,
+  run: RunWithProblems,
   columns: readonly ScorecardColumn[],
 ): readonly UnavoidableHazardName[] {
   const names = columns.map((column) => findColumnHazards(run, column));
@@ -120,23 +127,41 @@ export function findHazardsOfColumns(
 }
 
 /** The name for each cause of lost messages. Empty unless the recorded causes account for all of them. */
-function nameLosses({ impacts, result }: RunWithImpacts): readonly (UnavoidableHazardName | undefined)[] {
-  const losses = impacts.filter(({ column }) => column === 'lost');
+function nameLosses({ problems, result }: RunWithProblems): readonly (UnavoidableHazardName | undefined)[] {
+  const losses = selectColumn(problems, 'lost');
   const causes = listCauses(losses);
   const explained = causes.reduce((sum, { messages }) => sum + messages, 0);
-  if (explained < result.scorecard.lost || losses.some((loss) => loss.causes.length === 0)) return [];
+  if (explained < result.scorecard.lost || losses.some((loss) => loss.evidence.causes.length === 0))
+    return [];
   return causes.map(({ hazard }) =>
     unavoidableHazardNames.find((name) => unavoidableHazards[name].lossCause === hazard),
   );
 }
 
 /** Empty for the columns that no stall explains. */
-function listLastingImpacts({ impacts, result }: RunWithImpacts, column: ScorecardColumn): readonly Impact[] {
-  if (column === 'ends' || column === 'stuck' || column === 'unconfirmed')
-    return impacts.filter((impact) => impact.column === column);
+function listLastingDamage(
+  { problems, result }: RunWithProblems,
+  column: ScorecardColumn,
+): readonly LastingDamage[] {
+  if (column === 'ends') return listStalls(selectColumn(problems, column));
+  if (column === 'stuck' || column === 'unconfirmed')
+    return selectColumn(problems, column).map(({ evidence }) => ({
+      causeKinds: evidence.causes.map(({ kind }) => kind),
+      isStuck: column === 'stuck',
+    }));
   const isOfClients =
     column === 'not_recovered' || (column === 'outage' && result.scorecard.outage.end === 'never');
   return isOfClients
-    ? impacts.filter(({ stall }) => stall && outlastsClients(stall, stall.until === null))
+    ? listStalls(problems).filter(({ stall }) => outlastsClients(stall!, stall!.until === null))
     : [];
+}
+
+function listStalls(problems: readonly RecordedProblem[]): readonly LastingDamage[] {
+  return problems
+    .flatMap(({ evidence }) => evidence.stalls)
+    .map((stall) => ({
+      stall,
+      causeKinds: stall.reasonKind === undefined ? [] : [stall.reasonKind],
+      isStuck: stall.messages > 0,
+    }));
 }

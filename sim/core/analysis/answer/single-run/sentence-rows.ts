@@ -1,7 +1,7 @@
 /** The rows of the service graph in which some groups of jobs count. A share is only meaningful within one row. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
-import { sumCounts } from '../../result/damage-cause.ts';
+import { sumCounts } from '../../result/damage-shares.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import { isSystem } from '../../result/service-tree.ts';
 import type { ServiceDamage, ServiceNode } from '../../result/services.ts';

@@ -1,9 +1,9 @@
 /** What became of jobs, in sentences that name who suffered and how. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { delayStranded } from '../../../../model/world/records/delays.ts';
-import type { LateBacklog } from '../../../../model/world/records/pending-change.ts';
 import type { HeadlineKind } from '../../result/result.ts';
-import { findGroupColumn } from '../scorecard/scorecard.ts';
+import type { Evidence } from '../../verdict/problems/problem.ts';
+import { findGroupColumn } from '../../verdict/scorecard/scorecard.ts';
 import {
   capitalise,
   formatCounted,
@@ -18,20 +18,18 @@ import { MINOR_SHARE, rateGroup } from '../../result/ordering.ts';
 import { isLost } from '../../result/job-outcomes.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
-import type { ImpactDraft } from './impact.ts';
 import { findPublisherWords, type WordedResult } from '../../words/vocabulary.ts';
 import type { Explainer } from '../../why/chain/explainer.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
-import { sumCounts } from '../../result/damage-cause.ts';
-import { type ImpactedRow, listImpactRows, listSharingRows } from './impact-rows.ts';
+import { sumCounts } from '../../result/damage-shares.ts';
+import type { DamageSentence } from './problem-sentences.ts';
+import { type ImpactedRow, listImpactRows, listSharingRows } from './sentence-rows.ts';
 import { findMostProcessed, formatDuplicateSize } from '../../words/duplicate-size.ts';
-import type { CheckedDamage } from './checked-damage.ts';
+import type { CheckedDamage } from '../../verdict/problems/checked-damage.ts';
 
 export interface JobFacts
   extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
-  /** Queues that redeliver their backlog repeatedly while their consumers work it off. */
-  readonly slowQueues?: ReadonlySet<string>;
   readonly byQueue?: LedgerMetrics['byQueue'];
   /** Damage that broke a workload's limit. It gets its own impacts, so that the answer can focus on it. */
   readonly checkedDamage?: CheckedDamage;
@@ -41,9 +39,8 @@ export interface JobFacts
     string,
     { readonly published?: number; readonly confirmed?: number; readonly calls?: number | null }
   >;
-  readonly durationUs: number;
+
   readonly explainer?: Explainer | undefined;
-  readonly lateBacklog?: LateBacklog | null | undefined;
 }
 
 type Phrases = ReturnType<typeof createPhrases>;
@@ -128,8 +125,8 @@ function describePartialLoss({ share, were, queues, before }: Phrases): string {
 
 const CALL_REASONS: ReadonlySet<JobReason> = new Set(['timed_out', 'call_failed', 'no_reply']);
 
-/** One impact for each way in which jobs ended badly. */
-export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): readonly ImpactDraft[] {
+/** One sentence for each way in which jobs ended badly. */
+export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): readonly DamageSentence[] {
   const adverse = groups.filter((group) => rateGroup(group) !== 'none');
   const byEnding = groupBy(adverse, (group) => {
     const reason = classify(group, facts);
@@ -139,7 +136,7 @@ export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): read
   return [...byEnding.values()].map((own) => describeEnding(own, facts));
 }
 
-/** One sentence for losses with and without a confirm, which rank as two impacts. */
+/** One sentence for losses with and without a confirm. */
 export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts): string {
   const rows = listImpactRows(groups, facts, false);
   const sharing = listSharingRows(rows, facts.countMessages(groups));
@@ -193,7 +190,7 @@ function classify(group: JobGroup, { messages }: JobFacts): JobReason {
   return isLost(group, messages) ? 'lost' : group.reason;
 }
 
-function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDraft {
+function describeEnding(groups: readonly JobGroup[], facts: JobFacts): DamageSentence {
   const first = groups[0]!;
   const reason = classify(first, facts) as AdverseReason;
   const count = facts.countMessages(groups);
@@ -244,7 +241,7 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): ImpactDra
   };
 }
 
-/** Results keep the kinds under which earlier releases reported the same messages. */
+/** `headline.kind` follows the broker's counters where these tell losses apart. */
 function chooseKind(
   kind: HeadlineKind,
   { confirmed, reason }: JobGroup,
@@ -380,9 +377,9 @@ function nameMissingConsumers(groups: readonly JobGroup[], { work, countMessages
 function addPoison(
   sentence: string,
   groups: readonly JobGroup[],
-  level: ImpactDraft['level'],
+  level: DamageSentence['level'],
   { countMessages, work }: JobFacts,
-): Pick<ImpactDraft, 'sentence' | 'detail'> {
+): Pick<DamageSentence, 'sentence' | 'detail'> {
   const extend = (clause: string) => ({ sentence: `${sentence.slice(0, -1)}, ${clause}.`, detail: '' });
   // Parked poison is an impact of its own, but it is in the same queue and the same lane.
   const isBeside = ({ poison, reason, queue }: JobGroup): boolean =>
@@ -398,26 +395,23 @@ function addPoison(
   return { sentence, detail: poison === 1 ? 'It is a poison message.' : 'They are poison messages.' };
 }
 
-/** A backlog is a long delay if it is redelivered, or needs longer to drain than the scenario was planned to take. */
-export function describeBacklog(facts: JobFacts): readonly ImpactDraft[] {
-  const { work, durationUs, lateBacklog: late, countMessages } = facts;
-  const backlog = work.groups.filter(({ reason }) => reason === 'draining');
-  const isShort =
-    work.time_to_drain * 1_000_000 + (late?.drainedForUs ?? 0) <= (late?.plannedUs ?? durationUs);
-  if (isShort && !backlog.some(({ queue }) => facts.slowQueues?.has(queue))) return [];
-  if (backlog.length === 0 || work.time_to_drain === 0) {
-    if (!late) return [];
-    const longest = facts.byQueue?.get(late.queue)?.end_to_end_latency_max;
+export function describeBacklog(
+  { groups: backlog, laggingQueue }: Evidence,
+  facts: JobFacts,
+): DamageSentence {
+  const { work, countMessages } = facts;
+  if (laggingQueue !== undefined) {
+    const longest = facts.byQueue?.get(laggingQueue)?.end_to_end_latency_max;
     const wait = longest ? `: messages waited up to ${formatSeconds(longest)}` : '';
-    const sentence = `Processing fell behind in queue "${late.queue}"${formatRates(late.queue, facts)}${wait}.`;
-    return [{ kind: 'long_wait', level: 'delayed', sentence, laggingQueue: late.queue }];
+    const sentence = `Processing fell behind in queue "${laggingQueue}"${formatRates(laggingQueue, facts)}${wait}.`;
+    return { kind: 'long_wait', level: 'delayed', sentence, laggingQueue };
   }
   const count = countMessages(backlog);
   const { some, are, queues, rates } = createPhrases(backlog, count, 0, 'message', facts);
   const consumers = listNames(backlog, 'consumers');
   const who = consumers.length === 0 ? 'Processing' : formatSubject('consumer', consumers);
   const sentence = `${who} fell behind${rates}: ${some} ${are} waiting in ${queues}, a backlog of ${formatSeconds(work.time_to_drain)}.`;
-  return [{ kind: 'long_wait', level: 'delayed', sentence, count, groups: backlog }];
+  return { kind: 'long_wait', level: 'delayed', sentence, count, groups: backlog };
 }
 
 /** Empty unless the mean rates explain a backlog. */

@@ -1,4 +1,4 @@
-/** What impacts.test.ts shares with alertable-impacts.test.ts. */
+/** What evidence.test.ts shares with alertable-impacts.test.ts. */
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 
 export const parseScenario = (text: string) => parse(`name: impacts\n${text}`)[0]!;

@@ -1,0 +1,22 @@
+import { findMainCause } from '../../sim/core/analysis/verdict/problems/main-cause.ts';
+import type { ProblemCause } from '../../sim/core/analysis/result/problems.ts';
+import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { scorecardColumns, type ScorecardColumn } from '../../sim/core/analysis/result/scorecard-columns.ts';
+import { hasImpact } from '../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
+import { isNoticeable } from '../../sim/core/analysis/words/key-metrics.ts';
+
+/** The main cause of each column of a run's scorecard that is not zero. */
+
+export interface ColumnWithCause {
+  readonly column: ScorecardColumn;
+  readonly cause: ProblemCause | undefined;
+}
+
+export function listMainCauses({
+  answer,
+  scorecard,
+}: Pick<RunResult, 'answer' | 'scorecard'>): readonly ColumnWithCause[] {
+  return scorecardColumns
+    .filter((column) => (column === 'outage' ? isNoticeable(scorecard.outage) : hasImpact(scorecard, column)))
+    .map((column) => ({ column, cause: findMainCause(answer, column) }));
+}

@@ -1,0 +1,25 @@
+/** What the causes of problems share with the parts into which damage is divided. */
+import type { JobOutcome } from './job-outcomes.ts';
+
+export type DamageOutcome = JobOutcome | 'unroutable' | 'interrupted' | 'redelivered';
+
+/** The part of a service's own damage that has one cause, counted as in the service graph. */
+export interface DamagedService {
+  readonly name: string;
+  readonly count: number;
+  /** Present if the records do not show how its damage divides among several causes. */
+  readonly is_estimate?: true;
+  /** All its own damage with this outcome. */
+  readonly of: number;
+}
+
+/** A step of `chaos`, with the time in seconds at which it began. */
+export interface DamageFault {
+  readonly line: number;
+  readonly time: number;
+  readonly text: string;
+}
+
+export function sumCounts(items: readonly { readonly count: number }[]): number {
+  return items.reduce((sum, { count }) => sum + count, 0);
+}

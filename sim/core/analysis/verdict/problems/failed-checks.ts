@@ -1,0 +1,130 @@
+/** Finds the problems on which expectations have failed. */
+import type { JobState } from '../../../scenario/results.ts';
+import { type CheckedExpectation, listCheckedColumns } from '../../result/checked-expectation.ts';
+import { getColumn } from '../../result/scorecard-columns.ts';
+import type { ServiceGraph, ServiceNode, ServiceOutcome } from '../../result/services.ts';
+import type { TracedCause } from '../../why/chain/cause-list.ts';
+import type { DamageMeasure } from '../../result/substantial.ts';
+import type { JobGroup } from '../../result/work.ts';
+
+/** The states of the messages that each metric counts. Metrics of waits are about stalls. */
+const STATES: Readonly<Record<string, readonly JobState[] | undefined>> = {
+  gone: ['gone'],
+  lost: ['gone'],
+  confirmed_lost: ['gone', 'waiting'],
+  unconfirmed_lost: ['gone', 'refused'],
+  unfinished: ['waiting'],
+  waiting: ['waiting'],
+  unreachable: ['waiting'],
+  held_back: ['waiting'],
+  parked: ['parked'],
+  parked_healthy: ['parked'],
+  refused: ['refused'],
+  blocked: ['refused'],
+  nacked: ['refused'],
+  returned: ['refused'],
+  skipped_while_disconnected: ['refused'],
+  processed_repeatedly: ['processed_repeatedly'],
+  duplicates: ['processed_repeatedly'],
+  duplicated: ['processed_repeatedly'],
+};
+
+function listMetrics({ brokenMetrics, service, path }: CheckedExpectation): readonly string[] {
+  return brokenMetrics ?? service?.columns ?? [String(path.at(-1))];
+}
+
+/** True if an expectation has failed on this measure, or on a metric that counts these jobs. */
+export function failsOn(
+  checked: readonly CheckedExpectation[],
+  measure: DamageMeasure,
+  groups: readonly JobGroup[],
+): boolean {
+  const counts = (metric: string): boolean =>
+    metric === measure ||
+    groups.some(({ state, reason }) => metric === reason || STATES[metric]?.includes(state));
+  return checked.some(
+    (check) =>
+      !check.held &&
+      ((check.column ?? check.service)
+        ? listCheckedColumns(check).some((column) => column === measure)
+        : listMetrics(check).some(counts)),
+  );
+}
+
+/** Undefined unless the expectation is about one workload. */
+export function findCheckedWorkload({ service, path }: CheckedExpectation): string | undefined {
+  const at = path.indexOf('workloads');
+  return service?.workload ?? (at === -1 ? undefined : String(path[at + 1]));
+}
+
+/** Lists the workloads of the expectations that `fails` selects. Undefined stands for the whole run. */
+export function listFailedWorkloads(
+  checked: readonly CheckedExpectation[],
+  fails: (checks: readonly CheckedExpectation[]) => boolean,
+): ReadonlySet<string | undefined> {
+  return new Set(checked.filter((check) => fails([check])).map(findCheckedWorkload));
+}
+
+export function failsOnLatency(checked: readonly CheckedExpectation[]): boolean {
+  return checked.some(
+    (check) => !check.held && listMetrics(check).some((name) => name.startsWith('end_to_end_latency')),
+  );
+}
+
+export function failsOnWait(checked: readonly CheckedExpectation[]): boolean {
+  return checked.some(
+    (check) =>
+      !check.held && (listCheckedColumns(check)[0] === 'outage' || listMetrics(check).some(isWaitMetric)),
+  );
+}
+
+function isWaitMetric(metric: string): boolean {
+  return metric.startsWith('longest_');
+}
+
+export interface FailedCheck {
+  readonly check: CheckedExpectation;
+  /** The service that it is about; undefined if it is about the whole run. */
+  readonly node: ServiceNode | undefined;
+}
+
+export function listFailedChecks(
+  checked: readonly CheckedExpectation[],
+  graph?: ServiceGraph,
+): readonly FailedCheck[] {
+  const nodes = new Map(graph?.nodes.flatMap((node) => node.workloads.map((name) => [name, node] as const)));
+  return checked
+    .filter(({ held }) => !held)
+    .map((check) => {
+      const workload = findCheckedWorkload(check);
+      return { check, node: workload === undefined ? undefined : nodes.get(workload) };
+    });
+}
+
+/** True if a check of the whole run, of the service or of one that inherits this damage has failed on it. */
+export function failsAt(
+  service: string,
+  outcome: ServiceOutcome,
+  groups: readonly JobGroup[],
+  failed: readonly FailedCheck[],
+): boolean {
+  if (outcome === 'diverted' || outcome === 'queued' || outcome === 'intended') return false;
+  const reaches = ({ name, inherited }: ServiceNode): boolean =>
+    name === service || inherited.some((each) => each.origin === service && each.outcome === outcome);
+  const own = failed.filter(({ node }) => node === undefined || reaches(node)).map(({ check }) => check);
+  return (
+    failsOn(own, getColumn(outcome), groups) || (outcome === 'duplicates' && failsOn(own, 'redelivered', []))
+  );
+}
+
+/** The recorded cause of something that fails an expectation without being a problem, such as a change of order. */
+export function findFailingCause(
+  checked: readonly CheckedExpectation[],
+  causes: readonly TracedCause[],
+): TracedCause | undefined {
+  const failed = checked.filter(({ held, service }) => !held && service === undefined);
+  const outcomes: readonly string[] = failed.flatMap(({ harm = [] }) =>
+    harm.flatMap((each) => (each.wanted ? [] : each.outcomes)),
+  );
+  return causes.find(({ outcome }) => outcomes.includes(outcome));
+}

@@ -1,0 +1,96 @@
+import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
+import type { LateBacklog } from '../../../../model/world/records/pending-change.ts';
+import type { Shortage } from '../../facts/cluster/fact.ts';
+import type { BrokenOff } from '../../result/broken-off.ts';
+import type { CheckedExpectation } from '../../result/checked-expectation.ts';
+import type { DamageFault } from '../../result/damage-shares.ts';
+import type { Scorecard } from '../../result/measured-run.ts';
+import type { MeasuredProblem } from '../../result/problems.ts';
+import type { Stall } from '../../result/result.ts';
+import type { ScorecardColumn } from '../../result/scorecard-columns.ts';
+import type { DividedWait } from '../../result/wait-parts.ts';
+import type { JobGroup } from '../../result/work.ts';
+import type { DescribedCause } from '../../why/chain/cause-list.ts';
+import type { TracingFacts } from '../../why/chain/impact-tracer.ts';
+import type { LedgerMetrics } from '../../why/ledger.ts';
+import type { FoundStall } from '../../why/stalls/stalls.ts';
+import type { CheckedDamage } from './checked-damage.ts';
+import { findProblemColumn } from './problem-column.ts';
+
+/** The one account of what went wrong in a run: its problems, each with the records that show it. */
+
+export interface RecordedProblem extends MeasuredProblem {
+  readonly evidence: Evidence;
+}
+
+export interface Evidence {
+  /**
+   * `adverse` problems can be the headline. So can `contained` ones, which are parked poison messages, and messages in a
+   * queue that has no consumer by design. The others are `slight`, such as a short wait or redeliveries.
+   */
+  readonly weight: 'adverse' | 'contained' | 'slight';
+  readonly groups: readonly JobGroup[];
+  readonly stalls: readonly (Stall & { readonly reasonKind?: string | undefined })[];
+  /** The queue of a backlog that has drained by the end, but late. */
+  readonly laggingQueue?: string;
+  /** Present if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */
+  readonly failsWorkload?: true;
+  readonly queues: readonly string[];
+  /** The publishers of the messages, or the clients that waited. */
+  readonly clients: readonly string[];
+  /** Its entries in the run's list of causes. Empty if no record shows one, and for what a setting dropped. */
+  readonly causes: readonly DescribedCause[];
+  /** That of its first cause, or of the setting that dropped its messages; empty if the catalog has none. */
+  readonly hazard: CitedHazard;
+}
+
+/** A problem whose stalls are still linked to their records, and so cannot leave the process. */
+export interface FoundProblem extends RecordedProblem {
+  readonly evidence: Omit<Evidence, 'stalls'> & { readonly stalls: readonly FoundStall[] };
+}
+
+/** A problem with its messages and stalls, from which the rest of its evidence follows. */
+export interface ProblemDraft extends MeasuredProblem, Partial<Pick<Evidence, 'groups' | 'laggingQueue'>> {
+  readonly stalls?: readonly FoundStall[];
+}
+
+export interface ProblemFacts
+  extends
+    TracingFacts,
+    Pick<
+      LedgerMetrics,
+      'services' | 'damagedWork' | 'messages' | 'unroutable' | 'clients' | 'interruptions'
+    > {
+  readonly scorecard: Pick<Scorecard, 'unroutable' | 'ends'>;
+  readonly waits: readonly DividedWait[];
+  readonly faults: readonly DamageFault[];
+  readonly checked: readonly CheckedExpectation[];
+  readonly checkedDamage?: CheckedDamage;
+  /** Present if a limit ended the run. */
+  readonly brokenOff?: BrokenOff | null;
+  readonly durationUs: number;
+  readonly lateBacklog?: LateBacklog | null | undefined;
+  /** The worst alarm or crash that the workload caused. */
+  readonly shortage?: Shortage | undefined;
+  /** The exchanges that the scenario binds to something. */
+  readonly boundExchanges?: ReadonlySet<string>;
+}
+
+/** The problems that the scorecard sums up in this column, without the slight ones. */
+export function selectColumn(
+  problems: readonly RecordedProblem[],
+  column: ScorecardColumn,
+): readonly RecordedProblem[] {
+  return problems.filter(
+    ({ kind, evidence }) => evidence.weight !== 'slight' && findProblemColumn(kind) === column,
+  );
+}
+
+export function selectAdverse(problems: readonly RecordedProblem[]): readonly RecordedProblem[] {
+  return problems.filter(({ evidence }) => evidence.weight === 'adverse');
+}
+
+/** The recorded causes of some problems, each once, in their order. */
+export function listCauses(problems: readonly RecordedProblem[]): readonly DescribedCause[] {
+  return [...new Set(problems.flatMap(({ evidence }) => evidence.causes))];
+}
