@@ -28,4 +28,5 @@ chaos:
   - { at: 22s, amqp: { queue.delete: { queue: orders, if_empty: true } } }
 
 expect:
+  stuck: 0
   messages: { confirmed_lost: 0, duplicated: 0 }
