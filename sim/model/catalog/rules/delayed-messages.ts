@@ -1,16 +1,16 @@
 /** DM and D-HAZ: the delayed message exchange plugin, read in its releases 3.12.0 and 4.2.0. */
 export const delayedMessages = `
 DM-1 Which messages are delayed
-  An exchange of type "x-delayed-message" delays a message whose "x-delay" is above 0 and at most 2^32 - 1 ms. It routes any other at once, by its "x-delayed-type". A string is read as an integer, and closes the connection if it is none.
+  An exchange of type "x-delayed-message" routes like the type in its "x-delayed-type". It first holds a message back if "x-delay" asks for 1 to 4,294,967,295 ms. A string is read as an integer, and closes the connection if it is none.
   rabbit_exchange_type_delayed_message:route/3, rabbit_delayed_message_utils:get_delay/1 | observed
 DM-2 A delayed message is on one node
-  The node that routes the publish keeps the message in a Mnesia table with a single copy, on its own disk. That holds with Khepri too. While the node is down, its messages are not routed, and they are lost with its data directory.
+  The node that routes the publish stores the message in a local, unreplicated Mnesia table, whichever metadata store the cluster uses. While the node is down, its messages are not routed, and they are lost with its data directory.
   rabbit_delayed_message:setup_mnesia/0, rabbit_delayed_message:internal_delay_message/4 | observed
 DM-3 To its channel, a delayed message has no route
   The channel confirms it at once, returns it if it is mandatory, and sends it to the alternate exchange. The plugin delays it all the same, even if its transaction is rolled back.
   rabbit_exchange_type_delayed_message:route/3, rabbit_exchange:route/3 | observed
 DM-4 The plugin makes one attempt to deliver a message
-  When a message is due, its node negates "x-delay", routes it by the bindings of that moment, sends it to the queues without confirms, and deletes it. A quorum queue takes it even if "reject-publish" would refuse a publisher.
+  When a message is due, its node negates "x-delay", looks up its queues, sends it to them without confirms, and deletes it. Bindings that changed during the delay therefore apply. A quorum queue takes it even if "reject-publish" would refuse a publisher.
   rabbit_delayed_message:route/3, rabbit_queue_type:deliver/4 | observed
 DM-5 The table of delayed messages is not synced
   Mnesia's log buffers changes for 2 s or 64 KiB, and is synced after 1,000 writes, which are 500 changes. A crash undoes the buffered changes, and a power failure also those in the page cache. New messages are then lost, and routed ones come back.
@@ -19,7 +19,7 @@ DM-6 Overdue messages are routed during the boot
   The plugin starts after the node has recovered its queues, and before it accepts clients.
   rabbit_delayed_message_app:start/2, rabbit_delayed_message:maybe_delay_first/0 | observed
 DM-7 Disabling the plugin deletes its messages
-  Disabling it on a running node deletes that node's table. Its exchanges stay, and a publish to one closes the channel with 406. Each release of the plugin is for one series of RabbitMQ, and the last is for 4.2.
+  Disabling it on a running node deletes that node's table. Its exchanges stay, and a publish to one closes the channel with 406. RabbitMQ 4.2 is the last series for which the plugin was released.
   rabbit_delayed_message:disable_plugin/0, rabbit_exchange_type_invalid:route/3 | observed
 DM-8 Enabling Khepri deletes the table of delayed messages
   The migration removes Mnesia's files. The plugin can store no message until it or the node is restarted, so a delayed publish closes its connection.
