@@ -7,7 +7,8 @@ import { countUnprocessed, type ServiceGraph } from '../../sim/core/analysis/res
 import type { Violation } from './violation.ts';
 
 const TOTAL = / In all, (?:"(.+?)" missed )?(?:at least )?([\d,]+) of ([\d,]*\d)(?: did not get through)?\./;
-const OTHERS = / ([\d,]+) (other )?services? w(?:as|ere) hit(?: in all)?\./;
+const OTHERS =
+  / ([\d,]+) (other )?services? w(?:as|ere) hit(?: in all)?(?:, and [\d,]+ more had minor damage)?\./;
 const PLACE = /\d of [\d,]+ at "(.+?)"/g;
 const UNNAMED_PLACES = /more at ([\d,]+) other services?/;
 

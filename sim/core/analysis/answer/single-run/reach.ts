@@ -1,6 +1,11 @@
 /** What a headline adds about the reach of the damage: all that its subject missed, and how many others were hit. */
 import { isSystem, wasHit } from '../../result/service-tree.ts';
-import { countUnprocessed, listSubscribers, type ServiceGraph } from '../../result/services.ts';
+import {
+  countUnprocessed,
+  isServiceDamage,
+  listSubscribers,
+  type ServiceGraph,
+} from '../../result/services.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { StatedProblem } from './problem-sentences.ts';
@@ -32,15 +37,21 @@ export function describeReach(
   // The sentence of a stall with several clients need not name them all.
   const ofRows = row && [row, ...sharingRows].flatMap(({ node }) => node.workloads);
   const named = ofRows ?? (stall?.clients.length === 1 ? stall.clients : []);
-  const others = graph.nodes.filter(
-    (node) => wasHit(node) && !node.workloads.some((name) => named.includes(name)),
+  const unnamed = graph.nodes.filter((node) => !node.workloads.some((name) => named.includes(name)));
+  const others = unnamed.filter(wasHit);
+  // The lanes and the graph also mark damage that is too small to count as a hit.
+  const slight = unnamed.filter(
+    (node) => !wasHit(node) && [...node.own, ...node.inherited].some(isServiceDamage),
   );
+  const rest = slight.length === 0 ? '' : `, and ${formatNumber(slight.length)} more had minor damage`;
   const services = formatCounted(others.length, named.length > 0 ? 'other service' : 'service');
   return {
     total: row && isShortfall ? describeTotal(row, poison) : [],
     others:
       others.length > 0
-        ? [`${services} ${others.length === 1 ? 'was' : 'were'} hit${named.length > 0 ? '' : ' in all'}.`]
+        ? [
+            `${services} ${others.length === 1 ? 'was' : 'were'} hit${named.length > 0 ? '' : ' in all'}${rest}.`,
+          ]
         : [],
   };
 }
