@@ -36,7 +36,7 @@ import { renderReplaySection, REPLAY_STYLE } from './sections/replay.ts';
 import { describeHeadline } from '../sim/core/document/run-answer.ts';
 import type { SweepReport } from '../sim/core/analysis/verdict/index.ts';
 import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
-import { nameChangedRun } from './sections/changed-run.ts';
+import { CHANGED_RUN, nameChangedRun } from './sections/changed-run.ts';
 import { listRunFigures } from './sections/run-metrics.ts';
 import { renderServiceGraph } from './services/graph-section.ts';
 import { trimGraph } from './services/service-data.ts';
@@ -76,7 +76,7 @@ export async function renderReport(
   const changedGraph = changed?.report.result.services;
   // The replay has room for one or two queues and a few clients.
   const hasReplay = !isSystem(services);
-  const otherRuns = renderOtherRuns(answer.do_this?.other_runs, answer.variations);
+  const otherRuns = renderOtherRuns(answer.do_this?.other_runs, answer.variations, fixTitle || CHANGED_RUN);
   const hasEvidence = answer.do_this?.other_runs !== undefined;
   const figures = {
     services: renderServiceGraph(

@@ -11,10 +11,12 @@ import {
   readListing,
   roundToUs,
 } from '../../sim/core/analysis/answer/index.ts';
+import type { TimeRange } from '../views/chart-data.ts';
 import type { MessageSelection } from './words.ts';
 import {
   KINDS_WORST_FIRST,
   NO_FILTER,
+  clipCells,
   filterTimelines,
   isOfKind,
   passesFilter,
@@ -30,10 +32,12 @@ export function selectCells(
   timelines: MessageTimelines,
   selection: MessageSelection,
 ): readonly TimelineCell[] {
-  const { kind, causes, fromUs = -Infinity, toUs = Infinity, filter = NO_FILTER } = selection;
+  const { kind, causes, fromUs = -Infinity, toUs = Infinity, published, filter = NO_FILTER } = selection;
   const isWanted = (own: TimelineKind): boolean =>
     kind === 'unprocessed' ? own !== 'duplicated' && own !== 'redelivered' : own === kind;
-  return filterTimelines(timelines, filter).cells.filter(
+  const filtered = filterTimelines(timelines, filter);
+  const isByPublish = published !== undefined && selection.fromUs === undefined;
+  return (isByPublish ? clipCells(filtered.published, published) : filtered.cells).filter(
     (cell) =>
       isWanted(cell.kind) &&
       (causes?.includes(cell.cause) ?? true) &&
@@ -92,21 +96,39 @@ export function countRedeliveries(
     .reduce((sum, [, , count]) => sum + messages * count, 0);
 }
 
-/** The part of a range that came to its outcome in the selected period. */
-function clipRange(range: ListedRange, { fromUs, toUs }: CountedMessages): readonly ListedRange[] {
-  if (fromUs === undefined || toUs === undefined) return [range];
-  const { messages } = range;
+/** The parts of a range that were published in the one selected period, or came to their outcome in the other. */
+function clipRange(
+  range: ListedRange,
+  { fromUs, toUs, published }: MessageSelection,
+): readonly ListedRange[] {
+  const ofOutcome =
+    fromUs === undefined || toUs === undefined
+      ? undefined
+      : findIndexes(range, { fromUs, toUs }, range.at_s ?? 0);
+  const ofPublish = published && findIndexes(range, published, 0);
+  if (ofOutcome === undefined || ofPublish === undefined)
+    return sliceRange(range, ...(ofOutcome ?? ofPublish ?? [0, range.messages]));
+  const [first, second] = ofOutcome[0] <= ofPublish[0] ? [ofOutcome, ofPublish] : [ofPublish, ofOutcome];
+  return [...sliceRange(range, ...first), ...sliceRange(range, Math.max(first[1], second[0]), second[1])];
+}
+
+/** The indexes of the messages whose time lies in a period. That time is their publish, but at least `earliestS`. */
+function findIndexes(
+  range: ListedRange,
+  { fromUs, toUs }: TimeRange,
+  earliestS: number,
+): readonly [from: number, to: number] {
   const countBefore = (us: number): number => {
-    let [low, high] = [0, messages];
+    let [low, high] = [0, range.messages];
     while (low < high) {
       const middle = Math.floor((low + high) / 2);
-      if (roundToUs(Math.max(0, range.at_s ?? 0, findPublishS(range, middle))) < us) low = middle + 1;
+      if (roundToUs(Math.max(0, earliestS, findPublishS(range, middle))) < us) low = middle + 1;
       else high = middle;
     }
     return low;
   };
   // The times of a listing are rounded to a microsecond.
-  return sliceRange(range, countBefore(fromUs - 1), countBefore(toUs + 2));
+  return [countBefore(fromUs - 1), countBefore(toUs + 2)];
 }
 
 function findPublishS(

@@ -8,6 +8,7 @@ import {
   type TimelineKind,
   hasLane,
 } from '../../sim/core/analysis/answer/index.ts';
+import type { TimeRange } from '../views/chart-data.ts';
 
 /** An empty name stands for all. */
 export interface ChartFilter {
@@ -43,7 +44,7 @@ export function isCounted({ furtherUnder, publisher }: RowGroup, filter: ChartFi
 export function isOfKind({ kind, redeliveries }: RowGroup, wanted: CountedKind): boolean {
   if (wanted === 'redelivered') return redeliveries > 0;
   if (wanted === 'unprocessed') return kind === 'unroutable' || (hasLane(kind) && kind !== 'duplicated');
-  return kind === wanted;
+  return wanted === 'any' || kind === wanted;
 }
 
 /** Redeliveries count as deliveries, and all else as messages. */
@@ -65,6 +66,23 @@ export function filterTimelines(timelines: MessageTimelines, filter: ChartFilter
   const select = (lanes: 'cells' | 'published'): readonly TimelineCell[] =>
     [...timelines[lanes], ...(further?.[lanes] ?? [])].filter(isShown).toSorted((a, b) => a.atUs - b.atUs);
   return { causes: timelines.causes, groups, cells: select('cells'), published: select('published') };
+}
+
+/** The parts of these cells that lie in a range. The messages of a cell are evenly spaced, as those of a listing. */
+export function clipCells(
+  cells: readonly TimelineCell[],
+  { fromUs, toUs }: TimeRange,
+): readonly TimelineCell[] {
+  return cells.flatMap((cell) => {
+    const { atUs, lastUs = atUs, count } = cell;
+    if (atUs >= fromUs && lastUs <= toUs) return cell;
+    if (lastUs < fromUs || atUs > toUs) return [];
+    const stepUs = (lastUs - atUs) / Math.max(1, count - 1);
+    const first = Math.max(0, Math.ceil((fromUs - atUs) / stepUs));
+    const last = Math.min(count - 1, Math.floor((toUs - atUs) / stepUs));
+    if (first > last) return [];
+    return { ...cell, atUs: atUs + first * stepUs, lastUs: atUs + last * stepUs, count: last - first + 1 };
+  });
 }
 
 export const KINDS_WORST_FIRST: readonly CountedKind[] = [

@@ -6,6 +6,7 @@ import {
   hasLane,
   nameLane,
 } from '../../sim/core/analysis/answer/index.ts';
+import type { TimeRange } from '../views/chart-data.ts';
 import { type HtmlContent, html } from '../page/markup.ts';
 import { type StoredVocabulary, readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 import { quote, quoteFew } from '../../sim/core/analysis/words/phrases.ts';
@@ -15,6 +16,7 @@ const NAMES: Readonly<Partial<Record<CountedKind, string>>> = {
   intended: 'dropped as intended',
   surplus: 'surplus outputs',
   unprocessed: 'not processed',
+  any: 'published',
 };
 
 export const MEANINGS: Readonly<Partial<Record<CountedKind, string>>> = {
@@ -53,6 +55,8 @@ export function nameScope(filter: ChartFilter): string {
 }
 
 export interface MessageSelection extends CountedMessages {
+  /** The messages that were published in this period, whenever they came to their outcome. They add to any span. */
+  readonly published?: TimeRange;
   /** If absent, that of the page applies. */
   readonly filter?: ChartFilter;
   /** If true, the messages that the filtered client published for others are left out. */

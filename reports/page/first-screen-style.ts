@@ -83,7 +83,8 @@ ${listChoices('.is-wide', 500)}${listChoices('.is-widest', 860)}
 .choices-tried th:first-child{min-width:6rem}
 .to-copy{grid-template-columns:minmax(0,1fr);gap:0}.to-copy dd+dt{margin-top:6px}
 }
-@media print{.fold>summary small{font-size:inherit}.fold:not([open]),.inner:not([open]){display:none!important}#change-it,.to-copy button{display:none}}
+details>div[id]{scroll-margin-top:5rem}
+@media print{.fold>summary small{font-size:inherit}.fold:not([open]),.inner:not([open]){display:none!important}#change-it,#copy-link,.to-copy button{display:none}}
 `.replaceAll('\n', '');
 
 /** The layout and controls of the first screen. Its order on a phone: sentences, picture, time, table. */
@@ -92,7 +93,7 @@ export const FIRST_SCREEN = `
 .page-bar b{color:var(--ink);white-space:nowrap;overflow:hidden;text-overflow:ellipsis;flex-shrink:0;max-width:40%}
 .page-bar .about{white-space:nowrap;overflow:hidden;text-overflow:ellipsis}
 .page-bar nav{margin-left:auto;flex-shrink:0;flex-wrap:nowrap;align-items:center;gap:0 18px}
-.page-bar nav a{border-bottom:2px solid transparent}.page-bar button{align-self:center;flex-shrink:0}
+.page-bar nav a{border-bottom:2px solid transparent}.page-bar button{align-self:center;flex-shrink:0}.page-bar .about+button{margin-left:auto}
 .first-screen{display:grid;grid-template:"say picture" auto "tried picture" 1fr "time time" auto/minmax(0,17fr) minmax(0,20fr);column-gap:56px;margin-bottom:26px}
 .first-screen.has-time{grid-template:"say picture" auto "time time" auto "tried tried" auto/minmax(0,1fr) minmax(0,1fr);column-gap:40px}
 .has-time .tried:has(table,dl){display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,30rem),1fr));gap:0 40px;align-items:start}
@@ -121,7 +122,7 @@ export const FIRST_SCREEN = `
 .keys{margin:auto;border:1px solid var(--hairline);border-radius:8px;padding:18px 22px;background:var(--page);color:var(--ink)}.keys dl{display:grid;grid-template-columns:auto 1fr;gap:8px 18px;margin:0}.keys dd{margin:0}
 @media (max-width:1100px){.first-screen{column-gap:28px}}
 @media (max-width:900px){
-.page-bar{padding:10px 16px 8px;flex-wrap:wrap;gap:0 12px}.page-bar .about{flex:1 1 0;min-width:0}.page-bar nav{margin:4px 0 0;width:100%;order:3;gap:0 8px;justify-content:space-between;font-size:13px}.page-bar button{padding:0 10px}
+.page-bar{padding:10px 16px 8px;flex-wrap:wrap;gap:0 12px}.page-bar .about{flex:1 1 0;min-width:0}.page-bar nav{margin:4px 0 0;width:100%;order:3;gap:0 8px;justify-content:space-between;font-size:13px}.page-bar nav a{padding-block:8px}.page-bar button{padding:0 10px}
 .first-screen,.first-screen.has-time{display:flex;flex-direction:column}
 .tried{order:1}
 .first-screen h1{font-size:23px}.opening>.severity{margin:3px 8px 0 0;padding:0 7px}.opening>h1{font-size:18px;line-height:1.4}.opening>h1.long{font-size:17px;padding-top:1px}

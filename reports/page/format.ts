@@ -61,3 +61,11 @@ function chooseDecimals(value: number): number {
   if (value < 10) return 2;
   return value < 100 ? 1 : 0;
 }
+
+/** Keeps each number on one line with its unit, and so the parts of `2 min 1 s`. */
+export function bindUnits(text: string): string {
+  return text.replaceAll(
+    /(?<=\d) (?=(?:ms|s|min|h|%|[kMGT]i?B)(?![\p{L}\d]))|(?<=\d (?:h|min)) (?=\d+ (?:min|s)\b)/gu,
+    '\u00a0',
+  );
+}

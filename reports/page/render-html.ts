@@ -17,6 +17,7 @@ import type {
   VerdictBlock,
 } from '../../sim/core/document/document.ts';
 import { type HtmlContent, type Html, html } from './markup.ts';
+import { bindUnits } from './format.ts';
 import { markUpNames } from './mark-up-names.ts';
 import { chooseTextColour } from './palette.ts';
 import { hasLongWord } from './table.ts';
@@ -316,13 +317,7 @@ export function renderInline(text: Inline): Html {
 
 function renderSpan({ text, style, tone, link, view }: TextSpan): HtmlContent {
   if (text === '') return null;
-  // Numbers stay on one line with their units, and so does `2 min 1 s`.
-  const prose = markUpNames(
-    text.replaceAll(
-      /(?<=\d) (?=(?:ms|s|min|h|%|[kMGT]i?B)(?![\p{L}\d]))|(?<=\d (?:h|min)) (?=\d+ (?:min|s)\b)/gu,
-      '\u00a0',
-    ),
-  );
+  const prose = markUpNames(bindUnits(text));
   let content = style === 'code' ? html`<code>${text}</code>` : prose;
   if (style === 'strong' || style === 'lead') content = html`<b>${content}</b>`;
   if (tone !== undefined)

@@ -6,6 +6,7 @@ import { formatLength } from '../../sim/core/analysis/verdict/index.ts';
 import { capitalise } from '../../sim/core/analysis/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { type Html, html } from '../page/markup.ts';
+import { CHANGED_RUN } from '../sections/changed-run.ts';
 import { renderRiskLegend, renderRunMark, RUN_MARKS_STYLE } from './run-marks.ts';
 
 export const OTHER_RUNS_STYLE = `${RUN_MARKS_STYLE}
@@ -28,10 +29,11 @@ interface PlacedRun {
   readonly sides: readonly RunWithScorecard[];
 }
 
-/** The runs that tested the fix, or else the variations. False if there are fewer than two. */
+/** The runs that tested the change, which the page calls `changedName`, or else the variations. False if fewer than two. */
 export function renderOtherRuns(
   evidence: OtherRuns | undefined,
   variations: readonly TriedVariation[] = [],
+  changedName = CHANGED_RUN,
 ): Html | false {
   const runs: readonly PlacedRun[] =
     evidence?.runs.map(
@@ -49,7 +51,7 @@ export function renderOtherRuns(
       sides: [run],
     }));
   if (runs.length < 2) return false;
-  const names = evidence ? ['As written', 'Fixed'] : ['As written'];
+  const names = evidence ? ['As written', changedName] : ['As written'];
   return html`<div class="other-runs">
     <h2>Other runs, by the place and length of the fault</h2>
     <div class="run-grids">${names.map((name, side) => renderGrid(runs, name, side))}</div>

@@ -85,7 +85,33 @@ export function addCopyButton(source: HTMLElement): void {
   else line.append(copy);
 }
 
-/** Copies the address of the page, and resolves to what its button should then say. */
+/** Adds a button to the bar of the page that copies its address. */
+export function addLinkButton(): void {
+  const copy = element('button', { type: 'button', id: 'copy-link' }, 'Copy link');
+  copyLinkOnClick(copy, () => Promise.resolve());
+  document.querySelector('.page-bar')!.append(copy);
+}
+
+/**
+ * Makes a button copy the address, once `updateAddress` has resolved. The button says so until the reader does
+ * anything else, which may change the address.
+ */
+export function copyLinkOnClick(copy: HTMLElement, updateAddress: () => Promise<void>): void {
+  const label = copy.textContent;
+  const rest = ({ target, type }: Event): void => {
+    // Another label under a pressed pointer could move the button away from it.
+    if (target !== copy || type !== 'pointerdown') copy.textContent = label;
+  };
+  for (const type of ['pointerdown', 'keydown', 'input', 'popstate'])
+    addEventListener(type, rest, { capture: true });
+  copy.addEventListener('click', () => {
+    void updateAddress()
+      .then(copyAddress)
+      .then((outcome) => (copy.textContent = outcome));
+  });
+}
+
+/** Resolves to what the button should then say. */
 export async function copyAddress(): Promise<string> {
   if (!(await copyText(location.href))) return 'Copy the URL instead';
   const isLocal =

@@ -103,6 +103,9 @@ export class ExplorerView {
       if (wanted !== undefined && [...select.options].some(({ value }) => value === wanted))
         select.value = wanted;
     }
+    const hidden = more.get('hide')?.split(',');
+    for (const box of this.classes)
+      box.checked = hidden === undefined ? box.checked : !hidden.includes(box.value);
     const lanes = more.get('lanes');
     if (LANES_BY.some(([facet]) => facet === lanes)) this.lanesBy.value = lanes!;
     const from = Number(more.get('from') ?? Number.NaN) * 1_000_000;
@@ -249,6 +252,8 @@ export class ExplorerView {
     const parts = [`view=explorer&from=${fromUs / 1_000_000}&to=${toUs / 1_000_000}`];
     if (facet !== 'place') parts.push(`lanes=${facet}`);
     for (const [name, { value }] of wanted) parts.push(`${name}=${encodeURIComponent(value)}`);
+    const hidden = CLASSES.filter((name) => !classes.has(name));
+    if (hidden.length > 0) parts.push(`hide=${hidden.join()}`);
     history.replaceState(null, '', `#${parts.join('&')}`);
   }
 

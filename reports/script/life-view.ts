@@ -8,9 +8,10 @@ import { renderTableHead } from '../page/table.ts';
 import { findMessageById, formatMessageId, hasStepWithin, pickFirstMessage } from '../trace/find-messages.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
 import { type Child, getById, element, fill } from './dom.ts';
-import { formatChartsFragment, formatMessageFragment } from '../trace/place.ts';
+import { formatMessageFragment, formatSearchFragment, type MessageSearch } from '../trace/place.ts';
 import { renderLegs } from './legs-view.ts';
 import {
+  type ChartFilter,
   KINDS_WORST_FIRST,
   NO_FILTER,
   countRows,
@@ -43,12 +44,16 @@ export class LifeView {
   /** The selected range, to which the list keeps; null for the whole run. */
   private range: TimeRange | null = null;
   private filter = NO_FILTER;
+  /** The message that the reader has chosen. */
+  private message: string | null = null;
 
   constructor(
     private readonly data: PageData,
     private readonly flow: DecodedFlow,
     private readonly chartData: ChartData & ListedTable,
     private readonly lists: MessageLists,
+    /** Called when the reader changes the search. */
+    private readonly onSearch: () => void,
   ) {
     if (flow.messages > 0) this.input.placeholder = formatMessageId(flow, 0);
     const form = element(
@@ -60,7 +65,7 @@ export class LifeView {
     );
     form.addEventListener('submit', (event) => {
       event.preventDefault();
-      this.search();
+      this.submit();
     });
     for (const [used, other] of [
       [this.outcome, this.input],
@@ -68,8 +73,7 @@ export class LifeView {
     ] as const)
       used.addEventListener('input', () => {
         other.value = '';
-        fill(this.trace);
-        this.listFound();
+        this.showFound();
       });
     const one = flow.oneOf > 1 ? ` Of the others it samples one in ${formatNumber(flow.oneOf)}.` : '';
     const unit = flow.quantumUs > 1 ? ` Times are accurate to ${formatDuration(flow.quantumUs)}.` : '';
@@ -89,18 +93,22 @@ export class LifeView {
     );
   }
 
-  /** Shows a message. Null lists the messages that match the search; at first also the worst affected one. */
-  show(id: string | null, range: TimeRange | null, filter = this.filter): void {
-    const isRefiltered = JSON.stringify(filter) !== JSON.stringify(this.filter);
+  get search(): MessageSearch {
+    const { message, input, outcome } = this;
+    return { message, typed: message === null ? input.value.trim() : '', outcome: outcome.value };
+  }
+
+  /** Shows a message, or else those that match the search. Without either, it shows the worst affected one. */
+  show({ message: id, typed, outcome }: MessageSearch, range: TimeRange | null, filter: ChartFilter): void {
     this.range = range;
     this.filter = filter;
-    this.fillMenu();
+    this.message = id;
+    this.input.value = id ?? typed;
+    this.fillMenu(outcome);
     if (id === null) {
       this.listFound();
-      if (isRefiltered || this.trace.childElementCount === 0) this.begin();
-      return;
+      return typed === '' && this.outcome.value === '' ? this.begin() : fill(this.trace);
     }
-    this.input.value = id;
     const message = findMessageById(this.flow, id);
     if (message === -1) {
       const rows = findRows(this.chartData, id);
@@ -136,16 +144,32 @@ export class LifeView {
     fill(this.trace, html`<p class="lead">${words}</p>`, ...this.renderLife(message));
   }
 
-  private search(): void {
-    const id = this.input.value.trim();
-    if (findMessageById(this.flow, id) !== -1 || findRows(this.chartData, id).length > 0) {
-      if (location.hash === formatMessageFragment(id)) this.show(id, this.range);
-      else location.hash = formatMessageFragment(id);
-      return;
-    }
+  private submit(): void {
+    const typed = this.input.value.trim();
+    const id = this.findId(typed);
+    if (id === undefined) {
+      this.showFound();
+      this.list.querySelector('a')?.focus();
+    } else if (id !== this.message) location.hash = formatMessageFragment(id);
+  }
+
+  /** The id that was typed, in the case of its publisher's name. Undefined if no message has it. */
+  private findId(typed: string): string | undefined {
+    const dash = typed.lastIndexOf('-');
+    const name = typed.slice(0, dash).toLowerCase();
+    const spellings = this.flow.publishers
+      .filter((publisher) => publisher.toLowerCase() === name)
+      .map((publisher) => publisher + typed.slice(dash));
+    return [typed, ...spellings].find(
+      (id) => findMessageById(this.flow, id) !== -1 || findRows(this.chartData, id).length > 0,
+    );
+  }
+
+  private showFound(): void {
+    this.message = null;
     fill(this.trace);
     this.listFound();
-    this.list.querySelector('a')?.focus();
+    this.onSearch();
   }
 
   /** The graph's counts, if the filter selects inherited damage. Otherwise the rows answer, which can follow a zoom. */
@@ -155,7 +179,7 @@ export class LifeView {
     return nodes.some(hasInherited) ? listServiceFigures(graph!, nodes).filter(({ entries }) => entries) : [];
   }
 
-  private fillMenu(): void {
+  private fillMenu(chosen: string): void {
     const { chartData, filter, outcome } = this;
     const { groups } = chartData.timelines;
     const figures = this.listFigures();
@@ -167,7 +191,7 @@ export class LifeView {
             `${nameKind(kind, chartData)} (${formatNumber(countRows(groups, kind, filter))})`,
           ]);
     const options = entries.map(([value, text]) =>
-      element('option', { value, selected: value === outcome.value }, text),
+      element('option', { value, selected: value === chosen }, text),
     );
     fill(outcome, element('option', { value: '' }, 'any outcome'), ...options);
   }
@@ -177,7 +201,7 @@ export class LifeView {
     const typed = this.input.value.trim();
     const kind = KINDS_WORST_FIRST.find((each) => each === this.outcome.value);
     const { range, filter } = this;
-    const wholeRun = html`<a href="${formatChartsFragment({ pinnedUs: null, zoom: null, filter }, 'life')}"
+    const wholeRun = html`<a href="${formatSearchFragment(this.search, { zoom: null, filter })}"
       >Show the whole run</a
     >`;
     const figure = this.listFigures().find(({ name }) => name === this.outcome.value);
@@ -186,8 +210,14 @@ export class LifeView {
       return fill(this.list, range && html`<p class="cut">These are of the whole run.</p>`, list);
     }
     if (kind !== undefined) {
-      const scope = range && html`<p class="cut">Only those from ${formatSpan(range)}. ${wholeRun}</p>`;
-      return fill(this.list, scope, this.lists.render({ kind, filter, ...range }));
+      const what = kind === 'redelivered' ? 'were redelivered' : 'were published or had this outcome';
+      const scope =
+        range && html`<p class="cut">Only those that ${what} from ${formatSpan(range)}. ${wholeRun}</p>`;
+      return fill(
+        this.list,
+        scope,
+        this.lists.render({ kind, filter, ...(range && { ...range, published: range }) }),
+      );
     }
     if (typed === '' && range === null) return fill(this.list);
     const within = range !== null && html` with a step from ${formatSpan(range)}. ${wholeRun}`;
@@ -215,7 +245,8 @@ export class LifeView {
     let total = 0;
     for (let message = 0; message < flow.messages; message += 1) {
       if (range !== null && !hasStepWithin(flow, message, range)) continue;
-      if (typed !== '' && !formatMessageId(flow, message).includes(typed)) continue;
+      if (typed !== '' && !formatMessageId(flow, message).toLowerCase().includes(typed.toLowerCase()))
+        continue;
       total += 1;
       if (messages.length < LISTED_MAX) messages.push(message);
     }

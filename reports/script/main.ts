@@ -9,7 +9,7 @@ import { alignRuns } from '../views/align-runs.ts';
 import type { ChartData, TimeRange } from '../views/chart-data.ts';
 import { ChartStack, type ChartStackActions } from './chart-stack.ts';
 import { ClusterView } from './cluster-view.ts';
-import { addAnswerButton, addCopyButton, addPictureButton } from './copying.ts';
+import { addAnswerButton, addCopyButton, addLinkButton, addPictureButton } from './copying.ts';
 import { getById, readJson, whenClicked } from './dom.ts';
 import { ExplorerView } from './explorer-view.ts';
 import { FilterControls } from './filter-controls.ts';
@@ -19,7 +19,9 @@ import { MomentPanel } from './moment-panel.ts';
 import { reveal, showTab, findAnchorTab, findView, linkSelection } from './tabs.ts';
 import {
   formatChartsFragment,
+  formatSearchFragment,
   type ChartsPlace,
+  readMessageSearch,
   readChartsPlace,
   type PageLocation,
   parsePlace,
@@ -125,6 +127,7 @@ class ReportPage {
         this.describePicture(),
       ),
     );
+    addLinkButton();
     addAnswerButton(readJson('answer-text') as string);
     if (this.data.services)
       addGraphControls(this.data.services, this.data, readJson('picture-data') as RunPictureWords);
@@ -186,7 +189,7 @@ class ReportPage {
   private chooseFilter(filter: ChartFilter): void {
     const { tab, range: zoom } = this;
     if (tab === 'overview' || tab === 'charts') return this.goToCharts(tab, { filter, problem: '' });
-    history.pushState({ scrollY }, '', formatChartsFragment({ pinnedUs: null, zoom, filter }, tab));
+    history.pushState({ scrollY }, '', formatSearchFragment(this.lifeView!.search, { zoom, filter }));
     this.follow();
   }
 
@@ -220,17 +223,27 @@ class ReportPage {
     const { pinnedUs, zoom, filter: named, problem } = readChartsPlace(place);
     const filter = resolveFilter(this.chartData, named);
     if (tab === 'overview' || tab === 'charts') this.showCharts(tab, { pinnedUs, zoom, filter, problem });
-    if (tab === 'life') {
-      // The address of a message keeps the selected range and filter.
-      if (place.message === null) this.select(zoom, filter);
-      else this.select(this.range);
-      this.lifeView ??= new LifeView(data, this.readFlow(), this.listed, this.lists);
-      this.lifeView.show(place.message, this.range, this.filter);
-    }
+    if (tab === 'life') this.showMessages(place, zoom, filter);
     if (tab === 'explorer') {
       this.explorerView ??= new ExplorerView(data, this.readFlow(), (range) => this.select(range));
       this.explorerView.show(place.timeUs, place.more);
     }
+  }
+
+  private showMessages(place: PageLocation, zoom: TimeRange | null, filter: ChartFilter): void {
+    // A link to a message names nothing else, and keeps the selected range and filter.
+    const isLinked = place.message !== null && place.more.size === 0 && history.state === null;
+    if (!isLinked) this.select(zoom, filter);
+    this.lifeView ??= new LifeView(this.data, this.readFlow(), this.listed, this.lists, () =>
+      this.keepSearch(),
+    );
+    this.lifeView.show(readMessageSearch(place), this.range, this.filter);
+    if (isLinked) this.keepSearch();
+  }
+
+  private keepSearch(): void {
+    const fragment = formatSearchFragment(this.lifeView!.search, { zoom: this.range, filter: this.filter });
+    history.replaceState(history.state ?? {}, '', fragment);
   }
 
   private select(range: TimeRange | null, filter = this.filter): void {

@@ -19,7 +19,7 @@ import { MEANINGS, type MessageSelection, nameFilter, nameKind, nameScope } from
 import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
 import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/analysis/words/outcome-csv.ts';
 import type { PageData } from '../page-data.ts';
-import { countText, formatBurstTitle, sumCells } from '../views/bursts.ts';
+import { countText, formatBurstTitle, formatPeriod, sumCells } from '../views/bursts.ts';
 import { formatCounted, formatNumber, formatShortList } from '../../sim/core/analysis/words/phrases.ts';
 import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
@@ -84,12 +84,13 @@ export class MessageLists {
   }
 
   private formatTitle(
-    { kind, fromUs, filter = NO_FILTER }: MessageSelection,
+    { kind, fromUs, published, filter = NO_FILTER }: MessageSelection,
     cells: readonly TimelineCell[],
   ): string {
     if (kind === 'unprocessed') return 'Messages that were not processed';
     if (!hasLane(kind))
       return `${formatCounted(countRows(this.data.timelines.groups, kind, filter), 'message')} ${nameKind(kind, this.data)}`;
+    if (published) return `${countText(kind, sumCells(cells))}, published ${formatPeriod(spanCells(cells))}`;
     return fromUs === undefined
       ? countText(kind, sumCells(cells))
       : formatBurstTitle({ kind, cells, ...spanCells(cells) });

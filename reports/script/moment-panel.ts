@@ -4,7 +4,6 @@ import { html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { describeMoment } from '../views/moment.ts';
-import { copyAddress } from './copying.ts';
 import { button, element, fill } from './dom.ts';
 
 const POINTER_GAP_PX = 18;
@@ -26,14 +25,7 @@ export class MomentPanel {
     unpinned: (() => void) | null,
   ) {
     this.unpin = button(() => unpinned?.(), { hidden: true }, 'Unpin');
-    const link = button(
-      () => {
-        void copyAddress().then((outcome) => (link.textContent = outcome));
-      },
-      {},
-      'Copy link',
-    );
-    fill(this.element, element('p', {}, this.time, this.unpin, unpinned !== null && link), this.values);
+    fill(this.element, element('p', {}, this.time, this.unpin), this.values);
     this.draw(null);
     addEventListener('pointermove', (event) => this.follow(event));
   }

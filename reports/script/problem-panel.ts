@@ -1,7 +1,6 @@
 /** Lets the reader select a problem under "Why", and lists its messages below the lanes. */
 import { unpackRows } from '../data/rows.ts';
 import { selectRanges } from '../outcomes/ranges.ts';
-import { nameKind } from '../outcomes/words.ts';
 import type { PageData } from '../page-data.ts';
 import { formatTime } from '../page/format.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
@@ -124,7 +123,7 @@ export class ProblemPanel {
         'p',
         {},
         `From ${formatTime(period.fromUs, 1)} to ${formatTime(period.toUs, 1)}. `,
-        hasMessages && `These messages were published meanwhile, and were ${nameKind(messages.kind, data)}. `,
+        hasMessages && 'These messages were published meanwhile. ',
         button(() => this.actions.zoom(range), {}, 'Zoom to this period'),
       ),
       hasMessages && this.lists.render(messages),

@@ -1,6 +1,6 @@
 /** The script of the pages about several runs. They share it, because most of it draws lanes. */
 import type { ComparisonPageData } from '../sketch/compared-data.ts';
-import { addPictureButton } from './copying.ts';
+import { addLinkButton, addPictureButton } from './copying.ts';
 import { drawRunPicture } from '../picture/run-picture.ts';
 import { alignRuns } from '../views/align-runs.ts';
 import { buildScene } from '../views/scene.ts';
@@ -22,7 +22,12 @@ function startComparisonPage(): void {
   );
 }
 
-if (!isModern()) sayTooOld();
-else if (document.getElementById('compared-runs') !== null) startComparisonPage();
-else if (document.getElementById('selected-run') === null) startSuitePage();
-else startSweepPage();
+function startPage(): void {
+  addLinkButton();
+  if (document.getElementById('compared-runs') !== null) startComparisonPage();
+  else if (document.getElementById('selected-run') === null) startSuitePage();
+  else startSweepPage();
+}
+
+if (isModern()) startPage();
+else sayTooOld();

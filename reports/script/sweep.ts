@@ -6,6 +6,7 @@ import { RunPanel } from './run-panel.ts';
 import { addCopyButton, addPictureButton } from './copying.ts';
 import { startPlay } from './start-play.ts';
 import { fitStackedRuns, fitTimelines } from './fit-timelines.ts';
+import { followViewKey, writeViewKey } from './view-keys.ts';
 
 export function startSweepPage(): void {
   // An address with `#play=` holds one of the runs.
@@ -28,12 +29,16 @@ export function startSweepPage(): void {
   });
   const markSelected = (chosen: number): void =>
     cells.forEach(([nth, cell]) => cell.setAttribute('aria-pressed', String(nth === chosen)));
+  const show = (nth: number): void => {
+    markSelected(nth);
+    panel.show(runs[nth]!, sources[runs[nth]!.source]!);
+  };
   for (const [nth, cell] of cells) {
     const run = runs[nth]!;
     const select = (event: Event): void => {
       event.preventDefault();
-      markSelected(nth);
-      panel.show(run, sources[run.source]!);
+      writeViewKey('cell', nth + 1);
+      show(nth);
       box.scrollIntoView({ block: 'nearest' });
     };
     cell.tabIndex = 0;
@@ -43,6 +48,9 @@ export function startSweepPage(): void {
     cell.addEventListener('keydown', (event) => ['Enter', ' '].includes(event.key) && select(event));
   }
   markSelected(selected);
+  followViewKey('cell', (number) => {
+    if (runs[Number(number) - 1] !== undefined) show(Number(number) - 1);
+  });
 
   addPictureButton(() => picture);
   for (const source of document.querySelectorAll<HTMLElement>('.to-copy dd > code, .command'))

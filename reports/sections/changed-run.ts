@@ -5,6 +5,9 @@ import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
 import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
 import { scorecardColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
 
+/** The name unless the change is known to fix everything. */
+export const CHANGED_RUN = 'With the change';
+
 /** Expectations that held as written may demonstrate the damage, so only those that failed must hold now. */
 export function nameChangedRun(changed: RunReport, written: RunReport): string {
   const { result } = changed;
@@ -17,5 +20,5 @@ export function nameChangedRun(changed: RunReport, written: RunReport): string {
     scorecardColumns.some((column) => isSubstantial(column, readMeasure(scorecard, column))) ||
     isSubstantial('redelivered', measureKeyMetrics(result).redelivered);
   const isMitigation = written.result.answer.do_this?.kind === 'mitigation';
-  return isStillFailing || hasDamage || isMitigation || scorecard.isIncomplete ? 'With the change' : 'Fixed';
+  return isStillFailing || hasDamage || isMitigation || scorecard.isIncomplete ? CHANGED_RUN : 'Fixed';
 }

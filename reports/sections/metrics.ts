@@ -2,7 +2,8 @@
 import { renderTableHead } from '../page/table.ts';
 import type { AvailabilityMetrics, MessageMetrics, Scalar } from '../../sim/core/analysis/result/result.ts';
 import type { CheckedExpectation } from '../../sim/core/analysis/result/checked-expectation.ts';
-import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
+import { describeLaneWait } from '../../sim/core/analysis/words/lane-names.ts';
+import { formatOutage, measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
 import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import {
   RESOURCE_COLUMNS,
@@ -14,9 +15,10 @@ import { formatDuration } from '../page/format.ts';
 import { GlossaryExplainer } from '../page/glossary.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
+import { rankWait } from '../views/filter.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
 import { renderMessageWaits } from './message-waits.ts';
-import { formatCounted, formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import {
   findPublisherWords,
   nameOutcome,
@@ -40,7 +42,10 @@ const listGroups = ({
     metrics: [
       ['published', `distinct messages written to a ${channel}`],
       ['publishes', 'publish attempts, including retries'],
-      ['skipped_while_disconnected', `never sent, because the publisher had no ${channel}`],
+      [
+        'skipped_while_disconnected',
+        `turns skipped without a ${channel}, including those before the first one`,
+      ],
       ['confirmed', `answered by ${aSuccess}`],
       ['nacked', 'refused by the broker'],
       ['confirm_timeouts', 'publishes that outlasted confirm_timeout'],
@@ -100,13 +105,7 @@ const TILES: readonly (readonly [SummaryMetric, string])[] = [
   ['confirmed', 'confirmed'],
 ];
 
-const listWaitTiles = ({ aSuccess }: Vocabulary): readonly (readonly [SummaryMetric, string])[] => [
-  ['longest_without_confirm', `longest time without ${aSuccess}`],
-  ['longest_without_delivery', 'longest time without a delivery'],
-];
-
-/** If publishers missed a larger share of their turns, the page adds a remark. */
-const NOT_SENT_SHARE = 0.02;
+const WAIT_NOTES_MAX = 2;
 
 export function renderMetricTiles(report: RunReport): Html {
   const words = new GlossaryExplainer();
@@ -119,14 +118,14 @@ export function renderMetricTiles(report: RunReport): Html {
   const listChecks = (metric: SummaryMetric): readonly Html[] =>
     report.expectations.filter((check) => check.figure === metric).map(renderMark);
   const renderMetricTile = ([metric, label]: readonly [SummaryMetric, string]): Html => {
-    const { value, remark } = formatTile(report, metric);
-    return renderTile(label, value, '', [
-      ...(remark === '' ? [] : [html`<bdi>${remark}</bdi>`]),
+    const timeouts = metric === 'confirmed' ? report.result.messages.confirm_timeouts : 0;
+    return renderTile(label, formatMetric(report, metric), '', [
+      ...(timeouts === 0 ? [] : [`${formatCounted(timeouts, 'publish', 'publishes')} timed out`]),
       ...listChecks(metric),
     ]);
   };
   const vocabulary = findPublisherWords(report.result);
-  const counts = measureKeyMetrics(report.result).messages;
+  const { messages: counts, outage } = measureKeyMetrics(report.result);
   const outcomes = jobOutcomes.filter((each) => counts[each] > 0 || each === 'lost' || each === 'duplicates');
   return html`<section class="tiles" data-views="overview" aria-label="Key metrics">
     <dl>
@@ -143,40 +142,18 @@ export function renderMetricTiles(report: RunReport): Html {
         );
       })}
       ${renderTile('redelivered', formatNumber(report.result.messages.redelivered), '', [])}
-      ${listWaitTiles(vocabulary).map(renderMetricTile)}
+      ${renderTile('outage', formatOutage(outage), '', listWaitNotes(report))}
     </dl>
   </section>`;
 }
 
-/** The value of a tile, with a remark if the value alone would mislead. */
-function formatTile(
-  report: RunReport,
-  metric: SummaryMetric,
-): { readonly value: string; readonly remark: string } {
-  const { messages, worst_clients: worst } = report.result;
-  const value = formatMetric(report, metric);
-  const waited = {
-    longest_without_confirm: worst.without_confirm,
-    longest_without_delivery: worst.without_delivery,
-  };
-  if (metric === 'longest_without_confirm' || metric === 'longest_without_delivery') {
-    const client = waited[metric];
-    if (client === null) return { value, remark: '' };
-    const { from, until } = client;
-    // A wait below 1 s is the usual time between two messages, so its moment is not worth a remark.
-    if (until - from < 1)
-      return { value: formatDuration(Math.round((until - from) * 1_000_000)), remark: '' };
-    return {
-      value: `${client.cut_short === true ? '≥ ' : ''}${formatDuration(Math.round((until - from) * 1_000_000))}`,
-      remark: `${client.client}, from ${formatMoment(from)} to ${formatMoment(until)}`,
-    };
-  }
-  const skipped = messages.skipped_while_disconnected;
-  if (metric === 'confirmed' && messages.confirm_timeouts > 0)
-    return { value, remark: `${formatCounted(messages.confirm_timeouts, 'publish', 'publishes')} timed out` };
-  if (metric === 'published' && skipped > messages.published * NOT_SENT_SHARE)
-    return { value, remark: `${formatNumber(skipped)} more never sent` };
-  return { value, remark: '' };
+/** The waits as the lanes have them, the longest first. */
+function listWaitNotes({ result: { lanes } }: RunReport): readonly Html[] {
+  return (lanes?.traffic ?? [])
+    .flatMap(({ workload, wait }) => (wait ? { workload, wait } : []))
+    .toSorted((a, b) => rankWait(b.wait) - rankWait(a.wait))
+    .slice(0, WAIT_NOTES_MAX)
+    .map(({ workload, wait }) => html`<code>${workload}</code> ${describeLaneWait(wait)}`);
 }
 
 export function renderMetrics(report: RunReport): Html {

@@ -94,11 +94,10 @@ function selectMessages(
   if (kind !== undefined) return { messages: { kind, filter } };
   const period = node && findPeriod(problem, node);
   if (period === undefined) return {};
-  const isOver = problem.kind === 'late' || node!.wait!.end === 'recovered';
   const omitsOutputs = node!.kind === 'subscriber';
   return {
     period,
-    messages: { kind: isOver ? 'processed once' : 'unprocessed', filter, omitsOutputs, ...period },
+    messages: { kind: 'any', filter, omitsOutputs, published: period },
   };
 }
 

@@ -129,7 +129,7 @@ function spreadRow(
   written: (value: number) => string,
 ): readonly HtmlContent[] {
   if (spread === undefined) return [label, 'not measured'];
-  const { runs, min, lowerQuartile, median, upperQuartile, max, mean, medianInterval } = spread;
+  const { runs, min, lowerQuartile, median, upperQuartile, max, medianInterval } = spread;
   return [
     label,
     runs,
@@ -141,13 +141,13 @@ function spreadRow(
       : `${written(medianInterval.from)} to ${written(medianInterval.to)}`,
     written(upperQuartile),
     written(max),
-    written(roundMean(mean)),
+    written(roundMean(spread)),
   ];
 }
 
-/** A mean with three significant digits. */
-function roundMean(mean: number): number {
-  return Number(mean.toPrecision(3));
+/** Three significant digits, or the whole number if that has more. Rounding must not carry it past an extreme. */
+function roundMean({ mean, min, max }: MetricSpread): number {
+  return Math.min(max, Math.max(min, mean < 100 ? Number(mean.toPrecision(3)) : Math.round(mean)));
 }
 
 function findSpread({ figures: spreads }: SweepCell, name: MetricName): MetricSpread | undefined {

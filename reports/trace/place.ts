@@ -123,6 +123,31 @@ export function readChartsPlace(place: PageLocation): ChartsPlace {
   return { pinnedUs: place.timeUs, zoom: readTimeRange(place), filter, ...(problem && { problem }) };
 }
 
+/** What the Messages tab shows within the selected range and filter. An empty text stands for none. */
+export interface MessageSearch {
+  /** The message whose trace is shown. */
+  readonly message: string | null;
+  readonly typed: string;
+  readonly outcome: string;
+}
+
+export function readMessageSearch({ message, more }: PageLocation): MessageSearch {
+  return { message, typed: more.get('find') ?? '', outcome: more.get('outcome') ?? '' };
+}
+
+/** The address of the Messages tab. */
+export function formatSearchFragment(
+  { message, typed, outcome }: MessageSearch,
+  selection: Omit<ChartsPlace, 'pinnedUs'>,
+): string {
+  const search = Object.entries({ find: typed, outcome }).flatMap(([key, value]) =>
+    value === '' ? [] : `${key}=${encodeURIComponent(value)}`,
+  );
+  const parts = [...listSelectionParts(selection), ...search];
+  if (message !== null) return [formatMessageFragment(message), ...parts].join('&');
+  return parts.length === 0 ? '#life' : `#view=life&${parts.join('&')}`;
+}
+
 export function formatMessageFragment(id: string): string {
   return `#msg=${encodeURIComponent(id)}`;
 }

@@ -86,7 +86,7 @@ function filterLanes(
 }
 
 /** A wait without end outranks all others. */
-function rankWait(wait: LaneWait | null | undefined): number {
+export function rankWait(wait: LaneWait | null | undefined): number {
   if (!wait) return 0;
   return wait.end === 'never' ? Number.MAX_SAFE_INTEGER : wait.until - wait.from;
 }

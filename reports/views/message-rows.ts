@@ -30,6 +30,7 @@ import {
 import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
+import { clipCells } from '../outcomes/select.ts';
 import { renderOpener } from '../outcomes/words.ts';
 
 const KINDS = Object.keys(LANE_TITLES) as readonly TimelineKind[];
@@ -66,17 +67,26 @@ function nameRow(scene: ChartScene, kind: TimelineKind): RowTitle {
   return kind === 'gone' ? GONE_TITLE : [nameLane(kind, readVocabulary([scene]))];
 }
 
+/** Counts the messages that had the outcome in the range, or those that were published in it if these are more. */
 function renderTitle(scene: ChartScene, kind: TimelineKind, cells: readonly TimelineCell[]): Html {
   const isPart = scene.timelines.cells.filter((cell) => cell.kind === kind).length > cells.length;
-  const opens = scene.opensMessages === true && cells.length > 0;
-  const total = renderOpener(
-    formatNumber(sumCells(cells)),
-    opens && { kind, ...(isPart && spanCells(cells)) },
-  );
+  const published = countPublished(scene, kind);
+  const count = Math.max(published, sumCells(cells));
+  const period =
+    published > sumCells(cells)
+      ? { published: { fromUs: scene.fromUs, toUs: scene.endUs } }
+      : isPart && spanCells(cells);
+  const opens = scene.opensMessages === true && count > 0;
   return renderRowTitle(nameRow(scene, kind), chooseTimelineTone(kind), {
-    total,
-    isEmpty: cells.length === 0,
+    total: renderOpener(formatNumber(count), opens && { kind, ...period }),
+    isEmpty: count === 0,
   });
+}
+
+/** The lost or dropped messages that were published in the range, whenever they were lost. */
+function countPublished({ fromUs, endUs, timelines }: ChartScene, kind: TimelineKind): number {
+  const own = timelines.published.filter((cell) => cell.kind === kind);
+  return sumCells(clipCells(own, { fromUs, toUs: endUs }));
 }
 
 function selectCells(
@@ -104,14 +114,18 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
   const hasUnconfirmed = kind === 'lost' && selectCells(scene, scene.timelines, 'unconfirmed').length > 0;
   const inRun = hasUnconfirmed ? 'none that were confirmed' : 'none';
   const none = scene.timelines.cells.some((cell) => cell.kind === kind) ? 'none in this range' : inRun;
-  if (cells.length === 0)
+  if (cells.length === 0 && countPublished(scene, kind) === 0)
     return {
       ...view,
       ...buildEmptyRow(scene, nameRow(scene, kind), chooseTimelineTone(kind), none),
       gutter: renderTitle(scene, kind, cells),
     };
   if (kind === 'stuck') return { ...view, ...drawStuck(scene, cells) };
-  const { marks, heightPx, note = '' } = (GONE.includes(kind) ? drawGone : drawBursts)(scene, cells, bursts);
+  const {
+    marks,
+    heightPx,
+    note = '',
+  } = GONE.includes(kind) ? drawGone(scene, kind, cells, bursts) : drawBursts(scene, cells, bursts);
   const spots = bursts.map((burst) => {
     const middle = (toPixel(scene, burst.fromUs) + toPixel(scene, burst.toUs)) / 2;
     const half =
@@ -126,7 +140,7 @@ function buildMessageView(scene: ChartScene, kind: TimelineKind): ChartView {
     heightPx,
     gutter: renderTitle(scene, kind, cells),
     spots,
-    description: `${title}: ${bursts.slice(0, DESCRIBED_MAX).map(formatBurstTitle).join('; ')}.${note}`,
+    description: `${title}: ${bursts.slice(0, DESCRIBED_MAX).map(formatBurstTitle).join('; ') || describeLaterLoss(scene, kind)}.${note}`,
   };
 }
 
@@ -137,22 +151,38 @@ interface MessageLaneMarks {
   readonly note?: string;
 }
 
+function describeLaterLoss(scene: ChartScene, kind: TimelineKind): string {
+  return `${formatNumber(countPublished(scene, kind))} published here, ${kind === 'gone' ? 'lost or dropped' : kind} later`;
+}
+
 function drawGone(
   scene: ChartScene,
+  kind: TimelineKind,
   gone: readonly TimelineCell[],
   bursts: readonly ImpactBurst[],
 ): MessageLaneMarks {
-  const { kind } = gone[0]!;
   // A zoom must not cut the period in which they were published.
   const published = scene.timelines.published.filter((cell) => cell.kind === kind);
   const periods = groupBursts(scene, published).filter(
     ({ fromUs, toUs }) => toUs >= scene.fromUs && fromUs <= scene.endUs,
   );
-  const isExposed = periods.some(
-    ({ fromUs }, nth) => toPixel(scene, bursts[nth]?.fromUs ?? Infinity) - toPixel(scene, fromUs) > COLUMN_PX,
-  );
+  const soFar = { ...scene, fromUs: 0 };
+  const areSomeLostLater = countPublished(soFar, kind) > sumCells(selectCells(soFar, scene.timelines, kind));
+  const isExposed =
+    areSomeLostLater ||
+    periods.some(
+      ({ fromUs }, nth) =>
+        toPixel(scene, bursts[nth]?.fromUs ?? Infinity) - toPixel(scene, fromUs) > COLUMN_PX,
+    );
   const basePx = isExposed ? LOSS_HEIGHT : HEIGHT;
-  const marks = drawColumns(scene, gone, basePx, basePx - 3) + drawLossCounts(scene, gone, basePx / 2 + 1);
+  const y = basePx / 2 + 1;
+  const marks =
+    gone.length === 0
+      ? drawTexts([{ x: 4, y, text: describeLaterLoss(scene, kind) }], {
+          fill: colour(chooseTimelineTone(kind)),
+          'font-weight': 650,
+        })
+      : drawColumns(scene, gone, basePx, basePx - 3) + drawLossCounts(scene, gone, y);
   if (!isExposed) return { marks, heightPx: basePx };
   return {
     marks: marks + drawPublished(scene, published, basePx),

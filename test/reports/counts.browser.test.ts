@@ -71,10 +71,10 @@ describe.skipIf(opener === null)('the counts of a report', () => {
   test('keep to the zoom in a list by outcome, and to the filter when they leave it', async () => {
     const { page, rows } = await openRun(REDELIVERIES);
     const own = rows.filter(({ outcome, queue }) => outcome === 'duplicate' && queue === 'mails');
-    const early = own.filter((row) => row.at_s! < 12);
+    const early = own.filter((row) => [row.published_s, row.at_s!].some((s) => s >= 4 && s <= 12));
     const countListed = async () =>
       Number.parseInt(await page.locator('#life .message-list small').innerText());
-    await follow(page, 'view=life&from=0&to=12&queue=mails');
+    await follow(page, 'view=life&from=4&to=12&queue=mails');
     await page.getByLabel('Outcome', { exact: true }).selectOption('duplicated');
     expect(early.length).toBeLessThan(own.length);
     expect(await countListed()).toBe(early.length);

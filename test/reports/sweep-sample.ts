@@ -222,3 +222,17 @@ export function sampleSweep(text = ''): SweepReport {
     seeds: [],
   };
 }
+
+/** A small matrix in which one strategy loses messages. */
+export const STRATEGIES = `name: strategies
+rabbitmq: "3.13"
+nodes: [a, b, c]
+net_ticktime: 4s
+queues: [{ name: q, declare_on: a }]
+policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]
+workloads:
+  - { name: shop, publish: { routing_key: q, via: a, rate: 2/s, stop: 20s, confirms: true } }
+  - { name: worker, consume: { queue: q, via: b } }
+chaos: [{ at: 3s, partition: [a], for: 12s }]
+matrix: { cluster_partition_handling: [ignore, autoheal] }
+`;

@@ -12,25 +12,12 @@ import { NO_CHROMIUM, launchChromium } from '../../bench/shared/chromium.ts';
 import { CLIPPED_TABLES } from './laid-out.ts';
 import { copyPicture, Opener } from '../../bench/shared/opened.ts';
 import { keepsStill } from './still-page.ts';
-import { sampleSweep } from './sweep-sample.ts';
+import { sampleSweep, STRATEGIES } from './sweep-sample.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);
 
 afterAll(async () => opener?.close());
-
-const STRATEGIES = `name: strategies
-rabbitmq: "3.13"
-nodes: [a, b, c]
-net_ticktime: 4s
-queues: [{ name: q, declare_on: a }]
-policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]
-workloads:
-  - { name: shop, publish: { routing_key: q, via: a, rate: 2/s, stop: 20s, confirms: true } }
-  - { name: worker, consume: { queue: q, via: b } }
-chaos: [{ at: 3s, partition: [a], for: 12s }]
-matrix: { cluster_partition_handling: [ignore, autoheal] }
-`;
 
 const draw = (text = ''): string | Promise<string> => renderSweep(sampleSweep(text));
 

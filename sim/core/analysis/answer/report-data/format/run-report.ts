@@ -433,7 +433,7 @@ export interface MessageFlow {
 
 /** The messages behind a count. */
 export interface CountedMessages extends Partial<ReportSpan> {
-  readonly kind: TimelineKind | QuietOutcome | 'unprocessed';
+  readonly kind: TimelineKind | QuietOutcome | 'unprocessed' | 'any';
   /** Indexes into `causes`. */
   readonly causes?: readonly number[];
 }
