@@ -112,7 +112,7 @@ export function copyLinkOnClick(copy: HTMLElement, updateAddress: () => Promise<
 }
 
 /** Resolves to what the button should then say. */
-export async function copyAddress(): Promise<string> {
+async function copyAddress(): Promise<string> {
   if (!(await copyText(location.href))) return 'Copy the URL instead';
   const isLocal =
     location.protocol === 'file:' || ['localhost', '127.0.0.1', '[::1]'].includes(location.hostname);

@@ -5,7 +5,7 @@
  */
 
 // The DOM
-export { copyAddress } from '../../../reports/script/copying.ts';
+export { copyLinkOnClick } from '../../../reports/script/copying.ts';
 export { button, element, fill, getById, whenClicked } from '../../../reports/script/dom.ts';
 
 // Components

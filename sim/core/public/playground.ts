@@ -5,27 +5,35 @@
  */
 
 // Loading
-export { loadChosenCell, type PlayExperiment } from '../adapters/playground/experiment.ts';
+export {
+  isChanged,
+  loadChosenCell,
+  type PlayExperiment,
+  type PlaySource,
+} from '../adapters/playground/experiment.ts';
+export { tryIfValid } from '../fixes/edits/change.ts';
 export { migrateExperiment } from '../adapters/playground/migrate-experiment.ts';
 
 // Editing
 export { explainKey, listKeysAt, listValuesAt } from '../adapters/playground/key-help.ts';
 export {
   applyOverrides,
-  parsePathValue,
-  type PathValue,
-  removeRow,
-  setValues,
-} from '../adapters/playground/rewrite.ts';
+  changeValues,
+  findCellIndex,
+  listCells,
+  writeCell,
+} from '../adapters/playground/plain-scenario.ts';
+export { parsePathValue, type PathValue, removeRow, setValues } from '../adapters/playground/rewrite.ts';
 export { isRepairStep } from '../scenario/chaos/verbs.ts';
 
 // Running
-export type {
-  ChaosStep,
-  PlayedDetails,
-  PlayedNode,
-  PlayedOutcome,
-  PlayedRun,
+export {
+  type ChaosStep,
+  listSteps,
+  type PlayedDetails,
+  type PlayedNode,
+  type PlayedOutcome,
+  type PlayedRun,
 } from '../adapters/playground/played-run.ts';
 export { PlayRunner } from '../adapters/playground/runner.ts';
 

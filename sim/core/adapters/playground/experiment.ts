@@ -23,6 +23,9 @@ export interface PlayExperiment {
   readonly allowUnmodelled?: boolean;
 }
 
+/** What is needed to read a scenario without files. */
+export type PlaySource = Pick<PlayExperiment, 'file' | 'text' | 'files' | 'allowUnmodelled'>;
+
 const EXPECT = /^expect:.*(?:\n(?:[ \t#-].*)?)*/m;
 
 /**
@@ -34,7 +37,7 @@ export function isChanged({ text, written = text }: PlayExperiment): boolean {
 
 /** The scenarios of an experiment, one for each cell of its matrix, with `changes` made first. Throws ScenarioError. */
 export function loadAllCells(
-  { file, text, files = {}, allowUnmodelled = false }: PlayExperiment,
+  { file, text, files = {}, allowUnmodelled = false }: PlaySource,
   changes: readonly Override[] = [],
   realClients = false,
 ): readonly Scenario[] {
@@ -64,9 +67,19 @@ export function loadChosenCell(
 }
 
 export function findChosenCell(scenarios: readonly Scenario[], { matrix = {} }: PlayExperiment): Scenario {
-  const wanted = JSON.stringify(matrix);
-  const find = (show: (cell: Scenario['matrix']) => unknown) =>
-    scenarios.find((each) => JSON.stringify(show(each.matrix)) === wanted);
+  const wanted = toCellKey(matrix);
+  const find = (show: (cell: Scenario['matrix']) => Scenario['matrix']) =>
+    scenarios.find((each) => toCellKey(show(each.matrix)) === wanted);
   // The links and recordings of earlier releases have stars in place of the passwords in their cell.
   return find((cell) => cell) ?? find((cell) => maskSetting('matrix', cell)) ?? scenarios[0]!;
+}
+
+/** A report has the maps and lists of its cell as JSON texts, which get the same key. */
+function toCellKey(cell: Scenario['matrix']): string {
+  return JSON.stringify(
+    Object.entries(cell).map(([path, value]) => [
+      path,
+      typeof value === 'object' && value !== null ? JSON.stringify(value) : value,
+    ]),
+  );
 }

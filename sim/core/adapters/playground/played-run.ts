@@ -21,7 +21,7 @@ import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import { describeStep } from '../../scenario/chaos/step-text.ts';
 import type { ChaosVerb } from '../../scenario/chaos/actions.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
-import type { FieldValue, Scenario } from '../../scenario/model.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { isChanged, loadAllCells, type PlayExperiment } from './experiment.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
 
@@ -37,6 +37,8 @@ export interface ChaosStep {
   /** The indexes of the steps that end this one. */
   readonly endings: readonly number[];
   readonly words: string;
+  /** What the step does, as JSON. It stays the same when the step is moved. */
+  readonly action: string;
 }
 
 /** The answer and the charts of a run. They are quick enough to draw while a fault is dragged. */
@@ -74,10 +76,8 @@ interface PlayedRunData {
 
 /** A run that `PlayRunner` has finished. */
 export class PlayedRun {
-  /** `cells`: the values of each cell of the matrix. A scenario without a matrix has one cell without values. */
   constructor(
-    readonly scenario: Scenario,
-    readonly cells: readonly { readonly [path: string]: FieldValue }[],
+    private readonly scenario: Scenario,
     private readonly kept: PlayedRunData,
   ) {}
 
@@ -125,7 +125,7 @@ export class PlayedRun {
   }
 }
 
-function listSteps({ chaos }: Scenario): readonly ChaosStep[] {
+export function listSteps({ chaos }: Scenario): readonly ChaosStep[] {
   return listWrittenRows(chaos).map((row) => ({
     index: row.index,
     line: row.line,
@@ -137,6 +137,7 @@ function listSteps({ chaos }: Scenario): readonly ChaosStep[] {
       getVerb(row.action).takesFor && (row.forUs !== null || getVerb(row.action).endWith === undefined),
     endings: findEndings(row, chaos).map(({ index }) => index),
     words: describeStep(row.action, row.forUs).shown.began,
+    action: JSON.stringify(row.action),
   }));
 }
 

@@ -7,10 +7,17 @@ import { UNSET } from '../../scenario/settings/setting.ts';
 import { rewriteScenario } from '../../fixes/patch-file/rewrite-scenario.ts';
 import { readScenarioDocument } from '../../scenario/spelling/normalise.ts';
 import { scenario } from '../../scenario/schema/scenario.ts';
-import { readDocument, readKeyText, type SourceDocument, toData } from '../../scenario/text/document.ts';
+import {
+  type Data,
+  type Path,
+  readDocument,
+  readKeyText,
+  type SourceDocument,
+  toData,
+} from '../../scenario/text/document.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import type { FieldValue } from '../../scenario/model.ts';
-import { fail } from '../../../model/kernel/invariant.ts';
+import { readPath, replacePath } from '../../scenario/text/data-paths.ts';
 import { isCollection, isMap, isPair, isScalar, isSeq, type Node, parse, type YAMLMap } from 'yaml';
 import { applySplices, type TextSplice, YamlWriter } from '../../fixes/patch-file/yaml-writer.ts';
 
@@ -24,15 +31,47 @@ export function setValue(text: string, path: string, value: FieldValue): string 
   try {
     const before = readDocument('scenario', text);
     const after = readScenarioDocument('scenario', text);
+    const old = toData(after);
     const node = after.yaml.createNode(value, { aliasDuplicateObjects: false });
     if (setPath(after, path, node, { removes: value === UNSET }) !== undefined) return null;
-    if (value === UNSET || after.spelling.differsFromText) return rewriteScenario(text, () => toData(after));
     const steps = findPath(after.yaml.contents, node);
+    const typed = steps && keepTypeForm(old, toData(after), steps);
+    if (typed !== null) return rewriteScenario(text, () => typed);
+    if (value === UNSET || after.spelling.differsFromText) return rewriteScenario(text, () => toData(after));
     return steps && applySplices(text, [writeAtPath(new YamlWriter(text), before, steps, value)]);
   } catch (error) {
     if (error instanceof ScenarioError) return null;
     throw error;
   }
+}
+
+const TYPE_ARGUMENT = ['arguments', 'x-queue-type'];
+
+/**
+ * A queue has its type as a key or as an argument, and setting one form removes the other. Returns the data with the
+ * new type in the form that the text uses, or null if the change at `steps` has removed neither.
+ */
+function keepTypeForm(before: Data, after: Data, steps: Path): Data | null {
+  if (steps[0] !== 'queues') return null;
+  const forms = [['type'], TYPE_ARGUMENT].map((form) => [...steps.slice(0, 2), ...form]);
+  const [old, set] = [before, after].map((data) => forms.find((form) => readPath(data, form) !== undefined));
+  if (old === undefined || set === undefined || old === set) return null;
+  return replacePath(removeWithEmptyParents(after, set), old, readPath(after, set));
+}
+
+/** The text without a key or a row. Maps and lists that become empty go, too. Throws ScenarioError. */
+export function removeValue(text: string, path: Path): string {
+  return rewriteScenario(text, (data) => removeWithEmptyParents(data, path));
+}
+
+function removeWithEmptyParents(data: Data, path: Path): Data {
+  if (readPath(data, path) === undefined) return data;
+  const above = path.slice(0, -1);
+  const parent = readPath(data, above) as Data[] | object;
+  if (above.length > 0 && Object.keys(parent).length === 1) return removeWithEmptyParents(data, above);
+  return Array.isArray(parent)
+    ? replacePath(data, above, parent.toSpliced(Number(path.at(-1)), 1))
+    : replacePath(data, path, undefined);
 }
 
 /** The text with several values set, in their order. Null if one of them has no place. */
@@ -42,19 +81,13 @@ export function setValues(text: string, values: readonly PathValue[]): string | 
   return changed;
 }
 
-/** The text with the changes of `--set`. Throws if one has no place, which cannot happen if it was loaded with them. */
-export function applyOverrides(text: string, overrides: readonly Override[]): string {
-  const changed = setValues(text, overrides.map(toPathValue));
-  return changed ?? fail('a value has no place in the scenario, although it could be read with it');
-}
-
 /** Reads `path=value`, the form in which the advice of a run lists the changes of a fix. */
 export function parsePathValue(change: string): PathValue {
   return toPathValue(parseOverride(change));
 }
 
 /** A version such as 3.10 stays a text, since YAML would read the number 3.1. */
-function toPathValue([path, written]: Override): PathValue {
+export function toPathValue([path, written]: Override): PathValue {
   return [path, written === UNSET || /^\d+\.\d*0$/.test(written) ? written : (parse(written) as FieldValue)];
 }
 

@@ -1,16 +1,12 @@
 /** Runs the experiments of a playground in this thread, which may be the worker of a page. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { runToVerdict } from '../../engine/run-to-verdict.ts';
-import type { ScenarioRun } from '../../experiments/engine-types.ts';
+import type { RunWithHistory } from '../../engine/scenario-run.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Override } from '../../scenario/settings/overrides.ts';
-import {
-  findChosenCell,
-  isChanged,
-  loadAllCells,
-  loadChosenCell,
-  type PlayExperiment,
-} from './experiment.ts';
+import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
+import { isChanged, loadChosenCell, type PlayExperiment } from './experiment.ts';
+import { removeExpectations } from './stale-expectations.ts';
 import { PlayedRun } from './played-run.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
 import { type RunView, drawRunView } from '../../../../reports/sketch/run-view.ts';
@@ -25,11 +21,9 @@ export class PlayRunner {
 
   /** Runs the experiment, and keeps what is needed to draw the run and to search for a fix. */
   run(experiment: PlayExperiment): PlayedRun {
-    const scenarios = loadAllCells(experiment);
-    const scenario = findChosenCell(scenarios, experiment);
+    const scenario = loadChosenCell(experiment);
     const { result, causes, problems, events, report } = this.simulate(scenario, experiment, true);
-    const cells = scenarios.map(({ matrix }) => matrix);
-    return new PlayedRun(scenario, cells, {
+    return new PlayedRun(scenario, {
       experiment,
       run: { result, causes, problems, events },
       report: report!(''),
@@ -37,9 +31,23 @@ export class PlayRunner {
     });
   }
 
-  /** The outcome of the experiment with `changes`, in a few words. Quicker than `run`. */
-  summarise(experiment: PlayExperiment, changes: readonly Override[]): PlaySummary {
-    return summariseResult(this.simulate(loadChosenCell(experiment, changes), experiment, false).result);
+  /** The outcome in a few words. Quicker than `run`. */
+  summarise(experiment: PlayExperiment): PlaySummary {
+    return summariseResult(this.simulate(loadChosenCell(experiment), experiment, false).result);
+  }
+
+  /** The text without the expectations that its changes have broken. Those stay that failed before them, with `firstSeed`. */
+  omitStaleExpectations(experiment: PlayExperiment, firstSeed: number | null): string {
+    const { text, written = text } = experiment;
+    const failed = isChanged(experiment) ? this.listFailedChecks(experiment) : [];
+    if (failed.length === 0) return text;
+    const failedBefore = this.listFailedChecks({ ...experiment, text: written, seed: firstSeed }).map(
+      ({ path }) => path.join(),
+    );
+    return removeExpectations(
+      text,
+      failed.filter(({ path }) => !failedBefore.includes(path.join())),
+    );
   }
 
   /** The run with `changes`, for the cell of a map or a grid. */
@@ -53,7 +61,12 @@ export class PlayRunner {
     return this.simulate(loadChosenCell(experiment), asWritten, false).result;
   }
 
-  private simulate(scenario: Scenario, experiment: PlayExperiment, forReport: boolean): ScenarioRun {
+  private listFailedChecks(experiment: PlayExperiment): readonly CheckedExpectation[] {
+    const { judgement } = this.simulate(loadChosenCell(experiment), experiment, false);
+    return judgement.checked.filter(({ held }) => !held);
+  }
+
+  private simulate(scenario: Scenario, experiment: PlayExperiment, forReport: boolean): RunWithHistory {
     const { onProgress } = this;
     return runToVerdict(this.version, scenario, {
       forReport,

@@ -33,7 +33,9 @@ export interface PlaySummary {
 export function summariseResult(result: RunResult): PlaySummary {
   const { headline, standstills: stalls, work } = result;
   const run = rankRun(result);
-  const { jobs: counts, waitSeconds: seconds } = run;
+  const { jobs: counts } = run;
+  const { outage } = result.scorecard;
+  const seconds = outage.end === 'never' ? outage.seconds : run.waitSeconds;
   const waitS = seconds < 1 ? 0 : Math.round(seconds);
   const words = [
     ...jobOutcomes
@@ -45,7 +47,7 @@ export function summariseResult(result: RunResult): PlaySummary {
       ),
     ...summariseStalls(stalls),
     ...(hasImpact(run.scorecard, 'not_recovered') ? [formatColumn([run.scorecard], 'not_recovered')] : []),
-    ...(waitS > 0 ? [`${hasOpenWait(result) ? '≥ ' : ''}${formatSeconds(waitS)} wait`] : []),
+    ...describeWait(result, waitS),
   ];
   return {
     kind: run.kind,
@@ -55,6 +57,11 @@ export function summariseResult(result: RunResult): PlaySummary {
     waitS,
     words: run.scorecard.isIncomplete ? 'hit a simulation limit' : words.join(', '),
   };
+}
+
+function describeWait(result: RunResult, waitS: number): readonly string[] {
+  if (result.scorecard.outage.end === 'never') return ['endless wait'];
+  return waitS > 0 ? [`${hasOpenWait(result) ? '≥ ' : ''}${formatSeconds(waitS)} wait`] : [];
 }
 
 /** How `now` compares with `before`, as `compare` would judge the two runs. */

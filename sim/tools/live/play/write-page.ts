@@ -5,6 +5,7 @@ import { ScenarioError } from '../../../core/public/parsing.ts';
 import { fail } from '../../../core/public/utilities.ts';
 import { type EngineReply, PlayEngine, type DetailsAnswer, type RunAnswer } from './engine/engine.ts';
 import type { PlayExperiment } from '../../../core/public/playground.ts';
+import { openExperiment, toExperiment } from './state/state.ts';
 import { LAYOUT_STYLE } from './page/style.ts';
 
 /**
@@ -13,12 +14,13 @@ import { LAYOUT_STYLE } from './page/style.ts';
  * run.
  */
 export function renderPlay(
-  experiment: PlayExperiment,
+  opened: PlayExperiment,
   scenarios: readonly Omit<PlayExperiment, 'seed'>[],
   version: string,
   onProgress?: (timeUs: number) => void,
   onTrial?: (trial: number) => void,
 ): string {
+  const experiment = toExperiment(openExperiment(opened));
   const engine = new PlayEngine(version, onProgress);
   const ran = engine.answer({ ask: 'run', number: 0, before: null, experiment });
   if (ran.kind === 'refused') throw new ScenarioError(ran.problems);
@@ -35,7 +37,7 @@ export function renderPlay(
   const body = renderFirstOutcome(ran, reasons, details);
   return renderPlaygroundPage(
     { title: `${experiment.file}, Watership`, style: LAYOUT_STYLE, body },
-    { experiment, ran: { ...ran, reasons }, details },
+    { experiment: opened, ran: { ...ran, reasons }, details },
     scenarios,
   );
 }

@@ -79,7 +79,7 @@ test('bundledScenarios has every file that a scenario imports', () => {
   const importing = listBundledScenarios().filter(({ text }) => /definitions/.test(text));
   expect(importing.length).toBeGreaterThan(1);
   // Throws if a file is missing.
-  expect(importing.map((each) => loadAllCells({ ...each, seed: null }).length)).not.toContain(0);
+  expect(importing.map((each) => loadAllCells(each).length)).not.toContain(0);
 });
 
 test('each cell of a matrix has all imported files', () => {

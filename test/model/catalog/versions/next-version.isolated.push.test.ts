@@ -3,7 +3,7 @@
 // disk, as in 3.10). Everything that works for 4.3 has to work for 9.9.
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { buildControls } from '../../../../sim/tools/live/play/engine/controls.ts';
+import { buildControls } from '../../../../sim/tools/live/play/state/controls.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { brings } from '../../../../sim/model/catalog/versions/changes.ts';
 import type { Version } from '../../../../sim/model/catalog/versions/version.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { buildControls } from '../../../../sim/tools/live/play/engine/controls.ts';
+import { buildControls } from '../../../../sim/tools/live/play/state/controls.ts';
 
 test.each([
   ['3.5', false],

@@ -19,6 +19,7 @@ import { Opener } from '../../../../bench/shared/opened.ts';
 import { UNREADABLE } from '../../../reports/unreadable.ts';
 import { hashName, share } from '../../../share.ts';
 import { unpackFirstOutcome } from './first-outcome.ts';
+import { LINK_OF_0_1 } from './released-links.ts';
 
 const IS_AXIS_IN_VIEW = `(() => {
   const { top, bottom } = document.querySelector('.row-faults').getBoundingClientRect();
@@ -201,13 +202,6 @@ function experiments(): readonly PlayExperiment[] {
   }));
 }
 
-/**
- * The address of a changed experiment, as written by version 0.1.0: seed 7, the second cell of a matrix,
- * `net_ticktime: 15s`.
- */
-const RELEASED =
-  'play=7VLBTsMwDP0VK1zDWIcmpPzKOk1Z69GoaTJih22a-u-462AFwY0DB25W8t7ze7bPauc8KqMS-tnJdl5pRYi1Mk9aHZJjxiC_wXZogDrrPdyBhSp2HQYuQ4g1koFVstut40LDWCzei8e1YJA37KqW3SCypDJ0lpM7GjjDS8aMNIupxkSzOgvLC2jFKaOGnfWEa-jLMOJMGQDuhTb6GVkaaqy8TbiJwVzbFgPnEFPro62_0qiJew37vPWOmsFEipldeN60eLqJvjprpmlYmMX8QX6I497AYi5lFcPOpU4mMBiGfmg7bXUQW03MhBco5eHtGvqnTsQ2scgvaZSrGhtvCSwPLoTUOu8naWUr3CB4tKL5CbykD83JbGTN4xKUOatvl6DMZfq9VoxH_t0bKP6P4E8cQf8G';
-
 describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => {
   let page: Page;
   let complaints: readonly string[] = [];
@@ -371,9 +365,11 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     await expect.poll(async () => steps().count(), PATIENT).toBe(3);
-    // The new step gets the keyboard focus as soon as it is drawn on the axis.
+    // The new step is selected, and the focus stays on its node.
+    await page.locator('.hold[data-step="2"][aria-pressed=true]').waitFor();
+    expect(await page.locator('[data-node="rabbit2"]:focus').count()).toBe(1);
+    await page.locator('.hold[data-step="2"]').focus();
     const cut = page.locator('.hold:focus');
-    await cut.waitFor();
     const [, , added] = await steps().allInnerTexts();
     expect(added).toContain('cut: [rabbit2, rabbit3]');
     await page.keyboard.press('ArrowRight');
@@ -472,9 +468,7 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
 
   test('the played page names the command and the file for the changed scenario', async () => {
     const command = page.locator('.share code');
-    await expect
-      .poll(async () => command.innerText(), PATIENT)
-      .toBe('npx watership run scenarios/small.yaml --seed 1');
+    await expect.poll(async () => command.innerText(), PATIENT).toBe('npx watership run small.yaml --seed 1');
     await button(/^15s/).click();
     await expect
       .poll(async () => command.innerText(), PATIENT)
@@ -536,13 +530,9 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
     expect(await page.evaluate(`(${CLICK_AND_SELECT_SEED})('Undo')`)).toBe('7');
   });
 
-  test("a typed digit replaces the selected seed, even if the scenario's own seed has arrived since", async () => {
+  test("Start over shows the scenario's own seed at once", async () => {
     await chooseSeed(9);
-    const meanwhile = await page.evaluate(`(${CLICK_AND_SELECT_SEED})('Start over')`);
-    await expect.poll(async () => seed().inputValue(), PATIENT).toBe('1');
-    await page.keyboard.type('3');
-    expect(await seed().inputValue()).toBe('3');
-    expect(meanwhile).toBe('');
+    expect(await page.evaluate(`(${CLICK_AND_SELECT_SEED})('Start over')`)).toBe('1');
   });
 
   test('the seed field goes back to the seed of the run after an input that is no seed', async () => {
@@ -616,8 +606,7 @@ describe.skipIf(browser === null)(`the page of watership play${skipped}`, () => 
       for (; element.ariaDisabled !== 'true' && undoneSteps < 250; undoneSteps += 1) element.click();
       return undoneSteps;
     });
-    expect(undone).toBeGreaterThanOrEqual(100);
-    expect(undone).toBeLessThanOrEqual(120);
+    expect(undone).toBe(100);
     await page.context().close();
   });
 });
@@ -725,10 +714,9 @@ chaos:
     await page.getByRole('button', { name: /^quorum/ }).click();
     await expect.poll(async () => page.url(), PATIENT).not.toBe(played);
     // The address also has the zoom of the charts.
-    await page.evaluate(
-      `document.querySelector('.stack').dispatchEvent(new KeyboardEvent('keydown', { key: '+' }))`,
-    );
-    await expect.poll(async () => page.url(), PATIENT).toMatch(/&from=[\d.]+&to=[\d.]+$/);
+    const changed = page.url();
+    await page.locator('.lab:not(.running) .stack').first().dispatchEvent('keydown', { key: '+' });
+    await expect.poll(async () => page.url(), PATIENT).not.toBe(changed);
     await page.reload();
     await page.locator('.cm-line', { hasText: 'x-queue-type: quorum' }).waitFor();
     await page.locator('.whole-run:visible').waitFor(PATIENT);
@@ -749,14 +737,18 @@ chaos:
     await page.route('http://company.test/**', async (route) =>
       route.fulfill({ contentType: 'text/html', body: renderPage(SMALL) }),
     );
-    await page.goto(`http://company.test/small.play.html#${RELEASED}`);
+    await page.goto(`http://company.test/small.play.html#${LINK_OF_0_1}`);
     await page.locator('.cm-line', { hasText: 'net_ticktime: 15s' }).waitFor(PATIENT);
     await expect
       .poll(async () => page.getByRole('spinbutton', { name: 'Seed' }).inputValue(), PATIENT)
       .toBe('7');
     const cell = page.getByLabel('Configuration');
-    await expect.poll(async () => cell.inputValue(), PATIENT).toBe('{"queues.orders.durable":false}');
-    expect(await cell.locator('option').allTextContents()).toEqual(['durable true', 'durable false']);
+    expect(await cell.locator('option').allTextContents()).toEqual([
+      'edited',
+      'durable true',
+      'durable false',
+    ]);
+    expect(await readEditorText(page)).toContain('durable: false');
     await page.getByRole('button', { name: 'Copy link' }).click();
     await page.getByRole('button', { name: 'Copy the URL instead' }).waitFor();
     await page.context().close();

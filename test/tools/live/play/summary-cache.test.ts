@@ -3,10 +3,13 @@ import { expect, test } from 'vitest';
 import { summariseResult } from '../../../../sim/core/adapters/playground/summary.ts';
 import type { EngineRequest } from '../../../../sim/tools/live/play/engine/engine.ts';
 import { SUMMARIES_MAX, SummaryCache } from '../../../../sim/tools/live/play/page/summary-cache.ts';
+import { openExperiment } from '../../../../sim/tools/live/play/state/state.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
+const state = openExperiment({ file: 'a.yaml', text: 'name: a', seed: null });
+
 function question(seed: number): EngineRequest {
-  return { ask: 'summary', experiment: { file: 'a.yaml', text: 'name: a', seed }, changes: [] };
+  return { ask: 'summary', state, action: { kind: 'seed', seed } };
 }
 
 test('the play page keeps the latest answers, and forgets the oldest', () => {

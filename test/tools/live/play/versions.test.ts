@@ -11,6 +11,8 @@ import {
   listNodeFaults,
   stretchOutage,
 } from '../../../../sim/tools/live/play/text/steps.ts';
+import { buildControls, type Control } from '../../../../sim/tools/live/play/state/controls.ts';
+import { loadChosenCell } from '../../../../sim/core/adapters/playground/experiment.ts';
 import { setValues } from '../../../../sim/core/adapters/playground/rewrite.ts';
 
 const SHOP = `name: shop
@@ -26,7 +28,11 @@ chaos:
 const engine = new PlayEngine('0');
 let runs = 0;
 
-function played(text: string): { readonly ran: RunAnswer; readonly details: DetailsAnswer } {
+function played(text: string): {
+  readonly ran: RunAnswer;
+  readonly details: DetailsAnswer;
+  readonly controls: readonly Control[];
+} {
   const numbered = {
     number: (runs += 1),
     experiment: { file: 'shop.yaml', text, written: text, seed: 1 },
@@ -34,18 +40,18 @@ function played(text: string): { readonly ran: RunAnswer; readonly details: Deta
   const ran = engine.answer({ ask: 'run', before: null, ...numbered });
   const details = engine.answer({ ask: 'details', ...numbered });
   if (ran.kind !== 'ran' || details.kind !== 'details') throw new Error(JSON.stringify([ran, details]));
-  return { ran, details };
+  return { ran, details, controls: buildControls(loadChosenCell(numbered.experiment)) };
 }
 
 test('the play page shows the versions of each node, and which nodes its version menu changes', () => {
-  const { ran, details } = played(SHOP);
+  const { ran, details, controls } = played(SHOP);
   expect(details.rabbitmq).toBe('4.1 and 4.2');
   expect(details.nodes.map(({ versions, next }) => [versions, next])).toEqual([
     [['4.1', '4.2'], '4.3'],
     [['4.1'], '4.2'],
     [['4.2'], '4.3'],
   ]);
-  const [control] = details.controls;
+  const [control] = controls;
   expect(control).toMatchObject({
     name: 'RabbitMQ',
     words: 'the version of rabbit1, rabbit2 before the upgrade; rabbit3 runs 4.2',
@@ -66,14 +72,14 @@ test('the play page shows the versions of each node, and which nodes its version
 
 test('the version menu of the play page changes all nodes if each has its own version', () => {
   const text = 'name: shop\nnodes:\n  - { name: a, rabbitmq: "4.1" }\n  - { name: b, rabbitmq: "4.2" }\n';
-  const [control] = played(text).details.controls;
+  const [control] = played(text).controls;
   expect([control!.words, control!.choices.some(({ isPresent }) => isPresent)]).toEqual([
     'the version of all nodes',
     false,
   ]);
-  const { details } = played(setValues(text, control!.choices.at(-1)!.set)!);
+  const { details, controls } = played(setValues(text, control!.choices.at(-1)!.set)!);
   expect(details.nodes.map(({ versions }) => versions)).toEqual([['4.4'], ['4.4']]);
-  expect(details.controls[0]!.choices.at(-1)!.isPresent).toBe(true);
+  expect(controls[0]!.choices.at(-1)!.isPresent).toBe(true);
 });
 
 test('an upgrade on the play page can be moved and added, but has no end to drag', () => {

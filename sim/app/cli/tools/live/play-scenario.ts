@@ -6,7 +6,7 @@ import { loadFile, type TextLoadOptions } from '../../../../core/scenario/load.t
 import { findPackageRoot, readPackageVersion } from '../../../../core/engine/package.ts';
 import { toPrintable } from '../../../../core/analysis/words/printable.ts';
 import type { PlayExperiment } from '../../../../core/adapters/playground/experiment.ts';
-import { applyOverrides } from '../../../../core/adapters/playground/rewrite.ts';
+import { applyOverrides } from '../../../../core/adapters/playground/plain-scenario.ts';
 import { renderPlay } from '../../../../tools/live/play/write-page.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';
@@ -31,7 +31,7 @@ export async function runPlayCommand(
   const scenarios = file === null ? listBundledScenarios() : [];
   const experiment = file === null ? scenarios[0]! : readExperiment(file, load);
   const text =
-    file === null ? redactScenarioText(applyOverrides(experiment.text, load.overrides)) : experiment.text;
+    file === null ? redactScenarioText(applyOverrides(experiment, load.overrides)) : experiment.text;
   const stored = file === null && load.overrides.length > 0 && { stored: experiment.text };
   const name = `${path.parse(file ?? TOUR).name}.play.html`;
   const output = new OutputFile(
@@ -69,7 +69,7 @@ export function readExperiment(file: string, options: TextLoadOptions = {}): Omi
   const { text, overrides = [], files, allowUnmodelled } = redactSource(scenario!.source);
   return {
     file,
-    text: applyOverrides(text, overrides),
+    text: applyOverrides({ file, text, files, allowUnmodelled }, overrides),
     ...(overrides.length > 0 && { stored: text }),
     ...(files && { files }),
     ...(allowUnmodelled && { allowUnmodelled }),

@@ -8,9 +8,11 @@ import {
   type PlayExperiment,
   PlayRunner,
   type PlaySummary,
+  tryIfValid,
 } from '../../../../core/public/playground.ts';
-import type { FieldValue } from '../../../../core/public/scenario.ts';
-import { type Control, buildControls } from './controls.ts';
+import { applyAction, type PlayAction } from '../state/actions.ts';
+import { listSavedFiles, type SavedFile } from '../state/saving.ts';
+import { type PlayState, toExperiment } from '../state/state.ts';
 
 /** An experiment with the number that the page gave its run. */
 export interface NumberedExperiment {
@@ -27,8 +29,10 @@ export type EngineRequest =
   | ({ readonly ask: 'details' } & NumberedExperiment)
   /** Asks for the remedies. While the answer is `trying`, the page asks again; each question tries one more change. */
   | ({ readonly ask: 'remedies' } & NumberedExperiment)
-  /** Asks for the outcome of a changed experiment in a few words. */
-  | { readonly ask: 'summary'; readonly experiment: PlayExperiment; readonly changes: readonly Override[] }
+  /** Asks for the outcome that an action would have, in a few words. */
+  | { readonly ask: 'summary'; readonly state: PlayState; readonly action: PlayAction }
+  /** Asks for the files that reproduce a state. */
+  | { readonly ask: 'save'; readonly state: PlayState }
   /** Asks for what the cell of a map or a grid shows (`reports/script/run-panel.ts`). */
   | { readonly ask: 'view'; readonly experiment: PlayExperiment; readonly changes: readonly Override[] }
   /** Asks for the result as `watership run --json --no-remedies` prints it. */
@@ -40,10 +44,6 @@ export interface RunAnswer extends PlayedOutcome {
 
 export interface DetailsAnswer extends PlayedDetails {
   readonly kind: 'details';
-  readonly controls: readonly Control[];
-  /** The cells of the matrix. A scenario without a matrix has one cell without values. */
-  readonly cells: readonly { readonly [path: string]: FieldValue }[];
-  readonly cell: { readonly [path: string]: FieldValue };
 }
 
 export type EngineReply =
@@ -53,6 +53,7 @@ export type EngineReply =
   | { readonly kind: 'trying' }
   | { readonly kind: 'remedies'; readonly reasons: string }
   | { readonly kind: 'summary'; readonly summary: PlaySummary }
+  | { readonly kind: 'files'; readonly files: readonly SavedFile[] }
   | { readonly kind: 'view'; readonly view: ReturnType<PlayRunner['view']> }
   | { readonly kind: 'result'; readonly json: string }
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] };
@@ -85,11 +86,13 @@ export class PlayEngine {
         case 'run':
           return this.run(question, question.before);
         case 'details':
-          return this.details(question);
+          return { kind: 'details', ...this.getRun(question).describeDetails() };
         case 'remedies':
           return this.remedies(question);
         case 'summary':
-          return { kind: 'summary', summary: this.runner.summarise(question.experiment, question.changes) };
+          return this.summarise(question.state, question.action);
+        case 'save':
+          return { kind: 'files', files: this.save(question.state) };
         case 'view':
           return { kind: 'view', view: this.runner.view(question.experiment, question.changes) };
         case 'result':
@@ -108,16 +111,16 @@ export class PlayEngine {
     return { kind: 'ran', ...run.describeOutcome(before && this.getRun(before)) };
   }
 
-  private details(numbered: NumberedExperiment): DetailsAnswer {
-    const run = this.getRun(numbered);
-    const { scenario, cells } = run;
-    return {
-      kind: 'details',
-      ...run.describeDetails(),
-      controls: buildControls(scenario),
-      cells,
-      cell: scenario.matrix,
-    };
+  private summarise(state: PlayState, action: PlayAction): EngineReply {
+    const changed = applyAction(state, action);
+    if (changed === null) return { kind: 'refused', problems: [] };
+    return { kind: 'summary', summary: this.runner.summarise(toExperiment(changed)) };
+  }
+
+  /** A text with errors is saved as it is, so that no work is lost. */
+  private save(state: PlayState): readonly SavedFile[] {
+    const text = tryIfValid(() => this.runner.omitStaleExpectations(toExperiment(state), state.origin.seed));
+    return listSavedFiles(state, text ?? state.text);
   }
 
   /** The run with this number. An engine that started later has not seen the run, and makes it again. */

@@ -1,60 +1,64 @@
 /**
  * The steps of `chaos` as buttons on the time axis. The button of a fault lies over the fault's bar and reaches to
- * the step that ends the fault, for example from a `kill` to its `start`. A drag or an arrow key moves both steps. A
- * drag of the end, or Shift with an arrow key, changes the length. Delete removes the fault. `steps.ts` writes the
- * result into the text.
+ * the step that ends the fault, for example from a `kill` to its `start`. A press or the focus selects the fault. A
+ * drag or an arrow key moves both steps. A drag of the end, or Shift with an arrow key, changes the length. Delete
+ * removes the fault.
  */
 import { element, type DrawnAxis } from '../../../../core/public/browser.ts';
+import type { ChaosStep } from '../../../../core/public/playground.ts';
 import type { RunAnswer } from '../engine/engine.ts';
-import { MomentSlider } from './moment.ts';
+import type { PlayAction } from '../state/actions.ts';
 import {
   chooseGrid,
-  moveOutage,
-  type OutageSteps,
-  removeOutage,
-  roundToGrid,
-  stretchOutage,
+  findOutage,
+  findOutageEndUs,
   formatScenarioTime,
+  type OutageSteps,
+  roundToGrid,
 } from '../text/steps.ts';
-import type { ChaosStep } from '../../../../core/public/playground.ts';
+import { MomentSlider } from './moment.ts';
 
-export interface AxisActions {
-  readonly text: () => string;
-  /** Called during a drag with the text that it has produced so far. */
-  readonly drag: (text: string) => void;
+interface AxisActions {
+  /** Selects a drawn step, and returns it as the latest text has it. Undefined if it is gone. */
+  readonly select: (index: number) => OutageSteps | undefined;
+  /** The index of the selected step among the drawn ones. */
+  readonly findSelected: () => number | null;
+  readonly act: (action: PlayAction) => void;
+  /** Called during a drag with all that it has changed so far. Null if that is nothing. */
+  readonly drag: (action: PlayAction | null) => void;
   /** Called at the end of a drag. The whole drag is one change. */
   readonly drop: () => void;
-  readonly change: (text: string) => void;
   readonly reveal: (line: number) => void;
+  /** Called when the button that has the focus goes away. */
+  readonly passFocus: () => void;
 }
 
-export interface HeldFault extends OutageSteps {
+interface HeldFault {
   readonly step: ChaosStep;
   readonly fromUs: number;
   readonly toUs: number;
   readonly canStretch: boolean;
 }
 
-/** The step, or the end of a step, that has the keyboard focus. */
-interface Focus {
-  readonly index: number;
-  readonly isEnd: boolean;
-  /**
-   * The fault after the last key presses. The drawn fault may be older, since the drawing lags behind quick key
-   * presses.
-   */
-  readonly pressed?: HeldFault;
-}
+/** A shorter movement counts as a click. */
+const DRAG_MIN_PX = 3;
 
 export class FaultAxis {
   private ran: RunAnswer | null = null;
   private holds: HTMLElement = element('div');
   private isHeld = false;
   private axis: DrawnAxis | null = null;
-  private focused: Focus | null = null;
+  /** Where the reader has put the focus, if on the axis. A drawing removes the element that has it. */
+  private focused: 'step' | 'moment' | null = null;
   private readonly next = new MomentSlider();
 
-  constructor(private readonly actions: AxisActions) {}
+  constructor(private readonly actions: AxisActions) {
+    addEventListener('pointerdown', () => (this.focused = null), { capture: true });
+    addEventListener('focusin', ({ target }) => {
+      const isStep = target instanceof Element && target.matches('.hold, .hold-end');
+      this.focused = target === this.next.handle ? 'moment' : isStep ? 'step' : null;
+    });
+  }
 
   get isDragging(): boolean {
     return this.isHeld;
@@ -68,21 +72,12 @@ export class FaultAxis {
     return this.next.take();
   }
 
-  /**
-   * Draws the charts of a run by `draw` and lays the buttons over them. A button that had the keyboard focus gets it
-   * back.
-   */
+  /** Draws the charts of a run by `draw` and lays the buttons over them. */
   show(ran: RunAnswer, draw: () => DrawnAxis): void {
     this.ran = ran;
-    // The focus is read before drawing, because the browser reports a lost focus when a button is removed.
-    const { focused, next } = this;
-    const isChoosing = document.activeElement === next.handle;
     const axis = draw();
-    this.focused = focused;
     // Zoomed charts already have their buttons.
     if (!axis.plot.contains(this.holds)) this.lay(axis);
-    if (isChoosing) next.handle.focus({ preventScroll: true });
-    this.refocus();
   }
 
   /** Lays the buttons over the row of faults. */
@@ -107,12 +102,14 @@ export class FaultAxis {
     });
     this.holds = holds;
     next.show(ran.endUs, axis);
+    this.markSelected();
+    this.keepFocus();
   }
 
-  /** Moves the keyboard focus to a step, now or as soon as the step is drawn. */
-  focus(index: number): void {
-    this.focused = { index, isEnd: false };
-    this.refocus();
+  markSelected(): void {
+    const selected = String(this.actions.findSelected());
+    for (const hold of this.holds.querySelectorAll<HTMLElement>('.hold'))
+      hold.setAttribute('aria-pressed', String(hold.dataset['step'] === selected));
   }
 
   /** Marks the moment from which ending the fault no longer helps, until the charts are drawn again. */
@@ -129,13 +126,14 @@ export class FaultAxis {
     );
   }
 
-  private refocus(): void {
+  /** Gives the focus back to what had it before the drawing. It never takes the focus from another element. */
+  private keepFocus(): void {
     const { focused } = this;
-    if (focused === null) return;
-    const kind = focused.isEnd ? '.hold-end' : '.hold';
-    this.holds
-      .querySelector<HTMLElement>(`${kind}[data-step="${focused.index}"]`)
-      ?.focus({ preventScroll: true });
+    if (focused === null || document.activeElement !== document.body) return;
+    const successor =
+      focused === 'moment' ? this.next.handle : this.holds.querySelector<HTMLElement>('[aria-pressed=true]');
+    if (successor === null) this.actions.passFocus();
+    else successor.focus({ preventScroll: true });
   }
 
   private createHandles(held: HeldFault, axis: DrawnAxis): readonly HTMLElement[] {
@@ -159,7 +157,7 @@ export class FaultAxis {
       title: `${step.words}\nDrag to move. Delete removes it.`,
       'aria-label': `${step.words}, at ${formatScenarioTime(step.atUs)}${length}. Arrow keys move it, ${canStretch ? 'Shift and arrow keys resize it, ' : ''}Delete removes it.`,
     });
-    this.listen(hold, held, false);
+    this.listen(hold, step.index, false);
     // A fault that another step ends needs no handle at its end, since that step has its own button.
     if (!step.takesFor) return [hold];
     const end = element('button', {
@@ -171,89 +169,73 @@ export class FaultAxis {
       title: 'Drag to resize',
       'aria-hidden': 'true',
     });
-    this.listen(end, held, true);
+    this.listen(end, step.index, true);
     return [hold, end];
   }
 
-  private listen(button: HTMLElement, held: HeldFault, isEnd: boolean): void {
-    const { step } = held;
-    button.addEventListener('focus', () => {
-      const { focused } = this;
-      // A button that was drawn again keeps the state of the last key presses.
-      if (focused?.index !== step.index || focused.isEnd !== isEnd)
-        this.focused = { index: step.index, isEnd };
+  private listen(button: HTMLElement, index: number, isEnd: boolean): void {
+    const { actions } = this;
+    button.addEventListener('focus', () => actions.select(index));
+    button.addEventListener('click', () => {
+      const outage = actions.select(index);
+      if (outage !== undefined) actions.reveal(outage.step.line);
     });
-    button.addEventListener('blur', () => {
-      if (!this.isHeld) this.focused = null;
-    });
-    button.addEventListener('click', () => this.actions.reveal(step.line));
-    button.addEventListener('keydown', (event) => this.press(event, held));
+    button.addEventListener('keydown', (event) => this.press(event, index));
     button.addEventListener('pointerdown', (event) => {
-      if (event.button === 0) this.hold(event, held, isEnd);
+      const outage = event.button === 0 ? actions.select(index) : undefined;
+      if (outage === undefined) return;
+      // The default would select text during the drag. It would also move the focus, but not in every browser.
+      event.preventDefault();
+      button.focus({ preventScroll: true });
+      this.focused = 'step';
+      this.hold(event.clientX, outage, isEnd);
     });
   }
 
-  private press(event: KeyboardEvent, held: HeldFault): void {
-    const { step } = held;
-    const text = this.actions.text();
-    const steps = { ArrowLeft: -1, ArrowRight: 1, PageDown: -10, PageUp: 10 }[event.key];
-    // Other keys may undo or remove the changes of earlier keys, so the earlier state is dropped.
-    if (steps === undefined && event.key !== 'Shift' && this.focused !== null)
-      this.focused = { index: step.index, isEnd: this.focused.isEnd };
-    let changed: string | null = null;
-    if (event.key === 'Delete' || event.key === 'Backspace') changed = removeOutage(text, held);
-    else if (steps === undefined) return;
-    else {
-      const present = this.focused?.pressed ?? held;
-      const fromUs = event.shiftKey ? present.toUs : (present.step.atUs ?? 0);
-      const us = Math.max(0, fromUs + steps * chooseGrid(this.ran?.endUs ?? 0));
-      changed = event.shiftKey ? stretchOutage(text, present, us) : moveOutage(text, present, us);
-      if (changed !== null && this.focused !== null)
-        this.focused = {
-          ...this.focused,
-          pressed: event.shiftKey ? moveEnd(present, us) : moveBeginning(present, us),
-        };
-    }
+  private press(event: KeyboardEvent, index: number): void {
+    const { actions } = this;
+    const gridSteps = { ArrowLeft: -1, ArrowRight: 1, PageDown: -10, PageUp: 10 }[event.key];
+    if (gridSteps === undefined && event.key !== 'Delete' && event.key !== 'Backspace') return;
     event.preventDefault();
-    if (changed !== null) this.actions.change(changed);
+    const outage = actions.select(index);
+    if (outage === undefined) return;
+    if (gridSteps === undefined) {
+      actions.act({ kind: 'remove' });
+      return actions.passFocus();
+    }
+    const byUs = gridSteps * chooseGrid(this.ran!.endUs);
+    actions.act(this.toShift(outage, event.shiftKey, (us) => Math.max(0, us + byUs)));
+  }
+
+  /** The action that gives the beginning or the end of an outage another time. */
+  private toShift(outage: OutageSteps, isEnd: boolean, shift: (us: number) => number): PlayAction {
+    const { index: step, atUs } = outage.step;
+    return isEnd
+      ? { kind: 'stretch', step, toUs: shift(findOutageEndUs(outage, this.ran!.endUs)) }
+      : { kind: 'move', step, atUs: shift(atUs ?? 0) };
   }
 
   /** Follows a drag until the pointer is released, although the button is drawn again with each outcome. */
-  private hold(event: PointerEvent, held: HeldFault, isEnd: boolean): void {
-    event.preventDefault();
-    const { fromUs: firstUs, endUs } = this.axis ?? { fromUs: 0, endUs: 1 };
-    const before = this.actions.text();
-    const startX = event.clientX;
-    const gridUs = chooseGrid(endUs - firstUs);
+  private hold(startX: number, outage: OutageSteps, isEnd: boolean): void {
+    const { fromUs, endUs } = this.axis!;
+    const gridUs = chooseGrid(endUs - fromUs);
     const { width } = this.holds.getBoundingClientRect();
-    this.isHeld = true;
-    this.focused = { index: held.step.index, isEnd };
-    let text = before;
-    let hasDragged = false;
-    const draggedBy = (px: number): string | null => {
-      if (Math.abs(px) < 3) return before;
-      const byUs = (px / width) * (endUs - firstUs);
-      if (isEnd) return stretchOutage(before, held, roundToGrid(held.toUs + byUs, gridUs));
-      return moveOutage(before, held, Math.min(roundToGrid((held.step.atUs ?? 0) + byUs, gridUs), endUs));
-    };
+    const listening = new AbortController();
     const follow = ({ clientX }: PointerEvent): void => {
-      const changed = draggedBy(clientX - startX);
-      if (changed === null || changed === text) return;
-      text = changed;
-      hasDragged = true;
-      this.actions.drag(text);
+      const px = clientX - startX;
+      const shift = (us: number): number =>
+        Math.min(roundToGrid(us + (px / width) * (endUs - fromUs), gridUs), isEnd ? Infinity : endUs);
+      this.actions.drag(Math.abs(px) < DRAG_MIN_PX ? null : this.toShift(outage, isEnd, shift));
     };
     const release = (): void => {
-      removeEventListener('pointermove', follow);
-      removeEventListener('pointerup', release);
-      removeEventListener('pointercancel', release);
+      listening.abort();
       this.isHeld = false;
-      if (hasDragged) this.actions.drop();
-      if (text === before) this.actions.reveal(held.step.line);
+      this.actions.drop();
     };
-    addEventListener('pointermove', follow);
-    addEventListener('pointerup', release);
-    addEventListener('pointercancel', release);
+    this.isHeld = true;
+    addEventListener('pointermove', follow, { signal: listening.signal });
+    addEventListener('pointerup', release, { signal: listening.signal });
+    addEventListener('pointercancel', release, { signal: listening.signal });
   }
 }
 
@@ -262,37 +244,16 @@ export function listHeldFaults({ steps, endUs, data }: RunAnswer): readonly Held
   return steps.flatMap((step): HeldFault[] => {
     const place = findFault(step, data.faults);
     if (place === undefined || step.atUs === null) return [];
-    const endings = step.endings.map((index) => steps[index]!);
-    const endedBy = endings.at(-1) ?? null;
-    const isShared = ({ index }: ChaosStep): boolean =>
-      steps.some((other) => other !== step && other.endings.includes(index));
+    const { endedBy } = findOutage(steps, step.index)!;
     return [
       {
         step,
         fromUs: place.fromUs,
         toUs: step.takesFor ? Math.min(place.toUs, endUs) : (endedBy?.atUs ?? place.toUs),
-        endings: endings.filter((ending) => !isShared(ending)),
-        endedBy,
         canStretch: step.takesFor || endedBy !== null,
       },
     ];
   });
-}
-
-/** The fault after a move to `atUs`, as it will be drawn. */
-function moveBeginning(held: HeldFault, atUs: number): HeldFault {
-  const byUs = atUs - (held.step.atUs ?? 0);
-  const endings = held.endings.map((each) => ({ ...each, atUs: (each.atUs ?? 0) + byUs }));
-  const endedBy = endings.find(({ index }) => index === held.endedBy?.index) ?? held.endedBy;
-  const toUs = endedBy?.atUs ?? held.toUs + byUs;
-  return { ...held, step: { ...held.step, atUs }, fromUs: atUs, toUs, endings, endedBy };
-}
-
-/** The fault with its end at `toUs`, as it will be drawn. */
-function moveEnd(held: HeldFault, toUs: number): HeldFault {
-  const endedBy = held.endedBy && { ...held.endedBy, atUs: toUs };
-  const endings = held.endings.map((each) => (each.index === endedBy?.index ? endedBy : each));
-  return { ...held, toUs, endings, endedBy };
 }
 
 /** The fault that belongs to a step. The line is not enough to find it, since several steps may stand on one line. */

@@ -9,27 +9,30 @@ import {
   outcomeMarks,
   tallySeeds,
 } from '../../../../core/public/playground.ts';
-import { placeOutage, formatScenarioTime } from '../text/steps.ts';
+import type { PlayAction } from '../state/actions.ts';
+import type { PlayState } from '../state/state.ts';
+import { formatStepTitle } from '../text/steps.ts';
 import { listHeldFaults } from './axis.ts';
 import type { EngineWorker } from './engines.ts';
 import { type ImpactCell, ImpactMap, type Try } from './impact-map.ts';
-import type { Control } from '../engine/controls.ts';
 import type { SettingsPanel } from './settings-panel.ts';
 import type { PageParts } from './parts.ts';
 import { showRemedies } from './remedies.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 import { SummaryCache } from './summary-cache.ts';
 
-export interface BackgroundActions {
+interface BackgroundActions {
   readonly seed: (seed: number) => void;
-  readonly text: (text: string) => void;
+  /** `steps` are those of the run that the map shows, which may be older than the text. */
+  readonly select: (steps: readonly ChaosStep[], index: number) => void;
+  readonly place: (steps: readonly ChaosStep[], index: number, cell: ImpactCell) => void;
   /** Called with the moment from which ending the fault no longer helps. */
   readonly tooLate: (us: number) => void;
 }
 
 interface BackgroundTask extends NumberedExperiment {
   readonly ran: RunAnswer;
-  readonly controls: readonly Control[];
+  readonly state: PlayState;
   readonly board: SettingsPanel;
 }
 
@@ -42,8 +45,8 @@ export class BackgroundRuns {
   /** Aborted when the task is stopped or replaced. */
   private controller = new AbortController();
   private isWorking = false;
-  /** The fault on the map, by its place in the file. Null: the first fault that has a length. */
-  private mapped: number | null = null;
+  /** The fault on the map: the selected one, or else the first that has a length. */
+  private mapped: { readonly steps: readonly ChaosStep[]; readonly index: number } | null = null;
 
   constructor(
     private readonly engine: EngineWorker,
@@ -52,14 +55,19 @@ export class BackgroundRuns {
   ) {
     this.tooLate = actions.tooLate;
     this.strip = new SeedStrip(parts.seeds, actions.seed);
-    this.map = new ImpactMap(parts.impact, (cell) => {
-      const text = this.task && this.textWith(this.task, cell);
-      if (text) actions.text(text);
-    });
-    parts.impactStep.addEventListener('change', () => {
-      this.mapped = Number(parts.impactStep.value);
-      if (this.task !== null) this.begin(this.task);
-    });
+    this.map = new ImpactMap(parts.impact, (cell) =>
+      actions.place(this.mapped!.steps, this.mapped!.index, cell),
+    );
+    parts.impactStep.addEventListener('change', () =>
+      actions.select(this.mapped!.steps, Number(parts.impactStep.value)),
+    );
+  }
+
+  /** Draws the map of a newly selected fault. */
+  followSelection(state: PlayState): void {
+    const { task, mapped } = this;
+    if (task !== null && state.selected !== null && state.selected !== mapped?.index)
+      this.begin({ ...task, state });
   }
 
   stop(): void {
@@ -87,7 +95,8 @@ export class BackgroundRuns {
 
   /** Runs a task, beginning with the answers that people need first. Ends early if `signal` is aborted. */
   private async perform(task: BackgroundTask, signal: AbortSignal): Promise<void> {
-    const { experiment, ran, controls, board } = task;
+    const { ran, board } = task;
+    const summarise = (action: PlayAction) => this.summarise(task.state, action);
     const seeds = Array.from({ length: SEEDS }, (_, nth) => nth + 1);
     if (!seeds.includes(ran.seed)) seeds.splice(-1, 1, ran.seed);
     this.strip.show(seeds, ran.seed);
@@ -95,21 +104,15 @@ export class BackgroundRuns {
     const hasMap = this.layMap(task);
     if (ran.summary.gravity !== 'good')
       await showRemedies(this.parts.why, task, (question) => this.ask(question), signal);
-    for (const choice of controls.flatMap(({ choices }) => choices)) {
-      if (choice.isPresent) continue;
-      const changes = choice.set.map(([path, value]) => [path, JSON.stringify(value)] as const);
-      const summary = await this.summary({ ask: 'summary', experiment, changes });
+    for (const choice of board.alternatives) {
       if (signal.aborted) return;
-      board.preview(choice, summary);
+      const summary = await summarise(choice);
+      if (!signal.aborted) board.preview(choice, summary);
     }
     const attempt: Try = async (cell) => {
-      const text = signal.aborted ? null : this.textWith(task, cell);
-      if (text === null) return null;
-      const summary = await this.summary({
-        ask: 'summary',
-        experiment: { ...experiment, text },
-        changes: [],
-      });
+      const summary = signal.aborted
+        ? null
+        : await summarise({ kind: 'place', step: this.mapped!.index, ...cell });
       return signal.aborted ? null : summary;
     };
     const lateUs = hasMap ? await this.map.findTooLate(attempt) : null;
@@ -117,23 +120,19 @@ export class BackgroundRuns {
     for (const seed of seeds) {
       if (signal.aborted) return;
       if (seed === ran.seed) continue;
-      const summary = await this.summary({
-        ask: 'summary',
-        experiment: { ...experiment, seed },
-        changes: [],
-      });
+      const summary = await summarise({ kind: 'seed', seed });
       if (summary !== null && !signal.aborted) this.strip.put(seed, summary);
     }
     if (hasMap) await this.map.fillIn(attempt);
   }
 
   /** Lays out the map of a fault. Returns false if the experiment has no fault. */
-  private layMap({ ran }: BackgroundTask): boolean {
+  private layMap({ ran, state }: BackgroundTask): boolean {
     const faults = listHeldFaults(ran)
       .filter(({ step }) => !isRepairStep(step))
       .toSorted((a, b) => Number(b.canStretch) - Number(a.canStretch));
     const { impactStep, impact } = this.parts;
-    const chosen = faults.find(({ step }) => step.index === this.mapped) ?? faults[0];
+    const chosen = faults.find(({ step }) => step.index === state.selected) ?? faults[0];
     impactStep.hidden = faults.length === 0;
     if (chosen === undefined) {
       fill(impact, html`<p class="cut">No faults yet. Add one above.</p>`);
@@ -142,23 +141,23 @@ export class BackgroundRuns {
     fill(
       impactStep,
       ...faults.map(({ step }) =>
-        element('option', { value: step.index, selected: step === chosen.step }, formatTitle(step)),
+        element('option', { value: step.index, selected: step === chosen.step }, formatStepTitle(step)),
       ),
     );
-    this.mapped = chosen.step.index;
+    this.mapped = { steps: ran.steps, index: chosen.step.index };
     const forUs = chosen.canStretch ? chosen.toUs - chosen.fromUs : 0;
     this.map.show(ran, { atUs: chosen.fromUs, forUs });
     return true;
   }
 
-  /** The scenario with the mapped fault at the moment and with the length of a cell. */
-  private textWith({ experiment, ran }: BackgroundTask, cell: ImpactCell): string | null {
-    const held = listHeldFaults(ran).find(({ step }) => step.index === this.mapped);
-    return held === undefined ? null : placeOutage(experiment.text, held, cell);
-  }
-
-  /** The outcome of a changed experiment; null if it cannot be run. */
-  private async summary(question: EngineRequest): Promise<PlaySummary | null> {
+  /** The outcome that an action would have; null if it cannot be run. */
+  private async summarise(state: PlayState, action: PlayAction): Promise<PlaySummary | null> {
+    // The selection and the zoom do not change an outcome, so the cache must not tell them apart.
+    const question: EngineRequest = {
+      ask: 'summary',
+      state: { ...state, selected: null, zoom: null },
+      action,
+    };
     const known = this.known.get(question);
     if (known !== undefined) return known;
     const answer = await this.ask(question);
@@ -176,11 +175,6 @@ export class BackgroundRuns {
       return null;
     }
   }
-}
-
-function formatTitle({ atUs, words }: ChaosStep): string {
-  const title = `${formatScenarioTime(atUs ?? 0)}: ${words}`;
-  return title.length > 60 ? `${title.slice(0, 59)}…` : title;
 }
 
 /** The outcomes of thirty seeds, one cell for each. A click on a cell shows the run with that seed. */

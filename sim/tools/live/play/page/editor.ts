@@ -1,17 +1,6 @@
-/** The experiment, with its scenario as text in an editor. All changes are made here, so there is one history. */
+/** Shows the scenario's text and reports what is typed. Undo is the page's own, so the editor keeps no history. */
 import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete';
-import {
-  defaultKeymap,
-  history,
-  historyKeymap,
-  indentWithTab,
-  invertedEffects,
-  isolateHistory,
-  redo,
-  redoDepth,
-  undo,
-  undoDepth,
-} from '@codemirror/commands';
+import { defaultKeymap, indentWithTab } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import {
   bracketMatching,
@@ -21,7 +10,7 @@ import {
   syntaxTree,
 } from '@codemirror/language';
 import { type Diagnostic, lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
-import { type ChangeSpec, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
+import { EditorState, Transaction } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -34,12 +23,7 @@ import {
 import { tags } from '@lezer/highlight';
 import { element } from '../../../../core/public/browser.ts';
 import type { Problem } from '../../../../core/public/parsing.ts';
-import {
-  type PlayExperiment,
-  explainKey,
-  listKeysAt,
-  listValuesAt,
-} from '../../../../core/public/playground.ts';
+import { explainKey, listKeysAt, listValuesAt } from '../../../../core/public/playground.ts';
 import type { SyntaxNode } from '@lezer/common';
 
 const look = EditorView.theme({
@@ -67,43 +51,23 @@ const colours = HighlightStyle.define([
   { tag: [tags.string, tags.content], color: 'var(--ink)' },
 ]);
 
-type EditorSettings = Omit<PlayExperiment, 'text'>;
-
-const settingChanged = StateEffect.define<EditorSettings>();
-const settings = StateField.define<EditorSettings>({
-  create: () => ({ file: '', seed: null }),
-  update: (present, { effects }) =>
-    effects.reduce((last, effect) => (effect.is(settingChanged) ? effect.value : last), present),
-});
-const settingsUndone = invertedEffects.of(({ effects, startState }) =>
-  effects
-    .filter((effect) => effect.is(settingChanged))
-    .map(() => settingChanged.of(startState.field(settings))),
-);
+interface EditorActions {
+  readonly type: (text: string) => void;
+  readonly undo: () => void;
+  readonly redo: () => void;
+}
 
 export class Editor {
   private readonly view: EditorView;
-  /** The latest state. While the editor draws, `view` still has the previous state. */
-  private state: EditorState;
-  /** The state from before the present drag; null while nothing is dragged. */
-  private undragged: EditorState | null = null;
 
-  /** `onChange` is called after every change of the experiment, wherever the change comes from. */
-  constructor(
-    parent: HTMLElement,
-    { text, ...setting }: PlayExperiment,
-    private readonly onChange: () => void,
-  ) {
+  constructor(parent: HTMLElement, text: string, actions: EditorActions) {
     this.view = new EditorView({
       parent,
       state: EditorState.create({
         doc: text,
         extensions: [
-          settings.init(() => setting),
-          settingsUndone,
           lineNumbers(),
           EditorView.lineWrapping,
-          history(),
           drawSelection(),
           indentOnInput(),
           bracketMatching(),
@@ -113,103 +77,44 @@ export class Editor {
           autocompletion({ override: [complete] }),
           hoverTooltip(explain),
           lintGutter(),
-          keymap.of([...defaultKeymap, ...historyKeymap, ...lintKeymap, indentWithTab]),
+          keymap.of([...defaultKeymap, ...lintKeymap, indentWithTab]),
+          EditorView.domEventHandlers({
+            // The browser's own menu, and the gestures of a phone.
+            beforeinput: ({ inputType }) => {
+              if (inputType === 'historyUndo') actions.undo();
+              if (inputType === 'historyRedo') actions.redo();
+              return inputType.startsWith('history');
+            },
+          }),
           EditorView.contentAttributes.of({
             'aria-label': 'Scenario YAML. Press Escape, then Tab, to leave the editor.',
             tabindex: '0',
           }),
-          EditorView.scrollHandler.of(showWithin),
           look,
         ],
       }),
       dispatchTransactions: (transactions, view) => {
-        const old = this.state;
-        this.state = transactions.at(-1)?.state ?? old;
-        // The listener is called first, so that the engine works while the editor draws.
-        if (
-          transactions.some(({ docChanged }) => docChanged) ||
-          old.field(settings) !== this.state.field(settings)
-        )
-          onChange();
         view.update(transactions);
+        if (transactions.some((each) => each.docChanged && each.annotation(Transaction.remote) !== true))
+          actions.type(view.state.doc.toString());
       },
     });
-    this.state = this.view.state;
   }
 
-  get text(): string {
-    return this.state.doc.toString();
-  }
-
-  get experiment(): PlayExperiment {
-    return { ...this.state.field(settings), text: this.text };
-  }
-
-  /** Replaces the part of the text that differs from `text`. One undo takes the change back. */
-  setText(text: string): void {
-    if (this.text === text) return;
-    this.view.dispatch({
-      changes: diffTexts(this.text, text),
-      annotations: isolateHistory.of('full'),
-      scrollIntoView: false,
+  /** Replaces the part that differs. In an editor that has the focus, the cursor goes there, as after any undo. */
+  show(text: string): void {
+    const { view } = this;
+    const old = view.state.doc.toString();
+    if (old === text) return;
+    const changes = diffTexts(old, text);
+    view.dispatch({
+      changes,
+      annotations: Transaction.remote.of(true),
+      ...(view.hasFocus && {
+        selection: { anchor: changes.from + changes.insert.length },
+        scrollIntoView: true,
+      }),
     });
-  }
-
-  /** Shows the text during a drag. The history does not keep these texts. */
-  drag(text: string): void {
-    if (this.text === text) return;
-    this.undragged ??= this.state;
-    this.view.dispatch({
-      changes: diffTexts(this.text, text),
-      annotations: Transaction.addToHistory.of(false),
-    });
-  }
-
-  /**
-   * Ends a drag and makes one change of it, so that one undo takes the drag back. The change applies to the state from
-   * before the drag. Otherwise an older change that inserted the dragged step would not know how much text to remove.
-   */
-  drop(): void {
-    const { undragged, text, view } = this;
-    if (undragged === null) return;
-    this.undragged = null;
-    const before = undragged.doc.toString();
-    const { scrollTop } = view.scrollDOM;
-    this.state =
-      text === before
-        ? undragged
-        : undragged.update({
-            changes: diffTexts(before, text),
-            annotations: isolateHistory.of('full'),
-          }).state;
-    view.setState(this.state);
-    view.scrollDOM.scrollTop = scrollTop;
-    this.onChange();
-  }
-
-  /** Shows another experiment, or the same one with another seed. One undo takes the change back. */
-  setExperiment({ text, ...setting }: PlayExperiment): void {
-    this.view.dispatch({
-      changes: diffTexts(this.text, text),
-      effects: settingChanged.of(setting),
-      annotations: isolateHistory.of('full'),
-    });
-  }
-
-  get canUndo(): boolean {
-    return undoDepth(this.state) > 0;
-  }
-
-  get canRedo(): boolean {
-    return redoDepth(this.state) > 0;
-  }
-
-  undo(): void {
-    undo(this.view);
-  }
-
-  redo(): void {
-    redo(this.view);
   }
 
   /** Marks the errors in the text. An empty list removes the marks. */
@@ -237,18 +142,7 @@ export class Editor {
   }
 }
 
-/**
- * Scrolls the editor to the place of a change. The page does not scroll after an undo by a button, so that the time
- * axis stays in view.
- */
-function showWithin(view: EditorView, { head }: { readonly head: number }): boolean {
-  if (view.hasFocus) return false;
-  const { scrollDOM } = view;
-  scrollDOM.scrollTop = view.lineBlockAt(head).top - scrollDOM.clientHeight / 2;
-  return true;
-}
-
-function diffTexts(old: string, text: string): ChangeSpec {
+function diffTexts(old: string, text: string): { from: number; to: number; insert: string } {
   let from = 0;
   while (from < old.length && old[from] === text[from]) from += 1;
   let tail = 0;

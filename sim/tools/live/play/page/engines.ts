@@ -113,11 +113,12 @@ export class EngineWorker {
     });
   }
 
-  /** Drops all questions so far. `isLong`: the answers would take long, so the engine is ended at once. */
+  /** Drops all questions so far, except those for files to save. `isLong`: the answers would take long, so the engine is ended at once. */
   drop(isLong: boolean): void {
     const graceMs = this.isWarm ? GRACE_MS : COLD_GRACE_MS;
-    for (const each of this.waiting.values()) each.end ??= setTimeout(() => this.restart(), graceMs);
-    if (isLong && this.waiting.size > 0) this.restart();
+    const dropped = [...this.waiting.values()].filter(({ question }) => question.ask !== 'save');
+    for (const each of dropped) each.end ??= setTimeout(() => this.restart(), graceMs);
+    if (isLong && dropped.length > 0) this.restart();
   }
 
   /** Ends the engine and all dropped questions. Questions that are still wanted are asked again. */

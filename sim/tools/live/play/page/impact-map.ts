@@ -136,19 +136,21 @@ export class ImpactMap {
     const isMoment = this.present.forUs === 0;
     const rest = this.cells.filter(({ atUs }) => isMoment || atUs !== this.present.atUs);
     const lossy: (readonly [lost: number, atUs: number])[] = [];
+    let tried = 0;
     for (const turn of [0, 2, 1, 3])
       for (const cell of rest.filter((_, index) => index % 4 === turn)) {
         const summary = await attempt(cell);
         if (summary === null) continue;
+        tried += 1;
         this.put(cell, summary);
         if (summary.gone > 0) lossy.push([summary.gone, cell.atUs]);
       }
-    if (!isMoment) return;
+    if (!isMoment || tried === 0) return;
     const [worst] = lossy.toSorted(([a], [b]) => b - a);
     this.words.textContent =
       worst === undefined
-        ? 'None of these start times loses or drops messages.'
-        : `Messages are lost or dropped at ${lossy.length} of ${rest.length} start times. The worst is ${formatScenarioTime(worst[1])}.`;
+        ? `None of ${tried} tested start times loses or drops messages.`
+        : `Messages are lost or dropped at ${lossy.length} of ${tried} start times. The worst is ${formatScenarioTime(worst[1])}.`;
   }
 
   private put(cell: ImpactCell, summary: PlaySummary): void {

@@ -2,7 +2,7 @@
 // oxlint-disable-next-line import/no-unassigned-import -- what it does is all that there is of it
 import './without-eval.ts';
 import { serve } from '../engine/serve.ts';
-import { openPlayPage } from './play-page.ts';
+import { openPlayPage } from './open-page.ts';
 
 /** The version of the package, written in by the bundler. */
 declare const WATERSHIP_VERSION: string;

@@ -4,7 +4,7 @@
 import { fill } from '../../../../core/public/browser.ts';
 import { type Html, html } from '../../../../core/public/figures.ts';
 
-type Buttons = 'undo' | 'redo' | 'restart' | 'save' | 'link' | 'addFault';
+type Buttons = 'undo' | 'redo' | 'restart' | 'save' | 'link' | 'addFault' | 'removeFault';
 type OutcomePartName =
   | 'now'
   | 'was'
@@ -33,6 +33,7 @@ export interface PageParts extends Readonly<Record<Buttons | OutcomePartName | T
   readonly cell: HTMLSelectElement;
   readonly seed: HTMLInputElement;
   readonly about: HTMLDetailsElement;
+  readonly fault: HTMLSelectElement;
   readonly impactStep: HTMLSelectElement;
 }
 
@@ -71,6 +72,10 @@ export function createParts(root: HTMLElement): PageParts {
         <div class="stage">
           <div class="when">
             ${renderHeading('Timeline', 'drag a fault to move or resize it; click to place the next one')}
+            <p class="fault-bar" data-plays>
+              <label>Selected fault<select data-part="fault"></select></label>
+              <button type="button" data-part="removeFault" aria-disabled="true">Remove</button>
+            </p>
             <section id="timeline" data-part="charts" data-plays aria-label="Timeline"></section>
           </div>
           <div data-part="services"></div>
@@ -118,6 +123,11 @@ export function createParts(root: HTMLElement): PageParts {
   );
   const named = [...root.querySelectorAll<HTMLElement>('[data-part]')];
   return Object.fromEntries(named.map((part) => [part.dataset['part'], part]));
+}
+
+/** Turns a button on or off. A button that is off keeps the keyboard's focus, which `disabled` would take away. */
+export function enable(button: HTMLElement, isOn: boolean): void {
+  button.setAttribute('aria-disabled', String(!isOn));
 }
 
 function renderHeading(title: string, words: string): Html {

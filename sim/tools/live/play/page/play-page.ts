@@ -1,43 +1,50 @@
-/** The page of `watership play`. The editor holds the experiment, and all other parts change it there or show it. */
+/** The page of `watership play`. Its parts send actions, and are drawn from the one state that these change. */
 import {
-  copyAddress,
+  copyLinkOnClick,
   element,
   fill,
   followLinksInPlace,
   PlayedCharts,
 } from '../../../../core/public/browser.ts';
 import type { Problem } from '../../../../core/public/parsing.ts';
-import { getOrInsert } from '../../../../core/public/utilities.ts';
+import {
+  type ChaosStep,
+  compareOutcomes,
+  parsePathValue,
+  type PlaySummary,
+} from '../../../../core/public/playground.ts';
 import type {
-  EngineReply,
   DetailsAnswer,
-  NumberedExperiment,
+  EngineReply,
   EngineRequest,
+  NumberedExperiment,
   RunAnswer,
 } from '../engine/engine.ts';
+import type { PlayAction } from '../state/actions.ts';
+import { listSavedFiles } from '../state/saving.ts';
+import { isSameRun, listStateSteps, type PlayState, toExperiment } from '../state/state.ts';
+import { extractFirstSentence, renderDescription, stripHazardId } from '../text/descriptions.ts';
 import {
-  type PlayExperiment,
-  setValues,
-  compareOutcomes,
-  type PlaySummary,
-  parsePathValue,
-  type PathValue,
-} from '../../../../core/public/playground.ts';
-import { BackgroundRuns } from './background-runs.ts';
+  chooseGrid,
+  findOutage,
+  formatScenarioTime,
+  locateStep,
+  type MenuFault,
+  type OutageSteps,
+  roundToGrid,
+} from '../text/steps.ts';
 import { FaultAxis } from './axis.ts';
+import { BackgroundRuns } from './background-runs.ts';
 import { Editor } from './editor.ts';
 import { DroppedError, EngineReserve, EngineWorker } from './engines.ts';
-import { SettingsPanel } from './settings-panel.ts';
-import { readPageContent } from './page-content.ts';
+import { FaultBar } from './fault-bar.ts';
 import { createParts } from './parts.ts';
-import { type Choosable, ScenarioPicker } from './scenario-picker.ts';
 import { PlayedPicture } from './picture.ts';
 import { showRemedies } from './remedies.ts';
-import { SeedField } from './seed-field.ts';
-import { formatCommand, decodeExperiment, chooseFileName, encodeFragment } from './sharing.ts';
-import { describeCells, extractFirstSentence, stripHazardId } from '../text/descriptions.ts';
+import type { Choosable } from './scenario-picker.ts';
+import { StateControls } from './state-controls.ts';
+import { PlayStore } from './store.ts';
 import { STYLE } from './style.ts';
-import { addFault, type MenuFault, chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
 
 /** Runs that take longer than this wait until the reader pauses. */
 const FLUENT_MS = 500;
@@ -48,25 +55,15 @@ const COMPILING_MS = 2_000;
 /** After this pause, "Before" is the outcome that was shown when the next change began. */
 const REST_MS = 1_500;
 
-/** Opens the page. `script` is the text of this program, from which the workers are made. */
-export async function openPlayPage(script: string): Promise<void> {
-  const opened = await readPageContent();
-  const shared = await decodeExperiment(location.hash.slice(1));
-  const experiment = shared ?? opened.experiment;
-  const page = new PlayPage(script, experiment, opened.scenarios);
-  if (shared === null) page.begin(opened.ran, opened.details);
-  else page.begin(null, null);
-  await page.keepAddress(shared !== null);
-}
-
 interface ShownRun extends NumberedExperiment {
   readonly ran: RunAnswer;
 }
 
-class PlayPage {
-  private readonly root = element('main', { class: 'lab' });
+export class PlayPage {
+  readonly root = element('main', { class: 'lab' });
   private readonly parts = createParts(this.root);
   private readonly aboveAxis = this.root.querySelectorAll<HTMLElement>('.now');
+  private readonly store: PlayStore;
   private readonly reserve: EngineReserve;
   private readonly engine: EngineWorker;
   private readonly editor: Editor;
@@ -75,21 +72,22 @@ class PlayPage {
     when: () => formatScenarioTime(this.axis.momentUs),
     choose: (fault) => this.add(fault),
   });
-  private readonly charts = new PlayedCharts(
+  private readonly charts: PlayedCharts = new PlayedCharts(
     this.parts.charts,
     'Hover over the charts to see the cluster and these values at that moment.',
     {
       point: (us) => this.picture.at(us),
       redrawn: (axis) => this.axis.lay(axis),
-      zoomed: () => void this.toAddress(this.editor.experiment),
+      zoomed: () => this.store.act({ kind: 'zoom', zoom: this.charts.saveZoom() }),
     },
   );
-  private readonly seedField = new SeedField(this.parts.seed, (seed) => this.setSeed(seed));
-  private readonly controls: SettingsPanel;
-  private readonly picker: ScenarioPicker;
+  private readonly faultBar = new FaultBar(this.parts, {
+    select: (index) =>
+      index === null ? this.store.act({ kind: 'select', step: null }) : this.select(this.drawnSteps, index),
+    remove: () => this.store.act({ kind: 'remove' }),
+  });
+  private readonly controls: StateControls;
   private readonly background: BackgroundRuns;
-  /** Each experiment as it was before any change, by its file. */
-  private readonly untouched = new Map<string, PlayExperiment>();
 
   private shown: ShownRun | null = null;
   /** The run that the present outcome is compared with. */
@@ -105,71 +103,79 @@ class PlayPage {
   private beganMs = 0;
   /** Aborted by the next change of the experiment. Work for the present experiment then ends. */
   private untilChange = new AbortController();
-  private wasChanged = false;
   private changedMs = Number.NEGATIVE_INFINITY;
   private quiet = 0;
-  /** The experiment of the address to which Back or Forward has led, until it is shown. */
-  private followed: PlayExperiment | null = null;
 
-  constructor(script: string, experiment: PlayExperiment, scenarios: readonly Choosable[]) {
+  /** `script` is the text of this program, from which the workers are made. */
+  constructor(script: string, state: PlayState, scenarios: readonly Choosable[]) {
     document.head.append(element('style', {}, STYLE));
-    const url = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
-    this.reserve = new EngineReserve(url);
+    const store = new PlayStore(state, (before, isInterim) => this.draw(before, isInterim));
+    const act = (action: PlayAction): void => store.act(action);
+    this.store = store;
+    this.reserve = new EngineReserve(URL.createObjectURL(new Blob([script], { type: 'text/javascript' })));
     this.engine = new EngineWorker(this.reserve, (us) => this.sayHowFar(us));
     this.background = new BackgroundRuns(new EngineWorker(this.reserve), this.parts, {
-      seed: (seed) => this.setSeed(seed),
-      text: (text) => this.editor.setText(text),
+      seed: (seed) => act({ kind: 'seed', seed }),
+      select: (steps, index) => this.select(steps, index),
+      place: (steps, index, cell) => {
+        const step = this.locate(steps, index);
+        if (step !== null) act({ kind: 'place', step, ...cell });
+      },
       tooLate: (us) => this.axis.markTooLate(us),
     });
-    this.editor = new Editor(this.parts.editor, this.remembered(experiment), () => this.changed());
-    this.axis = new FaultAxis({
-      text: () => this.editor.text,
-      drag: (text) => {
-        this.holdStill();
-        this.editor.drag(text);
-      },
-      drop: () => this.editor.drop(),
-      change: (text) => this.editor.setText(text),
-      reveal: (line) => this.editor.reveal(line),
+    this.editor = new Editor(this.parts.editor, state.text, {
+      type: (text) => act({ kind: 'type', text }),
+      undo: () => store.undo(),
+      redo: () => store.redo(),
     });
-    this.controls = new SettingsPanel(this.parts.settings, ({ set }) => this.set(set));
-    this.picker = new ScenarioPicker(this.parts.scenario, scenarios, (chosen) =>
-      this.editor.setExperiment(this.remembered({ ...chosen, seed: null })),
-    );
-    this.picker.name(experiment.file);
-    this.seedField.follow(experiment);
-    this.charts.restoreZoom(location.hash.slice(1));
+    this.axis = new FaultAxis({
+      select: (index) => this.select(this.drawnSteps, index),
+      findSelected: () => this.findSelected(),
+      act,
+      drag: (action) => {
+        this.holdStill();
+        store.drag(action);
+      },
+      drop: () => {
+        store.drop();
+        if (!this.isStale && this.running === null) this.letGo();
+      },
+      reveal: (line) => this.editor.reveal(line),
+      passFocus: () => this.parts.fault.focus({ preventScroll: true }),
+    });
+    this.controls = new StateControls(this.parts, store, scenarios);
+    this.charts.restoreZoom(state.zoom ?? '');
     this.listen();
   }
 
-  /**
-   * Replaces the report or the first view by the played page. Shows the outcome that came with the page, or runs the
-   * experiment.
-   */
-  begin(ran: RunAnswer | null, details: DetailsAnswer | null): void {
-    for (const old of document.querySelectorAll('body > header, body > main, body > footer'))
-      if (old !== this.root) old.remove();
-    delete document.documentElement.dataset['view'];
-    document.body.prepend(this.root);
-    if (ran === null || details === null) {
-      void this.settle();
-      return;
-    }
-    const { experiment } = this.editor;
+  /** Shows the outcome that came with the page, or else runs the experiment. */
+  begin(first: { readonly ran: RunAnswer; readonly details: DetailsAnswer } | null): void {
+    this.controls.show();
+    if (first === null) return void this.settle();
     this.isStale = false;
-    const shown = { ran, number: 0, experiment };
+    const shown = { ran: first.ran, number: 0, experiment: toExperiment(this.store.state) };
     this.show(shown);
-    this.showDetails(shown, details);
-    void this.prepare(shown, details);
+    this.showDetails(shown, first.details);
+    void this.prepare(shown);
+  }
+
+  /** Makes the present state an entry of the browser's history. */
+  addHistoryEntry(): void {
+    this.store.address.keep(this.store.state, true);
+  }
+
+  /** Shows the state to which Back or Forward has led. */
+  restore(state: PlayState): void {
+    this.store.restore(state);
   }
 
   /** Waits for the remedies, warms up the engine, and then starts the background runs, since all need the processor. */
-  private async prepare(shown: ShownRun, { controls }: DetailsAnswer): Promise<void> {
+  private async prepare(shown: ShownRun): Promise<void> {
     const { signal } = this.untilChange;
     await this.remedies;
     await this.warm(shown);
     if (signal.aborted) return;
-    this.background.begin({ ...shown, controls, board: this.controls });
+    this.background.begin({ ...shown, state: this.store.state, board: this.controls.settings });
     this.reserve.fill();
   }
 
@@ -189,64 +195,54 @@ class PlayPage {
   }
 
   private listen(): void {
-    const { undo, redo, restart, cell, save, link, why } = this.parts;
-    undo.addEventListener('click', () => this.editor.undo());
-    redo.addEventListener('click', () => this.editor.redo());
-    restart.addEventListener('click', () => this.editor.setExperiment(this.beginning));
-    cell.addEventListener('change', () => {
-      this.editor.setExperiment({
-        ...this.editor.experiment,
-        matrix: JSON.parse(cell.value) as DetailsAnswer['cell'],
-      });
-    });
-    save.addEventListener('click', () => this.save());
-    link.addEventListener('click', () => {
-      void copyAddress().then((outcome) => (link.textContent = outcome));
+    const { store } = this;
+    const { save, link, why } = this.parts;
+    save.addEventListener('click', () => void this.save());
+    copyLinkOnClick(link, () => {
+      this.controls.show();
+      store.address.keep(store.state, false);
+      return store.address.flush();
     });
     why.addEventListener('click', ({ target }) => {
       const item =
         target instanceof Element && target.matches('button') ? target.closest('[data-set]') : null;
       const changes = JSON.parse(item?.getAttribute('data-set') ?? '[]') as readonly string[];
-      if (changes.length > 0) this.set(changes.map(parsePathValue));
+      if (changes.length === 0) return;
+      // A second click before the next outcome would add the same rows again.
+      item!.removeAttribute('data-set');
+      store.act({ kind: 'set', values: changes.map(parsePathValue) });
     });
     // The address holds the experiment, so no link may change it.
     followLinksInPlace(this.root, (line) => {
       this.editor.reveal(line);
       this.parts.editor.scrollIntoView({ block: 'center' });
     });
-    addEventListener('keydown', (event) => {
-      const isHistory = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'z';
-      if (
-        !isHistory ||
-        (event.target instanceof Element && event.target.closest('.cm-editor, input') !== null)
-      )
-        return;
-      event.preventDefault();
-      if (event.shiftKey) this.editor.redo();
-      else this.editor.undo();
-    });
   }
 
-  /** Remembers the experiment for "Start over", and returns it. */
-  private remembered(experiment: PlayExperiment): PlayExperiment {
-    const { file, text, written = text } = experiment;
-    const remembered = { ...experiment, written };
-    getOrInsert(this.untouched, file, () => ({ ...remembered, text: written }));
-    return remembered;
+  private get drawnSteps(): readonly ChaosStep[] {
+    return this.shown?.ran.steps ?? [];
   }
 
-  private get beginning(): PlayExperiment {
-    const { experiment } = this.editor;
-    return this.untouched.get(experiment.file) ?? experiment;
+  /** The index that a step of an outcome has in the latest text. */
+  private locate(steps: readonly ChaosStep[], index: number): number | null {
+    return index < steps.length ? locateStep(steps, index, listStateSteps(this.store.state)) : null;
   }
 
-  private set(values: readonly PathValue[]): void {
-    const text = setValues(this.editor.text, values);
-    if (text !== null) this.editor.setText(text);
+  private select(steps: readonly ChaosStep[], index: number): OutageSteps | undefined {
+    const step = this.locate(steps, index);
+    if (step !== this.store.state.selected) this.store.act({ kind: 'select', step });
+    return step === null ? undefined : findOutage(listStateSteps(this.store.state), step);
   }
 
-  private setSeed(seed: number): void {
-    this.editor.setExperiment({ ...this.editor.experiment, seed });
+  /** The index of the selected step among the drawn ones. */
+  private findSelected(): number | null {
+    const { state } = this.store;
+    // A drag adds and removes no step, and has no time to read each of its texts.
+    if (state.selected === null || this.axis.isDragging) return state.selected;
+    return (
+      this.drawnSteps.find(({ index }) => this.locate(this.drawnSteps, index) === state.selected)?.index ??
+      null
+    );
   }
 
   /** Adds a fault at the moment that is chosen on the axis. The moment stays chosen for the next fault. */
@@ -254,38 +250,45 @@ class PlayPage {
     const { ran } = this.shown ?? {};
     if (ran === undefined) return;
     const atUs = this.axis.takeMoment();
-    const text = addFault(this.editor.text, fault, atUs, chooseFaultDuration(ran, atUs));
-    if (text === null) return;
-    this.editor.setText(text);
-    this.axis.focus(ran.steps.length);
+    this.store.act({ kind: 'add', fault, atUs, forUs: chooseFaultDuration(ran, atUs) });
   }
 
-  private changed(): void {
-    const { experiment } = this.editor;
-    if (this.shown?.experiment.file !== experiment.file) {
+  /** Follows a change of the state. `isInterim`: it comes from typing or dragging, so that more will follow. */
+  private draw(before: PlayState, isInterim: boolean): void {
+    const { state } = this.store;
+    // The run begins first, so that the engine works while the page draws.
+    if (!isSameRun(before, state)) this.rerun();
+    else if (state.selected !== before.selected) this.background.followSelection(state);
+    this.editor.show(state.text);
+    this.controls.showHistory();
+    if (!isInterim) this.controls.show();
+    if (state.zoom !== before.zoom) this.charts.restoreZoom(state.zoom ?? '');
+    this.markSelected();
+  }
+
+  private markSelected(): void {
+    this.axis.markSelected();
+    this.faultBar.markSelected(this.findSelected(), this.store.state.selected !== null);
+  }
+
+  private rerun(): void {
+    if (this.shown?.experiment.file !== this.store.state.origin.file) {
       // The outcome of another scenario is not comparable.
       this.shown = null;
       this.before = null;
     }
-    this.picker.name(experiment.file);
-    this.seedField.follow(experiment);
     const now = performance.now();
     if (now - this.changedMs > REST_MS && this.shown !== null) this.before = this.shown;
     this.changedMs = now;
-    this.wasChanged = true;
     this.untilChange.abort();
     this.untilChange = new AbortController();
     this.isStale = true;
     this.background.stop();
     this.engine.drop(this.isLong);
     this.settleLater();
-    const { undo, redo, restart, was } = this.parts;
-    enable(undo, this.editor.canUndo);
-    enable(redo, this.editor.canRedo);
-    enable(restart, !isSame(experiment, this.beginning));
     if (!this.isLong) void this.run();
     else
-      was.textContent = `This scenario takes about ${(this.lastMs / 1000).toFixed(1)} s, so it runs when you stop editing.`;
+      this.parts.was.textContent = `This scenario takes about ${(this.lastMs / 1000).toFixed(1)} s, so it runs when you stop editing.`;
   }
 
   /** Shows how much virtual time a long run has simulated. */
@@ -303,19 +306,15 @@ class PlayPage {
     this.quiet = setTimeout(() => void this.settle(), QUIET_MS);
   }
 
-  /**
-   * After a pause: runs an experiment that takes long, puts the experiment into the address and draws the parts that
-   * people read.
-   */
+  /** After a pause: runs an experiment that takes long, and draws the parts that people read. */
   private async settle(): Promise<void> {
     if (this.axis.isDragging && this.isLong) return this.settleLater();
     const { signal } = this.untilChange;
+    this.controls.show();
     while (this.isStale || this.running !== null) {
       await this.run();
       if (signal.aborted) return;
     }
-    const { experiment } = this.editor;
-    if (this.wasChanged) await this.toAddress(experiment);
     this.showProblems();
     const { shown } = this;
     if (shown === null) return;
@@ -324,37 +323,7 @@ class PlayPage {
     const details = await this.ask({ ask: 'details', number: shown.number, experiment: shown.experiment });
     if (details?.kind !== 'details' || signal.aborted) return;
     this.showDetails(shown, details);
-    if (this.problems.length === 0) void this.prepare(shown, details);
-  }
-
-  /** Each changed experiment and each zoom has an address, so that Back undoes it. */
-  private async toAddress(experiment: PlayExperiment): Promise<void> {
-    const isThere = this.followed !== null && isSame(experiment, this.followed);
-    this.followed = null;
-    if (isThere) return;
-    const fragment = `#${await encodeFragment(experiment, this.charts.saveZoom())}`;
-    if (location.hash !== fragment) history.pushState(null, '', fragment);
-  }
-
-  /** Follows Back and Forward. `isShared`: the page was opened by an address that has an experiment. */
-  async keepAddress(isShared: boolean): Promise<void> {
-    const opened = this.editor.experiment;
-    const isReport = document.getElementById('run-data') !== null;
-    if (isReport && !isShared) await this.toAddress(opened);
-    addEventListener('popstate', () => {
-      // The report was removed from the page, so the browser opens it again.
-      if (isReport && !location.hash.startsWith('#play=')) return location.reload();
-      void this.followAddress(opened);
-    });
-  }
-
-  /** Shows the experiment of the address, or the one with which the page was opened. */
-  private async followAddress(opened: PlayExperiment): Promise<void> {
-    const followed = (await decodeExperiment(location.hash.slice(1))) ?? opened;
-    this.charts.restoreZoom(location.hash.slice(1));
-    if (isSame(followed, this.editor.experiment)) return;
-    this.followed = followed;
-    this.editor.setExperiment(this.remembered(followed));
+    if (this.problems.length === 0) void this.prepare(shown);
   }
 
   /** Resolves when the page shows the outcome of the present experiment, or when its run was ended. */
@@ -388,7 +357,7 @@ class PlayPage {
     const number = (this.runs += 1);
     const began = performance.now();
     const compilingMs = this.engine.isWarm ? 0 : COMPILING_MS;
-    const { experiment } = this.editor;
+    const experiment = toExperiment(this.store.state);
     const before = this.before && { number: this.before.number, experiment: this.before.experiment };
     this.beganMs = began;
     const answer = await this.ask({ ask: 'run', number, before, experiment });
@@ -410,7 +379,7 @@ class PlayPage {
     } catch (error) {
       if (error instanceof DroppedError) return null;
       const message = `internal error in Watership: ${error instanceof Error ? error.message : String(error)}`;
-      const place = { file: this.editor.experiment.file, line: 1, column: 1, excerpt: '' };
+      const place = { file: this.store.state.origin.file, line: 1, column: 1, excerpt: '' };
       return { kind: 'refused', problems: [{ kind: 'invalid', ...place, message }] };
     }
   }
@@ -421,7 +390,7 @@ class PlayPage {
   private showProblems(): void {
     const { problems, parts } = this;
     const [first] = problems;
-    this.editor.showProblems(problems, this.editor.experiment.file);
+    this.editor.showProblems(problems, this.store.state.origin.file);
     parts.wrong.hidden = first === undefined;
     this.root.classList.toggle('outdated', first !== undefined);
     for (const part of this.root.querySelectorAll<HTMLElement>('[data-plays]'))
@@ -442,7 +411,6 @@ class PlayPage {
     this.shown = shown;
     const { ran } = shown;
     const { parts } = this;
-    this.seedField.showRun(shown.experiment, ran.seed);
     if (!parts.wrong.hidden) this.showProblems();
     putMarkup(parts.now, ran.headline);
     putMarkup(parts.why, ran.reasons);
@@ -450,6 +418,8 @@ class PlayPage {
     if (this.before === null) fill(parts.was, 'Drag a fault, click a node, or change a setting.');
     else showChange(parts.was, this.before.ran.summary, ran.summary);
     this.axis.show(ran, () => this.charts.show(ran));
+    this.faultBar.show(ran.steps);
+    this.markSelected();
   }
 
   /**
@@ -480,9 +450,9 @@ class PlayPage {
         'summary',
         {},
         element('b', {}, text === written ? '' : 'Edited. Original description: '),
-        first,
+        renderDescription(first),
       ),
-      element('p', {}, description.slice(first.length)),
+      element('p', {}, renderDescription(description.slice(first.length))),
     );
     parts.about.hidden = description === '';
     this.picture.show(details);
@@ -494,29 +464,20 @@ class PlayPage {
     putMarkup(parts.rules, details.rules);
     parts.rules.querySelector('details')!.open = isOpen;
     parts.version.textContent = `RabbitMQ ${details.rabbitmq}`;
-    this.controls.show(details.controls, ran.summary);
-    parts.cell.closest('label')!.hidden = details.cells.length < 2;
-    const texts = describeCells(details.cells);
-    fill(
-      parts.cell,
-      ...details.cells.map((cell, nth) => element('option', { value: JSON.stringify(cell) }, texts[nth])),
-    );
-    parts.cell.value = JSON.stringify(details.cell);
-    const file = chooseFileName(experiment);
-    const isSaved = file === experiment.file;
-    fill(
-      parts.command,
-      isSaved ? 'Rerun in a terminal: ' : 'Save the scenario, then rerun it in a terminal: ',
-      element('code', {}, formatCommand({ ...experiment, file, matrix: details.cell }, ran.seed)),
-    );
-    document.title = `${isSaved ? experiment.file : file}, Watership`;
+    if (this.problems.length === 0) this.controls.settings.showPresent(ran.summary);
   }
 
-  private save(): void {
-    const url = URL.createObjectURL(new Blob([this.editor.text], { type: 'application/yaml' }));
-    const [name] = chooseFileName(this.editor.experiment).split(/[/\\]/).slice(-1);
-    element('a', { href: url, download: name }).click();
-    URL.revokeObjectURL(url);
+  private async save(): Promise<void> {
+    const { state } = this.store;
+    this.controls.show();
+    const answer = await this.ask({ ask: 'save', state });
+    // After a defect of the simulator, the text is saved as it is.
+    const files = answer?.kind === 'files' ? answer.files : listSavedFiles(state, state.text);
+    for (const { name, text } of files) {
+      const href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
+      element('a', { href, download: name }).click();
+      URL.revokeObjectURL(href);
+    }
   }
 }
 
@@ -530,19 +491,6 @@ function showChange(place: HTMLElement, before: PlaySummary, now: PlaySummary): 
     element('b', {}, now.words),
     verdict !== 'alike' && ` (${verdict})`,
   );
-}
-
-function isSame(a: PlayExperiment, b: PlayExperiment): boolean {
-  return (
-    a.text === b.text &&
-    a.seed === b.seed &&
-    JSON.stringify(a.matrix ?? {}) === JSON.stringify(b.matrix ?? {})
-  );
-}
-
-/** Turns a button on or off. A button that is off keeps the keyboard's focus, which `disabled` would take away. */
-function enable(button: HTMLElement, isOn: boolean): void {
-  button.setAttribute('aria-disabled', String(!isOn));
 }
 
 /** Long enough for nodes to notice a silent one, but no longer than the workloads run: the axis would grow. */

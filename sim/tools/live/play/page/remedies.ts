@@ -15,7 +15,7 @@ export async function showRemedies(
   reasons.querySelector('.say')?.append(trying);
   for (;;) {
     const answer = await ask({ ask: 'remedies', number, experiment });
-    if (signal.aborted) return;
+    if (signal.aborted) return trying.remove();
     if (answer?.kind === 'trying') continue;
     if (answer?.kind === 'remedies') reasons.innerHTML = answer.reasons;
     return trying.remove();

@@ -2,7 +2,13 @@
 import { button as buttonThat, element, whenClicked } from '../../../../core/public/browser.ts';
 import { type Html, html } from '../../../../core/public/figures.ts';
 import type { PlayExperiment } from '../../../../core/public/playground.ts';
-import { readDescription, extractFirstSentence, stripHazardId } from '../text/descriptions.ts';
+import {
+  readDescription,
+  extractFirstSentence,
+  renderDescription,
+  stripHazardId,
+  toSearchText,
+} from '../text/descriptions.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 
 export type Choosable = Omit<PlayExperiment, 'seed'>;
@@ -72,13 +78,13 @@ export class ScenarioPicker {
   /** Lists the scenarios that have all of these words somewhere. */
   private show(words: string): void {
     this.search.value = words;
-    const wanted = words.toLowerCase().split(/\s+/);
+    const wanted = toSearchText(words).split(/\s+/);
     const found = this.entries.filter(({ folder, name, scenario: { text } }) => {
-      const all = `${folder} ${name} ${text}`.toLowerCase();
+      const all = toSearchText(`${folder} ${name} ${text}`);
       return wanted.every((word) => all.includes(word));
     });
     // Scenarios with the words in their name come first.
-    const named = found.filter(({ name }) => wanted.every((word) => name.toLowerCase().includes(word)));
+    const named = found.filter(({ name }) => wanted.every((word) => toSearchText(name).includes(word)));
     const sorted = [...named, ...found.filter((entry) => !named.includes(entry))];
     this.count.textContent = `${found.length} of ${this.entries.length} scenarios`;
     refill(this.list, ...sorted.map(renderOption));
@@ -87,7 +93,7 @@ export class ScenarioPicker {
 
 function renderOption({ scenario, folder, name, about }: PickerEntry): Html {
   return html`<button type="button" data-file="${scenario.file}">
-    <b>${name}</b><small>${folder}</small><span>${about}</span>
+    <b>${name}</b><small>${folder}</small><span>${renderDescription(about)}</span>
   </button>`;
 }
 

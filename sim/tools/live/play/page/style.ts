@@ -10,12 +10,13 @@ const CONTROLS = `
 .menu p{font-weight:650;margin:.3rem 0}.menu button{display:flex;gap:.6em;align-items:baseline;width:100%;text-align:left;border-color:transparent;padding:.25rem .4rem}.menu small{line-height:1.2}.menu b{white-space:nowrap;flex:0 0 auto;min-width:5.4rem}.menu button:hover,.menu button:focus{background:var(--sunken)}
 .setting{display:grid;grid-template-columns:minmax(0,1fr);gap:.2rem .8rem;padding:.28rem 0;border-top:1px solid var(--hairline)}.setting:first-child{border-top:0}
 .setting p{margin:0;font-size:.86rem;line-height:1.3;overflow-wrap:anywhere}.setting p small{display:block;line-height:1.25}
-.choices{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,19rem),1fr));gap:3px}.choices button{display:grid;grid-template-columns:7.6rem minmax(0,1fr);gap:.4rem;align-items:center;height:36px;overflow:hidden;text-align:left;line-height:1.15;padding:0 .5rem;border-color:var(--hairline)}
-.choices button[aria-pressed=true]{border-color:var(--accent);box-shadow:inset 0 0 0 1px var(--accent)}.choices b{font-size:13px;font-weight:600;overflow-wrap:anywhere}.choices small{font-size:12px;display:-webkit-box;-webkit-box-orient:vertical;-webkit-line-clamp:2;overflow:hidden}
+.choices{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,19rem),1fr));gap:3px}.choices button{display:grid;grid-template-columns:7.6rem minmax(0,1fr);gap:.4rem;align-items:center;min-height:44px;text-align:left;line-height:1.15;padding:0 .5rem;border-color:var(--hairline)}
+.choices button[aria-pressed=true]{border-color:var(--accent);box-shadow:inset 0 0 0 1px var(--accent)}.choices b{font-size:13px;font-weight:600;overflow-wrap:anywhere}.choices small{font-size:12px}
+.fault-bar,.fault-bar label{display:flex;gap:.4rem;align-items:center;min-width:0;margin:0;font-size:.86rem;white-space:nowrap}.fault-bar{margin-bottom:.4rem}.fault-bar select{min-width:0;max-width:26rem}.fault-bar button{flex:none}
 .holds{position:absolute;isolation:isolate;top:19px;bottom:0;left:0;width:calc(var(--plot)*1000/1056)}
 .hold,.hold-end{position:absolute;padding:0;border:0;background:transparent;touch-action:none;border-radius:3px}
 .hold{cursor:grab;min-width:12px}.hold:active{cursor:grabbing}.hold-moment{margin-left:-5px;width:14px!important}.hold-moment::before{content:"";position:absolute;inset:0 3px;border:2px solid var(--fault);border-radius:3px;background:var(--surface)}
-.hold:hover,.hold:focus{background:color-mix(in srgb,var(--fault) 22%,transparent);outline:2px solid var(--accent)}
+.hold:hover,.hold[aria-pressed=true]{background:color-mix(in srgb,var(--fault) 22%,transparent);outline:2px solid var(--accent)}
 .hold-outage{background:color-mix(in srgb,var(--fault) 14%,transparent)}
 .hold-end{width:12px;margin-left:-6px;cursor:ew-resize}.hold-end::before{content:"";position:absolute;inset:1px 4px;background:var(--fault);border-radius:2px}.hold-end:hover::before{inset:0 2px}
 .next{position:absolute;z-index:101;top:-18px;bottom:0;width:0;color:var(--muted)}.next::before{content:"";position:absolute;top:18px;bottom:0;border-left:1px solid;pointer-events:none}

@@ -1,6 +1,7 @@
 /** Short texts that distinguish scenarios, and the cells of a matrix. */
 import { parse } from 'yaml';
 import { idPattern } from '../../../../core/public/results.ts';
+import { type Html, html } from '../../../../core/public/figures.ts';
 import type { FieldValue } from '../../../../core/public/scenario.ts';
 
 const HAZARD = new RegExp(`^${idPattern}\\.\\s+`);
@@ -22,23 +23,44 @@ export function readDescription(text: string): string {
 }
 
 export function extractFirstSentence(text: string): string {
-  return /^.*?[.:!?](?=\s|$)/s.exec(text)?.[0] ?? text;
+  return /^.*?[.!?](?=\s|$)/s.exec(text)?.[0] ?? text;
+}
+
+/** Sets what stands between backticks in code type. */
+export function renderDescription(text: string): Html {
+  return html`${text.split(/`([^`]*)`/).map((part, nth) => (nth % 2 === 0 ? part : html`<code>${part}</code>`))}`;
+}
+
+/** A text as searches compare it: in lower case, and with `HAZ-08` as `haz-8`. */
+export function toSearchText(text: string): string {
+  return text.toLowerCase().replaceAll(/(?<=-)0+(?=\d)/g, '');
 }
 
 type Cell = { readonly [path: string]: FieldValue };
 
-/**
- * For each cell of a matrix, the values that distinguish it from the other cells: `confirms true`, `without confirms`.
- */
+/** For each cell of a matrix, the values that distinguish it from the other cells: `for 30s, autoheal`. */
 export function describeCells(cells: readonly Cell[]): readonly string[] {
-  const leaves = cells.map(
-    (cell) => new Map(Object.entries(cell).flatMap(([path, value]) => listLeaves(path, value))),
+  const axes = Object.keys(cells[0] ?? {}).map((axis) =>
+    describeAxis(
+      axis,
+      cells.map((cell) => cell[axis]!),
+    ),
   );
+  return cells.map((_, nth) => axes.flatMap((words) => words[nth]!).join(', ') || `cell ${nth + 1}`);
+}
+
+/** The words for each value of an axis. What a value lacks is only named if it has nothing of its own. */
+function describeAxis(axis: string, values: readonly FieldValue[]): readonly (readonly string[])[] {
+  const leaves = values.map((value) => new Map(listLeaves(axis, value)));
   const paths = new Set(leaves.flatMap((each) => [...each.keys()]));
   const differing = [...paths].filter((path) => new Set(leaves.map((each) => each.get(path))).size > 1);
-  return leaves.map((each, nth) => {
-    const words = differing.map((path) => formatLeaf(path, each.get(path)));
-    return words.length === 0 ? `cell ${nth + 1}` : words.join(', ');
+  return leaves.map((each) => {
+    const own = [...each].filter(([path]) => differing.includes(path));
+    if (own.length === 0) return differing.slice(0, 1).map((path) => `without ${readLastKey(path)}`);
+    // A word such as `autoheal` needs no more. A number, and a part of a larger value, gets the name of its key.
+    return own.map(([path, text]) =>
+      path === axis && /^(?!true$|false$)[a-z]/i.test(text) ? text : `${readLastKey(path)} ${text}`,
+    );
   });
 }
 
@@ -50,9 +72,6 @@ function listLeaves(path: string, value: FieldValue): readonly (readonly [path: 
   return Object.entries(value).flatMap(([key, inner]) => listLeaves(`${path}.${key}`, inner as FieldValue));
 }
 
-/** The text for a value. A word such as `autoheal` needs no more; a number gets the name of its key. */
-function formatLeaf(path: string, text: string | undefined): string {
-  const key = path.split('.').findLast((part) => !/^\d+$/.test(part)) ?? path;
-  if (text === undefined) return `without ${key}`;
-  return /^[a-z]/i.test(text) && text !== 'true' && text !== 'false' ? text : `${key} ${text}`;
+function readLastKey(path: string): string {
+  return path.split('.').findLast((part) => !/^\d+$/.test(part)) ?? path;
 }

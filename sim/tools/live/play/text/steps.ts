@@ -1,23 +1,52 @@
 /** Changes a scenario's text when a step of `chaos` is moved, deleted or added. Null: there is no place for it. */
 import { formatTime } from '../../../../core/public/language.ts';
 import type { FieldTable } from '../../../../core/public/scenario.ts';
-import { removeRow, setValues } from '../../../../core/public/playground.ts';
-
-/** The part of a step that this module needs. */
-interface StepTiming {
-  readonly index: number;
-  readonly atUs: number | null;
-  readonly forUs: number | null;
-  readonly takesFor: boolean;
-}
+import { type ChaosStep, removeRow, setValues } from '../../../../core/public/playground.ts';
 
 /** A step with the steps that end it. An outage may have several rows in the file. */
 export interface OutageSteps {
-  readonly step: StepTiming;
+  readonly step: ChaosStep;
   /** The steps that end this step and no other, in the order of time. They move with it. */
-  readonly endings: readonly StepTiming[];
+  readonly endings: readonly ChaosStep[];
   /** The step that finally ends the outage. Null if its own `for` ends it, or nothing. */
-  readonly endedBy: StepTiming | null;
+  readonly endedBy: ChaosStep | null;
+}
+
+/** The outage that begins with the step at this index. Undefined if there is no such step. */
+export function findOutage(steps: readonly ChaosStep[], index: number): OutageSteps | undefined {
+  const step = steps[index];
+  if (step === undefined) return undefined;
+  const endings = step.endings.map((each) => steps[each]!);
+  const isShared = (ending: ChaosStep): boolean =>
+    steps.some((other) => other !== step && other.endings.includes(ending.index));
+  return { step, endings: endings.filter((ending) => !isShared(ending)), endedBy: endings.at(-1) ?? null };
+}
+
+/** The moment at which an outage ends. A fault that nothing ends lasts until `runEndUs`. */
+export function findOutageEndUs({ step, endedBy }: OutageSteps, runEndUs: number): number {
+  const atUs = step.atUs ?? 0;
+  if (step.forUs !== null) return atUs + step.forUs;
+  return endedBy?.atUs ?? (step.takesFor ? runEndUs : atUs);
+}
+
+/**
+ * The index in `latest` of a step that was drawn from an earlier text. Null if the step is gone. Outcomes arrive late,
+ * so steps may have been moved, added or removed since.
+ */
+export function locateStep(
+  drawn: readonly ChaosStep[],
+  index: number,
+  latest: readonly ChaosStep[],
+): number | null {
+  const { action, atUs } = drawn[index]!;
+  if (drawn.length === latest.length && latest[index]!.action === action) return index;
+  return latest.find((step) => step.action === action && step.atUs === atUs)?.index ?? null;
+}
+
+/** `20s: partition rabbit1`, for a menu. */
+export function formatStepTitle({ atUs, words }: ChaosStep): string {
+  const title = `${atUs === null ? 'after an event' : formatScenarioTime(atUs)}: ${words}`;
+  return title.length > 60 ? `${title.slice(0, 59)}…` : title;
 }
 
 /** The grid for times that are set by dragging: round figures, a few hundred of them on the axis. */
@@ -78,7 +107,7 @@ export function removeOutage(text: string, { step, endings }: OutageSteps): stri
 
 function setStepTimes(
   text: string,
-  times: readonly (readonly [step: StepTiming, atUs: number])[],
+  times: readonly (readonly [step: ChaosStep, atUs: number])[],
 ): string | null {
   return setValues(
     text,
@@ -87,7 +116,7 @@ function setStepTimes(
 }
 
 /** The text without these steps. The last step is removed first, so that the others keep their places. */
-function removeSteps(text: string, steps: readonly StepTiming[]): string | null {
+function removeSteps(text: string, steps: readonly ChaosStep[]): string | null {
   return steps
     .toSorted((a, b) => b.index - a.index)
     .reduce<string | null>((left, { index }) => left && removeRow(left, 'chaos', index), text);
