@@ -21,5 +21,8 @@ matrix:
   workloads.till.publish.mandatory: [false, true]
 
 expect:
-  hazard: { id: HAZ-1, rule: BRK-10, outcome: lost, messages: 50, confirmed: 50, cells: { workloads.till.publish.mandatory: false } }
+  hazard:
+    id: HAZ-1
+    shows: { messages: { unroutable: 50 } }
+    cells: { workloads.till.publish.mandatory: false }
   messages: { published: 50, confirmed: 50 }

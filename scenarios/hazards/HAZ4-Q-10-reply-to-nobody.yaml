@@ -20,6 +20,6 @@ chaos:
 settle: 10s
 
 expect:
-  hazard: { id: HAZ4-Q-10, rule: B4-12, outcome: lost }
+  hazard: { id: HAZ4-Q-10, shows: { messages: { unroutable: "> 0" } } }
   workloads:
     shop: { calls: 200, calls_failed: { min: 3, max: 10 } }

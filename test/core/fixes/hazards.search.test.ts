@@ -98,7 +98,8 @@ test.each(['HAZ-15', 'HAZ4-Q-55'])('%s gets no net_ticktime that only outlasts i
 });
 
 test.each(notBySetting)('%s has no remedy, and gets advice instead', (hazard) => {
-  expect(adviseOnHazard(hazard).answer.do_this!.sentence).toContain('(not tested)');
+  const { sentence, step_table: table } = adviseOnHazard(hazard).answer.do_this!;
+  expect([sentence, ...(table?.remarks ?? [])].join(' ')).toContain('(not tested)');
 });
 
 test('a cluster of 4.1, which has no mirrors, gets a quorum queue', () => {

@@ -231,6 +231,6 @@ test.skipIf(!hasPromtool)('an outage that is too short to test a rule is reporte
   const { code, out } = await perform(['alerts', plain, short, '--json']);
   const { headline, answer } = JSON.parse(out);
   expect(code).toBe(1);
-  expect([headline.kind, answer.caveats[0]]).toEqual(['not_tested', expect.stringContaining('the shop')]);
+  expect([headline.kind, answer.caveats[0]]).toEqual(['not_tested', expect.stringContaining('The shop')]);
   expect(headline.sentence).toContain('too short to test a rule');
 });

@@ -38,7 +38,7 @@ describe('advice for 3.5.3', () => {
   });
 
   test.each([
-    ['run --answer=json', /"step_table":.*the address of every node/],
+    ['run --answer=json', /"steps":.*the address of every node/],
     ['audit --json --budget=1', /\{rabbit, \[\{cluster_partition_handling, pause_minority/],
     ['upgrade --answer=json --to=4.2 --no-rehearsal', /3\.5 to 3\.7 needs a full stop/],
   ])('%s', async (command, expected) => {

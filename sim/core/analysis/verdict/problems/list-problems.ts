@@ -57,6 +57,13 @@ function isWrittenDowntime({ stalls }: FoundProblem['evidence']): boolean {
   );
 }
 
+const ANSWERED_REFUSALS: ReadonlySet<ProblemKind> = new Set([
+  'timed out',
+  'failed calls',
+  'nacked',
+  'returned',
+]);
+
 /** The place of a problem in the order of kinds, unless its records show that it belongs beside another kind. */
 function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   const { kind, evidence } = problem;
@@ -75,9 +82,11 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   // A backlog that is redelivered causes the duplicates and the waits beside it.
   if (kind === 'late' && evidence.groups.some(({ queue }) => facts.slowQueues?.has(queue)))
     return placeBefore('wait');
+  const isFew = problem.size <= FEW_SHARE * (problem.of ?? 0);
+  // Many answers of this kind are what the client's wait consists of.
+  if (ANSWERED_REFUSALS.has(kind) && !isFew) return placeBefore('wait');
   // Any reconnect skips a few turns of a publisher.
-  if (kind === 'never sent' && evidence.stalls.length === 0 && problem.size <= FEW_SHARE * (problem.of ?? 0))
-    return placeBefore('queued_twice');
+  if (kind === 'never sent' && evidence.stalls.length === 0 && isFew) return placeBefore('queued_twice');
   // Messages that got no confirm while their publisher stalled are part of that wait.
   const hasStalled = (name: string): boolean =>
     facts.stalls.some(
