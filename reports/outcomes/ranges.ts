@@ -11,7 +11,7 @@ import {
   readListing,
   roundToUs,
 } from '../../sim/core/analysis/answer/index.ts';
-import type { TimeRange } from '../views/chart-data.ts';
+import type { TimeRange } from './time-range.ts';
 import type { MessageSelection } from './words.ts';
 import {
   KINDS_WORST_FIRST,

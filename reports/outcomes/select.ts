@@ -8,7 +8,7 @@ import {
   type TimelineKind,
   hasLane,
 } from '../../sim/core/analysis/answer/index.ts';
-import type { TimeRange } from '../views/chart-data.ts';
+import type { TimeRange } from './time-range.ts';
 
 /** An empty name stands for all. */
 export interface ChartFilter {

@@ -6,10 +6,10 @@ import {
   hasLane,
   nameLane,
 } from '../../sim/core/analysis/answer/index.ts';
-import type { TimeRange } from '../views/chart-data.ts';
 import { type HtmlContent, html } from '../page/markup.ts';
 import { type StoredVocabulary, readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
 import { quote, quoteFew } from '../../sim/core/analysis/words/phrases.ts';
+import type { TimeRange } from './time-range.ts';
 
 const NAMES: Readonly<Partial<Record<CountedKind, string>>> = {
   queued: 'still queued',

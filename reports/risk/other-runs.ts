@@ -6,8 +6,10 @@ import { formatLength } from '../../sim/core/analysis/verdict/index.ts';
 import { capitalise } from '../../sim/core/analysis/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { type Html, html } from '../page/markup.ts';
-import { CHANGED_RUN } from '../sections/changed-run.ts';
 import { renderRiskLegend, renderRunMark, RUN_MARKS_STYLE } from './run-marks.ts';
+
+/** The name of the second run, unless the change is known to fix everything. */
+export const CHANGED_RUN = 'With the change';
 
 export const OTHER_RUNS_STYLE = `${RUN_MARKS_STYLE}
 .other-runs{margin:0 0 18px}.other-runs h2{font-size:17px;margin:0 0 4px}

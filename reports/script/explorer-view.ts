@@ -1,11 +1,11 @@
 /** Shows all events on one time axis, with zoom and filters. The address holds the window, so it can be shared. */
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime } from '../page/format.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { PageData } from '../page-data.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { renderTableHead } from '../page/table.ts';
-import type { TimeRange } from '../views/chart-data.ts';
 import { button, getById, element, fill, shape } from './dom.ts';
 import { CLASSES, EventIndex, type IndexedEvent, type IndexedKind } from './event-index.ts';
 import { readEvent, describeEvent } from '../trace/events.ts';

@@ -1,7 +1,8 @@
 /** Redraws what a filter changes beside the lanes: key figures, services, key events and affected messages. */
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { renderRuleLink } from './rule-card.ts';
 import { formatTime } from '../page/format.ts';
-import type { ChartData, ChartedEvent, TimeRange } from '../views/chart-data.ts';
+import type { ChartData, ChartedEvent } from '../views/chart-data.ts';
 import { type ChartFilter, NO_FILTER, isFiltering, passesFilter } from '../outcomes/select.ts';
 import { type KeyFigure, renderKeyFigures } from '../page/key-metrics.ts';
 import { button, element, fill, getById, readJson } from './dom.ts';

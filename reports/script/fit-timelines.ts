@@ -1,6 +1,7 @@
 /** Makes the lanes on a page of several runs work like those of a report. */
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { alignRuns } from '../views/align-runs.ts';
-import type { ChartData, TimeRange } from '../views/chart-data.ts';
+import type { ChartData } from '../views/chart-data.ts';
 import { stackRuns } from '../views/stack-runs.ts';
 import { ChartStack } from './chart-stack.ts';
 import { followViewKey, writeViewKey } from './view-keys.ts';

@@ -1,12 +1,13 @@
 /** Finds a message by its id or its outcome, and shows its trace. */
 import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import type { DecodedFlow } from '../data/flow.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import type { PageData } from '../page-data.ts';
 import { formatDuration, formatSpan, formatTime } from '../page/format.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderTableHead } from '../page/table.ts';
 import { findMessageById, formatMessageId, hasStepWithin, pickFirstMessage } from '../trace/find-messages.ts';
-import type { ChartData, TimeRange } from '../views/chart-data.ts';
+import type { ChartData } from '../views/chart-data.ts';
 import { type Child, getById, element, fill } from './dom.ts';
 import { formatMessageFragment, formatSearchFragment, type MessageSearch } from '../trace/place.ts';
 import { renderLegs } from './legs-view.ts';

@@ -4,9 +4,10 @@
  */
 import { type DecodedFlow, unpackFlow, unpackIdRanges } from '../data/flow.ts';
 import { unpackRows } from '../data/rows.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import type { PageData } from '../page-data.ts';
 import { alignRuns } from '../views/align-runs.ts';
-import type { ChartData, TimeRange } from '../views/chart-data.ts';
+import type { ChartData } from '../views/chart-data.ts';
 import { ChartStack, type ChartStackActions } from './chart-stack.ts';
 import { ClusterView } from './cluster-view.ts';
 import { addAnswerButton, addCopyButton, addLinkButton, addPictureButton } from './copying.ts';

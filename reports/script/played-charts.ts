@@ -1,6 +1,7 @@
 /** The charts of the playground, which are replaced after each run and keep the range that the reader has chosen. */
 import type { LiveOutcome } from '../draw-live.ts';
-import type { ChartData, TimeRange } from '../views/chart-data.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
+import type { ChartData } from '../views/chart-data.ts';
 import { type FaultPlace, listFaultPlaces } from '../views/faults.ts';
 import type { ChartScene } from '../views/scene.ts';
 import { ChartStack } from './chart-stack.ts';

@@ -1,12 +1,12 @@
 /** Lets the reader select a problem under "Why", and lists its messages below the lanes. */
 import { unpackRows } from '../data/rows.ts';
 import { selectRanges } from '../outcomes/ranges.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import type { PageData } from '../page-data.ts';
 import { formatTime } from '../page/format.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { html } from '../page/markup.ts';
 import type { SelectableProblem } from '../sections/problems.ts';
-import type { TimeRange } from '../views/chart-data.ts';
 import type { MarkedLanes } from '../views/marked-lanes.ts';
 import { renderDamageList } from './damage-list.ts';
 import { button, type Child, element, fill, readJson } from './dom.ts';

@@ -1,6 +1,6 @@
 /** Selects the visible tab. In print, and without the script, all tabs are visible. */
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { type PageLocation, type PageView, parseView, listSelectionParts } from '../trace/place.ts';
-import type { TimeRange } from '../views/chart-data.ts';
 import { type Tab, TABS } from '../page/tab-names.ts';
 import { type ChartFilter, NO_FILTER } from '../outcomes/select.ts';
 

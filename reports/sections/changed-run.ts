@@ -4,9 +4,7 @@ import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
 import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
 import { scorecardColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
-
-/** The name unless the change is known to fix everything. */
-export const CHANGED_RUN = 'With the change';
+import { CHANGED_RUN } from '../risk/other-runs.ts';
 
 /** Expectations that held as written may demonstrate the damage, so only those that failed must hold now. */
 export function nameChangedRun(changed: RunReport, written: RunReport): string {

@@ -9,10 +9,10 @@ import { findPublisherWords } from '../../sim/core/analysis/words/vocabulary.ts'
 import { flatten, selectBlocks } from '../../sim/core/document/blocks.ts';
 import type { Block } from '../../sim/core/document/document.ts';
 import { describeReasons } from '../../sim/core/document/run-answer.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import type { MessageSelection } from '../outcomes/words.ts';
 import { indexDamage } from '../services/selected-services.ts';
 import { trimGraph } from '../services/service-data.ts';
-import type { TimeRange } from '../views/chart-data.ts';
 import type { MarkedLanes } from '../views/marked-lanes.ts';
 
 export const PROBLEM_STYLE = `

@@ -1,12 +1,13 @@
 /** The time axis of a first screen: the timelines of a run, or any other lanes. */
 import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, toSeconds } from '../page/format.ts';
 import { renderLaneNames } from '../page/gutter.ts';
 import { type Html, html } from '../page/markup.ts';
 import { colour, chooseTextColour } from '../page/palette.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
 import { packBars } from '../views/bars.ts';
-import type { ChartData, TimeRange } from '../views/chart-data.ts';
+import type { ChartData } from '../views/chart-data.ts';
 import { buildFaultsView } from '../views/faults.ts';
 import { buildNodesView } from '../views/nodes.ts';
 import { drawRows, buildSummaryViews } from '../views/rows.ts';

@@ -2,7 +2,7 @@
 import type { FlowFate, TimelineCell } from '../../sim/core/analysis/answer/index.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { findMessage, findMessageFrom, type DecodedFlow } from '../data/flow.ts';
-import type { TimeRange } from '../views/chart-data.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 
 /** The name of a message: `shop-17`. */
 export function formatMessageId(flow: DecodedFlow, message: number): string {

@@ -3,8 +3,8 @@
  * `#msg=shop-17` a message, `#line=23` a line of the scenario, and `#view=explorer&t=55.048` a view at a moment. Any
  * other text is the id of an element. The module does not use the page, so it can be tested without one.
  */
+import type { TimeRange } from '../outcomes/time-range.ts';
 import type { Tab } from '../page/tab-names.ts';
-import type { TimeRange } from '../views/chart-data.ts';
 import type { ChartFilter } from '../outcomes/select.ts';
 
 /** The tab of each view that an address can name. `story`, `cluster` and `rules` are sections of a tab. */

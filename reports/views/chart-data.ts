@@ -13,6 +13,7 @@ import {
   describeFates,
 } from '../../sim/core/analysis/answer/index.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { listNodeConditions } from '../replay/node-conditions.ts';
 import { covers, findPeriods } from '../replay/periods.ts';
 import { chartStalls } from './stall-data.ts';
@@ -26,11 +27,6 @@ import {
 } from '../../sim/core/analysis/words/vocabulary.ts';
 import { listDatedLinks } from '../../sim/core/analysis/words/why-lines.ts';
 import { buildPageLanes, type PageLanes } from './page-lanes.ts';
-
-export interface TimeRange {
-  readonly fromUs: number;
-  readonly toUs: number;
-}
 
 /** A time in which clients, queues or nodes could not work. */
 export interface ChartedStall extends TimeRange {

@@ -1,6 +1,7 @@
 /** The range with which the charts of a long run open: its damage, with the faults behind it. */
 import { SECOND_US } from '../../sim/model/time.ts';
-import type { ChartData, TimeRange } from './chart-data.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
+import type { ChartData } from './chart-data.ts';
 
 /** In a shorter run, a second is several pixels wide without zooming. */
 const LONG_RUN_US = 300 * SECOND_US;

@@ -6,6 +6,7 @@ import type {
   RunReport,
 } from '../../sim/core/analysis/answer/index.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime } from '../page/format.ts';
 import { list, formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
@@ -19,7 +20,6 @@ import {
 } from '../page/patterns.ts';
 import { renderDataTable } from '../page/table.ts';
 import { type LaneSpan, type ChartView, chooseLabel, drawLaneMarks, renderTimeRow } from './time-row.ts';
-import type { TimeRange } from './chart-data.ts';
 import type { ChartScene } from './scene.ts';
 
 const HEADING_HEIGHT = 18;

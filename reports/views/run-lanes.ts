@@ -8,13 +8,13 @@ import {
   describeLaneWait,
 } from '../../sim/core/analysis/words/lane-names.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';
 import { SYNCHRONISED_FILL } from '../page/patterns.ts';
 import { renderDataTable } from '../page/table.ts';
 import { packBars } from './bars.ts';
-import type { TimeRange } from './chart-data.ts';
 import { drawArea, drawTexts, type Point, type PlacedText } from './draw.ts';
 import type { ChartScene } from './scene.ts';
 import {

@@ -12,8 +12,9 @@ import {
   formatSubject,
 } from '../../sim/core/analysis/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';
-import type { ChartedStall, TimeRange } from './chart-data.ts';
+import type { ChartedStall } from './chart-data.ts';
 
 /** Waits of one kind that begin and end within this share of the run are one bar. */
 const TOGETHER = 1 / 50;

@@ -1,7 +1,7 @@
 /** Whole messages fall unevenly into the columns of a chart. These functions keep a steady rate flat. */
 import { type CountedCell, cutBursts } from '../../sim/core/analysis/result/bursts.ts';
-import type { TimeRange } from './chart-data.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 
 export interface CountedColumn extends TimeRange {
   readonly count: number;

@@ -1,6 +1,7 @@
 /** The one time axis. All rows have the same width, so a moment has the same place in every row. */
 import type { FaultSpan, RunReport } from '../../sim/core/analysis/answer/index.ts';
 import { formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime, toSeconds } from '../page/format.ts';
 import type { Html } from '../page/markup.ts';
 import { type LaneName, renderRowTitle, type RowTitle } from '../page/gutter.ts';
@@ -8,7 +9,7 @@ import { colour } from '../page/palette.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
 import { FAST_FORWARDED_FILL, type Fill } from '../page/patterns.ts';
 import type { ImpactBurst } from './bursts.ts';
-import type { ChartedStall, TimeRange } from './chart-data.ts';
+import type { ChartedStall } from './chart-data.ts';
 import { drawChart, drawRects, drawRules, drawTexts, type Look } from './draw.ts';
 import type { Scale } from './scale.ts';
 

@@ -1,5 +1,4 @@
 /** Problems of a scenario file with their positions. They are thrown together, to be corrected at once. */
-import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import { maskHeaderBlocks } from './redaction/header-blocks.ts';
 import { maskExcerpt } from './redaction/passwords.ts';
 
@@ -66,7 +65,9 @@ const quotableTexts = new WeakMap<object, string>();
 
 /** The text from which excerpts are taken. Headers are masked first, because a line alone does not show that it is one. */
 export function toQuotableText(source: { readonly text: string }): string {
-  return getOrInsert(quotableTexts, source, () => maskHeaderBlocks(source.text));
+  const text = quotableTexts.get(source) ?? maskHeaderBlocks(source.text);
+  quotableTexts.set(source, text);
+  return text;
 }
 
 /** An `invalid` problem for a whole line, which counts from 1. */

@@ -267,6 +267,7 @@ export const policySettings: SettingsByKey = {
 export const exchangeArgumentSettings: SettingsByKey = {
   'alternate-exchange': { ...IN_DECLARATION, values: listBoundExchanges, applies: isUnbound },
   'hash-header': FACT,
+  'x-delayed-type': FACT,
 };
 
 export const consumerArgumentSettings: SettingsByKey = {

@@ -6,7 +6,7 @@ import { sumCounts } from '../../../../sim/core/analysis/result/damage-shares.ts
 import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
 import { countColumns } from '../../../../sim/core/analysis/result/scorecard-columns.ts';
 
-const validate = new Ajv2020({ allErrors: true }).compile(
+const validate = new Ajv2020({ allErrors: true, allowUnionTypes: true }).compile(
   JSON.parse(readFileSync(RESULT_SCHEMA, 'utf8')) as object,
 );
 

@@ -127,3 +127,34 @@ test('whoever allows for noise may see a draw, but never calls the clearly worse
   );
   expect(decided).toBeGreaterThan(150);
 });
+
+const toSide = (result: RunResult) => ({ ...result, ranked: rankRun(result) });
+
+test('a run equals itself, and swapping two runs inverts their comparison', () => {
+  const anyRun = fc.constantFrom(...runs);
+  fc.assert(
+    fc.property(anyRun, anyRun, (a, b) => {
+      expect(comparePair(toSide(a), toSide(a))).toBe(0);
+      expect(comparePair(toSide(a), toSide(b)) + comparePair(toSide(b), toSide(a))).toBe(0);
+    }),
+    { seed: 1 },
+  );
+});
+
+test('a run that saves messages is better, although its consumer acknowledges those early too', () => {
+  const [lossy, safe] = ['persistent: false', 'persistent: true'].map(
+    (persistence) =>
+      simulate(
+        parse(`name: meters
+nodes: [mq1]
+queues: [{ name: meters }]
+workloads:
+  - { name: gateway, publish: { routing_key: meters, rate: 1/s, stop: 30s, confirms: true, ${persistence} } }
+  - { name: telemetry, consume: { queue: meters, ack: auto, processing_time: 2ms, start: 20s } }
+chaos: [{ at: 15.2s, kill: mq1, for: 1s }]`)[0]!,
+      ).result,
+  );
+  expect([lossy!.scorecard.lost > 10, safe!.scorecard.lost]).toEqual([true, 0]);
+  expect(safe!.work.acknowledged_early).toBeGreaterThan(lossy!.work.acknowledged_early + 10);
+  expect(comparePair(toSide(lossy!), toSide(safe!))).toBeGreaterThan(0);
+});

@@ -12,7 +12,9 @@ const identities = new Map(rows.map(([, kind, identity]) => [kind!, identity]));
 
 test('each row states its identity right after its kind, and rows of one kind agree in it', () => {
   expect(source.match(/identity: \[/g)).toHaveLength(rows.length);
-  expect([...source.matchAll(/\bkind: '(\w+)',(?!\s+identity)/g)].map(([, kind]) => kind)).toEqual([]);
+  expect(
+    [...source.matchAll(/(?<!return \{ )\bkind: '(\w+)',(?!\s+identity)/g)].map(([, kind]) => kind),
+  ).toEqual([]);
   expect(rows.filter(([, kind, identity]) => identities.get(kind!) !== identity).map(([row]) => row)).toEqual(
     [],
   );

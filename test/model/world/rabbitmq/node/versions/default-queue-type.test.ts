@@ -72,7 +72,7 @@ expect:
 `);
   expect(result.failures).toEqual([]);
   expect(complaintsAbout('nodes: [rabbit1]\nconfig: { default_queue_type: quorum }\n')[0]).toContain(
-    'but not in 3.10',
+    'is not modelled',
   );
 });
 

@@ -21,7 +21,7 @@ workloads: [{ name: old, consume: { queue: q, reconnect: never, stop: 1s, declar
   });
 
   test('3.10 does not know the setting', () => {
-    expect(complaintsAbout(scenario('3.10', '{ type: classic }')).join()).toContain('but not in 3.10');
+    expect(complaintsAbout(scenario('3.10', '{ type: classic }')).join()).toContain('is not modelled');
   });
 
   test('flags and other arguments are not compared', () => {
