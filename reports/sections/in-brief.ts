@@ -2,7 +2,7 @@
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { DamageFault } from '../../sim/core/analysis/result/damage-shares.ts';
 import { needsAttention, type ProblemKind } from '../../sim/core/analysis/result/problems.ts';
-import { findMainCause } from '../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../sim/core/analysis/verdict/index.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
 import { type Blocks, countRest, field } from '../../sim/core/document/blocks.ts';

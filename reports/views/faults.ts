@@ -27,7 +27,7 @@ const BOLD_CHARACTER_WIDTH = 7.4;
 const FOLLOWING_GAP_PX = 60;
 const DESCRIBED_MAX = 24;
 
-interface FaultBar extends DrawnBox {
+interface DrawnFault extends DrawnBox {
   readonly fault: ChartedFault;
   readonly label: string;
   readonly hasBar: boolean;
@@ -108,7 +108,7 @@ function placeLabels(axis: TimeAxis): ReadonlyMap<ChartedFault, FaultLabel> {
 }
 
 /** Places each fault in the first line with room for its bar and its label. */
-function packFaults(axis: TimeAxis): { readonly bars: readonly FaultBar[]; readonly lines: number } {
+function packFaults(axis: TimeAxis): { readonly bars: readonly DrawnFault[]; readonly lines: number } {
   const { plotPx } = axis;
   const labels = placeLabels(axis);
   const linesMax = LABELLED_LINES_MAX * Math.max(1, ...[...labels.values()].map(({ lines }) => lines.length));
@@ -128,7 +128,7 @@ function packFaults(axis: TimeAxis): { readonly bars: readonly FaultBar[]; reado
         { fault, label: '', hasBar: true, isWrapped: false },
       ];
     })
-    .map(({ fault, label, hasBar, isWrapped }): FaultBar => {
+    .map(({ fault, label, hasBar, isWrapped }): DrawnFault => {
       const x = toPixel(axis, fault.fromUs);
       const startPx = isWrapped ? 0 : Math.max(0, x);
       const endPx = toPixel(axis, fault.toUs);
@@ -167,7 +167,7 @@ function packFaults(axis: TimeAxis): { readonly bars: readonly FaultBar[]; reado
   return { bars, lines: freeFrom.length };
 }
 
-function drawBars(bars: readonly FaultBar[]): string {
+function drawBars(bars: readonly DrawnFault[]): string {
   const drawn = bars.filter(({ hasBar }) => hasBar);
   const names = bars.map(({ label, labelX, leansLeft, y, y2 }) => ({
     x: labelX + (leansLeft ? -5 : 7),

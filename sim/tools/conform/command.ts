@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process';
 import { LaboratoryError } from './laboratory-error.ts';
 
-export interface ProcessOptions {
+export interface ShellCommandOptions {
   readonly input?: string;
   readonly environment?: NodeJS.ProcessEnv;
   readonly timeoutMs?: number;
@@ -25,7 +25,7 @@ const outputBytesMax = 16_000_000;
 export function run(
   program: string,
   words: readonly string[],
-  options: ProcessOptions = {},
+  options: ShellCommandOptions = {},
 ): Promise<ProcessResult> {
   return new Promise((resolve, reject) => {
     const child = execFile(
@@ -56,7 +56,7 @@ export function run(
 export async function runOrThrow(
   program: string,
   words: readonly string[],
-  options: ProcessOptions = {},
+  options: ShellCommandOptions = {},
 ): Promise<string> {
   const { exit, stdout, stderr } = await run(program, words, options);
   if (exit === 0) return stdout;

@@ -128,7 +128,7 @@ export class PodContainer implements Container {
     if (effect.countsMembers && (effect.needs === 'vm' || this.isServing))
       return this.countMembers(facts, startUpUs, done);
     const isSimulated = effect.unmodelled === undefined && simulatesCommand(node.version, tool, words[0]!);
-    const call = isSimulated && !asksForPlugin(words) ? { tool: tool as ToolName, words } : standIn(effect);
+    const call = isSimulated && !asksForPlugin(words) ? { tool, words } : standIn(effect);
     this.check(effect, call, startUpUs, done);
   }
 

@@ -362,8 +362,7 @@ chaos:\n- { at: 3s, wipe_disk: [n2, n3] }\n- { at: 9s, start: [n2, n3] }`;
 test('the last replica keeps its messages when two emptied nodes join it', () => {
   const { scenario, plan } = recover(TWO_ERASED);
   expect(listMoves(plan).filter((move) => move === 'join_cluster')).toHaveLength(1);
-  // Readers of the released field do not know `check_commands`.
-  expect(plan.steps.at(-1)!.done_when).toContain(plan.steps.at(-1)!.check_commands![0]!.text);
+  expect(plan.steps.at(-1)!.done_when).toContain(plan.steps.at(-1)!.check_commands[0]!.text);
   const { scorecard, queues } = simulate(applyAdvice(scenario, plan.set)).result;
   expect(scorecard).toMatchObject({ lost: 0, stuck: 0, ends: [] });
   expect(queues['q']).toHaveProperty('online.length', 3);

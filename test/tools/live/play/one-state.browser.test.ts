@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { afterAll, afterEach, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, assert, describe, expect, test } from 'vitest';
 import { launchChromium } from '../../../../bench/shared/chromium.ts';
 import { Opener } from '../../../../bench/shared/opened.ts';
 import { listBundledScenarios } from '../../../../sim/app/cli/tools/live/play-scenario.ts';
@@ -111,7 +111,10 @@ async function saveAndRun(folder: string, files: number) {
 describe.skipIf(browser === null)('the state of the playground', () => {
   afterEach(async () => {
     await page.context().close();
-    expect(complaints.filter((each) => !each.startsWith('request: file:'))).toEqual([]);
+    assert.deepEqual(
+      complaints.filter((each) => !each.startsWith('request: file:')),
+      [],
+    );
   });
 
   test('the controls and the map work on a cell of a matrix', async () => {

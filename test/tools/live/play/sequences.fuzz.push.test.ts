@@ -144,7 +144,7 @@ test.each(share(sequences, 20))('%s, sequence %s', async (file, nth) => {
   const [command, name, ...options] = formatCommand(state)!.split(' ').slice(2);
   const words = [command!, path.join(folder, name!), ...options, '--json', '--no-remedies'];
   const { code, out, err } = await perform(words, { runner: simulate });
-  expect(code, err).toBeLessThan(2);
+  expect(code < 2 ? '' : err || code).toBe('');
   const { scorecard, trace_hash: hash } = JSON.parse(out) as typeof shown;
   expect(COLUMNS.map((column) => scorecard[column])).toEqual(
     COLUMNS.map((column) => shown.scorecard[column]),

@@ -81,10 +81,10 @@ function traceCauses(
   } as const;
   const damages = traceDamage(problems, { chain, lead: subject }, damage, count > 0 ? [unroutable] : []);
   const traceOutage = (): TracedImpact | undefined => {
-const traced = facts.traceOutage();
-return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, facts.waits) };
-};
-const delays = traceDelays(sentences, { chain, lead }, damage, facts.checked);
+    const traced = facts.traceOutage();
+    return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, facts.waits) };
+  };
+  const delays = traceDelays(sentences, { chain, lead }, damage, facts.checked);
   return {
     chain: chain && citeTimers(addFactors(chain, subject, scenario, damage, damages), facts.waits),
     explanations: explainProblemsOfRun(problems, { lead, chain, damages, delays, traceOutage }, damage),

@@ -56,7 +56,8 @@ export class FaultAxis {
     addEventListener('pointerdown', () => (this.focused = null), { capture: true });
     addEventListener('focusin', ({ target }) => {
       const isStep = target instanceof Element && target.matches('.hold, .hold-end');
-      this.focused = target === this.next.handle ? 'moment' : isStep ? 'step' : null;
+      const other = isStep ? 'step' : null;
+      this.focused = target === this.next.handle ? 'moment' : other;
     });
   }
 

@@ -85,7 +85,7 @@ function configure(state: PlayState, cell: number): PlayState {
 
 function applyControl(state: PlayState, action: ControlAction): PlayState | null {
   const { origin, text, selected } = state;
-  const withText = (changed: string | null, step: number | null): PlayState | null =>
+  const replaceText = (changed: string | null, step: number | null): PlayState | null =>
     changed === null ? null : { ...state, text: changed, selected: step };
   switch (action.kind) {
     case 'choose': {
@@ -93,15 +93,18 @@ function applyControl(state: PlayState, action: ControlAction): PlayState | null
       const control = scenario && buildControls(scenario).find(({ name }) => name === action.control);
       const choice = control?.choices.find(({ label }) => label === action.choice);
       if (choice === undefined) return null;
-      return choice.isPresent ? state : withText(changeValues({ ...origin, text }, choice.set), selected);
+      return choice.isPresent ? state : replaceText(changeValues({ ...origin, text }, choice.set), selected);
     }
     case 'set':
-      return withText(changeValues({ ...origin, text }, action.values), null);
+      return replaceText(changeValues({ ...origin, text }, action.values), null);
     case 'add':
-      return withText(addFault(text, action.fault, action.atUs, action.forUs), listStateSteps(state).length);
+      return replaceText(
+        addFault(text, action.fault, action.atUs, action.forUs),
+        listStateSteps(state).length,
+      );
     case 'remove': {
       const outage = selected === null ? undefined : findOutage(listStateSteps(state), selected);
-      return outage === undefined ? null : withText(removeOutage(text, outage), null);
+      return outage === undefined ? null : replaceText(removeOutage(text, outage), null);
     }
     default: {
       const outage = findOutage(listStateSteps(state), action.step);
@@ -109,7 +112,7 @@ function applyControl(state: PlayState, action: ControlAction): PlayState | null
       // Placing a fault may remove rows above it, which ended it.
       const removed = action.kind === 'place' && outage.step.takesFor ? outage.endings : [];
       const index = action.step - removed.filter((ending) => ending.index < action.step).length;
-      return withText(changeTiming(text, outage, action), index);
+      return replaceText(changeTiming(text, outage, action), index);
     }
   }
 }

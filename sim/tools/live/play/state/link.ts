@@ -11,7 +11,7 @@ import { openExperiment, type PlayState } from './state.ts';
 
 const MARK = 'play=';
 /** Stands before the packed state. The dot cannot occur in Base64. */
-const FORMAT = '3.';
+const FORMAT = 'v3.';
 
 const seedSchema = z.int().nullable();
 const indexSchema = z.int().min(0);

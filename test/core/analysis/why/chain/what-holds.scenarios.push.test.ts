@@ -105,7 +105,8 @@ workloads:
   - { name: gate, publish: { routing_key: scans, via: elm, rate: 2/s, stop: 40s, confirms: true } }
   - { name: tally, consume: { queue: scans, via: elm, start: 45s } }
 chaos: [{ at: 1s, rabbitmqctl: 'set_policy ha scans ''${policy}''' }, { at: 5s, ${fault} }]
-expect: { refused: 0 }`); expect(why).toMatch(/had no synchronised mirror.*had no leader, so elm nacked/);
+expect: { refused: 0 }`);
+    expect(why).toMatch(/had no synchronised mirror.*had no leader, so elm nacked/);
   });
 
   test('the 404 that closed the channel of a consumer', () => {
