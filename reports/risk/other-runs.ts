@@ -31,7 +31,9 @@ interface PlacedRun {
   readonly sides: readonly RunWithScorecard[];
 }
 
-/** The runs that tested the change, which the page calls `changedName`, or else the variations. False if fewer than two. */
+/**
+ * The runs that tested the change, which the page calls `changedName`, or else the variations. False if fewer than two.
+ */
 export function renderOtherRuns(
   evidence: OtherRuns | undefined,
   variations: readonly TriedVariation[] = [],

@@ -30,7 +30,8 @@ type PublicCommand<Call extends LibraryCommand<never, object>> = (
 
 /**
  * Returns a function that rejects a request without its required fields, instead of failing somewhere inside. It warns
- * of unknown ones. Its result has the public form of its answer, and no `internal`; name a `Call` without that field to keep it out of the types, too.
+ * of unknown ones. Its result has the public form of its answer, and no `internal`; name a `Call` without that field to
+ * keep it out of the types, too.
  */
 export function requireFields<Call extends LibraryCommand<never, object>>(
   name: string,

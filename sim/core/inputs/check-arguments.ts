@@ -48,7 +48,9 @@ export function warnOfUnknownOptions<Options>(
     if (!names.includes(name)) console.warn(`watership: ${describeUnknownOption(caller, name, names)}`);
 }
 
-/** Warns like `warnOfUnknownOptions`, and leaves those options out, so that none reaches an internal one of its name. */
+/**
+ * Warns like `warnOfUnknownOptions`, and leaves those options out, so that none reaches an internal one of its name.
+ */
 export function pickKnownOptions<Options extends object>(
   caller: string,
   options: Options,

@@ -63,7 +63,9 @@ export class ScenarioError extends Error {
 
 const quotableTexts = new WeakMap<object, string>();
 
-/** The text from which excerpts are taken. Headers are masked first, because a line alone does not show that it is one. */
+/**
+ * The text from which excerpts are taken. Headers are masked first, because a line alone does not show that it is one.
+ */
 export function toQuotableText(source: { readonly text: string }): string {
   const text = quotableTexts.get(source) ?? maskHeaderBlocks(source.text);
   quotableTexts.set(source, text);

@@ -36,7 +36,10 @@ export class PlayRunner {
     return summariseResult(this.simulate(loadChosenCell(experiment), experiment, false).result);
   }
 
-  /** The text without the expectations that its changes have broken. Those stay that failed before them, with `firstSeed`. */
+  /**
+   * The text without the expectations that its changes have broken. Those stay that failed before them, with
+   * `firstSeed`.
+   */
   omitStaleExpectations(experiment: PlayExperiment, firstSeed: number | null): string {
     const { text, written = text } = experiment;
     const failed = isChanged(experiment) ? this.listFailedChecks(experiment) : [];

@@ -139,7 +139,9 @@ export function isBadEnding(kind: ProblemKind): boolean {
   return ENDINGS.has(kind);
 }
 
-/** False for redeliveries, interrupted handlers and warnings: any duplicate or loss after them is a problem of its own. */
+/**
+ * False for redeliveries, interrupted handlers and warnings: any duplicate or loss after them is a problem of its own.
+ */
 export function doesDamage(kind: ProblemKind): boolean {
   return kind !== 'redelivered' && kind !== 'interrupted' && !isWarning(kind);
 }

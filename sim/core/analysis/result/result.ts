@@ -1,6 +1,6 @@
 /**
- * The result of one run, as the analysis leaves it. It is private: `json-result.ts` has what programs get. All times are
- * decimal seconds of the run's own clock, counted from the start of the scenario. Types only.
+ * The result of one run, as the analysis leaves it. It is private: `json-result.ts` has what programs get. All times
+ * are decimal seconds of the run's own clock, counted from the start of the scenario. Types only.
  */
 import type {
   ObservedNode,

@@ -1,6 +1,6 @@
 /**
- * Brings a test report or shard of format 1 into today's shape. Only this file knows that format. Releases up to 2.2 had
- * some values only in their sentences, so it reads them from there, which no other code may do.
+ * Brings a test report or shard of format 1 into today's shape. Only this file knows that format. Releases up to 2.2
+ * had some values only in their sentences, so it reads them from there, which no other code may do.
  */
 import * as z from 'zod';
 import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';

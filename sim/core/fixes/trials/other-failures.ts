@@ -1,4 +1,6 @@
-/** Stages a usual failure: the user's cluster and clients, with light traffic, and that failure instead of their steps. */
+/**
+ * Stages a usual failure: the user's cluster and clients, with light traffic, and that failure instead of their steps.
+ */
 import { toMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';

@@ -1,4 +1,6 @@
-/** Promise: the playground runs what it shows, however fast the actions come, and what it saves or links reproduces it. */
+/**
+ * Promise: the playground runs what it shows, however fast the actions come, and what it saves or links reproduces it.
+ */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';

@@ -1,6 +1,6 @@
 /**
- * Accounts of the messages that the delayed message plugin holds. Such a message becomes a copy when it is due. One that
- * never is gets a copy for each queue that it was meant for, so that every subscriber counts it. The copy's last
+ * Accounts of the messages that the delayed message plugin holds. Such a message becomes a copy when it is due. One
+ * that never is gets a copy for each queue that it was meant for, so that every subscriber counts it. The copy's last
  * decision says what became of it.
  */
 import type { Journal } from '../../../../model/kernel/journal.ts';

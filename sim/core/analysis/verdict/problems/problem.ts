@@ -25,8 +25,8 @@ export interface RecordedProblem extends MeasuredProblem {
 
 export interface Evidence {
   /**
-   * `adverse` problems can be the headline. So can `contained` ones, which are parked poison messages, and messages in a
-   * queue that has no consumer by design. The others are `slight`, such as a short wait or redeliveries.
+   * `adverse` problems can be the headline. So can `contained` ones, which are parked poison messages, and messages in
+   * a queue that has no consumer by design. The others are `slight`, such as a short wait or redeliveries.
    */
   readonly weight: 'adverse' | 'contained' | 'slight';
   readonly groups: readonly JobGroup[];

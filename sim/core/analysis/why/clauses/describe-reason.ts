@@ -30,7 +30,9 @@ import { citeSaturation } from '../stalls/obstacles/saturation.ts';
 import { describeLastingOutages, describeStatement } from './reason-texts.ts';
 import { describeRecord } from './record-clauses.ts';
 
-/** What the rows that word a source say about it. The clause of a record may speak of a later moment than the record's. */
+/**
+ * What the rows that word a source say about it. The clause of a record may speak of a later moment than the record's.
+ */
 type SourceTraits = Omit<Reason, 'kind' | 'record' | 'timeUs' | 'sentence'> &
   Partial<Pick<Reason, 'timeUs'>> & {
     /** The clause of the cause, which a reason needs if it has no chain. */

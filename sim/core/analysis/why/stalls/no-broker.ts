@@ -1,4 +1,6 @@
-/** Stalls in which clients had no broker at all. Their statements say so, since a stalled client is only the symptom. */
+/**
+ * Stalls in which clients had no broker at all. Their statements say so, since a stalled client is only the symptom.
+ */
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { StallDraft, StallFacts } from './facts.ts';

@@ -113,7 +113,10 @@ export class EngineWorker {
     });
   }
 
-  /** Drops all questions so far, except those for files to save. `isLong`: the answers would take long, so the engine is ended at once. */
+  /**
+   * Drops all questions so far, except those for files to save. `isLong`: the answers would take long, so the engine is
+   * ended at once.
+   */
   drop(isLong: boolean): void {
     const graceMs = this.isWarm ? GRACE_MS : COLD_GRACE_MS;
     const dropped = [...this.waiting.values()].filter(({ question }) => question.ask !== 'save');

@@ -1,4 +1,6 @@
-/** The commands of `rabbitmq-plugins`, for the delayed message plugin. The other modelled plugins are always enabled. */
+/**
+ * The commands of `rabbitmq-plugins`, for the delayed message plugin. The other modelled plugins are always enabled.
+ */
 import { DELAY_PLUGIN } from '../../../../catalog/versions/plugins.ts';
 import type { ToolCommand } from './command.ts';
 import { succeedIdly, success } from './results.ts';
