@@ -101,7 +101,7 @@ export const FIRST_SCREEN = `
 .tried{grid-area:tried}
 .first-screen h1{display:block;font-size:clamp(26px,2.1vw,30px);line-height:1.16;letter-spacing:-.02em;margin:0;text-wrap:balance;overflow-wrap:anywhere}
 .first-screen h1.long{font-size:clamp(20px,1.7vw,23px);line-height:1.24;letter-spacing:-.012em;text-wrap:pretty}
-.opening{margin-bottom:14px}.opening>button{float:right;min-width:7.5rem;margin:2px 0 4px 8px;font-size:14px}.opening+*{clear:both}@media print{.opening>button{display:none}}
+.opening{margin-bottom:14px;overflow-wrap:anywhere}.opening>button{float:right;min-width:7.5rem;margin:2px 0 4px 8px;font-size:14px}.opening+*{clear:both}@media print{.opening>button{display:none}}
 .opening>.severity{float:left;margin:5px 12px 0 0}
 .opening>h1{display:block;font-size:24px;line-height:1.3;margin:0;overflow-wrap:anywhere}.opening>h1.long{font-size:20px;line-height:1.4;padding-top:2px}
 .say.opening>.prose{font-size:16px;margin:4px 0 0;max-width:none}.say.opening>.fields{max-width:none;margin:6px 0}.say.opening>.fields>dd{margin-bottom:3px}

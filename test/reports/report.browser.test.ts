@@ -359,6 +359,8 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
     expect(await state.innerText()).toContain('0 events');
     await page.reload();
     expect(await page.getByLabel('kind', { exact: true }).inputValue()).toBe('queue_promoted');
+    expect(await state.innerText()).toContain('0 events');
+    await page.locator('.classes').getByLabel('queue').check();
     await answered(page, async () => page.locator('#explorer tbody a').first().click());
     expect(await readFragment(page)).toMatch(/#t=13\.913$/);
     expect(complaints).toEqual([]);
