@@ -152,6 +152,7 @@ describe.skipIf(browser === null)('the view of a report', () => {
     const first = await readView();
     await page.locator('.stacked-run input:checked').press('ArrowDown');
     await page.locator('.stacked-run:has(:checked) .stack').press('+');
+    await page.locator('details:has(.length-map) > summary').click();
     await page.locator('.length-map [aria-pressed=false]:visible').last().press('Enter');
     const chosen = await readView();
     expect(chosen.filter((text, nth) => text === first[nth])).toEqual([]);
