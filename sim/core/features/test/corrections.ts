@@ -26,8 +26,8 @@ import { listResilienceShortfalls } from './resilience-changes.ts';
 import { isUnedited as isScenarioUnedited } from './unedited.ts';
 import { laterMessageMetrics } from '../../scenario/results.ts';
 
-/** Entries without it were written before 2.3.0, which wrote 2. Each release since has added one: 2.8.0 wrote 7. */
-export const METRICS_REVISION = 8;
+/** Entries without it were written before 2.3.0, which wrote 2. Each release since has added one: 2.9.0 wrote 8. */
+export const METRICS_REVISION = 9;
 
 /** Earlier revisions could overstate these, so that a lower figure need not be the merit of an edit. */
 export const OVERSTATED_COLUMNS: readonly ScorecardColumn[] = [

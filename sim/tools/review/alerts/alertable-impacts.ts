@@ -28,7 +28,8 @@ const SAME_FAILURE_S = 60;
 /** In order of their start. */
 export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readonly AlertableImpact[] {
   const worstFirst = run.problems.flatMap((problem, nth) => {
-    const { groups, queues, stalls } = problem.evidence;
+    if (problem.kind === 'dropped') return listDrops(problem, run);
+    const { queues, stalls } = problem.evidence;
     const ofStalls = stalls
       .filter(({ from, until }) => (until ?? Infinity) - from >= ALERTABLE_STALL_S)
       .map((stall) => ({
@@ -40,8 +41,7 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
     const { headline } = run.result.answer.problems![nth]!;
     const period = headline && stalls.length === 0 ? findPeriod(problem, headline.kind, run, scenario) : null;
     if (!headline || period === null) return ofStalls;
-    const kind = groups[0]?.reason === 'rejected' ? 'refused' : headline.kind;
-    return [{ kind, sentence: headline.sentence, queues, ...period }];
+    return [{ kind: headline.kind, sentence: headline.sentence, queues, ...period }];
   });
   const alertable = [...worstFirst, ...listUnroutable(run)];
   // A stall that is too short to need an alert may still be how a failure began.
@@ -94,7 +94,34 @@ function areClose(a: Period, b: Period): boolean {
 type Period = Pick<AlertableImpact, 'fromS' | 'untilS'>;
 
 /** Purges are deliberate, and so need no alert. */
-const DROPS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_delivery_limit', 'rejected'];
+const DROPS = {
+  expired: 'expired',
+  dropped_by_limit: 'exceeded a length limit',
+  dropped_by_delivery_limit: 'reached the delivery limit',
+  rejected: 'had no dead-letter exchange when rejected',
+  unroutable: 'reached no queue',
+} as const satisfies Partial<Record<JobReason, string>>;
+
+/** Each way in which messages were dropped has its own time, and so needs an alert of its own. */
+function listDrops(
+  { key, evidence }: RecordedProblem,
+  { result, drops }: ClosedRun,
+): readonly AlertableImpact[] {
+  const { headline } = result.answer.problems!.find((each) => each.key === key)!;
+  return (Object.keys(DROPS) as (keyof typeof DROPS)[]).flatMap((reason) => {
+    const groups = evidence.groups.filter((group) => group.reason === reason);
+    const span = groups.length === 0 ? null : drops.findSpan(reason);
+    if (span === null || headline === undefined) return [];
+    const count = groups.reduce((sum, { messages }) => sum + messages, 0);
+    const isWhole = groups.length === evidence.groups.length;
+    return {
+      kind: reason === 'rejected' ? 'refused' : headline.kind,
+      sentence: isWhole ? headline.sentence : `${formatCounted(count, 'message')} ${DROPS[reason]}.`,
+      queues: evidence.queues,
+      ...toPeriod(span),
+    };
+  });
+}
 
 /** Null if the impact needs no alert. A publisher that was refused knows it, and can republish. */
 function findPeriod(
@@ -106,11 +133,7 @@ function findPeriod(
   if (problem.kind === 'lost') return findLossPeriod(problem, result) ?? findFaultPeriod(chaos);
   if (kind === 'held_back' || kind === 'confirmed_unreachable')
     return { fromS: listLongestWaits(result).at(-1)?.from ?? result.duration, untilS: null };
-  const reason =
-    kind === 'unroutable'
-      ? kind
-      : DROPS.find((each) => problem.evidence.groups.some((group) => group.reason === each));
-  const span = reason === undefined ? null : drops.findSpan(reason);
+  const span = kind === 'unroutable' ? drops.findSpan(kind) : null;
   return span && toPeriod(span);
 }
 

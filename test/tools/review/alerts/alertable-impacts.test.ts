@@ -42,3 +42,14 @@ chaos: [{ at: 20s, partition: [mq1], for: ${seconds}s }]`);
   expect(impacts).toMatchObject([{ kind: 'confirmed_lost', fromS: expect.closeTo(20, -0.5) }]);
   expect(impacts[0]!.untilS).toBeGreaterThan(20 + seconds);
 });
+
+test('each way in which one service loses messages to a setting needs an alert at its own time', () => {
+  const impacts = alertable(`
+nodes: [rabbit1]
+queues: [{ name: orders, arguments: { x-max-length: 20 } }]
+workloads:
+  - { name: burst, publish: { routing_key: orders, rate: 50/s, messages: 100, start: 30s } }
+  - { name: brief, publish: { routing_key: orders, rate: 5/s, messages: 10, start: 5m, expiration: 100ms } }
+  - { name: desk, consume: { queue: orders, prefetch: 1, processing_time: 1s } }`);
+  expect(impacts.map(({ fromS }) => Math.floor(fromS / 10) * 10)).toEqual([30, 300]);
+});

@@ -40,10 +40,12 @@ export function addEvidence(drafts: readonly ProblemDraft[], facts: ProblemFacts
   return drafts.map(({ groups = [], stalls: given = [], laggingQueue, ...problem }) => {
     const holding = ofClients.filter((stall) => groups.some((group) => covers(stall, group)));
     const stalls = [...new Set([...given, ...holding])];
-    const own = new Set(groups.flatMap((group) => listGroupCauses(group, facts, listOfQueue)));
-    const causes = facts.causes.filter(
-      (cause) => own.has(cause) || stalls.some(({ reason }) => reason?.key === cause.key),
+    const byReason = [...groupBy(groups, ({ reason }) => reason).values()].map((alike) =>
+      alike.flatMap((group) => listGroupCauses(group, facts, listOfQueue)),
     );
+    const own = new Set(byReason.flat());
+    const reasons = new Set(stalls.map(({ reason }) => reason?.key));
+    const causes = facts.causes.filter((cause) => own.has(cause) || reasons.has(cause.key));
     const queues = [
       ...groups.map(({ queue }) => queue),
       ...[...own, ...stalls].flatMap((each) => each.queues),
@@ -66,6 +68,7 @@ export function addEvidence(drafts: readonly ProblemDraft[], facts: ProblemFacts
         queues: [...new Set(queues)].filter((queue) => queue !== ''),
         clients: [...new Set(clients)],
         causes,
+        ...(byReason.some(({ length }) => length === 0) && { lacksCause: true }),
         hazard: stalls[0]?.hazard ?? causes[0]?.hazard ?? (reason && HAZARDS_OF_SETTINGS[reason]) ?? '',
       },
     };

@@ -70,6 +70,8 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   const placeBefore = (other: ProblemKind): number => rankProblem({ kind: other }) - 0.5;
   // Among slight problems, a shortage leads, because the headline warns of it.
   if (kind === 'shortage') return placeBefore('incomplete');
+  // The loss of a confirmed message breaks a promise, however many others are lost.
+  if (kind === 'lost' && evidence.groups.some(({ confirmed }) => confirmed)) return placeBefore('lost');
   // Confirmed messages in an unavailable queue are the closest thing to a loss.
   if (evidence.groups.some(({ reason, confirmed }) => reason === 'unreachable' && confirmed))
     return placeBefore('cluster_down');

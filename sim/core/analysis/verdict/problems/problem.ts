@@ -40,6 +40,8 @@ export interface Evidence {
   readonly clients: readonly string[];
   /** Its entries in the run's list of causes. Empty if no record shows one, and for what a setting dropped. */
   readonly causes: readonly DescribedCause[];
+  /** Present if no record shows a cause for one of the ways in which its messages ended. */
+  readonly lacksCause?: true;
   /** That of its first cause, or of the setting that dropped its messages; empty if the catalog has none. */
   readonly hazard: CitedHazard;
 }

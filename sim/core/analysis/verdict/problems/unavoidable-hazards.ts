@@ -131,8 +131,7 @@ function nameLosses({ problems, result }: RunWithProblems): readonly (Unavoidabl
   const losses = selectColumn(problems, 'lost');
   const causes = listCauses(losses);
   const explained = causes.reduce((sum, { messages }) => sum + messages, 0);
-  if (explained < result.scorecard.lost || losses.some((loss) => loss.evidence.causes.length === 0))
-    return [];
+  if (explained < result.scorecard.lost || losses.some((loss) => loss.evidence.lacksCause)) return [];
   return causes.map(({ hazard }) =>
     unavoidableHazardNames.find((name) => unavoidableHazards[name].lossCause === hazard),
   );
@@ -145,10 +144,11 @@ function listLastingDamage(
 ): readonly LastingDamage[] {
   if (column === 'ends') return listStalls(selectColumn(problems, column));
   if (column === 'stuck' || column === 'unconfirmed')
-    return selectColumn(problems, column).map(({ evidence }) => ({
-      causeKinds: evidence.causes.map(({ kind }) => kind),
-      isStuck: column === 'stuck',
-    }));
+    return selectColumn(problems, column).flatMap((problem) => {
+      const { causes, lacksCause } = problem.evidence;
+      const causeKinds = lacksCause ? [] : causes.map(({ kind }) => kind);
+      return [{ causeKinds, isStuck: column === 'stuck' }, ...listStalls([problem])];
+    });
   const isOfClients =
     column === 'not_recovered' || (column === 'outage' && result.scorecard.outage.end === 'never');
   return isOfClients

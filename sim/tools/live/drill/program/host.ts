@@ -62,6 +62,8 @@ class ProgramApplication implements DrillApplication {
       if (exitCode === 0) this.cleanEnds += 1;
       setTimeout(() => this.start(urls, authority, mqttUrls), RESTART_MS);
     });
+    // An earlier start may have left its exit code behind.
+    process.exitCode = undefined;
     if (this.ends.length > 0) forgetModules(this.ends.length);
     startProcess(started, () => (Module as unknown as { runMain(): void }).runMain());
   }

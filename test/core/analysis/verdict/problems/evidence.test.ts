@@ -47,3 +47,18 @@ test('a skipped check ranks below every failure and above every pass', () => {
   ]);
   expect(ranked.map(({ kind }) => kind)).toEqual(['critical', 'info', 'skipped', 'passed']);
 });
+
+test('the loss of confirmed messages leads, however many unconfirmed ones another service loses', () => {
+  const { result } = simulate(
+    parseScenario(`
+nodes: [rabbit1]
+queues: [{ name: logs }, { name: orders }]
+workloads:
+  - { name: logger, publish: { routing_key: logs, rate: 50/s, messages: 100, persistent: false } }
+  - { name: shop, publish: { routing_key: orders, rate: 50/s, messages: 20, confirms: true, persistent: false } }
+  - { name: indexer, consume: { queue: logs, start: 12s } }
+  - { name: billing, consume: { queue: orders, start: 12s } }
+chaos: [{ at: 5s, kill: rabbit1, for: 2s }]`),
+  );
+  expect([result.headline.kind, result.answer.problems![0]!.key]).toEqual(['confirmed_lost', 'lost:billing']);
+});
