@@ -140,7 +140,7 @@ chaos: [{ at: 5.5s, partition: [ash], for: 20s }]`);
     expect(wait.size).toBeGreaterThan(19);
   });
 
-  test('a wait that only follows from that of the publisher has no entry', () => {
+  test('the waits that follow from that of the publisher have no cause of their own', () => {
     const { answer, services } = run(`nodes: [elm, oak, ash]
 net_ticktime: 8s
 cluster_partition_handling: autoheal
@@ -152,7 +152,7 @@ workloads:
   - { name: mailer, consume: { queue: mails, via: ash } }
 chaos: [{ at: 3s, partition: [elm], for: 25s }]`);
     expect(services!.nodes.filter(({ wait }) => isLongWait(wait))).toHaveLength(3);
-    expect(listCauses(answer, 'wait')).toEqual([]);
+    expect(listCauses(answer, 'wait').map(({ service }) => service)).toEqual(['till']);
   });
 });
 
