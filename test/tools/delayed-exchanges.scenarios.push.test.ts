@@ -34,16 +34,18 @@ test.each<[string, () => unknown]>([
   ['conform', () => refuseUndoable(scenario)],
   ['the export of a cluster', () => exportClusterFiles(scenario)],
   ['capacity', () => capacity({ cluster: file })],
-  ['the rehearsal of an upgrade', () => upgrade({ cluster: file, to: '4.2' })],
 ])('%s refuses the exchange at its line', async (_tool, start) => {
   await expect(Promise.resolve().then(start)).rejects.toMatchObject({
     problems: [{ kind: 'unmodelled', line: 4, message: expect.stringContaining('"later"') }],
   });
 });
 
-test.each(['4.2', '4.3'])('an upgrade to %s without a rehearsal does not pass', async (to) => {
-  const { passed, findings } = await upgrade({ cluster: file, to, rehearse: false });
-  expect(findings.map(({ kind }) => kind)).toContain('delayed_exchange');
+test.each(['4.2', '4.3'])('an upgrade to %s is not rehearsed, and does not pass', async (to) => {
+  const { passed, findings, data } = await upgrade({ cluster: file, to });
+  expect(findings.map(({ kind }) => kind)).toEqual(
+    expect.arrayContaining(['delayed_exchange', 'not_rehearsed']),
+  );
+  expect(data.rehearsals).toEqual([]);
   expect(passed).toBe(false);
 });
 

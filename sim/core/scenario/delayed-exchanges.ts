@@ -33,15 +33,15 @@ export function usesDelayPlugin(scenario: Scenario): boolean {
 }
 
 /** Throws a `ScenarioError` for the first such exchange. `tool` is the subject of its sentence. */
-export function refuseDelayedExchanges(
-  scenario: Scenario,
-  tool: string,
-  hint = 'simulate this scenario with watership run',
-): void {
+export function refuseDelayedExchanges(scenario: Scenario, tool: string): void {
   const [first] = listDelayedExchanges(scenario);
   if (first === undefined) return;
   const message = `${tool} does not support delayed messages, and exchange "${first.name}" has the type ${DELAYED_MESSAGE}`;
   throw new ScenarioError([
-    { ...createProblem(scenario.source, first.line, message), kind: 'unmodelled', hint },
+    {
+      ...createProblem(scenario.source, first.line, message),
+      kind: 'unmodelled',
+      hint: 'simulate this scenario with watership run',
+    },
   ]);
 }

@@ -119,21 +119,17 @@ function describeAssumedStore(cluster: ModelledCluster, { from, to }: UpgradePla
 }
 
 export function listSkippedChecks(
-  { baseline, obstacles, earlyHops }: UpgradePlan,
+  { baseline, obstacles }: UpgradePlan,
   strategy: UpgradeStrategy,
   trial: Rehearsal | null,
   { version, parts, hasGuessedClients, remarks }: InputGaps,
 ): readonly Finding[] {
   const guesses = trial !== null && hasGuessedClients ? ' The rehearsal uses guessed clients.' : '';
   const migrated = strategy.migration === 'before' ? listMigratedQueues(obstacles) : [];
-  const whyUntried =
-    earlyHops.length > 0
-      ? 'these series have no model of their own'
-      : 'this cluster cannot be simulated beside a second one';
   const caveats = {
     not_rehearsed:
       trial === null &&
-      `Not rehearsed (${strategy.isUntried ? whyUntried : '--no-rehearsal'}): the steps were not tested for message loss, downtime or nodes that fail to start.`,
+      `Not rehearsed (${strategy.whyUntried ?? '--no-rehearsal'}): the steps were not tested for message loss, downtime or nodes that fail to start.`,
     version_guessed: version !== null && version,
     missing_input: parts.length > 0 && `Not in the input, so not checked: ${parts.join(', ')}.${guesses}`,
     no_publisher:

@@ -27,7 +27,16 @@ export function prependFirstSteps(
       .map((each) => ({ ...each, steps: [...steps, ...each.steps], rollback: each.rollback && rollback }));
   const how = hops.some(needsFullStop) ? 'with a full stop' : 'node by node';
   return [
-    { kind: 'plan', name: how, how, steps, rollback, instead: '', withoutReplica: [], isUntried: true },
+    {
+      kind: 'plan',
+      name: how,
+      how,
+      steps,
+      rollback,
+      instead: '',
+      withoutReplica: [],
+      whyUntried: 'these series have no model of their own',
+    },
   ];
 }
 

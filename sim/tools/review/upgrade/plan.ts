@@ -1,6 +1,6 @@
 /** The plan of an upgrade: its obstacles, its upgrade path, and the strategies to rehearse. */
 import { type Change, tryIfValid, reread } from '../../../core/public/fixes.ts';
-import { isOriginator, type Scenario } from '../../../core/public/scenario.ts';
+import { isOriginator, listDelayedExchanges, type Scenario } from '../../../core/public/scenario.ts';
 import { findUpgradePath } from '../../../core/public/versions.ts';
 import {
   findObstacles,
@@ -51,6 +51,8 @@ export function planUpgrade(current: ModelledCluster, from: string, to: string):
   const baseline = removeObstacles(start, obstacles);
   const others = obstacles.filter(({ migrates }) => migrates === undefined);
   const unmigrated = others.length === obstacles.length ? baseline : removeObstacles(start, others);
+  const strategies =
+    hops.length === 0 ? [] : listStrategies(baseline, unmigrated, { hops, cluster, obstacles, order, pods });
   return {
     name: scenario.name,
     from,
@@ -64,9 +66,12 @@ export function planUpgrade(current: ModelledCluster, from: string, to: string):
     strategies: prependFirstSteps(
       earlyHops,
       order,
-      hops.length === 0
-        ? []
-        : listStrategies(baseline, unmigrated, { hops, cluster, obstacles, order, pods }),
+      listDelayedExchanges(scenario).length === 0
+        ? strategies
+        : strategies.map((each) => ({
+            ...each,
+            whyUntried: 'a rehearsal does not support delayed messages',
+          })),
     ),
     baseline,
   };

@@ -41,8 +41,8 @@ export interface UpgradeStrategy {
   readonly emptied?: readonly string[];
   /** A blocker rules it out, whatever its rehearsal shows. */
   readonly isForbidden?: true;
-  /** Its cluster cannot be simulated, so it has only steps. */
-  readonly isUntried?: true;
+  /** Why it cannot be rehearsed, as a clause. Such a strategy has only steps. */
+  readonly whyUntried?: string;
 }
 
 /** Its new cluster starts on the target version, and passes through no other. */
@@ -79,7 +79,7 @@ export function listStrategies(
   const isForbidden = obstacles.some(({ needsNewCluster }) => needsNewCluster === true);
   const blueGreen =
     isForbidden || !isTooWide(unmigrated) ? outlineBlueGreen(unmigrated, subject).map(when('during')) : [];
-  const rehearsable = blueGreen.filter(({ isUntried }) => isUntried !== true);
+  const rehearsable = blueGreen.filter(({ whyUntried }) => whyUntried === undefined);
   if (isForbidden) return [{ ...usual, isForbidden }, ...(rehearsable.length > 0 ? rehearsable : blueGreen)];
   const keepingClassic: Outline = {
     ...usual,
@@ -262,7 +262,9 @@ function outlineBlueGreen(baseline: Scenario, { hops, pods }: UpgradeSubject): r
       how: `blue-green with ${bridge}`,
       steps,
       emptied,
-      ...(scenario === null ? { isUntried: true } : { cluster: scenario }),
+      ...(scenario === null
+        ? { whyUntried: 'this cluster cannot be simulated beside a second one' }
+        : { cluster: scenario }),
       rollback: 'until the old cluster is shut down',
       instead: '',
     };

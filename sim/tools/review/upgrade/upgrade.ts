@@ -10,7 +10,7 @@ import { loadText } from '../../../core/public/files.ts';
 import { answerWithRemedies } from '../../../core/public/fixes.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import { type Advice, type Answer, type Finding, collectAssumed } from '../../../core/public/results.ts';
-import { refuseDelayedExchanges, requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
+import { requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
 import {
   DEFAULT_VERSION,
   getVersion,
@@ -66,12 +66,6 @@ export async function upgrade(
   // Settings without a model have no part in the rehearsal, but the new version may refuse them.
   const cluster = await loadCluster({ ...request, settled, allowUnmodelled: true }, options?.signal);
   requireAmqp091(cluster.model.load(), 'upgrade');
-  if (request.rehearse !== false)
-    refuseDelayedExchanges(
-      cluster.model.load(),
-      'a rehearsal',
-      'pass --no-rehearsal for the blockers and steps',
-    );
   // A rehearsal sets limits of its own, which would exempt it.
   if (request.rehearse !== false) requireHeap(cluster.model.load());
   return runFeature(() => rehearseUpgrade(request, cluster), options);
@@ -92,7 +86,7 @@ function* rehearseUpgrade(
         : 'use a blue-green migration to a new cluster instead',
     );
   const strategies =
-    request.rehearse === false ? [] : plan.strategies.filter(({ isUntried }) => isUntried !== true);
+    request.rehearse === false ? [] : plan.strategies.filter(({ whyUntried }) => whyUntried === undefined);
   const trials = yield* measureAll(
     rehearsalProbe,
     strategies.map((strategy) => ({ scenario: plan.baseline, input: strategy })),
