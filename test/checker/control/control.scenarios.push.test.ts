@@ -53,7 +53,10 @@ chaos:
         },
       },
     ],
-    ['lost before its publish', { timeline: result.timeline.map((event) => ({ ...event, time: 0 })) }],
+    [
+      'lost before its publish',
+      { timeline: result.timeline.map((event) => ({ ...event, time: 0, until: 0 })) },
+    ],
     ['bursts differ from series', { series: { ...result.series, lost: [], unconfirmed: [] } }],
     ['wait too short', { queue_waits: waits.map((wait) => ({ ...wait, until: wait.until - 3 })) }],
     ['wait too long', { queue_waits: waits.map((wait) => ({ ...wait, until: wait.until + 4 })) }],
