@@ -45,6 +45,23 @@ const WORDS: Readonly<Record<string, string>> = {
     'clients.yaml',
     'workloads: [{ name: shop, publish: { routing_key: q, rate: 1/s, headers: { x-ref: PLANTED-client } } }]\n',
   ),
+  RECORDING: fileWith(
+    'recording.json',
+    JSON.stringify({
+      name: 'shop',
+      description: '',
+      broker: 'RabbitMQ 4.1.0',
+      machine: 'quiet',
+      repeats: 1,
+      figures: { published: [500] },
+      queue_figures: {},
+      confirm_latency: {},
+      answers: {},
+      times: {},
+      command_seconds: [],
+      timelines: [{ lost: [], duplicated: [], redelivered: [], traffic: [] }],
+    }),
+  ),
   LOG: path.resolve(import.meta.dirname, '../../tools/incident/logs/real/4.3-killed-twice.txt'),
   RULES: fileWith('rules.yml', 'groups: [{ name: mq, rules: [{ alert: Down, expr: up == 0 }] }]\n'),
   NODE: process.execPath,
@@ -71,14 +88,17 @@ const LINES = [
   `capacity BROKERS ${SET} --consumers-away 1m --json --report OUT/r.html`,
   `alerts RULES BROKERS ${SET} --json --out OUT/tests --report OUT/r.html`,
   'incident LOG --clients CLIENTS --seeds 1 --json --out OUT/replay.yaml --report OUT/r.html',
+  `conform BROKERS ${SET} --recording RECORDING --seeds 2 --picture OUT/p.svg && ` +
+    `conform BROKERS ${SET} --recording RECORDING --seeds 2 --json`,
+  'init BROKERS && init PODS && init INVALID',
   `play BROKERS ${SET} --out OUT/p.html`,
   `serve BROKERS ${SET} --port 0 --json --record OUT/recording --report OUT/r.html -- NODE --version`,
   `drill BROKERS ${SET} --only connection-closed --json --report OUT/r.html --junit OUT/j -- NODE APPLICATION`,
   ...exportFormats.filter((each) => each !== 'conf').map((each) => `export BROKERS ${SET} --format ${each}`),
 ];
 
-/** `init` reads configuration files, which `secrets.scenarios.push.test.ts` covers. `conform` needs real brokers. */
-const OTHER_COMMANDS = ['init', 'conform', 'explain', 'break', 'schema', 'completion'];
+/** These read no scenario. The configuration files of `init` are in `secrets.scenarios.push.test.ts`. */
+const OTHER_COMMANDS = ['explain', 'break', 'schema', 'completion'];
 
 const findPlanted = (text: string): readonly string[] =>
   [...text.matchAll(/PLANTED/g)].map(({ index }) => text.slice(Math.max(0, index - 200), index + 20));
