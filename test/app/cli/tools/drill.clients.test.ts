@@ -73,7 +73,7 @@ test.concurrent('`drill --poke` makes an application publish, and finds that it 
   expect(JSON.parse(out)).toMatchObject({
     publishes: true,
     failovers: [{ back_s: null, remedy: expect.stringContaining("connection.on('close'") as string }],
-    answer: { headline: { label: 'Not recovered' } },
+    headline: { label: 'Not recovered' },
   });
   expect(readFileSync(page, 'utf8')).toMatch(/did not recover from 1 of 1 failover.*--password [^<]*\*\*\*/s);
   expect(readFileSync(page, 'utf8')).not.toContain('tulip-77');
