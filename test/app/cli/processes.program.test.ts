@@ -82,7 +82,7 @@ test.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)(
     await running.waitUntil('the cluster', () => running.stderr.includes('ready\n'));
     running.child.kill(signal);
     expect(await running.waitForExit()).toBe(0);
-    expect(JSON.parse(running.stdout)).toMatchObject({ verdict: 'passed' });
+    expect(JSON.parse(running.stdout)).toMatchObject({ verdict: 'unchecked' });
     expect(readFileSync(report, 'utf8')).toContain('<html');
   },
 );
