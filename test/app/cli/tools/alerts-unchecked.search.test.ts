@@ -150,11 +150,9 @@ test.skipIf(process.platform === 'win32' || !hasPromtool).each(['check', 'test']
     const script = `#!/bin/sh\n[ "$1" = ${command} ] || exec promtool "$@"\necho "promtool: out of memory"\nexit 2\n`;
     const crashing = fileWith(`promtool-${command}.sh`, script);
     chmodSync(crashing, 0o755);
-    const { answer, code } = await judged(groupWith([NODE_DOWN]), '--promtool', crashing);
-    expect(answer).toMatchObject({
-      kind: 'not_checked',
-      caveats: [expect.stringContaining('out of memory')],
-    });
+    const { headline, answer, code } = await judged(groupWith([NODE_DOWN]), '--promtool', crashing);
+    expect(headline).toMatchObject({ kind: 'not_checked' });
+    expect(answer).toMatchObject({ caveats: [expect.stringContaining('out of memory')] });
     expect(code).toBe(2);
   },
 );
