@@ -28,7 +28,7 @@ function listDelayRisks(scenario: Scenario): readonly CoverageGap[] {
     kind: 'risk',
     subject: `delayed_exchange:${name}`,
     line,
-    sentence: `Exchange ${quote(name)} loses a delayed message that is due while its queue is out of reach (D-HAZ-1), and the added faults can miss that moment.`,
+    sentence: `Exchange ${quote(name)} loses a delayed message that is due while its queue is unreachable (D-HAZ-1), and the added faults can miss that moment.`,
   }));
 }
 

@@ -27,7 +27,7 @@ DM-8 Enabling Khepri deletes the table of delayed messages
 `;
 
 export const delayHazards = `
-D-HAZ-1 loss: A delayed message is due while its queue is out of reach
+D-HAZ-1 loss: A delayed message is due while its queue is unreachable
   When: The queue is down, has no leader or is partitioned from the node that holds the message
   What: The message is lost, although it was confirmed, and even if the queue is a quorum queue
   Prevented by: delay queues of quorum type, with a message TTL and at-least-once dead-lettering, instead of the plugin
