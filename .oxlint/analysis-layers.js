@@ -3,13 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 
-const STAGES = ['facts', 'why', 'verdict', 'answer'];
+const STAGES = ['facts', 'why', 'verdict'];
 
 /** From the bottom up. A folder may import itself and those before it. A file belongs to the longest match. */
 const LAYERS = [
   // Shared by all stages
   'result', // the types of the result, and what follows from a result alone
-  'words', // phrases and formats
 
   // What happened?
   'facts/cluster', // nodes, queues, clients and faults over time
@@ -22,11 +21,11 @@ const LAYERS = [
 
   // What caused it?
   'why/evidence', // the shape of an explanation, and the search for its records
-  'why/phrases', // phrases that need the history, and that causes share with clauses
+
   'why/message-fates', // why messages were lost, duplicated, reordered or stuck
   'why/stalls/obstacles', // what a client waited for
   'why/stalls', // what stopped working
-  'why/clauses', // the words for each record, each stall, each reason and each end of a wait
+
   'why/wait-ledger.ts', // measures the waits of a run, and finds its stalls
   'why/ledger.ts', // collects the facts of a run, and gives each message and stall its cause
   'why/chain', // the chain behind "Why"
@@ -41,26 +40,17 @@ const LAYERS = [
   'verdict/setup-notes', // surprises in the setup, and what a scenario did not test: strict checks judge by it
   'verdict/reach-verdict.ts',
 
-  // What do we say?
-  'answer/caveats', // what was assumed or not modelled
-  'answer/fix-text', // a fix as lines for the real cluster, and what it was tested against
-  'answer/single-run', // the headline and the whole result of one run
-  'answer/comparison', // the answer for two runs, a matrix or many seeds
-  'answer/report-data', // what pages draw
-  'answer/timeline', // the lanes and the final state of the first screen
-  'answer/answer-run.ts',
-
   // Only for code outside the analysis, so that they cause no cycle within it
   ...STAGES.map((stage) => `${stage}/index.ts`),
 ];
 
-/** These layers return data, which `why/clauses` or a later layer words. */
+/** These layers return data, which the output words. */
 const WORDLESS = /^(?:facts\/|why\/evidence|why\/stalls)/;
-const WORDING = new Set(['words', 'why/phrases', 'why/clauses']);
 
 /** The module of exports through which the file `from` has to reach the file `to`; undefined if it needs none. */
 export function findStageIndex(from, to) {
-  if (from.startsWith('sim/core/analysis/')) return undefined;
+  if (/^sim\/core\/(?:analysis|output)\//.test(from)) return undefined;
+  if (/^sim\/core\/output\/(?!words\/)/.test(to)) return 'sim/core/output/index.ts';
   const stage = STAGES.find((each) => to.startsWith(`sim/core/analysis/${each}/`));
   return stage && `sim/core/analysis/${stage}/index.ts`;
 }
@@ -75,13 +65,14 @@ export function findOrigin(index, name) {
 
 /** Why one file of the analysis may not import another, which are paths below sim/; undefined if it may. */
 export function analysisLayerError(userPath, usedPath) {
+  if (usedPath.startsWith('core/output/'))
+    return WORDLESS.test(findLayer(userPath)) ? 'return data, and word it later' : undefined;
   const [user, used] = [userPath, usedPath].map(findLayer);
   if (user === undefined || used === undefined)
     return 'each file of the analysis belongs in one of the folders that .oxlint/analysis-layers.js lists';
   if (LAYERS.indexOf(used) > LAYERS.indexOf(user))
     return `'${user}' may not import '${used}', which is a higher layer of the analysis`;
-  if (WORDLESS.test(user) && WORDING.has(used))
-    return `'${user}' may not import '${used}': return data, and word it later`;
+
   return undefined;
 }
 

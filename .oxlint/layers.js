@@ -27,6 +27,7 @@ export const MODULES = [
   'core/scenario',
   'core/analysis/facts/cluster',
   'core/analysis',
+  'core/output',
   'core/document',
   // The top-level folder reports/, which belongs to the core.
   'reports',
@@ -70,8 +71,23 @@ const ONLY = {
     'core/scenario',
     'core/analysis',
   ],
-  'core/document': [CATALOG, 'core/scenario', 'core/analysis'],
-  reports: [CATALOG, 'model/kernel/get-or-insert.ts', 'core/scenario', 'core/analysis', 'core/document'],
+  'core/output': [
+    CATALOG,
+    'model/kernel',
+    'model/world/records',
+    'model/world/rabbitmq/broker/amqp',
+    'core/scenario',
+    'core/analysis',
+  ],
+  'core/document': [CATALOG, 'core/scenario', 'core/analysis', 'core/output'],
+  reports: [
+    CATALOG,
+    'model/kernel/get-or-insert.ts',
+    'core/scenario',
+    'core/analysis',
+    'core/output',
+    'core/document',
+  ],
   'core/engine/run': ['model', 'core/scenario'],
   'core/engine/metrics': ['model', 'core/scenario', 'core/engine/run'],
   'tools/review/readers': [PUBLIC],
@@ -132,22 +148,18 @@ const PARTS = {
 
 /** The code of the analysis that pages may run, and not only take types from. */
 const RUN_BY_PAGES = [
-  'sim/core/analysis/answer/report-data/format/',
-  'sim/core/analysis/answer/report-data/key-events/fate-events.ts',
+  'sim/core/output/report-data/format/',
+  'sim/core/output/report-data/key-events/fate-events.ts',
   'sim/core/analysis/verdict/sweep/measures.ts',
-  'sim/core/analysis/answer/report-data/result-lanes.ts',
-  'sim/core/analysis/verdict/sweep/remarks.ts',
-  'sim/core/analysis/verdict/sweep/map-outcomes.ts',
-  'sim/core/analysis/verdict/sweep/map-rows.ts',
-  'sim/core/analysis/verdict/sweep/endings.ts',
-  'sim/core/analysis/verdict/sweep/other-seeds.ts',
+  'sim/core/output/report-data/result-lanes.ts',
+  'sim/core/output/sweep/',
+  'sim/core/output/scorecard/',
   'sim/core/analysis/result/',
-  'sim/core/analysis/words/',
+  'sim/core/output/words/',
   'sim/core/analysis/verdict/scorecard/',
   'sim/core/analysis/verdict/problems/main-cause.ts',
   'sim/core/analysis/verdict/problems/compare-problems.ts',
   'sim/core/analysis/verdict/problems/problem-column.ts',
-  'sim/core/analysis/verdict/setup-notes/note-texts.ts',
 ];
 
 /**
@@ -185,15 +197,14 @@ export function importError(from, to, typeOnly) {
   const crossing = boundaryError(user, used);
   if (crossing !== undefined) return crossing;
   if (EVERYWHERE.includes(used.module)) return undefined;
-  if (user.module === 'core/analysis' && isIn(used.path, 'core/analysis'))
-    return analysisLayerError(user.path, used.path);
+  if (user.module === 'core/analysis' && isOfAccount(used)) return analysisLayerError(user.path, used.path);
   if (used.module === user.module) return partError(user, used);
   const only = ONLY[user.module];
   if (only !== undefined && !only.some((each) => isIn(used.path, each)))
     return `'${user.module}' may import ${only.join(', ')} and nothing else, so not '${used.module}'`;
   if (MODULES.indexOf(used.module) > MODULES.indexOf(user.module))
     return `'${user.module}' may not import '${used.module}', which is a higher layer`;
-  const isRunByPage = user.module === 'reports' && isIn(used.path, 'core/analysis') && !typeOnly;
+  const isRunByPage = user.module === 'reports' && isOfAccount(used) && !typeOnly;
   if (isRunByPage && !RUN_BY_PAGES.some((path) => to.startsWith(path)))
     return `'reports' may import types of 'core/analysis', and values of ${RUN_BY_PAGES.join(', ')} only`;
   return undefined;
@@ -210,6 +221,10 @@ function boundaryError(user, used) {
   if (isIn(user.path, 'app') && isOfTools(used) && !isOfTools(user) && !REGISTERS_TOOLS.includes(user.path))
     return `'${used.path}' belongs to a tool: use it from app/cli/tools or app/api/tools`;
   return undefined;
+}
+
+function isOfAccount({ path }) {
+  return isIn(path, 'core/analysis') || isIn(path, 'core/output');
 }
 
 function isOfTools({ path }) {

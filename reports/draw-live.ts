@@ -1,5 +1,5 @@
 /** Draws a run for the played page: the answer and the charts during a drag, and the details after it. */
-import type { RunReport } from '../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../sim/core/output/index.ts';
 import { html } from './page/markup.ts';
 import { chooseTextColour } from './page/palette.ts';
 import { shortenNames } from './data/short-names.ts';

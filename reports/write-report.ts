@@ -1,5 +1,5 @@
 /** Writes the report of a run, one HTML file that needs no network. Equal reports give equal bytes. */
-import type { FixedRunReport, RunReport } from '../sim/core/analysis/answer/index.ts';
+import type { FixedRunReport, RunReport } from '../sim/core/output/index.ts';
 import { packRows } from './data/rows.ts';
 import { shortenNames } from './data/short-names.ts';
 import { toExperiment } from './page/experiment.ts';

@@ -2,7 +2,7 @@
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { Claim, ClaimedMeasure } from '../../sim/core/analysis/result/claim.ts';
 import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
-import { formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+import { formatNumber, formatSeconds } from '../../sim/core/output/words/phrases.ts';
 import { type CommandRunner, readFlag } from './commands.ts';
 import { largest, type Violation } from './violation.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';

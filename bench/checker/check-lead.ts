@@ -2,7 +2,7 @@
 import { needsAttention } from '../../sim/core/analysis/result/problems.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
-import { arrangeWhy } from '../../sim/core/analysis/words/why-blocks.ts';
+import { arrangeWhy } from '../../sim/core/output/words/why-blocks.ts';
 import { writeProblems } from '../../sim/core/document/json/write-answer.ts';
 import type { Violation } from './violation.ts';
 

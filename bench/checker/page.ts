@@ -6,10 +6,10 @@ import { describeRow } from '../../reports/trace/row-words.ts';
 import { buildTrace, listTraceRows } from '../../reports/trace/trace.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { chartStalls } from '../../reports/views/stall-data.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import type { Violation } from './violation.ts';
 import { jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { groupByCause, toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
+import { groupByCause, toTimelineKind } from '../../sim/core/output/index.ts';
 import { countRows, NO_FILTER } from '../../reports/outcomes/select.ts';
 
 const ROWS_MAX = 25;

@@ -5,10 +5,7 @@
  */
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import type { Replay } from '../../reports/replay/replay.ts';
-import type {
-  MessageTimelines,
-  RunReport,
-} from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { MessageTimelines, RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import type { simulate } from '../../sim/core/engine/simulate.ts';
 import { fateViolations, frameViolations, worstMomentViolations } from './pictures/frames.ts';

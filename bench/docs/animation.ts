@@ -5,7 +5,7 @@
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import { wrapLines } from '../../reports/page/format.ts';
 import { findEntryAt, type Replay } from '../../reports/replay/replay.ts';
-import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
+import { formatMoment } from '../../sim/core/output/words/phrases.ts';
 import { measurePictureHeight } from '../../reports/replay/cluster-picture.ts';
 import { getClusterAt, drawFrame } from '../../reports/replay/frame.ts';
 import { drawText } from '../../reports/replay/svg.ts';

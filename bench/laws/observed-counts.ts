@@ -2,9 +2,9 @@
 import { countJobOutcomes, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { sumMessages } from '../../sim/core/analysis/why/chain/impact-tracer.ts';
-import { splitLoss } from '../../sim/core/analysis/words/delivery-counts.ts';
-import { hasFanOut } from '../../sim/core/analysis/words/job-table.ts';
-import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
+import { splitLoss } from '../../sim/core/output/words/delivery-counts.ts';
+import { hasFanOut } from '../../sim/core/output/words/job-table.ts';
+import { measureKeyMetrics } from '../../sim/core/analysis/result/key-metrics.ts';
 import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
 import { checkBursts } from '../checker/check-bursts.ts';
 import { checkSum } from '../checker/check-sum.ts';

@@ -2,7 +2,7 @@
 import { parse } from 'yaml';
 import { readExportedRows } from './outcomes/read-export.ts';
 import { SetupDice } from '../../bench/planted/dice.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import type { OutcomeRow } from '../../sim/core/analysis/result/outcome-rows.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { fixEnd } from '../../sim/core/engine/run/schedule.ts';

@@ -1,6 +1,6 @@
 /** Scores the answer of a planted case. Undoing the mistakes is a known fix, so no judge is needed. */
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { listWhyLines } from '../../sim/core/analysis/words/why-lines.ts';
+import { listWhyLines } from '../../sim/core/output/words/why-lines.ts';
 import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
 import { compareDamage, computeRecoveredShare } from './damage-order.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';

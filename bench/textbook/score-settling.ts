@@ -1,7 +1,7 @@
 /** Follows the advice as a user would, and asks again: with the patched file, another seed, and its worst variation. */
 import { findFix } from '../../sim/app/shared/find-fix.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { findWorstVariation } from '../../sim/core/analysis/verdict/scorecard/scorecard-words.ts';
+import { findWorstVariation } from '../../sim/core/output/scorecard/scorecard-words.ts';
 import { formatReplayCommand } from '../../sim/core/engine/replay.ts';
 import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';

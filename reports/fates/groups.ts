@@ -3,8 +3,8 @@
  * steps.
  */
 import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
-import { QUEUES_NAMED_MAX } from '../../sim/core/analysis/words/phrases.ts';
-import type { LifeCause, LifeStep, MessageLife, RunReport } from '../../sim/core/analysis/answer/index.ts';
+import { QUEUES_NAMED_MAX } from '../../sim/core/output/words/phrases.ts';
+import type { LifeCause, LifeStep, MessageLife, RunReport } from '../../sim/core/output/index.ts';
 
 export interface Course {
   readonly steps: readonly LifeStep[];

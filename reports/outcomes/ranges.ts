@@ -10,7 +10,7 @@ import {
   hasSequence,
   readListing,
   roundToUs,
-} from '../../sim/core/analysis/answer/index.ts';
+} from '../../sim/core/output/index.ts';
 import type { TimeRange } from './time-range.ts';
 import type { MessageSelection } from './words.ts';
 import {

@@ -7,7 +7,7 @@ import {
   type TimelineCell,
   type TimelineKind,
   hasLane,
-} from '../../sim/core/analysis/answer/index.ts';
+} from '../../sim/core/output/index.ts';
 import type { TimeRange } from './time-range.ts';
 
 /** An empty name stands for all. */

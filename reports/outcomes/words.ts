@@ -1,14 +1,9 @@
 /** Names outcomes, subscribers and filters, and marks the counts that open their messages. */
 import type { ChartFilter, CountedKind } from './select.ts';
-import {
-  type CountedMessages,
-  type RowGroup,
-  hasLane,
-  nameLane,
-} from '../../sim/core/analysis/answer/index.ts';
+import { type CountedMessages, type RowGroup, hasLane, nameLane } from '../../sim/core/output/index.ts';
 import { type HtmlContent, html } from '../page/markup.ts';
-import { type StoredVocabulary, readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
-import { quote, quoteFew } from '../../sim/core/analysis/words/phrases.ts';
+import { type StoredVocabulary, readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import { quote, quoteFew } from '../../sim/core/output/words/phrases.ts';
 import type { TimeRange } from './time-range.ts';
 
 const NAMES: Readonly<Partial<Record<CountedKind, string>>> = {

@@ -1,5 +1,5 @@
 /** Formats times and shortens texts for pages, independent of the locale and equal on every machine. */
-import { formatMoment, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+import { formatMoment, formatSeconds } from '../../sim/core/output/words/phrases.ts';
 import { SECOND_US } from '../../sim/model/time.ts';
 
 export function toSeconds(us: number): number {

@@ -1,8 +1,8 @@
 /** The picture of `conform`: the lanes of real runs above those of seeds, on one time axis and to the same scales. */
-import { toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
+import { toTimelineKind } from '../../sim/core/output/index.ts';
 import type { CountLane, RunLanes } from '../../sim/core/analysis/result/lanes.ts';
-import { describeOmittedLanes } from '../../sim/core/analysis/words/lane-names.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { describeOmittedLanes } from '../../sim/core/output/words/lane-names.ts';
+import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';

@@ -1,10 +1,5 @@
 /** The bursts of affected messages on each node. Losses have the counts, times and places of their lane. */
-import type {
-  FlowFate,
-  FlowStepKind,
-  RunReport,
-  TimelineCell,
-} from '../../sim/core/analysis/answer/index.ts';
+import type { FlowFate, FlowStepKind, RunReport, TimelineCell } from '../../sim/core/output/index.ts';
 import { findMessage, type DecodedFlow, unpackFlow } from '../data/flow.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 

@@ -1,7 +1,7 @@
 /** Makes the replay of a run from the data of its report. */
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
-import type { QueueLane, RunReport } from '../../sim/core/analysis/answer/index.ts';
-import { formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import type { QueueLane, RunReport } from '../../sim/core/output/index.ts';
+import { formatMoment, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { buildClients } from './clients.ts';
@@ -14,7 +14,7 @@ import { buildProxies } from './proxies.ts';
 import { traceRoles } from './roles.ts';
 import { covers, joinSpans, findPeriods } from './periods.ts';
 import { cutBursts, isInstant } from '../../sim/core/analysis/result/bursts.ts';
-import { stripCodes } from '../../sim/core/analysis/words/without-codes.ts';
+import { stripCodes } from '../../sim/core/output/words/without-codes.ts';
 
 /** The picture adds up the messages of at most this many queues: the affected ones, and then the longest. */
 const QUEUES_MAX = 60;

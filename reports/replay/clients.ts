@@ -5,14 +5,14 @@ import {
   type RunReport,
   type TimelineCell,
   type TimelineKind,
-} from '../../sim/core/analysis/answer/index.ts';
-import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
+} from '../../sim/core/output/index.ts';
+import { formatCounted } from '../../sim/core/output/words/phrases.ts';
 import { refusalOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { NodeBox } from './boxes.ts';
 import type { ReplayClient } from './replay.ts';
 import { covers, findPeriods, joinSpans } from './periods.ts';
-import { findPublisherWords, storeVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
+import { findPublisherWords, storeVocabulary } from '../../sim/core/output/words/vocabulary.ts';
 import { INSTANT_US } from '../../sim/core/analysis/result/bursts.ts';
 import {
   compareServices,

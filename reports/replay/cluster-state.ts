@@ -1,5 +1,5 @@
 /** The input of the cluster picture, which every page shares. Types only. */
-import type { ClientLane } from '../../sim/core/analysis/answer/index.ts';
+import type { ClientLane } from '../../sim/core/output/index.ts';
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
 import type { Tone } from '../../sim/core/document/document.ts';
 

@@ -5,8 +5,8 @@ import type { Badge, ClusterState, PictureClient, PictureNode } from './cluster-
 import { getRoleAt, formatRole, getStateAt } from './node-words.ts';
 import { findEntryAt, isWithin, type Replay, type ReplayClient, type ReplayNode } from './replay.ts';
 import { covers } from './periods.ts';
-import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
-import { nameOutcome, readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
+import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { nameOutcome, readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
 
 /** As a share of the replay. */
 const RESTART_SHOWN = 1 / 20;

@@ -1,5 +1,5 @@
 /** What is wrong with a running node. The picture shows these conditions as badges, and the time axis as spans. */
-import type { ReportSpan, RunReport, StopSpan } from '../../sim/core/analysis/answer/index.ts';
+import type { ReportSpan, RunReport, StopSpan } from '../../sim/core/output/index.ts';
 import { joinSpans } from './periods.ts';
 
 export interface NodeCondition extends ReportSpan {

@@ -2,11 +2,11 @@
 import type { RunWithScorecard } from '../../sim/core/analysis/result/claim.ts';
 import type { TriedVariation } from '../../sim/core/analysis/result/measured-run.ts';
 import type { OtherRuns } from '../../sim/core/analysis/result/other-runs.ts';
-import { formatLength } from '../../sim/core/analysis/verdict/index.ts';
-import { capitalise } from '../../sim/core/analysis/words/phrases.ts';
+import { capitalise } from '../../sim/core/output/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderRiskLegend, renderRunMark, RUN_MARKS_STYLE } from './run-marks.ts';
+import { formatLength } from '../../sim/core/output/index.ts';
 
 /** The name of the second run, unless the change is known to fix everything. */
 export const CHANGED_RUN = 'With the change';

@@ -1,6 +1,6 @@
 /** Lists what each node reports at a chosen moment, with the sides of a partition next to each other. */
-import type { NodeSnapshot, QueueSnapshot } from '../../sim/core/analysis/answer/index.ts';
-import { formatNounWithNames } from '../../sim/core/analysis/words/phrases.ts';
+import type { NodeSnapshot, QueueSnapshot } from '../../sim/core/output/index.ts';
+import { formatNounWithNames } from '../../sim/core/output/words/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { sortInNodeOrder } from '../page/node-order.ts';
 import type { PageData } from '../page-data.ts';

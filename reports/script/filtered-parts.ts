@@ -20,7 +20,7 @@ import {
   type ServiceGraph,
   type ServiceNode,
 } from '../../sim/core/analysis/result/services.ts';
-import { formatNumber, quote, quoteFew } from '../../sim/core/analysis/words/phrases.ts';
+import { formatNumber, quote, quoteFew } from '../../sim/core/output/words/phrases.ts';
 import { chooseOutcomeColour, nameServiceOutcome } from '../services/cards.ts';
 import { indexDamage, selectServices } from '../services/selected-services.ts';
 

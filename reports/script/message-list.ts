@@ -14,13 +14,13 @@ import {
   hasLane,
   roundToUs,
   spanCells,
-} from '../../sim/core/analysis/answer/index.ts';
+} from '../../sim/core/output/index.ts';
 import { MEANINGS, type MessageSelection, nameFilter, nameKind, nameScope } from '../outcomes/words.ts';
 import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
-import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/analysis/words/outcome-csv.ts';
+import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/output/words/outcome-csv.ts';
 import type { PageData } from '../page-data.ts';
 import { countText, formatBurstTitle, formatPeriod, sumCells } from '../views/bursts.ts';
-import { formatCounted, formatNumber, formatShortList } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber, formatShortList } from '../../sim/core/output/words/phrases.ts';
 import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { openCard } from './spot-card.ts';

@@ -1,5 +1,5 @@
 /** The first screen as the terminal prints it, for a chat or a ticket that shows no pictures. */
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
 import { describeOutcome } from '../../sim/core/document/run-answer.ts';
 import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';

@@ -1,6 +1,6 @@
 /** The overview of a report: its first screen, and the parts that are folded below it. */
-import { describeExpectations, describeFailure } from '../../sim/core/analysis/words/outcome-words.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import { describeExpectations, describeFailure } from '../../sim/core/output/words/outcome-words.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import type { Advice } from '../../sim/core/analysis/result/answer.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { describeRunbook } from '../../sim/core/document/recovery.ts';
@@ -15,7 +15,7 @@ import {
   describeSidelights,
   describeVariations,
 } from '../../sim/core/document/run-answer.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { describeQueueSection } from './queue-table.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';

@@ -1,8 +1,8 @@
 /** The name of the run with the advised change. */
 import { readMeasure } from '../../sim/core/analysis/verdict/index.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
-import { measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
+import { measureKeyMetrics } from '../../sim/core/analysis/result/key-metrics.ts';
 import { scorecardColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
 import { CHANGED_RUN } from '../risk/other-runs.ts';
 

@@ -12,11 +12,11 @@ import {
   passesFilter,
 } from '../outcomes/select.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
-import type { TimelineKind } from '../../sim/core/analysis/answer/index.ts';
-import { capitalise, formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import type { TimelineKind } from '../../sim/core/output/index.ts';
+import { capitalise, formatMoment, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { findLongestWait, formatLongestWait } from '../views/filter.ts';
 import { nameKind } from '../outcomes/words.ts';
-import { SHARED_WAIT_LANE } from '../../sim/core/analysis/words/lane-names.ts';
+import { SHARED_WAIT_LANE } from '../../sim/core/output/words/lane-names.ts';
 import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
 import { listServiceFigures, selectServices } from '../services/selected-services.ts';
 

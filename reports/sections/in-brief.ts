@@ -4,7 +4,7 @@ import type { DamageFault } from '../../sim/core/analysis/result/damage-shares.t
 import { needsAttention, type ProblemKind } from '../../sim/core/analysis/result/problems.ts';
 import { findMainCause } from '../../sim/core/analysis/verdict/index.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
-import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
+import { formatMoment } from '../../sim/core/output/words/phrases.ts';
 import { type Blocks, countRest, field } from '../../sim/core/document/blocks.ts';
 
 /** More would push the picture off the first screen. */

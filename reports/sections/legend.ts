@@ -10,7 +10,7 @@ import type { ChartScene } from '../views/scene.ts';
 import { listPhases, type TimeAxis } from '../views/time-row.ts';
 import { findDrawnState } from '../views/nodes.ts';
 import { DISRUPTED_FILL } from '../views/run-lanes.ts';
-import { listStateLabels } from '../../sim/core/analysis/words/lane-names.ts';
+import { listStateLabels } from '../../sim/core/output/words/lane-names.ts';
 
 /** A fill with its meaning, or false for an entry that does not apply. */
 export type LegendEntry = readonly [fill: string, label: string] | false;

@@ -1,15 +1,10 @@
 /** Lists affected messages by outcome and cause, on the Messages tab and on the card of a count. */
-import {
-  type CausedCells,
-  type TimelineCell,
-  groupByCause,
-  spanCells,
-} from '../../sim/core/analysis/answer/index.ts';
+import { type CausedCells, type TimelineCell, groupByCause, spanCells } from '../../sim/core/output/index.ts';
 import type { ChartData, ChartedEvent } from '../views/chart-data.ts';
 import { type ChartFilter, countRows, filterTimelines, isFiltering } from '../outcomes/select.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type MessageSelection, nameFilter, nameKind, renderOpener } from '../outcomes/words.ts';
-import { capitalise, formatNounWithNames, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { capitalise, formatNounWithNames, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { chooseTextColour } from '../page/palette.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { formatPeriod } from '../views/bursts.ts';

@@ -2,14 +2,14 @@
 import { renderTableHead } from '../page/table.ts';
 import type { AvailabilityMetrics, MessageMetrics, Scalar } from '../../sim/core/analysis/result/result.ts';
 import type { CheckedExpectation } from '../../sim/core/analysis/result/checked-expectation.ts';
-import { describeLaneWait } from '../../sim/core/analysis/words/lane-names.ts';
-import { formatOutage, measureKeyMetrics } from '../../sim/core/analysis/words/key-metrics.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import { describeLaneWait } from '../../sim/core/output/words/lane-names.ts';
+import { measureKeyMetrics } from '../../sim/core/analysis/result/key-metrics.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import {
   RESOURCE_COLUMNS,
   listResourceRemarks,
   buildResourceRows,
-} from '../../sim/core/analysis/words/resource-table.ts';
+} from '../../sim/core/output/words/resource-table.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { formatDuration } from '../page/format.ts';
 import { GlossaryExplainer } from '../page/glossary.ts';
@@ -18,12 +18,9 @@ import { markUpNames } from '../page/mark-up-names.ts';
 import { rankWait } from '../views/filter.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
 import { renderMessageWaits } from './message-waits.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
-import {
-  findPublisherWords,
-  nameOutcome,
-  type Vocabulary,
-} from '../../sim/core/analysis/words/vocabulary.ts';
+import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { findPublisherWords, nameOutcome, type Vocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import { formatOutage } from '../../sim/core/output/words/outages.ts';
 
 type SummaryMetric = keyof MessageMetrics | keyof AvailabilityMetrics;
 

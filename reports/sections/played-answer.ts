@@ -2,8 +2,8 @@
  * The answer of a run in the playground: the same sentences and table as on the first screen of a report. Each change
  * of the table has a button that tries it here.
  */
-import { describeFailure } from '../../sim/core/analysis/words/outcome-words.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import { describeFailure } from '../../sim/core/output/words/outcome-words.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { describeLines } from '../../sim/core/document/tried-changes.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
 import { type Blocks, bullets, details, flatten, paragraph, tint } from '../../sim/core/document/blocks.ts';
@@ -15,7 +15,7 @@ import {
 import { type Html, html } from '../page/markup.ts';
 import { renderHtml, renderInline } from '../page/render-html.ts';
 import { describeFailedExpectations } from './answer.ts';
-import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted } from '../../sim/core/output/words/phrases.ts';
 import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
 
 export interface PlayedAnswer {

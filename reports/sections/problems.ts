@@ -1,11 +1,11 @@
 /** The problems that a reader can select under "Why", each with its lanes and its messages. */
-import { type RunReport, roundToUs, toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
+import { type RunReport, roundToUs, toTimelineKind } from '../../sim/core/output/index.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { RunProblem } from '../../sim/core/analysis/result/problems.ts';
 import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 import type { ServiceNode } from '../../sim/core/analysis/result/services.ts';
-import { stateProblems } from '../../sim/core/analysis/words/problem-words.ts';
-import { findPublisherWords } from '../../sim/core/analysis/words/vocabulary.ts';
+import { stateProblems } from '../../sim/core/output/words/problem-words.ts';
+import { findPublisherWords } from '../../sim/core/output/words/vocabulary.ts';
 import { flatten, selectBlocks } from '../../sim/core/document/blocks.ts';
 import type { Block } from '../../sim/core/document/document.ts';
 import { describeReasons } from '../../sim/core/document/run-answer.ts';

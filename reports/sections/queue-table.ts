@@ -6,7 +6,7 @@ import {
 } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { QueueRisk, QueueSurvey } from '../../sim/core/analysis/result/queue-risks.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { type Blocks, details, figure } from '../../sim/core/document/blocks.ts';
 import {
   describeExposedQueues,
@@ -15,7 +15,7 @@ import {
 } from '../../sim/core/document/queue-risks.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderTableHead } from '../page/table.ts';
-import { findPublisherWords, nameOutcome } from '../../sim/core/analysis/words/vocabulary.ts';
+import { findPublisherWords, nameOutcome } from '../../sim/core/output/words/vocabulary.ts';
 
 const HEADINGS = ['queue', 'type', 'replicas', 'this run', 'risks as written', 'with the advice'];
 

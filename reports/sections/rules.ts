@@ -1,5 +1,5 @@
 /** Explains the rules that the run exercised, and the hazards that occurred or that the page links to. */
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import {
   type Hazard,
   findVersionHazard,
@@ -11,7 +11,7 @@ import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
 import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { fitToRelease } from '../../sim/model/catalog/versions/old-releases/fit-advice.ts';
 
 const CHAPTERS: Readonly<Record<Rule['chapter'], string>> = {

@@ -5,18 +5,17 @@ import {
   isNoticeable,
   type KeyMetrics,
   measureKeyMetrics,
-  formatOutage,
-} from '../../sim/core/analysis/words/key-metrics.ts';
-import { type RunReport, toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
+} from '../../sim/core/analysis/result/key-metrics.ts';
+import { type RunReport, toTimelineKind, formatScorecardCell } from '../../sim/core/output/index.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { formatMoment, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatMoment, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { classifyGroup, type JobOutcome, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
-import { findPublisherWords, storeVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
-import { formatScorecardCell } from '../../sim/core/analysis/verdict/index.ts';
+import { findPublisherWords, storeVocabulary } from '../../sim/core/output/words/vocabulary.ts';
 import { COLUMN_TONES } from '../../sim/core/document/tone.ts';
 import { findPeakDepth } from '../views/chart-data.ts';
 import { countFigure } from './counted-figures.ts';
+import { formatOutage } from '../../sim/core/output/words/outages.ts';
 
 const FIGURES = { usual: 4, most: 5 };
 /** The worst first. */

@@ -1,6 +1,6 @@
 /** The timelines of a report's overview: the run as written, and the same seed with the recovery and with the fix. */
-import type { FixedRunReport, RunReport } from '../../sim/core/analysis/answer/index.ts';
-import { formatMoment } from '../../sim/core/analysis/words/phrases.ts';
+import type { FixedRunReport, RunReport } from '../../sim/core/output/index.ts';
+import { formatMoment } from '../../sim/core/output/words/phrases.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { type Html, html } from '../page/markup.ts';

@@ -8,7 +8,7 @@ import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Html, html } from '../page/markup.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
-import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted } from '../../sim/core/output/words/phrases.ts';
 import { renderHtml } from '../page/render-html.ts';
 
 export const SEED_TALLY_STYLE = `${EACH_RUN_STYLE}

@@ -1,5 +1,5 @@
 /** What a page says about each service, for both the drawing and the tree. */
-import { toTimelineKind } from '../../sim/core/analysis/answer/index.ts';
+import { toTimelineKind } from '../../sim/core/output/index.ts';
 import { isAffected, type ServiceRow, wasHit } from '../../sim/core/analysis/result/service-tree.ts';
 import {
   isServiceDamage,
@@ -11,13 +11,13 @@ import {
   type ServiceOutcome,
   sumDamage,
 } from '../../sim/core/analysis/result/services.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import {
   countHeavyRepeats,
   listOtherSources,
   listServiceRemarks,
   type ServiceRemark,
-} from '../../sim/core/analysis/words/service-remarks.ts';
+} from '../../sim/core/output/words/service-remarks.ts';
 import type { TextTone } from '../../sim/core/document/document.ts';
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';

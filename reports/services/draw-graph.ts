@@ -5,7 +5,7 @@ import {
   type ServiceNode,
   sumDamage,
 } from '../../sim/core/analysis/result/services.ts';
-import { listOtherSources } from '../../sim/core/analysis/words/service-remarks.ts';
+import { listOtherSources } from '../../sim/core/output/words/service-remarks.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { drawRect, drawText, escapeText, type Rectangle } from '../replay/svg.ts';
 import { type CardBox, type CardLine, chooseOutcomeColour, type ServiceCard } from './cards.ts';

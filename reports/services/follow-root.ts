@@ -1,10 +1,5 @@
 /** Follows a root message to each subscriber. It reads the table of outcomes, so it also covers untraced messages. */
-import {
-  hasSequence,
-  type ListedRange,
-  readListing,
-  type RowGroup,
-} from '../../sim/core/analysis/answer/index.ts';
+import { hasSequence, type ListedRange, readListing, type RowGroup } from '../../sim/core/output/index.ts';
 import { buildServiceTree, type ServiceRow } from '../../sim/core/analysis/result/service-tree.ts';
 import type { ServiceGraph, ServiceNode } from '../../sim/core/analysis/result/services.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';

@@ -12,8 +12,8 @@ import {
   formatCounted,
   formatNumber,
   formatShortList,
-} from '../../sim/core/analysis/words/phrases.ts';
-import { listTreeFootnotes } from '../../sim/core/analysis/words/service-remarks.ts';
+} from '../../sim/core/output/words/phrases.ts';
+import { listTreeFootnotes } from '../../sim/core/output/words/service-remarks.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
 import { CardWriter, GRAPH_KEY } from './cards.ts';
 import { drawGraph, type GraphOptions } from './draw-graph.ts';

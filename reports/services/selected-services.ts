@@ -11,7 +11,7 @@ import {
   type ServiceNode,
   sumDamage,
 } from '../../sim/core/analysis/result/services.ts';
-import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { type ChartFilter, isFiltering } from '../outcomes/select.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';

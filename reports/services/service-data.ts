@@ -1,5 +1,5 @@
 /** What the script of a report knows of the service graph, and the messages behind its counts. */
-import type { DamagedRoots, RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { DamagedRoots, RunReport } from '../../sim/core/output/index.ts';
 import {
   dependsOnTraffic,
   type ProblemKind,
@@ -10,7 +10,7 @@ import {
   type ServiceDamage,
   type ServiceGraph,
 } from '../../sim/core/analysis/result/services.ts';
-import { quote } from '../../sim/core/analysis/words/phrases.ts';
+import { quote } from '../../sim/core/output/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 
 export interface ServiceData {

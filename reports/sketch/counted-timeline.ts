@@ -1,7 +1,7 @@
 /** The timelines of what has no report: a served cluster, or a saved result. */
 import type { ChartData } from '../views/chart-data.ts';
 import type { Html } from '../page/markup.ts';
-import type { TimelineCell, ResultLane } from '../../sim/core/analysis/answer/index.ts';
+import type { TimelineCell, ResultLane } from '../../sim/core/output/index.ts';
 import { renderTimelinesFigure } from '../sections/timelines.ts';
 
 type LaneCount = Pick<TimelineCell, 'kind' | 'atUs' | 'count'>;

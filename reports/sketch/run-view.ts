@@ -2,7 +2,7 @@
  * What a selected cell shows of its run: the headline, the timelines and "Why". The program and a page's worker draw
  * it.
  */
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { type RunSketch, drawSketch } from './sketch.ts';
 import { renderHtml } from '../page/render-html.ts';
 import { flatten, paragraph } from '../../sim/core/document/blocks.ts';

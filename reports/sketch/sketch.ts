@@ -1,5 +1,5 @@
 /** A run in brief, for pages about several runs: the cluster at its worst moment, and the timelines. Plain data. */
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/index.ts';
 import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';

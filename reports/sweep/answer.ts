@@ -1,12 +1,7 @@
 /** The configuration to take, and the order in which a page shows the others. */
 import {
   compareCells,
-  dependsOnLength,
-  hasWinner,
-  mapWrittenRuns,
-  markRows,
   type Recommendation,
-  type RowMarks,
   selectEligible,
   type SweepCell,
   type SweepReport,
@@ -14,6 +9,13 @@ import {
 import type { DrawnConfiguration } from '../../sim/core/document/stacked-runs.ts';
 import { ROWS_MAX } from './label.ts';
 import type { LengthMap } from '../../sim/core/analysis/result/length-map.ts';
+import {
+  dependsOnLength,
+  hasWinner,
+  mapWrittenRuns,
+  markRows,
+  type RowMarks,
+} from '../../sim/core/output/index.ts';
 
 export interface Compared {
   readonly order: readonly number[];

@@ -1,10 +1,6 @@
 /** Draws the figures on the page of a matrix or of many seeds. */
 import {
   countRunsWith,
-  describeOtherSeeds,
-  describeSeedEndings,
-  formatSomeRuns,
-  summariseDrawnRun,
   type SweepCell,
   type SweepOutcome,
   type SweepReport,
@@ -20,7 +16,7 @@ import { renderSketchPicture } from '../sketch/draw-sketch.ts';
 import { findDrawnChoice, selectCompared, selectShownMap } from './answer.ts';
 import { renderStackedRuns, STACKED_RUNS_STYLE } from '../sketch/stacked-runs.ts';
 import type { DrawnExamples } from './examples.ts';
-import { nameFaultKind } from '../../sim/core/analysis/words/fault-nouns.ts';
+import { nameFaultKind } from '../../sim/core/output/words/fault-nouns.ts';
 import { chartDowntime } from './downtime.ts';
 import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Figure, renderFigure } from './figure.ts';
@@ -28,12 +24,18 @@ import { chartSeedCloud } from './seed-cloud.ts';
 import { chartHeatMap } from './heat-map.ts';
 import { chartSpreads } from './spreads.ts';
 import type { SweepPageData } from './sweep-data.ts';
-import { formatCounted, formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { MAP_STYLE, renderMap, renderRunPanel } from './map-section.ts';
 import type { RunView } from '../sketch/run-view.ts';
 import { type Blocks, command, flatten } from '../../sim/core/document/blocks.ts';
 import { renderHtml } from '../page/render-html.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
+import {
+  describeOtherSeeds,
+  describeSeedEndings,
+  formatSomeRuns,
+  summariseDrawnRun,
+} from '../../sim/core/output/index.ts';
 
 /** The style sheet of a sweep's page, beside the common one. */
 const SWEEP_STYLE = `

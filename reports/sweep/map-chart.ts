@@ -2,6 +2,9 @@
 import type { TopLevelSpec } from 'vega-lite';
 import type { LengthMap } from '../../sim/core/analysis/result/length-map.ts';
 import { type Room, layOutBands, encodeColumns } from './chart-style.ts';
+import { MAP_TONES } from '../../sim/core/document/configurations.ts';
+import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
+import { nameFaultKind } from '../../sim/core/output/words/fault-nouns.ts';
 import {
   classifyMapCell,
   formatColumnHeading,
@@ -11,10 +14,7 @@ import {
   type MapOutcome,
   type RowMarks,
   summariseWorst,
-} from '../../sim/core/analysis/verdict/index.ts';
-import { MAP_TONES } from '../../sim/core/document/configurations.ts';
-import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
-import { nameFaultKind } from '../../sim/core/analysis/words/fault-nouns.ts';
+} from '../../sim/core/output/index.ts';
 
 const CHARACTER_EM = 0.62;
 const WHOLE_WORD_MAX = 7;

@@ -4,14 +4,14 @@ import { type Html, html, trusted } from '../page/markup.ts';
 import { chartMap } from './map-chart.ts';
 import { drawSvg } from './vega.ts';
 import { NARROW } from './chart-style.ts';
+import { type RunView, RUN_PANEL_STYLE } from '../sketch/run-view.ts';
+import { type SelectableRun, renderReportCommand } from '../page/experiment.ts';
 import {
   describeMapMethod,
   formatColumnHeading,
   formatMapCell,
   formatMapLegend,
-} from '../../sim/core/analysis/verdict/index.ts';
-import { type RunView, RUN_PANEL_STYLE } from '../sketch/run-view.ts';
-import { type SelectableRun, renderReportCommand } from '../page/experiment.ts';
+} from '../../sim/core/output/index.ts';
 
 export const MAP_STYLE = `
 ${RUN_PANEL_STYLE}

@@ -1,13 +1,8 @@
 /** The map of a matrix as a file for Vega-Lite. */
-import {
-  describeMapMethod,
-  formatMapLegend,
-  mapWrittenRuns,
-  markRows,
-  type SweepReport,
-} from '../../sim/core/analysis/verdict/index.ts';
+import type { SweepReport } from '../../sim/core/analysis/verdict/index.ts';
 import { chartMap } from './map-chart.ts';
 import { resolveColours } from '../picture/colours.ts';
+import { describeMapMethod, formatMapLegend, mapWrittenRuns, markRows } from '../../sim/core/output/index.ts';
 
 const ROOM = { widthPx: 860, isNarrow: false };
 

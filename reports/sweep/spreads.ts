@@ -5,7 +5,7 @@ import type { HtmlContent } from '../page/markup.ts';
 import { renderDataTable } from '../page/table.ts';
 import { describeOmittedRows, type Figure } from './figure.ts';
 import { formatCellLabel, ROWS_MAX, seconds } from './label.ts';
-import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { isTimeMetric } from '../../sim/core/scenario/results.ts';
 import { layOutBands, type Room } from './chart-style.ts';
 import { colour } from '../page/palette.ts';

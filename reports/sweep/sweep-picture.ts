@@ -1,13 +1,6 @@
 /** The picture of a matrix or of many seeds: a run of each configuration, on one time axis. */
-import {
-  describeOtherSeeds,
-  formatColumn,
-  listShownColumns,
-  type Scorecard,
-  type SweepCell,
-  type SweepReport,
-} from '../../sim/core/analysis/verdict/index.ts';
-import { formatCounted } from '../../sim/core/analysis/words/phrases.ts';
+import type { Scorecard, SweepCell, SweepReport } from '../../sim/core/analysis/verdict/index.ts';
+import { formatCounted } from '../../sim/core/output/words/phrases.ts';
 import { describeVerdict } from '../../sim/core/document/answer.ts';
 import { wrapLines } from '../page/format.ts';
 import { colour } from '../page/palette.ts';
@@ -24,11 +17,12 @@ import {
   type SheetPart,
   stackParts,
 } from '../picture/sheet.ts';
-import { listAssumedLines } from '../../sim/core/analysis/words/assumed.ts';
+import { listAssumedLines } from '../../sim/core/output/words/assumed.ts';
 import { alignRuns } from '../views/align-runs.ts';
 import { frameOpening } from '../views/scene.ts';
 import { listNodeEntries } from '../sections/legend.ts';
 import { listPicturedRows } from '../picture/run-picture.ts';
+import { describeOtherSeeds, formatColumn, listShownColumns } from '../../sim/core/output/index.ts';
 
 const GAP_PX = 32;
 

@@ -1,5 +1,5 @@
 /** Finds messages among those that a report traces. It does not use the page, so tests need none. */
-import type { FlowFate, TimelineCell } from '../../sim/core/analysis/answer/index.ts';
+import type { FlowFate, TimelineCell } from '../../sim/core/output/index.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { findMessage, findMessageFrom, type DecodedFlow } from '../data/flow.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';

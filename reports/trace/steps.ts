@@ -1,6 +1,6 @@
 /** Reads the steps of one message, and the events around it. */
-import type { FlowStepKind } from '../../sim/core/analysis/answer/index.ts';
-import { capitalise } from '../../sim/core/analysis/words/phrases.ts';
+import type { FlowStepKind } from '../../sim/core/output/index.ts';
+import { capitalise } from '../../sim/core/output/words/phrases.ts';
 import { SECOND_US } from '../../sim/model/time.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { PageData } from '../page-data.ts';

@@ -1,6 +1,6 @@
 /** The bursts of a lane, and their titles. */
-import type { TimelineCell, TimelineKind } from '../../sim/core/analysis/answer/index.ts';
-import { formatCounted, formatMoment } from '../../sim/core/analysis/words/phrases.ts';
+import type { TimelineCell, TimelineKind } from '../../sim/core/output/index.ts';
+import { formatCounted, formatMoment } from '../../sim/core/output/words/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';
 import type { TimeScale } from './time-row.ts';

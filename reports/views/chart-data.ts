@@ -11,7 +11,7 @@ import {
   type CountedMessages,
   type TimelineStep,
   describeFates,
-} from '../../sim/core/analysis/answer/index.ts';
+} from '../../sim/core/output/index.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { listNodeConditions } from '../replay/node-conditions.ts';
@@ -24,8 +24,8 @@ import {
   storeVocabulary,
   type StoredVocabulary,
   readVocabulary,
-} from '../../sim/core/analysis/words/vocabulary.ts';
-import { listDatedLinks } from '../../sim/core/analysis/words/why-lines.ts';
+} from '../../sim/core/output/words/vocabulary.ts';
+import { listDatedLinks } from '../../sim/core/output/words/why-lines.ts';
 import { buildPageLanes, type PageLanes } from './page-lanes.ts';
 
 /** A time in which clients, queues or nodes could not work. */

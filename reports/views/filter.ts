@@ -2,8 +2,8 @@
 import { type ChartData, recountKeyEvents } from './chart-data.ts';
 import type { RunLanes, LaneWait } from '../../sim/core/analysis/result/lanes.ts';
 import { type ChartFilter, filterTimelines, isFiltering, passesFilter } from '../outcomes/select.ts';
-import { formatLaneWait } from '../../sim/core/analysis/words/lane-names.ts';
-import { hasLane } from '../../sim/core/analysis/answer/index.ts';
+import { formatLaneWait } from '../../sim/core/output/words/lane-names.ts';
+import { hasLane } from '../../sim/core/output/index.ts';
 
 /** The lanes of queues, and those of workloads, that a filter draws. */
 const LANES_MAX = 6;

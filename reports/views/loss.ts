@@ -5,8 +5,8 @@ import { BURST_GAP_US, cutBursts } from '../../sim/core/analysis/result/bursts.t
 import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
 import { colour } from '../page/palette.ts';
 import { drawRects, drawTexts, type PlacedText } from './draw.ts';
-import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
-import type { TimelineCell } from '../../sim/core/analysis/answer/index.ts';
+import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import type { TimelineCell } from '../../sim/core/output/index.ts';
 
 export const PUBLISHED_HEIGHT = 18;
 const COUNT_FONT_PX = 14;

@@ -7,7 +7,7 @@ import {
   type TimelineCell,
   type TimelineKind,
   spanCells,
-} from '../../sim/core/analysis/answer/index.ts';
+} from '../../sim/core/output/index.ts';
 import { formatSpan, formatTime } from '../page/format.ts';
 import { renderLaneNames, renderRowTitle, type RowTitle } from '../page/gutter.ts';
 import type { Html } from '../page/markup.ts';
@@ -27,8 +27,8 @@ import {
   type ChartView,
   estimateWidth,
 } from './time-row.ts';
-import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
-import { readVocabulary } from '../../sim/core/analysis/words/vocabulary.ts';
+import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
 import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
 import { clipCells } from '../outcomes/select.ts';
 import { renderOpener } from '../outcomes/words.ts';

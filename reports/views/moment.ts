@@ -1,5 +1,5 @@
 /** All values of a run at one moment, in groups: faults, waits, nodes, leaders, messages, resources and rates. */
-import { formatBytes } from '../../sim/core/analysis/words/bytes.ts';
+import { formatBytes } from '../../sim/core/output/words/bytes.ts';
 import { formatDuration, formatTime } from '../page/format.ts';
 import type { ChartData } from './chart-data.ts';
 import { countText, sumCells } from './bursts.ts';
@@ -7,7 +7,7 @@ import { listLabels } from './nodes.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import { buildScene } from './scene.ts';
 import { findPointAt, findSpanAt } from './time-row.ts';
-import { formatNumber } from '../../sim/core/analysis/words/phrases.ts';
+import { formatNumber } from '../../sim/core/output/words/phrases.ts';
 
 interface MomentGroup {
   readonly title: string;

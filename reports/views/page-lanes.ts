@@ -1,5 +1,5 @@
 /** The lanes of workloads on a page, which has room for more than the terminal. */
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import type { RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes.ts';
 import { buildServiceTree, compareServices, isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';

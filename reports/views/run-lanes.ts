@@ -6,8 +6,8 @@ import {
   LEADER_LANE,
   SHARED_WAIT_LANE,
   describeLaneWait,
-} from '../../sim/core/analysis/words/lane-names.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+} from '../../sim/core/output/words/lane-names.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../sim/core/output/words/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';

@@ -1,6 +1,6 @@
 /** The bars of the stall row: the waits of clients, and the stalls of queues and nodes. */
-import { formatStallKind } from '../../sim/core/analysis/words/outcome-words.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import { formatStallKind } from '../../sim/core/output/words/outcome-words.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { LONG_DELAY_US } from '../../sim/core/analysis/result/ordering.ts';
 import type { Stall } from '../../sim/core/analysis/result/result.ts';
 import {
@@ -10,7 +10,7 @@ import {
   formatMoment,
   formatSeconds,
   formatSubject,
-} from '../../sim/core/analysis/words/phrases.ts';
+} from '../../sim/core/output/words/phrases.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';

@@ -1,6 +1,6 @@
 /** The one time axis. All rows have the same width, so a moment has the same place in every row. */
-import type { FaultSpan, RunReport } from '../../sim/core/analysis/answer/index.ts';
-import { formatSeconds } from '../../sim/core/analysis/words/phrases.ts';
+import type { FaultSpan, RunReport } from '../../sim/core/output/index.ts';
+import { formatSeconds } from '../../sim/core/output/words/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime, toSeconds } from '../page/format.ts';
 import type { Html } from '../page/markup.ts';

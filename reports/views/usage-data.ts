@@ -1,6 +1,6 @@
 /** Prepares the memory and disk of nodes for charts: which nodes to show, and their owners as stacked layers. */
 import type { NodeResources, ResourceSeries, UsageSeries } from '../../sim/core/analysis/result/result.ts';
-import { isNearLimit } from '../../sim/core/analysis/words/resource-table.ts';
+import { isNearLimit } from '../../sim/core/output/words/resource-table.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { ColourName } from '../page/palette.ts';
 

@@ -1,7 +1,7 @@
 /** The parts of a wait, as segments of its bar in the lane of a workload. */
 import type { LaneWait } from '../../sim/core/analysis/result/lanes.ts';
 import type { DividedWait } from '../../sim/core/analysis/result/wait-parts.ts';
-import { describeWaitParts } from '../../sim/core/analysis/words/wait-lines.ts';
+import { describeWaitParts } from '../../sim/core/output/words/wait-lines.ts';
 import { colour } from '../page/palette.ts';
 import { packBars } from './bars.ts';
 import { drawRects } from './draw.ts';

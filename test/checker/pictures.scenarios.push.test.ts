@@ -4,7 +4,7 @@ import { chartStalls } from '../../reports/views/stall-data.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { findEntryAt, isWithin, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
 import { getRoleAt } from '../../reports/replay/node-words.ts';
-import type { QueueLane } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { QueueLane } from '../../sim/core/output/report-data/format/run-report.ts';
 import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';

@@ -8,8 +8,8 @@ import { parse } from '../../sim/core/inputs/load.ts';
 import { barriers } from './accessible.ts';
 import { checkCounts, type FindHome } from './counted-page.ts';
 import { CALLS, DEAD_LETTERS, FAN_OUT, REDELIVERIES, STREAM_READERS } from './services.ts';
-import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/analysis/words/outcome-csv.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/output/words/outcome-csv.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { renderReport } from '../../reports/write-report.ts';
 
 const browser = await launchChromium();

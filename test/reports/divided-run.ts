@@ -1,5 +1,5 @@
 /** The report of a run in which a consumer waits, with two invented parts for that wait. */
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { renderHtmlReport } from '../../sim/core/engine/html-report.ts';
 import { makeAdvisedRun, TRANSIENT } from './advised-run.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/index.ts';
+import type { RunReport } from '../../sim/core/output/index.ts';
 import { nameChangedRun } from '../../reports/sections/changed-run.ts';
 
 const render = (...given: Parameters<typeof makeAdvisedRun>) =>

@@ -2,10 +2,10 @@
  * Makes reports about runs of any size without a simulation. It writes the records of a mirrored queue with three
  * replicas directly into a journal.
  */
-import { logSteps } from '../../sim/core/analysis/answer/report-data/steps/lives.ts';
-import { EventLog } from '../../sim/core/analysis/answer/report-data/run-report-builder.ts';
-import { buildMessageFlow } from '../../sim/core/analysis/answer/report-data/steps/message-flow.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import { logSteps } from '../../sim/core/output/report-data/steps/lives.ts';
+import { EventLog } from '../../sim/core/output/report-data/run-report-builder.ts';
+import { buildMessageFlow } from '../../sim/core/output/report-data/steps/message-flow.ts';
+import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import { Journal } from '../../sim/model/kernel/journal.ts';
 import * as cluster from '../../sim/model/world/records/cluster.ts';
 import type { TextId } from '../../sim/model/kernel/record-values.ts';

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { parse } from '../../sim/core/inputs/load.ts';
-import { RowListings } from '../../sim/core/analysis/answer/report-data/format/row-listings.ts';
+import { RowListings } from '../../sim/core/output/report-data/format/row-listings.ts';
 import { FAN_OUT } from './services.ts';
-import { LISTED_RANGES_MAX, type ListedRange, readListing } from '../../sim/core/analysis/answer/index.ts';
+import { LISTED_RANGES_MAX, type ListedRange, readListing } from '../../sim/core/output/index.ts';
 import { buildChartData, type ChartData } from '../../reports/views/chart-data.ts';
 import { filterChartData } from '../../reports/views/filter.ts';
-import { formatOutcomeLine } from '../../sim/core/analysis/words/outcome-csv.ts';
+import { formatOutcomeLine } from '../../sim/core/output/words/outcome-csv.ts';
 import { joinIds } from '../../reports/outcomes/join-ids.ts';
 import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { selectRanges } from '../../reports/outcomes/ranges.ts';

@@ -1,7 +1,7 @@
 /** The page of each feature, put together as its command does. */
 import { renderPage } from '../../reports/page/render-page.ts';
 import { drawSweep, type MapRuns } from '../../reports/sweep/draw-sweep.ts';
-import type { GalleryReport } from '../../sim/core/analysis/answer/report-data/gallery.ts';
+import type { GalleryReport } from '../../sim/core/output/report-data/gallery.ts';
 import type { SweepReport } from '../../sim/core/analysis/verdict/sweep/sweep.ts';
 import { describeGallery } from '../../sim/core/features/gallery/document.ts';
 import { drawGallery, type HazardSketches } from '../../sim/core/features/gallery/figures.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { formatTime } from '../../reports/page/format.ts';
 import { drawPictureFile } from '../../reports/picture/picture-of-report.ts';
-import { describeOtherSeeds } from '../../sim/core/analysis/verdict/sweep/other-seeds.ts';
+import { describeOtherSeeds } from '../../sim/core/output/sweep/other-seeds.ts';
 import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
 import { drawSweepPicture } from '../../reports/sweep/sweep-picture.ts';
 import { drawSketch } from '../../reports/sketch/sketch.ts';
@@ -10,7 +10,7 @@ import { buildChartData } from '../../reports/views/chart-data.ts';
 import { findUsualPeak } from '../../reports/views/scale.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { parse } from '../../sim/core/inputs/load.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import { measureScorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { openTrace } from '../../bench/checker/page.ts';
 import { sampleSweep } from './sweep-sample.ts';

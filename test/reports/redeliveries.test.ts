@@ -4,11 +4,11 @@
 import { expect, test } from 'vitest';
 import { countRedeliveries, selectCells, selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
-import { groupByCause } from '../../sim/core/analysis/answer/index.ts';
+import { groupByCause } from '../../sim/core/output/index.ts';
 import {
   REPEATED_REDELIVERIES_MAX,
   RowListings,
-} from '../../sim/core/analysis/answer/report-data/format/row-listings.ts';
+} from '../../sim/core/output/report-data/format/row-listings.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { SECOND_US } from '../../sim/model/time.ts';

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toPrintableLabel } from '../../reports/page/markup.ts';
 import { renderJsonBlock } from '../../reports/page/script.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import { renderReport } from '../../reports/write-report.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';

@@ -6,7 +6,7 @@ import type {
   DepthPoint,
   LatencyPoint,
   RatePoint,
-} from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+} from '../../sim/core/output/report-data/format/run-report.ts';
 
 /** Microseconds in a second. */
 export const S = 1_000_000;

@@ -5,10 +5,7 @@
  */
 import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type {
-  RunReport,
-  TimelineStep,
-} from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport, TimelineStep } from '../../sim/core/output/report-data/format/run-report.ts';
 import { buildFlow } from './sample-flow.ts';
 import { lives } from './sample-lives.ts';
 import { clusterMoments, sampleEvents } from './sample-moments.ts';

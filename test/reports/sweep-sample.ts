@@ -3,7 +3,7 @@
  * of a scenario file can stand.
  */
 import { type JobOutcomeCounts, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { buildSweepAnswer } from '../../sim/core/analysis/answer/comparison/answer-of-sweep.ts';
+import { buildSweepAnswer } from '../../sim/core/output/comparison/answer-of-sweep.ts';
 import {
   computeQuantileInterval,
   computeShareInterval,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { renderClusterSection } from '../../reports/sections/cluster.ts';
 import { renderReportBar } from '../../reports/sections/bar.ts';
-import type { RunReport } from '../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import { parse } from '../../sim/core/inputs/load.ts';
 import { runToVerdict } from '../../sim/core/engine/run-to-verdict.ts';
 

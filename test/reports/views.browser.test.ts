@@ -10,11 +10,11 @@ import { load } from '../../sim/core/inputs/load.ts';
 import { runScenarios } from '../../sim/core/features/run/run.ts';
 import { fileWith, inFolder, perform } from '../app/cli/captured.ts';
 import { byName, scenario } from '../app/cli/test/setting.ts';
-import { tabulateOtherRuns } from '../../sim/core/analysis/verdict/index.ts';
 import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
 import { makeAdvisedRun } from './advised-run.ts';
 import { renderSweep } from './pages.ts';
 import { sampleSweep, STRATEGIES } from './sweep-sample.ts';
+import { tabulateOtherRuns } from '../../sim/core/output/scorecard/other-runs-table.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

@@ -1,10 +1,7 @@
 /** What was the case at a moment of a run. It reads the history and the journal, and nothing that draws. */
 import { unpackFlow } from '../../../reports/data/flow.ts';
 import type { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
-import {
-  LANE_SPANS_MAX,
-  type RunReport,
-} from '../../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import { LANE_SPANS_MAX, type RunReport } from '../../../sim/core/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import {
   listQueueStates,

@@ -1,6 +1,6 @@
 /** Part of Live: a broker state that "Why" gives as a cause is in the running model at the stated time. */
 import type { RunResult, Stall } from '../../../sim/core/analysis/result/result.ts';
-import { findWorkloadName } from '../../../sim/core/analysis/words/names.ts';
+import { findWorkloadName } from '../../../sim/core/output/words/names.ts';
 import { createCluster } from '../../../sim/core/engine/run/create-cluster.ts';
 import { OpenExperiment } from '../../../sim/core/engine/run/experiment.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';

@@ -1,7 +1,7 @@
 /** Reports the runs that a bug in Watership cost. The rest of the answer stands. */
 import path from 'node:path';
-import { formatCounted } from '../../core/analysis/words/phrases.ts';
-import { toPrintable } from '../../core/analysis/words/printable.ts';
+import { formatCounted } from '../../core/output/words/phrases.ts';
+import { toPrintable } from '../../core/output/words/printable.ts';
 import { formatCommandLine } from '../../core/engine/replay.ts';
 import type { BrokenRun } from '../../core/experiments/runner.ts';
 import type { CommandContext } from './command.ts';

@@ -3,7 +3,7 @@ import { ScenarioError, printScenarioError } from '../../core/scenario/problem.t
 import { wantsColour, type Terminal } from './terminal.ts';
 import { UsageError } from '../../core/inputs/usage-error.ts';
 import { isDiskFull, OutputError, toOutputError } from '../shared/output-file.ts';
-import { toPrintable } from '../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../core/output/words/printable.ts';
 
 /** False, without printing, for any other error. */
 export function printMistake(error: unknown, terminal: Terminal): boolean {

@@ -1,6 +1,6 @@
 /** Progress line on stderr. It disappears when there is other output. The clock decides only when it is drawn. */
-import { formatNumber, formatSeconds } from '../../core/analysis/words/phrases.ts';
-import { toExcerpt, toPrintable } from '../../core/analysis/words/printable.ts';
+import { formatNumber, formatSeconds } from '../../core/output/words/phrases.ts';
+import { toExcerpt, toPrintable } from '../../core/output/words/printable.ts';
 import type { Terminal } from './terminal.ts';
 import type { FeatureProgress, RunProgress } from '../../core/experiments/progress.ts';
 

@@ -1,5 +1,5 @@
 /** Exit codes, and the errors that end a command. */
-import { toPrintable } from '../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../core/output/words/printable.ts';
 import type { Paint } from '../../core/document/terminal/lines.ts';
 
 export { UsageError } from '../../core/inputs/usage-error.ts';

@@ -30,7 +30,7 @@ import { deferSignals } from './defer-signals.ts';
 import { ExitCode } from './errors.ts';
 import { classifyFile, isPreservedIn } from './existing-file.ts';
 import { appendChecksum } from './checksum.ts';
-import { toPrintable } from '../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../core/output/words/printable.ts';
 import { workUnderLock } from './file-lock.ts';
 
 export class OutputError extends Error {

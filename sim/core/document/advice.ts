@@ -1,6 +1,6 @@
 /** The advice of an answer: the change, its figures, and what remains. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
-import { formatShortList, quote, list } from '../analysis/words/phrases.ts';
+import { formatShortList, quote, list } from '../output/words/phrases.ts';
 import { omitRecovery } from './advice-steps.ts';
 import {
   BEYOND_BRIEF,
@@ -23,7 +23,7 @@ import { describeRecovery } from './recovery.ts';
 import { describeLines } from './tried-changes.ts';
 import { describeSteps } from './steps.ts';
 import { describeCaveats } from './caveats.ts';
-import { wordAdvice } from '../analysis/words/worded-advice.ts';
+import { wordAdvice } from '../output/words/worded-advice.ts';
 import { parseOverride } from '../scenario/settings/overrides.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;

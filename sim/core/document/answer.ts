@@ -3,10 +3,10 @@ import type { Answer } from '../analysis/result/answer.ts';
 import { type Blocks, field, paragraph } from './blocks.ts';
 import type { Tone, VerdictBlock } from './document.ts';
 import { describeAdvice, listAdviceCaveats } from './advice.ts';
-import { formatAssumed } from '../analysis/words/assumed.ts';
+import { formatAssumed } from '../output/words/assumed.ts';
 import { describeCaveats } from './caveats.ts';
 import { describeWhy } from './why.ts';
-import { listHitLines } from '../analysis/words/hit-lines.ts';
+import { listHitLines } from '../output/words/hit-lines.ts';
 import { getHeading } from '../analysis/result/create-answer.ts';
 
 interface AnswerLayout {

@@ -1,5 +1,5 @@
 /** The line that follows the headline of every verdict on a scenario with guesses. */
-import { formatAssumed, type WithGuesses } from '../analysis/words/assumed.ts';
+import { formatAssumed, type WithGuesses } from '../output/words/assumed.ts';
 import { type Blocks, field } from './blocks.ts';
 
 export function describeAssumed(source: WithGuesses): Blocks {

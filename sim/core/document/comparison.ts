@@ -1,15 +1,15 @@
 /** What the advice achieves: the scenario as written beside the fixed one, and what remains. */
 import type { Advice, AnswerRow, AnswerTable } from '../analysis/result/answer.ts';
 import type { LengthMap } from '../analysis/result/length-map.ts';
+import { capitalise, formatNumber } from '../output/words/phrases.ts';
+import { listMeasureRows, type MeasureRow } from './measures.ts';
 import {
   buildScorecardTable,
   describeMapRisk,
   findMeasure,
   listMapOutcomes,
   listPlacedMaps,
-} from '../analysis/verdict/index.ts';
-import { capitalise, formatNumber } from '../analysis/words/phrases.ts';
-import { listMeasureRows, type MeasureRow } from './measures.ts';
+} from '../output/index.ts';
 
 /** The user's run as written and with the change; undefined without a tested change. */
 export function findComparison(advice: Advice | null): AnswerTable | undefined {

@@ -2,8 +2,8 @@
 import type { Answer } from '../analysis/result/answer.ts';
 import { describeTable } from './tried-changes.ts';
 import { type Blocks, countRest } from './blocks.ts';
-import type { MapOutcome } from '../analysis/verdict/index.ts';
 import type { TextTone } from './document.ts';
+import type { MapOutcome } from '../output/index.ts';
 
 /** The terminal shows this many configurations. The page has all. */
 export const CONFIGURATIONS_MAX = 24;

@@ -1,17 +1,12 @@
 /** Tables of scorecards with a row for each measure, which stay narrow however much goes wrong. */
 import type { AnswerCell, AnswerTable, AnswerRow, RowRunCounts } from '../analysis/result/answer.ts';
 import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
-import {
-  type BadEnding,
-  badEndings,
-  endingNames,
-  formatBadEndings,
-  nameColumn,
-} from '../analysis/verdict/index.ts';
+import { type BadEnding, badEndings } from '../analysis/verdict/index.ts';
 import { column, strong, tint } from './blocks.ts';
 import type { Inline, TableBlock } from './document.ts';
 import { OUTAGE_MIN_SECONDS } from '../analysis/result/ordering.ts';
-import { formatCounted, formatNumber } from '../analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../output/words/phrases.ts';
+import { endingNames, formatBadEndings, nameColumn } from '../output/index.ts';
 
 export interface MeasureRow {
   /** Absent for a measure that the scorecard does not have, such as latency. */

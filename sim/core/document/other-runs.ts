@@ -1,8 +1,8 @@
 /** Describes the further runs in which a fix was tested, each with the commands that repeat it. */
 import type { OtherRuns } from '../analysis/result/other-runs.ts';
-import { summariseScorecards } from '../analysis/verdict/index.ts';
-import { capitalise } from '../analysis/words/phrases.ts';
+import { capitalise } from '../output/words/phrases.ts';
 import { type Blocks, code, details, field } from './blocks.ts';
+import { summariseScorecards } from '../output/index.ts';
 
 /** For `--details` and pages. */
 export function describeEachOtherRun({ runs }: OtherRuns): Blocks {

@@ -1,6 +1,6 @@
 /** `Recover` and `Avoid`: the way out of a bad ending. */
 import type { RecoveryCommand, RecoveryPlan } from '../analysis/result/recovery.ts';
-import { formatDefinition } from '../analysis/words/definitions.ts';
+import { formatDefinition } from '../output/words/definitions.ts';
 import { type Blocks, code, command, details, field, paragraph, prose, topic } from './blocks.ts';
 
 export function describeRecovery(plan: RecoveryPlan | undefined): Blocks {

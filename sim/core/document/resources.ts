@@ -1,10 +1,6 @@
 /** The memory and disk of each node. */
 import type { RunResult } from '../analysis/result/result.ts';
-import {
-  RESOURCE_COLUMNS,
-  listResourceRemarks,
-  buildResourceRows,
-} from '../analysis/words/resource-table.ts';
+import { RESOURCE_COLUMNS, listResourceRemarks, buildResourceRows } from '../output/words/resource-table.ts';
 import { type Blocks, countRest, numberTable, only, paragraph, TERMINAL } from './blocks.ts';
 
 const NODES_SHOWN_MAX = 9;

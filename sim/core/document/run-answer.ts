@@ -1,17 +1,8 @@
 /** The answer of one run, which the terminal, Markdown, its report, the playground and `verify` share. */
 import type { Answer } from '../analysis/result/answer.ts';
 import type { NoteSummary, RunResult } from '../analysis/result/result.ts';
-import {
-  compareRunsByImpact,
-  compareScorecards,
-  describeOtherRuns,
-  describeWorstRange,
-  findWorstVariation,
-  formatColumn,
-  isSerious,
-  summariseWorst,
-} from '../analysis/verdict/index.ts';
-import { capitalise, formatCounted } from '../analysis/words/phrases.ts';
+import { compareRunsByImpact, compareScorecards, isSerious } from '../analysis/verdict/index.ts';
+import { capitalise, formatCounted } from '../output/words/phrases.ts';
 import { describeChange, listAdviceCaveats } from './advice.ts';
 import { describeVerdict } from './answer.ts';
 import { type Blocks, details, IN_FULL, item, only, paragraph, remark, titledCommand } from './blocks.ts';
@@ -20,9 +11,16 @@ import { describeWhy } from './why.ts';
 import { isSystem } from '../analysis/result/service-tree.ts';
 import { chooseTone } from './tone.ts';
 import { describeRunNotes, listLimits } from './run-notes.ts';
-import type { WhyBlock } from '../analysis/words/why-blocks.ts';
-import { listNewConditions } from '../analysis/words/final-state.ts';
-import { findPublisherWords } from '../analysis/words/vocabulary.ts';
+import type { WhyBlock } from '../output/words/why-blocks.ts';
+import { listNewConditions } from '../output/words/final-state.ts';
+import { findPublisherWords } from '../output/words/vocabulary.ts';
+import {
+  describeOtherRuns,
+  describeWorstRange,
+  findWorstVariation,
+  formatColumn,
+  summariseWorst,
+} from '../output/index.ts';
 
 const WORST_COLUMNS_MAX = 2;
 

@@ -2,8 +2,8 @@
 import type { Answer } from '../analysis/result/answer.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { isGrave } from '../analysis/verdict/index.ts';
-import { formatAssumed } from '../analysis/words/assumed.ts';
-import { formatShortList } from '../analysis/words/phrases.ts';
+import { formatAssumed } from '../output/words/assumed.ts';
+import { formatShortList } from '../output/words/phrases.ts';
 import { describeCaveats } from './caveats.ts';
 import { type Blocks, item, only } from './blocks.ts';
 import { isSubstantial } from '../analysis/result/substantial.ts';

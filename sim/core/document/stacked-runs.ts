@@ -1,15 +1,14 @@
 /** The timelines of several configurations on one clock, and why each went as it did. For `run` and `compare`. */
-import { stackLanes } from '../analysis/answer/index.ts';
 import {
+  stackLanes,
   describeOtherSeeds,
   describeSeedEndings,
-  type DrawnRun,
   quoteIfNeeded,
-  type Scorecard,
   summariseDrawnRun,
-} from '../analysis/verdict/index.ts';
-import { list } from '../analysis/words/phrases.ts';
-import { listWhyLines } from '../analysis/words/why-lines.ts';
+} from '../output/index.ts';
+import type { DrawnRun, Scorecard } from '../analysis/verdict/index.ts';
+import { list } from '../output/words/phrases.ts';
+import { listWhyLines } from '../output/words/why-lines.ts';
 import { type Blocks, item, strong, tint, topic } from './blocks.ts';
 
 export interface DrawnConfiguration {

@@ -1,7 +1,7 @@
 /** "Do this", with what each step gains and costs, and then how the runs end with all steps. */
-import { type ChangeLine, groupByRun } from '../analysis/words/change-lines.ts';
-import { capitalise } from '../analysis/words/phrases.ts';
-import type { WordedAction, WordedAdvice, WordedStep } from '../analysis/words/worded-advice.ts';
+import { type ChangeLine, groupByRun } from '../output/words/change-lines.ts';
+import { capitalise } from '../output/words/phrases.ts';
+import type { WordedAction, WordedAdvice, WordedStep } from '../output/words/worded-advice.ts';
 import { type Blocks, code, column, item, only, prose, table, tint, topic } from './blocks.ts';
 import type { Block, Inline } from './document.ts';
 

@@ -1,7 +1,7 @@
 /** The colours of outcomes. */
 import { getRating, getHeadlineLabel } from '../analysis/result/headlines.ts';
 import type { HeadlineKind } from '../analysis/result/result.ts';
-import type { TimelineKind } from '../analysis/answer/index.ts';
+import type { TimelineKind } from '../output/index.ts';
 import { isRefusal, type RefusalOutcome } from '../analysis/result/job-outcomes.ts';
 import type { ScorecardColumn } from '../analysis/verdict/index.ts';
 import type { TextSpan, Tone } from './document.ts';

@@ -1,10 +1,10 @@
 /** Tables of the changes that were tried, and the lines to copy. */
 import type { AdviceLine, Answer, AnswerTable } from '../analysis/result/answer.ts';
-import { nameTableColumns } from '../analysis/verdict/index.ts';
-import { formatCounted } from '../analysis/words/phrases.ts';
+import { formatCounted } from '../output/words/phrases.ts';
 import { type Blocks, column, details, group, only, TERMINAL } from './blocks.ts';
 import type { Block, ChangesBlock, TableBlock } from './document.ts';
 import { describeCells, listMeasureRows, tabulateMeasures } from './measures.ts';
+import { nameTableColumns } from '../output/index.ts';
 
 const PLACES: Readonly<Partial<Record<AdviceLine['place'], string>>> = {
   queue: 'each queue',

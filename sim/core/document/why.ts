@@ -1,16 +1,16 @@
 /** "Why", and the block of a run that is worse than the user's. */
 import type { WorseRun } from '../analysis/result/other-runs.ts';
-import { formatMoment, list } from '../analysis/words/phrases.ts';
-import { groupBySentence } from '../analysis/words/problem-words.ts';
-import { readVocabulary, type Vocabulary } from '../analysis/words/vocabulary.ts';
+import { formatMoment, list } from '../output/words/phrases.ts';
+import { groupBySentence } from '../output/words/problem-words.ts';
+import { readVocabulary, type Vocabulary } from '../output/words/vocabulary.ts';
 import {
   arrangeWhy,
   explainProblems,
   type WhyAnswer,
   type WhyBlock,
   type WhyBlocks,
-} from '../analysis/words/why-blocks.ts';
-import { formatBlock } from '../analysis/words/worded-advice.ts';
+} from '../output/words/why-blocks.ts';
+import { formatBlock } from '../output/words/worded-advice.ts';
 import { type Blocks, flatten, item, only, prose, topic } from './blocks.ts';
 import type { Block, Medium, TimelineBlockEvent } from './document.ts';
 

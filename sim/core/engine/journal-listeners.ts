@@ -1,13 +1,7 @@
 /** What listens to the journal during a run. The stages of the analysis read these listeners when it has ended. */
 import { FlowWatch, type History } from '../analysis/facts/index.ts';
 import { Ledger } from '../analysis/why/index.ts';
-import {
-  logBeginnings,
-  logSteps,
-  RunReportBuilder,
-  type StepLog,
-  TimelineBuilder,
-} from '../analysis/answer/index.ts';
+import { logBeginnings, logSteps, RunReportBuilder, type StepLog, TimelineBuilder } from '../output/index.ts';
 import { listStandingAlarms, listWindowEdgesUs, NoteMoments, Timeline } from '../analysis/verdict/index.ts';
 import type { HandlerLogLine } from '../analysis/result/result.ts';
 import { fail } from '../../model/kernel/invariant.ts';

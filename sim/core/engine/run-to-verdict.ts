@@ -14,7 +14,7 @@ import { JournalListeners } from './journal-listeners.ts';
 import { computeTraceHash } from './trace-hash.ts';
 import { listSubscriberWaits, settleFacts } from '../analysis/why/index.ts';
 import { reachVerdict } from '../analysis/verdict/index.ts';
-import { answerRun } from '../analysis/answer/index.ts';
+import { answerRun } from '../output/index.ts';
 
 /** Runs a scenario like `simulate`. `version` is the version of the package, which reports show. */
 export function runToVerdict(version: string, scenario: Scenario, options: RunOptions = {}): RunWithHistory {

@@ -8,7 +8,7 @@ import type { ResourceSeries } from '../../model/world/records/resource-metrics.
 import type { Judgement, RecordedProblem } from '../analysis/verdict/index.ts';
 import type { ClientOutage, MessageMetrics, RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause, SubscriberWait } from '../analysis/why/index.ts';
-import type { FixedRunReport, RunReport, TimelineStep } from '../analysis/answer/index.ts';
+import type { FixedRunReport, RunReport, TimelineStep } from '../output/index.ts';
 import type { OutcomeRow } from '../analysis/result/outcome-rows.ts';
 import type { OutcomeSeries } from '../analysis/result/job-outcomes.ts';
 

@@ -1,7 +1,7 @@
 /** Plans the runs of a command: each file, each cell of its matrix, each seed. */
 import type { Scalar } from '../analysis/result/result.ts';
 import type { FieldValue, Scenario } from '../scenario/model.ts';
-import { toPrintable } from '../analysis/words/printable.ts';
+import { toPrintable } from '../output/words/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
 import { maskSetting } from '../scenario/redaction/passwords.ts';
 import type { ScenarioRun } from './engine-types.ts';

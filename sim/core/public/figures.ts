@@ -32,4 +32,4 @@ export type { ComparisonPicture } from '../../../reports/picture/comparison-pict
 export { renderSketchTimelines, type TimelineSketch } from '../../../reports/sketch/counted-timeline.ts';
 
 // The lanes of a result, for charts in other formats
-export { LANE_TITLES, listStuckGroups, type ResultLane } from '../analysis/answer/index.ts';
+export { LANE_TITLES, listStuckGroups, type ResultLane } from '../output/index.ts';

@@ -17,7 +17,6 @@ export {
   listFileNotes,
   listUnusedBindings,
   nameBinding,
-  summariseNote,
 } from '../analysis/verdict/index.ts';
 export { listScenarioWarnings } from '../engine/scenario-warnings.ts';
 export { listHandlerModules } from '../scenario/files/handler-modules.ts';
@@ -37,3 +36,4 @@ export { createDecoder, decodeLeniently } from '../scenario/files/decode-text.ts
 // Files that a tool finds in a folder, or in the package
 export { findPackageRoot } from '../engine/package.ts';
 export { describeFileError, tryReadOrdinaryFile } from '../scenario/files/ordinary-file.ts';
+export { summariseNote } from '../output/words/note-texts.ts';

@@ -44,5 +44,5 @@ export {
   type PlaySummary,
   tallySeeds,
 } from '../adapters/playground/summary.ts';
-export { outcomeMarks } from '../analysis/words/outcome-words.ts';
+export { outcomeMarks } from '../output/words/outcome-words.ts';
 export { redactSource } from '../scenario/redaction/scenario-text.ts';

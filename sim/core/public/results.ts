@@ -10,7 +10,7 @@ export type {
   ObservedClientState,
   ObservedQueue,
 } from '../../model/world/records/observation.ts';
-export type { TimelineLine } from '../analysis/answer/index.ts';
+export type { TimelineLine } from '../output/index.ts';
 export type {
   Rating,
   Headline,
@@ -39,11 +39,11 @@ export { computeShareInterval, type Interval } from '../analysis/verdict/index.t
 
 // Impacts
 export { listCauses, type RecordedProblem } from '../analysis/verdict/index.ts';
-export { formatOutage, isNoticeable, pickLongerOutage } from '../analysis/words/key-metrics.ts';
+export { isNoticeable, pickLongerOutage } from '../analysis/result/key-metrics.ts';
 export { listLongestWaits, omitQueueWaits } from '../analysis/result/waits.ts';
 
 // Answers
-export { buildAdviceLines } from '../analysis/answer/index.ts';
+export { buildAdviceLines } from '../output/index.ts';
 export type {
   Advice,
   AdviceDiff,
@@ -70,4 +70,5 @@ export { type QueueRisk, SURVEYED_QUEUES_MIN } from '../analysis/result/queue-ri
 // The rules and hazards that they cite
 export { type CitedHazard, type HazardId, isHazardId } from '../../model/catalog/rules/hazard-id.ts';
 export { idPattern } from '../../model/catalog/rules/registry.ts';
-export { collectAssumed } from '../analysis/words/assumed.ts';
+export { collectAssumed } from '../output/words/assumed.ts';
+export { formatOutage } from '../output/words/outages.ts';

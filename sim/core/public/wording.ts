@@ -1,7 +1,7 @@
 /** Numbers, names and lists in words, the same in every command. */
 
 // Numbers, names and lists
-export { describeOwner, formatBytes, formatConfiguredBytes } from '../analysis/words/bytes.ts';
+export { describeOwner, formatBytes, formatConfiguredBytes } from '../output/words/bytes.ts';
 export {
   capitalise,
   chooseVerb,
@@ -19,16 +19,16 @@ export {
   quote,
   quoteFew,
   splitAtNames,
-} from '../analysis/words/phrases.ts';
+} from '../output/words/phrases.ts';
 
 // Sentences about runs and versions
 export { getHeading, NOT_TESTED } from '../analysis/result/create-answer.ts';
-export { chooseVocabulary, type Vocabulary } from '../analysis/words/vocabulary.ts';
-export { describeKnownBugs } from '../analysis/words/known-bugs.ts';
+export { chooseVocabulary, type Vocabulary } from '../output/words/vocabulary.ts';
+export { describeKnownBugs } from '../output/words/known-bugs.ts';
 
 // Users' text and command lines
-export { toExcerpt, toPrintable } from '../analysis/words/printable.ts';
+export { toExcerpt, toPrintable } from '../output/words/printable.ts';
 export { quoteArgument } from '../scenario/text/quote-argument.ts';
 export { quoteShellWord } from '../scenario/text/shell-words.ts';
 export { formatCommandLine, formatReplayCommand } from '../engine/replay.ts';
-export { formatOutcomeLine, OUTCOME_CSV_HEADER } from '../analysis/words/outcome-csv.ts';
+export { formatOutcomeLine, OUTCOME_CSV_HEADER } from '../output/words/outcome-csv.ts';

@@ -2,7 +2,7 @@
  * Helpers for tests of the command line: a terminal that keeps its output, a folder for files, and an engine with
  * prepared answers.
  */
-import { answerProblems } from '../../../sim/core/analysis/answer/single-run/answer-problems.ts';
+import { answerProblems } from '../../../sim/core/output/single-run/answer-problems.ts';
 import { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
 import { fail } from '../../../sim/model/kernel/invariant.ts';
 import { Journal } from '../../../sim/model/kernel/journal.ts';
@@ -11,7 +11,7 @@ import type { SeededRunOptions, Simulate, ScenarioRun } from '../../../sim/core/
 import type { RunWithHistory } from '../../../sim/core/engine/scenario-run.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
-import { countJobs } from '../../../sim/core/analysis/answer/single-run/message-sentences.ts';
+import { countJobs } from '../../../sim/core/output/single-run/message-sentences.ts';
 import { inventWork } from '../../core/analysis/facts/jobs/sample-work.ts';
 import type { MessageMetrics, RunResult } from '../../../sim/core/analysis/result/result.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';

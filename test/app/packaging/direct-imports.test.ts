@@ -14,11 +14,11 @@ test('names from a public module are imported from the files that declare them',
   ]);
 });
 
-test.each(['analysis/answer/index.ts', 'public/figures.ts'])(
+test.each(['output/index.ts', 'public/figures.ts'])(
   'the exports of a stage are skipped in %s',
   (module) => {
     expect(makeImportsDirect(`import { LANE_TITLES } from '../../core/${module}';`, file)).toBe(
-      `import { LANE_TITLES } from ${locate('sim/core/analysis/answer/report-data/result-lanes.ts')};`,
+      `import { LANE_TITLES } from ${locate('sim/core/output/report-data/result-lanes.ts')};`,
     );
   },
 );

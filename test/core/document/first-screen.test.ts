@@ -4,7 +4,7 @@ import { measureScreen } from '../../../bench/textbook/screen.ts';
 import type { Advice, Answer } from '../../../sim/core/analysis/result/answer.ts';
 import { createAnswer } from '../../../sim/core/analysis/result/create-answer.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
-import { buildScorecardTable } from '../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
+import { buildScorecardTable } from '../../../sim/core/output/scorecard/scorecard-table.ts';
 import { describeTable } from '../../../sim/core/document/tried-changes.ts';
 import { renderMarkdown } from '../../../sim/core/document/render-markdown.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';

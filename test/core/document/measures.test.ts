@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { buildScorecardTable } from '../../../sim/core/analysis/verdict/index.ts';
 import { listMeasureRows } from '../../../sim/core/document/measures.ts';
 import { readScorecard } from '../../../sim/core/features/test/stored-scorecard.ts';
+import { buildScorecardTable } from '../../../sim/core/output/scorecard/scorecard-table.ts';
 
 test('an outage that ends in some runs says in how many it does not', () => {
   const ended = readScorecard({});

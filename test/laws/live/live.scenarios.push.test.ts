@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { QueueLane, RunReport } from '../../../sim/core/analysis/answer/index.ts';
+import type { QueueLane, RunReport } from '../../../sim/core/output/index.ts';
 import { drawVariant } from '../../../bench/laws/incidents/variant.ts';
 import { applyLaws } from '../../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../../bench/laws/trial.ts';

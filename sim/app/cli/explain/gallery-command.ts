@@ -1,5 +1,5 @@
 /** `watership explain --gallery`. */
-import type { GalleryReport } from '../../../core/analysis/answer/index.ts';
+import type { GalleryReport } from '../../../core/output/index.ts';
 import { pointToFile } from '../../../core/document/blocks.ts';
 import { describeGallery } from '../../../core/features/gallery/document.ts';
 import { gallery, GALLERY_SEEDS_MAX } from '../../../core/features/gallery/gallery.ts';

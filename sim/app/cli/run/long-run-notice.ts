@@ -1,6 +1,6 @@
 /** Tells the user before a run what validation found, how large a long run is, and whether it can finish. */
 import { isFastForwarded, listLimitWarnings, mayFastForward } from '../../../core/engine/size-warnings.ts';
-import { formatNumber } from '../../../core/analysis/words/phrases.ts';
+import { formatNumber } from '../../../core/output/words/phrases.ts';
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import { countPlannedMessages } from '../../../core/scenario/queries/planned-size.ts';
 import { printWarnings } from '../../../core/scenario/problem.ts';

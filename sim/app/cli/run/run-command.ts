@@ -1,6 +1,6 @@
 /** The command `watership run`. */
 import path from 'node:path';
-import { formatCounted, formatNumber, formatSeconds } from '../../../core/analysis/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../../core/output/words/phrases.ts';
 import { pointToNext, type WrittenFiles } from '../../../core/document/first-screen.ts';
 import type { RunPlan } from '../../../core/features/run/plan.ts';
 import type { RunListener } from '../../../core/features/run/run-sets.ts';

@@ -1,7 +1,7 @@
 /** Prints the results of `run`: each set of runs as it ends, then the overall answer. */
 import type { SweepReport } from '../../../core/analysis/verdict/index.ts';
 import type { RunResult } from '../../../core/analysis/result/result.ts';
-import { toPrintable } from '../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../core/output/words/printable.ts';
 import { flatten, group, paragraph, pointToMore } from '../../../core/document/blocks.ts';
 import { describeOtherLengths } from '../../../core/document/first-screen.ts';
 import type { ScenarioRun } from '../../../core/experiments/engine-types.ts';

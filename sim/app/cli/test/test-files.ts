@@ -1,6 +1,6 @@
 /** Tests files once: loads and runs them, compares them with the baseline, and reports them. */
 import path from 'node:path';
-import { toPrintable } from '../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../core/output/words/printable.ts';
 import { readPackageVersion } from '../../../core/engine/package.ts';
 import type { Durations, TestReport } from '../../../core/features/test/report.ts';
 import { runTests, type TestOptions } from '../../../core/features/test/run-tests.ts';

@@ -1,6 +1,6 @@
 /** The faults and outages of a running cluster up to now, for a timeline. */
 import type { History, Span } from '../../analysis/facts/index.ts';
-import { buildNodeLanes, type NodeLane } from '../../analysis/answer/index.ts';
+import { buildNodeLanes, type NodeLane } from '../../output/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 
 /** A period that ends now at the latest. */

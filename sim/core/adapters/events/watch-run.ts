@@ -2,7 +2,7 @@
 import type { Journal } from '../../../model/kernel/journal.ts';
 import { queueDepth } from '../../../model/world/records/cluster.ts';
 import type { History, OnStep } from '../../analysis/facts/index.ts';
-import type { TimelineLine } from '../../analysis/answer/index.ts';
+import type { TimelineLine } from '../../output/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { ENGINE } from '../../experiments/engine-key.ts';
 import type { ProbeContext } from '../../experiments/probe.ts';

@@ -12,7 +12,7 @@ import {
   getVersion,
   versions as allVersions,
 } from '../../../model/catalog/versions/versions.ts';
-import type { RunReport } from '../../analysis/answer/index.ts';
+import type { RunReport } from '../../output/index.ts';
 import { toOverrides } from '../../fixes/edits/change.ts';
 import { cureRun } from '../../fixes/cure-run.ts';
 import type { ScenarioRunner, TriedRun } from '../../fixes/trials/trials.ts';

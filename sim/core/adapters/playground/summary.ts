@@ -1,21 +1,19 @@
 /** Summarises runs, and compares and counts their summaries. */
-import { describeOutcomes, outcomeMarks, outcomeWords } from '../../analysis/words/outcome-words.ts';
+import { describeOutcomes, outcomeMarks, outcomeWords } from '../../output/words/outcome-words.ts';
 import { jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { HeadlineKind, Rating, RunResult } from '../../analysis/result/result.ts';
 import {
   compareCells,
   compareRuns,
-  formatColumn,
-  hasImpact,
   type RankedRun,
   rankRun,
   toContender,
 } from '../../analysis/verdict/index.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
-import { summariseStalls } from '../../analysis/why/index.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
 import { compareKinds } from '../../analysis/result/headlines.ts';
-import { findPublisherWords, nameOutcome } from '../../analysis/words/vocabulary.ts';
+import { findPublisherWords, nameOutcome } from '../../output/words/vocabulary.ts';
 import { hasOpenWait } from '../../analysis/result/waits.ts';
+import { formatColumn, hasImpact, summariseStalls } from '../../output/index.ts';
 
 /** The outcome of a run in a few words and numbers. */
 export interface PlaySummary {

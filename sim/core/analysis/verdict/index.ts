@@ -45,31 +45,6 @@ export {
   measureImpact,
   seriousColumns,
 } from './scorecard/impact-order.ts';
-export { buildRangesField, describeWorstRange, type MappedRun } from './scorecard/risk-ranges.ts';
-export {
-  buildScorecardTable,
-  columnHeadings,
-  endingNames,
-  formatBadEndings,
-  formatScorecardCell,
-  hasImpact,
-  listShownColumns,
-  mergeScorecards,
-  nameAmount,
-  nameColumn,
-  nameTableColumns,
-} from './scorecard/scorecard-table.ts';
-export {
-  contrastScorecards,
-  describeFaultLengths,
-  describeOtherRuns,
-  findWorstVariation,
-  formatColumn,
-  formatLength,
-  formatLengths,
-  summariseScorecards,
-  summariseWorst,
-} from './scorecard/scorecard-words.ts';
 export {
   type BadEnding,
   badEndings,
@@ -90,7 +65,6 @@ export { findLostDeadLetters } from './setup-notes/dead-letters.ts';
 export { listUnusedBindings, nameBinding } from './setup-notes/setup-coverage.ts';
 export { NoteMoments } from './setup-notes/moments.ts';
 export { isEvident } from './setup-notes/no-effect.ts';
-export { summariseNote } from './setup-notes/note-texts.ts';
 export { collectWarnings, disturbs, listFileNotes } from './setup-notes/of-file.ts';
 export { StepRemarks } from './setup-notes/step-outcomes.ts';
 export {
@@ -100,38 +74,6 @@ export {
   type Interval,
 } from './sweep/intervals.ts';
 export {
-  classifyMapCell,
-  dependsOnLength,
-  describeMapLengths,
-  describeMapMethod,
-  describeMapRisk,
-  formatMapCell,
-  rankMapOutcome,
-  findWorstColumn,
-  formatColumnHeading,
-  formatMapLegend,
-  isCleanRow,
-  isWorseRow,
-  listPlacedMaps,
-  listMapOutcomes,
-  findMeasure,
-  MAP_OUTCOMES,
-  type MapOutcome,
-  nameMapRun,
-} from './sweep/map-outcomes.ts';
-export {
-  buildMapRow,
-  describeWrittenWorst,
-  type LengthSample,
-  mapWrittenRuns,
-  hasWinner,
-  isInconclusive,
-  markRows,
-  pickWorstPlacement,
-  type RowMarks,
-  toMapContender,
-} from './sweep/map-rows.ts';
-export {
   compareCells,
   countRunsWith,
   countUnfinishedRuns,
@@ -140,23 +82,8 @@ export {
   toContender,
 } from './sweep/measures.ts';
 export { compareRuns, type RankedRun, rankRun } from './sweep/ranked-run.ts';
-export {
-  describeFurtherLead,
-  describeLead,
-  listWrittenFaultCaveats,
-  quoteIfNeeded,
-} from './sweep/recommendation-words.ts';
 export { recommend } from './sweep/recommendation.ts';
 export { compareByRisks } from './sweep/risk-order.ts';
-export { formatMean, formatSomeRuns } from './sweep/remarks.ts';
-export {
-  describeSeedEndings,
-  DrawableRuns,
-  formatWorstOutcome,
-  summariseDrawnRun,
-  toDrawnRun,
-} from './sweep/endings.ts';
-export { describeOtherSeeds } from './sweep/other-seeds.ts';
 export { computeShare, computeStatistics } from './sweep/statistics.ts';
 export type {
   MeanRange,
@@ -173,6 +100,5 @@ export type {
   WorstRun,
   WrittenFault,
 } from './sweep/sweep.ts';
-export { tabulateOtherRuns } from './scorecard/other-runs-table.ts';
 export { findGroupColumn } from './scorecard/scorecard.ts';
 export { findMainCause, formatMainCause } from './problems/main-cause.ts';

@@ -12,5 +12,4 @@ export type { DescribedCause } from './chain/cause-list.ts';
 export { findImpactLink } from './chain/shorten.ts';
 export { settleFacts } from './settle-facts.ts';
 export { Ledger } from './ledger.ts';
-export { summariseStalls } from './clauses/stall-texts.ts';
 export { listSubscriberWaits, type SubscriberWait } from './stalls/subscriber-waits.ts';

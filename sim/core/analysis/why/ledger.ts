@@ -4,7 +4,7 @@
  * on the number of messages. `close` settles the accounts.
  *
  * The ledger does not keep the way of each single message. The interesting messages (`interestingIds`) are known only
- * when the accounts are closed. `sim/core/analysis/answer/report-data/steps/lives.ts` traces their lives.
+ * when the accounts are closed. `sim/core/output/report-data/steps/lives.ts` traces their lives.
  */
 import type { MessagesAtStake } from '../result/measured-run.ts';
 import { watchStakes } from '../facts/messages/at-stake.ts';

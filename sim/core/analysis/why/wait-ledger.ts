@@ -36,8 +36,8 @@ import type { OutboxWait, QueueWait } from '../result/outage.ts';
 import { addServiceWaits } from './stalls/service-waits.ts';
 import { listWorkloadWaits } from './stalls/workload-waits.ts';
 import type { ServiceGraph } from '../result/services.ts';
-import { describeReason } from './clauses/describe-reason.ts';
-import { describeStalls } from './clauses/describe-stalls.ts';
+import { describeReason } from '../../output/clauses/describe-reason.ts';
+import { describeStalls } from '../../output/clauses/describe-stalls.ts';
 
 /** The parts of a scenario that the ledger needs. Without `nodes`, stalls are not reported. */
 export type LedgerScenario = Pick<Scenario, 'workloads'> &

@@ -10,8 +10,8 @@ import type {
   JsonStep,
 } from '../../analysis/result/json-result.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
-import { formatAssumed } from '../../analysis/words/assumed.ts';
-import { wordAdvice } from '../../analysis/words/worded-advice.ts';
+import { formatAssumed } from '../../output/words/assumed.ts';
+import { wordAdvice } from '../../output/words/worded-advice.ts';
 import { omitRecovery } from '../advice-steps.ts';
 import { listAdviceCaveats } from '../advice.ts';
 import { listRemains } from '../comparison.ts';

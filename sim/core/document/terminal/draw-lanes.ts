@@ -1,5 +1,5 @@
 /** Draws the timeline of a run in characters. It needs no colour. */
-import { toTimelineKind } from '../../analysis/answer/index.ts';
+import { toTimelineKind } from '../../output/index.ts';
 import type { CountLane, FaultLane, RunLanes, LaneWait, TrafficLane } from '../../analysis/result/lanes.ts';
 import {
   describeOmittedLanes,
@@ -7,16 +7,16 @@ import {
   LEADER_LANE,
   listWaitLengths,
   SHARED_WAIT_LANE,
-} from '../../analysis/words/lane-names.ts';
-import { chooseLengthFormat, formatNumber, type LengthFormat } from '../../analysis/words/phrases.ts';
-import { toPrintable } from '../../analysis/words/printable.ts';
+} from '../../output/words/lane-names.ts';
+import { chooseLengthFormat, formatNumber, type LengthFormat } from '../../output/words/phrases.ts';
+import { toPrintable } from '../../output/words/printable.ts';
 import { tint } from '../blocks.ts';
 import type { Inline, LanesBlock, TextSpan } from '../document.ts';
 import { chooseTimelineTone } from '../tone.ts';
 import { measureText, USUAL_COLUMNS, wrapText } from './lines.ts';
 import { buildServiceTree, isSystem, type ServiceTree } from '../../analysis/result/service-tree.ts';
 import type { ServiceGraph } from '../../analysis/result/services.ts';
-import { listTreeFootnotes } from '../../analysis/words/service-remarks.ts';
+import { listTreeFootnotes } from '../../output/words/service-remarks.ts';
 import { listServiceLanes } from './draw-service-tree.ts';
 import { drawBars, type DrawnLane, drawTraffic, findUsualRate } from './draw-traffic.ts';
 import { ColumnScale } from './column-scale.ts';

@@ -1,5 +1,5 @@
 /** Draws the service graph as rows of a timeline. */
-import { toTimelineKind } from '../../analysis/answer/index.ts';
+import { toTimelineKind } from '../../output/index.ts';
 import type { ServiceRow, ServiceTree } from '../../analysis/result/service-tree.ts';
 import { type ServiceOutcome, sumDamage } from '../../analysis/result/services.ts';
 import {
@@ -7,7 +7,7 @@ import {
   listOtherSources,
   listServiceRemarks,
   type ServiceRemark,
-} from '../../analysis/words/service-remarks.ts';
+} from '../../output/words/service-remarks.ts';
 import type { TextSpan, TextTone } from '../document.ts';
 import { chooseTimelineTone } from '../tone.ts';
 import { drawRate, type DrawnLane, labelGap } from './draw-traffic.ts';

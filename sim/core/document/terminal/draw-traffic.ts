@@ -1,7 +1,7 @@
 /** Draws counts over time as bars, with the waits between them. */
 import type { LanePeriod, LaneWait, TrafficLane } from '../../analysis/result/lanes.ts';
-import { describeLaneWait, formatLaneWait } from '../../analysis/words/lane-names.ts';
-import type { LengthFormat } from '../../analysis/words/phrases.ts';
+import { describeLaneWait, formatLaneWait } from '../../output/words/lane-names.ts';
+import type { LengthFormat } from '../../output/words/phrases.ts';
 import { tint } from '../blocks.ts';
 import type { TextSpan, TextTone } from '../document.ts';
 import type { ColumnScale } from './column-scale.ts';

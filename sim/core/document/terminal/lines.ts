@@ -1,5 +1,5 @@
 /** Turns inline text into painted lines that fit a width. */
-import { toPrintable } from '../../analysis/words/printable.ts';
+import { toPrintable } from '../../output/words/printable.ts';
 import { listSpans } from '../blocks.ts';
 import type { Inline, TextSpan, TextTone } from '../document.ts';
 import { measureWidth } from './width.ts';

@@ -1,5 +1,5 @@
 /** Renders blocks as text for a terminal. */
-import { toPrintable } from '../../analysis/words/printable.ts';
+import { toPrintable } from '../../output/words/printable.ts';
 import { printScenarioError, ScenarioError } from '../../scenario/problem.ts';
 import { type Blocks, flatten, isEntry, listSpans, selectBlocks, stripStyles, tint } from '../blocks.ts';
 import type {

@@ -1,6 +1,6 @@
 /** The faults with which the rules of `audit` prove their findings. */
 import { SECOND_US } from '../../../model/time.ts';
-import { formatSeconds } from '../../analysis/words/phrases.ts';
+import { formatSeconds } from '../../output/words/phrases.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import {
   computeDetectionUs,

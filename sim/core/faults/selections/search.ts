@@ -6,7 +6,7 @@ import { findNextSeries } from '../../../model/catalog/versions/upgrade-path.ts'
 import { DEFAULT_VERSION } from '../../../model/catalog/versions/versions.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import type { StatefulSet } from '../../../model/world/kubernetes/stateful-set.ts';
-import { list } from '../../analysis/words/phrases.ts';
+import { list } from '../../output/words/phrases.ts';
 import { verbs } from '../../scenario/chaos/verbs.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import type { NodePair, Scenario } from '../../scenario/model.ts';

@@ -1,6 +1,6 @@
 /** Translates the paths and units of the scenario model back into those of a scenario file. */
 import type { Scalar } from '../../analysis/result/result.ts';
-import { formatNumber } from '../../analysis/words/phrases.ts';
+import { formatNumber } from '../../output/words/phrases.ts';
 import type { ValueDifference } from './differences.ts';
 
 /** Differences come from the normalised scenario. This restores the keys and units that its file uses. */

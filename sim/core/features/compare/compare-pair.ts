@@ -5,10 +5,11 @@ import {
   comparePair,
   type PairedRun,
   type PairTraits,
-} from '../../analysis/answer/index.ts';
+  toDrawnRun,
+} from '../../output/index.ts';
 import { createAnswer } from '../../analysis/result/create-answer.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
-import { type DrawnRun, type RankedRun, rankRun, toDrawnRun } from '../../analysis/verdict/index.ts';
+import { type DrawnRun, type RankedRun, rankRun } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { writeResult } from '../../document/json/write-result.ts';
 import { rankSavedPair, readSavedAnswer, type SavedResult } from './saved-result.ts';

@@ -8,7 +8,6 @@ import {
 } from '../../experiments/runner.ts';
 import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { checkCount } from '../../experiments/check-count.ts';
-import { DrawableRuns } from '../../analysis/verdict/index.ts';
 import type { DrawnConfiguration } from '../../document/stacked-runs.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
@@ -23,6 +22,7 @@ import {
   type SeedsVerdict,
 } from './over-seeds.ts';
 import { type RunPair, pairRuns, readSide, type ComparisonSide, checkOwnOverrides } from './sides.ts';
+import { DrawableRuns } from '../../output/index.ts';
 
 export const SEEDS_MAX = 10_000;
 

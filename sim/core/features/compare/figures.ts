@@ -1,8 +1,7 @@
 /** The figures of a comparison: the worse run, and the timelines of both on one axis. */
 import type { Drawings } from '../../../../reports/page/render-page.ts';
 import { renderSketchPicture } from '../../../../reports/sketch/draw-sketch.ts';
-import { summariseDrawnRun } from '../../analysis/verdict/index.ts';
-import { toTimelineKind } from '../../analysis/answer/index.ts';
+import { toTimelineKind } from '../../output/index.ts';
 import { rankSavedPair, readSavedAnswer, type SavedResult } from './saved-result.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns } from '../../experiments/sketch-runs.ts';
@@ -15,6 +14,7 @@ import { type ComparedCard, drawComparedRuns } from '../../../../reports/sketch/
 import { buildComparisonAnswer } from './compare-pair.ts';
 import { describePairVerdict, namePair } from './document.ts';
 import { readPackageVersion } from '../../engine/package.ts';
+import { summariseDrawnRun } from '../../output/index.ts';
 
 /** Repeats the runs of the pair, to sketch them. */
 export async function drawComparison(

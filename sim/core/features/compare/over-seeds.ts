@@ -1,22 +1,20 @@
 /** One verdict for all seeds of a pair of configurations, by the judgement of a matrix. */
-import { buildSweepAnswer, labelBetter } from '../../analysis/answer/index.ts';
+import { buildSweepAnswer, labelBetter, type DrawableRuns, hasWinner } from '../../output/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import {
   computeStatistics,
   type ConfigurationTraits,
-  type DrawableRuns,
   type DrawnRun,
-  hasWinner,
   type RankedRun,
   recommend,
   type SweepCell,
 } from '../../analysis/verdict/index.ts';
 import type { HeadlineKind } from '../../analysis/result/result.ts';
-import { formatCounted } from '../../analysis/words/phrases.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
 import type { ComparedPair } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
 import type { RunPair } from './sides.ts';
-import { collectAssumed } from '../../analysis/words/assumed.ts';
+import { collectAssumed } from '../../output/words/assumed.ts';
 import { readTraits } from '../../experiments/read-traits.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import type { DrawnConfiguration } from '../../document/stacked-runs.ts';

@@ -7,8 +7,8 @@ import {
   quote,
   formatSeconds,
   formatShortList,
-} from '../../analysis/words/phrases.ts';
-import { toExcerpt } from '../../analysis/words/printable.ts';
+} from '../../output/words/phrases.ts';
+import { toExcerpt } from '../../output/words/printable.ts';
 import { describeChoice, describeTable } from '../../document/tried-changes.ts';
 import { describeAnswer } from '../../document/answer.ts';
 import {

@@ -5,14 +5,14 @@ import { renderReplayBox } from '../../../../reports/replay/box.ts';
 import { buildReplay } from '../../../../reports/replay/build-replay.ts';
 import { renderTimelinesFigure } from '../../../../reports/sections/timelines.ts';
 import { buildChartData } from '../../../../reports/views/chart-data.ts';
-import type { RunReport } from '../../analysis/answer/index.ts';
+import type { RunReport } from '../../output/index.ts';
 import { simulate } from '../../engine/simulate.ts';
 import { type HandlerModules, listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { loadText } from '../../scenario/load.ts';
 import type { InternalFindResult } from './find.ts';
 import type { ReproducedWeakness } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
-import { formatNumber } from '../../analysis/words/phrases.ts';
+import { formatNumber } from '../../output/words/phrases.ts';
 
 const STYLE = `
 .covered{list-style:none;margin:0;padding:0;max-width:60ch}.covered li{margin-bottom:10px}

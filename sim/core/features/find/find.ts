@@ -35,11 +35,11 @@ import { Stage } from './stage.ts';
 import { impactWords, listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
 import { createSkippedFinding, type Finding } from '../../analysis/result/finding.ts';
-import { collectAssumed } from '../../analysis/words/assumed.ts';
+import { collectAssumed } from '../../output/words/assumed.ts';
 import { describeOmittedFaults } from '../../faults/omitted.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { countErrors } from './try-all.ts';
-import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
+import { listOldReleaseCaveats } from '../../output/index.ts';
 
 /** The work on the findings gets this share of a time budget, but rarely needs more than three minutes. */
 const FOLLOW_UP_SHARE = 0.6;

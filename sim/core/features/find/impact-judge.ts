@@ -13,7 +13,7 @@ import {
   formatNounWithNames,
   formatNumber,
   formatSeconds,
-} from '../../analysis/words/phrases.ts';
+} from '../../output/words/phrases.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 import { listDeadLetterQueues } from './dead-letter-queues.ts';
 import { listJobImpacts } from './job-impacts.ts';

@@ -1,5 +1,5 @@
 /** Weaknesses that only the jobs of a run show: a message can be delivered, and still never be processed. */
-import { countJobs, describeJobs, joinSentence } from '../../analysis/answer/index.ts';
+import { countJobs, describeJobs, joinSentence } from '../../output/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { classifyGroup, type JobOutcome } from '../../analysis/result/job-outcomes.ts';
 import { rateGroup } from '../../analysis/result/ordering.ts';

@@ -6,7 +6,7 @@ import {
   formatMoment,
   formatNumber,
   formatSeconds,
-} from '../../analysis/words/phrases.ts';
+} from '../../output/words/phrases.ts';
 import { type ClusterRemedy, listSmallestRemedies } from './cluster-remedies.ts';
 import type { FollowUp, SearchResult } from './search.ts';
 import type { JudgedImpact, WeaknessKind } from './impact-judge.ts';

@@ -1,9 +1,9 @@
 /** The gallery: each hazard, plus its configurations if it misbehaved or few hazards were asked for. */
-import type { ExhibitCell, GalleryReport, HazardDemo } from '../../analysis/answer/index.ts';
-import { nameConfigurations } from '../../analysis/words/configuration-names.ts';
-import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
-import { toExcerpt } from '../../analysis/words/printable.ts';
-import { stripCodes } from '../../analysis/words/without-codes.ts';
+import type { ExhibitCell, GalleryReport, HazardDemo } from '../../output/index.ts';
+import { nameConfigurations } from '../../output/words/configuration-names.ts';
+import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { toExcerpt } from '../../output/words/printable.ts';
+import { stripCodes } from '../../output/words/without-codes.ts';
 import type { Hazard } from '../../../model/catalog/rules/registry.ts';
 import { versions } from '../../../model/catalog/versions/versions.ts';
 import {

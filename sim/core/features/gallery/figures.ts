@@ -8,9 +8,9 @@ import { renderJsonBlock, loadPageScript } from '../../../../reports/page/script
 import { renderTableHead } from '../../../../reports/page/table.ts';
 import { renderSketchPicture } from '../../../../reports/sketch/draw-sketch.ts';
 import type { RunSketch } from '../../../../reports/sketch/sketch.ts';
-import type { ExhibitCell, GalleryReport, HazardDemo } from '../../analysis/answer/index.ts';
+import type { ExhibitCell, GalleryReport, HazardDemo } from '../../output/index.ts';
 import { formatMessageRange, IMPACTS } from './document.ts';
-import { formatCounted } from '../../analysis/words/phrases.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
 import { renderRunCard, RUN_CARD_STYLE } from '../../../../reports/sections/run-card.ts';
 import { packRows } from '../../../../reports/data/rows.ts';
 import { renderSummaryLegend } from '../../../../reports/sections/timelines.ts';

@@ -1,5 +1,5 @@
 /** Demonstrates hazards with the built-in scenarios, and lists the hazards that have none. */
-import type { GalleryReport, HazardDemo } from '../../analysis/answer/index.ts';
+import type { GalleryReport, HazardDemo } from '../../output/index.ts';
 import { type Hazard, hazards, lookUp, UnknownRuleError } from '../../../model/catalog/rules/registry.ts';
 import { notShown } from '../../../model/catalog/rules/rule-status.ts';
 import { readPackageVersion } from '../../engine/package.ts';

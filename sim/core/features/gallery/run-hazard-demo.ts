@@ -1,6 +1,6 @@
 /** Runs one scenario of the gallery, cell by cell and seed by seed, and records where its hazard showed. */
 import { judgeSeeds } from '../../analysis/verdict/index.ts';
-import type { ExhibitCell, HazardDemo } from '../../analysis/answer/index.ts';
+import type { ExhibitCell, HazardDemo } from '../../output/index.ts';
 import { getHazard, toCauseHazardId } from '../../../model/catalog/rules/registry.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';

@@ -1,5 +1,5 @@
 /** Refuses a run that would take many minutes, only to stop at a default limit without a verdict. */
-import { formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
+import { formatNumber, formatSeconds } from '../../output/words/phrases.ts';
 import { isFastForwarded, mayFastForward } from '../../engine/size-warnings.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Rounds } from '../../experiments/rounds.ts';

@@ -2,7 +2,6 @@
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import {
   compareRuns,
-  DrawableRuns,
   type Judgement,
   judgeSeeds,
   keepForSeeds,
@@ -10,7 +9,6 @@ import {
   rankRun,
   type SeedsExpectation,
   type StrictRun,
-  toDrawnRun,
   toStrictRun,
 } from '../../analysis/verdict/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
@@ -20,6 +18,7 @@ import { availabilityMetrics, messageMetrics, type MessageMetric } from '../../s
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import { type SetupEvidence, type SurvivalCheck, toSetupEvidence } from '../survival/index.ts';
+import { DrawableRuns, toDrawnRun } from '../../output/index.ts';
 
 /** Number of failing seeds that are listed with their failures. The rest are only counted. */
 const failingSeedsListed = 5;

@@ -1,7 +1,7 @@
 /** Names for the configurations of a sweep: what distinguishes each one, such as `autoheal`. */
 import path from 'node:path';
 import type { SweepCell } from '../../analysis/verdict/index.ts';
-import { nameConfigurations } from '../../analysis/words/configuration-names.ts';
+import { nameConfigurations } from '../../output/words/configuration-names.ts';
 import { formatCellValues } from '../../experiments/plan.ts';
 import type { SeedSet } from './seed-set.ts';
 

@@ -4,15 +4,15 @@ import { renderPage } from '../../../../reports/page/render-page.ts';
 import { drawSweepPicture } from '../../../../reports/sweep/sweep-picture.ts';
 import { type DrawnExamples, pickExamples } from '../../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../../reports/write-report.ts';
-import { judgeCases } from '../../analysis/answer/index.ts';
-import type { LengthMap } from '../../analysis/result/length-map.ts';
 import {
+  judgeCases,
   findWorstColumn,
   hasWinner,
   nameMapRun,
   summariseScorecards,
-  type SweepReport,
-} from '../../analysis/verdict/index.ts';
+} from '../../output/index.ts';
+import type { LengthMap } from '../../analysis/result/length-map.ts';
+import type { SweepReport } from '../../analysis/verdict/index.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns, viewRun } from '../../experiments/sketch-runs.ts';
 import { describeBelowMap } from './documents/matrix.ts';

@@ -7,10 +7,8 @@ import {
   computeRange,
   computeShare,
   computeStatistics,
-  dependsOnLength,
   type Interval,
   type MetricSpread,
-  quoteIfNeeded,
   recommend,
   type Recommendation,
   type SeedPoint,
@@ -18,10 +16,10 @@ import {
   type SweepReport,
   type WorstRun,
 } from '../../analysis/verdict/index.ts';
-import { buildSweepAnswer, type MappedFacts } from '../../analysis/answer/index.ts';
+import { buildSweepAnswer, type MappedFacts, dependsOnLength, quoteIfNeeded } from '../../output/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { formatCounted, listFew } from '../../analysis/words/phrases.ts';
+import { formatCounted, listFew } from '../../output/words/phrases.ts';
 import type { HeadlineKind } from '../../analysis/result/result.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { type RerunCommand, setMetrics, type SeedSet, type SetMetric } from './seed-set.ts';
@@ -29,7 +27,7 @@ import { tryIfValid } from '../../fixes/edits/change.ts';
 import { listSites } from '../../fixes/edits/sites.ts';
 import { setNames, listValues } from './set-names.ts';
 import type { KeptRun, WorstRuns } from './worst-runs.ts';
-import { collectAssumed } from '../../analysis/words/assumed.ts';
+import { collectAssumed } from '../../output/words/assumed.ts';
 import { readTraits } from '../../experiments/read-traits.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { tallyHits } from '../../analysis/result/hit-services.ts';

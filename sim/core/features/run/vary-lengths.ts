@@ -1,13 +1,14 @@
 /** What follows the seeds of a single configuration: other lengths of its fault. These runs decide no exit code. */
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
-import { buildRangesField, type SweepReport } from '../../analysis/verdict/index.ts';
+import type { SweepReport } from '../../analysis/verdict/index.ts';
 import { describeOwnRun } from '../../experiments/fault-lengths.ts';
 import type { Rounds } from '../../experiments/rounds.ts';
 import { RUN_BUDGET, type VariationBudget } from '../../experiments/aim-variations.ts';
 import { applyVariation, planVariations, recordVariation } from '../../fixes/trials/try-variations.ts';
 import type { RunPlan } from './plan.ts';
 import type { SeedSet } from './seed-set.ts';
+import { buildRangesField } from '../../output/index.ts';
 
 /** `--seeds` multiplies the aimed runs up to this factor. */
 const FACTOR_MAX = 10;

@@ -1,8 +1,8 @@
 /** Programs get a matrix run by run, without its map, so each of those answers has the caveat of the comparison. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import { listWrittenFaultCaveats } from '../../analysis/verdict/index.ts';
 import { describeWrittenFault } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { listWrittenFaultCaveats } from '../../output/index.ts';
 
 export function addWrittenFaultCaveat(result: RunResult, scenario: Scenario): RunResult {
   const { answer } = result;

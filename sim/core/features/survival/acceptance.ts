@@ -5,19 +5,19 @@ import {
   type ExpectChange,
   formatAcceptingLine,
   formatExpectEntry,
-  mergeScorecards,
   type Scorecard,
   scorecardColumns,
   type StrictRun,
 } from '../../analysis/verdict/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
-import { formatSeconds, list } from '../../analysis/words/phrases.ts';
+import { formatSeconds, list } from '../../output/words/phrases.ts';
 import type { FieldTable, Scenario } from '../../scenario/model.ts';
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listForbiddenGaps, writeAllowances } from './coverage.ts';
 import { DECLARED_CONSUMERS_MAX, declareFlows } from './declare-flows.ts';
 import type { SurvivalCheck } from './survival-check.ts';
+import { mergeScorecards } from '../../output/index.ts';
 
 /** What the cases of one file have shown. One `expect` serves all cells of its matrix. */
 export interface FileEvidence {

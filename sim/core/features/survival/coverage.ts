@@ -2,7 +2,7 @@
 import { getQueueLeader } from '../../analysis/facts/index.ts';
 import type { CoverageGap } from '../../analysis/result/flows.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
-import { formatCounted, formatNounWithNames, listFew } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatNounWithNames, listFew } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { coverageGapKinds } from '../../scenario/results.ts';

@@ -1,12 +1,7 @@
 /** The grid of nodes and faults. */
 import {
   failoverCosts,
-  formatColumn,
-  formatScorecardCell,
-  hasImpact,
   impactOrder,
-  mergeScorecards,
-  nameColumn,
   type Scorecard,
   type ScorecardColumn,
 } from '../../analysis/verdict/index.ts';
@@ -15,7 +10,14 @@ import type { Inline, TextSpan } from '../../document/document.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { CellOutcome } from './grid-cell.ts';
-import { formatCounted, formatInSeconds, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatInSeconds, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
+import {
+  formatColumn,
+  formatScorecardCell,
+  hasImpact,
+  mergeScorecards,
+  nameColumn,
+} from '../../output/index.ts';
 
 export const addedFaultNames: Readonly<Record<AddedFaultKind, string>> = {
   kill: 'kill',

@@ -1,6 +1,6 @@
 /** What the cells of zones and proxies demand: all other clients work again before the zone or proxy returns. */
 import type { MeasuredFailover } from '../../analysis/result/flows.ts';
-import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../analysis/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../output/words/phrases.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';

@@ -2,8 +2,7 @@
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { CoverageGap } from '../../analysis/result/flows.ts';
 import type { Failure } from '../../analysis/result/result.ts';
-import { formatScorecardCell, nameAmount } from '../../analysis/verdict/index.ts';
-import { capitalise, formatCounted, list } from '../../analysis/words/phrases.ts';
+import { capitalise, formatCounted, list } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { CoverageGapKind } from '../../scenario/results.ts';
 import { type AddedFault, formatFaultId } from '../../faults/selections/survives.ts';
@@ -13,6 +12,7 @@ import type { CellFailure } from './judge-cell.ts';
 import { compareFailures } from './failure-order.ts';
 import { outlastsDowntime } from '../../faults/fault.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
+import { formatScorecardCell, nameAmount } from '../../output/index.ts';
 
 export interface SurvivalFailure extends Failure {
   /** For people. Absent if a limit ended the run. */

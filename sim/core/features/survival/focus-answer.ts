@@ -8,8 +8,8 @@ import {
   findMainCause,
   formatMainCause,
 } from '../../analysis/verdict/index.ts';
-import { stateAll } from '../../analysis/words/headline.ts';
-import { capitalise } from '../../analysis/words/phrases.ts';
+import { stateAll } from '../../output/words/headline.ts';
+import { capitalise } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { takesClientsDown } from './failover.ts';

@@ -1,7 +1,6 @@
 /** The runs of one added fault, over all seeds. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import {
-  mergeScorecards,
   type Scorecard,
   type ScorecardColumn,
   findMainCause,
@@ -15,6 +14,7 @@ import type { CellFailure, JudgedCellRun } from './judge-cell.ts';
 import { takesClientsDown } from './failover.ts';
 import { compareFailures, findWorstFailure } from './failure-order.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
+import { mergeScorecards } from '../../output/index.ts';
 
 /** A cell as the grid shows it. */
 export interface CellOutcome extends GridPlace {

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { disturbs, failoverCosts, formatExpectEntry } from '../../analysis/verdict/index.ts';
-import { chooseVerb, formatNounWithNames, list, quote } from '../../analysis/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, list, quote } from '../../output/words/phrases.ts';
 import type { Bound, ColumnLimits, Expectations, MetricExpectation } from '../../scenario/expect-model.ts';
 import type { FieldTable, Scenario } from '../../scenario/model.ts';
 import { toMap } from '../../scenario/text/document.ts';

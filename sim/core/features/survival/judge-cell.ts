@@ -4,13 +4,12 @@ import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import {
   findHazardsOfColumns,
-  hasImpact,
   judgeDamage,
   type Scorecard,
   type ScorecardColumn,
   findMainCause,
 } from '../../analysis/verdict/index.ts';
-import { formatSeconds } from '../../analysis/words/phrases.ts';
+import { formatSeconds } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
@@ -28,6 +27,7 @@ import {
 } from './failover.ts';
 import { measureWorkloadOutage } from '../../analysis/result/workload-outage.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
+import { hasImpact } from '../../output/index.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */

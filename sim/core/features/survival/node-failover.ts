@@ -6,7 +6,7 @@ import { toDisplayName } from '../../../model/world/records/resource-name.ts';
 import { computeTurnUs } from '../../analysis/facts/index.ts';
 import type { ConsumerFlows, FaultEffect, MeasuredFailover } from '../../analysis/result/flows.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
-import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../analysis/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { BindingGraph } from '../../scenario/queries/binding-graph.ts';

@@ -1,5 +1,5 @@
 /** One cell outside its grid, as `run --fault` and reports repeat it. Its verdict must agree with the grid's. */
-import { list } from '../../analysis/words/phrases.ts';
+import { list } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import type { Scenario } from '../../scenario/model.ts';

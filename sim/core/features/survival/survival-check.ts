@@ -5,7 +5,7 @@ import {
 } from '../../analysis/verdict/index.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
-import { formatCounted, list } from '../../analysis/words/phrases.ts';
+import { formatCounted, list } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { RunJob } from '../../experiments/job.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';

@@ -8,7 +8,7 @@ import {
   toFlowId,
 } from '../../analysis/result/flows.ts';
 import { listPublishedFlows } from '../../analysis/facts/index.ts';
-import { capitalise, formatNounWithNames, formatNumber, quote } from '../../analysis/words/phrases.ts';
+import { capitalise, formatNounWithNames, formatNumber, quote } from '../../output/words/phrases.ts';
 import { listDelayedExchanges } from '../../scenario/delayed-exchanges.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { takesOverFrom } from '../../scenario/queries/retired-clients.ts';

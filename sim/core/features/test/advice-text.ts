@@ -1,8 +1,8 @@
 /** The advice for a failed test: as the steps that `run` prints, and as a paragraph for reporters without blocks. */
 import type { Advice } from '../../analysis/result/answer.ts';
-import { columnHeadings, type ScorecardColumn } from '../../analysis/verdict/index.ts';
-import { list } from '../../analysis/words/phrases.ts';
-import { wordAdvice } from '../../analysis/words/worded-advice.ts';
+import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
+import { list } from '../../output/words/phrases.ts';
+import { wordAdvice } from '../../output/words/worded-advice.ts';
 import { formatSteps } from '../../document/advice-steps.ts';
 import { describeOwnChoice, listAdviceCaveats } from '../../document/advice.ts';
 import {
@@ -13,6 +13,7 @@ import {
 } from '../../document/comparison.ts';
 import { listMeasureRows, type MeasureRow } from '../../document/measures.ts';
 import type { ReportedAnswer } from './report.ts';
+import { columnHeadings } from '../../output/index.ts';
 
 /** For the failed cells of `survives`. The sentence need not name the key of rabbitmq.conf that it means. */
 export function formatGridAdvice(advice: Advice | null): string {

@@ -1,5 +1,5 @@
 /** What a baseline could not be compared on, counted over a test run, with a note for each kind. */
-import { formatCounted } from '../../analysis/words/phrases.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
 
 const EARLIER = 'recorded by an earlier version: use --update';
 const runs = (count: number): string => formatCounted(count, 'run');

@@ -4,16 +4,12 @@ import {
   compareScorecards,
   failoverCosts,
   findDecisiveColumn,
-  formatScorecardCell,
-  hasImpact,
-  mergeScorecards,
-  nameAmount,
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
   TIMING_SLACK_SECONDS,
 } from '../../analysis/verdict/index.ts';
-import { capitalise, formatNumber, formatSeconds, list } from '../../analysis/words/phrases.ts';
+import { capitalise, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { isTimeMetric } from '../../scenario/results.ts';
@@ -31,6 +27,7 @@ import { listKnownColumns, readScorecard, type BaselinePair, type StoredRun } fr
 import { GRAVE_COLUMNS, listProblemCosts, OTHER_TRAFFIC_NOISE, type ProblemRuns } from './problem-changes.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem } from './stored-problems.ts';
+import { formatScorecardCell, hasImpact, mergeScorecards, nameAmount } from '../../output/index.ts';
 
 export interface SetupComparison {
   /** What got worse in the flows, and under the faults of `survives`. */

@@ -1,5 +1,5 @@
 /** Compares runs with a baseline. A changed trace hash is only a note, because any release can change hashes. */
-import { formatCounted, listFew } from '../../analysis/words/phrases.ts';
+import { formatCounted, listFew } from '../../output/words/phrases.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import { formatCell } from '../../experiments/plan.ts';

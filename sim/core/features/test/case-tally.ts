@@ -4,11 +4,9 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import {
   compareRuns,
   describeBlindSpots,
-  describeWorstRange,
   type Judgement,
   judgeSeeds,
   keepForSeeds,
-  type MappedRun,
   measureScorecard,
   NOT_JUDGED,
   Overlooked,
@@ -69,7 +67,7 @@ import {
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { measureLatencies, reportCoverage, reportSurvival } from './survival-report.ts';
 import { nameWhySubject, summariseRun, toHeadline, toReportedAnswer } from './run-summary.ts';
-import { collectAssumed } from '../../analysis/words/assumed.ts';
+import { collectAssumed } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { checkBlame } from '../run/index.ts';
@@ -77,7 +75,7 @@ import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
 import { hashSource } from './unedited.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
-import { listOldReleaseCaveats } from '../../analysis/answer/index.ts';
+import { listOldReleaseCaveats, describeWorstRange, type MappedRun } from '../../output/index.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
 import { DamagedServices } from './damaged-services.ts';

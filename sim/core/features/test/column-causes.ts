@@ -2,13 +2,13 @@
 import type { RunResult } from '../../analysis/result/result.ts';
 import {
   badEndings,
-  hasImpact,
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
   formatMainCause,
 } from '../../analysis/verdict/index.ts';
 import type { CaseReport } from './report.ts';
+import { hasImpact } from '../../output/index.ts';
 
 type WorstCause = NonNullable<CaseReport['column_causes']>[number];
 

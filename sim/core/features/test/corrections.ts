@@ -4,7 +4,7 @@
  */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { measureOutage, omitQueueWaits } from '../../analysis/result/waits.ts';
-import { formatScorecardCell, type ScorecardColumn } from '../../analysis/verdict/index.ts';
+import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import type { ChaosVerb } from '../../scenario/chaos/actions.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -25,6 +25,7 @@ import { listFlowShortfalls } from './flow-changes.ts';
 import { listResilienceShortfalls } from './resilience-changes.ts';
 import { isUnedited as isScenarioUnedited } from './unedited.ts';
 import { laterMessageMetrics } from '../../scenario/results.ts';
+import { formatScorecardCell } from '../../output/index.ts';
 
 /** Entries without it were written before 2.3.0, which wrote 2. Each release since has added one: 2.9.0 wrote 8. */
 export const METRICS_REVISION = 9;

@@ -1,5 +1,5 @@
 /** A test run for a terminal: a line for each case as it ends, then everything that failed, then the sums. */
-import { toExcerpt } from '../../analysis/words/printable.ts';
+import { toExcerpt } from '../../output/words/printable.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { chooseTone } from '../../document/answer.ts';
 import {
@@ -49,11 +49,11 @@ import {
   sumReport,
   formatReportedAdvice,
 } from './wording.ts';
-import { listAssumedLines } from '../../analysis/words/assumed.ts';
+import { listAssumedLines } from '../../output/words/assumed.ts';
 import { describeSteps } from '../../document/steps.ts';
 import { describeAssumed } from '../../document/assumed.ts';
 import { describeMoves, describeOpening, isAmongMoves, listFurtherFindings } from './failure-opening.ts';
-import { formatHitNames } from '../../analysis/words/hit-lines.ts';
+import { formatHitNames } from '../../output/words/hit-lines.ts';
 import { listFailedObsolete, nameObsolete } from './obsolete-entries.ts';
 
 /** The rest are only counted. */

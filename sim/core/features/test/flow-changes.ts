@@ -6,8 +6,8 @@ import {
   type RunFlows,
   toFlowId,
 } from '../../analysis/result/flows.ts';
-import { formatFlows } from '../../analysis/words/flow-names.ts';
-import { quote } from '../../analysis/words/phrases.ts';
+import { formatFlows } from '../../output/words/flow-names.ts';
+import { quote } from '../../output/words/phrases.ts';
 import type { BaselineShortfall } from './report.ts';
 
 /** A header or a hash decides some routes, so a share varies a little with the number of messages. */

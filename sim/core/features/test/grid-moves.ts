@@ -1,9 +1,6 @@
 /** Compares every column of the grid of `survives` with a baseline. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import {
-  formatScorecardCell,
-  mergeScorecards,
-  nameColumn,
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
@@ -13,6 +10,7 @@ import { addedFaultNames, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
 import type { CaseReport, GridMove, Resilience, SurvivalReport } from './report.ts';
 import { readScorecard } from './stored-scorecard.ts';
+import { formatScorecardCell, mergeScorecards, nameColumn } from '../../output/index.ts';
 
 type StoredCells = NonNullable<BaselineEntry['cells']>;
 

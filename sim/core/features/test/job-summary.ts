@@ -1,8 +1,8 @@
 /** The summary of a CI job: the sums, a table of the cases that did not pass, and their first summaries. */
 import { formatMermaidTimeline } from '../../../../reports/sections/mermaid-timeline.ts';
-import { formatCounted } from '../../analysis/words/phrases.ts';
-import { toExcerpt } from '../../analysis/words/printable.ts';
-import { stripCodes } from '../../analysis/words/without-codes.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
+import { toExcerpt } from '../../output/words/printable.ts';
+import { stripCodes } from '../../output/words/without-codes.ts';
 import {
   type Blocks,
   code,
@@ -35,7 +35,7 @@ import {
   statuses,
   sumReport,
 } from './wording.ts';
-import { listAssumedLines } from '../../analysis/words/assumed.ts';
+import { listAssumedLines } from '../../output/words/assumed.ts';
 import { formatOpeningLines } from './failure-opening.ts';
 import { describeObsolete, listFailedObsolete, nameObsolete } from './obsolete-entries.ts';
 

@@ -1,6 +1,6 @@
 /** The scenarios that a baseline has, and that the suite no longer has. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { formatCounted } from '../../analysis/words/phrases.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 import {

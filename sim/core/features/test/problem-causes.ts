@@ -1,9 +1,9 @@
 /** For each problem of a service, the seed in which it is worst and its cause there. */
 import { isBadEnding, measureProblem } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { findPublisherWords } from '../../analysis/words/vocabulary.ts';
-import { explainProblems } from '../../analysis/words/why-blocks.ts';
-import { formatBlock } from '../../analysis/words/worded-advice.ts';
+import { findPublisherWords } from '../../output/words/vocabulary.ts';
+import { explainProblems } from '../../output/words/why-blocks.ts';
+import { formatBlock } from '../../output/words/worded-advice.ts';
 import type { CaseReport } from './report.ts';
 import { identifyProblem } from './stored-problems.ts';
 

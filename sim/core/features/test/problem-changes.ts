@@ -20,7 +20,7 @@ import {
   TIMING_SLACK_MESSAGES,
   TIMING_SLACK_SECONDS,
 } from '../../analysis/verdict/index.ts';
-import { formatNumber, formatSeconds, quote } from '../../analysis/words/phrases.ts';
+import { formatNumber, formatSeconds, quote } from '../../output/words/phrases.ts';
 import type { ProblemCost } from './report.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem, type StoredProblem } from './stored-problems.ts';

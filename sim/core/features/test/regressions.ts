@@ -1,8 +1,9 @@
 /** What fails a test under `--fail-on worse`. */
-import { formatScorecardCell, type ScorecardColumn } from '../../analysis/verdict/index.ts';
+import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import type { BaselineComparison, GridMove, MovedMetric, ProblemCost } from './report.ts';
 import { OLDER_COUNTS, readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
 import { computeAllowedRange, type Tolerances } from './tolerance.ts';
+import { formatScorecardCell } from '../../output/index.ts';
 
 /** What got worse by more than the tolerance of the metric that measures the same. */
 export function listRegressions(

@@ -1,17 +1,13 @@
 /** Compares how a setup survives faults with a baseline. What the baseline did not have cannot have got worse. */
-import {
-  type CountColumn,
-  countColumns,
-  judgeDamage,
-  mergeScorecards,
-} from '../../analysis/verdict/index.ts';
-import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../analysis/words/phrases.ts';
+import { type CountColumn, countColumns, judgeDamage } from '../../analysis/verdict/index.ts';
+import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../output/words/phrases.ts';
 import { findFaultScope } from '../../scenario/results.ts';
 import { compareFailures, formatFaultId, type Safeguard, safeguardEffects } from '../survival/index.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
 import { listRouteChanges } from './route-changes.ts';
 import { readScorecard, storeScorecard } from './stored-scorecard.ts';
 import { listLongerOutages, wasMilderOnPods } from './outage-changes.ts';
+import { mergeScorecards } from '../../output/index.ts';
 
 const LATENCY_NOISE = { factor: 3, seconds: 1 };
 /** A limit that shrinks by an order of magnitude has another purpose, or the wrong unit. */

@@ -6,7 +6,7 @@ import { formatAdvice, classifyAdvice, storeSteps } from './advice-text.ts';
 import type { CaseReport, ReportedAnswer, RunSummary } from './report.ts';
 import { findRunHits, type RunHits } from '../../analysis/result/hit-services.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
-import { formatNounWithNames } from '../../analysis/words/phrases.ts';
+import { formatNounWithNames } from '../../output/words/phrases.ts';
 import { writeHeadline, writeProblems } from '../../document/json/write-answer.ts';
 
 const KEY_EVENTS_MAX = 15;

@@ -1,7 +1,7 @@
 /** What runs do less than their baseline. No column shows that: a setup that does nothing has a clean scorecard. */
 import { compareMeans, computeRange, disturbs, TIMING_SLACK_MESSAGES } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { BaselineShortfall } from './report.ts';
 import type { BaselinePair, StoredRun } from './stored-scorecard.ts';

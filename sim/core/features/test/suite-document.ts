@@ -1,18 +1,12 @@
 /** The page of a test run: every scenario with its seeds, failures first. */
-import {
-  formatScorecardCell,
-  listShownColumns,
-  nameColumn,
-  type Scorecard,
-  type ScorecardColumn,
-} from '../../analysis/verdict/index.ts';
+import type { Scorecard, ScorecardColumn } from '../../analysis/verdict/index.ts';
 import {
   capitalise,
   formatCounted,
   formatInSeconds,
   formatNumber,
   formatSeconds,
-} from '../../analysis/words/phrases.ts';
+} from '../../output/words/phrases.ts';
 import {
   type Blocks,
   bullets,
@@ -55,10 +49,11 @@ import {
   sumReport,
 } from './wording.ts';
 import { describeAssumed } from '../../document/assumed.ts';
-import { collectAssumed } from '../../analysis/words/assumed.ts';
+import { collectAssumed } from '../../output/words/assumed.ts';
 import { describeMoves, describeOpening, listFurtherFindings } from './failure-opening.ts';
 import { formatGridMove } from './grid-moves.ts';
 import { describeObsolete, listFailedObsolete, nameObsolete } from './obsolete-entries.ts';
+import { formatScorecardCell, listShownColumns, nameColumn } from '../../output/index.ts';
 
 export interface SuiteCase {
   readonly file: string;

@@ -1,5 +1,4 @@
 /** The check of `survives` as a part of a test report, and that part as a grid. */
-import { mergeScorecards } from '../../analysis/verdict/index.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Blocks } from '../../document/blocks.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -26,6 +25,7 @@ import { readScorecard, roundSeconds, storeScorecard } from './stored-scorecard.
 import { surveyQueues } from '../../experiments/setup-risks.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
+import { mergeScorecards } from '../../output/index.ts';
 
 export function reportSurvival(
   { cells, coverage, plan }: SurvivalCheck,

@@ -1,6 +1,6 @@
 /** Notes on impact that the expectations of a passing run leave open, although their author hardly meant to. */
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import { formatCounted, formatNounWithNames } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatNounWithNames } from '../../output/words/phrases.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { Work } from '../../analysis/result/work.ts';
 

@@ -1,5 +1,5 @@
 /** Says which cases a baseline does not have, and under which name it probably stores them. */
-import { formatCounted } from '../../analysis/words/phrases.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 import type { CaseIdentity } from './case-identity.ts';
 

@@ -1,5 +1,4 @@
 /** `--vary-faults`: plans runs with other seeds and fault lengths, as `run` does, but with a larger budget. */
-import { describeFaultLengths } from '../../analysis/verdict/index.ts';
 import {
   type FaultVariation,
   findMainFault,
@@ -16,6 +15,7 @@ import { applyVariation, planVariations } from '../../fixes/trials/try-variation
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { keepUpperLimits } from './varied-expectations.ts';
+import { describeFaultLengths } from '../../output/index.ts';
 
 export interface VariedRun {
   readonly variation: FaultVariation;

@@ -1,19 +1,12 @@
 /** Names and sentences that all reporters share, so that each thing has the same name everywhere. */
 import { rateRow, isLoss } from '../../analysis/result/headlines.ts';
-import { describeLoss, describeWorst } from '../../analysis/words/outcome-words.ts';
+import { describeLoss, describeWorst } from '../../output/words/outcome-words.ts';
 import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
-import { formatCounted, formatSeconds } from '../../analysis/words/phrases.ts';
-import { toPrintable } from '../../analysis/words/printable.ts';
+import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
+import { toPrintable } from '../../output/words/printable.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { formatSurvived } from '../survival/index.ts';
-import {
-  formatColumn,
-  formatScorecardCell,
-  hasImpact,
-  impactOrder,
-  mergeScorecards,
-  seriousColumns,
-} from '../../analysis/verdict/index.ts';
+import { impactOrder, seriousColumns } from '../../analysis/verdict/index.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
@@ -29,7 +22,8 @@ import type {
   ReportedAnswer,
 } from './report.ts';
 import { isOfBaseline } from './report.ts';
-import { formatHitNames } from '../../analysis/words/hit-lines.ts';
+import { formatHitNames } from '../../output/words/hit-lines.ts';
+import { formatColumn, formatScorecardCell, hasImpact, mergeScorecards } from '../../output/index.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);

@@ -3,8 +3,8 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import type { ChainSetting } from '../../analysis/result/chain.ts';
 import type { RunProblem } from '../../analysis/result/problems.ts';
 import type { Failure } from '../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
-import { toPrintable } from '../../analysis/words/printable.ts';
+import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { toPrintable } from '../../output/words/printable.ts';
 import { describeOutcome } from '../../document/run-answer.ts';
 import { type Blocks, command, group, keepFirst, paragraph, pointToFile } from '../../document/blocks.ts';
 import { describeHowToApply } from '../../document/advice.ts';
@@ -18,7 +18,7 @@ import {
 } from '../run/index.ts';
 import { announceRisks, describeGrid, formatSurvived } from '../survival/index.ts';
 import type { VerifiedSet } from './verify-runs.ts';
-import { listAssumedLines } from '../../analysis/words/assumed.ts';
+import { listAssumedLines } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 
 const LINES_MAX = 12;

@@ -1,7 +1,7 @@
 /** Describes tested values that are left for the user to choose, because they change what the application does. */
 import type { Advice } from '../../analysis/result/answer.ts';
 import { compareScorecards } from '../../analysis/verdict/index.ts';
-import { list } from '../../analysis/words/phrases.ts';
+import { list } from '../../output/words/phrases.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
 import { listMoves } from '../search/choose-steps.ts';
 import type { Steps } from '../trials/trials.ts';

@@ -10,11 +10,10 @@ import {
   createClaim,
   describeWayOut,
   findColumnHazards,
-  nameAmount,
   readMeasure,
   findMainCause,
 } from '../../analysis/verdict/index.ts';
-import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
+import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
 import { mayRepeat, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { DamageLimit } from '../search/goals.ts';
@@ -23,6 +22,7 @@ import type { Steps, TriedRun } from '../trials/trials.ts';
 import { type CureContext, joinSentences, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
 import type { PairedRuns } from './evidence.ts';
 import { nameStillHit } from './still-hit.ts';
+import { nameAmount } from '../../output/index.ts';
 
 const ENDINGS: Readonly<Record<BadEnding, string>> = {
   cluster_down: 'the cluster down',

@@ -1,7 +1,6 @@
 /** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
 import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
-import { contrastScorecards } from '../../analysis/verdict/index.ts';
-import { capitalise, formatNumber } from '../../analysis/words/phrases.ts';
+import { capitalise, formatNumber } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { AdviceOptions } from './advice-options.ts';
 import { expandChanges } from '../edits/representatives.ts';
@@ -15,6 +14,7 @@ import type { ScenarioReduction } from '../search/reduction.ts';
 import { toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
+import { contrastScorecards } from '../../output/index.ts';
 
 /** A change as the arguments of `--set`, and as the command that runs it. */
 interface FormattedEdits {

@@ -1,12 +1,12 @@
 /** Compares the other runs of the user's fault, as written and with the fix, and sums them up in a table. */
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { tabulateOtherRuns } from '../../analysis/verdict/index.ts';
 import { describeOwnRun } from '../../experiments/fault-lengths.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { DamageLimit } from '../search/goals.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type CureContext, listPatchedMoves, recordRun } from './context.ts';
+import { tabulateOtherRuns } from '../../output/index.ts';
 
 export interface PairedRuns {
   readonly each: FixCase;

@@ -1,6 +1,6 @@
 /** Writes the note of each step: what it costs that no run shows, and the run that needs it if no gain names one. */
 import type { StepEffect } from '../../analysis/result/advice-steps.ts';
-import { capitalise, quoteFew } from '../../analysis/words/phrases.ts';
+import { capitalise, quoteFew } from '../../output/words/phrases.ts';
 import { isIdempotent, isSubscriber } from '../../scenario/workload-roles.ts';
 import { type Edits, listChanges, mayRepeat } from '../edits/edit.ts';
 import { type CureContext, joinSentences } from './context.ts';

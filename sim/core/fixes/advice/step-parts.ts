@@ -1,6 +1,6 @@
 /** Divides a step into the changes that a person makes, each worded once for everyone who needs it. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { list, quote } from '../../analysis/words/phrases.ts';
+import { list, quote } from '../../output/words/phrases.ts';
 import { FRAMEWORKS, SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
 import { type Edit, type Edits, formatInstruction } from '../edits/edit.ts';
 

@@ -3,7 +3,7 @@ import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { listGraphDamage, type ServiceDamage, type ServiceGraph } from '../../analysis/result/services.ts';
 import { getColumn, type Scorecard } from '../../analysis/verdict/index.ts';
-import { formatSeconds, formatShortList, list, NAMES_MAX, quote } from '../../analysis/words/phrases.ts';
+import { formatSeconds, formatShortList, list, NAMES_MAX, quote } from '../../output/words/phrases.ts';
 
 /** Empty unless the graph shows who waited, or who was hit in a system. Those at which the damage began come first. */
 export function nameStillHit(

@@ -8,8 +8,8 @@ import type {
 } from '../../analysis/result/advice-steps.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { buildScorecardTable, compareScorecards, contrastScorecards } from '../../analysis/verdict/index.ts';
-import { list } from '../../analysis/words/phrases.ts';
+import { compareScorecards } from '../../analysis/verdict/index.ts';
+import { list } from '../../output/words/phrases.ts';
 import { listStepNotes } from './step-notes.ts';
 import { findReason } from './step-reasons.ts';
 import { type Edits, formatInstruction, listChanges, listLines } from '../edits/edit.ts';
@@ -21,6 +21,7 @@ import { type CureContext, extendEdits, formatEdits, qualifyTitle, recordRun } f
 import type { PairedRuns } from './evidence.ts';
 import type { CureRow } from './rows.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from './step-parts.ts';
+import { buildScorecardTable, contrastScorecards } from '../../output/index.ts';
 
 /** After a search on a scaled-down scenario, only "as written" and the last step have full-size numbers. */
 export function tabulateRows(

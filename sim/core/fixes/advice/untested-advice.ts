@@ -11,7 +11,7 @@ import { findUpgradePath } from '../../../model/catalog/versions/upgrade-path.ts
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { findImpactLink } from '../../analysis/why/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { list } from '../../analysis/words/phrases.ts';
+import { list } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listPreventions } from '../candidates/own-preventions.ts';
 import { type Edits, formatInstruction } from '../edits/edit.ts';

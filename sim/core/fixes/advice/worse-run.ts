@@ -4,7 +4,7 @@ import { needsAttention, rankProblem, type RunProblem } from '../../analysis/res
 import type { RunResult } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareRunsByImpact, findWorseKind } from '../../analysis/verdict/index.ts';
-import { findPublisherWords, storeVocabulary } from '../../analysis/words/vocabulary.ts';
+import { findPublisherWords, storeVocabulary } from '../../output/words/vocabulary.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import { joinSteps, type Steps, type Trial } from '../trials/trials.ts';
 import { type CureContext, recordRun } from './context.ts';

@@ -1,5 +1,5 @@
 /** Builds the edits that add nodes to a cluster, and replicas to its quorum queues. */
-import { buildAdviceLines } from '../../analysis/answer/index.ts';
+import { buildAdviceLines } from '../../output/index.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import { writeFrameworkAddresses } from '../../scenario/frameworks/frameworks.ts';

@@ -1,5 +1,5 @@
 /** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
-import { buildAdviceLines } from '../../analysis/answer/index.ts';
+import { buildAdviceLines } from '../../output/index.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import type { RecipeName } from '../../../model/catalog/rules/practices.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';

@@ -7,9 +7,9 @@ import {
 } from '../../../model/catalog/rules/setting-purposes.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatNumber, formatSeconds } from '../../analysis/words/phrases.ts';
-import { formatConfiguredBytes } from '../../analysis/words/bytes.ts';
-import { findVocabulary } from '../../analysis/words/vocabulary.ts';
+import { formatNumber, formatSeconds } from '../../output/words/phrases.ts';
+import { formatConfiguredBytes } from '../../output/words/bytes.ts';
+import { findVocabulary } from '../../output/words/vocabulary.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { type Data, toList } from '../../scenario/text/document.ts';
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';

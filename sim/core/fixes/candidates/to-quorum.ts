@@ -2,8 +2,8 @@
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
-import { buildAdviceLines } from '../../analysis/answer/index.ts';
-import { formatShortList, list, quote } from '../../analysis/words/phrases.ts';
+import { buildAdviceLines } from '../../output/index.ts';
+import { formatShortList, list, quote } from '../../output/words/phrases.ts';
 import type { Policy, Scenario } from '../../scenario/model.ts';
 import { findQuorumObstacle, listRefusedArguments } from '../../scenario/predictions/quorum-conversion.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';

@@ -1,7 +1,7 @@
 /** Carries findings and fixes over from representatives to all queues and clients that they stand for. */
-import { buildAdviceLines } from '../../analysis/answer/index.ts';
+import { buildAdviceLines } from '../../output/index.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatNumber } from '../../analysis/words/phrases.ts';
+import { formatNumber } from '../../output/words/phrases.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import { isMap } from './draft.ts';
 import type { Change } from './change.ts';

@@ -3,7 +3,7 @@
  * all of its queues need the same. Otherwise each queue that needs other keys gets a copy that outranks it.
  */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { buildAdviceLines } from '../../analysis/answer/index.ts';
+import { buildAdviceLines } from '../../output/index.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 import { formatShellCommand, selectVhost } from '../../scenario/settings/shell-commands.ts';

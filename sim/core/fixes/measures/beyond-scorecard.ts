@@ -7,7 +7,7 @@ import {
   measureScorecard,
   TIMING_SLACK_SECONDS,
 } from '../../analysis/verdict/index.ts';
-import { formatCounted, formatNumber, formatSeconds, list } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import type { AnswerRow } from '../../analysis/result/answer.ts';
 import { measureConfirmWait, measureLatency } from './run-metrics.ts';

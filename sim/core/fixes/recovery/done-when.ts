@@ -1,6 +1,6 @@
 /** Words the "Done when" of a step: the commands that show it, and what to look for. */
 import type { RecoveryStep } from '../../analysis/result/recovery.ts';
-import { list, quoteFew } from '../../analysis/words/phrases.ts';
+import { list, quoteFew } from '../../output/words/phrases.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';
 import { selectVhost } from '../../scenario/settings/shell-commands.ts';
 import { type EndState, nameQueues } from './end-state.ts';

@@ -1,6 +1,6 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../../model/world/records/inventory.ts';
-import { formatNounWithNames } from '../../analysis/words/phrases.ts';
+import { formatNounWithNames } from '../../output/words/phrases.ts';
 import type { NodeState, RunResult, Stall, StallKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';

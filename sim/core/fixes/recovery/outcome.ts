@@ -1,8 +1,8 @@
 /** Words what the runs of a recovery plan, and of a tempting mistake, have shown. */
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { formatDefinitions } from '../../analysis/words/definitions.ts';
-import { formatCounted, formatNounWithNames, formatNumber, list } from '../../analysis/words/phrases.ts';
+import { formatDefinitions } from '../../output/words/definitions.ts';
+import { formatCounted, formatNounWithNames, formatNumber, list } from '../../output/words/phrases.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { PlanRun } from './rehearsal.ts';
 import type { FoundRecovery, TemptingMistake } from './search.ts';

@@ -1,6 +1,6 @@
 /** Refuses changes that make the cluster less safe. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import { list } from '../../analysis/words/phrases.ts';
+import { list } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ObservedQueue } from '../../../model/world/records/observation.ts';
 import { listNeighbours } from '../candidates/candidates.ts';

@@ -7,7 +7,7 @@ import { isUnfinished } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/verdict/index.ts';
-import { formatCounted, formatNumber } from '../../analysis/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
 import { listTotalRates, lowerRates, slowDown } from '../../experiments/lower-rates.ts';
 import type { Scenario } from '../../scenario/model.ts';

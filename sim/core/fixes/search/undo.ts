@@ -1,5 +1,5 @@
 /** Turns what has been changed or removed since a baseline into candidates. */
-import { buildAdviceLines } from '../../analysis/answer/index.ts';
+import { buildAdviceLines } from '../../output/index.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Plan } from '../candidates/complete.ts';

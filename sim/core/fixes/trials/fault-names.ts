@@ -1,8 +1,8 @@
 /** Names the fault of a rerun, with its length if it has one. */
-import { describeFaultLengths, formatLength } from '../../analysis/verdict/index.ts';
 import type { StagedFailure } from '../../faults/selections/fixes.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { describeOwnRun, type FaultVariation } from '../../experiments/fault-lengths.ts';
+import { describeFaultLengths, formatLength } from '../../output/index.ts';
 
 export function nameVariedFault(variation: FaultVariation): string {
   const { delaySeconds, changes, seed } = variation;

@@ -1,6 +1,6 @@
 /** Lists the other nodes or zones that a fault can strike, and the other nodes that clients can be on. */
 import { getLibrary } from '../../../model/world/clients/library.ts';
-import { quoteFew } from '../../analysis/words/phrases.ts';
+import { quoteFew } from '../../output/words/phrases.ts';
 import { shutsDown } from '../../experiments/fault-lengths.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';

@@ -17,8 +17,8 @@ import type { ChaosRow, Scenario, Workload } from '../../scenario/model.ts';
 import { formatTime } from '../../scenario/units.ts';
 import { isOriginator, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
-import { nameOneFault } from '../../analysis/words/fault-nouns.ts';
-import { formatSeconds } from '../../analysis/words/phrases.ts';
+import { nameOneFault } from '../../output/words/fault-nouns.ts';
+import { formatSeconds } from '../../output/words/phrases.ts';
 import type { TriedRun } from './trials.ts';
 import { listHitNodes, listPlacements, type FaultPlacement } from './placements.ts';
 

@@ -1,7 +1,6 @@
 // Promise: the choice of a matrix does not rest on where its fault strikes, or on where its clients happen to connect.
 import { afterEach, expect, test, vi } from 'vitest';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
-import { isCleanRow } from '../../../../sim/core/analysis/verdict/index.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import type { Simulate } from '../../../../sim/core/experiments/engine-types.ts';
 import { getDefaultHost } from '../../../../sim/core/experiments/host.ts';
@@ -9,6 +8,7 @@ import { runScenarios } from '../../../../sim/core/features/run/run.ts';
 import { SetRunner } from '../../../../sim/core/features/run/run-sets.ts';
 import { listHitNodes } from '../../../../sim/core/fixes/trials/placements.ts';
 import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+import { isCleanRow } from '../../../../sim/core/output/sweep/map-outcomes.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 

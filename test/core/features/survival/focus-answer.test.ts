@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
-import { arrangeWhy } from '../../../../sim/core/analysis/words/why-blocks.ts';
+import { arrangeWhy } from '../../../../sim/core/output/words/why-blocks.ts';
 import { focusAnswer } from '../../../../sim/core/features/survival/focus-answer.ts';
 import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
 import type { CellFailure } from '../../../../sim/core/features/survival/judge-cell.ts';

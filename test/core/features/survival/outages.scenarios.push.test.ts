@@ -4,7 +4,7 @@ import { drawServiceSetup } from '../../../../bench/edits/service-setups.ts';
 import { SetupDice } from '../../../../bench/planted/dice.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
-import { pickLongerOutage } from '../../../../sim/core/analysis/words/key-metrics.ts';
+import { pickLongerOutage } from '../../../../sim/core/analysis/result/key-metrics.ts';
 import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
 import { measureWorkloadOutage } from '../../../../sim/core/analysis/result/workload-outage.ts';
 

@@ -1,6 +1,6 @@
 // Every key that a framework accepts has its effect, or a caveat says that it has none.
 import { describe, expect, test } from 'vitest';
-import { listFrameworkCaveats } from '../../../../sim/core/analysis/answer/caveats/framework-caveats.ts';
+import { listFrameworkCaveats } from '../../../../sim/core/output/caveats/framework-caveats.ts';
 import { createBlankContext } from '../../../../sim/core/scenario/build/frameworks.ts';
 import { FRAMEWORKS } from '../../../../sim/core/scenario/frameworks/frameworks.ts';
 import { readValues } from '../../../../sim/core/scenario/frameworks/written-settings.ts';

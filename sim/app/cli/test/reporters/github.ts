@@ -1,5 +1,5 @@
 /** Reporter for GitHub Actions: an annotation for each failure, and a summary in `GITHUB_STEP_SUMMARY`. */
-import { toPrintable } from '../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../core/output/words/printable.ts';
 import { renderMarkdown } from '../../../../core/document/render-markdown.ts';
 import { describeJob } from '../../../../core/features/test/job-summary.ts';
 import { AppendedFile } from '../../../shared/output-file.ts';
@@ -13,7 +13,7 @@ import {
 import type { CaseReport, FileReport } from '../../../../core/features/test/report.ts';
 import type { MakeReporter, ReporterContext } from '../reporter.ts';
 import path from 'node:path';
-import { listAssumedLines } from '../../../../core/analysis/words/assumed.ts';
+import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
 import { formatOpeningLines } from '../../../../core/features/test/failure-opening.ts';
 import { describeObsolete, listFailedObsolete } from '../../../../core/features/test/obsolete-entries.ts';
 

@@ -17,7 +17,7 @@ import {
   formatExplanationLines,
 } from '../../../../core/features/test/wording.ts';
 import type { MakeReporter } from '../reporter.ts';
-import { listAssumedLines } from '../../../../core/analysis/words/assumed.ts';
+import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
 import { formatOpeningLines } from '../../../../core/features/test/failure-opening.ts';
 import {
   describeObsolete,

@@ -1,6 +1,6 @@
 /** Reporter for TAP version 14: a test point for each case, with failures in its YAML block as JSON strings. */
 import type { Place } from '../../../../core/scenario/problem.ts';
-import { toPrintable } from '../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../core/output/words/printable.ts';
 import {
   formatCaseTitle,
   formatFinding,
@@ -11,7 +11,7 @@ import {
 } from '../../../../core/features/test/wording.ts';
 import type { CaseReport, FileReport, TestReport } from '../../../../core/features/test/report.ts';
 import type { MakeReporter } from '../reporter.ts';
-import { listAssumedLines } from '../../../../core/analysis/words/assumed.ts';
+import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
 import {
   describeObsolete,
   listFailedObsolete,

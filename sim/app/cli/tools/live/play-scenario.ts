@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { noteFileRead } from '../../../../core/scenario/files/files-read.ts';
 import { loadFile, type TextLoadOptions } from '../../../../core/scenario/load.ts';
 import { findPackageRoot, readPackageVersion } from '../../../../core/engine/package.ts';
-import { toPrintable } from '../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../core/output/words/printable.ts';
 import type { PlayExperiment } from '../../../../core/adapters/playground/experiment.ts';
 import { applyOverrides } from '../../../../core/adapters/playground/plain-scenario.ts';
 import { renderPlay } from '../../../../tools/live/play/write-page.ts';

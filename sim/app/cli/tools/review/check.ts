@@ -10,7 +10,7 @@ import { podsMax } from '../../../../tools/review/readers/cluster/set-rows.ts';
 import { printScenarioError, printWarnings } from '../../../../core/scenario/problem.ts';
 import type { CheckedManifests } from '../../../../tools/review/check/check-manifests.ts';
 import { check, type CheckedFile } from '../../../../tools/review/check/check.ts';
-import { toPrintable } from '../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../core/output/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { printLeftOut } from '../../left-out.ts';

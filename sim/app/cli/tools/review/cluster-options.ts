@@ -1,5 +1,5 @@
 /** Reads the options that name a cluster: a scenario, the files of a real cluster, or a running cluster. */
-import { toPrintable } from '../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../core/output/words/printable.ts';
 import type { ClusterFiles } from '../../../../tools/review/readers/cluster-scenario.ts';
 import { type ClusterSources, needsSources } from '../../../../tools/review/readers/read-cluster.ts';
 import { readPassword, type SourceOptions } from '../../../../tools/review/readers/sources.ts';

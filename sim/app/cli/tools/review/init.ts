@@ -2,7 +2,7 @@
 import { quoteArgument } from '../../../../core/scenario/text/quote-argument.ts';
 import { describeQueueClasses } from '../../../../core/document/queue-risks.ts';
 import { printWarnings } from '../../../../core/scenario/problem.ts';
-import { toPrintable } from '../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../core/output/words/printable.ts';
 import { readClusterFileOptions, hasSourceFlags, readSourceOperands } from './cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';

@@ -7,7 +7,7 @@ import {
   type ServiceDoubt,
   type ServiceGraph,
 } from '../../result/services.ts';
-import { formatCounted, formatSeconds, quote } from '../../words/phrases.ts';
+import { formatCounted, formatSeconds, quote } from '../../../output/words/phrases.ts';
 import type { RunEvidence } from './expectations.ts';
 
 const LIMIT_EFFECTS = {

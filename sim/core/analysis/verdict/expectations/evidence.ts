@@ -2,7 +2,7 @@
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { Verdict } from '../../result/result.ts';
 import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
-import type { WordedResult } from '../../words/vocabulary.ts';
+import type { WordedResult } from '../../../output/words/vocabulary.ts';
 import type { RunEvidence } from './expectations.ts';
 import { listWindowSeries, type WindowSeries } from './expect-series.ts';
 

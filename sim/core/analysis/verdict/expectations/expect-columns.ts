@@ -4,9 +4,10 @@ import type { ClusterEnding } from '../../../scenario/results.ts';
 import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
 import type { ServiceNode } from '../../result/services.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
-import { formatOutage, isNoticeable } from '../../words/key-metrics.ts';
-import { formatMoment, formatSeconds, list, quote } from '../../words/phrases.ts';
+import { isNoticeable } from '../../result/key-metrics.ts';
+import { formatMoment, formatSeconds, list, quote } from '../../../output/words/phrases.ts';
 import { satisfies } from './expect-metrics.ts';
+import { formatOutage } from '../../../output/words/outages.ts';
 
 const IMPACTS: Partial<Record<ScorecardColumn, Pick<ImpactExpected, 'outcomes' | 'confirmed'>>> = {
   lost: { outcomes: ['lost', 'missed'], confirmed: null },

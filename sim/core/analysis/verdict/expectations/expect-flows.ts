@@ -4,8 +4,8 @@ import { createTopicMatcher } from '../../../scenario/predictions/binding-matche
 import { didYouMean } from '../../../scenario/text/suggest.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import { type ConsumerFlows, type MessageFlowKey, toFlowId } from '../../result/flows.ts';
-import { formatFlows } from '../../words/flow-names.ts';
-import { capitalise, formatNounWithNames, quote } from '../../words/phrases.ts';
+import { formatFlows } from '../../../output/words/flow-names.ts';
+import { capitalise, formatNounWithNames, quote } from '../../../output/words/phrases.ts';
 import { describeDoubt, listGraveDoubts } from './doubts.ts';
 import type { RunEvidence } from './expectations.ts';
 

@@ -14,8 +14,8 @@ import {
   type ServiceNode,
   sumDamage,
 } from '../../result/services.ts';
-import { isNoticeable } from '../../words/key-metrics.ts';
-import { formatMoment, formatNumber, listFew, quote } from '../../words/phrases.ts';
+import { isNoticeable } from '../../result/key-metrics.ts';
+import { formatMoment, formatNumber, listFew, quote } from '../../../output/words/phrases.ts';
 import { getColumn, type Scorecard, type ScorecardColumn } from '../scorecard/scorecard.ts';
 import { describeDoubt } from './doubts.ts';
 import { checkDesertion, checkOutage, formatBounds } from './expect-columns.ts';

@@ -4,7 +4,7 @@ import type { JobState } from '../../../scenario/results.ts';
 import { usesConfirms } from '../../../scenario/warnings/metric-table.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { formatCounted, formatNumber, quote } from '../../words/phrases.ts';
+import { formatCounted, formatNumber, quote } from '../../../output/words/phrases.ts';
 import { type MetricSet, satisfies } from './expect-metrics.ts';
 import type { RunEvidence } from './expectations.ts';
 

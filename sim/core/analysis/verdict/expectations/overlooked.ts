@@ -4,9 +4,14 @@ import type { Expectations } from '../../../scenario/model.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { ProofGap } from '../../result/proof.ts';
 import type { RunResult } from '../../result/result.ts';
-import { formatScorecardCell, hasImpact, nameAmount, mergeScorecards } from '../scorecard/scorecard-table.ts';
+import {
+  formatScorecardCell,
+  hasImpact,
+  nameAmount,
+  mergeScorecards,
+} from '../../../output/scorecard/scorecard-table.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
-import { formatCounted, list } from '../../words/phrases.ts';
+import { formatCounted, list } from '../../../output/words/phrases.ts';
 import { checkUnnamedColumns, listForbiddenGaps } from './strict.ts';
 
 /** For each column, the older metrics that cover it. A check that names one has not overlooked it. */

@@ -1,6 +1,6 @@
 import { type ProblemKind, measureProblem, rankProblem } from '../../result/problems.ts';
 import { isSubstantial } from '../../result/substantial.ts';
-import { FEW_SHARE } from '../../words/brief.ts';
+import { FEW_SHARE } from '../../../output/words/brief.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { addEvidence, isCountedInMessages } from './evidence.ts';
 import { failsOn } from './failed-checks.ts';

@@ -13,7 +13,7 @@ import {
   listKeyFaults,
   listShownSettings,
   listWhyLines,
-} from '../../words/why-lines.ts';
+} from '../../../output/words/why-lines.ts';
 
 /** The main cause of a column of the scorecard, for readers and searches that take one column at a time. */
 

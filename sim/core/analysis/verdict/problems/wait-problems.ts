@@ -8,7 +8,7 @@ import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
-import { findWorkloadName } from '../../words/names.ts';
+import { findWorkloadName } from '../../../output/words/names.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { covers, holdsDamage, holdsOnlyMessages } from './evidence.ts';
 import { failsOn, listFailedWorkloads, failsOnLatency, failsOnWait } from './failed-checks.ts';

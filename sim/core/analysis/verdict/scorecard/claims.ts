@@ -1,11 +1,15 @@
 /** Makes claims from runs, so that none can state a figure which its runs lack. */
 import type { Claim, ClaimedMeasure, RunWithScorecard } from '../../result/claim.ts';
 import type { TriedVariation } from '../../result/measured-run.ts';
-import { capitalise, formatNumber, formatSeconds } from '../../words/phrases.ts';
+import { capitalise, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
 import { compareScorecards } from './compare-scorecards.ts';
 import { compareRunsByImpact, impactOrder } from './impact-order.ts';
-import { hasImpact, nameAmount } from './scorecard-table.ts';
-import { describeFaultLengths, findWorstVariation, formatColumn } from './scorecard-words.ts';
+import { hasImpact, nameAmount } from '../../../output/scorecard/scorecard-table.ts';
+import {
+  describeFaultLengths,
+  findWorstVariation,
+  formatColumn,
+} from '../../../output/scorecard/scorecard-words.ts';
 import type { Scorecard, ScorecardColumn } from './scorecard.ts';
 
 /** Infinity for an outage that never ends. */

@@ -1,5 +1,5 @@
 /** A run as one row of exact figures. Every table and comparison of runs uses these columns and their names. */
-import { findPublisherWords, nameOutcome, type WordedResult } from '../../words/vocabulary.ts';
+import { findPublisherWords, nameOutcome, type WordedResult } from '../../../output/words/vocabulary.ts';
 import {
   classifyGroup,
   countJobOutcomes,
@@ -11,7 +11,7 @@ import type { RunResult, Stall, StallKind } from '../../result/result.ts';
 import { type CountColumn, countColumns, getColumn } from '../../result/scorecard-columns.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { measureOutage } from '../../result/waits.ts';
-import type { MeasuredResult } from '../../words/key-metrics.ts';
+import type { MeasuredResult } from '../../result/key-metrics.ts';
 
 export type { BadEnding, Scorecard };
 export {

@@ -16,7 +16,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { NoteSummary } from '../../result/result.ts';
-import { formatCounted } from '../../words/phrases.ts';
+import { formatCounted } from '../../../output/words/phrases.ts';
 import type { Note } from './note.ts';
 import { areClusterPeers } from '../../../scenario/clusters.ts';
 

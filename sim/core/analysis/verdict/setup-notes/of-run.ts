@@ -24,7 +24,7 @@ import type { Note, NoteOf } from './note.ts';
 import { listFileNotes } from './of-file.ts';
 import { noteExpiredBehindUrgent, noteLateExpiries, listLimitNotes } from './of-limits.ts';
 import { noteDisplacedPolicies, noteOverruledPolicies } from './policies.ts';
-import { listFew, QUEUES_NAMED_MAX } from '../../words/phrases.ts';
+import { listFew, QUEUES_NAMED_MAX } from '../../../output/words/phrases.ts';
 import { matches } from '../../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import { parseQueueKey } from '../../../../model/world/records/queue-key.ts';
 import { DEFAULT_VHOST, toPlainName } from '../../../../model/world/records/resource-name.ts';

@@ -10,7 +10,7 @@ import type { RankedRun } from './ranked-run.ts';
 import { listOwnLiabilities } from './risk-order.ts';
 import { computeStatistics } from './statistics.ts';
 import type { RunStatistics, SweepCell, SweepOutcome, Exposure } from './sweep.ts';
-import { hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
+import { hasImpact, mergeScorecards } from '../../../output/scorecard/scorecard-table.ts';
 
 /** A configuration of a matrix, or one side of `compare`. */
 export type Contender = RunStatistics &

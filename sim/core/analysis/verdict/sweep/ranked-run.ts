@@ -2,13 +2,17 @@
 import { compareKinds } from '../../result/headlines.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
 import { measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
-import { type KeyMetrics, measureKeyMetrics } from '../../words/key-metrics.ts';
-import { classifyHeadline } from '../../words/outcome-words.ts';
+import { type KeyMetrics, measureKeyMetrics } from '../../result/key-metrics.ts';
+import { classifyHeadline } from '../../../output/words/outcome-words.ts';
 import type { HeadlineKind, RunResult, Verdict } from '../../result/result.ts';
 import { countJobOutcomes, type JobOutcomeCounts } from '../../result/job-outcomes.ts';
 import { measureDamage } from '../../result/ordering.ts';
 import type { Damage } from '../../result/damage.ts';
-import { findPublisherWords, storeVocabulary, type StoredVocabulary } from '../../words/vocabulary.ts';
+import {
+  findPublisherWords,
+  storeVocabulary,
+  type StoredVocabulary,
+} from '../../../output/words/vocabulary.ts';
 import { measureLongestWait, findConfirmWait, findDeliveryWait, measureWait } from '../../result/waits.ts';
 import { findRunHits, type RunHits } from '../../result/hit-services.ts';
 

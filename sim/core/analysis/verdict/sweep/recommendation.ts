@@ -5,7 +5,7 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Scalar } from '../../result/result.ts';
 import { compareRunsByImpact } from '../scorecard/impact-order.ts';
-import { mergeScorecards } from '../scorecard/scorecard-table.ts';
+import { mergeScorecards } from '../../../output/scorecard/scorecard-table.ts';
 import { compareCells, selectEligible, isEvading, weighStake } from './measures.ts';
 import { compareByRisks } from './risk-order.ts';
 import type { Recommendation, SweepCell } from './sweep.ts';

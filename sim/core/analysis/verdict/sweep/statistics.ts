@@ -1,11 +1,11 @@
 /** Sums up the runs of one configuration. */
 import { type JobOutcomeCounts, jobOutcomes } from '../../result/job-outcomes.ts';
 import { computeRange } from '../scorecard/compare-scorecards.ts';
-import { pickLongerOutage } from '../../words/key-metrics.ts';
+import { pickLongerOutage } from '../../result/key-metrics.ts';
 import { computeShareInterval } from './intervals.ts';
 import { compareRuns, type RankedRun } from './ranked-run.ts';
 import type { MeanRange, OutcomeShare, RunStatistics, SweepOutcome } from './sweep.ts';
-import { readVocabulary, storeVocabulary } from '../../words/vocabulary.ts';
+import { readVocabulary, storeVocabulary } from '../../../output/words/vocabulary.ts';
 
 /** The most runs of a configuration that are listed one by one, in `eachRun`. */
 const RUNS_MAX = 100;

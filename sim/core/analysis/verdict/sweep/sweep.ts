@@ -9,12 +9,11 @@ import type { Answer } from '../../result/answer.ts';
 import type { Severity } from '../../result/finding.ts';
 import type { JobOutcome, JobOutcomeCounts } from '../../result/job-outcomes.ts';
 import type { RunLanes } from '../../result/lanes.ts';
-import type { LongestOutage } from '../../words/key-metrics.ts';
-import type { Scorecard, TriedVariation } from '../../result/measured-run.ts';
+import type { Scorecard, TriedVariation, LongestOutage } from '../../result/measured-run.ts';
 import type { Interval } from './intervals.ts';
 import type { MeanRange } from '../scorecard/compare-scorecards.ts';
 import type { ExpectationCounts, Failure, HeadlineKind, Scalar, Verdict } from '../../result/result.ts';
-import type { StoredVocabulary } from '../../words/vocabulary.ts';
+import type { StoredVocabulary } from '../../../output/words/vocabulary.ts';
 
 /** Outcomes that a run may show. One run can show several of them. `partitioned` and `stalled` mean: at its end. */
 export type SweepOutcome =

@@ -2,12 +2,12 @@
 import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution, Chain, ChainLink } from '../../result/chain.ts';
 import type { CauseSummary, ClientOutage, RunResult, Stall } from '../../result/result.ts';
-import { formatWhy } from '../../words/why-lines.ts';
+import { formatWhy } from '../../../output/words/why-lines.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { attribute } from './attribution.ts';
 import { DECIDED_BY_LEDGER } from './jobs.ts';
 import { findImpactLink, listCauseLinks } from './shorten.ts';
-import { findWorkloadName } from '../../words/names.ts';
+import { findWorkloadName } from '../../../output/words/names.ts';
 
 /** An impact that a result attributes to steps of `chaos`. */
 export interface BlameClaim {

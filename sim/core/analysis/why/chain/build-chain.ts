@@ -18,9 +18,9 @@ import { faultBegan, nodedown, outageBegan } from '../../../../model/world/recor
 import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
-import type { Clause } from '../clauses/clause.ts';
-import { describeExplanation, findLinkRule } from '../clauses/describe-reason.ts';
-import { describeRecord } from '../clauses/record-clauses.ts';
+import type { Clause } from '../../../output/clauses/clause.ts';
+import { describeExplanation, findLinkRule } from '../../../output/clauses/describe-reason.ts';
+import { describeRecord } from '../../../output/clauses/record-clauses.ts';
 import type { PartitionAct } from './partition-course.ts';
 import { shortenChain } from './shorten.ts';
 import type { StepDescriber } from './steps.ts';

@@ -6,18 +6,23 @@ import { countUnconfirmed } from '../message-fates/unconfirmed.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { Explanation, Reason } from '../evidence/explanation.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
-import { describeRemark } from '../clauses/describe-reason.ts';
+import { describeRemark } from '../../../output/clauses/describe-reason.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import { type Cause, type CauseDecision, UNEXPLAINED } from '../message-fates/cause.ts';
 import { compareKinds } from '../../result/headlines.ts';
 import type { HeadlineKind, MessageOutcome, Stall, StallKind } from '../../result/result.ts';
-import { FATE_NAMES } from '../../words/fate-names.ts';
-import { formatCounted, formatNumber, QUEUES_NAMED_MAX, formatTenths } from '../../words/phrases.ts';
-import { describeUnconfirmed } from '../../words/unconfirmed.ts';
+import { FATE_NAMES } from '../../../output/words/fate-names.ts';
+import {
+  formatCounted,
+  formatNumber,
+  QUEUES_NAMED_MAX,
+  formatTenths,
+} from '../../../output/words/phrases.ts';
+import { describeUnconfirmed } from '../../../output/words/unconfirmed.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import { listGroupBursts } from '../message-fates/group-bursts.ts';
-import { formatBurstTimes } from '../../words/burst-times.ts';
+import { formatBurstTimes } from '../../../output/words/burst-times.ts';
 
 /** The `outcome` of a cause that explains a stall instead of the fate of messages. */
 const STALL_OUTCOME = 'stood_still';

@@ -6,7 +6,7 @@ import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/worklo
 import { handlerFailed } from '../../../../model/world/records/applications.ts';
 import { alarmSet, faultBegan } from '../../../../model/world/records/cluster.ts';
 import type { LinkSaturation } from '../../../../model/world/records/link-saturation.ts';
-import { chooseVerb, formatSubject, list } from '../../words/phrases.ts';
+import { chooseVerb, formatSubject, list } from '../../../output/words/phrases.ts';
 import { watchdogLosses } from '../../facts/cluster/client-history.ts';
 import type { LostPeer } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -16,7 +16,7 @@ import type { ImpactPeriod } from './partition-course.ts';
 import { listOutageConditions } from './past-outages.ts';
 import { QueueObstacles } from '../stalls/obstacles/queue-obstacles.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
-import { describeReason, explainSaturation } from '../clauses/describe-reason.ts';
+import { describeReason, explainSaturation } from '../../../output/clauses/describe-reason.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import type { ReasonKind } from '../evidence/reason-statement.ts';
 import { findRecords, listAncestors, nameLinkKind } from '../evidence/trace.ts';

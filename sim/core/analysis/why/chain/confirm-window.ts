@@ -5,7 +5,7 @@ import type { Workload } from '../../../scenario/model.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
 import type { Explanation } from '../evidence/explanation.ts';
 import { createConclusion } from './conclusions.ts';
 

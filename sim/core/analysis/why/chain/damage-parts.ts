@@ -2,13 +2,13 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { callTimedOut } from '../../../../model/world/records/applications.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
-import { sumCounts, type DamageOutcome } from '../../result/damage-shares.ts';
+import { sumCounts, type DamageOutcome, type DamagedService } from '../../result/damage-shares.ts';
 import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
 import type { ProblemCause } from '../../result/problems.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { findMostProcessed } from '../../words/duplicate-size.ts';
-import { formatSubject, formatNounWithNames, QUEUES_NAMED_MAX } from '../../words/phrases.ts';
-import { listShownSettings, listKeyFaults } from '../../words/why-lines.ts';
+import { findMostProcessed } from '../../../output/words/duplicate-size.ts';
+import { formatSubject, formatNounWithNames, QUEUES_NAMED_MAX } from '../../../output/words/phrases.ts';
+import { listShownSettings, listKeyFaults } from '../../../output/words/why-lines.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type CauseShare, countDistinct, type IdRange } from '../message-fates/cause-index.ts';
 import type { Cause } from '../message-fates/cause.ts';
@@ -23,7 +23,6 @@ import {
   sumMessages,
 } from './impact-tracer.ts';
 import { findDecidingLink, findOutageCondition, findStatedLink } from './shorten.ts';
-import type { DamagedService } from '../../result/damage-shares.ts';
 
 export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
 export type StatedCause = Required<

@@ -13,7 +13,7 @@ import type { DividedWait } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type HeldPeriod, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import type { DescribedPiece, WaitExplainer } from '../clauses/wait-explainer.ts';
+import type { DescribedPiece, WaitExplainer } from '../../../output/clauses/wait-explainer.ts';
 import { joinPieces, PART_SHARE_MIN } from './wait-parts.ts';
 
 /** Shorter waits are not divided. The limit is low, because an election of a few seconds can fail an expectation. */

@@ -5,7 +5,7 @@ import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import type { AlarmMetrics, NodeResources } from '../../../../model/world/records/resource-metrics.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
-import { listFew, formatMoment, formatSeconds, formatTimes } from '../../words/phrases.ts';
+import { listFew, formatMoment, formatSeconds, formatTimes } from '../../../output/words/phrases.ts';
 import {
   describeFailedBoots,
   describeFilling,

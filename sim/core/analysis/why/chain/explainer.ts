@@ -7,7 +7,7 @@ import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
 import type { Shortage, StepFact } from '../../facts/cluster/fact.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import { explainFailingHandlers, explainRecord } from '../clauses/describe-reason.ts';
+import { explainFailingHandlers, explainRecord } from '../../../output/clauses/describe-reason.ts';
 import type { Reasons } from '../stalls/reasons.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import type { TracedCause } from './cause-list.ts';
@@ -38,7 +38,7 @@ import { explainRepeatedWork, explainUnevenLoad } from './lateness.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import { measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import { WaitExplainer } from '../clauses/wait-explainer.ts';
+import { WaitExplainer } from '../../../output/clauses/wait-explainer.ts';
 
 /** The chain of an impact about which the journal has nothing. */
 const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };

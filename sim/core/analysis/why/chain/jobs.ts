@@ -9,8 +9,13 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import { listOwnRecords } from '../evidence/own-records.ts';
-import { nameLink } from '../../words/names.ts';
-import { capitalise, formatMoment, formatNounWithNames, formatSubject } from '../../words/phrases.ts';
+import { nameLink } from '../../../output/words/names.ts';
+import {
+  capitalise,
+  formatMoment,
+  formatNounWithNames,
+  formatSubject,
+} from '../../../output/words/phrases.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import { findRecords } from '../evidence/trace.ts';

@@ -5,7 +5,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
-import { chooseVerb, formatNumber, formatSubject } from '../../words/phrases.ts';
+import { chooseVerb, formatNumber, formatSubject } from '../../../output/words/phrases.ts';
 import type { Explanation } from '../evidence/explanation.ts';
 import { measureSpansUs, subtractSpans } from '../stalls/obstacles/obstacle.ts';
 import { createConclusion, listKeys } from './conclusions.ts';

@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../../../model/time.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { formatNounWithNames, formatSubject } from '../../words/phrases.ts';
+import { formatNounWithNames, formatSubject } from '../../../output/words/phrases.ts';
 import type { LineageBreak } from '../../facts/jobs/lineage.ts';
 import { type Conclusion, createConclusion, listKeys } from './conclusions.ts';
 

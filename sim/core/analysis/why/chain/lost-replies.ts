@@ -5,7 +5,7 @@ import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { Explanation } from '../evidence/explanation.ts';
-import { describeMissingRoute } from '../phrases/missing-route.ts';
+import { describeMissingRoute } from '../../../output/clauses/missing-route.ts';
 import { createConclusion } from './conclusions.ts';
 
 /** The calls that were open when one of these callers lost its connection, from `fromUs` on; null if none did. */

@@ -15,7 +15,7 @@ import type { Leadership, LostPeer, OutageFact, StepFact } from '../../facts/clu
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
-import { nameQueue } from '../../words/names.ts';
+import { nameQueue } from '../../../output/words/names.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import { findRecords, listAncestors } from '../evidence/trace.ts';
 import { areClusterPeers } from '../../../scenario/clusters.ts';

@@ -6,7 +6,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
-import { explainRecord } from '../clauses/describe-reason.ts';
+import { explainRecord } from '../../../output/clauses/describe-reason.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import { findRecords, listAncestors } from '../evidence/trace.ts';
 import { listPodDeadlocks } from '../message-fates/causes-of-pods.ts';

@@ -2,7 +2,7 @@
 import type { ResourceLimitMetrics } from '../../../../model/world/records/resource-metrics.ts';
 import type { RetentionReason } from '../../../../model/world/records/resources.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
-import { formatBytes, formatConfiguredBytes, describeOwner } from '../../words/bytes.ts';
+import { formatBytes, formatConfiguredBytes, describeOwner } from '../../../output/words/bytes.ts';
 import {
   capitalise,
   formatCounted,
@@ -11,7 +11,7 @@ import {
   quote,
   formatSubject,
   chooseVerb,
-} from '../../words/phrases.ts';
+} from '../../../output/words/phrases.ts';
 
 /** A shortage with what the scenario and the result add to its record. */
 export interface ShortageContext {

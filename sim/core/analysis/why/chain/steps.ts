@@ -1,7 +1,7 @@
 /** Describes the steps of `chaos` that have happened, including those that a nemesis drew. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import { formatMoment, formatTimes } from '../../words/phrases.ts';
+import { formatMoment, formatTimes } from '../../../output/words/phrases.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { computeDurationUs } from '../../../scenario/chaos/endings.ts';
 import { describeStep } from '../../../scenario/chaos/step-text.ts';
@@ -10,7 +10,7 @@ import type { ChaosRow } from '../../../scenario/model.ts';
 import type { OutageFact, StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { PerformedChaos } from '../../facts/ended-run.ts';
-import { describePerformed } from '../../words/step-outcomes.ts';
+import { describePerformed } from '../../../output/words/step-outcomes.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
 import { isStaging } from '../../../scenario/chaos/clients.ts';
 

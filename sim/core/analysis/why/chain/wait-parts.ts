@@ -4,10 +4,10 @@ import type { LocateSetting } from '../../../scenario/queries/setting-places.ts'
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { LaneWait } from '../../result/lanes.ts';
 import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
-import { describeWaitEnding } from '../clauses/wait-endings.ts';
+import { describeWaitEnding } from '../../../output/clauses/wait-endings.ts';
 import { createEnding, extendEnding, identifyEnding, type WaitEnding } from '../evidence/wait-ending.ts';
 import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import type { DescribedPiece } from '../clauses/wait-explainer.ts';
+import type { DescribedPiece } from '../../../output/clauses/wait-explainer.ts';
 
 /** Pieces that are shorter than this share of their wait are merged with their neighbours. */
 export const PART_SHARE_MIN = 0.1;

@@ -4,7 +4,7 @@ import { handlerInterrupted } from '../../../../model/world/records/applications
 import { deliveriesLeftOver } from '../../../../model/world/records/messages.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';
-import { formatSeconds } from '../../words/phrases.ts';
+import { formatSeconds } from '../../../output/words/phrases.ts';
 import { citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
 
 type FactorConsumer = FactorCase['consumers'][number];

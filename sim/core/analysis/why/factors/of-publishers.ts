@@ -5,7 +5,7 @@ import { proxyDiscarded } from '../../../../model/world/records/proxies.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
-import { formatSeconds } from '../../words/phrases.ts';
+import { formatSeconds } from '../../../output/words/phrases.ts';
 import { NetworkObstacles } from '../stalls/obstacles/network-obstacles.ts';
 import { citeHeartbeat, citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
 

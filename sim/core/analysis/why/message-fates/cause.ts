@@ -10,10 +10,10 @@ import { findRecords, findStep } from '../evidence/trace.ts';
 import type { ChainEvent } from '../evidence/chain-event.ts';
 import type { PlaceInChain, Reason } from '../evidence/explanation.ts';
 import type { MessageOutcome } from '../../result/result.ts';
-import { nameLink, nameQueue } from '../../words/names.ts';
-import { describeOutage } from '../../words/outages.ts';
-import { AMQP_091_WORDS, type Vocabulary } from '../../words/vocabulary.ts';
-import { findConsumerWords } from '../phrases/client-words.ts';
+import { nameLink, nameQueue } from '../../../output/words/names.ts';
+import { describeOutage } from '../../../output/words/outages.ts';
+import { AMQP_091_WORDS, type Vocabulary } from '../../../output/words/vocabulary.ts';
+import { findConsumerWords } from '../../../output/clauses/client-words.ts';
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import type { NodeOutage } from '../../result/outage.ts';
 

@@ -15,9 +15,9 @@ import {
   findLastForwarding,
   type MessageRange,
 } from '../../facts/messages/message-range.ts';
-import { formatBrokerError } from '../../words/phrases.ts';
-import { findClientWords } from '../phrases/client-words.ts';
-import { describeUnroutedLetters } from '../phrases/missing-route.ts';
+import { formatBrokerError } from '../../../output/words/phrases.ts';
+import { findClientWords } from '../../../output/clauses/client-words.ts';
+import { describeUnroutedLetters } from '../../../output/clauses/missing-route.ts';
 import { deadLetterUnrouted } from '../../../../model/world/records/messages.ts';
 import type { IdRange } from './cause-index.ts';
 import { findUnsentCause } from './causes-stuck.ts';

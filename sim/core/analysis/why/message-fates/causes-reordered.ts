@@ -8,8 +8,8 @@ import type { Decision } from '../../facts/messages/decisions.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
-import { capitalise } from '../../words/phrases.ts';
-import type { Vocabulary } from '../../words/vocabulary.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
+import type { Vocabulary } from '../../../output/words/vocabulary.ts';
 
 export interface ReorderedCase {
   readonly timeUs: number;

@@ -2,8 +2,8 @@
  * Causes of messages that were delivered to workloads more than once. The case is a copy and the moment at which the
  * copy was handed out again.
  */
-import type { CitingMoment } from './cause.ts';
 import {
+  type CitingMoment,
   createCause,
   type Cause,
   type CauseRow,
@@ -17,9 +17,9 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { Followed } from '../../facts/messages/stays.ts';
-import { capitalise, list } from '../../words/phrases.ts';
+import { capitalise, list } from '../../../output/words/phrases.ts';
 import type { ProtocolName } from '../../../../model/world/records/protocols.ts';
-import { chooseVocabulary } from '../../words/vocabulary.ts';
+import { chooseVocabulary } from '../../../output/words/vocabulary.ts';
 import { addProtocolRows } from './repeated-in-protocols.ts';
 import { requestRefused } from '../../../../model/world/records/cluster.ts';
 

@@ -14,8 +14,8 @@ import { quorumWords } from './lost-in-quorum-queues.ts';
 import { streamWords } from './lost-in-streams.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
-import { capitalise } from '../../words/phrases.ts';
-import { findClientWords } from '../phrases/client-words.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
+import { findClientWords } from '../../../output/clauses/client-words.ts';
 import { findQuorumLossUs } from '../../facts/cluster/states.ts';
 import { listLostQuorums, type LostQuorum } from '../../facts/cluster/lost-quorum.ts';
 

@@ -12,7 +12,7 @@ import { DelegateOvertaking } from '../../facts/messages/delegate-overtaking.ts'
 import type { History } from '../../facts/cluster/history.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
-import { findClientWords } from '../phrases/client-words.ts';
+import { findClientWords } from '../../../output/clauses/client-words.ts';
 
 const OPEN_MAX = 100_000;
 

@@ -20,7 +20,7 @@ import {
   gone,
   UNFLUSHED,
 } from './lost-case.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 
 /** A link does not notice that its destination queue is down. Otherwise the messages went with its connection. */
 const atLossBehindLink = ({ decision, history }: LostCase): DecisionMoment => {

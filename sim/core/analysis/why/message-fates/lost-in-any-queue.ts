@@ -1,6 +1,6 @@
 /** Causes of losses in queues of all types: lost disks, and commands with which operators delete what a node had. */
 import type { Leadership, QueueGone } from '../../facts/cluster/fact.ts';
-import { list, chooseVerb } from '../../words/phrases.ts';
+import { list, chooseVerb } from '../../../output/words/phrases.ts';
 import {
   all,
   atEnd,

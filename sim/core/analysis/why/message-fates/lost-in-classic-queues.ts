@@ -1,7 +1,7 @@
 /** Causes of losses in classic queues, mirrored or not. */
 import { syncCrashed } from '../../../../model/world/records/cluster.ts';
 import type { LeaderLost, Leadership, DecisionMoment, QueueGone } from '../../facts/cluster/fact.ts';
-import { capitalise, list, chooseVerb } from '../../words/phrases.ts';
+import { capitalise, list, chooseVerb } from '../../../output/words/phrases.ts';
 import { type CauseNames, type CauseRow, indexByKind } from './cause.ts';
 import {
   all,

@@ -1,7 +1,7 @@
 /** Causes of losses that follow from MQTT: from its QoS, its sessions and wills, and from MQTT.js. */
 import { IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 import {
   all,
   atLossOfRecipient,

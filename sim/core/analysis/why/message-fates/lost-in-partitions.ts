@@ -2,7 +2,7 @@
 import type { OutageKind } from '../../../../model/world/records/cluster.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import { findSplit } from '../../facts/cluster/first-causes.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 import type { CauseNames } from './cause.ts';
 import {
   all,

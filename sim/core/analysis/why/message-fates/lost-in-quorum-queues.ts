@@ -26,7 +26,7 @@ import {
   wasStored,
   whileLeaderWasLost,
 } from './lost-case.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 
 /** True if a channel refused the publish because no member answered. */
 const foundNoLeader = cites('QQ-10');

@@ -1,7 +1,7 @@
 /** Causes of losses that follow from STOMP or AMQP 1.0. Other losses of their clients are those of AMQP 0-9-1. */
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import type { ClientProtocol } from '../../facts/cluster/protocol-history.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 import {
   all,
   atEnd,

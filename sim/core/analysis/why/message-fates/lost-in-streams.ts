@@ -24,7 +24,7 @@ import {
   wasStored,
   whileLeaderWasLost,
 } from './lost-case.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 
 const isStream: Test = ({ queue }) => queue?.type === 'stream';
 const hasConfirms: Test = (message) => message.hasConfirms;

@@ -25,7 +25,7 @@ import {
   gone,
 } from './lost-case.ts';
 import { asUnroutable } from './lost-unroutable.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 
 /** The moment of the decision or, if the decision names no cause, at which the queue's leader came to lead. */
 const underLeader = ({ decision, queue }: LostCase): DecisionMoment => {

@@ -1,5 +1,5 @@
 /** Causes of the loss of messages for which routing found no queue. */
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 import {
   all,
   citedOr,
@@ -11,7 +11,7 @@ import {
   type Test,
 } from './lost-case.ts';
 import { indexByKind } from './cause.ts';
-import { missingRouteTexts } from '../phrases/missing-route.ts';
+import { missingRouteTexts } from '../../../output/clauses/missing-route.ts';
 import { findRecords, listMainLine } from '../evidence/trace.ts';
 import { linkCleanedUp } from '../../../../model/world/records/links.ts';
 

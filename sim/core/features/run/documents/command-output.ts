@@ -1,8 +1,8 @@
 /** What the commands of a run printed. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
-import { formatMoment, formatTimes } from '../../../analysis/words/phrases.ts';
-import { OUTCOME_PHRASES } from '../../../analysis/words/step-outcomes.ts';
+import { formatMoment, formatTimes } from '../../../output/words/phrases.ts';
+import { OUTCOME_PHRASES } from '../../../output/words/step-outcomes.ts';
 import { type Blocks, code, paragraph, section } from '../../../document/blocks.ts';
 
 /** Also lists the other steps that did not take effect. Repetitions with the same output are shown once. */

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { NOT_JUDGED } from '../../../analysis/verdict/index.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
-import { toExcerpt, toPrintable } from '../../../analysis/words/printable.ts';
+import { toExcerpt, toPrintable } from '../../../output/words/printable.ts';
 import {
   type Blocks,
   column,

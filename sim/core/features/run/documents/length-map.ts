@@ -1,20 +1,6 @@
 /** The map of a matrix as text: a row for each configuration, and a column for each length of the fault. */
 import type { LengthMap, LengthRow } from '../../../analysis/result/length-map.ts';
-import {
-  classifyMapCell,
-  dependsOnLength,
-  describeMapLengths,
-  describeMapMethod,
-  findWorstColumn,
-  formatColumnHeading,
-  formatLengths,
-  formatMapCell,
-  formatMapLegend,
-  isCleanRow,
-  mergeScorecards,
-  nameMapRun,
-  type SweepReport,
-} from '../../../analysis/verdict/index.ts';
+import type { SweepReport } from '../../../analysis/verdict/index.ts';
 import {
   BEYOND_BRIEF,
   type Blocks,
@@ -30,9 +16,23 @@ import {
 } from '../../../document/blocks.ts';
 import { CONFIGURATIONS_MAX, MAP_TONES } from '../../../document/configurations.ts';
 import type { Inline, TableBlock } from '../../../document/document.ts';
-import { capitalise } from '../../../analysis/words/phrases.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 import { describeTable } from '../../../document/tried-changes.ts';
-import { nameFaultKind } from '../../../analysis/words/fault-nouns.ts';
+import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
+import {
+  classifyMapCell,
+  dependsOnLength,
+  describeMapLengths,
+  describeMapMethod,
+  findWorstColumn,
+  formatColumnHeading,
+  formatLengths,
+  formatMapCell,
+  formatMapLegend,
+  isCleanRow,
+  mergeScorecards,
+  nameMapRun,
+} from '../../../output/index.ts';
 
 const LINE_COLUMNS = 80;
 /** More need a second table. */

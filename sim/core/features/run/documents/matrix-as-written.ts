@@ -3,18 +3,22 @@
  * `Why`. It does not depend on the map of other fault lengths.
  */
 import { findDrawnChoice, selectDrawn } from '../../../../../reports/sweep/answer.ts';
-import { judgeCases, type JudgedCases, nameWithinCase } from '../../../analysis/answer/index.ts';
 import {
+  judgeCases,
+  type JudgedCases,
+  nameWithinCase,
   classifyMapCell,
-  compareRunsByImpact,
-  countUnfinishedRuns,
   describeFurtherLead,
   formatColumn,
   formatWorstOutcome,
   hasImpact,
-  impactOrder,
   MAP_OUTCOMES,
   mergeScorecards,
+} from '../../../output/index.ts';
+import {
+  compareRunsByImpact,
+  countUnfinishedRuns,
+  impactOrder,
   type SweepCell,
   type SweepReport,
 } from '../../../analysis/verdict/index.ts';

@@ -5,16 +5,14 @@ import {
   explainChangedChoice,
   judgeCases,
   listChoiceLines,
-} from '../../../analysis/answer/index.ts';
-import {
   classifyMapCell,
   dependsOnLength,
   isCleanRow,
   MAP_OUTCOMES,
   mergeScorecards,
-  type SweepReport,
-} from '../../../analysis/verdict/index.ts';
-import { listAssumedLines } from '../../../analysis/words/assumed.ts';
+} from '../../../output/index.ts';
+import type { SweepReport } from '../../../analysis/verdict/index.ts';
+import { listAssumedLines } from '../../../output/words/assumed.ts';
 import { describeCaveats } from '../../../document/caveats.ts';
 import { describeChange, describeChangeInFull, listAdviceCaveats } from '../../../document/advice.ts';
 import { omitRecovery } from '../../../document/advice-steps.ts';

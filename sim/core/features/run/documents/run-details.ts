@@ -1,11 +1,11 @@
 /** What `--details` adds to the first screen of a run: counts by consumer, causes, events, commands and notes. */
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
-import { createJobTable, FAN_OUT_REMARK, hasFanOut } from '../../../analysis/words/job-table.ts';
-import { describeExpectations } from '../../../analysis/words/outcome-words.ts';
-import { formatCounted, formatNumber, formatSeconds, quote } from '../../../analysis/words/phrases.ts';
-import { toExcerpt } from '../../../analysis/words/printable.ts';
-import { hasGrown } from '../../../analysis/words/resource-table.ts';
-import { describeInheritedDamage } from '../../../analysis/words/inherited-damage.ts';
+import { createJobTable, FAN_OUT_REMARK, hasFanOut } from '../../../output/words/job-table.ts';
+import { describeExpectations } from '../../../output/words/outcome-words.ts';
+import { formatCounted, formatNumber, formatSeconds, quote } from '../../../output/words/phrases.ts';
+import { toExcerpt } from '../../../output/words/printable.ts';
+import { hasGrown } from '../../../output/words/resource-table.ts';
+import { describeInheritedDamage } from '../../../output/words/inherited-damage.ts';
 import {
   type Blocks,
   bullets,
@@ -23,9 +23,9 @@ import type { ScenarioRun } from '../../../experiments/engine-types.ts';
 import { formatCell } from '../../../experiments/plan.ts';
 import { DEFAULT_VERSION } from '../../../../model/catalog/versions/versions.ts';
 import { describeCommands } from './command-output.ts';
-import { stateProblems } from '../../../analysis/words/problem-words.ts';
-import { formatCause } from '../../../analysis/words/why-lines.ts';
-import { findPublisherWords } from '../../../analysis/words/vocabulary.ts';
+import { stateProblems } from '../../../output/words/problem-words.ts';
+import { formatCause } from '../../../output/words/why-lines.ts';
+import { findPublisherWords } from '../../../output/words/vocabulary.ts';
 
 const PROBLEM_CAUSES_MAX = 40;
 const CAUSES_MAX = 6;

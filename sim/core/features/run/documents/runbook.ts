@@ -1,9 +1,9 @@
 /** The commands of a runbook, each with the time that it took. */
-import { formatSeconds } from '../../../analysis/words/phrases.ts';
-import { toExcerpt } from '../../../analysis/words/printable.ts';
+import { formatSeconds } from '../../../output/words/phrases.ts';
+import { toExcerpt } from '../../../output/words/printable.ts';
 import { type Blocks, column, table } from '../../../document/blocks.ts';
 import type { RunbookStep } from '../runbook/try-runbook.ts';
-import { OUTCOME_PHRASES, shortenStepReason } from '../../../analysis/words/step-outcomes.ts';
+import { OUTCOME_PHRASES, shortenStepReason } from '../../../output/words/step-outcomes.ts';
 
 const commandColumnsMax = 70;
 

@@ -1,9 +1,9 @@
 /** Sets of runs: the metrics over the seeds of one set, a line for each of several sets, and their sum. */
 import { headlineKinds, getHeadlineLabel } from '../../../analysis/result/headlines.ts';
-import { describeHeld, describeOutcomes } from '../../../analysis/words/outcome-words.ts';
+import { describeHeld, describeOutcomes } from '../../../output/words/outcome-words.ts';
 import type { HeadlineKind } from '../../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../../analysis/words/phrases.ts';
-import { toExcerpt } from '../../../analysis/words/printable.ts';
+import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
+import { toExcerpt } from '../../../output/words/printable.ts';
 import {
   type Blocks,
   column,

@@ -5,7 +5,7 @@ import { announceRisks, describeGrid, abridgeRisks, formatSurvived } from '../..
 import type { SeedSet } from '../seed-set.ts';
 import { announceFailure, FAILURES_MAX } from './failures.ts';
 import { describeCaveats } from '../../../document/caveats.ts';
-import { listAssumedLines } from '../../../analysis/words/assumed.ts';
+import { listAssumedLines } from '../../../output/words/assumed.ts';
 
 const LABELS = {
   passed: tint('good', ' SURVIVES '),

@@ -1,10 +1,10 @@
 /** The tables of a sweep: the means of each configuration, the worst runs, and how to repeat each configuration. */
 import { formatCellLabel, formatCellName, seconds } from '../../../../../reports/sweep/label.ts';
 import { getRating } from '../../../analysis/result/headlines.ts';
-import { describeExpectations, outcomeMarks, outcomeWords } from '../../../analysis/words/outcome-words.ts';
-import { formatMean, type SweepCell, type SweepReport } from '../../../analysis/verdict/index.ts';
+import { describeExpectations, outcomeMarks, outcomeWords } from '../../../output/words/outcome-words.ts';
+import type { SweepCell, SweepReport } from '../../../analysis/verdict/index.ts';
 import type { HeadlineKind } from '../../../analysis/result/result.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../../analysis/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
 import { type JobOutcome, jobOutcomes } from '../../../analysis/result/job-outcomes.ts';
 import { describeWhy } from '../../../document/why.ts';
 import {
@@ -21,7 +21,8 @@ import {
 import { CONFIGURATIONS_MAX } from '../../../document/configurations.ts';
 import type { Inline } from '../../../document/document.ts';
 import { tabulateMeasures } from '../../../document/measures.ts';
-import { nameOutcome, readVocabulary } from '../../../analysis/words/vocabulary.ts';
+import { nameOutcome, readVocabulary } from '../../../output/words/vocabulary.ts';
+import { formatMean } from '../../../output/index.ts';
 
 const VERDICTS = { passed: '✓ passed', failed: '✗ failed', unknown: '? undecided' } as const;
 const RANKING = 'Ranked by their worst outcome, and then by the columns of the scorecard.';

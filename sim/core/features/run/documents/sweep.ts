@@ -3,9 +3,6 @@ import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/la
 import {
   countRunsWith,
   countUnfinishedRuns,
-  describeLead,
-  hasImpact,
-  isInconclusive,
   scorecardColumns,
   selectEligible,
   type SweepCell,
@@ -13,8 +10,8 @@ import {
   type SweepReport,
 } from '../../../analysis/verdict/index.ts';
 import type { Failure } from '../../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../../analysis/words/phrases.ts';
-import { toExcerpt } from '../../../analysis/words/printable.ts';
+import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
+import { toExcerpt } from '../../../output/words/printable.ts';
 import { describeChoice, describeTried } from '../../../document/tried-changes.ts';
 import { describeChange, describeChangeInFull, listAdviceCaveats } from '../../../document/advice.ts';
 import { describeAnswerCaveats, describeAnswerHead } from '../../../document/answer.ts';
@@ -53,7 +50,7 @@ import {
 } from './sweep-tables.ts';
 import { tabulateWritten } from './length-map.ts';
 import { AS_TEXT, describeComparison } from './matrix.ts';
-import { describeMapLead } from '../../../analysis/answer/index.ts';
+import { describeMapLead, describeLead, hasImpact, isInconclusive } from '../../../output/index.ts';
 
 const FAILURES_MAX = 6;
 const EXPECTED_CHARACTERS_MAX = 160;

@@ -1,4 +1,22 @@
 /** Runs all configurations of a matrix with the same lengths of their fault, and then the fix for the best one. */
+import { seriousColumns, type SweepCell, type SweepReport } from '../../../analysis/verdict/index.ts';
+import type { SeedSet } from '../seed-set.ts';
+import type { SetRunner } from '../run-sets.ts';
+import type { PlannedSet } from '../../../experiments/plan.ts';
+import type { LengthCell, LengthColumn, LengthMap } from '../../../analysis/result/length-map.ts';
+import type { Rounds, AsyncFeature } from '../../../experiments/rounds.ts';
+import { planColumns, findUnmappedRace } from './plan-columns.ts';
+import { sampleLengths } from './sample-lengths.ts';
+import { lightenTraffic, listRates } from './stage-length.ts';
+import { describeOwnRun } from '../../../experiments/fault-lengths.ts';
+import { applyAdvice } from '../apply-advice.ts';
+import { tryIfValid } from '../../../fixes/edits/change.ts';
+import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
+import { listFew } from '../../../output/words/phrases.ts';
+import { addWinnerAnswer } from './winner-answer.ts';
+import { type OtherPlacements, type SampledMap, tryPlacements } from './try-placements.ts';
+import { addMap } from '../sweep-report.ts';
+import { labelConfigurations } from '../set-names.ts';
 import {
   buildMapRow,
   buildRangesField,
@@ -15,28 +33,8 @@ import {
   mergeScorecards,
   nameMapRun,
   rankMapOutcome,
-  seriousColumns,
-  type SweepCell,
-  type SweepReport,
   toMapContender,
-} from '../../../analysis/verdict/index.ts';
-import type { SeedSet } from '../seed-set.ts';
-import type { SetRunner } from '../run-sets.ts';
-import type { PlannedSet } from '../../../experiments/plan.ts';
-import type { LengthCell, LengthColumn, LengthMap } from '../../../analysis/result/length-map.ts';
-import type { Rounds, AsyncFeature } from '../../../experiments/rounds.ts';
-import { planColumns, findUnmappedRace } from './plan-columns.ts';
-import { sampleLengths } from './sample-lengths.ts';
-import { lightenTraffic, listRates } from './stage-length.ts';
-import { describeOwnRun } from '../../../experiments/fault-lengths.ts';
-import { applyAdvice } from '../apply-advice.ts';
-import { tryIfValid } from '../../../fixes/edits/change.ts';
-import { nameFaultKind } from '../../../analysis/words/fault-nouns.ts';
-import { listFew } from '../../../analysis/words/phrases.ts';
-import { addWinnerAnswer } from './winner-answer.ts';
-import { type OtherPlacements, type SampledMap, tryPlacements } from './try-placements.ts';
-import { addMap } from '../sweep-report.ts';
-import { labelConfigurations } from '../set-names.ts';
+} from '../../../output/index.ts';
 
 /** A column of the map, with a sample for each configuration. */
 interface SampledColumn {

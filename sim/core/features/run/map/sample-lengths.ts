@@ -1,13 +1,7 @@
 /** Makes the runs of a map. They decide no exit code. */
 import type { PlannedSet } from '../../../experiments/plan.ts';
 import type { LengthColumn } from '../../../analysis/result/length-map.ts';
-import {
-  compareRuns,
-  type LengthSample,
-  type RankedRun,
-  rankRun,
-  weighStake,
-} from '../../../analysis/verdict/index.ts';
+import { compareRuns, type RankedRun, rankRun, weighStake } from '../../../analysis/verdict/index.ts';
 import type { Rounds } from '../../../experiments/rounds.ts';
 import { lightenTraffic, stageLength } from './stage-length.ts';
 import { reread } from '../../../fixes/edits/reread.ts';
@@ -17,6 +11,7 @@ import { formatReplayCommand } from '../../../engine/replay.ts';
 import { missesFault } from '../../../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import type { LengthSample } from '../../../output/index.ts';
 
 /** A sample for each of `plans` and `columns`, in one round. */
 export function* sampleLengths(

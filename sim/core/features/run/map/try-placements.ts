@@ -3,22 +3,20 @@
  * good as its worst placement, so the others need no runs until a chosen one does worse.
  */
 import type { LengthColumn } from '../../../analysis/result/length-map.ts';
-import {
-  buildMapRow,
-  isWorseRow,
-  type LengthSample,
-  pickWorstPlacement,
-  recommend,
-  type Recommendation,
-  type SweepCell,
-  toMapContender,
-} from '../../../analysis/verdict/index.ts';
+import { recommend, type Recommendation, type SweepCell } from '../../../analysis/verdict/index.ts';
 import { findMainFault } from '../../../experiments/fault-lengths.ts';
 import type { PlannedSet } from '../../../experiments/plan.ts';
 import type { Rounds } from '../../../experiments/rounds.ts';
 import type { FaultPlacement } from '../../../fixes/trials/placements.ts';
 import { moveToOtherNodes } from '../../../fixes/trials/variations.ts';
 import { sampleLengths } from './sample-lengths.ts';
+import {
+  buildMapRow,
+  isWorseRow,
+  type LengthSample,
+  pickWorstPlacement,
+  toMapContender,
+} from '../../../output/index.ts';
 
 /** The runs of all configurations in one placement. */
 export interface SampledMap {

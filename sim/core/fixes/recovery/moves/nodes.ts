@@ -1,5 +1,5 @@
 /** Offers the moves that start and restart nodes. */
-import { list } from '../../../analysis/words/phrases.ts';
+import { list } from '../../../output/words/phrases.ts';
 import { toApplicationKey, toHostKeys } from '../../../scenario/chaos/verb.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
 import type { DoneWhen } from '../../../scenario/rehearsal.ts';

@@ -1,5 +1,5 @@
 /** Builds the steps that back up definitions and data, because a real cluster holds more than its scenario. */
-import { list } from '../../../analysis/words/phrases.ts';
+import { list } from '../../../output/words/phrases.ts';
 import { type EndState, listNodes } from '../end-state.ts';
 import { chainActs, printOnly, type RecoveryMove, SUCCEEDED, typeCommand } from '../move.ts';
 import { explainDefinitionsTool, formatQueueListing, hasSyntax } from '../shell.ts';

@@ -3,7 +3,7 @@ import { formatBindingName } from '../../../../model/world/rabbitmq/node/holding
 import type { DefinitionKind } from '../../../../model/world/records/inventory.ts';
 import { toQueueKey } from '../../../../model/world/records/queue-key.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
-import { formatNounWithNames, quoteFew } from '../../../analysis/words/phrases.ts';
+import { formatNounWithNames, quoteFew } from '../../../output/words/phrases.ts';
 import { findClusterKey } from '../../../scenario/clusters.ts';
 import type { Binding, Exchange, FieldTable, Queue } from '../../../scenario/model.ts';
 import { formatShellCommand, selectVhost } from '../../../scenario/settings/shell-commands.ts';

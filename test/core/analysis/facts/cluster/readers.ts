@@ -1,6 +1,6 @@
 /** Compares what the readers of the history say about a run, second by second. */
 import type { History } from '../../../../../sim/core/analysis/facts/cluster/history.ts';
-import type { RunReport } from '../../../../../sim/core/analysis/answer/report-data/format/run-report.ts';
+import type { RunReport } from '../../../../../sim/core/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../../../../sim/core/scenario/model.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import {

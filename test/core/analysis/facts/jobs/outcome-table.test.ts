@@ -1,7 +1,7 @@
 // The table of outcomes judges each subscriber alone, and the answer selects from it.
 import { expect, test } from 'vitest';
 import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
-import { formatOutcomeLine } from '../../../../../sim/core/analysis/words/outcome-csv.ts';
+import { formatOutcomeLine } from '../../../../../sim/core/output/words/outcome-csv.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
 import { listCauses } from '../../problem-causes.ts';

@@ -1,7 +1,7 @@
 // A chain of services is counted end to end.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import { createJobTable } from '../../../../../sim/core/analysis/words/job-table.ts';
+import { createJobTable } from '../../../../../sim/core/output/words/job-table.ts';
 import { run } from './run-jobs.ts';
 
 const listCounts = ({ work }: RunResult) =>

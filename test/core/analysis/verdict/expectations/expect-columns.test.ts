@@ -1,7 +1,7 @@
 // Promise: `expect` takes the columns of the scorecard, and judges exactly their figures.
 import { expect, test } from 'vitest';
 import { checkColumns } from '../../../../../sim/core/analysis/verdict/expectations/expect-columns.ts';
-import { formatScorecardCell } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
+import { formatScorecardCell } from '../../../../../sim/core/output/scorecard/scorecard-table.ts';
 import {
   countColumns,
   isGrave,

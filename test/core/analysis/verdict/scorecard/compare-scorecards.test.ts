@@ -1,7 +1,7 @@
 // Two sets of runs are compared column by column. Timing is noise; a rare loss is not.
 import { expect, test } from 'vitest';
 import { compareScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';
-import { contrastScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-words.ts';
+import { contrastScorecards } from '../../../../../sim/core/output/scorecard/scorecard-words.ts';
 import { createRuns } from './create-runs.ts';
 
 test('one lost message in one of many runs is worse than none', () => {

@@ -6,7 +6,7 @@ import {
   findWorstOutcome,
   summariseResult,
 } from '../../../../../sim/core/adapters/playground/summary.ts';
-import { comparePair } from '../../../../../sim/core/analysis/answer/comparison/answer-of-pair.ts';
+import { comparePair } from '../../../../../sim/core/output/comparison/answer-of-pair.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { findProblemColumn } from '../../../../../sim/core/analysis/verdict/problems/problem-column.ts';
 import { compareScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';
@@ -15,7 +15,7 @@ import {
   findTier,
   impactOrder,
 } from '../../../../../sim/core/analysis/verdict/scorecard/impact-order.ts';
-import { hasImpact } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
+import { hasImpact } from '../../../../../sim/core/output/scorecard/scorecard-table.ts';
 import { compareRuns, rankRun } from '../../../../../sim/core/analysis/verdict/sweep/ranked-run.ts';
 import { computeStatistics } from '../../../../../sim/core/analysis/verdict/sweep/statistics.ts';
 import { compareWithBaseline } from '../../../../../sim/core/features/test/baseline-verdict.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../../../sim/core/analysis/result/measured-run.ts';
-import { tabulateOtherRuns } from '../../../../../sim/core/analysis/verdict/index.ts';
 import { createRuns } from './create-runs.ts';
+import { tabulateOtherRuns } from '../../../../../sim/core/output/scorecard/other-runs-table.ts';
 
 type Pair = readonly [written: Partial<Scorecard>, fixed: Partial<Scorecard>];
 

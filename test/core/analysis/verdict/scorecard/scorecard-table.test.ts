@@ -1,7 +1,7 @@
 // A row has the worst of each column over its runs. Columns that are zero throughout are left out.
 import { expect, test } from 'vitest';
-import { buildScorecardTable } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-table.ts';
-import { describeOtherRuns } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard-words.ts';
+import { buildScorecardTable } from '../../../../../sim/core/output/scorecard/scorecard-table.ts';
+import { describeOtherRuns } from '../../../../../sim/core/output/scorecard/scorecard-words.ts';
 import type { TriedVariation } from '../../../../../sim/core/analysis/result/measured-run.ts';
 import { describeTable } from '../../../../../sim/core/document/tried-changes.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';

@@ -6,8 +6,8 @@ import {
   DrawableRuns,
   formatWorstOutcome,
   summariseDrawnRun,
-} from '../../../../../sim/core/analysis/verdict/sweep/endings.ts';
-import { describeOtherSeeds } from '../../../../../sim/core/analysis/verdict/sweep/other-seeds.ts';
+} from '../../../../../sim/core/output/sweep/endings.ts';
+import { describeOtherSeeds } from '../../../../../sim/core/output/sweep/other-seeds.ts';
 import type { RankedRun } from '../../../../../sim/core/analysis/verdict/sweep/ranked-run.ts';
 import type { DrawnRun } from '../../../../../sim/core/analysis/verdict/sweep/sweep.ts';
 import { createRuns } from '../scorecard/create-runs.ts';

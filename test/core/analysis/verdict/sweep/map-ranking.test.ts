@@ -7,14 +7,14 @@ import { seriousColumns } from '../../../../../sim/core/analysis/verdict/scoreca
 import type { Exposure, SweepCell } from '../../../../../sim/core/analysis/verdict/sweep/sweep.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { readTraits } from '../../../../../sim/core/experiments/read-traits.ts';
-import { buildSweepAnswer } from '../../../../../sim/core/analysis/answer/comparison/answer-of-sweep.ts';
-import { mapWrittenRuns, markRows } from '../../../../../sim/core/analysis/verdict/sweep/map-rows.ts';
-import { formatMapCell } from '../../../../../sim/core/analysis/verdict/sweep/map-outcomes.ts';
+import { buildSweepAnswer } from '../../../../../sim/core/output/comparison/answer-of-sweep.ts';
+import { mapWrittenRuns, markRows } from '../../../../../sim/core/output/sweep/map-rows.ts';
+import { formatMapCell } from '../../../../../sim/core/output/sweep/map-outcomes.ts';
 import type { LengthMap } from '../../../../../sim/core/analysis/result/length-map.ts';
 import {
   explainChangedChoice,
   explainPassedOver,
-} from '../../../../../sim/core/analysis/answer/comparison/map-headline.ts';
+} from '../../../../../sim/core/output/comparison/map-headline.ts';
 import { createRuns } from '../scorecard/create-runs.ts';
 import { flatten } from '../../../../../sim/core/document/blocks.ts';
 import { listMapRemains } from '../../../../../sim/core/document/comparison.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { findLead } from '../../../../../sim/core/analysis/verdict/sweep/measures.ts';
 import { recommend } from '../../../../../sim/core/analysis/verdict/sweep/recommendation.ts';
-import { describeLead } from '../../../../../sim/core/analysis/verdict/sweep/recommendation-words.ts';
+import { describeLead } from '../../../../../sim/core/output/sweep/recommendation-words.ts';
 import { SHORT_TICK } from '../../../../../sim/model/catalog/rules/liabilities.ts';
 import { createCell, range } from '../../../../reports/sweep-sample.ts';
 

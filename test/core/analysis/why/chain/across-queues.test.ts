@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import type { CauseGroup } from '../../../../../sim/core/analysis/why/message-fates/cause-tally.ts';
 import { listCauseSentences } from '../../../../../sim/core/analysis/why/chain/cause-list.ts';
-import { describeFates } from '../../../../../sim/core/analysis/answer/report-data/key-events/fate-events.ts';
-import { readVocabulary } from '../../../../../sim/core/analysis/words/vocabulary.ts';
+import { describeFates } from '../../../../../sim/core/output/report-data/key-events/fate-events.ts';
+import { readVocabulary } from '../../../../../sim/core/output/words/vocabulary.ts';
 
 /** 37 lost messages in each queue, all by the same decision. */
 function wiped(queues: number): CauseGroup[] {

@@ -7,7 +7,7 @@ import {
 import type { Chain } from '../../../../../sim/core/analysis/result/chain.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { listSuspects } from '../../../../../sim/core/analysis/why/chain/attribution.ts';
-import { formatWhy } from '../../../../../sim/core/analysis/words/why-lines.ts';
+import { formatWhy } from '../../../../../sim/core/output/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';

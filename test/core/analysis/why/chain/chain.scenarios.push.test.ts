@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Chain } from '../../../../../sim/core/analysis/result/chain.ts';
 import { assignBlame, listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
-import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+import { listWhyLines } from '../../../../../sim/core/output/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';

@@ -1,6 +1,6 @@
 /** Claims that the answer checker refuted in random experiments: steps blamed wrongly, and wrong metrics. */
 import { expect, test } from 'vitest';
-import { classifyHeadline } from '../../../../../sim/core/analysis/words/outcome-words.ts';
+import { classifyHeadline } from '../../../../../sim/core/output/words/outcome-words.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
 import { checkBlame } from '../../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';

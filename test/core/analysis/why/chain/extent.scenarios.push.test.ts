@@ -1,7 +1,7 @@
 // Promise: "Why" explains what failed, says how much of it, and blames a timer only if it ended a part of a wait.
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
-import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+import { listWhyLines } from '../../../../../sim/core/output/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { checkBlame } from '../../../../../sim/core/features/run/check-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';

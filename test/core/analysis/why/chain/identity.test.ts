@@ -4,7 +4,7 @@ import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { shortenChain } from '../../../../../sim/core/analysis/why/chain/shorten.ts';
 import type { ChainLink } from '../../../../../sim/core/analysis/result/chain.ts';
-import { listWhyLines } from '../../../../../sim/core/analysis/words/why-lines.ts';
+import { listWhyLines } from '../../../../../sim/core/output/words/why-lines.ts';
 import { loadFile } from '../../../../../sim/core/scenario/load.ts';
 
 function explain(text: string) {

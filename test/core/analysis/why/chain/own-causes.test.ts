@@ -4,7 +4,7 @@ import { listMainCauses } from '../../../../../bench/checker/main-causes.ts';
 import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
-import { explainDeliveryCounts } from '../../../../../sim/core/analysis/words/delivery-counts.ts';
+import { explainDeliveryCounts } from '../../../../../sim/core/output/words/delivery-counts.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 

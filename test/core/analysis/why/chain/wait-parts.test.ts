@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import type { DividedWait } from '../../../../../sim/core/analysis/result/wait-parts.ts';
-import { describeWaitParts } from '../../../../../sim/core/analysis/words/wait-lines.ts';
+import { describeWaitParts } from '../../../../../sim/core/output/words/wait-lines.ts';
 import { describeWhy } from '../../../../../sim/core/document/why.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 import { listCauses } from '../../problem-causes.ts';

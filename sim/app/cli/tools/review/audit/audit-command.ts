@@ -1,7 +1,7 @@
 /** The command `watership audit`. */
 import { isMissingFile } from '../../../../../core/inputs/text-file.ts';
 import path from 'node:path';
-import { toPrintable } from '../../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../../core/output/words/printable.ts';
 import { quoteArgument } from '../../../../../core/scenario/text/quote-argument.ts';
 import { formatCommandLine } from '../../../../../core/engine/replay.ts';
 import { audit, type AuditRequest, type AuditResult } from '../../../../../tools/review/audit/audit.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { FindingLocation } from '../../../../../core/analysis/result/finding.ts';
-import { capitalise } from '../../../../../core/analysis/words/phrases.ts';
+import { capitalise } from '../../../../../core/output/words/phrases.ts';
 import type { AuditData } from '../../../../../tools/review/audit/audit-data.ts';
 import type { Remark } from '../../../../../tools/review/audit/audit-finding.ts';
 import type { JudgedFinding } from '../../../../../tools/review/audit/gate/gate.ts';

@@ -1,5 +1,5 @@
 /** The command `watership capacity`. */
-import { toPrintable } from '../../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../../core/output/words/printable.ts';
 import { formatCommandLine } from '../../../../../core/engine/replay.ts';
 import { capacity } from '../../../../../tools/review/capacity/capacity.ts';
 import { describeCapacity } from '../../../../../tools/review/capacity/document.ts';

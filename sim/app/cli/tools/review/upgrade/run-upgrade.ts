@@ -1,6 +1,6 @@
 /** The command `watership upgrade`. */
 import path from 'node:path';
-import { toPrintable } from '../../../../../core/analysis/words/printable.ts';
+import { toPrintable } from '../../../../../core/output/words/printable.ts';
 import { formatCommandLine } from '../../../../../core/engine/replay.ts';
 import { describeUpgrade } from '../../../../../tools/review/upgrade/document.ts';
 import { upgrade } from '../../../../../tools/review/upgrade/upgrade.ts';

@@ -1,0 +1,217 @@
+/** The last stage of the analysis: builds the result, the answer and the report data of a run. */
+import type { RecordedProblem } from '../analysis/verdict/problems/problem.ts';
+import { type Ledger, type LedgerMetrics, listShownGroups } from '../analysis/why/ledger.ts';
+import type { SettledFacts } from '../analysis/why/settle-facts.ts';
+import { haveLives, traceLives } from './report-data/steps/lives.ts';
+import { buildMessageFlow, type FlowSources } from './report-data/steps/message-flow.ts';
+import type { HandlerLogLine, RunResult } from '../analysis/result/result.ts';
+import type { MessageFlow, MessageLife, TimelineStep, RunReport } from './report-data/format/run-report.ts';
+import type { RunReportBuilder } from './report-data/run-report-builder.ts';
+import { buildRunResult, stripInternals } from './single-run/run-result.ts';
+import { listFinalConditions } from './timeline/at-end.ts';
+import { buildRunLanes, buildAllLanes } from './timeline/build-lanes.ts';
+import { classifyGroup } from '../analysis/result/job-outcomes.ts';
+import { StepLog } from './report-data/steps/step-log.ts';
+import { describeOpenPartitions, type TimelineBuilder } from './report-data/key-events/timeline-builder.ts';
+import type { Timeline } from '../analysis/verdict/expectations/timeline.ts';
+import { type DescribedCause, stripExplanation } from '../analysis/why/chain/cause-list.ts';
+import { describeUnsent } from './words/early-end.ts';
+import { isCaller, isPublisher } from '../scenario/workload-roles.ts';
+import { LONG_WAIT_US } from '../analysis/facts/messages/accounts.ts';
+import { listClientNames } from '../analysis/facts/messages/availability.ts';
+import { invariant } from '../../model/kernel/invariant.ts';
+import type { Journal } from '../../model/kernel/journal.ts';
+import { NOTHING_SEEN, type RunFacts } from '../analysis/facts/gather-facts.ts';
+import type { RunVerdict } from '../analysis/verdict/reach-verdict.ts';
+import type { ChainLink } from '../analysis/result/chain.ts';
+import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
+import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
+import { findPublisherWords } from './words/vocabulary.ts';
+
+/** The listeners to the journal that an answer reads. The last two are null unless a report was asked for. */
+interface AnswerListeners {
+  readonly ledger: Ledger;
+  readonly timeline: Timeline;
+  readonly keyEvents: TimelineBuilder;
+  readonly handlerLog: readonly HandlerLogLine[];
+  readonly reportBuilder: RunReportBuilder | null;
+  readonly stepLog: StepLog | null;
+}
+
+interface RunAnswerOptions {
+  /** The version of the package, which reports show. */
+  readonly version: string;
+  /** The run differs from the experiment for which its expectations were written. */
+  readonly isChanged: boolean;
+  /** Makes the run a second time, and returns its journal. `listen` gets it before its first record. */
+  readonly rerun: (listen: (journal: Journal) => void, onProgress?: (timeUs: number) => void) => Journal;
+}
+
+/** `ScenarioRun` in the engine describes each field. */
+interface AnsweredRun {
+  readonly result: RunResult;
+  readonly verdictSentence: string;
+  readonly causeSentences: readonly string[];
+  readonly causes: readonly DescribedCause[];
+  readonly problems: readonly RecordedProblem[];
+  readonly faults: readonly ChainLink[];
+  readonly deliveryWaits: LedgerMetrics['deliveryWaits'];
+  readonly story: readonly TimelineStep[];
+  readonly report: ((replayCommand: string, onProgress?: (timeUs: number) => void) => RunReport) | null;
+}
+
+/** Most message histories to show for each group with the same fate and cause. */
+const livesOfGroup = 200;
+
+/** Pauses once, because both the result and the key events are slow for a large cluster. */
+export function* answerRun(
+  facts: SettledFacts,
+  verdict: RunVerdict,
+  listeners: AnswerListeners,
+  { version, isChanged, rerun }: RunAnswerOptions,
+): Generator<void, AnsweredRun> {
+  const { metrics, causes } = facts;
+  const { ledger, reportBuilder, stepLog } = listeners;
+  const { result, problems } = buildDrawnResult(facts, verdict, listeners, isChanged);
+  yield;
+  const groups = listShownGroups(metrics);
+  const keyEvents = buildTimeline(
+    facts,
+    metrics,
+    describeFates(tabulateDamage(metrics), findPublisherWords(result)),
+    listeners,
+  );
+  const described = new Map(causes.map((cause) => [cause as DescribedCause, stripExplanation(cause)]));
+  let texts: MessageTexts | undefined;
+  return {
+    result,
+    verdictSentence: result.answer.sentence,
+    causeSentences: causes.map(({ sentence }) => sentence),
+    causes: [...described.values()],
+    problems: problems.map(({ evidence, ...problem }) => ({
+      ...problem,
+      evidence: {
+        ...evidence,
+        stalls: evidence.stalls.map((stall) => ({
+          ...stripInternals(stall),
+          reasonKind: stall.reason?.kind,
+        })),
+        causes: evidence.causes.map((cause) => described.get(cause)!),
+      },
+    })),
+    faults: facts.explainer.listFaults(),
+    deliveryWaits: metrics.deliveryWaits,
+    story: keyEvents,
+    report:
+      reportBuilder &&
+      stepLog &&
+      ((replayCommand, onProgress) =>
+        reportBuilder.build({
+          result,
+          metrics,
+          chaos: facts,
+          judgement: verdict.judgement,
+          keyEvents,
+          allLanes: buildAllLanes(facts, metrics, result, ledger.traffic),
+          commandLines: facts.commandLines,
+          resourceSeries: facts.resourceSeries,
+          ...(texts ??= describeMessages((listen) => rerun(listen, onProgress), ledger, stepLog, {
+            journal: facts.journal,
+            groups,
+            workSources: metrics.workSources,
+            classifyGroup: (group) => classifyGroup(group, result.messages),
+          })),
+          endUs: facts.endUs,
+          replayCommand,
+          version,
+        })),
+  };
+}
+
+/** The result, with the lanes and the final state that the first screen draws beside its answer. */
+function buildDrawnResult(
+  facts: SettledFacts,
+  verdict: RunVerdict,
+  { timeline, handlerLog, ledger }: AnswerListeners,
+  isChanged: boolean,
+): ReturnType<typeof buildRunResult> {
+  const { scenario, metrics } = facts;
+  const { result, problems } = buildRunResult({
+    ...facts,
+    ...verdict,
+    scenario: facts.performed,
+    observation: facts.atEnd ?? facts.observations.at(-1) ?? NOTHING_SEEN,
+    unsent: describeUnsent(scenario.workloads, metrics.byWorkload),
+    exercised: facts.coverage.exercised(),
+    timeline,
+    handlerLog,
+    isChanged,
+  });
+  const atEnd = listFinalConditions(result, facts);
+  const answer = { ...result.answer, ...(atEnd.length > 0 && { at_end: atEnd }) };
+  return {
+    result: { ...result, answer, lanes: buildRunLanes(facts, metrics, result, ledger.traffic) },
+    problems,
+  };
+}
+
+/** Adds client waits, the impact on messages, and unhealed partitions to the timeline. */
+function buildTimeline(
+  facts: RunFacts,
+  { confirmGaps, queueWaits, unattended }: LedgerMetrics,
+  fates: readonly FateEvent[],
+  { keyEvents }: AnswerListeners,
+): readonly TimelineStep[] {
+  const { endUs, durationUs, atEnd } = facts;
+  keyEvents.close(endUs, facts);
+  // Services and consumers have no pace of their own, so a pause in their confirms may only be one in their input.
+  const paced = new Set(facts.scenario.workloads.filter(isPublisher).flatMap(listClientNames));
+  const callers = new Set(facts.scenario.workloads.filter(isCaller).flatMap(listClientNames));
+  const stalls = confirmGaps.filter(
+    ({ client, fromUs, untilUs }) =>
+      paced.has(client) || (callers.has(client) && untilUs - fromUs >= LONG_WAIT_US),
+  );
+  // Stalls that begin together make one line, so they come in the order of time and not of clients.
+  for (const stall of stalls.toSorted((a, b) => a.fromUs - b.fromUs)) keyEvents.addStall(stall);
+  for (const wait of queueWaits.toSorted((a, b) => a.from - b.from)) keyEvents.addQueueWait(wait);
+  if (unattended !== null) keyEvents.addUnattended(unattended);
+  const partitions = Object.entries(atEnd?.nodes ?? {}).map(
+    ([name, node]) => [name, node.partitions] as const,
+  );
+  return keyEvents.lines(fates, describeOpenPartitions(durationUs, Object.fromEntries(partitions)));
+}
+
+interface MessageTexts {
+  readonly lives: readonly MessageLife[];
+  readonly flow: MessageFlow;
+}
+
+/**
+ * Describes what happened to messages: the lives of those that matter, and the flow of all messages or of a sample. The
+ * steps come from the log of the run. If the log has dropped messages that matter, the seed is run again, and only
+ * these messages are logged.
+ */
+function describeMessages(
+  rerun: RunAnswerOptions['rerun'],
+  ledger: Ledger,
+  log: StepLog,
+  sources: Omit<FlowSources, 'log' | 'publisherName'>,
+): MessageTexts {
+  const { journal, groups } = sources;
+  const ids = ledger.interestingIds(livesOfGroup);
+  const hasLife = haveLives(ids);
+  if (!log.isComplete && groups.length > 0) {
+    let livesLog: StepLog | undefined;
+    const second = rerun((copy) => {
+      livesLog = new StepLog(copy, log.kinds, hasLife);
+    });
+    invariant(second.hash() === journal.hash(), 'a second run of the same seed diverged from the first');
+    if (livesLog !== undefined) log.recall(livesLog);
+  }
+  log.sample(hasLife);
+  const publisherName = (publisher: number): string => ledger.publisherName(publisher);
+  return {
+    lives: traceLives(ids, log, journal, ledger.history),
+    flow: buildMessageFlow({ ...sources, history: ledger.history, log, publisherName }),
+  };
+}

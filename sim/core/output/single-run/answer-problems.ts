@@ -1,0 +1,92 @@
+import type { Scenario } from '../../scenario/model.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunProblem } from '../../analysis/result/problems.ts';
+import type { Headline, NoteSummary } from '../../analysis/result/result.ts';
+import type { JobGroup } from '../../analysis/result/work.ts';
+import { countUnbound } from '../../analysis/verdict/problems/evidence.ts';
+import { listProblems } from '../../analysis/verdict/problems/list-problems.ts';
+import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
+import type { DamageFacts } from '../../analysis/why/chain/damage-parts.ts';
+import type { TracedImpact } from '../../analysis/why/chain/impact-tracer.ts';
+import { citeTimers } from '../../analysis/why/chain/timers.ts';
+import { addFactors } from './add-factors.ts';
+import { type AnswerFacts, buildRunAnswer } from './answer-of-run.ts';
+import { createHeadline } from './create-headline.ts';
+import { type LeadExplanation, type LeadFacts, explainLead } from './explain-lead.ts';
+import { explainProblemsOfRun } from './explain-problems.ts';
+import { narrowToRow } from './explained-row.ts';
+import { stateProblemsOfRun } from './problem-sentences.ts';
+import { traceDamage } from './trace-damage.ts';
+import { traceDelays } from './trace-delays.ts';
+
+/** Takes a run from its facts to its answer: lists its problems, traces their causes, and words them. */
+
+export type RunAnswerFacts = Omit<AnswerFacts & LeadFacts, 'headline' | 'sentences'> & {
+  /** Absent without the journal of the run, and then no problem has causes. */
+  readonly records?: { readonly scenario: Scenario; readonly damage: DamageFacts } | undefined;
+};
+
+export interface AnsweredProblems {
+  readonly problems: readonly FoundProblem[];
+  readonly headline: Headline;
+  readonly notes: readonly NoteSummary[];
+  readonly answer: Answer;
+}
+
+/** `describeRun` adds what depends on the headline. */
+export function answerProblems(
+  given: Omit<RunAnswerFacts, 'notes' | 'caveats'>,
+  describeRun: (headline: Headline, groups: readonly JobGroup[]) => Pick<AnswerFacts, 'notes' | 'caveats'>,
+): AnsweredProblems {
+  const problems = listProblems(given);
+  const { stated: sentences, byProblem } = stateProblemsOfRun(problems, given);
+  const headline = createHeadline(sentences, given.messages);
+  const facts = { ...given, ...describeRun(headline, sentences[0]?.groups ?? []), headline, sentences };
+  const opening = explainLead(problems, facts);
+  const { chain, explanations } = traceCauses(problems, opening, facts);
+  const explained = problems.map((found): RunProblem => {
+    const { evidence: _evidence, ...problem } = found;
+    const main = byProblem.get(found);
+    return {
+      ...problem,
+      ...(main && { headline: { kind: main.kind, sentence: main.sentence } }),
+      ...(explanations.get(found) ?? { causes: [] }),
+    };
+  });
+  return {
+    problems,
+    headline,
+    notes: facts.notes,
+    answer: { ...buildRunAnswer(facts, { ...opening, chain }), problems: explained },
+  };
+}
+
+/** The causes of each problem, and the chain with the settings that decided the damage. */
+function traceCauses(
+  problems: readonly FoundProblem[],
+  { lead, chain }: LeadExplanation,
+  facts: RunAnswerFacts & LeadFacts,
+) {
+  const { records, sentences } = facts;
+  if (records === undefined) return { chain, explanations: new Map<FoundProblem, never>() };
+  const { scenario, damage } = records;
+  const subject = narrowToRow(lead, sentences, facts);
+  const count = countUnbound(facts) || facts.scorecard.unroutable;
+  const unroutable = {
+    outcome: 'unroutable',
+    count,
+    groups: [],
+    queues: [],
+    state: facts.explainUnroutable,
+  } as const;
+  const damages = traceDamage(problems, { chain, lead: subject }, damage, count > 0 ? [unroutable] : []);
+  const traceOutage = (): TracedImpact | undefined => {
+    const traced = facts.traceOutage();
+    return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, facts.waits) };
+  };
+  const delays = traceDelays(sentences, { chain, lead }, damage, facts.checked);
+  return {
+    chain: chain && citeTimers(addFactors(chain, subject, scenario, damage, damages), facts.waits),
+    explanations: explainProblemsOfRun(problems, { lead, chain, damages, delays, traceOutage }, damage),
+  };
+}

@@ -1,0 +1,18 @@
+/** The `headline` of a result, which is that of its first problem. */
+import { getRating } from '../../analysis/result/headlines.ts';
+import type { Headline, MessageMetrics, Rating } from '../../analysis/result/result.ts';
+import type { StatedProblem } from './problem-sentences.ts';
+
+const RATINGS: readonly Rating[] = ['bad', 'unsure', 'good'];
+
+export function createHeadline(sentences: readonly StatedProblem[], messages: MessageMetrics): Headline {
+  const [worst] = sentences;
+  if (worst === undefined) return { kind: classifyCleanRun(messages), gravity: 'good', level: 'none' };
+  const gravity = RATINGS.find((rating) => sentences.some(({ kind }) => getRating(kind) === rating))!;
+  return { kind: worst.kind, gravity, level: worst.level };
+}
+
+function classifyCleanRun({ published, out_of_order: outOfOrder }: MessageMetrics): Headline['kind'] {
+  if (published === 0) return 'nothing_published';
+  return outOfOrder > 0 ? 'out_of_order' : 'nothing_lost';
+}

@@ -1,0 +1,403 @@
+/** Puts the result of a run together, from the stages before. */
+import type { Observation } from '../../../model/world/records/observation.ts';
+import type { LateBacklog, UnsettledEnd } from '../../../model/world/records/pending-change.ts';
+import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
+import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import type { Scenario, FieldValue } from '../../scenario/model.ts';
+import { countExpectations, type Judgement } from '../../analysis/verdict/expectations/expectations.ts';
+import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
+import { describeUnboundKey } from '../../analysis/verdict/setup-notes/of-file.ts';
+import type { Explainer } from '../../analysis/why/chain/explainer.ts';
+import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
+import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
+import { judgeSeeds } from '../../analysis/verdict/expectations/judge-seeds.ts';
+import { isLoss } from '../../analysis/result/headlines.ts';
+import type { Note } from '../../analysis/verdict/setup-notes/note.ts';
+import { type HeadlineEffect, isReason } from '../../analysis/verdict/setup-notes/explained-outcomes.ts';
+import { getQueueLeader } from '../../analysis/facts/messages/queue-end.ts';
+import type {
+  Failure,
+  FastForwardSummary,
+  HeadlineKind,
+  QueueView,
+  RunResult,
+  Scalar,
+  Stall,
+  Verdict,
+  Headline,
+} from '../../analysis/result/result.ts';
+import type { Timeline } from '../../analysis/verdict/expectations/timeline.ts';
+import { describeHealedFailures, listLuckCaveats } from '../caveats/luck-caveats.ts';
+import { listPasswordCaveats } from '../caveats/password-caveats.ts';
+import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
+import { listSourceCaveats } from '../caveats/library-gaps.ts';
+import type { MetQuestion } from '../../../model/catalog/clients/handling-questions.ts';
+import { answerProblems } from './answer-problems.ts';
+import { addFailureCauses } from '../../analysis/verdict/problems/main-cause.ts';
+import { listServiceEffects } from './service-effects.ts';
+import {
+  listIgnoredSettingsCaveats,
+  listNewFeatureCaveats,
+  listPluginCaveats,
+} from '../caveats/ignored-settings.ts';
+import { listGapCaveats } from '../caveats/known-gaps.ts';
+import { describeUnsettled } from '../caveats/unsettled-caveat.ts';
+import { listResourceCaveats } from '../caveats/resource-caveats.ts';
+import {
+  listKnownBugCaveats,
+  listScenarioVersionCaveats,
+  type VersionFacts,
+  describeOldRelease,
+} from '../caveats/version-caveats.ts';
+import type { TracedCause } from '../../analysis/why/chain/cause-list.ts';
+import { listFastForwardCaveats } from '../words/fast-forward.ts';
+import { summariseNote } from '../words/note-texts.ts';
+import type { JobGroup } from '../../analysis/result/work.ts';
+import { measureLedger } from '../../analysis/verdict/expectations/evidence.ts';
+import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
+import { maskSetting } from '../../scenario/redaction/passwords.ts';
+import { listExercisedRules } from '../../analysis/facts/gather-facts.ts';
+import { measureLongestWait } from '../../analysis/result/waits.ts';
+import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
+import { listStepCaveats } from '../caveats/step-caveats.ts';
+import { fitAnswer, fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
+import { findRelease, listSeries, listSeriesAssumptions } from '../../scenario/series.ts';
+import { markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
+import { weighLateness } from '../../analysis/why/stalls/service-waits.ts';
+import { findCheckedDamage } from '../../analysis/verdict/problems/checked-damage.ts';
+import type { BrokenOff } from '../../analysis/result/broken-off.ts';
+import { findWorstShortage } from './shortages.ts';
+import { explainUnroutable, traceOutage } from './trace-run-wide.ts';
+
+export interface ResultParts {
+  readonly scenario: Pick<
+    Scenario,
+    | 'name'
+    | 'matrix'
+    | 'expect'
+    | 'workloads'
+    | 'topology'
+    | 'statedRelease'
+    | 'assumed'
+    | 'bootCaveats'
+    | 'lacking'
+    | 'warnings'
+    | 'pluginParts'
+    | 'netTicktimeUs'
+  > &
+    VersionFacts;
+  readonly seed: number;
+  readonly metrics: LedgerMetrics;
+  /** The causes, the worst first. */
+  readonly causes: readonly TracedCause[];
+  readonly explainer?: Explainer;
+  readonly timeline: Timeline;
+  readonly observation: Observation;
+  readonly judgement: Judgement;
+  readonly proof: RunResult['proof'];
+  readonly steps?: readonly PerformedStep[];
+  readonly stepOutcomes?: RunResult['steps'];
+  /** Failures that are not expectations: an `after` that never came, the limit that was reached. */
+  readonly moreFailures: readonly Failure[];
+  /** The limit that ended the run; null if there is none. */
+  readonly brokenOff: BrokenOff | null;
+  /** The run differs from the experiment for which its expectations were written. */
+  readonly isChanged: boolean;
+  /** Sentences about publishers that had not sent all their messages, one for each. */
+  readonly unsent: readonly string[];
+  readonly notes: readonly Note[];
+  /** The virtual time up to the drain. */
+  readonly durationUs: number;
+  /** What was still changing at that time. */
+  readonly unsettled?: UnsettledEnd | null;
+  readonly lateBacklog?: LateBacklog | null;
+  /** Indices of the rules that decided something in the run, from its coverage. */
+  readonly exercised: readonly number[];
+  readonly traceHash: string;
+  readonly fastForward?: FastForwardSummary | undefined;
+  readonly resources?: RunResult['resources'];
+  readonly assumedTimeouts?: RunResult['assumed_timeouts'];
+  readonly metQuestions?: readonly MetQuestion[];
+  readonly handlerLog?: RunResult['handler_log'];
+}
+
+const SURVIVAL_CAVEAT =
+  'This run has only the written steps. The faults of "survives" are runs of their own.';
+
+/** The answer lists at most this many faults, because a link can flap thousands of times. */
+const FAULTS_MAX = 100;
+
+/** The result, and the problems from which its answer is made. */
+export function buildRunResult(parts: ResultParts): {
+  readonly result: RunResult;
+  readonly problems: readonly FoundProblem[];
+} {
+  const { scenario, metrics, observation, judgement } = parts;
+  const failures = [...judgement.failures, ...parts.moreFailures].toSorted((a, b) => a.line - b.line);
+  const verdict = decideVerdict(parts.brokenOff !== null, failures);
+  const protocols = listPublisherProtocols(parts);
+  const hasSurvival = scenario.expect?.survival !== undefined;
+  const ofSeeds = judgeSeeds(scenario.expect, [judgement]).length + Number(hasSurvival);
+  const { stalls, worstClients } = metrics;
+  const checked = parts.isChanged ? [] : judgement.checked;
+  const stopsUs = scenario.workloads.map((each) => (each.kind === 'publish' ? (each.stopUs ?? Infinity) : 0));
+  const scorecard = measureLedger(metrics, observation, parts.durationUs, verdict, protocols);
+  const services = weighLateness(metrics.services, judgement.checked);
+  const usedRules = listExercisedRules(getVersion(scenario.rabbitmq).name, parts.exercised, metrics.causes);
+  const { explainer, causes, resources } = parts;
+  const tracing = { ...metrics, services, causes, explainer };
+  const waited = { worst_clients: worstClients, queue_waits: metrics.queueWaits, standstills: stalls };
+  const ofShortages = resources && { scenario, resources, shortages: metrics.shortages ?? [] };
+  const waits = explainer?.divideWaits(metrics) ?? [];
+  const faults = explainer?.listFaults().map(({ fault, text }) => ({ ...fault!, text })) ?? [];
+  const describeRun = ({ kind }: Headline, groups: readonly JobGroup[]) => {
+    const effect = describeEffect(kind, metrics, groups);
+    const notes = parts.notes.map((note) => summariseNote(note, isReason(note, effect)));
+    return {
+      notes: fitToRelease(notes, findRelease(scenario)),
+      caveats: listCaveats(parts, kind, usedRules),
+    };
+  };
+  const { problems, headline, notes, answer } = answerProblems(
+    {
+      ...tracing,
+      ...protocols,
+      scorecard,
+      waits,
+      faults,
+      brokenOff: parts.brokenOff,
+      boundExchanges: new Set(
+        scenario.topology.bindings.map(({ vhost, source }) => formatDisplayName(vhost, source)),
+      ),
+      durationUs: parts.durationUs,
+      lateBacklog: parts.lateBacklog,
+      publishingUs: Math.min(parts.durationUs, Math.max(0, ...stopsUs) || Infinity),
+      checked: judgement.checked,
+      judged: checked,
+      checkedDamage: findCheckedDamage(checked, metrics),
+      shortage: ofShortages && findWorstShortage(ofShortages),
+      ofShortages,
+      outage: scorecard.outage,
+      traceOutage: () =>
+        traceOutage({ ...waited, scorecard, duration: parts.durationUs / 1_000_000 }, tracing),
+      explainUnroutable: () =>
+        explainUnroutable(tracing, explainer && describeUnboundKey(explainer.scenario)),
+      records: explainer && { scenario: explainer.scenario, damage: { ...tracing, explainer } },
+      serviceEffects: parts.explainer
+        ? listServiceEffects({
+            history: parts.explainer.history,
+            observation,
+            workloads: scenario.workloads,
+            byWorkload: metrics.byWorkload,
+            endUs: parts.durationUs,
+            words: findPublisherWords(protocols),
+            confirmLatencyP99: metrics.availability.confirm_latency_p99 ?? 0,
+            outboxWaits: metrics.outboxWaits,
+            longestWait: measureLongestWait(waited),
+          })
+        : [],
+      assumed: scenario.assumed,
+      seriesAssumptions: listSeriesAssumptions(listSeries(scenario)),
+      chaos: scenario.chaos,
+      steps: parts.steps ?? [],
+      stepCaveats: listStepCaveats(scenario, parts.steps),
+      rabbitmq: scenario.rabbitmq,
+      hasClients: metrics.byWorkload.size > 0,
+    },
+    describeRun,
+  );
+  const result: RunResult = {
+    answer: {
+      ...fitAnswer(findRelease(scenario), answer),
+      ...(waits.length > 0 && { waits }),
+      faults: faults.slice(0, FAULTS_MAX),
+    },
+    scenario: scenario.name,
+    rabbitmq: getVersion(scenario.rabbitmq).name,
+    ...describeOldRelease(scenario, observation, parts.explainer?.history),
+    seed: parts.seed,
+    matrix: Object.fromEntries(
+      Object.entries(scenario.matrix).map(([path, value]) => [
+        path,
+        toScalar(maskSetting(`matrix.${path}`, value)),
+      ]),
+    ),
+    verdict,
+    failures: scenario.expect?.strictness ? addFailureCauses(failures, judgement.checked, answer) : failures,
+    headline,
+    expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
+    scorecard,
+    proof: parts.proof,
+    ...(parts.stepOutcomes && { steps: parts.stepOutcomes }),
+    duration: parts.durationUs / 1_000_000,
+    ...(parts.unsettled && { unsettled: parts.unsettled }),
+    work: metrics.work,
+    services,
+    messages: { ...metrics.messages },
+    series: metrics.series,
+    breakdown: metrics.breakdown,
+    ...(parts.handlerLog?.[0] && { handler_log: parts.handlerLog }),
+    ...(parts.fastForward && { fast_forward: parts.fastForward }),
+    ...(parts.resources && { resources: parts.resources }),
+    ...(metrics.atStake && { at_stake: metrics.atStake }),
+    availability: metrics.availability,
+    worst_clients: worstClients,
+    queue_waits: metrics.queueWaits,
+    ...(metrics.outboxWaits.length > 0 && { outbox_waits: metrics.outboxWaits }),
+    ...(metrics.clients && { clients: metrics.clients }),
+    ...(parts.assumedTimeouts?.[0] !== undefined && { assumed_timeouts: parts.assumedTimeouts }),
+    ...protocols,
+    by_workload: keyByName(metrics.byWorkload),
+    by_queue: keyByName(metrics.byQueue),
+    causes: metrics.causes,
+    unroutable: metrics.unroutable,
+    standstills: stalls.map(stripInternals),
+    notes,
+    members: observation.members,
+    running: observation.running,
+    nodes: observation.nodes,
+    queues: observation.queues,
+    views: findDifferingViews(observation),
+    timeline: parts.timeline.toJson(),
+    rules: usedRules,
+    trace_hash: parts.traceHash,
+  };
+  return { result, problems };
+}
+
+function listCaveats(
+  parts: ResultParts,
+  kind: HeadlineKind,
+  usedRules: readonly string[],
+): readonly RunCaveat[] {
+  const { scenario, metrics, observation } = parts;
+  return [
+    ...(scenario.expect?.survival ? [SURVIVAL_CAVEAT] : []),
+    ...listPasswordCaveats(scenario),
+    ...describeUnsettled(parts.unsettled, parts.durationUs),
+    ...(scenario.lacking ?? []),
+    ...listScenarioVersionCaveats(scenario, usedRules),
+    ...markAsLimits(
+      `known bugs of ${findRelease(scenario)}`,
+      listKnownBugCaveats(scenario, observation, parts.explainer?.history),
+    ),
+    ...(scenario.bootCaveats ?? []),
+    ...listPluginCaveats(scenario),
+    ...listNewFeatureCaveats(scenario),
+    ...markAsLimits('settings that are not modelled', listIgnoredSettingsCaveats(scenario)),
+    ...listSourceCaveats(scenario.workloads, parts.metQuestions),
+    ...markAsLimits('parts of the client framework', listFrameworkCaveats(scenario)),
+    ...(parts.explainer
+      ? listGapCaveats({
+          scenario,
+          metrics,
+          explainer: parts.explainer,
+          resources: parts.resources,
+          rules: usedRules,
+        })
+      : []),
+    ...parts.unsent,
+    ...listTimingCaveats(parts, kind),
+    ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
+    ...listResourceCaveats(scenario, parts.resources),
+    ...markAsLimits('single messages during fast-forward', listFastForwardCaveats(parts.fastForward)),
+  ];
+}
+
+/** Only the journal knows the protocols of real clients. */
+function listPublisherProtocols({ scenario, metrics, explainer }: ResultParts): WordedResult {
+  const written = new Map(scenario.workloads.map(({ name, protocol }) => [name, protocol]));
+  const protocols = [...metrics.byWorkload].flatMap(([name, { published }]) => {
+    const protocol = written.get(name) ?? explainer?.history.protocols.of(name);
+    return published > 0 ? [[name, protocol?.name ?? 'amqp091'] as const] : [];
+  });
+  const isMixed = protocols.some(([, protocol]) => protocol !== 'amqp091');
+  return isMixed ? { publisher_protocols: Object.fromEntries(protocols) } : {};
+}
+
+/** A run that has lost messages, or has not ended, needs no warning that it could. */
+function listTimingCaveats(
+  { scenario, metrics, observation }: ResultParts,
+  kind: HeadlineKind,
+): readonly RunCaveat[] {
+  if (isLoss(kind) || kind === 'undecided') return [];
+  const hasUnconfirmedDeadLetters = [...metrics.byQueue].some(
+    ([name, counts]) => counts.dead_lettered > 0 && observation.queues[name]?.type === 'classic',
+  );
+  return listLuckCaveats({
+    scenario,
+    byWorkload: metrics.byWorkload,
+    // While a split-brain lasts, no side has been kept.
+    atStake: metrics.stalls.some((stall) => stall.kind === 'cluster_split') ? [] : metrics.atStake,
+    hasUnconfirmedDeadLetters,
+  });
+}
+
+/** The stall as the result has it: with its reason in words only. */
+export function stripInternals({
+  lead: _lead,
+  detail: _detail,
+  reason: _reason,
+  statesCrash: _statesCrash,
+  withoutCount: _withoutCount,
+  isAfterStop: _isAfterStop,
+  isLoop: _isLoop,
+  withoutBroker: _withoutBroker,
+  ...stall
+}: FoundStall): Stall {
+  return stall;
+}
+
+function describeEffect(
+  kind: HeadlineKind,
+  { stalls, groups }: Pick<LedgerMetrics, 'stalls' | 'groups'>,
+  jobs: readonly JobGroup[],
+): HeadlineEffect {
+  const ofJobs = { jobReason: jobs[0]?.reason, publishers: jobs.flatMap(({ publishers }) => publishers) };
+  const stall = stalls.find((each) => each.kind === kind);
+  if (stall !== undefined) {
+    const { queues, clients, hazard, reason } = stall;
+    return { kind, queues, clients, hazard, reason: reason?.kind ?? null, ...ofJobs };
+  }
+  // The queue of jobs that were set aside is not used, because it is not the one that gave them up.
+  const home = ofJobs.jobReason === 'set_aside' ? undefined : jobs[0]?.queue;
+  const worst = home ?? (isLoss(kind) ? groups[0]?.queue : undefined);
+  const queues = worst === undefined || worst === '' ? [] : [worst];
+  return { kind, queues, clients: [], reason: null, ...ofJobs };
+}
+
+function decideVerdict(isBrokenOff: boolean, failures: readonly Failure[]): Verdict {
+  if (isBrokenOff) return 'unknown';
+  return failures.length === 0 ? 'passed' : 'failed';
+}
+
+function keyByName(metrics: ReadonlyMap<string, object>): Record<string, Record<string, number>> {
+  return Object.fromEntries([...metrics].map(([name, set]) => [name, keepMeasured(set)]));
+}
+
+/** The metrics that have a value. */
+function keepMeasured(metrics: object): Record<string, number> {
+  return Object.fromEntries(Object.entries(metrics).filter(([, value]) => typeof value === 'number'));
+}
+
+/** Views of queues for which nodes disagree about the leader or the state. */
+function findDifferingViews({ seenBy }: Observation): Record<string, Record<string, QueueView>> {
+  const all = new Map<string, Set<string>>();
+  for (const queues of Object.values(seenBy)) {
+    for (const [name, queue] of Object.entries(queues)) {
+      getOrInsert(all, name, () => new Set()).add(`${getQueueLeader(queue)} ${queue.state}`);
+    }
+  }
+  const views = Object.entries(seenBy).flatMap(([node, queues]) => {
+    const differing = Object.entries(queues)
+      .filter(([name]) => all.get(name)!.size > 1)
+      .map(([name, queue]) => [name, { master: getQueueLeader(queue), state: queue.state }] as const);
+    return differing.length === 0 ? [] : [[node, Object.fromEntries(differing)] as const];
+  });
+  return Object.fromEntries(views);
+}
+
+function toScalar(value: FieldValue): Scalar {
+  return typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
+}

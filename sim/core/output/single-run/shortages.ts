@@ -1,0 +1,122 @@
+/** Adds the alarms and crashes that the workload caused to an answer, which must not look clear in spite of them. */
+import type { Shortage } from '../../analysis/facts/cluster/fact.ts';
+import { stateAll } from '../words/headline.ts';
+import { formatBytes, formatConfiguredBytes } from '../words/bytes.ts';
+import type { DescribedCause } from '../../analysis/why/chain/cause-list.ts';
+import { formatCounted, formatMoment, formatSeconds } from '../words/phrases.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
+import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
+import { getHeadlineLabel, SPECIFIC_LABELS } from '../../analysis/result/headlines.ts';
+import {
+  explainShortage,
+  findAlarm,
+  joinSentences,
+  listCrashLoop,
+  type ShortageFacts,
+} from '../../analysis/why/chain/explain-shortage.ts';
+
+/**
+ * `cause` is that of the headline, and `statesCrash` is true if the headline already says that a node crashed. An
+ * answer of a run without shortages is returned as it is.
+ */
+export function addShortages(
+  answer: Answer,
+  cause: DescribedCause | undefined,
+  facts: ShortageFacts,
+  statesCrash: boolean,
+): Answer {
+  const worst = findWorstShortage(facts);
+  if (worst === undefined) return answer;
+  if (cause?.shortage !== undefined) {
+    const own = explainShortage(cause.shortage, facts);
+    return {
+      ...answer,
+      ...(cause.shortage.effect === 'crash' &&
+        buildCrashHeadline(answer, cause.shortage, facts, statesCrash)),
+      ...own.cited,
+    };
+  }
+  if (answer.gravity !== 'good') return answer;
+  const { text, cited } = explainShortage(worst, facts);
+  const { is_uneventful: isUneventful, ...eventful } = answer;
+  return {
+    ...eventful,
+    ...describeWarning(answer, worst, facts),
+    why: isUneventful ? text : joinSentences(text, answer.why),
+    ...cited,
+  };
+}
+
+/** Opens with the crash from which the impact follows. A loss of messages keeps the first place. */
+function buildCrashHeadline(
+  answer: Answer,
+  crash: Shortage,
+  facts: ShortageFacts,
+  statesCrash: boolean,
+): Partial<Answer> {
+  const [first = crash] = listCrashLoop(crash, facts);
+  const { node, resource, timeUs } = first;
+  const when = formatMoment(timeUs / 1_000_000);
+  const sentence =
+    resource === 'disk'
+      ? `${node} ran out of disk space at ${when} and crashed.`
+      : `${node} ran out of memory at ${when} and was OOM-killed.`;
+  const label = getHeadlineLabel('node_down');
+  if (statesCrash) return answer.tone === 'lost' ? {} : { label };
+  if (answer.tone === 'lost') return stateAll([...(answer.statements ?? []), { text: sentence }]);
+  return openWith(answer, label, sentence);
+}
+
+function openWith(answer: Answer, label: string, sentence: string): Partial<Answer> {
+  return {
+    label,
+    ...stateAll([{ text: sentence }, ...(answer.statements ?? [])]),
+  };
+}
+
+/** The first shortage beyond a limit, or else that of the longest alarm. */
+export function findWorstShortage(facts: ShortageFacts): Shortage | undefined {
+  const measureAlarm = (shortage: Shortage): number => {
+    const alarm = findAlarm(shortage, facts);
+    return alarm === undefined ? 0 : (alarm.until ?? Number.MAX_SAFE_INTEGER) - alarm.from;
+  };
+  const { shortages } = facts;
+  return (
+    shortages.find(({ effect }) => effect === 'crash') ??
+    shortages.find(({ effect }) => effect === 'exceeded') ??
+    // The metrics end before the final drain, and so list no alarm that only the drain raised.
+    shortages
+      .filter((each) => measureAlarm(each) > 0)
+      .toSorted((a, b) => measureAlarm(b) - measureAlarm(a))[0]
+  );
+}
+
+/** The headline of a run in which clients hardly noticed that a node raised an alarm or exceeded its limit. */
+function describeWarning(answer: Answer, shortage: Shortage, facts: ShortageFacts): Partial<Answer> {
+  const { node, resource, effect, owner } = shortage;
+  const warning = (sentence: string, advice: string): Partial<Answer> => ({
+    ...openWith(answer, SPECIFIC_LABELS.atRisk, sentence),
+    gravity: 'unsure',
+    do_this: { sentence: advice, gain: '', price: '', coverage: NOT_TESTED, lines: [], command: '' },
+  });
+  const { peak_memory_bytes: peakBytes, limits, alarms, alarm_count: count } = facts.resources[node]!;
+  if (effect !== 'alarm')
+    return warning(
+      `${node} needed ${formatBytes(peakBytes)} of memory, more than its limit of ${formatConfiguredBytes(limits.memory_bytes)}.`,
+      `Give ${node} more memory${limits.memory_watermark_bytes < limits.memory_bytes ? '' : ', and set the watermark below the limit'}. To have fixes tested, simulate the kill.`,
+    );
+  const advice = `Give ${node} more ${resource === 'disk' ? 'disk space' : 'memory'}${owner === 'wal' ? ', or a smaller WAL' : ''}.`;
+  const { from, until } = findAlarm(shortage, facts)!;
+  if (until === null)
+    return warning(
+      `${node} still has a ${resource} alarm at the end of the run, so the next publisher will be blocked.`,
+      advice,
+    );
+  const areAlike = alarms.every((each) => each.resource === resource && each.cause !== null);
+  const sentence =
+    count > 1 && areAlike
+      ? `${node} raised ${formatCounted(count, `${resource} alarm`)}, which blocked publishers for up to ${formatSeconds(until - from)} each.`
+      : `${node} raised a ${resource} alarm at ${formatMoment(from)}, which blocked publishers for ${formatSeconds(until - from)}.`;
+  // The alarm has cleared, and no client waited for long.
+  return { ...warning(sentence, advice), gravity: answer.gravity };
+}

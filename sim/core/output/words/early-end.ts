@@ -1,0 +1,46 @@
+/** A run that ended before its work was done: at a limit, or with messages still to publish. */
+import type { Workload } from '../../scenario/workload-model.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import type { Failure, MessageMetrics } from '../../analysis/result/result.ts';
+import { formatCounted, formatNumber } from './phrases.ts';
+import type { BrokenOff } from '../../analysis/result/broken-off.ts';
+
+/** The reached limit as a failure of the result. */
+export function toLimitFailure(brokenOff: BrokenOff, line: number): Failure {
+  const isInterrupt = brokenOff.limit === 'interrupt';
+  return {
+    line,
+    expected: isInterrupt ? 'the run comes to its end' : `the run ends within ${formatLimit(brokenOff)}`,
+    observed: isInterrupt ? interruptText(brokenOff) : `reached at ${brokenOff.timeUs / 1_000_000} s`,
+    limit: brokenOff.limit,
+  };
+}
+
+export function describeStop(brokenOff: BrokenOff): string {
+  if (brokenOff.limit === 'interrupt') return `was ${interruptText(brokenOff)}`;
+  return `hit ${formatLimit(brokenOff)} at ${brokenOff.timeUs / 1_000_000} s`;
+}
+
+function interruptText({ timeUs }: BrokenOff): string {
+  return `interrupted at ${timeUs / 1_000_000} s of virtual time`;
+}
+
+function formatLimit({ limit, value }: BrokenOff): string {
+  return `limits.${limit} = ${value}`;
+}
+
+/**
+ * Sentences about publishers that had not sent all their messages when the run ended, one for each workload.
+ */
+export function describeUnsent(
+  workloads: readonly Workload[],
+  byWorkload: ReadonlyMap<string, Pick<MessageMetrics, 'published'>>,
+): readonly string[] {
+  return workloads.flatMap((workload) => {
+    if (!isPublisher(workload) || workload.messages === null) return [];
+    const wanted = workload.messages * workload.count;
+    const published = byWorkload.get(workload.name)?.published ?? 0;
+    if (published >= wanted) return [];
+    return `Publisher "${workload.name}" had sent only ${formatNumber(published)} of its ${formatCounted(wanted, 'message')} when the run ended.`;
+  });
+}

@@ -1,0 +1,48 @@
+/** Chooses what `At end` adds to the lines above it. */
+import type { FinalCondition } from '../../analysis/result/answer.ts';
+import type { RunProblem } from '../../analysis/result/problems.ts';
+import type { RunResult, Stall } from '../../analysis/result/result.ts';
+import { findWorkloadName } from './names.ts';
+
+/** The conditions that the sentence of a lasting stall states for its own subjects. */
+const STATED_BY: Readonly<Partial<Record<Stall['kind'], FinalCondition['kind']>>> = {
+  cluster_down: 'node',
+  node_down: 'node',
+  queue_down: 'queue',
+  cluster_split: 'partitioned',
+  partitioned: 'partitioned',
+};
+
+/** The conditions that neither the headline nor a block of "Why" states. `stated` has the problems of those blocks. */
+export function listNewConditions(
+  { answer, services, standstills: stalls }: Pick<RunResult, 'answer' | 'services' | 'standstills'>,
+  stated: readonly RunProblem[],
+): readonly FinalCondition[] {
+  const { at_end: conditions = [], lead } = answer;
+  const stall = stalls[lead?.stall ?? -1];
+  // The sentence of a stall with several clients need not name them all.
+  const stalled = stall?.until === null && stall.clients.length === 1 ? stall.clients : [];
+  const unrecovered = (services?.nodes ?? []).flatMap(({ name, workloads }) =>
+    stated.some(({ service, kind, end }) => service === name && (kind === 'not_recovered' || end === 'never'))
+      ? workloads
+      : [],
+  );
+  const sumStated = (wanted: string): number =>
+    stated.reduce((sum, { kind, size }) => sum + (kind === wanted ? size : 0), 0);
+  const listSubjects = (...kinds: readonly RunProblem['kind'][]): readonly string[] =>
+    stated.flatMap(({ kind, subjects = [] }) => (kinds.includes(kind) ? subjects : []));
+  const isNamed = (client: string): boolean =>
+    [...unrecovered, ...stalled].some((name) => client === name || findWorkloadName(client) === name);
+  return conditions.filter(({ kind, subjects, count }) => {
+    if (kind === 'not_recovered') return !subjects.every(isNamed);
+    if (count !== undefined && count === sumStated(kind)) return false;
+    if (kind === 'partitioned' && sumStated(kind) > 0) return false;
+    const down = kind === 'queue' ? listSubjects('queue_down') : listSubjects('node_down', 'cluster_down');
+    if ((kind === 'queue' || kind === 'node') && subjects.every((name) => down.includes(name))) return false;
+    if (count !== undefined) return lead?.column !== kind || (lead.count ?? 0) < count;
+    if (stall?.until !== null || STATED_BY[stall.kind] !== kind) return true;
+    return (
+      kind !== 'partitioned' && !subjects.every((name) => [...stall.nodes, ...stall.queues].includes(name))
+    );
+  });
+}

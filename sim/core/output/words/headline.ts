@@ -1,0 +1,7 @@
+/** The first statement of a run's answer is its headline. */
+import type { Answer, AnswerStatement } from '../../analysis/result/answer.ts';
+
+/** The fields of an answer that say what happened. */
+export function stateAll(statements: readonly AnswerStatement[]): Pick<Answer, 'sentence' | 'statements'> {
+  return { sentence: statements.map(({ text }) => text).join(' '), statements };
+}
