@@ -1,7 +1,7 @@
 /** The JSON Schema of the public result. A test keeps docs/reference/result.schema.json equal to it. */
 import * as z from 'zod';
 import { headlineKinds } from '../../sim/core/analysis/result/headlines.ts';
-import { problemKinds } from '../../sim/core/analysis/result/problems.ts';
+import { problemKinds } from '../../sim/core/analysis/result/problem-order.ts';
 import { countColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
 import { badEndings } from '../../sim/core/analysis/verdict/index.ts';
 import { availabilityMetrics, messageMetrics } from '../../sim/core/scenario/results.ts';

@@ -2,7 +2,6 @@
 import { stringify } from 'yaml';
 import type { Advice } from '../../sim/core/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { type Change, tryIfValid } from '../../sim/core/fixes/edits/change.ts';
@@ -14,6 +13,7 @@ import { type Data, readDocument, toData } from '../../sim/core/scenario/text/do
 import { loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
+import { measureDamage } from './damage.ts';
 import type { SetupDice } from './dice.ts';
 import { listComparedRuns } from '../checker/compared-runs.ts';
 

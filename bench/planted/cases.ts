@@ -1,13 +1,12 @@
 /** Draws planted cases: a sound setup, a failure, and one or two bad settings that do damage. */
 import { stringify } from 'yaml';
-import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
 import { compareDamage, NO_DAMAGE } from './damage-order.ts';
-import type { Damage } from '../../sim/core/analysis/result/damage.ts';
 import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { type Change, formatValue, tryIfValid } from '../../sim/core/fixes/edits/change.ts';
 import { inspectText, loadText } from '../../sim/core/scenario/load.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { measureDamage, type Damage } from './damage.ts';
 import { SetupDice } from './dice.ts';
 import { listMistakes, type Mistake } from './mistakes.ts';
 import { drawSetup, FAMILIES, type SetupFamily, isApplication } from './setups.ts';

@@ -1,13 +1,13 @@
 /** Scores the answer of a planted case. Undoing the mistakes is a known fix, so no judge is needed. */
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import { listWhyLines } from '../../sim/core/output/words/why-lines.ts';
-import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
 import { compareDamage, computeRecoveredShare } from './damage-order.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
 import { findPurpose } from '../../sim/model/catalog/rules/setting-purposes.ts';
 import type { PlantedCase } from './cases.ts';
+import { measureDamage } from './damage.ts';
 
 export interface PlantedScore {
   /** The advised fix as arguments of `--set`; empty if there is no tested one. */

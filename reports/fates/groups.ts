@@ -2,6 +2,7 @@
  * Groups the traced examples by outcome and cause, for one queue or many similar ones, and within a group by their
  * steps.
  */
+import { deliveryOutcomes } from '../../sim/core/analysis/result/delivery-outcomes.ts';
 import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
 import { QUEUES_NAMED_MAX } from '../../sim/core/output/words/phrases.ts';
 import type { LifeCause, LifeStep, MessageLife, RunReport } from '../../sim/core/output/index.ts';
@@ -26,9 +27,6 @@ export interface FateGroup {
   readonly cause: LifeCause;
   readonly lives: readonly MessageLife[];
 }
-
-/** The outcomes, the worst first. */
-const IMPACT: readonly MessageOutcome[] = ['lost', 'stuck', 'missed', 'duplicated', 'reordered'];
 
 /**
  * The groups of a report, the worst first: confirmed messages before unconfirmed ones, then large groups before
@@ -56,7 +54,7 @@ export function groupFates(report: RunReport): readonly FateGroup[] {
   });
   return groups.toSorted(
     (a, b) =>
-      IMPACT.indexOf(a.outcome) - IMPACT.indexOf(b.outcome) ||
+      deliveryOutcomes.indexOf(a.outcome) - deliveryOutcomes.indexOf(b.outcome) ||
       Number(b.confirmed) - Number(a.confirmed) ||
       b.lives.length - a.lives.length,
   );

@@ -1,5 +1,6 @@
 /** Runs as marks that are coloured by their worst impact, and that open their figures and commands without a script. */
-import { impactOrder, type Scorecard } from '../../sim/core/analysis/verdict/index.ts';
+import { rankedColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
+import { type Scorecard } from '../../sim/core/analysis/verdict/index.ts';
 import { formatCounted } from '../../sim/core/output/words/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
 import { columnHeadings, hasImpact, summariseScorecards } from '../../sim/core/output/index.ts';
@@ -37,7 +38,7 @@ interface MarkedRun {
 }
 
 export function classifyRun(scorecard: Scorecard): RunRisk {
-  const impacts = impactOrder.filter((column) => hasImpact(scorecard, column));
+  const impacts = rankedColumns.filter((column) => hasImpact(scorecard, column));
   const serious = impacts.find((column) => column in RISKS);
   if (serious !== undefined) return serious as RunRisk;
   if (scorecard.outage.end === 'never') return 'endless';

@@ -1,7 +1,8 @@
 /** The causes and the fix's first step, a line each, because the picture pushes "Why" off the first screen. */
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { DamageFault } from '../../sim/core/analysis/result/damage-shares.ts';
-import { needsAttention, type ProblemKind } from '../../sim/core/analysis/result/problems.ts';
+import type { ProblemKind } from '../../sim/core/analysis/result/problem-order.ts';
+import { needsAttention } from '../../sim/core/analysis/result/problems.ts';
 import { findMainCause } from '../../sim/core/analysis/verdict/index.ts';
 import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
 import { formatMoment } from '../../sim/core/output/words/phrases.ts';

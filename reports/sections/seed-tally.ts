@@ -1,7 +1,7 @@
 /** Opens the report of one run among several seeds: what all of them showed, and which one the page draws. */
 import {
   type SweepReport,
-  compareRunsByImpact,
+  compareSeverity,
   measureScorecard,
 } from '../../sim/core/analysis/verdict/index.ts';
 import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
@@ -20,7 +20,7 @@ export function renderSeedTally({ answer, cells }: SweepReport, result: RunResul
   const { seed } = result;
   const scorecard = measureScorecard(result);
   const { runs, scorecards } = cells[0]!;
-  const isWorst = scorecards.every((other) => compareRunsByImpact(other, scorecard) <= 0);
+  const isWorst = scorecards.every((other) => compareSeverity(other, scorecard) <= 0);
   return html`<div class="seed-tally">
     ${renderHtml([describeVerdict(answer)], { isNested: true })} ${renderEachRun(cells, [0])}
     <p>

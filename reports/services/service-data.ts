@@ -1,10 +1,7 @@
 /** What the script of a report knows of the service graph, and the messages behind its counts. */
+import type { ProblemKind } from '../../sim/core/analysis/result/problem-order.ts';
 import type { DamagedRoots, RunReport } from '../../sim/core/output/index.ts';
-import {
-  dependsOnTraffic,
-  type ProblemKind,
-  type RunProblem,
-} from '../../sim/core/analysis/result/problems.ts';
+import { dependsOnTraffic, type RunProblem } from '../../sim/core/analysis/result/problems.ts';
 import {
   listGraphDamage,
   type ServiceDamage,

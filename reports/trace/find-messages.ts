@@ -1,4 +1,5 @@
 /** Finds messages among those that a report traces. It does not use the page, so tests need none. */
+import { deliveryOutcomes } from '../../sim/core/analysis/result/delivery-outcomes.ts';
 import type { FlowFate, TimelineCell } from '../../sim/core/output/index.ts';
 import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { findMessage, findMessageFrom, type DecodedFlow } from '../data/flow.ts';
@@ -35,9 +36,6 @@ export function hasStepWithin(flow: DecodedFlow, message: number, { fromUs, toUs
     .some((us) => us >= fromUs && us <= toUs);
 }
 
-/** The adverse outcomes, the worst first. */
-const IMPACT = ['lost', 'stuck', 'missed', 'duplicated', 'reordered'] as const;
-
 /**
  * The first message to show: one with the worst outcome, or else a typical one. `cells` are those of the lanes, which
  * also know the outcomes that have no fate. Null if the page has no message.
@@ -62,7 +60,7 @@ export function pickFirstMessage(
   const message = [
     ...listWithFate('lost').filter((each) => isAmong(flow, each, flow.lost ?? [])),
     ...jobOutcomes.flatMap(listExamples),
-    ...IMPACT.flatMap(listWithFate),
+    ...deliveryOutcomes.flatMap(listWithFate),
   ].find((each) => each !== -1);
   if (message !== undefined) return { message, isAffected: true };
   if (flow.messages === 0) return null;

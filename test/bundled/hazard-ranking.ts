@@ -1,9 +1,9 @@
 /** Checks that the ordering of runs prefers the matrix cells that avoid a hazard to those that show it. */
 import { basename } from 'node:path';
 import { expect } from 'vitest';
-import { measureDamage } from '../../sim/core/analysis/result/ordering.ts';
 import { compareDamage } from '../../bench/planted/damage-order.ts';
 import type { RunRecording } from '../../bench/checker/recording.ts';
+import { measureDamage } from '../../bench/planted/damage.ts';
 
 /** Hazards whose other cells are no fix for the work that gets done, by the reason. */
 const WITHOUT_FIX: Readonly<Record<string, readonly string[]>> = {

@@ -26,11 +26,10 @@ export function range(mean: number, max = mean, error = 0): MeanRange {
 
 const ZERO = range(0);
 const NO_JOBS = Object.fromEntries(jobOutcomes.map((outcome) => [outcome, ZERO])) as SweepCell['jobs'];
-const NO_DAMAGE = {
+const NO_WORK = {
   gone: ZERO,
   unfinished: ZERO,
   discarded: ZERO,
-  cutShort: ZERO,
   jobs: range(2_000),
   acknowledgedEarly: ZERO,
 };
@@ -81,11 +80,10 @@ export function createCell(
       })),
     ),
     outage: { seconds: wait.max, end: 'recovered' },
-    damage: {
+    work: {
       gone: range(lost + dropped),
       unfinished: range(stuck + circling),
       discarded: range(dropped),
-      cutShort: range(cutShort, Math.ceil(cutShort)),
       jobs: range(jobs),
       acknowledgedEarly: range(acknowledgedEarly),
     },
@@ -161,7 +159,7 @@ function cell(
     worstAnswer: null,
     worstCommand: `npx watership run ${text}strategies.yaml --seed ${SEEDS}`,
     goneShare: gone.mean / 2_000,
-    damage: { ...NO_DAMAGE, gone },
+    work: { ...NO_WORK, gone },
     jobs: { ...NO_JOBS, lost: gone },
     messages: { ...NO_JOBS, lost: gone },
     scorecards: createRuns(

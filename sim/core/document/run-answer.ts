@@ -1,7 +1,7 @@
 /** The answer of one run, which the terminal, Markdown, its report, the playground and `verify` share. */
 import type { Answer } from '../analysis/result/answer.ts';
 import type { NoteSummary, RunResult } from '../analysis/result/result.ts';
-import { compareRunsByImpact, compareScorecards, isSerious } from '../analysis/verdict/index.ts';
+import { compareSeverity, compareScorecards, isSerious } from '../analysis/verdict/index.ts';
 import { capitalise, formatCounted } from '../output/words/phrases.ts';
 import { describeChange, listAdviceCaveats } from './advice.ts';
 import { describeVerdict } from './answer.ts';
@@ -81,7 +81,7 @@ export function describeVariations({
   if (own === undefined || worst === undefined) return null;
   const { scorecard } = worst;
   const { worse } = compareScorecards([own.scorecard], [scorecard]);
-  const isNews = compareRunsByImpact(scorecard, own.scorecard) > 0 && worse.length > 0;
+  const isNews = compareSeverity(scorecard, own.scorecard) > 0 && worse.length > 0;
   const window = describeWorstRange(variations);
   const outcome = window ?? describeOtherRuns(others);
   const hasTable = advice?.step_table !== undefined;

@@ -1,7 +1,10 @@
 /** Searches for the steps with which one setup survives several failures, which the caller stages and judges. */
 import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
 import type { Advice } from '../analysis/result/answer.ts';
+import { measures } from '../analysis/result/problem-order.ts';
 import type { RunResult } from '../analysis/result/result.ts';
+import { toScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import type { Totals } from '../analysis/result/totals.ts';
 import type { ScorecardColumn } from '../analysis/verdict/index.ts';
 import type { ScenarioRun } from '../experiments/engine-types.ts';
 import type { Rounds } from '../experiments/rounds.ts';
@@ -10,14 +13,13 @@ import { tryIfValid } from './edits/change.ts';
 import { type Edits, identifyEdits, listChanges } from './edits/edit.ts';
 import { createReader, reread } from './edits/reread.ts';
 import { adviseOnCure } from './advice/advise.ts';
-import { type DamageSizes, NO_DAMAGE, goalMeasures } from './search/compare.ts';
 import { StepChooser } from './search/choose-steps.ts';
 import type { FoundCure } from './search/cure.ts';
 import { type FixCase, createCase } from './search/fix-case.ts';
-import { CURE_ORDER } from './search/goals.ts';
+import { goalMeasures } from './search/goals.ts';
 import { listChoices } from './search/offers.ts';
 import { FixSearcher } from './search/searcher.ts';
-import { measureSizes, toScorecardColumn } from './search/sizes.ts';
+import { measureTotals, NO_PROBLEMS } from './search/sizes.ts';
 import { listUndoMoves } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
@@ -88,7 +90,7 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
     meetsFailovers: true,
     proposed: listUndoMoves(worst, undo),
   });
-  const limits = CURE_ORDER.map((measure) => ({
+  const limits = goalMeasures.map((measure) => ({
     measure,
     isTolerated: (size: number) => size === 0,
     isPresent: true,
@@ -152,13 +154,13 @@ function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scena
     );
 }
 
-function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): DamageSizes {
-  const sizes = { ...measureSizes(result), lost: result.scorecard.lost };
-  const failed = goalMeasures.filter(
+function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): Required<Totals> {
+  const sizes = { ...measureTotals(result), lost: result.scorecard.lost };
+  const failed = measures.filter(
     (measure) => sizes[measure] > 0 && columns.some((column) => column === toScorecardColumn(measure)),
   );
   return {
-    ...NO_DAMAGE,
+    ...NO_PROBLEMS,
     ...Object.fromEntries(failed.map((measure) => [measure, sizes[measure]])),
     expectations: Number(columns.length > 0 && failed.length === 0),
   };

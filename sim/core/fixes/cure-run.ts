@@ -1,5 +1,6 @@
 /** Finds the recovery and the fix for one run: reduces it, searches, confirms at full size, and writes the advice. */
 import { fitAnswer, fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
+import { measures, failureMeasures } from '../analysis/result/problem-order.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
@@ -8,7 +9,7 @@ import { adviseOnCure } from './advice/advise.ts';
 import { type CureContext, listPatchedMoves } from './advice/context.ts';
 import { describeVariedRuns } from './advice/varied-runs.ts';
 import { findWorseCase } from './advice/worse-run.ts';
-import { compareDamages, failureMeasures, goalMeasures } from './search/compare.ts';
+import { isWorseRun } from './search/compare.ts';
 import { findRunCure } from './search/cure.ts';
 import { type CheckedRun, type DamageLimit, listDamageLimits } from './search/goals.ts';
 import { type FullSize, createFullSizeCase } from './search/full-size.ts';
@@ -19,7 +20,7 @@ import {
   reduceScenario,
   scaleLimits,
 } from './search/reduction.ts';
-import { measureSizes } from './search/sizes.ts';
+import { measureTotals } from './search/sizes.ts';
 import { listUndoMoves } from './search/undo.ts';
 import { createExtender } from './large-clusters/extend-edits.ts';
 import { hasLostRace } from './measures/lost-race.ts';
@@ -46,11 +47,11 @@ export function* cureRun(
   if (run.result.verdict === 'unknown') return run.result.answer;
   const runner = tools.createRunner(scenario);
   const limits = listDamageLimits(scenario, run, options.goal ?? 'hardening');
-  const measures = goalMeasures.filter(
+  const present = measures.filter(
     (each) =>
       each !== 'expectations' && limits.some(({ measure, isPresent }) => isPresent && measure === each),
   );
-  const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, measures, tools);
+  const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, present, tools);
   const recovery = yield* recoverRun({ scenario, run, runner, options }, reduction);
   if (recovery?.repair) options.onRecovery?.(recovery.repair.first_step);
   const written = { scenario, run, runner, options: { ...options, hasRecovery: Boolean(recovery?.repair) } };
@@ -151,8 +152,8 @@ function* searchReduced(
 
 /** True if a failure measure is worse. Waits, refusals and a lost race are ignored: a good fix can have them. */
 function isWorse(before: TriedRun, after: TriedRun): boolean {
-  const sizes = { ...measureSizes(after.result, before.result), ...(hasLostRace(after) && { split: 0 }) };
-  return compareDamages(measureSizes(before.result), sizes, failureMeasures)?.isBetter === false;
+  const sizes = { ...measureTotals(after.result, before.result), ...(hasLostRace(after) && { split: 0 }) };
+  return isWorseRun(measureTotals(before.result), sizes, failureMeasures);
 }
 
 function* writeAnswer(context: CureContext): Steps<Answer> {

@@ -4,8 +4,8 @@ import type { Change } from './edits/change.ts';
 import { createEdit } from './edits/edit.ts';
 import { createReader } from './edits/reread.ts';
 import { type TriedRun, Trials } from './trials/trials.ts';
-import { compareDamages } from './search/compare.ts';
-import { measureSizes } from './search/sizes.ts';
+import { isWorseRun } from './search/compare.ts';
+import { measureTotals } from './search/sizes.ts';
 
 interface FixOutcome {
   readonly run: TriedRun;
@@ -26,6 +26,6 @@ export async function testGivenFix(
   while (step.done !== true) step = steps.next([await simulate(step.value.scenarios[0]!)]);
   const trial = step.value;
   if (trial === null || trial.run === run) return null;
-  const change = compareDamages(measureSizes(run.result), measureSizes(trial.run.result, run.result));
-  return { run: trial.run, isWorse: change?.isBetter === false };
+  const isWorse = isWorseRun(measureTotals(run.result), measureTotals(trial.run.result, run.result));
+  return { run: trial.run, isWorse };
 }

@@ -25,7 +25,7 @@ export type { JobGroup, JobReason, WorkCounts } from '../analysis/result/work.ts
 
 // Judging and ranking
 export {
-  compareRunsByImpact,
+  compareSeverity,
   judgeDamage,
   measureScorecard,
   type Scorecard,

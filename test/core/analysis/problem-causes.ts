@@ -1,5 +1,6 @@
 import type { Answer } from '../../../sim/core/analysis/result/answer.ts';
-import type { ProblemCause, ProblemKind, RunProblem } from '../../../sim/core/analysis/result/problems.ts';
+import type { ProblemKind } from '../../../sim/core/analysis/result/problem-order.ts';
+import type { ProblemCause, RunProblem } from '../../../sim/core/analysis/result/problems.ts';
 
 type PlacedCause = ProblemCause & { readonly outcome: ProblemKind; readonly service: string };
 

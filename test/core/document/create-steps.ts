@@ -1,10 +1,7 @@
 import type { StepEffect, StepRun, StepTable } from '../../../sim/core/analysis/result/advice-steps.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
-import {
-  measureProblem,
-  type ProblemChange,
-  type ProblemKind,
-} from '../../../sim/core/analysis/result/problems.ts';
+import type { ProblemKind } from '../../../sim/core/analysis/result/problem-order.ts';
+import { measureProblem, type ProblemChange } from '../../../sim/core/analysis/result/problems.ts';
 
 /** `runs` begins with the one as written, and so does `fields`. */
 export function createSteps(

@@ -1,8 +1,8 @@
 // Each hazard that a setting prevents gets a tested fix or choice, which loses no job and ranks above no change.
 import { expect, test } from 'vitest';
+import { measureDamage } from '../../../bench/planted/damage.ts';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { applyAdvice } from '../../../sim/core/features/run/apply-advice.ts';
-import { measureDamage } from '../../../sim/core/analysis/result/ordering.ts';
 import { compareDamage } from '../../../bench/planted/damage-order.ts';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../../sim/core/engine/simulate.ts';

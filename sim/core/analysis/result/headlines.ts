@@ -1,7 +1,10 @@
 /** The kinds of headlines, with their order and their words. */
+import { type ProblemKind, sortByProblem } from './problem-order.ts';
 import type { Rating, HeadlineKind } from './result.ts';
 
 interface HeadlineTraits {
+  /** The kind of problem whose place it takes in the one order; null if nothing went wrong. */
+  readonly ranksAs: ProblemKind | null;
   readonly rating: Rating;
   /** One or two words for people. Several kinds can share a label. */
   readonly label: string;
@@ -9,48 +12,115 @@ interface HeadlineTraits {
   readonly predicate: string;
 }
 
-/** In the order of `ordering.ts`, worst first. An undecided run may still have lost messages, so it precedes delays. */
+/**
+ * An undecided run may still have lost messages, so it precedes delays. An ending that holds up no message follows
+ * those that are stuck.
+ */
 const headlines: Readonly<Record<HeadlineKind, HeadlineTraits>> = {
-  confirmed_lost: { rating: 'bad', label: 'Lost', predicate: 'lost confirmed messages' },
+  confirmed_lost: { ranksAs: 'lost', rating: 'bad', label: 'Lost', predicate: 'lost confirmed messages' },
   lost_from_queue: {
+    ranksAs: 'lost',
     rating: 'unsure',
     label: 'Lost',
     predicate: 'lost messages from one of several queues',
   },
-  unconfirmed_lost: { rating: 'unsure', label: 'Lost', predicate: 'lost unconfirmed messages' },
-  dropped: { rating: 'unsure', label: 'Dropped', predicate: 'dropped messages unprocessed' },
-  missed: { rating: 'unsure', label: 'Dropped', predicate: 'had a stream consumer skip messages' },
-  unroutable: { rating: 'unsure', label: 'Dropped', predicate: 'discarded unroutable messages' },
+  unconfirmed_lost: {
+    ranksAs: 'lost',
+    rating: 'unsure',
+    label: 'Lost',
+    predicate: 'lost unconfirmed messages',
+  },
+  dropped: {
+    ranksAs: 'dropped',
+    rating: 'unsure',
+    label: 'Dropped',
+    predicate: 'dropped messages unprocessed',
+  },
+  missed: {
+    ranksAs: 'dropped',
+    rating: 'unsure',
+    label: 'Dropped',
+    predicate: 'had a stream consumer skip messages',
+  },
+  unroutable: {
+    ranksAs: 'unroutable',
+    rating: 'unsure',
+    label: 'Dropped',
+    predicate: 'discarded unroutable messages',
+  },
   confirmed_unreachable: {
+    ranksAs: 'cluster_down',
     rating: 'bad',
     label: 'Outage',
     predicate: 'left confirmed messages unreachable',
   },
-  cluster_down: { rating: 'bad', label: 'Outage', predicate: 'left the cluster down' },
-  queue_down: { rating: 'bad', label: 'Outage', predicate: 'left a queue down' },
+  cluster_down: {
+    ranksAs: 'cluster_down',
+    rating: 'bad',
+    label: 'Outage',
+    predicate: 'left the cluster down',
+  },
+  queue_down: { ranksAs: 'queue_down', rating: 'bad', label: 'Outage', predicate: 'left a queue down' },
   cluster_split: {
+    ranksAs: 'partitioned',
     rating: 'unsure',
     label: 'Split-brain',
     predicate: 'stranded data on one side of a split-brain',
   },
-  held_back: { rating: 'unsure', label: 'Stuck', predicate: 'left messages stuck in a running queue' },
-  not_consumed: { rating: 'unsure', label: 'Stuck', predicate: 'left messages unprocessed' },
-  left_behind: { rating: 'unsure', label: 'Stuck', predicate: 'left messages in the old cluster' },
-  not_published: { rating: 'unsure', label: 'Stalled', predicate: 'left publishers unable to send' },
-  parked: { rating: 'unsure', label: 'Parked', predicate: 'parked messages unprocessed' },
+  held_back: {
+    ranksAs: 'stuck',
+    rating: 'unsure',
+    label: 'Stuck',
+    predicate: 'left messages stuck in a running queue',
+  },
+  not_consumed: {
+    ranksAs: 'stuck',
+    rating: 'unsure',
+    label: 'Stuck',
+    predicate: 'left messages unprocessed',
+  },
+  left_behind: {
+    ranksAs: 'stuck',
+    rating: 'unsure',
+    label: 'Stuck',
+    predicate: 'left messages in the old cluster',
+  },
+  not_published: {
+    ranksAs: 'not_recovered',
+    rating: 'unsure',
+    label: 'Stalled',
+    predicate: 'left publishers unable to send',
+  },
+  parked: { ranksAs: 'parked', rating: 'unsure', label: 'Parked', predicate: 'parked messages unprocessed' },
   refused: {
+    ranksAs: 'nacked',
     rating: 'unsure',
     label: 'Undelivered',
     predicate: 'had messages or calls that did not get through',
   },
-  undecided: { rating: 'unsure', label: 'Inconclusive', predicate: 'hit a limit before finishing' },
-  node_down: { rating: 'unsure', label: 'Outage', predicate: 'left a node down' },
-  partitioned: { rating: 'unsure', label: 'Partitioned', predicate: 'left the cluster partitioned' },
-  long_wait: { rating: 'unsure', label: 'Stalled', predicate: 'stalled clients' },
-  duplicated: { rating: 'unsure', label: 'Duplicates', predicate: 'lost nothing but processed duplicates' },
-  out_of_order: { rating: 'good', label: 'Nothing lost', predicate: 'lost nothing' },
-  nothing_lost: { rating: 'good', label: 'Nothing lost', predicate: 'lost nothing' },
-  nothing_published: { rating: 'good', label: 'No messages', predicate: 'published nothing' },
+  undecided: {
+    ranksAs: 'unconfirmed',
+    rating: 'unsure',
+    label: 'Inconclusive',
+    predicate: 'hit a limit before finishing',
+  },
+  node_down: { ranksAs: 'not_recovered', rating: 'unsure', label: 'Outage', predicate: 'left a node down' },
+  partitioned: {
+    ranksAs: 'not_recovered',
+    rating: 'unsure',
+    label: 'Partitioned',
+    predicate: 'left the cluster partitioned',
+  },
+  long_wait: { ranksAs: 'wait', rating: 'unsure', label: 'Stalled', predicate: 'stalled clients' },
+  duplicated: {
+    ranksAs: 'duplicates',
+    rating: 'unsure',
+    label: 'Duplicates',
+    predicate: 'lost nothing but processed duplicates',
+  },
+  out_of_order: { ranksAs: null, rating: 'good', label: 'Nothing lost', predicate: 'lost nothing' },
+  nothing_lost: { ranksAs: null, rating: 'good', label: 'Nothing lost', predicate: 'lost nothing' },
+  nothing_published: { ranksAs: null, rating: 'good', label: 'No messages', predicate: 'published nothing' },
 };
 
 /** Labels that replace that of the kind where a single run shows more. The manual lists both tables. */
@@ -72,7 +142,11 @@ export const SPECIFIC_LABELS = {
   inconclusive: 'Inconclusive',
 };
 
-export const headlineKinds = Object.keys(headlines) as HeadlineKind[];
+/** Worst first. */
+export const headlineKinds = sortByProblem(
+  Object.keys(headlines) as HeadlineKind[],
+  (kind) => headlines[kind].ranksAs,
+);
 
 /** The headline kind in one or two words, for people. */
 export function getHeadlineLabel(kind: HeadlineKind): string {

@@ -2,6 +2,7 @@
  * Defines the outcomes of a job, which is one message for one of its subscribers. Headlines, scorecards, lanes, time
  * windows and exports all count by these definitions.
  */
+import { sortByProblem } from './problem-order.ts';
 import type { RunResult, SeriesPoint } from './result.ts';
 import type { JobGroup, JobReasons } from './work.ts';
 
@@ -23,15 +24,10 @@ export function isRefusal(name: string): name is RefusalOutcome {
 }
 
 /** Worst first. Gone jobs are `lost` to a failure, or `dropped` by a setting or a consumer. */
-export const jobOutcomes = [
-  'lost',
-  'dropped',
-  'stuck',
-  'circling',
-  'parked',
-  ...refusalOutcomes,
-  'duplicates',
-] as const;
+export const jobOutcomes = sortByProblem(
+  ['lost', 'dropped', 'stuck', 'circling', 'parked', ...refusalOutcomes, 'duplicates'],
+  (outcome) => outcome,
+);
 export type JobOutcome = (typeof jobOutcomes)[number];
 export type JobOutcomeCounts = Readonly<Record<JobOutcome, number>>;
 /** Messages over time, for each outcome that occurred. */

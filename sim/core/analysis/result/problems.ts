@@ -2,40 +2,9 @@
 import type { ChainLink } from './chain.ts';
 import type { DamageFault } from './damage-shares.ts';
 import type { HeadlineKind } from './headline-kind.ts';
+import type { BadEnding } from './measured-run.ts';
+import { type ProblemKind, rankKind } from './problem-order.ts';
 import type { DividedWait, WaitPart } from './wait-parts.ts';
-
-/** Worst first. */
-export const problemKinds = [
-  'incomplete',
-  'lost',
-  'dropped',
-  'cluster_down',
-  'queue_down',
-  'stuck',
-  'circling',
-  'not_recovered',
-  'partitioned',
-  'node_down',
-  'unconfirmed',
-  'parked',
-  'diverted',
-  'wait',
-  'timed out',
-  'failed calls',
-  'nacked',
-  'returned',
-  'blocked',
-  'never sent',
-  'confirm_timeouts',
-  'unroutable',
-  'duplicates',
-  'queued_twice',
-  'late',
-  'shortage',
-  'interrupted',
-  'redelivered',
-] as const;
-export type ProblemKind = (typeof problemKinds)[number];
 
 export interface ProblemSize {
   /** Messages, or seconds for `wait` and `late`. `not_recovered` counts clients, and a bad ending is 1. */
@@ -135,7 +104,7 @@ export const QUICK_FAILOVER_SECONDS = 20;
 
 const ENDINGS: ReadonlySet<ProblemKind> = new Set(['cluster_down', 'queue_down', 'partitioned', 'node_down']);
 
-export function isBadEnding(kind: ProblemKind): boolean {
+export function isBadEnding(kind: ProblemKind): kind is BadEnding {
   return ENDINGS.has(kind);
 }
 
@@ -167,7 +136,7 @@ export function measureProblem({ size, end }: ProblemSize): number {
 
 /** The place of a problem in the order of kinds. A wait without end ranks with a client that did not recover. */
 export function rankProblem({ kind, end }: Pick<ProblemMetrics, 'kind' | 'end'>): number {
-  return problemKinds.indexOf(end === 'never' ? 'not_recovered' : kind);
+  return rankKind(end === 'never' ? 'not_recovered' : kind);
 }
 
 /** True for a problem that needs a cause and a cure of its own. */

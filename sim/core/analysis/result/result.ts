@@ -19,7 +19,7 @@ import type {
   MessageOutcome,
   ProofGapKind,
 } from '../../scenario/results.ts';
-import type { DamageLevel } from './damage.ts';
+import type { DamageLevel } from './damage-levels.ts';
 import type { MessagesAtStake, Scorecard } from './measured-run.ts';
 import type { RunLanes } from './lanes.ts';
 import type { RunProof } from './proof.ts';

@@ -1,19 +1,15 @@
 /** The names of the columns of a scorecard. */
 import type { JobOutcome } from './job-outcomes.ts';
+import { findMeasureTier, type Measure, measures, sortByProblem } from './problem-order.ts';
 
-/** The columns that count messages, worst first. No fate counts in two of them. */
-export const countColumns = [
-  'lost',
-  'unconfirmed',
-  'dropped',
-  'unroutable',
-  'stuck',
-  'parked',
-  'refused',
-  'duplicates',
-] as const;
+/** The columns that count messages, worst first. No outcome counts in two of them. */
+export const countColumns = sortByProblem(
+  ['lost', 'dropped', 'stuck', 'unconfirmed', 'parked', 'refused', 'unroutable', 'duplicates'],
+  (column) => (column === 'refused' ? 'nacked' : column),
+);
 export type CountColumn = (typeof countColumns)[number];
 
+/** In the order in which tables show them. */
 export const scorecardColumns = [...countColumns, 'outage', 'not_recovered', 'ends'] as const;
 export type ScorecardColumn = (typeof scorecardColumns)[number];
 
@@ -35,4 +31,21 @@ const COLUMNS: Readonly<Record<JobOutcome, CountColumn>> = {
 
 export function getColumn(outcome: JobOutcome): CountColumn {
   return COLUMNS[outcome];
+}
+
+/** The column that shows a measure. Undefined for what the scorecard leaves out. */
+export function toScorecardColumn(measure: Measure): ScorecardColumn | undefined {
+  return measure === 'down' || measure === 'split'
+    ? 'ends'
+    : scorecardColumns.find((column) => column === measure);
+}
+
+/** All columns, worst first. */
+export const rankedColumns: readonly ScorecardColumn[] = [
+  ...new Set(measures.flatMap((measure) => toScorecardColumn(measure) ?? [])),
+];
+
+/** A lower tier is worse. */
+export function findColumnTier(column: ScorecardColumn): number {
+  return findMeasureTier(column === 'ends' ? 'down' : column);
 }

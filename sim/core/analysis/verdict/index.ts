@@ -29,22 +29,8 @@ export {
 export { findUnawarePublishers } from './problems/unaware-publishers.ts';
 export { reachVerdict } from './reach-verdict.ts';
 export { createClaim, findWorseClaim, findWorseKind, readMeasure } from './scorecard/claims.ts';
-export {
-  compareMeans,
-  compareScorecards,
-  computeRange,
-  TIMING_SLACK_MESSAGES,
-  TIMING_SLACK_SECONDS,
-} from './scorecard/compare-scorecards.ts';
-export {
-  compareRunsByImpact,
-  findDecisiveColumn,
-  findTier,
-  impactOrder,
-  isSerious,
-  measureImpact,
-  seriousColumns,
-} from './scorecard/impact-order.ts';
+export { compareScorecards } from './scorecard/compare-scorecards.ts';
+export { compareSeverity, findDecisiveColumn, isSerious, seriousColumns } from './scorecard/run-order.ts';
 export {
   type BadEnding,
   badEndings,

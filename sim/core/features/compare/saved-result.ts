@@ -28,26 +28,15 @@ function rankSaved(result: SavedResult, saved: JsonScorecard): RankedRun {
     atStake: at_stake,
     isIncomplete: is_incomplete === true,
   };
-  const { lost, dropped, stuck, parked, refused, duplicates, outage } = scorecard;
+  const { lost, dropped, stuck, outage } = scorecard;
   const counts: Partial<JobOutcomeCounts> = scorecard;
   const jobs = Object.fromEntries(jobOutcomes.map((name) => [name, counts[name] ?? 0])) as JobOutcomeCounts;
   return {
     seed,
     verdict: verdict === 'unchecked' ? 'passed' : verdict,
     kind: headline.kind,
-    damage: {
-      gone: lost + dropped,
-      unfinished: stuck,
-      unprocessed: parked + refused,
-      delayUs: (outage.seconds + (availability?.end_to_end_latency_max ?? 0)) * 1_000_000,
-      repeated: duplicates,
-      unconsumed: 0,
-      isDelayCutShort: outage.end !== 'recovered',
-      jobs: total,
-      acknowledgedEarly: 0,
-      discarded: dropped,
-      isIncomplete: scorecard.isIncomplete,
-    },
+    work: { jobs: total, gone: lost + dropped, unfinished: stuck, acknowledgedEarly: 0, discarded: dropped },
+    latencySeconds: availability?.end_to_end_latency_max ?? 0,
     jobs,
     metrics: { messages: jobs, redelivered, outage },
     scorecard,

@@ -3,6 +3,7 @@
  * finishes counts unless the injected faults excuse it. So do waits over the limit and failed expectations. Intended
  * losses and redeliveries with a single success are not in `work.groups`, so they never count.
  */
+import { findColumnTier, rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import type { HandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { QueueAtEnd, RunResult, Stall, StallKind } from '../../analysis/result/result.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
@@ -25,7 +26,6 @@ import type { TimedFault } from './stage.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import { listLongestWaits, measureWait } from '../../analysis/result/waits.ts';
 import {
-  findTier,
   findUnawarePublishers,
   judgeDamage,
   listCauses,
@@ -61,13 +61,14 @@ function findWeaknessColumn({ kind, isStranded }: JudgedImpact): ScorecardColumn
 }
 
 export function rankWeakness(impact: JudgedImpact): number {
-  return findTier(findWeaknessColumn(impact));
+  return findColumnTier(findWeaknessColumn(impact));
 }
 
 /** Negative if `a` is worse. */
 export function compareWeaknesses(a: JudgedImpact, b: JudgedImpact): number {
   const kinds = Object.keys(COLUMNS);
-  return rankWeakness(a) - rankWeakness(b) || kinds.indexOf(a.kind) - kinds.indexOf(b.kind);
+  const rank = (impact: JudgedImpact): number => rankedColumns.indexOf(findWeaknessColumn(impact));
+  return rank(a) - rank(b) || kinds.indexOf(a.kind) - kinds.indexOf(b.kind);
 }
 
 /** The kinds that lose messages. */

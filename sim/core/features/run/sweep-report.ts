@@ -1,10 +1,10 @@
 /** Builds the answer and the report of a sweep from the metrics that its sets have kept. */
+import { computeRange } from '../../analysis/result/compare-sizes.ts';
 import {
   compareRuns,
   computeQuantile,
   type ConfigurationTraits,
   computeQuantileInterval,
-  computeRange,
   computeShare,
   computeStatistics,
   type Interval,
@@ -228,5 +228,5 @@ function toWorstRun(
 function listPoints({ runs }: SeedSet): readonly SeedPoint[] {
   return runs
     .slice(0, pointsMax)
-    .map(({ seed, damage, withoutConfirm }) => ({ seed, gone: damage.gone, withoutConfirm }));
+    .map(({ seed, work, withoutConfirm }) => ({ seed, gone: work.gone, withoutConfirm }));
 }

@@ -1,10 +1,6 @@
 /** The grid of nodes and faults. */
-import {
-  failoverCosts,
-  impactOrder,
-  type Scorecard,
-  type ScorecardColumn,
-} from '../../analysis/verdict/index.ts';
+import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
+import { failoverCosts, type Scorecard, type ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { type Blocks, column, paragraph, table, tint } from '../../document/blocks.ts';
 import type { Inline, TextSpan } from '../../document/document.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
@@ -145,5 +141,5 @@ function appendWorst(mark: string, scorecard: Scorecard | null, columns: readonl
 }
 
 function findWorst(columns: readonly ScorecardColumn[]): ScorecardColumn | undefined {
-  return impactOrder.find((each) => columns.includes(each));
+  return rankedColumns.find((each) => columns.includes(each));
 }

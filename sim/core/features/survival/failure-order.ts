@@ -1,11 +1,8 @@
 /** The one order of failures. Every output explains, and reruns, the first of them. */
-import {
-  countColumns,
-  findTier,
-  impactOrder,
-  measureImpact,
-  type ScorecardColumn,
-} from '../../analysis/verdict/index.ts';
+import { rankKind } from '../../analysis/result/problem-order.ts';
+import { rankedColumns, findColumnTier } from '../../analysis/result/scorecard-columns.ts';
+import { sumScorecard } from '../../analysis/result/totals.ts';
+import { countColumns, type ScorecardColumn } from '../../analysis/verdict/index.ts';
 import type { CellFailure } from './judge-cell.ts';
 
 type RankedFailure = Pick<CellFailure, 'column' | 'hazards' | 'scorecard' | 'service'> & {
@@ -28,9 +25,10 @@ export function findWorstFailure(failures: readonly CellFailure[]): CellFailure 
 
 /** Lower is more serious. What a user can fix comes before what RabbitMQ cannot avoid. */
 export function rankDamage({ column, hazards }: Pick<CellFailure, 'column' | 'hazards'>): number {
-  if (column === null) return 2 * impactOrder.length;
+  if (column === null) return 2 * rankedColumns.length;
   return (
-    impactOrder.findIndex((each) => isSameKind(each, column)) + (hazards.length > 0 ? impactOrder.length : 0)
+    rankedColumns.findIndex((each) => isSameKind(each, column)) +
+    (hazards.length > 0 ? rankedColumns.length : 0)
   );
 }
 
@@ -39,12 +37,12 @@ function isSameKind(a: ScorecardColumn, b: ScorecardColumn): boolean {
   const areCounts = [a, b].every(
     (column) => column !== 'lost' && countColumns.some((each) => each === column),
   );
-  return a === b || (areCounts && findTier(a) === findTier(b));
+  return a === b || (areCounts && findColumnTier(a) === findColumnTier(b));
 }
 
 function measureDamage({ column, scorecard, service }: RankedFailure): number {
   if (service) return service.size;
   if (column === null) return 0;
-  // A wait that is too short for an impact can still break a limit.
-  return Math.max(measureImpact(scorecard, column), column === 'outage' ? scorecard.outage.seconds : 0);
+  if (column === 'ends') return -rankKind(scorecard.ends[0] ?? null);
+  return Math.min(sumScorecard(scorecard)[column], Number.MAX_SAFE_INTEGER);
 }

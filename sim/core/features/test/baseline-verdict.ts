@@ -1,13 +1,12 @@
 /** Decides whether the runs of a case are worse or better than their baseline, and words that verdict. */
+import { TIMING_SLACK_SECONDS } from '../../analysis/result/compare-sizes.ts';
 import {
-  badEndings,
   compareScorecards,
   failoverCosts,
   findDecisiveColumn,
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
-  TIMING_SLACK_SECONDS,
 } from '../../analysis/verdict/index.ts';
 import { capitalise, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
@@ -27,7 +26,7 @@ import { listKnownColumns, readScorecard, type BaselinePair, type StoredRun } fr
 import { GRAVE_COLUMNS, listProblemCosts, OTHER_TRAFFIC_NOISE, type ProblemRuns } from './problem-changes.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem } from './stored-problems.ts';
-import { formatScorecardCell, hasImpact, mergeScorecards, nameAmount } from '../../output/index.ts';
+import { formatScorecardCell, hasImpact, nameAmount } from '../../output/index.ts';
 
 export interface SetupComparison {
   /** What got worse in the flows, and under the faults of `survives`. */
@@ -165,33 +164,19 @@ function judgeColumn(
   before: readonly Scorecard[],
   after: readonly Scorecard[],
 ): ColumnTrend {
-  const [was, is] = [mergeScorecards(before), mergeScorecards(after)];
-  if (column === 'ends' && !was.isIncomplete && !is.isIncomplete) {
-    if (rankEnding(is) > rankEnding(was)) return 'worse';
-    // A less serious ending is no gain if more runs end badly.
-    const countBad = (runs: readonly Scorecard[]): number =>
-      runs.filter(({ ends }) => ends.length > 0).length;
-    if (rankEnding(is) < rankEnding(was)) return countBad(after) > countBad(before) ? 'worse' : 'better';
-  }
-  const compare = (a: readonly Scorecard[], b: readonly Scorecard[]): ColumnTrend => {
-    const { worse, better } = compareScorecards(a, b);
-    return (worse.includes(column) && 'worse') || (better.includes(column) && 'better') || 'noise';
-  };
-  const ofAll = compare(before, after);
-  if (ofAll !== 'noise') return ofAll;
-  // A change that hits only some seeds spreads the runs so far that their mean proves nothing. It still counts if the
-  // worst runs are further apart than any two runs of the better set.
-  const ofWorst = compare([was], [is]);
-  const read = (run: Scorecard): number => formatScorecardCell([run], column).value ?? Infinity;
-  const ofBetterSet = (ofWorst === 'worse' ? before : after).map(read);
-  const spread = Math.max(...ofBetterSet) - Math.min(...ofBetterSet);
-  return Math.abs(read(is) - read(was)) > spread ? ofWorst : 'noise';
-}
-
-/** Ranks an ending; higher is worse. Unlike the advice, a baseline also counts absent nodes as worse than none. */
-function rankEnding({ ends: [worst], absentNodes }: Scorecard): number {
-  if (worst === undefined) return absentNodes === undefined ? 0 : 1;
-  return 1 + badEndings.length - badEndings.indexOf(worst);
+  const { worse, better } = compareScorecards(before, after);
+  const trend = (worse.includes(column) && 'worse') || (better.includes(column) && 'better') || 'noise';
+  if (column !== 'ends' || [...before, ...after].some(({ isIncomplete }) => isIncomplete)) return trend;
+  const [was, is] = [before, after].map((runs) => runs.filter(({ ends }) => ends.length > 0).length) as [
+    number,
+    number,
+  ];
+  // A less serious ending is no gain if more runs end badly.
+  if (was + is > 0) return trend === 'better' && is > was ? 'worse' : trend;
+  // Unlike the advice, a baseline also counts absent nodes as worse than none.
+  const [had, has] = [before, after].map((runs) => runs.some(({ absentNodes }) => absentNodes !== undefined));
+  if (had === has) return 'noise';
+  return has ? 'worse' : 'better';
 }
 
 /**

@@ -6,7 +6,7 @@ import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { redactCell } from '../../scenario/redaction/scenario-text.ts';
 import { formatCellVerdict, formatFaultId, SurvivalCheck } from '../survival/index.ts';
 import type { CaseReport } from './report.ts';
-import { compareRunsByImpact } from '../../analysis/verdict/index.ts';
+import { compareSeverity } from '../../analysis/verdict/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellOutcome } from './survival-report.ts';
@@ -42,7 +42,7 @@ function findWorstFault(report: CaseReport): string {
   const { fault: kind, node } = report.survival!.cells.toSorted(
     (a, b) =>
       Number(b.verdict === 'failed') - Number(a.verdict === 'failed') ||
-      compareRunsByImpact(readScorecard(b), readScorecard(a)),
+      compareSeverity(readScorecard(b), readScorecard(a)),
   )[0]!;
   return report.story?.fault ?? describeVerdict(report)?.cell?.fault ?? formatFaultId({ kind, node });
 }

@@ -1,25 +1,16 @@
 /** Compares runs with their baseline problem by problem, so that the figure of one service never hides another's. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { computeRange, compareSizes, getTimingNoise } from '../../analysis/result/compare-sizes.ts';
+import { type ProblemKind, rankKind, findProblemMeasure } from '../../analysis/result/problem-order.ts';
 import {
   isBadEnding,
   isDuration,
   measureProblem,
   type ProblemChange,
-  type ProblemKind,
-  type ProblemMetrics,
   type ProblemSize,
   rankProblem,
 } from '../../analysis/result/problems.ts';
-import {
-  compareMeans,
-  compareProblems,
-  computeRange,
-  failoverCosts,
-  findProblemColumn,
-  type ScorecardColumn,
-  TIMING_SLACK_MESSAGES,
-  TIMING_SLACK_SECONDS,
-} from '../../analysis/verdict/index.ts';
+import { failoverCosts, findProblemColumn, type ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { formatNumber, formatSeconds, quote } from '../../output/words/phrases.ts';
 import type { ProblemCost } from './report.ts';
 import type { ServiceMatches } from './service-matches.ts';
@@ -88,7 +79,7 @@ export function listProblemCosts(
       const { kind, service, queue, before, after } = cost.change;
       const column = findTotal(kind);
       const isTraded =
-        (allowances.endsBetter && rankChange(cost) > rankProblem({ kind: 'circling' })) ||
+        (allowances.endsBetter && (isBadEnding(kind) || rankChange(cost) > rankKind('circling'))) ||
         gains.some((gain) => outweighs(gain, cost, services));
       const canTrade = column !== 'dropped' && column !== 'unroutable';
       const excuse = cost.allowance ?? (isTraded && canTrade && 'trade');
@@ -164,14 +155,15 @@ function judgeSeries(
     const ofPeers = runs[nth]!.before.filter((each) => each.kind === kind && peers.has(each.service ?? ''));
     return findWorst([own, ...ofPeers.map(toSize)]);
   });
-  const timingSlack = isDuration(kind) ? TIMING_SLACK_SECONDS : TIMING_SLACK_MESSAGES;
-  const slack = isOfFailover ? timingSlack : 0;
+  const timingNoise = getTimingNoise(findProblemMeasure(kind));
+  const compareWith = (sizes: readonly ProblemSize[]): number =>
+    compareSizes(sizes.map(measureProblem), series.after.map(measureProblem), timingNoise);
   const exceeds = (sizes: readonly ProblemSize[]): boolean => {
     const allowed = sizes.map((each) => ({ ...each, size: each.size * Math.max(1, growth) * noise }));
-    return compareSeeds(kind, allowed, series.after, slack) > 0;
+    return compareWith(allowed) > 0;
   };
   const isCost = exceeds(series.before);
-  if (!isCost && (growth < 1 || compareSeeds(kind, series.before, series.after, slack) >= 0)) return null;
+  if (!isCost && (growth < 1 || compareWith(series.before) >= 0)) return null;
   const sizes = { before: findWorst(series.before), after: findWorst(series.after) };
   const isPrefetched =
     isNew && kind === 'duplicates' && sizes.after.size <= services.countPrefetched(service);
@@ -182,35 +174,6 @@ function judgeSeries(
     allowance: isCost && !exceeds(withPeers) ? 'peers' : ownAllowance,
     change: { key: kind, kind, service, ...(queue !== undefined && { queue }), ...sizes },
   };
-}
-
-/**
- * 1 if the problem has grown, -1 if it has shrunk, and 0 for noise. As for a column, the means decide first. Otherwise
- * the worst runs do, but only if they differ by more than any two runs of the better set.
- */
-function compareSeeds(
-  kind: ProblemKind,
-  before: readonly ProblemSize[],
-  after: readonly ProblemSize[],
-  slack: number,
-): number {
-  const compare = (was: ProblemSize, is: ProblemSize): number => {
-    // Any size above `slack` counts as substantial here, because a regression may be too small to get advice.
-    const toRun = (size: ProblemSize): readonly ProblemMetrics[] => [
-      { key: kind, kind, service: '', ...size, substantial: measureProblem(size) > slack },
-    ];
-    const { costs, gains } = compareProblems(toRun(was), toRun(is));
-    return costs.length - gains.length;
-  };
-  const [was, is] = [before, after].map((all) => all.map(measureProblem)) as [number[], number[]];
-  if (before.length > 1 && [...was, ...is].every(Number.isFinite)) {
-    const ofMeans = compareMeans(computeRange(is)!, computeRange(was)!, slack);
-    if (ofMeans !== 0) return ofMeans;
-  }
-  const ofWorst = compare(findWorst(before), findWorst(after));
-  const ofBetterSet = ofWorst > 0 ? was : is;
-  const spread = Math.max(...ofBetterSet) - Math.min(...ofBetterSet);
-  return Math.abs(Math.max(...is) - Math.max(...was)) > spread ? ofWorst : 0;
 }
 
 function rankChange({ change: { kind, before, after }, isCost }: JudgedProblem): number {

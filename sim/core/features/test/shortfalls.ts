@@ -1,5 +1,11 @@
 /** What runs do less than their baseline. No column shows that: a setup that does nothing has a clean scorecard. */
-import { compareMeans, computeRange, disturbs, TIMING_SLACK_MESSAGES } from '../../analysis/verdict/index.ts';
+import {
+  computeRange,
+  TIMING_SLACK_MESSAGES,
+  compareRanges,
+  NOISE_SHARE,
+} from '../../analysis/result/compare-sizes.ts';
+import { disturbs } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -67,12 +73,13 @@ function findLessWork(pairs: readonly BaselinePair[], kept: number): BaselineSho
   const findDrop = (
     read: (run: StoredRun) => number,
     verb: string,
-    noiseShare?: number,
+    share = NOISE_SHARE,
   ): BaselineShortfall | null => {
     const before = computeRange(pairs.map(([run]) => read(run)))!;
     const after = computeRange(pairs.map(([, run]) => read(run)))!;
     const due = computeRange(pairs.map(([run]) => read(run) * kept))!;
-    if (compareMeans(after, due, after.max === 0 ? 0 : TIMING_SLACK_MESSAGES, noiseShare) >= 0) return null;
+    const slack = after.max === 0 ? 0 : TIMING_SLACK_MESSAGES;
+    if (compareRanges(due, after, { slack, share }) >= 0) return null;
     const [was, is] = [Math.round(before.mean), Math.round(after.mean)];
     const average = pairs.length > 1 ? ' on average' : '';
     return {

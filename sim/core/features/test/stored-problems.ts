@@ -1,6 +1,7 @@
 /** The problems of a run and its services, as test reports and baselines store them. */
 import * as z from 'zod';
-import { isBadEnding, isDuration, problemKinds, isWarning } from '../../analysis/result/problems.ts';
+import { problemKinds } from '../../analysis/result/problem-order.ts';
+import { isBadEnding, isDuration, isWarning } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Workload } from '../../scenario/workload-model.ts';

@@ -1,12 +1,13 @@
 /** Names and sentences that all reporters share, so that each thing has the same name everywhere. */
 import { rateRow, isLoss } from '../../analysis/result/headlines.ts';
+import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import { describeLoss, describeWorst } from '../../output/words/outcome-words.ts';
 import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
 import { toPrintable } from '../../output/words/printable.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { formatSurvived } from '../survival/index.ts';
-import { impactOrder, seriousColumns } from '../../analysis/verdict/index.ts';
+import { seriousColumns } from '../../analysis/verdict/index.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
@@ -169,7 +170,7 @@ export function summariseCase(report: CaseReport): string {
     ...varied.flatMap((run) => run.accepted ?? []),
     ...cells.flatMap((cell) => cell.accepted?.hazards ?? []),
   ]);
-  const damage = impactOrder
+  const damage = rankedColumns
     .filter((column) => column !== 'outage' && hasImpact(worst, column))
     .filter(
       (column) =>

@@ -1,6 +1,7 @@
 /** Writes `Remains`: a sentence for each substantial damage that is left in the runs with the complete fix. */
 import { remainingCauses } from '../../../model/catalog/rules/instructions.ts';
 import type { Claim, ClaimedMeasure } from '../../analysis/result/claim.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import {
   type BadEnding,
@@ -17,7 +18,7 @@ import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../ou
 import { mayRepeat, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { DamageLimit } from '../search/goals.ts';
-import { findCauseKind, toScorecardColumn } from '../search/sizes.ts';
+import { findCauseKind } from '../search/sizes.ts';
 import type { Steps, TriedRun } from '../trials/trials.ts';
 import { type CureContext, joinSentences, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
 import type { PairedRuns } from './evidence.ts';

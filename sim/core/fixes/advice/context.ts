@@ -1,5 +1,7 @@
 /** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
 import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
+import type { Measure } from '../../analysis/result/problem-order.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { capitalise, formatNumber } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { AdviceOptions } from './advice-options.ts';
@@ -7,11 +9,9 @@ import { expandChanges } from '../edits/representatives.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
-import type { GoalMeasure } from '../search/compare.ts';
 import type { FoundCure } from '../search/cure.ts';
 import { listMoves } from '../search/choose-steps.ts';
 import type { ScenarioReduction } from '../search/reduction.ts';
-import { toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
 import { contrastScorecards } from '../../output/index.ts';
@@ -87,7 +87,7 @@ export function contrastRuns({ before, after }: BeforeAndAfter<Trial>, measure: 
 }
 
 /** Translates a measure of the search into its name in results. */
-export function toStepMeasure(measure: GoalMeasure, { run }: Trial): StepMeasure {
+export function toStepMeasure(measure: Measure, { run }: Trial): StepMeasure {
   if (measure === 'lost' && run.result.scorecard.lost === 0) return 'at_stake';
   return measure === 'expectations' ? measure : (toScorecardColumn(measure) ?? 'other_metric');
 }

@@ -3,7 +3,7 @@ import type { AdviceStep } from '../../analysis/result/advice-steps.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edits, identifyEdit } from '../edits/edit.ts';
 import { type CureStep, listMoves } from '../search/choose-steps.ts';
-import { compareSizes } from '../search/compare.ts';
+import { compareStep } from '../search/compare.ts';
 import type { FixSearcher } from '../search/searcher.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { type CureContext, listPatchedMoves } from './context.ts';
@@ -92,5 +92,5 @@ function gatherAlike(
 }
 
 function losesMore({ run: before }: Trial, { run: after }: Trial): boolean {
-  return compareSizes('lost', before.result.work.gone, after.result.work.gone) > 0;
+  return compareStep('lost', before.result.work.gone, after.result.work.gone) > 0;
 }

@@ -1,9 +1,9 @@
 /** Measures what each step gains and costs, by comparing the problems of the runs before and after it. */
 import type { StepEffect } from '../../analysis/result/advice-steps.ts';
+import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { ProblemChange, ProblemMetrics } from '../../analysis/result/problems.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareProblems } from '../../analysis/verdict/index.ts';
-import type { GoalMeasure } from '../search/compare.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { type CureContext, recordRun } from './context.ts';
@@ -13,7 +13,7 @@ import { chooseFullTraffic, hasLightTraffic, type WorseCase } from './worse-run.
 type MadeRun = Pick<Trial, 'scenario' | 'run'>;
 
 /** The measures that do not grow with the traffic, so that a run at a lower rate shows their size. */
-const UNSCALED: ReadonlySet<GoalMeasure> = new Set(['outage', 'split', 'down', 'not_recovered']);
+const UNSCALED: ReadonlySet<Measure> = new Set(['outage', 'split', 'down', 'not_recovered']);
 
 /** For each row: its effect in the user's run, and in another run if it gains something else there. */
 export function* measureSteps(

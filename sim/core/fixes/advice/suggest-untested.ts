@@ -1,13 +1,13 @@
 /** Suggests a change without testing it, for a run that cannot be repeated. */
 import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
+import { measures } from '../../analysis/result/problem-order.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import { tryIfValid } from '../edits/change.ts';
 import { findIntent, formatInstruction, listLines } from '../edits/edit.ts';
-import { goalMeasures } from '../search/compare.ts';
 import { isAdvisable } from '../search/offers.ts';
-import { measureSizes } from '../search/sizes.ts';
+import { measureTotals } from '../search/sizes.ts';
 import { admitMove } from '../search/vetoes.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { toMildest } from './untested-advice.ts';
@@ -19,13 +19,13 @@ export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | nul
     candidates === null
       ? []
       : [...candidates.cited, ...candidates.preventions].filter(([edit]) => isAdvisable(edit!));
-  const sizes = measureSizes(run.result);
+  const sizes = measureTotals(run.result);
   const offer = {
     scenario,
     asWritten: scenario,
     taken: [],
     run,
-    measure: goalMeasures.find((each) => sizes[each] > 0) ?? 'outage',
+    measure: measures.find((each) => sizes[each] > 0) ?? 'outage',
     hasChoice: moves.some((move) => findIntent(move) !== undefined),
   };
   const edits = toMildest(

@@ -7,6 +7,7 @@ import type {
   StepTable,
 } from '../../analysis/result/advice-steps.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareScorecards } from '../../analysis/verdict/index.ts';
 import { list } from '../../output/words/phrases.ts';
@@ -14,7 +15,6 @@ import { listStepNotes } from './step-notes.ts';
 import { findReason } from './step-reasons.ts';
 import { type Edits, formatInstruction, listChanges, listLines } from '../edits/edit.ts';
 import { expandInstruction } from '../edits/representatives.ts';
-import { toScorecardColumn } from '../search/sizes.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { Trial } from '../trials/trials.ts';
 import { type CureContext, extendEdits, formatEdits, qualifyTitle, recordRun } from './context.ts';

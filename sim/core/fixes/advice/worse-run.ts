@@ -3,7 +3,7 @@ import type { WorseRun } from '../../analysis/result/other-runs.ts';
 import { needsAttention, rankProblem, type RunProblem } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { compareRunsByImpact, findWorseKind } from '../../analysis/verdict/index.ts';
+import { compareSeverity, findWorseKind } from '../../analysis/verdict/index.ts';
 import { findPublisherWords, storeVocabulary } from '../../output/words/vocabulary.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import { joinSteps, type Steps, type Trial } from '../trials/trials.ts';
@@ -30,7 +30,7 @@ export function* findWorseCase(context: CureContext): Steps<WorseCase | undefine
     .flatMap((each, nth) =>
       listWorseProblems(trials[nth]!, own).length > 0 ? { each, trial: trials[nth]! } : [],
     )
-    .toSorted((a, b) => compareRunsByImpact(b.trial.run.result.scorecard, a.trial.run.result.scorecard));
+    .toSorted((a, b) => compareSeverity(b.trial.run.result.scorecard, a.trial.run.result.scorecard));
   const [worst] = found;
   if (worst === undefined) return undefined;
   const describe = (each: FixCase, trial: Trial): WorseCase => {

@@ -1,16 +1,13 @@
 /** Finds a metric outside the scorecard that a change affects: memory, disk, split-brain, latency or expectations. */
+import { compareSizes, getTimingNoise } from '../../analysis/result/compare-sizes.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import {
-  compareMeans,
-  computeRange,
-  measureScorecard,
-  TIMING_SLACK_SECONDS,
-} from '../../analysis/verdict/index.ts';
+import { measureLatency } from '../../analysis/result/work-done.ts';
+import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import type { AnswerRow } from '../../analysis/result/answer.ts';
-import { measureConfirmWait, measureLatency } from './run-metrics.ts';
+import { measureConfirmWait } from './run-metrics.ts';
 
 type MetricRemark = Pick<AnswerRow, 'remark' | 'other_metric'>;
 
@@ -38,8 +35,7 @@ export function findOtherMetric(before: RunResult, after: RunResult, isTie: bool
     read: (run: RunResult) => remarkOnMetric(name, read(run), format),
   });
   const breaksTie = (read: (run: RunResult) => number): boolean =>
-    isTie &&
-    compareMeans(computeRange([read(after)])!, computeRange([read(before)])!, TIMING_SLACK_SECONDS) < 0;
+    isTie && compareSizes([read(before)], [read(after)], getTimingNoise('latency')) < 0;
   const { lost, outage } = measureScorecard(before);
   if (before.at_stake !== undefined && lost === 0)
     return state('lost if the other side wins', (run) => measureScorecard(run).atStake ?? 0, formatNumber);

@@ -1,16 +1,12 @@
 /** Detects changes after which the same messages still fail, and are only counted in another column. */
-import { measureDamage } from '../../analysis/result/ordering.ts';
+import { NOISE_SHARE } from '../../analysis/result/compare-sizes.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { CountColumn } from '../../analysis/result/scorecard-columns.ts';
-
-/** Of the messages that leave one column, this share may be missing from the other because of timing. */
-const NOISE_SHARE = 0.1;
+import { countConfirmedLost } from '../../analysis/result/work-done.ts';
 
 /** True if messages that were lost without a confirm are only counted as unconfirmed now. */
 export function relabelsLoss(before: RunResult, after: RunResult): boolean {
-  return (
-    measureDamage(before).confirmedLost === undefined && movesWithin(before, after, ['lost', 'unconfirmed'])
-  );
+  return countConfirmedLost(before) === 0 && movesWithin(before, after, ['lost', 'unconfirmed']);
 }
 
 /** True if as many messages go unprocessed as before, but in other columns. */

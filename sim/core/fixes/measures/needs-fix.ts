@@ -1,4 +1,5 @@
 /** Decides which runs are worth a search for a fix. */
+import { measureLatency } from '../../analysis/result/work-done.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { listShortages } from '../trials/affected.ts';
@@ -7,7 +8,6 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { TriedRun } from '../trials/trials.ts';
-import { measureLatency } from './run-metrics.ts';
 
 /** A green but slow run is only searched up to this size, because optional advice must not take long. */
 const SLOW_RUN_EVENTS_MAX = 100_000;

@@ -1,7 +1,7 @@
 /** Reads the metrics that the search needs from a run besides its scorecard. */
-import { countDueJobs } from '../../analysis/result/ordering.ts';
 import { QUICK_FAILOVER_SECONDS } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { countDueJobs } from '../../analysis/result/work-done.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
 
 /** A shorter outage is a quick failover. */
@@ -15,12 +15,6 @@ const NOISE_SHARES = { jobs: 0.01, early: 0.1 };
 
 export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[]): number {
   return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
-}
-
-/** Returns the longest latency in seconds. A job that still waits at the end counts with its age. */
-export function measureLatency({ work, availability, duration }: RunResult): number {
-  const ages = work.groups.flatMap(({ reason, from }) => (reason === 'draining' ? duration - from : []));
-  return Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain, ...ages);
 }
 
 export function measureConfirmWait({ worst_clients: { without_confirm: wait } }: RunResult): number {

@@ -3,6 +3,7 @@
  * helps. docs/internals/fix-search.md describes the procedure.
  */
 import { practices } from '../../../model/catalog/rules/practices.ts';
+import { type Measure, listGraver, failureMeasures } from '../../analysis/result/problem-order.ts';
 import { measureProblem } from '../../analysis/result/problems.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
@@ -10,7 +11,7 @@ import { isPublisher } from '../../scenario/workload-roles.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edits, findIntent, identifyEdits, isCorrection, isEssential } from '../edits/edit.ts';
 import { type Steps, joinSteps } from '../trials/trials.ts';
-import { type GoalMeasure, compareSizes, failureMeasures, listGraver } from './compare.ts';
+import { compareStep } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
 import { type FixOffer, listOffers } from './offers.ts';
@@ -22,11 +23,11 @@ export interface CureStep {
   /** The changes of the step. There are several if they only help together. */
   readonly moves: Plan;
   /** The damage that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
-  readonly need?: { readonly measure: GoalMeasure; readonly each: FixCase };
+  readonly need?: { readonly measure: Measure; readonly each: FixCase };
 }
 
 /** A change that adds to one of these damages has only moved messages elsewhere, and not saved them. */
-const STRANDED: readonly GoalMeasure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
+const STRANDED: readonly Measure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
 
 export function listMoves(steps: readonly CureStep[]): Plan {
   return steps.flatMap(({ moves }) => moves);
@@ -172,7 +173,7 @@ export class StepChooser {
     const removesCause = findCauseKind(from!.run.result, measure) !== findCauseKind(to.run.result, measure);
     const start = (yield* searcher.measure(plan, each, measure))!;
     const grown = STRANDED.filter(
-      (other) => other !== measure && compareSizes(other, start[other], has[other]) > 0,
+      (other) => other !== measure && compareStep(other, start[other], has[other]) > 0,
     );
     const isDefect = move.every((edit) => isEssential(edit) || edit.entersRange === true);
     const [wereOpen, areOpen] = [from!, to].map(({ run }) => listOpenProblems(run.result, measure).length);
@@ -195,18 +196,18 @@ export class StepChooser {
       return 'take';
     // A correction that gains nothing alone is held, because a second mistake can cause the same damage.
     const uncovers = move.every(isCorrection) && (removesCause || (kind === 'own' && isDefect));
-    const isWorse = compareSizes(measure, had[measure], has[measure]) > 0;
+    const isWorse = compareStep(measure, had[measure], has[measure]) > 0;
     return (kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
   }
 
   /** The most serious damage above `measure` that is worse with these moves than with the steps so far. */
-  private *findSetback(moves: Plan, measure: GoalMeasure, each: FixCase): Steps<GoalMeasure | undefined> {
+  private *findSetback(moves: Plan, measure: Measure, each: FixCase): Steps<Measure | undefined> {
     const before = yield* this.searcher.measure(this.plan, each, measure);
     const after = yield* this.searcher.measure(moves, each, measure);
     if (before === null || after === null) return undefined;
     return listGraver(measure).find(
       (other) =>
-        compareSizes(other, before[other], after[other]) > 0 &&
+        compareStep(other, before[other], after[other]) > 0 &&
         // A short outage is ignored, as the cost of a retry. So is latency in other cases: it varies with the seed.
         (other !== 'outage' || isSubstantial(other, after[other])) &&
         (other !== 'latency' || each === this.searcher.own),
@@ -298,7 +299,7 @@ export class StepChooser {
       if (best === null) continue;
       const sizes = yield* this.searcher.measure(mild, one, measure);
       if (sizes === null) return false;
-      const exceeds = (other: GoalMeasure): boolean => compareSizes(other, best[other], sizes[other]) > 0;
+      const exceeds = (other: Measure): boolean => compareStep(other, best[other], sizes[other]) > 0;
       // The milder value fails if it needs redeliveries to save messages that the bolder one saves at once.
       const repeatsWork =
         one === each && failureMeasures.includes(measure) && best.redelivered === 0 && sizes.redelivered > 0;

@@ -1,12 +1,13 @@
 /** Finds the steps for one run: required ones, choices and hardening. `choose-steps.ts` finds each step. */
 import { practices, standardPractices } from '../../../model/catalog/rules/practices.ts';
+import { failureMeasures } from '../../analysis/result/problem-order.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Edits } from '../edits/edit.ts';
 import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trials } from '../trials/trials.ts';
 import { type CureStep, StepChooser, listMoves } from './choose-steps.ts';
-import { compareDamages, failureMeasures, spoilsFix } from './compare.ts';
+import { isWorseRun, spoilsFix } from './compare.ts';
 import { type FixCase, createOwnCase } from './fix-case.ts';
 import type { FullSize } from './full-size.ts';
 import { type DamageLimit, isFailure, selectForOtherRuns } from './goals.ts';
@@ -92,9 +93,7 @@ function* omitHarmful(
   function* harms(some: readonly CureStep[]): Steps<boolean> {
     const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
     if (after === null) return true;
-    return base.length === 0
-      ? compareDamages(before, after, failureMeasures)?.isBetter === false
-      : spoilsFix(written, before, after);
+    return base.length === 0 ? isWorseRun(before, after, failureMeasures) : spoilsFix(written, before, after);
   }
   if (steps.length === 0 || !(yield* harms(steps))) return steps;
   for (const step of steps.toReversed()) {

@@ -1,5 +1,6 @@
 /** Defines a case: a fault, a seed and a traffic with which the search runs a fix. It also creates the basic ones. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import type { Totals } from '../../analysis/result/totals.ts';
 import type { VariationKind } from '../trials/variations.ts';
 import { disablesStep } from '../../analysis/result/skipped-steps.ts';
 import { type FaultVariation, describeOwnRun } from '../../experiments/fault-lengths.ts';
@@ -9,7 +10,6 @@ import { type Edits, listChanges } from '../edits/edit.ts';
 import { nameFailure, specifyFault } from '../trials/fault-names.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
 import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from '../trials/trials.ts';
-import type { DamageSizes } from './compare.ts';
 
 export interface FixCase {
   /** How it differs from the user's run, as a noun phrase: `the same fault on mq2`. */
@@ -21,7 +21,7 @@ export interface FixCase {
   /** Null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
   /** For a caller that decides by itself what is damage. */
-  readonly judge?: (trial: Trial) => DamageSizes;
+  readonly judge?: (trial: Trial) => Required<Totals>;
   readonly variation?: FaultVariation;
   readonly check?: VariationKind | 'same_fault';
 }

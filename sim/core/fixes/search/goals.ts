@@ -1,6 +1,8 @@
 /** Decides which damages the search has to remove from a run, and how much of each it may leave. */
 import { SECOND_US } from '../../../model/time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
+import { type Measure, failureMeasures, measures } from '../../analysis/result/problem-order.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { isUpperLimit, satisfies } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
@@ -9,15 +11,14 @@ import { listOutcomes } from '../candidates/causes.ts';
 import { isLargeRun, needsFix } from '../measures/needs-fix.ts';
 import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { TriedRun } from '../trials/trials.ts';
-import { type GoalMeasure, failureMeasures } from './compare.ts';
 import { listOpenProblems } from './problems.ts';
-import { measureSizes, toScorecardColumn } from './sizes.ts';
+import { measureTotals } from './sizes.ts';
 
 /** `expectations`: only what fails one. `damage`: every substantial damage. `hardening`: other faults too. */
 export type SearchGoalName = 'expectations' | 'damage' | 'hardening';
 
 export interface DamageGoal {
-  readonly measure: GoalMeasure;
+  readonly measure: Measure;
   readonly isTolerated: (size: number) => boolean;
   /** True if the damage only counts where the run lists it as a problem of some service, whatever its total. */
   readonly needsProblem?: boolean;
@@ -34,15 +35,9 @@ export type CheckedRun = TriedRun & {
   readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
 };
 
-/** The order of fixing. A split is early, as it strands messages. Duplicates are late, as fixes add some. */
-export const CURE_ORDER: readonly GoalMeasure[] = [
-  ...new Set<GoalMeasure>(['lost', 'dropped', 'split', ...failureMeasures]),
-  'outage',
-  'refused',
-  'unroutable',
-  'duplicates',
-  'latency',
-  'redelivered',
+/** A failed expectation comes last: it only needs a step of its own if the steps for the problems leave it. */
+export const goalMeasures: readonly Measure[] = [
+  ...measures.filter((measure) => measure !== 'expectations'),
   'expectations',
 ];
 
@@ -50,7 +45,7 @@ export const CURE_ORDER: readonly GoalMeasure[] = [
  * The measures that are judged by each service's problems instead of their totals, because any failover costs each
  * service a little of them.
  */
-const BY_SERVICE: readonly GoalMeasure[] = ['unconfirmed', 'outage', 'refused', 'duplicates'];
+const BY_SERVICE: readonly Measure[] = ['unconfirmed', 'outage', 'refused', 'duplicates'];
 
 /** Refused or unconfirmed messages count above this share of the work, however few they are. */
 const LARGE_SHARE = 0.1;
@@ -61,7 +56,7 @@ export function listDamageLimits(
   name: SearchGoalName,
 ): readonly DamageLimit[] {
   const { result, judgement } = run;
-  const sizes = measureSizes(result);
+  const sizes = measureTotals(result);
   const failed = judgement?.checked.flatMap(({ held, column }) => (held ? [] : (column ?? []))) ?? [];
   const isNarrow = name === 'expectations' && sizes.expectations > 0;
   const hasFault = listFaults(scenario).length > 0;
@@ -72,7 +67,7 @@ export function listDamageLimits(
     // Lateness that no service shows only counts without a loss. Beside one, the backlog just sets up the incident.
     (listOpenProblems(result, 'latency').length > 0 ||
       (sizes.lost === 0 && listOutcomes(result).includes('late')));
-  return CURE_ORDER.flatMap((measure): DamageLimit | [] => {
+  return goalMeasures.flatMap((measure): DamageLimit | [] => {
     const hasFailed =
       measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
     const size = sizes[measure];
@@ -132,7 +127,7 @@ function isDetected(seconds: number, writtenSeconds: number): boolean {
   return seconds <= Math.min(DETECTED_OUTAGE_S, writtenSeconds / 2);
 }
 
-function isSubstantialSize(measure: GoalMeasure, size: number, countsAny: boolean): boolean {
+function isSubstantialSize(measure: Measure, size: number, countsAny: boolean): boolean {
   if (measure === 'outage' || measure === 'latency') return isSubstantial('outage', size);
   if (measure === 'redelivered') return isSubstantial(measure, size);
   const column = toScorecardColumn(measure);
@@ -140,10 +135,7 @@ function isSubstantialSize(measure: GoalMeasure, size: number, countsAny: boolea
 }
 
 /** Undefined unless `expect` has an upper limit for the measure. */
-function findExpectedLimit(
-  { expect }: Scenario,
-  measure: GoalMeasure,
-): DamageLimit['isTolerated'] | undefined {
+function findExpectedLimit({ expect }: Scenario, measure: Measure): DamageLimit['isTolerated'] | undefined {
   if (expect?.openColumns?.some((column) => column === toScorecardColumn(measure))) return () => true;
   if (measure === 'latency') {
     const bounds =

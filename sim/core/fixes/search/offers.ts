@@ -6,6 +6,8 @@ import {
 } from '../../../model/catalog/rules/practices.ts';
 import { endsInSetting, isDeadline } from '../../../model/catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { type Measure, measures, failureMeasures } from '../../analysis/result/problem-order.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { findProblemColumn, listCauses, selectColumn, findMainCause } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
@@ -30,13 +32,11 @@ import {
 import { listSites } from '../edits/sites.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { Trial, TriedRun } from '../trials/trials.ts';
-import { type GoalMeasure, failureMeasures, goalMeasures } from './compare.ts';
 import type { DamageLimit } from './goals.ts';
 import { listHitServices } from './places.ts';
 import { hasOnlyPlannedWaits } from './problems.ts';
 import type { FixSearcher } from './searcher.ts';
 import { type DamageSigns, readSigns } from './signs.ts';
-import { toScorecardColumn } from './sizes.ts';
 import { admitMove } from './vetoes.ts';
 
 export interface FixOffer {
@@ -53,7 +53,7 @@ const PRACTICES_MAX = 3;
 const CHOICES_MAX = 4;
 
 /** The damages that a consumer which receives nothing can cause. */
-const IDLE_CONSUMER: readonly GoalMeasure[] = ['stuck', 'not_recovered', 'outage', 'latency', 'expectations'];
+const IDLE_CONSUMER: readonly Measure[] = ['stuck', 'not_recovered', 'outage', 'latency', 'expectations'];
 
 /** `trial` is the run that has the damage, with the steps so far. */
 export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
@@ -137,15 +137,15 @@ export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLi
 }
 
 /** For a failed expectation of a workload, returns the damage that made it fail, so that offers address that. */
-function findBrokenMeasure(measure: GoalMeasure, { problems }: TriedRun): GoalMeasure {
+function findBrokenMeasure(measure: Measure, { problems }: TriedRun): Measure {
   if (measure !== 'expectations') return measure;
   const broken = problems.find(({ evidence }) => evidence.failsWorkload);
   const column = broken && findProblemColumn(broken.kind);
-  return goalMeasures.find((each) => each === column) ?? measure;
+  return measures.find((each) => each === column) ?? measure;
 }
 
 /** The practices that the recorded causes call for, and the corrections of the settings that they cite. */
-function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, measure: GoalMeasure) {
+function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, measure: Measure) {
   const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
   const own = listCandidates(scenario, focusOnDamage(run, measure));
   // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
@@ -192,7 +192,7 @@ function focusOnLimit(trial: Trial, { measure }: DamageLimit): Trial {
 }
 
 /** The run with only the causes of this damage. */
-function focusOnDamage(run: TriedRun, measure: GoalMeasure): TriedRun {
+function focusOnDamage(run: TriedRun, measure: Measure): TriedRun {
   const column = toScorecardColumn(measure);
   if (column === undefined) return run;
   const { result } = run;

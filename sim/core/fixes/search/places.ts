@@ -1,9 +1,9 @@
 /** Reads from the service graph where a damage began, and how large it is there. */
 import { type JobOutcome, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
+import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { type OwnDamage, type ServiceNode, sumDamage } from '../../analysis/result/services.ts';
 import { getColumn } from '../../analysis/verdict/index.ts';
-import type { GoalMeasure } from './compare.ts';
 import type { DamageGoal } from './goals.ts';
 import { measureOwnLateness, measureWait } from './sizes.ts';
 
@@ -26,7 +26,7 @@ export function sumOverServices(result: RunResult, damage: DamageGoal): number {
   );
 }
 
-function measureNode(result: RunResult, node: ServiceNode, measure: GoalMeasure): number {
+function measureNode(result: RunResult, node: ServiceNode, measure: Measure): number {
   if (measure === 'outage') return measureWait(node.wait);
   if (measure === 'latency') return measureOwnLateness(node, result.services!.nodes);
   if (measure !== 'not_recovered') return sumDamage(listOwnDamage(node, measure));
@@ -36,7 +36,7 @@ function measureNode(result: RunResult, node: ServiceNode, measure: GoalMeasure)
 }
 
 /** Lists the damage that began at a service, without messages whose consumer the scenario itself stops. */
-function listOwnDamage({ own }: Pick<ServiceNode, 'own'>, measure: GoalMeasure): readonly OwnDamage[] {
+function listOwnDamage({ own }: Pick<ServiceNode, 'own'>, measure: Measure): readonly OwnDamage[] {
   return own.filter(
     ({ outcome, reason }) =>
       isJobOutcome(outcome) && getColumn(outcome) === measure && reason !== 'unattended',

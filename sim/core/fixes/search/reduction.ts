@@ -4,6 +4,7 @@
  */
 import { SECOND_US } from '../../../model/time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
+import { type Measure, failureMeasures } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/verdict/index.ts';
@@ -18,8 +19,7 @@ import { needsRecovery } from '../recovery/end-state.ts';
 import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
 import { type Pausing, performBatch } from '../trials/perform-steps.ts';
 import type { ScenarioRunner, TriedRun } from '../trials/trials.ts';
-import { type GoalMeasure, failureMeasures } from './compare.ts';
-import { findCauseKind, measureSizes } from './sizes.ts';
+import { findCauseKind, measureTotals } from './sizes.ts';
 import type { DamageLimit } from './goals.ts';
 
 export interface ScenarioReduction {
@@ -57,7 +57,7 @@ const FAST_FORWARD_MESSAGES = 50_000;
 export function* reduceScenario(
   scenario: Scenario,
   run: TriedRun,
-  measures: readonly GoalMeasure[],
+  measures: readonly Measure[],
   tools: ReductionTools,
 ): Pausing<ScenarioReduction | null> {
   if (!isLargeRun(run) || measures.length === 0) return null;
@@ -76,7 +76,7 @@ export function* reduceScenario(
       const command: ScenarioRunner['command'] = (reading, own = seed) =>
         form.changes === null ? '' : form.runner.command(reading, own);
       const reduction = { ...form, run: small, runner: { ...form.runner, command } };
-      const shows = (some: readonly GoalMeasure[]) => showsSameDamage(run.result, small.result, some);
+      const shows = (some: readonly Measure[]) => showsSameDamage(run.result, small.result, some);
       if (run.events > SEARCHABLE_EVENTS_MAX && measures.some((measure) => shows([measure])))
         partial ??= reduction;
       if (shows(measures)) {
@@ -146,8 +146,8 @@ function describeRate(scenario: Scenario): string {
 }
 
 /** True if the reduced run has the main damage and each further failure that scales to a message, with equal causes. */
-function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly GoalMeasure[]): boolean {
-  const [all, part] = [measureSizes(whole), measureSizes(small, whole)];
+function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly Measure[]): boolean {
+  const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
   const share = small.work.total / Math.max(1, whole.work.total);
   return measures.every((measure, nth) => {
     const isInFlight = isCount(measure) && all[measure] * share < 1;
@@ -162,7 +162,7 @@ export function scaleLimits(
   whole: RunResult,
   small: RunResult,
 ): readonly DamageLimit[] {
-  const [all, part] = [measureSizes(whole), measureSizes(small, whole)];
+  const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
   return limits
     .filter(({ measure }) => measure !== 'expectations')
     .map((limit) => {
@@ -176,7 +176,7 @@ export function scaleLimits(
     });
 }
 
-function isCount(measure: GoalMeasure): boolean {
+function isCount(measure: Measure): boolean {
   return countColumns.some((column) => column === measure);
 }
 

@@ -1,6 +1,8 @@
 /** Runs candidate fixes in cases, and measures and compares those runs for `choose-steps.ts`. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { ProblemComparison } from '../../analysis/result/problems.ts';
+import type { Totals } from '../../analysis/result/totals.ts';
 import { compareProblems } from '../../analysis/verdict/index.ts';
 import { Completer, type Plan } from '../candidates/complete.ts';
 import { omitIdleEdits } from '../candidates/idle-edits.ts';
@@ -10,19 +12,12 @@ import { hasLostRace } from '../measures/lost-race.ts';
 import { countJobs } from '../measures/run-metrics.ts';
 import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
-import {
-  type DamageSizes,
-  type GoalMeasure,
-  NO_DAMAGE,
-  compareSizes,
-  isRelief,
-  isSmaller,
-} from './compare.ts';
+import { compareStep, isRelief, isSmaller } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
 import type { DamageGoal } from './goals.ts';
 import { sumOverServices } from './places.ts';
 import { listOpenProblems } from './problems.ts';
-import { measureSize, measureSizes } from './sizes.ts';
+import { measureSize, measureTotals, NO_PROBLEMS } from './sizes.ts';
 import { vetoes } from './vetoes.ts';
 
 interface SearcherOptions {
@@ -76,14 +71,14 @@ export class FixSearcher {
   }
 
   /** Measures the damages of a run. After a lost race, a split is ignored unless it is `measure`, but losses count. */
-  *measure(plan: Plan, each: FixCase, measure: GoalMeasure): Steps<DamageSizes | null> {
+  *measure(plan: Plan, each: FixCase, measure: Measure): Steps<Required<Totals> | null> {
     const trial = yield* this.run(plan, each);
     if (trial === null) return null;
     if (each.judge !== undefined) return each.judge(trial);
-    const sizes = measureSizes(trial.run.result, this.trials.baseline.run.result);
+    const sizes = measureTotals(trial.run.result, this.trials.baseline.run.result);
     const isLuck = measure !== 'split' && hasLostRace(trial.run);
     if (each === this.own) return isLuck ? { ...sizes, split: 0 } : sizes;
-    if (isLuck) return { ...NO_DAMAGE, lost: trial.run.result.scorecard.lost };
+    if (isLuck) return { ...NO_PROBLEMS, lost: trial.run.result.scorecard.lost };
     if (trial.variation.length === 0) return sizes;
     // A growing backlog is ignored in variations, or a fix would be blamed for letting more traffic in.
     const backlog = measure === 'stuck' ? 0 : countJobs(trial.run.result, 'growing');
@@ -114,7 +109,7 @@ export class FixSearcher {
     const { measure, isTolerated } = damage;
     const before = (yield* this.measure(from, each, measure))?.[measure];
     const after = (yield* this.measure(to, each, measure))?.[measure];
-    if (before === undefined || after === undefined || compareSizes(measure, before, after) > 0) return false;
+    if (before === undefined || after === undefined || compareStep(measure, before, after) > 0) return false;
     if (isSmaller(measure, before, after) && (isTolerated(after) || isRelief(measure, before, after)))
       return true;
     if (measure === 'outage') return yield* this.shortensWait(from, to, damage, each);
@@ -140,7 +135,7 @@ export class FixSearcher {
   }
 
   /** True if a veto refuses what `to` gains over `from`. */
-  *isVetoed(from: Plan, to: Plan, measure: GoalMeasure, each: FixCase): Steps<boolean> {
+  *isVetoed(from: Plan, to: Plan, measure: Measure, each: FixCase): Steps<boolean> {
     const [before, after] = [(yield* this.run(from, each))!, (yield* this.run(to, each))!];
     const tried = {
       before: before.run.result,

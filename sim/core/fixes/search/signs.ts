@@ -1,5 +1,7 @@
 /** Reads from a run the signs that call for the standard setup, and the clients that show each. */
 import type { DamageSign } from '../../../model/catalog/rules/practices.ts';
+import type { Measure } from '../../analysis/result/problem-order.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { findProblemColumn } from '../../analysis/verdict/index.ts';
@@ -9,13 +11,12 @@ import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Trial } from '../trials/trials.ts';
-import type { GoalMeasure } from './compare.ts';
 import type { DamageGoal } from './goals.ts';
 import { listHitServices } from './places.ts';
-import { findCauseKind, toScorecardColumn } from './sizes.ts';
+import { findCauseKind } from './sizes.ts';
 
 /** The damages of a client that cannot work. */
-const STALLS: readonly GoalMeasure[] = ['stuck', 'down', 'not_recovered', 'unconfirmed', 'outage', 'refused'];
+const STALLS: readonly Measure[] = ['stuck', 'down', 'not_recovered', 'unconfirmed', 'outage', 'refused'];
 
 /** For each sign: the workloads that show it, or `true` if it concerns no particular ones. */
 export type DamageSigns = Readonly<Record<DamageSign, boolean | readonly string[]>>;
@@ -27,8 +28,7 @@ export function readSigns(
   const { result, problems } = run;
   const { measure } = damage;
   // `expectations` matches every sign, because a guarantee can fail on any of them.
-  const is = (...measures: readonly GoalMeasure[]): boolean =>
-    [...measures, 'expectations'].includes(measure);
+  const is = (...measures: readonly Measure[]): boolean => [...measures, 'expectations'].includes(measure);
   const groups = problems
     .filter(
       ({ kind }) => measure === 'expectations' || findProblemColumn(kind) === toScorecardColumn(measure),

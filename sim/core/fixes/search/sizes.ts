@@ -1,57 +1,44 @@
-/** Reads the sizes of the damages from a run. */
+/** Reads the totals of a run as far as a fix can change them, including those that the scorecard leaves out. */
+import { type Measure, measures } from '../../analysis/result/problem-order.ts';
 import { measureProblem, type ProblemSize } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import type { ServiceNode } from '../../analysis/result/services.ts';
-import { type ScorecardColumn, impactOrder, findMainCause } from '../../analysis/verdict/index.ts';
-import { countJobs, measureLatency } from '../measures/run-metrics.ts';
+import { sumScorecard, type Totals } from '../../analysis/result/totals.ts';
+import { measureLatency } from '../../analysis/result/work-done.ts';
+import { findMainCause } from '../../analysis/verdict/index.ts';
+import { countJobs } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
-import type { DamageSizes, GoalMeasure } from './compare.ts';
 
 /** Stands for an outage that never ends. Unlike infinity, it can be added up. */
 const ENDLESS_S = 1e9;
 
 /** A scenario that demonstrates a loss expects it, so only the expectations that fail in `asWritten` count. */
-export function measureSizes(result: RunResult, asWritten = result): DamageSizes {
+export function measureTotals(result: RunResult, asWritten = result): Required<Totals> {
   const { scorecard, work, failures, messages, resources = {} } = result;
-  const {
-    lost,
-    atStake = 0,
-    dropped,
-    stuck,
-    ends,
-    not_recovered,
-    unconfirmed,
-    outage,
-    refused,
-    unroutable,
-    duplicates,
-  } = scorecard;
+  const { lost, atStake = 0, stuck, outage } = scorecard;
+  const totals = sumScorecard(scorecard);
   const crashes = Object.values(resources).some((node) => node.oom_kills > 0 || node.disk_full === 'reached');
   const unread = work.groups
     .filter(({ reason, queue }) => reason === 'no_consumer' && queue in asWritten.queues)
     .reduce((sum, { jobs }) => sum + jobs, 0);
   return {
+    ...totals,
     // Messages at stake in a split-brain count as lost, because only luck saved them.
     lost: lost + atStake,
-    dropped,
     // Messages whose consumer the scenario stops are not counted, and neither are parked poison messages.
     stuck: Math.max(0, stuck - countJobs(result, 'unattended')),
-    down: Number(ends.includes('cluster_down') || ends.includes('queue_down')),
-    split: Number(ends.includes('partitioned') || ends.includes('node_down')),
-    not_recovered,
-    unconfirmed,
+
     parked: Math.max(0, work.parked_healthy - unread),
     shortages: listShortages(result).length + Number(crashes),
     // A failed expectation counts once for each origin of its damage, because each may need its own change.
     expectations: failures
       .filter(({ expected }) => asWritten.failures.some((own) => own.expected === expected))
       .reduce((sum, { origins }) => sum + (origins?.length ?? 1), 0),
-    outage: outage.end === 'never' ? ENDLESS_S : outage.seconds,
-    refused,
+    outage: Math.min(totals.outage, ENDLESS_S),
     // The outage is subtracted, so that a message that waits it out does not also count as late.
     latency: Math.max(0, measureLatency(result) - outage.seconds, measureLateness(result)),
-    unroutable,
-    duplicates,
+
     redelivered: messages.redelivered,
   };
 }
@@ -87,15 +74,10 @@ function measureLateness({ services }: RunResult): number {
     .reduce((most, node) => Math.max(most, measureOwnLateness(node, nodes)), 0);
 }
 
-/** Undefined for what the scorecard leaves out. */
-export function toScorecardColumn(measure: GoalMeasure): ScorecardColumn | undefined {
-  return measure === 'down' || measure === 'split'
-    ? 'ends'
-    : impactOrder.find((column) => column === measure);
-}
-
 /** The kind of the main cause of a damage; undefined if no record shows one. */
-export function findCauseKind({ answer }: RunResult, measure: GoalMeasure): string | undefined {
+export function findCauseKind({ answer }: RunResult, measure: Measure): string | undefined {
   const column = toScorecardColumn(measure);
   return column && findMainCause(answer, column)?.kind;
 }
+
+export const NO_PROBLEMS = Object.fromEntries(measures.map((measure) => [measure, 0])) as Required<Totals>;

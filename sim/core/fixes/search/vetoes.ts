@@ -1,5 +1,6 @@
 /** Lists the vetoes, which refuse changes that improve a number without fixing the problem. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
+import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
@@ -14,8 +15,8 @@ import { relabelsLoss } from '../measures/moved-messages.ts';
 import { countEvaded, countJobs, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { TriedRun } from '../trials/trials.ts';
-import { type GoalMeasure, compareSizes } from './compare.ts';
-import { measureSizes } from './sizes.ts';
+import { compareStep } from './compare.ts';
+import { measureTotals } from './sizes.ts';
 
 export interface OfferedMove {
   readonly edit: Edit;
@@ -26,7 +27,7 @@ export interface OfferedMove {
   readonly asWritten: Scenario;
   /** The run that has the damage. */
   readonly run: TriedRun;
-  readonly measure: GoalMeasure;
+  readonly measure: Measure;
   /** True if a value that is the user's to choose is among the candidates. */
   readonly hasChoice: boolean;
 }
@@ -36,7 +37,7 @@ interface TriedMove extends BeforeAndAfter<RunResult> {
   readonly scenario: Scenario;
   /** The scenario without `edits`. */
   readonly scenarioBefore: Scenario;
-  readonly measure: GoalMeasure;
+  readonly measure: Measure;
 }
 
 interface FixVeto {
@@ -166,7 +167,9 @@ export const vetoes: readonly FixVeto[] = [
       const known = listAcknowledgingEarly(scenarioBefore);
       const acksEarlier = listAcknowledgingEarly(scenario).some((name) => !known.includes(name));
       const evaded = countEvaded(after, before, acksEarlier);
-      return evaded > 0 && 2 * evaded >= measureSizes(before)[measure] - measureSizes(after, before)[measure];
+      return (
+        evaded > 0 && 2 * evaded >= measureTotals(before)[measure] - measureTotals(after, before)[measure]
+      );
     },
   },
   {
@@ -220,7 +223,7 @@ export const vetoes: readonly FixVeto[] = [
       // Against refusals, any further loss is vetoed: accepting more messages is no gain if they are then dropped.
       measure === 'refused'
         ? after.work.gone > before.work.gone
-        : compareSizes('lost', before.work.gone, after.work.gone) > 0,
+        : compareStep('lost', before.work.gone, after.work.gone) > 0,
   },
 ];
 

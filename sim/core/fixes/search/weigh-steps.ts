@@ -1,13 +1,13 @@
 /** Weighs what a fix costs each service against what it gains, over the user's run and the other runs. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { listGraver, failureMeasures, findProblemMeasure } from '../../analysis/result/problem-order.ts';
 import { isDuration, type ProblemChange, rankProblem } from '../../analysis/result/problems.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Steps, joinSteps } from '../trials/trials.ts';
 import { type CureStep, type StepChooser, listMoves } from './choose-steps.ts';
-import { failureMeasures, isRelief, listGraver } from './compare.ts';
+import { isRelief } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
-import { findProblemMeasure } from './problems.ts';
 import type { FixSearcher } from './searcher.ts';
 import { measureSize } from './sizes.ts';
 import { chooseStrategy } from './strategies.ts';

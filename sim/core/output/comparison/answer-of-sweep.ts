@@ -178,7 +178,7 @@ export function listChoiceLines(
 /** Returns `Least bad` if the winner of any case has a drawback, because the label and its colour cover all cases. */
 export function labelWinners(facts: ChoiceFacts): string {
   const hasPrice = (choice: Recommendation): boolean => {
-    const { gone, unfinished } = facts.cells[choice.cell]!.damage;
+    const { gone, unfinished } = facts.cells[choice.cell]!.work;
     return gone.max + unfinished.max > 0 || mayDoWorse(choice.cell, facts) || bringsRisk(choice, facts.cells);
   };
   return facts.recommendations.some(hasPrice) ? 'Least bad' : 'Recommended';

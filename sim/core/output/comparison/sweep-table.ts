@@ -1,6 +1,6 @@
 /** The scorecards of many runs as tables. */
 import { countUnfinishedRuns } from '../../analysis/verdict/sweep/measures.ts';
-import { compareRunsByImpact } from '../../analysis/verdict/scorecard/impact-order.ts';
+import { compareSeverity } from '../../analysis/verdict/scorecard/run-order.ts';
 import { buildScorecardTable } from '../scorecard/scorecard-table.ts';
 import type { SweepCell } from '../../analysis/verdict/sweep/sweep.ts';
 import { formatCounted } from '../words/phrases.ts';
@@ -19,7 +19,7 @@ export function tabulateCells(cells: readonly SweepCell[], taken: number | null)
 
 /** The seeds of one configuration. */
 export function tabulateSpread({ scorecards }: Pick<SweepCell, 'scorecards'>): AnswerTable {
-  const sorted = scorecards.toSorted(compareRunsByImpact);
+  const sorted = scorecards.toSorted(compareSeverity);
   const middle = Math.floor(sorted.length / 2);
   const hasRecovered = sorted
     .slice(0, 1)

@@ -1,11 +1,8 @@
 /** Scorecards as running text, for places that have no room for a table. The figures are those of the table. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../words/phrases.ts';
-import {
-  compareRunsByImpact,
-  impactOrder,
-  seriousColumns,
-} from '../../analysis/verdict/scorecard/impact-order.ts';
+import { compareSeverity, seriousColumns } from '../../analysis/verdict/scorecard/run-order.ts';
 import {
   formatScorecardCell,
   hasImpact,
@@ -62,7 +59,7 @@ export function contrastScorecards(
 
 /** The first of the runs that no other is worse than. */
 export function findWorstVariation(tried: readonly TriedVariation[]): TriedVariation | undefined {
-  return tried.toSorted((a, b) => compareRunsByImpact(b.scorecard, a.scorecard))[0];
+  return tried.toSorted((a, b) => compareSeverity(b.scorecard, a.scorecard))[0];
 }
 
 /** The most impacts that a sentence names, the worst first. A table has the others. */
@@ -137,7 +134,7 @@ export function summariseWorst(
 ): string {
   return columns
     .filter((column) => hasImpact(run, column))
-    .toSorted((a, b) => impactOrder.indexOf(a) - impactOrder.indexOf(b))
+    .toSorted((a, b) => rankedColumns.indexOf(a) - rankedColumns.indexOf(b))
     .slice(0, most)
     .map((column) => formatColumn([run], column))
     .join(', ');

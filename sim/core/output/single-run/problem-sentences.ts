@@ -1,9 +1,9 @@
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { BrokenOff } from '../../analysis/result/broken-off.ts';
-import type { DamageLevel } from '../../analysis/result/damage.ts';
+import { type DamageLevel, compareLevels } from '../../analysis/result/damage-levels.ts';
 import type { HeadlineKind } from '../../analysis/result/headline-kind.ts';
 import { compareKinds } from '../../analysis/result/headlines.ts';
-import { compareLevels, rateStall } from '../../analysis/result/ordering.ts';
+import { rateStall } from '../../analysis/result/ordering.ts';
 import type { ScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import {

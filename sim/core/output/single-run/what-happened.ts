@@ -1,4 +1,5 @@
 /** The first lines of an answer: the worst problem of a run, and those that are too serious to leave out. */
+import { compareLevels } from '../../analysis/result/damage-levels.ts';
 import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../../analysis/why/message-fates/causes-of-shortages.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../../analysis/result/headlines.ts';
@@ -20,12 +21,7 @@ import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';
 import { FEW_SHARE } from '../words/brief.ts';
 import { describeUnroutable } from '../words/unroutable.ts';
-import {
-  compareLevels,
-  LONG_DELAY_US,
-  MINOR_SHARE,
-  OUTAGE_MIN_SECONDS,
-} from '../../analysis/result/ordering.ts';
+import { LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
 import type { JobGroup, JobReason, Work } from '../../analysis/result/work.ts';
 import type { Answer, ServiceEffect, AnswerStatement } from '../../analysis/result/answer.ts';
 import { outlastsClients } from '../../analysis/why/stalls/client-endings.ts';

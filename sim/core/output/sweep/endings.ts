@@ -7,7 +7,7 @@ import { isGrave, type Scorecard } from '../../analysis/verdict/scorecard/scorec
 import { classifyMapCell, formatMapCell, MAP_OUTCOMES, rankMapOutcome } from './map-outcomes.ts';
 import { compareRuns, type RankedRun } from '../../analysis/verdict/sweep/ranked-run.ts';
 import type { DrawnRun } from '../../analysis/verdict/sweep/sweep.ts';
-import { compareRunsByImpact, measureImpact } from '../../analysis/verdict/scorecard/impact-order.ts';
+import { compareSeverity } from '../../analysis/verdict/scorecard/run-order.ts';
 import { endingNames, mergeScorecards } from '../scorecard/scorecard-table.ts';
 
 /** An ending is rare if fewer than one in so many seeds have it. */
@@ -34,10 +34,7 @@ function groupByEnding(
   scorecards: readonly Scorecard[],
 ): readonly (readonly [string, readonly Scorecard[]])[] {
   const rank = (scorecard: Scorecard): number => rankMapOutcome(classifyMapCell({ scorecard }));
-  const sorted = scorecards.toSorted(
-    (a, b) =>
-      rank(a) - rank(b) || measureImpact(b, 'ends') - measureImpact(a, 'ends') || compareRunsByImpact(b, a),
-  );
+  const sorted = scorecards.toSorted((a, b) => rank(a) - rank(b) || compareSeverity(b, a));
   return [...groupBy(sorted, nameEnding)];
 }
 

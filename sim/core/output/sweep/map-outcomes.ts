@@ -1,13 +1,16 @@
 /** What the cells of a map show, in a word for tables and charts, and in a phrase for sentences. */
 import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../analysis/result/length-map.ts';
 import type { Scorecard } from '../../analysis/result/measured-run.ts';
+import { type ProblemKind, sortByProblem } from '../../analysis/result/problem-order.ts';
 import { formatLength, formatLengths, describeFaultLengths } from '../scorecard/scorecard-words.ts';
 import { list, formatCounted, formatNumber } from '../words/phrases.ts';
-import { compareRunsByImpact } from '../../analysis/verdict/scorecard/impact-order.ts';
+import { compareSeverity } from '../../analysis/verdict/scorecard/run-order.ts';
 import { weighStake } from '../../analysis/verdict/sweep/measures.ts';
 import { nameOneFault } from '../words/fault-nouns.ts';
 
 interface OutcomeEntry {
+  /** The kind of problem whose place it takes in the one order. */
+  readonly ranksAs: ProblemKind | null;
   readonly word: string;
   readonly meaning: string;
   /** Follows "A partition of 60 s can". */
@@ -16,74 +19,93 @@ interface OutcomeEntry {
   readonly read: (run: Scorecard) => number | boolean;
 }
 
-/** The worst first. A cell has the first that applies. */
+/** A cell has the worst that applies. */
 export const MAP_OUTCOMES = {
   lost: {
+    ranksAs: 'lost',
     word: 'lost',
     meaning: 'messages lost',
     effect: 'lose messages',
     read: ({ lost, atStake = 0 }) => lost >= atStake && lost,
   },
   at_stake: {
+    ranksAs: 'lost',
     word: 'risk',
     meaning: 'lost if the other side of a split-brain wins',
     effect: 'lose messages',
     read: ({ atStake = 0 }) => atStake,
   },
   dropped: {
+    ranksAs: 'dropped',
     word: 'drop',
     meaning: 'messages dropped',
     effect: 'get messages dropped',
     read: ({ dropped }) => dropped,
   },
   partitioned: {
+    ranksAs: 'partitioned',
     word: 'split',
     meaning: 'stays partitioned',
     effect: 'leave the cluster partitioned',
     read: ({ ends }) => ends.includes('partitioned'),
   },
   down: {
+    ranksAs: 'queue_down',
     word: 'down',
     meaning: 'a node or queue stays down',
     effect: 'leave a node or queue down',
-    read: ({ ends }) => ends.length > 0,
+    read: ({ ends }) => ends.length > 0 && ends[0] !== 'partitioned',
   },
   stuck: {
+    ranksAs: 'stuck',
     word: 'stuck',
     meaning: 'messages stuck',
     effect: 'leave messages stuck',
     read: ({ stuck }) => stuck,
   },
   stalled: {
+    ranksAs: 'not_recovered',
     word: 'stall',
     meaning: 'clients do not recover',
     effect: 'stall clients for good',
     read: (run) => run.not_recovered > 0 || run.outage.end === 'never',
   },
   unconfirmed: {
+    ranksAs: 'unconfirmed',
     word: 'unconfirmed',
     meaning: 'messages unconfirmed',
     effect: 'leave messages unconfirmed',
     read: ({ unconfirmed }) => unconfirmed,
   },
   unknown: {
+    ranksAs: 'unconfirmed',
     word: '?',
     meaning: 'a run did not finish',
     effect: 'have an unknown outcome',
     read: ({ isIncomplete }) => isIncomplete,
   },
   parked: {
+    ranksAs: 'parked',
     word: 'parked',
     meaning: 'messages parked',
     effect: 'park messages',
     read: ({ parked }) => parked,
   },
-  clean: { word: '·', meaning: 'nothing lost or stuck', effect: 'pass without damage', read: () => true },
+  clean: {
+    ranksAs: null,
+    word: '·',
+    meaning: 'nothing lost or stuck',
+    effect: 'pass without damage',
+    read: () => true,
+  },
 } as const satisfies Record<string, OutcomeEntry>;
 
 export type MapOutcome = keyof typeof MAP_OUTCOMES;
 
-const outcomes = Object.keys(MAP_OUTCOMES) as readonly MapOutcome[];
+const outcomes = sortByProblem(
+  Object.keys(MAP_OUTCOMES) as MapOutcome[],
+  (each) => MAP_OUTCOMES[each].ranksAs,
+);
 
 type ScoredCell = Pick<LengthCell, 'scorecard'> | null;
 
@@ -180,7 +202,7 @@ export function findWorstColumn({ cells }: LengthRow): number | undefined {
     .toSorted(
       (a, b) =>
         rank(a) - rank(b) ||
-        compareRunsByImpact(weighStake(cells[b]!.scorecard), weighStake(cells[a]!.scorecard)),
+        compareSeverity(weighStake(cells[b]!.scorecard), weighStake(cells[a]!.scorecard)),
     )[0];
 }
 

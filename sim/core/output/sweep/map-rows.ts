@@ -3,7 +3,7 @@ import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../analy
 import type { Recommendation, SweepCell, SweepReport, Exposure } from '../../analysis/verdict/sweep/sweep.ts';
 import type { RankedRun } from '../../analysis/verdict/sweep/ranked-run.ts';
 import { mergeScorecards, hasImpact } from '../scorecard/scorecard-table.ts';
-import { compareRunsByImpact, seriousColumns } from '../../analysis/verdict/scorecard/impact-order.ts';
+import { compareSeverity, seriousColumns } from '../../analysis/verdict/scorecard/run-order.ts';
 import { describePreference } from './recommendation-words.ts';
 import { EXPOSURES, weighStake } from '../../analysis/verdict/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/verdict/sweep/statistics.ts';
@@ -88,7 +88,7 @@ export function pickWorstPlacement(a: SweepCell, b: SweepCell): SweepCell {
   const [ofA, ofB] = [a, b].map(
     ({ runs, scorecards }) => runs > 0 && mergeScorecards(scorecards.map(weighStake)),
   );
-  const worse = ofB && (!ofA || compareRunsByImpact(ofB, ofA) > 0) ? b : a;
+  const worse = ofB && (!ofA || compareSeverity(ofB, ofA) > 0) ? b : a;
   const exposure = a.exposure!.map((own, nth) =>
     EXPOSURES.findLast((each) => each === own || each === b.exposure![nth])!,
   );

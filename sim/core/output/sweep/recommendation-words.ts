@@ -1,11 +1,8 @@
 /** Why one configuration is preferred to another, in the figures of their scorecards. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import { compareScorecards } from '../../analysis/verdict/scorecard/compare-scorecards.ts';
-import {
-  compareRunsByImpact,
-  impactOrder,
-  seriousColumns,
-} from '../../analysis/verdict/scorecard/impact-order.ts';
+import { compareSeverity, seriousColumns } from '../../analysis/verdict/scorecard/run-order.ts';
 import { formatScorecardCell, hasImpact, mergeScorecards, nameColumn } from '../scorecard/scorecard-table.ts';
 import { formatColumn } from '../scorecard/scorecard-words.ts';
 import type { Scorecard, ScorecardColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
@@ -33,7 +30,7 @@ function listMetrics(
   sides: readonly Contender[],
 ): readonly string[] {
   const worst = mergeScorecards(runs);
-  const shown = impactOrder.filter(
+  const shown = rankedColumns.filter(
     (column) => hasImpact(worst, column) && (columns.includes(column) || seriousColumns.includes(column)),
   );
   const isLossless = worst.lost + worst.dropped === 0 && !worst.isIncomplete;
@@ -74,7 +71,7 @@ function nameWithMetrics({ name }: Contender, metrics: readonly string[]): strin
 export function describeLead(own: Contender, rival: Contender, isUnfinished = false): string {
   const { better, worse } = compareScorecards(rival.scorecards, own.scorecards);
   const lead = findLead(own, rival);
-  const gains = impactOrder.filter((column) => better.includes(column)).slice(0, COLUMNS_MAX);
+  const gains = rankedColumns.filter((column) => better.includes(column)).slice(0, COLUMNS_MAX);
   const readWorst = ({ scorecards }: Contender, column: ScorecardColumn): number =>
     formatScorecardCell(scorecards, column).value ?? Infinity;
   // Where the worst runs alone would deny the lead, the averages state it.
@@ -117,7 +114,7 @@ export function listDifferences([first, ...others]: readonly Contender[]): reado
     const { better, worse } = compareScorecards(first!.scorecards, scorecards);
     return [...better, ...worse];
   });
-  return impactOrder.filter((column) => differing.includes(column));
+  return rankedColumns.filter((column) => differing.includes(column));
 }
 
 /** `outage (13 s to 26 s)`, from the worst run of each. */
@@ -133,7 +130,7 @@ function formatSpan(all: readonly Contender[], column: ScorecardColumn): string 
 export function describeDraw(all: readonly Contender[], subject: string): string {
   // Runs are counted within one configuration, as in the table.
   const [worst] = all.toSorted((a, b) =>
-    compareRunsByImpact(mergeScorecards(b.scorecards), mergeScorecards(a.scorecards)),
+    compareSeverity(mergeScorecards(b.scorecards), mergeScorecards(a.scorecards)),
   );
   const metrics = listMetrics(worst!.scorecards, [], all);
   const spans = listDifferences(all).map((column) => formatSpan(all, column));
@@ -147,10 +144,9 @@ export function describeDraw(all: readonly Contender[], subject: string): string
 }
 
 /** Why a configuration with a better scorecard is not ranked higher than `rival`. */
-export function describeEvasion({ name, damage }: Contender, rival: Contender): string {
-  const isHigher = (key: 'discarded' | 'acknowledgedEarly'): boolean =>
-    damage[key].mean > rival.damage[key].mean;
-  const less = `does less work: ${formatMean(damage.jobs.mean)} messages instead of ${formatMean(rival.damage.jobs.mean)}`;
+export function describeEvasion({ name, work }: Contender, rival: Contender): string {
+  const isHigher = (key: 'discarded' | 'acknowledgedEarly'): boolean => work[key].mean > rival.work[key].mean;
+  const less = `does less work: ${formatMean(work.jobs.mean)} messages instead of ${formatMean(rival.work.jobs.mean)}`;
   const how = isHigher('acknowledgedEarly') ? 'acknowledges more messages before processing them' : less;
   return `${name} only looks better than ${rival.name} because it ${isHigher('discarded') ? 'drops more messages' : how}.`;
 }

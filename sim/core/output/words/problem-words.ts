@@ -1,5 +1,6 @@
 /** The sentences of each kind of problem: what happened, how a step changes it, and its label in a table. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { ProblemKind } from '../../analysis/result/problem-order.ts';
 import {
   dependsOnTraffic,
   isBadEnding,
@@ -7,7 +8,6 @@ import {
   LATE_SECONDS_MIN,
   measureProblem,
   type ProblemChange,
-  type ProblemKind,
   type ProblemSize,
   type RunProblem,
 } from '../../analysis/result/problems.ts';

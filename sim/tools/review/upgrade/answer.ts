@@ -5,7 +5,7 @@ import {
   type AnswerRow,
   type AnswerTable,
   type Finding,
-  compareRunsByImpact,
+  compareSeverity,
 } from '../../../core/public/results.ts';
 import {
   capitalise,
@@ -109,7 +109,7 @@ export function findLeastDamaging<Strategy extends Pick<Rehearsal, 'failed_step'
 
 /** Negative if `a` is better. */
 function compareRehearsals(a: Pick<Rehearsal, 'scorecard'>, b: Pick<Rehearsal, 'scorecard'>): number {
-  return compareRunsByImpact(a.scorecard, b.scorecard);
+  return compareSeverity(a.scorecard, b.scorecard);
 }
 
 /** True if the strategy works, and loses messages only from exclusive or auto-delete queues. */

@@ -1,9 +1,8 @@
 // The one ordering of runs: its levels, and the shortcuts that must never pay.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { measureDamage } from '../../../../sim/core/analysis/result/ordering.ts';
 import { compareDamage, NO_DAMAGE, computeRecoveredShare } from '../../../../bench/planted/damage-order.ts';
-import type { Damage } from '../../../../sim/core/analysis/result/damage.ts';
+import { measureDamage, type Damage } from '../../../../bench/planted/damage.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
 const damage = (some: Partial<Damage>): Damage => ({ ...NO_DAMAGE, jobs: 1_000, ...some });

@@ -1,20 +1,21 @@
 // The most serious damage that differs by more than noise decides between two runs.
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../../sim/core/analysis/result/measured-run.ts';
+import type { Measure } from '../../../../sim/core/analysis/result/problem-order.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { compareDamages, isSmaller, spoilsFix } from '../../../../sim/core/fixes/search/compare.ts';
-import { measureSizes } from '../../../../sim/core/fixes/search/sizes.ts';
+import { isWorseRun, isSmaller, spoilsFix } from '../../../../sim/core/fixes/search/compare.ts';
+import { measureTotals } from '../../../../sim/core/fixes/search/sizes.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';
 
 type Metrics = Partial<Scorecard>;
 
 const { result } = simulate(loadText('a.yaml', 'name: a\nnodes: [mq]\n')[0]!);
-const measure = (metrics: Metrics) => measureSizes({ ...result, scorecard: createRuns(metrics)[0]! });
+const measure = (metrics: Metrics) => measureTotals({ ...result, scorecard: createRuns(metrics)[0]! });
 const wait = (seconds: number): Metrics => ({ outage: { seconds, end: 'recovered' } });
 const endless = (seconds: number): Metrics => ({ outage: { seconds, end: 'never' } });
 
-test.each<[Metrics, Metrics, string]>([
+test.each<[Metrics, Metrics, Measure]>([
   [{ stuck: 1150 }, { refused: 11 }, 'stuck'],
   [{ lost: 9 }, { ends: ['partitioned'] }, 'lost'],
   [{ lost: 40 }, { lost: 30 }, 'lost'],
@@ -27,8 +28,8 @@ test.each<[Metrics, Metrics, string]>([
   [{ refused: 9, ...wait(20) }, wait(21), 'refused'],
   [{ duplicates: 9 }, {}, 'duplicates'],
 ])('%j is worse than %j in "%s"', (worse, better, name) => {
-  expect(compareDamages(measure(worse), measure(better))).toEqual({ measure: name, isBetter: true });
-  expect(compareDamages(measure(better), measure(worse))).toEqual({ measure: name, isBetter: false });
+  const [a, b] = [measure(worse), measure(better)];
+  expect([isWorseRun(b, a), isWorseRun(a, b), isWorseRun(b, a, [name])]).toEqual([true, false, true]);
 });
 
 test.each<[Metrics, Metrics]>([
@@ -37,20 +38,12 @@ test.each<[Metrics, Metrics]>([
   [{ stuck: 425 }, { stuck: 419 }],
   [{ duplicates: 1 }, {}],
 ])('%j and %j differ only by noise', (before, after) => {
-  expect(compareDamages(measure(before), measure(after))).toBeNull();
+  const [a, b] = [measure(before), measure(after)];
+  expect([isWorseRun(a, b), isWorseRun(b, a)]).toEqual([false, false]);
 });
 
 test('one duplicate less is only a gain if it was the last', () => {
   expect([isSmaller('duplicates', 1, 0), isSmaller('duplicates', 2, 1)]).toEqual([true, false]);
-});
-
-test.each([
-  [6, 7, undefined],
-  [6, 9, false],
-  [0, 1, false],
-])('%i lost races become %i: better is %s', (before, after, isBetter) => {
-  const sound = measure({});
-  expect(compareDamages({ ...sound, split: before }, { ...sound, split: after })?.isBetter).toBe(isBetter);
 });
 
 test.each<[Metrics, Metrics, Metrics, boolean]>([

@@ -1,7 +1,8 @@
 // The wording of the gains and costs that are listed below a step of a fix.
 import { expect, test } from 'vitest';
 import type { StepEffect } from '../../../../sim/core/analysis/result/advice-steps.ts';
-import { isBadEnding, problemKinds } from '../../../../sim/core/analysis/result/problems.ts';
+import { problemKinds } from '../../../../sim/core/analysis/result/problem-order.ts';
+import { isBadEnding } from '../../../../sim/core/analysis/result/problems.ts';
 import { listChangeLines } from '../../../../sim/core/output/words/change-lines.ts';
 import { labelProblems, stateProblems } from '../../../../sim/core/output/words/problem-words.ts';
 import { AMQP_091_WORDS } from '../../../../sim/core/output/words/vocabulary.ts';

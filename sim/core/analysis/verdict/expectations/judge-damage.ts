@@ -1,6 +1,6 @@
 /** The one judge of what a fault did to a run. Commands differ only in what they allow, and in their names for it. */
 import type { ColumnExpectation } from '../../../scenario/expect-model.ts';
-import { impactOrder } from '../scorecard/impact-order.ts';
+import { rankedColumns } from '../../result/scorecard-columns.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { checkColumns } from './expect-columns.ts';
 
@@ -15,7 +15,7 @@ export function judgeDamage(
   { scorecard }: { readonly scorecard: Scorecard },
   allowed: AllowedDamage = {},
 ): readonly ScorecardColumn[] {
-  return impactOrder.filter((column) => {
+  return rankedColumns.filter((column) => {
     const most = allowed[column] ?? (failoverCosts.includes(column) ? Infinity : 0);
     const limit: ColumnExpectation =
       column === 'ends'

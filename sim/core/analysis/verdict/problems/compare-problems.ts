@@ -1,8 +1,8 @@
 /** Compares two runs problem by problem, so that one service's figure never hides another's. */
+import { compareSizes, getTimingNoise, NO_NOISE } from '../../result/compare-sizes.ts';
+import { findProblemMeasure } from '../../result/problem-order.ts';
 import {
   doesDamage,
-  isBadEnding,
-  isDuration,
   measureProblem,
   type ProblemChange,
   type ProblemComparison,
@@ -10,7 +10,6 @@ import {
   type ProblemSize,
   rankProblem,
 } from '../../result/problems.ts';
-import { NOISE_SHARE, TIMING_SLACK_MESSAGES, TIMING_SLACK_SECONDS } from '../scorecard/compare-scorecards.ts';
 
 interface ProblemPair {
   readonly change: ProblemChange;
@@ -108,12 +107,9 @@ function toSize({ size, of, end }: ProblemSize = { size: 0 }): ProblemSize {
 
 function findSign({ kind, before, after }: ProblemChange): number {
   const [from, to] = [measureProblem(before), measureProblem(after)];
-  if (from === to) return 0;
-  const sign = Math.sign(to - from);
   // No change is claimed if the shorter wait was cut short, because its length is only a lower bound.
-  if ((sign < 0 ? after : before).end === 'cut_short' && Math.max(from, to) !== Infinity) return 0;
-  if (Math.min(from, to) === 0 || Math.max(from, to) === Infinity || isBadEnding(kind)) return sign;
-  const isExact = kind === 'lost' || kind === 'not_recovered';
-  const slack = isDuration(kind) ? TIMING_SLACK_SECONDS : TIMING_SLACK_MESSAGES;
-  return Math.abs(to - from) > Math.max(isExact ? 0 : slack, NOISE_SHARE * Math.max(from, to)) ? sign : 0;
+  if ((to < from ? after : before).end === 'cut_short' && Math.max(from, to) !== Infinity) return 0;
+  // Only substantial problems are listed, so one that appears or vanishes is no noise, however small.
+  const noise = Math.min(from, to) === 0 ? NO_NOISE : getTimingNoise(findProblemMeasure(kind));
+  return compareSizes([from], [to], noise);
 }

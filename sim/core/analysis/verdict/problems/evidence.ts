@@ -2,7 +2,7 @@ import type { HazardId } from '../../../../model/catalog/rules/hazard-id.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
 import { rateGroup, rateStall } from '../../result/ordering.ts';
-import type { ProblemKind } from '../../result/problems.ts';
+import type { ProblemKind } from '../../result/problem-order.ts';
 import type { UnroutableSummary } from '../../result/result.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import type { TracedCause } from '../../why/chain/cause-list.ts';

@@ -1,4 +1,5 @@
-import { type ProblemKind, measureProblem, rankProblem } from '../../result/problems.ts';
+import { type ProblemKind, rankKind } from '../../result/problem-order.ts';
+import { measureProblem, rankProblem } from '../../result/problems.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import { FEW_SHARE } from '../../../output/words/brief.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
@@ -67,7 +68,7 @@ const ANSWERED_REFUSALS: ReadonlySet<ProblemKind> = new Set([
 /** The place of a problem in the order of kinds, unless its records show that it belongs beside another kind. */
 function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   const { kind, evidence } = problem;
-  const placeBefore = (other: ProblemKind): number => rankProblem({ kind: other }) - 0.5;
+  const placeBefore = (other: ProblemKind): number => rankKind(other) - 0.5;
   // Among slight problems, a shortage leads, because the headline warns of it.
   if (kind === 'shortage') return placeBefore('incomplete');
   // The loss of a confirmed message breaks a promise, however many others are lost.
@@ -76,11 +77,13 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   if (evidence.groups.some(({ reason, confirmed }) => reason === 'unreachable' && confirmed))
     return placeBefore('cluster_down');
   // A split-brain is why messages are stuck on its other side.
-  if (evidence.stalls.some((stall) => stall.kind === 'cluster_split')) return placeBefore('stuck');
+  if (evidence.stalls.some((stall) => stall.kind === 'cluster_split')) return placeBefore('partitioned');
+  // Such an ending holds up no message by itself, so it says less than the messages and clients that are stuck.
+  if (kind === 'partitioned' || kind === 'node_down') return placeBefore('unconfirmed');
   // A few messages, or those whose consumers have simply stopped, say less than a client that is held up for good.
   const isLeftOver =
     !isSubstantial('refused', problem.size) || evidence.groups.every(({ reason }) => reason === 'unattended');
-  if (kind === 'stuck' && evidence.stalls.length === 0 && isLeftOver) return placeBefore('partitioned');
+  if (kind === 'stuck' && evidence.stalls.length === 0 && isLeftOver) return rankKind('not_recovered') + 0.25;
   // A backlog that is redelivered causes the duplicates and the waits beside it.
   if (kind === 'late' && evidence.groups.some(({ queue }) => facts.slowQueues?.has(queue)))
     return placeBefore('wait');

@@ -1,6 +1,6 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';
-import type { ProblemKind } from '../../result/problems.ts';
+import type { ProblemKind } from '../../result/problem-order.ts';
 import {
   type OwnDamage,
   type ServiceDamage,

@@ -1,5 +1,6 @@
 import { jobOutcomes } from '../../result/job-outcomes.ts';
-import { isBadEnding, type ProblemKind } from '../../result/problems.ts';
+import type { ProblemKind } from '../../result/problem-order.ts';
+import { isBadEnding } from '../../result/problems.ts';
 import { getColumn, type ScorecardColumn } from '../scorecard/scorecard.ts';
 
 /** Returns the column of the scorecard that sums up a kind of problem. Some kinds, such as lateness, have none. */

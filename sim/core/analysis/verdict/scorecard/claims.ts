@@ -2,8 +2,9 @@
 import type { Claim, ClaimedMeasure, RunWithScorecard } from '../../result/claim.ts';
 import type { TriedVariation } from '../../result/measured-run.ts';
 import { capitalise, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
+import { rankedColumns } from '../../result/scorecard-columns.ts';
 import { compareScorecards } from './compare-scorecards.ts';
-import { compareRunsByImpact, impactOrder } from './impact-order.ts';
+import { compareSeverity } from './run-order.ts';
 import { hasImpact, nameAmount } from '../../../output/scorecard/scorecard-table.ts';
 import {
   describeFaultLengths,
@@ -39,11 +40,11 @@ export function createClaim(
 
 /** The gravest column of `run`, if `own` has nothing as grave. More of the same is no other kind. */
 export function findWorseKind(run: Scorecard, own: Scorecard): ScorecardColumn | undefined {
-  const column = impactOrder.find((each) => hasImpact(run, each) || hasImpact(own, each));
+  const column = rankedColumns.find((each) => hasImpact(run, each) || hasImpact(own, each));
   if (column === undefined || !compareScorecards([own], [run]).worse.includes(column)) return undefined;
   if (!hasImpact(own, column)) return column;
   if (column === 'ends')
-    return compareRunsByImpact(run, own) > 0 && run.ends[0] !== own.ends[0] ? column : undefined;
+    return compareSeverity(run, own) > 0 && run.ends[0] !== own.ends[0] ? column : undefined;
   return column === 'outage' && run.outage.end === 'never' && own.outage.end !== 'never' ? column : undefined;
 }
 

@@ -7,6 +7,8 @@ import {
   refusalOutcomes,
 } from '../../result/job-outcomes.ts';
 import type { BadEnding, Scorecard } from '../../result/measured-run.ts';
+import { problemKinds } from '../../result/problem-order.ts';
+import { isBadEnding } from '../../result/problems.ts';
 import type { RunResult, Stall, StallKind } from '../../result/result.ts';
 import { type CountColumn, countColumns, getColumn } from '../../result/scorecard-columns.ts';
 import type { JobGroup } from '../../result/work.ts';
@@ -23,7 +25,7 @@ export {
 } from '../../result/scorecard-columns.ts';
 
 /** Worst first. */
-export const badEndings: readonly BadEnding[] = ['cluster_down', 'queue_down', 'partitioned', 'node_down'];
+export const badEndings: readonly BadEnding[] = problemKinds.filter(isBadEnding);
 
 const ENDINGS: Partial<Record<StallKind, BadEnding>> = {
   cluster_down: 'cluster_down',

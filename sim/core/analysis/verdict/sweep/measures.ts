@@ -1,10 +1,11 @@
 /** Compares configurations by their scorecards, and guards against leads that only look like one. */
 import { SHORT_TICK } from '../../../../model/catalog/rules/liabilities.ts';
-import { countEvaded } from '../../result/damage.ts';
+import { compareRanges, getTimingNoise, NO_NOISE } from '../../result/compare-sizes.ts';
 import { LONG_DELAY_US } from '../../result/ordering.ts';
-import { compareMeans, compareScorecards, TIMING_SLACK_SECONDS } from '../scorecard/compare-scorecards.ts';
+import { countEvaded } from '../../result/work-done.ts';
+import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { readMeasure } from '../scorecard/claims.ts';
-import { findDecisiveColumn, seriousColumns } from '../scorecard/impact-order.ts';
+import { findDecisiveColumn, seriousColumns } from '../scorecard/run-order.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import type { RankedRun } from './ranked-run.ts';
 import { listOwnLiabilities } from './risk-order.ts';
@@ -130,7 +131,7 @@ function findLeadInAmounts(own: Contender, rival: Contender): ScorecardColumn | 
   );
   if (verdict === 'same') {
     const isExact = [...own.scorecards, ...rival.scorecards].every(({ isIncomplete }) => !isIncomplete);
-    const isQuicker = isExact && compareMeans(own.latency, rival.latency, TIMING_SLACK_SECONDS) < 0;
+    const isQuicker = isExact && compareRanges(rival.latency, own.latency, getTimingNoise('latency')) < 0;
     return isQuicker && isWorthIt(rival.latency.mean - own.latency.mean, own, rival, false)
       ? 'latency'
       : null;
@@ -150,14 +151,14 @@ function findLeadInAmounts(own: Contender, rival: Contender): ScorecardColumn | 
 export function isEvading(own: Contender, rival: Contender): boolean {
   const lead = findLead(own, rival);
   if (lead === null) return false;
-  const toWork = ({ damage }: Contender, other: Contender) => {
+  const toWork = ({ work }: Contender, other: Contender) => {
     // Means that differ only by the noise of the seeds are treated as equal.
     const settle = (key: 'jobs' | 'acknowledgedEarly' | 'discarded'): number =>
-      compareMeans(damage[key], other.damage[key], 0, 0) === 0
-        ? Math.max(damage[key].mean, other.damage[key].mean)
-        : damage[key].mean;
+      compareRanges(work[key], other.work[key], NO_NOISE) === 0
+        ? Math.max(work[key].mean, other.work[key].mean)
+        : work[key].mean;
     const [jobs, acknowledgedEarly] = [settle('jobs'), settle('acknowledgedEarly')];
-    const { gone, unfinished } = damage;
+    const { gone, unfinished } = work;
     return {
       jobs,
       gone: gone.mean,
@@ -198,13 +199,13 @@ export function selectEligible(cells: readonly SweepCell[]): readonly SweepCell[
   return unless(finished, (cell) => {
     const share = measurePartitioned(cell);
     // All jobs of a run that ends partitioned are at risk, because healing may discard them.
-    const atRisk = cell.damage.gone.mean + share * cell.damage.jobs.mean;
+    const atRisk = cell.work.gone.mean + share * cell.work.jobs.mean;
     return (
       share > 0 &&
       whole.some(
         (rival) =>
           Math.max(
-            rival.damage.gone.mean,
+            rival.work.gone.mean,
             averageRuns(rival, ({ atStake = 0 }) => atStake),
           ) <= atRisk,
       )

@@ -1,13 +1,12 @@
 /** What a comparison keeps of each run, and the order in which runs are worse than others. */
 import { compareKinds } from '../../result/headlines.ts';
-import { compareRunsByImpact } from '../scorecard/impact-order.ts';
+import { measureLatency, measureWork, type WorkDone } from '../../result/work-done.ts';
+import { compareSeverity } from '../scorecard/run-order.ts';
 import { measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import { type KeyMetrics, measureKeyMetrics } from '../../result/key-metrics.ts';
 import { classifyHeadline } from '../../../output/words/outcome-words.ts';
 import type { HeadlineKind, RunResult, Verdict } from '../../result/result.ts';
 import { countJobOutcomes, type JobOutcomeCounts } from '../../result/job-outcomes.ts';
-import { measureDamage } from '../../result/ordering.ts';
-import type { Damage } from '../../result/damage.ts';
 import {
   findPublisherWords,
   storeVocabulary,
@@ -21,7 +20,8 @@ export interface RankedRun extends StoredVocabulary {
   readonly verdict: Verdict;
   readonly kind: HeadlineKind;
 
-  readonly damage: Damage;
+  readonly work: WorkDone;
+  readonly latencySeconds: number;
   readonly jobs: JobOutcomeCounts;
   readonly metrics: KeyMetrics;
   readonly scorecard: Scorecard;
@@ -47,7 +47,8 @@ export function rankRun(result: RunResult): RankedRun {
     verdict,
     kind: classifyHeadline(headline),
 
-    damage: measureDamage(result),
+    work: measureWork(result),
+    latencySeconds: measureLatency(result),
     jobs: countJobOutcomes(result),
     metrics: measureKeyMetrics(result),
     scorecard: measureScorecard(result),
@@ -66,10 +67,10 @@ export function rankRun(result: RunResult): RankedRun {
 /** Negative if `a` is worse. The scorecards decide, and the other fields only break ties. */
 export function compareRuns(a: RankedRun, b: RankedRun): number {
   return (
-    compareRunsByImpact(b.scorecard, a.scorecard) ||
+    compareSeverity(b.scorecard, a.scorecard) ||
     Number(a.isGreen) - Number(b.isGreen) ||
     compareKinds(a.kind, b.kind) ||
-    b.damage.delayUs - a.damage.delayUs ||
+    b.waitSeconds + b.latencySeconds - a.waitSeconds - a.latencySeconds ||
     b.failedExpectations - a.failedExpectations
   );
 }

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Scalar } from '../../result/result.ts';
-import { compareRunsByImpact } from '../scorecard/impact-order.ts';
+import { compareSeverity } from '../scorecard/run-order.ts';
 import { mergeScorecards } from '../../../output/scorecard/scorecard-table.ts';
 import { compareCells, selectEligible, isEvading, weighStake } from './measures.ts';
 import { compareByRisks } from './risk-order.ts';
@@ -67,10 +67,7 @@ function recommendBest(group: readonly number[], cells: readonly SweepCell[]): R
   const losers = all
     .filter((cell) => !finalists.includes(cell) && isBeaten(cell))
     .toSorted((a, b) =>
-      compareRunsByImpact(
-        weighStake(mergeScorecards(b.scorecards)),
-        weighStake(mergeScorecards(a.scorecards)),
-      ),
+      compareSeverity(weighStake(mergeScorecards(b.scorecards)), weighStake(mergeScorecards(a.scorecards))),
     );
   return {
     cell: findIndex(first!),

@@ -1,6 +1,6 @@
 /** Sums up the runs of one configuration. */
+import { computeRange } from '../../result/compare-sizes.ts';
 import { type JobOutcomeCounts, jobOutcomes } from '../../result/job-outcomes.ts';
-import { computeRange } from '../scorecard/compare-scorecards.ts';
 import { pickLongerOutage } from '../../result/key-metrics.ts';
 import { computeShareInterval } from './intervals.ts';
 import { compareRuns, type RankedRun } from './ranked-run.ts';
@@ -20,13 +20,13 @@ export function computeStatistics(runs: readonly RankedRun[]): RunStatistics {
   const share = (outcome: SweepOutcome, matches: (run: RankedRun) => boolean): OutcomeShare =>
     computeShare(outcome, runs.filter(matches).length, runs.length);
   const [worst] = runs.toSorted(compareRuns);
-  const damage = {
-    gone: measure((run) => run.damage.gone),
-    unfinished: measure((run) => run.damage.unfinished),
-    discarded: measure((run) => run.damage.discarded ?? 0),
-    cutShort: measure((run) => Number(run.damage.isDelayCutShort)),
-    jobs: measure((run) => run.damage.jobs),
-    acknowledgedEarly: measure((run) => run.damage.acknowledgedEarly),
+  const work = {
+    gone: measure((run) => run.work.gone),
+    unfinished: measure((run) => run.work.unfinished),
+    discarded: measure((run) => run.work.discarded ?? 0),
+
+    jobs: measure((run) => run.work.jobs),
+    acknowledgedEarly: measure((run) => run.work.acknowledgedEarly),
   };
   return {
     runs: runs.length,
@@ -39,8 +39,8 @@ export function computeStatistics(runs: readonly RankedRun[]): RunStatistics {
       share('stalled', isStalled),
       ...jobOutcomes.map((outcome) => share(outcome, ({ jobs }) => jobs[outcome] > 0)),
     ],
-    goneShare: damage.jobs.max === 0 ? null : damage.gone.mean / damage.jobs.mean,
-    damage,
+    goneShare: work.jobs.max === 0 ? null : work.gone.mean / work.jobs.mean,
+    work,
     jobs: measureOutcomes((run) => run.jobs),
     messages: measureOutcomes((run) => run.metrics.messages),
     scorecards: runs.map(({ scorecard }) => scorecard),
@@ -48,7 +48,7 @@ export function computeStatistics(runs: readonly RankedRun[]): RunStatistics {
     outage: runs
       .map(({ metrics }) => metrics.outage)
       .reduce(pickLongerOutage, { seconds: 0, end: 'recovered' }),
-    latency: measure((run) => run.damage.delayUs / 1_000_000 - run.waitSeconds),
+    latency: measure((run) => run.latencySeconds),
     withoutConfirm: computeRange(runs.map((run) => run.withoutConfirm)),
     withoutDelivery: computeRange(runs.map((run) => run.withoutDelivery)),
     isUndisturbed: runs.every(({ hasReacted }) => !hasReacted),

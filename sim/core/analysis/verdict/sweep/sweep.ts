@@ -6,12 +6,13 @@
 import type { Liability } from '../../../../model/catalog/rules/liabilities.ts';
 import type { AvailabilityMetric, MessageMetric } from '../../../scenario/results.ts';
 import type { Answer } from '../../result/answer.ts';
+import type { MeanRange } from '../../result/compare-sizes.ts';
 import type { Severity } from '../../result/finding.ts';
 import type { JobOutcome, JobOutcomeCounts } from '../../result/job-outcomes.ts';
 import type { RunLanes } from '../../result/lanes.ts';
 import type { Scorecard, TriedVariation, LongestOutage } from '../../result/measured-run.ts';
+import type { WorkDone } from '../../result/work-done.ts';
 import type { Interval } from './intervals.ts';
-import type { MeanRange } from '../scorecard/compare-scorecards.ts';
 import type { ExpectationCounts, Failure, HeadlineKind, Scalar, Verdict } from '../../result/result.ts';
 import type { StoredVocabulary } from '../../../output/words/vocabulary.ts';
 
@@ -70,10 +71,7 @@ export interface RunStatistics extends StoredVocabulary {
   readonly worstSeed: number | null;
   /** The share of the jobs that were lost or dropped, over all runs together; null if there were no jobs. */
   readonly goneShare: number | null;
-  /** Parts of `Damage`. `cutShort` is 1 for a run in which a wait did not end. */
-  readonly damage: Readonly<
-    Record<'gone' | 'unfinished' | 'cutShort' | 'jobs' | 'acknowledgedEarly' | 'discarded', MeanRange>
-  >;
+  readonly work: Readonly<Record<Exclude<keyof WorkDone, 'backlog'>, MeanRange>>;
   readonly jobs: Readonly<Record<JobOutcome, MeanRange>>;
   /** `jobs` counted in messages: a message counts once, however many subscribers it has. */
   readonly messages: Readonly<Record<JobOutcome, MeanRange>>;

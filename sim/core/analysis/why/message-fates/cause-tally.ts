@@ -2,6 +2,7 @@
  * Counts messages by cause: how many there are, how many of them are confirmed, and which came first. Each cause keeps
  * ranges of ids instead of ids, because a million messages can share one cause.
  */
+import { deliveryOutcomes } from '../../result/delivery-outcomes.ts';
 import type { Cause } from './cause.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { CauseIndex, IdRange } from './cause-index.ts';
@@ -128,7 +129,7 @@ export class CauseTally {
 /** Compares groups: the worst impact first, then most confirmed messages, most messages, and the earliest decision. */
 export function compareByImpact(a: CauseGroup, b: CauseGroup): number {
   return (
-    rankImpact(a) - rankImpact(b) ||
+    rankGroup(a) - rankGroup(b) ||
     b.confirmed - a.confirmed ||
     b.messages - a.messages ||
     a.timeUs - b.timeUs ||
@@ -136,21 +137,7 @@ export function compareByImpact(a: CauseGroup, b: CauseGroup): number {
   );
 }
 
-/**
- * The rank of a group's impact; 0 is the worst. Loss is worse than messages unreachable, and both are worse than
- * missed, repeated or late messages. Groups with confirmed messages come before unconfirmed ones.
- */
-function rankImpact({ cause, confirmed }: CauseGroup): number {
-  switch (cause.outcome) {
-    case 'lost':
-      return confirmed > 0 ? 0 : 2;
-    case 'stuck':
-      return confirmed > 0 ? 1 : 3;
-    case 'missed':
-      return 4;
-    case 'duplicated':
-      return 5;
-    case 'reordered':
-      return 6;
-  }
+/** 0 for the worst. Within an outcome, groups with confirmed messages come first. */
+function rankGroup({ cause, confirmed }: CauseGroup): number {
+  return 2 * deliveryOutcomes.indexOf(cause.outcome) + Number(confirmed === 0);
 }

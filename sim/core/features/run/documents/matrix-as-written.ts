@@ -3,6 +3,7 @@
  * `Why`. It does not depend on the map of other fault lengths.
  */
 import { findDrawnChoice, selectDrawn } from '../../../../../reports/sweep/answer.ts';
+import { rankedColumns } from '../../../analysis/result/scorecard-columns.ts';
 import {
   judgeCases,
   type JudgedCases,
@@ -16,9 +17,8 @@ import {
   mergeScorecards,
 } from '../../../output/index.ts';
 import {
-  compareRunsByImpact,
+  compareSeverity,
   countUnfinishedRuns,
-  impactOrder,
   type SweepCell,
   type SweepReport,
 } from '../../../analysis/verdict/index.ts';
@@ -97,7 +97,7 @@ function explainCloseRivals(sweep: SweepReport): readonly string[] {
   const own = cells[choice.cell]!;
   return selectDrawn(sweep)
     .filter(({ cell }) => choice.losers.indexOf(cell) > 0)
-    .filter(({ drawn }) => compareRunsByImpact(drawn.scorecard, own.drawn!.scorecard) <= 0)
+    .filter(({ drawn }) => compareSeverity(drawn.scorecard, own.drawn!.scorecard) <= 0)
     .map(({ cell }) => describeFurtherLead(own, cells[cell]!, countUnfinishedRuns(cells[cell]!) > 0));
 }
 
@@ -141,7 +141,7 @@ function tabulateInWords({ answer: { table: trials }, cells }: SweepReport): Blo
   if (trials === undefined || trials.columns.length <= FIGURES_MAX) return undefined;
   const rows = trials.rows.flatMap(({ name, role, remark }, nth) => {
     const { scorecards } = cells[nth]!;
-    const impacts = impactOrder
+    const impacts = rankedColumns
       .filter((each) => scorecards.some((run) => hasImpact(run, each)))
       .slice(0, IMPACTS_MAX)
       .map((each) => formatColumn(scorecards, each));

@@ -1,5 +1,6 @@
 // Each shape of system meets each kind of damage, and is compared with the same system without it.
 import { describe, expect, test } from 'vitest';
+import { measureDamage } from '../../../../../bench/planted/damage.ts';
 import { runSystem } from '../../../../../bench/systems/check-due.ts';
 import {
   countDuplicates,
@@ -7,7 +8,6 @@ import {
   listSubscribers,
   type ServiceNode,
 } from '../../../../../sim/core/analysis/result/services.ts';
-import { measureDamage } from '../../../../../sim/core/analysis/result/ordering.ts';
 
 const consume = (name: string, queue: string, more = {}) => ({
   name,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ProblemMetrics, ProblemKind } from '../../../../../sim/core/analysis/result/problems.ts';
+import type { ProblemKind } from '../../../../../sim/core/analysis/result/problem-order.ts';
+import type { ProblemMetrics } from '../../../../../sim/core/analysis/result/problems.ts';
 import { compareProblems, listRemainingProblems } from '../../../../../sim/core/analysis/verdict/index.ts';
 
 function create(

@@ -26,12 +26,12 @@ test('a gain in one column and a cost in another are a trade-off', () => {
   });
 });
 
-test('a queue that is down instead of a partition is a trade-off', () => {
+test('a queue that is down instead of a partition is worse', () => {
   const { verdict } = compareScorecards(
     createRuns({ ends: ['partitioned'] }),
     createRuns({ ends: ['queue_down'] }),
   );
-  expect(verdict).toBe('trade_off');
+  expect(verdict).toBe('worse');
 });
 
 test('an outage that ends is better than a shorter one that does not', () => {

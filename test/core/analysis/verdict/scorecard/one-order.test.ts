@@ -6,15 +6,13 @@ import {
   findWorstOutcome,
   summariseResult,
 } from '../../../../../sim/core/adapters/playground/summary.ts';
+import { rankedColumns, findColumnTier } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
+import { compareCells } from '../../../../../sim/core/analysis/verdict/sweep/measures.ts';
 import { comparePair } from '../../../../../sim/core/output/comparison/answer-of-pair.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { findProblemColumn } from '../../../../../sim/core/analysis/verdict/problems/problem-column.ts';
 import { compareScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';
-import {
-  compareRunsByImpact,
-  findTier,
-  impactOrder,
-} from '../../../../../sim/core/analysis/verdict/scorecard/impact-order.ts';
+import { compareSeverity } from '../../../../../sim/core/analysis/verdict/scorecard/run-order.ts';
 import { hasImpact } from '../../../../../sim/core/output/scorecard/scorecard-table.ts';
 import { compareRuns, rankRun } from '../../../../../sim/core/analysis/verdict/sweep/ranked-run.ts';
 import { computeStatistics } from '../../../../../sim/core/analysis/verdict/sweep/statistics.ts';
@@ -23,8 +21,8 @@ import { storeScorecard } from '../../../../../sim/core/features/test/stored-sco
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { ImpactJudge, rankWeakness } from '../../../../../sim/core/features/find/impact-judge.ts';
-import { compareDamages } from '../../../../../sim/core/fixes/search/compare.ts';
-import { measureSizes } from '../../../../../sim/core/fixes/search/sizes.ts';
+import { isWorseRun } from '../../../../../sim/core/fixes/search/compare.ts';
+import { measureTotals } from '../../../../../sim/core/fixes/search/sizes.ts';
 import { findLeastDamaging } from '../../../../../sim/tools/review/upgrade/answer.ts';
 
 const QUEUES = ['type: classic', 'type: quorum'];
@@ -59,13 +57,13 @@ const pairs = fc
 
 /** 1 if `a` is worse. */
 function compare(a: RunResult, b: RunResult): number {
-  return Math.sign(compareRunsByImpact(a.scorecard, b.scorecard));
+  return Math.sign(compareSeverity(a.scorecard, b.scorecard));
 }
 
 /** False if timing alone can explain the difference in the column that decides. */
 function isClear(a: RunResult, b: RunResult): boolean {
   const { better, worse } = compareScorecards([a.scorecard], [b.scorecard]);
-  const first = impactOrder.find(
+  const first = rankedColumns.find(
     (column) => JSON.stringify(a.scorecard[column]) !== JSON.stringify(b.scorecard[column]),
   );
   const isShortOutage =
@@ -74,7 +72,9 @@ function isClear(a: RunResult, b: RunResult): boolean {
 }
 
 test('the runs go wrong in many ways', () => {
-  const columns = impactOrder.filter((column) => runs.some(({ scorecard }) => hasImpact(scorecard, column)));
+  const columns = rankedColumns.filter((column) =>
+    runs.some(({ scorecard }) => hasImpact(scorecard, column)),
+  );
   expect(columns.length).toBeGreaterThanOrEqual(6);
 });
 
@@ -87,7 +87,7 @@ test('the impacts of a run account for its serious columns, and find ranks its w
       .listImpacts(run, [])
       .map(rankWeakness);
     expect(tiers).toEqual(tiers.toSorted((a, b) => a - b));
-    if (tiers.length > 0) expect(tiers[0]).toBe(findTier(columns[0]!));
+    if (tiers.length > 0) expect(tiers[0]).toBe(findColumnTier(columns[0]!));
   }
 });
 
@@ -120,7 +120,7 @@ test('whoever allows for noise may see a draw, but never calls the clearly worse
       if (!isClear(a, b)) return;
       expect(verdict).not.toBe('better');
       expect(compareWithBaseline([[store(better), store(worse)]]).verdict).not.toBe('better');
-      expect(compareDamages(measureSizes(better), measureSizes(worse, better))?.isBetter).not.toBe(true);
+      expect(isWorseRun(measureTotals(worse), measureTotals(better, worse))).toBe(false);
       decided += Number(verdict === 'worse');
     }),
     { seed: 2, numRuns: 300 },
@@ -157,4 +157,30 @@ chaos: [{ at: 15.2s, kill: mq1, for: 1s }]`)[0]!,
   expect([lossy!.scorecard.lost > 10, safe!.scorecard.lost]).toEqual([true, 0]);
   expect(safe!.work.acknowledged_early).toBeGreaterThan(lossy!.work.acknowledged_early + 10);
   expect(comparePair(toSide(lossy!), toSide(safe!))).toBeGreaterThan(0);
+});
+
+test('over several seeds, compare, a matrix and a baseline never call opposite sides better', () => {
+  const seeds = fc.array(fc.constantFrom(...runs), { minLength: 3, maxLength: 3 });
+  const store = ({ scorecard }: RunResult) => ({ figures: {}, scorecard: storeScorecard(scorecard) });
+  const toCell = (side: readonly RunResult[]) => ({
+    ...computeStatistics(side.map(rankRun)),
+    name: '',
+    liabilities: [],
+  });
+  const judge = (before: readonly RunResult[], after: readonly RunResult[]) =>
+    compareWithBaseline(before.map((run, nth) => [store(run), store(after[nth]!)])).verdict;
+  let decided = 0;
+  fc.assert(
+    fc.property(seeds, seeds, (a, b) => {
+      const order = compareCells(toCell(a), toCell(b));
+      expect(compareCells(toCell(a), toCell(a))).toBe(0);
+      expect(order + compareCells(toCell(b), toCell(a))).toBe(0);
+      if (order === 0) return;
+      const [better, worse] = order < 0 ? [a, b] : [b, a];
+      expect(judge(better, worse)).not.toBe('better');
+      decided += Number(judge(better, worse) === 'worse');
+    }),
+    { seed: 3, numRuns: 500 },
+  );
+  expect(decided).toBeGreaterThan(250);
 });

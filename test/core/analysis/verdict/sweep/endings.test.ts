@@ -22,7 +22,8 @@ function describeSeeds(seeds: number, ...given: readonly Partial<Scorecard>[]): 
     const ranked = {
       scorecard,
       kind: 'nothing_lost',
-      damage: { delayUs: 0 },
+      waitSeconds: 0,
+      latencySeconds: 0,
       failedExpectations: 0,
       isGreen: true,
     };

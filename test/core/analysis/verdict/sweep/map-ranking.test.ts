@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { getHeading } from '../../../../../sim/core/analysis/result/create-answer.ts';
 import { createCell, range, sampleSweep } from '../../../../reports/sweep-sample.ts';
 import { recommend } from '../../../../../sim/core/analysis/verdict/sweep/recommendation.ts';
-import { seriousColumns } from '../../../../../sim/core/analysis/verdict/scorecard/impact-order.ts';
+import { seriousColumns } from '../../../../../sim/core/analysis/verdict/scorecard/run-order.ts';
 import type { Exposure, SweepCell } from '../../../../../sim/core/analysis/verdict/sweep/sweep.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { readTraits } from '../../../../../sim/core/experiments/read-traits.ts';

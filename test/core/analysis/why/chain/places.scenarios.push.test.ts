@@ -1,13 +1,10 @@
 // "Why" with several queues, services or instances: each line is about the right one.
 import { describe, expect, test } from 'vitest';
 import { checkPlaces, checkShare } from '../../../../../bench/checker/check-chain.ts';
+import type { ProblemKind } from '../../../../../sim/core/analysis/result/problem-order.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
-import type {
-  ProblemCause,
-  ProblemKind,
-  RunProblem,
-} from '../../../../../sim/core/analysis/result/problems.ts';
+import type { ProblemCause, RunProblem } from '../../../../../sim/core/analysis/result/problems.ts';
 import { isLongWait, isSystem } from '../../../../../sim/core/analysis/result/service-tree.ts';
 import { arrangeWhy, type WhyAnswer } from '../../../../../sim/core/output/words/why-blocks.ts';
 import { formatBlock } from '../../../../../sim/core/output/words/worded-advice.ts';
