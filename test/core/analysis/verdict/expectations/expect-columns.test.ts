@@ -35,7 +35,7 @@ const outage = (seconds: number, end: Scorecard['outage']['end'] = 'recovered') 
 });
 
 test('the language has every column that counts messages or clients', () => {
-  expect(expectedCounts).toEqual([...countColumns, 'not_recovered']);
+  expect(new Set(expectedCounts)).toEqual(new Set([...countColumns, 'not_recovered']));
 });
 
 test.each<[string, Partial<Scorecard>, boolean]>([

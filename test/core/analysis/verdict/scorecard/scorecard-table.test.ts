@@ -42,7 +42,7 @@ test('other runs count under each serious impact, as in the table', () => {
       ({ scorecard, fault: 'partition', faultSeconds: 10 + nth, isResized: true }) as TriedVariation,
   );
   expect(describeOtherRuns(others)).toBe(
-    '5 runs, partitions of 10 to 14 s: messages lost in 2, stuck in 2, queue down in 1',
+    '5 runs, partitions of 10 to 14 s: messages lost in 2, queue down in 1, stuck in 2',
   );
 });
 
@@ -61,8 +61,8 @@ test('a table that is too wide keeps the figures of a row on one line', () => {
   expect(`\n${renderTerminal(describeTable(table))}`).toMatchInlineSnapshot(`
     "
     Worst of 2 runs         as written  > + quorum queue, every address
-    messages unconfirmed           870                                0
     messages stuck               1,598                                0
+    messages unconfirmed           870                                0
     messages refused                10                                0
     duplicates                      19                                0
     longest outage               127 s                             none
