@@ -4,7 +4,7 @@ import type { Advice } from '../analysis/result/answer.ts';
 import { measures } from '../analysis/result/problem-order.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { toScorecardColumn } from '../analysis/result/scorecard-columns.ts';
-import type { Totals } from '../analysis/result/totals.ts';
+import type { RunTotals } from '../analysis/result/totals.ts';
 import type { ScorecardColumn } from '../analysis/verdict/index.ts';
 import type { ScenarioRun } from '../experiments/engine-types.ts';
 import type { Rounds } from '../experiments/rounds.ts';
@@ -154,7 +154,7 @@ function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scena
     );
 }
 
-function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): Required<Totals> {
+function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): Required<RunTotals> {
   const sizes = { ...measureTotals(result), lost: result.scorecard.lost };
   const failed = measures.filter(
     (measure) => sizes[measure] > 0 && columns.some((column) => column === toScorecardColumn(measure)),

@@ -1,5 +1,5 @@
 import type { MessageOutcome } from '../../scenario/results.ts';
-import { type ProblemKind, sortByProblem } from './problem-order.ts';
+import { type ProblemKind, sortByProblem, rankKind } from './problem-order.ts';
 
 /** The adverse outcomes of the broker's deliveries, in the one order of problems. */
 
@@ -16,3 +16,9 @@ export const deliveryOutcomes = sortByProblem(
   Object.keys(KINDS) as MessageOutcome[],
   (outcome) => KINDS[outcome],
 );
+
+/** 0 for the worst. A missing message breaks no promise if the broker had not confirmed it. */
+export function rankDelivery(outcome: MessageOutcome, isConfirmed: boolean): number {
+  const isMissing = outcome === 'lost' || outcome === 'stuck';
+  return rankKind(isMissing && !isConfirmed ? 'unconfirmed' : KINDS[outcome]);
+}

@@ -4,7 +4,7 @@ import type { BadEnding, Scorecard } from './measured-run.ts';
 import { type Measure, measures } from './problem-order.ts';
 
 /** Counts, or seconds for `outage` and `latency`. A measure is absent if the run was not measured for it. */
-export type Totals = Readonly<Partial<Record<Measure, number>>>;
+export type RunTotals = Readonly<Partial<Record<Measure, number>>>;
 
 /** An outage that never ends is Infinity. Of the two endings in a measure, the worse one has the size 2. */
 export function sumScorecard(scorecard: Scorecard) {
@@ -26,7 +26,7 @@ export function sumScorecard(scorecard: Scorecard) {
     refused,
     unroutable,
     duplicates,
-  } satisfies Totals;
+  } satisfies RunTotals;
 }
 
 export interface TotalChange {
@@ -36,12 +36,12 @@ export interface TotalChange {
 
 /** The totals that differ by more than noise, worst first. The first decides which side is better. */
 export function compareTotals(
-  before: readonly Totals[],
-  after: readonly Totals[],
+  before: readonly RunTotals[],
+  after: readonly RunTotals[],
   getNoise: (measure: Measure) => Noise,
 ): readonly TotalChange[] {
   return measures.flatMap((measure) => {
-    const read = (runs: readonly Totals[]): readonly number[] => runs.flatMap((run) => run[measure] ?? []);
+    const read = (runs: readonly RunTotals[]): readonly number[] => runs.flatMap((run) => run[measure] ?? []);
     const sign = compareSizes(read(before), read(after), getNoise(measure));
     return sign === 0 ? [] : { measure, isBetter: sign < 0 };
   });

@@ -1,7 +1,7 @@
 /** Decides whether a step changes a total by enough to matter. */
 import { compareSizes, getTimingNoise, type Noise } from '../../analysis/result/compare-sizes.ts';
 import { failureMeasures, listGraver, type Measure, measures } from '../../analysis/result/problem-order.ts';
-import { compareTotals, type Totals } from '../../analysis/result/totals.ts';
+import { compareTotals, type RunTotals } from '../../analysis/result/totals.ts';
 import { LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 
 /** A step shifts the timing of a whole run, so the totals that any reconnect moves have more noise. */
@@ -20,7 +20,11 @@ export function compareStep(measure: Measure, before: number, after: number): nu
 }
 
 /** True if the worst of these totals that differs has grown. */
-export function isWorseRun(before: Required<Totals>, after: Required<Totals>, among = measures): boolean {
+export function isWorseRun(
+  before: Required<RunTotals>,
+  after: Required<RunTotals>,
+  among = measures,
+): boolean {
   const changes = compareTotals([before], [after], getStepNoise);
   return changes.find(({ measure }) => among.includes(measure))?.isBetter === false;
 }
@@ -41,9 +45,9 @@ export function isRelief(measure: Measure, before: number, after: number): boole
  * grow a little. It may not double, or come to exceed the damage as written.
  */
 export function spoilsFix(
-  written: Required<Totals>,
-  fixed: Required<Totals>,
-  further: Required<Totals>,
+  written: Required<RunTotals>,
+  fixed: Required<RunTotals>,
+  further: Required<RunTotals>,
 ): boolean {
   const isTolerated = (measure: Measure): boolean =>
     further[measure] > fixed[measure] &&

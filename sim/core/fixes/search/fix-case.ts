@@ -1,6 +1,6 @@
 /** Defines a case: a fault, a seed and a traffic with which the search runs a fix. It also creates the basic ones. */
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import type { Totals } from '../../analysis/result/totals.ts';
+import type { RunTotals } from '../../analysis/result/totals.ts';
 import type { VariationKind } from '../trials/variations.ts';
 import { disablesStep } from '../../analysis/result/skipped-steps.ts';
 import { type FaultVariation, describeOwnRun } from '../../experiments/fault-lengths.ts';
@@ -21,7 +21,7 @@ export interface FixCase {
   /** Null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
   /** For a caller that decides by itself what is damage. */
-  readonly judge?: (trial: Trial) => Required<Totals>;
+  readonly judge?: (trial: Trial) => Required<RunTotals>;
   readonly variation?: FaultVariation;
   readonly check?: VariationKind | 'same_fault';
 }

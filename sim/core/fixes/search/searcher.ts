@@ -2,7 +2,7 @@
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { ProblemComparison } from '../../analysis/result/problems.ts';
-import type { Totals } from '../../analysis/result/totals.ts';
+import type { RunTotals } from '../../analysis/result/totals.ts';
 import { compareProblems } from '../../analysis/verdict/index.ts';
 import { Completer, type Plan } from '../candidates/complete.ts';
 import { omitIdleEdits } from '../candidates/idle-edits.ts';
@@ -71,7 +71,7 @@ export class FixSearcher {
   }
 
   /** Measures the damages of a run. After a lost race, a split is ignored unless it is `measure`, but losses count. */
-  *measure(plan: Plan, each: FixCase, measure: Measure): Steps<Required<Totals> | null> {
+  *measure(plan: Plan, each: FixCase, measure: Measure): Steps<Required<RunTotals> | null> {
     const trial = yield* this.run(plan, each);
     if (trial === null) return null;
     if (each.judge !== undefined) return each.judge(trial);

@@ -4,7 +4,7 @@ import { measureProblem, type ProblemSize } from '../../analysis/result/problems
 import type { RunResult } from '../../analysis/result/result.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import type { ServiceNode } from '../../analysis/result/services.ts';
-import { sumScorecard, type Totals } from '../../analysis/result/totals.ts';
+import { sumScorecard, type RunTotals } from '../../analysis/result/totals.ts';
 import { measureLatency } from '../../analysis/result/work-done.ts';
 import { findMainCause } from '../../analysis/verdict/index.ts';
 import { countJobs } from '../measures/run-metrics.ts';
@@ -14,7 +14,7 @@ import { listShortages } from '../trials/affected.ts';
 const ENDLESS_S = 1e9;
 
 /** A scenario that demonstrates a loss expects it, so only the expectations that fail in `asWritten` count. */
-export function measureTotals(result: RunResult, asWritten = result): Required<Totals> {
+export function measureTotals(result: RunResult, asWritten = result): Required<RunTotals> {
   const { scorecard, work, failures, messages, resources = {} } = result;
   const { lost, atStake = 0, stuck, outage } = scorecard;
   const totals = sumScorecard(scorecard);
@@ -80,4 +80,4 @@ export function findCauseKind({ answer }: RunResult, measure: Measure): string |
   return column && findMainCause(answer, column)?.kind;
 }
 
-export const NO_PROBLEMS = Object.fromEntries(measures.map((measure) => [measure, 0])) as Required<Totals>;
+export const NO_PROBLEMS = Object.fromEntries(measures.map((measure) => [measure, 0])) as Required<RunTotals>;

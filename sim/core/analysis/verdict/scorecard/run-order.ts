@@ -2,7 +2,7 @@
 import { measures } from '../../result/problem-order.ts';
 import { rankedColumns } from '../../result/scorecard-columns.ts';
 import { isSubstantial } from '../../result/substantial.ts';
-import { sumScorecard, type Totals } from '../../result/totals.ts';
+import { sumScorecard, type RunTotals } from '../../result/totals.ts';
 import type { ScorecardComparison } from './compare-scorecards.ts';
 import { isGrave, type Scorecard, type ScorecardColumn } from './scorecard.ts';
 
@@ -16,7 +16,7 @@ export function isSerious(run: Scorecard): boolean {
 
 /** A wait that is too short to be substantial only breaks ties. */
 function listSortKeys(run: Scorecard): readonly number[] {
-  const totals: Totals = sumScorecard(run);
+  const totals: RunTotals = sumScorecard(run);
   const outage = Math.min(totals.outage!, Number.MAX_SAFE_INTEGER);
   const sizes = { ...totals, outage: isSubstantial('outage', outage) ? outage : 0 };
   const keys = measures.map((measure) => sizes[measure] ?? 0);

@@ -2,7 +2,7 @@
  * Counts messages by cause: how many there are, how many of them are confirmed, and which came first. Each cause keeps
  * ranges of ids instead of ids, because a million messages can share one cause.
  */
-import { deliveryOutcomes } from '../../result/delivery-outcomes.ts';
+import { deliveryOutcomes, rankDelivery } from '../../result/delivery-outcomes.ts';
 import type { Cause } from './cause.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { CauseIndex, IdRange } from './cause-index.ts';
@@ -129,15 +129,11 @@ export class CauseTally {
 /** Compares groups: the worst impact first, then most confirmed messages, most messages, and the earliest decision. */
 export function compareByImpact(a: CauseGroup, b: CauseGroup): number {
   return (
-    rankGroup(a) - rankGroup(b) ||
+    rankDelivery(a.cause.outcome, a.confirmed > 0) - rankDelivery(b.cause.outcome, b.confirmed > 0) ||
+    deliveryOutcomes.indexOf(a.cause.outcome) - deliveryOutcomes.indexOf(b.cause.outcome) ||
     b.confirmed - a.confirmed ||
     b.messages - a.messages ||
     a.timeUs - b.timeUs ||
     (a.first < b.first ? -1 : 1)
   );
-}
-
-/** 0 for the worst. Within an outcome, groups with confirmed messages come first. */
-function rankGroup({ cause, confirmed }: CauseGroup): number {
-  return 2 * deliveryOutcomes.indexOf(cause.outcome) + Number(confirmed === 0);
 }
